@@ -52,7 +52,7 @@ const buildCard = ({
   ...(lesson && { textbook: lesson.textbook, principle: lesson.principle }),
   hasGoal: lesson?.reached !== undefined,
   hasPublished: [expect, ...variants.map((variant) => variant.expect)].flat().some(({ over }) => over?.published),
-  acts: [
+  actionKinds: [
     ...new Set(
       [script, ...variants.map(({ patch }) => patch.script ?? [])].flat().map((intervention) => intervention.do),
     ),

@@ -37,7 +37,7 @@ export function GlobalEffects() {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
   // These full-page dialogs render their own toasts, because the page behind them is inert.
-  const hasOwnToasts = useUiStore((ui) => ui.drawer === 'lecture' || ui.drawer === 'marks')
+  const hasOwnToasts = useUiStore((ui) => ui.drawer === 'lecture' || ui.drawer === 'grades')
   // The welcome caption is itself a live region, and other announcements would interrupt it.
   const isOnboarding = useUiStore((ui) => ui.onboardingStep === 'stage')
   const isSimulator = useNavigation(({ path }) => isSimulatorPath(path))

@@ -45,7 +45,7 @@ export async function runFaultSearchCommand(
     return 3
   }
   const report = buildCounterexampleReport(found, request, protocol)
-  const steps = report.steps.map(({ time, what }) => `  ${time.padStart(10)}  ${what}`)
+  const steps = report.steps.map(({ time, summary }) => `  ${time.padStart(10)}  ${summary}`)
   for (const line of [report.headline, ...steps, report.why, ...report.remarks]) printError(line)
   printEscapedText(JSON.stringify(report.scenario, null, 2))
   return 0

@@ -114,10 +114,10 @@ function inspectRun(run: Run) {
 }
 
 type Caption = readonly [at: Micros, say: string, isBroken?: true]
-type RunFacts = ReturnType<typeof inspectRun>
+type RunSummary = ReturnType<typeof inspectRun>
 const FAULT_AT = FAULT_AT_MS * 1000
 
-function describeStart({ election, request, findMessage }: RunFacts): readonly Caption[] {
+function describeStart({ election, request, findMessage }: RunSummary): readonly Caption[] {
   const write = request(0)
   const { node, term, at, startedAt } = election(0, FAULT_AT)
   claim(node === 'n1' && at < write.calledAt, 'S1 is the first leader')
@@ -131,7 +131,7 @@ function describeStart({ election, request, findMessage }: RunFacts): readonly C
   ]
 }
 
-function describeFailover({ election, request }: RunFacts, end: Micros) {
+function describeFailover({ election, request }: RunSummary, end: Micros) {
   const leader = election(FAULT_AT, end)
   const { name, term, at, startedAt } = leader
   claim(leader.node !== 'n1' && at < request(1).calledAt, 'S2 or S3 is the leader before Ben’s request')
@@ -143,11 +143,11 @@ function describeFailover({ election, request }: RunFacts, end: Micros) {
   return { ...leader, captions, seconds: ((at - FAULT_AT) / 1e6).toFixed(1) }
 }
 
-function describeCrash(facts: RunFacts, end: Micros) {
-  const { name, term, captions, seconds } = describeFailover(facts, end)
-  const read = facts.request(1)
-  const rejoined = facts.reports.findLast(({ node }) => node === 'n1')
-  claim(read.value === 1 && facts.isLinearizable, 'Ben reads 1')
+function describeCrash(summary: RunSummary, end: Micros) {
+  const { name, term, captions, seconds } = describeFailover(summary, end)
+  const read = summary.request(1)
+  const rejoined = summary.reports.findLast(({ node }) => node === 'n1')
+  claim(read.value === 1 && summary.isLinearizable, 'Ben reads 1')
   claim(rejoined?.role === 'follower' && rejoined.term === term, 'S1 rejoins as a follower')
   return {
     captions: [
@@ -161,22 +161,22 @@ function describeCrash(facts: RunFacts, end: Micros) {
   }
 }
 
-function describePartition(facts: RunFacts, end: Micros, isSerializable: boolean) {
-  const { name, term, captions } = describeFailover(facts, end)
-  const [write, benRead, anaRead] = [facts.request(1), facts.request(2), facts.request(3)]
+function describePartition(summary: RunSummary, end: Micros, isSerializable: boolean) {
+  const { name, term, captions } = describeFailover(summary, end)
+  const [write, benRead, anaRead] = [summary.request(1), summary.request(2), summary.request(3)]
   const steppedDown = claim(
-    facts.reports.find(({ node, at, role }) => node === 'n1' && at > FAULT_AT && role === 'follower'),
+    summary.reports.find(({ node, at, role }) => node === 'n1' && at > FAULT_AT && role === 'follower'),
     'S1 steps down',
   )
   claim(
-    facts.logs.find(({ text }) => text.includes('S1 stepped down to follower since quorum is not active')),
+    summary.logs.find(({ text }) => text.includes('S1 stepped down to follower since quorum is not active')),
     'CheckQuorum makes S1 step down',
   )
   claim(steppedDown.at < write.calledAt, 'S1 steps down before Ben’s write')
   claim(write.outcome === 'ok' && write.returnedAt < benRead.calledAt, 'Ben’s write is acknowledged')
   claim(benRead.value === 2 && benRead.returnedAt < anaRead.calledAt, 'Ben reads 2')
-  if (isSerializable) claim(anaRead.value === 1 && facts.isLinearizable === false, 'Ana reads the stale value 1')
-  else claim(anaRead.outcome === 'unknown' && facts.isLinearizable, 'Ana’s read times out')
+  if (isSerializable) claim(anaRead.value === 1 && summary.isLinearizable === false, 'Ana reads the stale value 1')
+  else claim(anaRead.outcome === 'unknown' && summary.isLinearizable, 'Ana’s read times out')
   const common = `S1 loses its majority and steps down. ${name} becomes the leader of term ${term}, and Ben writes x = 2.`
   return {
     captions: [
@@ -204,12 +204,12 @@ function describePartition(facts: RunFacts, end: Micros, isSerializable: boolean
 /** Returns the captions and the summary of a recorded run. Throws an `UntrueRecordingCaptionError` if they would be untrue. */
 export function describeEtcdRecording(run: Run): Required<Pick<Scenario, 'beats' | 'lesson'>> {
   const { scenario, endsAt } = run.plan
-  const facts = inspectRun(run)
-  const start = describeStart(facts)
+  const summary = inspectRun(run)
+  const start = describeStart(summary)
   const { captions, principle } =
     scenario.id === 'etcd-leader-crash'
-      ? describeCrash(facts, endsAt)
-      : describePartition(facts, endsAt, scenario.id === 'etcd-serializable-reads')
+      ? describeCrash(summary, endsAt)
+      : describePartition(summary, endsAt, scenario.id === 'etcd-serializable-reads')
   const beats = [...start, ...captions]
     .toSorted((a, b) => a[0] - b[0])
     .map(([at, say, isBroken]: Caption) => ({ atMs: microsToMs(at), say, ...(isBroken && { isBroken }) }))

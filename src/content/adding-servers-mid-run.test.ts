@@ -27,7 +27,7 @@ const UNUSED_IDS = ['n98', 'n99'] as const
 
 describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s', (_id, protocol) => {
   // Skipped for protocols in which new servers join automatically.
-  it.skipIf(protocol.takesIn === 'all')('adding servers does not affect the existing nodes', () => {
+  it.skipIf(protocol.admitsServers === 'all')('adding servers does not affect the existing nodes', () => {
     for (let seed = 1; seed <= 4; seed++) {
       const [baseline, withAdded] = [[], createAdditions(...UNUSED_IDS)].map((script) =>
         getFinalState(protocol, seed, script),
@@ -36,7 +36,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
     }
   })
 
-  it.skipIf(protocol.takesIn === 'all')(
+  it.skipIf(protocol.admitsServers === 'all')(
     "a server added under a removed server's id is empty and shown as unjoined",
     () => {
       const script: readonly Intervention[] = [

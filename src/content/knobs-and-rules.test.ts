@@ -134,8 +134,8 @@ const getJoinAndLeaveOps = ({ operations }: Protocol): readonly Intervention[] =
     )
 
 /** Adds two servers, if new servers join automatically in this protocol. */
-const getAdditions = ({ takesIn }: Protocol): readonly Intervention[] =>
-  takesIn === 'all' ? ['n8', 'n9'].map((node, i) => ({ atMs: 101 + 1000 * i, do: 'add', node })) : []
+const getAdditions = ({ admitsServers }: Protocol): readonly Intervention[] =>
+  admitsServers === 'all' ? ['n8', 'n9'].map((node, i) => ({ atMs: 101 + 1000 * i, do: 'add', node })) : []
 
 interface RunSummary {
   readonly checksum: string

@@ -17,7 +17,7 @@ interface Cluster {
   readonly servers: readonly NodeId[]
   readonly running: readonly NodeId[]
   /** An id that the run has never used. Unset if a new server would have no links. */
-  readonly newcomer: NodeId | undefined
+  readonly unusedId: NodeId | undefined
   readonly leader: NodeId | undefined
   /** Returns the servers that `server`, by default the leader, accepts as the argument of an operation. */
   readonly getCandidates: (op: string, server?: NodeId) => readonly NodeId[]
@@ -31,7 +31,7 @@ const toChanges = (
   servers.flatMap((server) => (server === undefined ? [] : { kind, server, steps: getSteps(server) }))
 
 const changesByProtocol: Readonly<Record<string, (cluster: Cluster) => readonly MembershipChange[]>> = {
-  raft({ servers, running, newcomer, leader, getCandidates }) {
+  raft({ servers, running, unusedId, leader, getCandidates }) {
     if (leader === undefined) return []
     const members = getCandidates('reconfigure')
     // A leader that steps down can lose a change. A started server is then not a member, or a removed one still is.
@@ -51,7 +51,7 @@ const changesByProtocol: Readonly<Record<string, (cluster: Cluster) => readonly 
     return [
       ...(waiting.length > 0
         ? toChanges('add', waiting, (node) => [reconfigure([...kept, node])])
-        : toChanges('add', [newcomer], (node) => [{ do: 'add', node }, reconfigure([...kept, node])])),
+        : toChanges('add', [unusedId], (node) => [{ do: 'add', node }, reconfigure([...kept, node])])),
       ...toChanges('remove', [...kept, ...outsiders, ...removed].filter(canRemove), (node) => [
         reconfigure(kept.filter((id) => id !== node)),
         ...(removed.includes(node) ? [] : [{ do: 'remove', node } as const]),
@@ -59,8 +59,8 @@ const changesByProtocol: Readonly<Record<string, (cluster: Cluster) => readonly 
     ]
   },
   // SWIM has no message for leaving. The other members detect the removal as a failure.
-  swim: ({ servers, newcomer }) => [
-    ...toChanges('add', [newcomer], (node) => [{ do: 'add', node }]),
+  swim: ({ servers, unusedId }) => [
+    ...toChanges('add', [unusedId], (node) => [{ do: 'add', node }]),
     ...toChanges('remove', servers.length > 2 ? servers : [], (node) => [{ do: 'remove', node }]),
   ],
   // A shard joins from the spare servers, and becomes a spare again when it has handed over its keys.
@@ -122,7 +122,7 @@ export function getAvailableMembershipChanges(plan: RunPlan, world: WorldSnapsho
     return (state && protocol.operations.find(({ op }) => op === name)?.serverArgument?.candidates?.(state)) ?? []
   }
   const running = states.flatMap(({ id, up }) => (up === 'up' ? id : []))
-  const newcomer = hasRoom ? `s${number}` : undefined
+  const unusedId = hasRoom ? `s${number}` : undefined
   const servers = states.map(({ id }) => id)
-  return changesByProtocol[protocol.id]?.({ servers, running, newcomer, leader, getCandidates }) ?? []
+  return changesByProtocol[protocol.id]?.({ servers, running, unusedId, leader, getCandidates }) ?? []
 }

@@ -13,7 +13,7 @@ export interface ScenarioCard
   readonly hasPublished: boolean
   readonly sources: readonly string[]
   /** The kinds of scripted action, such as `crash`, that the scenario and its variants use. */
-  readonly acts: readonly string[]
+  readonly actionKinds: readonly string[]
   readonly variants: readonly { readonly id: string; readonly title: string }[]
 }
 

@@ -12,10 +12,10 @@ export type WriteDurabilityStatus = keyof typeof writeDurabilityLabels
 
 /** Returns the status to display, or undefined if the write was never acknowledged or was overwritten. */
 export function getWriteDurabilityStatus(
-  write: { readonly fate: WriteDurabilityStatus | 'none' | 'overwritten'; readonly copies: number } | undefined,
+  write: { readonly status: WriteDurabilityStatus | 'none' | 'overwritten'; readonly copies: number } | undefined,
 ): WriteDurabilityStatus | undefined {
-  if (write === undefined || write.fate === 'none' || write.fate === 'overwritten') return undefined
-  return write.fate === 'atRisk' && write.copies === 0 ? 'outOfReach' : write.fate
+  if (write === undefined || write.status === 'none' || write.status === 'overwritten') return undefined
+  return write.status === 'atRisk' && write.copies === 0 ? 'outOfReach' : write.status
 }
 
 /** Builds a plural template such as `x = 2 is lost` / `ten writes are lost`. */

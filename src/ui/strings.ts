@@ -11,8 +11,8 @@ export const strings = defineStrings('page', {
   chunkLoadFailed: 'Part of the page failed to load. Your run is not affected.',
   tryAgain: 'Try again',
   playbackFailed: 'The run cannot continue from here. Rewind, or undo your last change.',
-  actionApplied: '{act}.',
-  actionForkedRun: '{act}. This starts run {id}. The other runs are kept.',
+  actionApplied: '{action}.',
+  actionForkedRun: '{action}. This starts run {id}. The other runs are kept.',
   outdatedStops: {
     one: '{done} One pause point was written before this change. Check that its text is still true.',
     other: '{done} {count} pause points were written before this change. Check that their text is still true.',

@@ -46,7 +46,7 @@ function SubmitDrawer() {
 
 const drawers = {
   faults: <FaultsPanel />,
-  many: <BatchPanel />,
+  batch: <BatchPanel />,
   runs: <RunsPanel />,
   compare: <ComparePanel />,
   share: <SharePanel />,
@@ -54,7 +54,7 @@ const drawers = {
   stops: <Stops />,
   handIn: <SubmitDrawer />,
   room: <LiveVotingPanel />,
-  marks: <GradesDialog />,
+  grades: <GradesDialog />,
   qr: <QrDialog />,
   saved: <SavedWorkPanel />,
   json: <ScenarioJsonDialog />,

@@ -22,7 +22,7 @@ interface ToolsMenuProps {
 
 const drawers: readonly { readonly id: DrawerId; readonly title: () => string; readonly isNarrowOnly?: true }[] = [
   { id: 'share', title: strings.share, isNarrowOnly: true },
-  { id: 'many', title: strings.manyRuns },
+  { id: 'batch', title: strings.manyRuns },
   { id: 'saved', title: strings.saved },
   { id: 'help', title: strings.help },
 ]

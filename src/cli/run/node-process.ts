@@ -73,8 +73,8 @@ export class NodeProcess {
       fail(`could not start '${file}': ${reasons[code ?? ''] ?? message}.`)
     })
     child.on('exit', (code, signal) => {
-      const how = signal ? `was ended by ${signal}` : `exited with status ${code}`
-      const report = () => fail(`${how}. A node must keep running and reading stdin.`)
+      const detail = signal ? `was ended by ${signal}` : `exited with status ${code}`
+      const report = () => fail(`${detail}. A node must keep running and reading stdin.`)
       child.on('close', report)
       setTimeout(report, DRAIN_MS).unref()
     })

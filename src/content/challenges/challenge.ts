@@ -39,10 +39,10 @@ export interface ChallengeDefinition {
   /** The guarantees to check, in the order in which violations are reported. */
   readonly guarantees: readonly ChallengeCheckId[]
   /**
-   * Which servers must be up and connected before clients can expect a response: all of them (`all`), a majority
-   * (`most`), or a majority that includes the first server (`first`).
+   * Which servers must be up and connected before clients can expect a response: `all`, any `majority`,
+   * or a majority that includes the `primary` (the first server).
    */
-  readonly quorum: 'all' | 'most' | 'first'
+  readonly quorum: 'all' | 'majority' | 'primary'
   /** The time allowed for electing a leader or propagating updates after a fault starts or ends. */
   readonly gracePeriodMs: number
 }

@@ -135,7 +135,7 @@ describe('E3, opening variant (the default scenario)', () => {
     expect(serversAt(12_000).map((server) => formatCollectionItems(protocol, server, 'rollback'))[0]).toEqual([
       'x = 2 · term 1, out',
     ])
-    expect(run.writeStatusesAt(run.timeline.frontier).get('c1@3900')?.fate).toBe('lost')
+    expect(run.writeStatusesAt(run.timeline.frontier).get('c1@3900')?.status).toBe('lost')
   })
 })
 

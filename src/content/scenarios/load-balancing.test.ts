@@ -13,9 +13,9 @@ test('K2: each caption about Ana’s basket matches the response she gets at tha
     .worldAt(timeline.frontier)
     .operations.filter(({ client, op }) => client === 'c1' && op.op === 'look')
   const mismatches = pageViews.flatMap(({ returnedAt = 0, value }) => {
-    const say = captionCueAt(plan, returnedAt)?.text ?? ''
-    const claimed = /empty|gone/.test(say) ? 'empty' : /there is|back/.test(say) ? 'tea' : value
-    return claimed === value ? [] : [`${say} But she is shown: ${String(value)}`]
+    const caption = captionCueAt(plan, returnedAt)?.text ?? ''
+    const claimed = /empty|gone/.test(caption) ? 'empty' : /there is|back/.test(caption) ? 'tea' : value
+    return claimed === value ? [] : [`${caption} But she is shown: ${String(value)}`]
   })
   expect(mismatches).toEqual([])
 })

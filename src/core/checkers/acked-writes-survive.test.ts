@@ -62,7 +62,7 @@ describe('acked-writes-survive', () => {
     const run = laggingStandby()
     run.applyEvent(40, 'n1', 'crash', { up: 'down' })
     expect(run.verdict(CHECK, run.inputAt(3000, 5000))).toMatchObject({ holds: null })
-    expect(durabilityAt(run, 3000, 'w2')).toMatchObject({ fate: 'atRisk', inactiveOn: ['n1'] })
+    expect(durabilityAt(run, 3000, 'w2')).toMatchObject({ status: 'atRisk', inactiveOn: ['n1'] })
     run.applyEvent(3000, 'n1', 'restart', { up: 'up' })
     expect(verdictAtEnd(run)).toMatchObject({ holds: true })
   })
@@ -77,7 +77,7 @@ describe('acked-writes-survive', () => {
     const run = laggingStandby()
     const event = run.setCopies(50, 'n1', ['w1', fakeReplicaEntry('w2', 'undone')], 'appendEntries', 'n2')
     const early = run.inputAt(60, 5000)
-    expect(run.suite.durability(early).get('w2')).toMatchObject({ fate: 'lost', inactiveOn: ['n1'] })
+    expect(run.suite.durability(early).get('w2')).toMatchObject({ status: 'lost', inactiveOn: ['n1'] })
     for (const verdict of [run.verdict(CHECK, early), verdictAtEnd(run)]) {
       expect(verdict).toMatchObject({ holds: false, at: 50_000, evidence: { trace: event, messages: [event] } })
       expect(verdict.evidence.operations).toEqual(['w2'])
@@ -122,7 +122,7 @@ describe('acked-writes-survive', () => {
     run.addOperation({ id: 'w3', value: 3, from: 50, to: 60, outcome: 'unknown' })
     run.addOperation({ id: 'w4', value: 4, from: 70, to: 80, outcome: 'failed' })
     expect(verdictAtEnd(run)).toMatchObject({ holds: true })
-    expect(durabilityAt(run, 5000, 'w3')).toMatchObject({ fate: 'none', copies: 0 })
+    expect(durabilityAt(run, 5000, 'w3')).toMatchObject({ status: 'none', copies: 0 })
   })
 
   it('is violated by an acknowledged write that was never stored', () => {
@@ -136,7 +136,7 @@ describe('acked-writes-survive', () => {
     run.applyEvent(40, 'n1', 'crash', { up: 'down' })
     run.addOperation({ id: 'w3', value: 3, from: 50 })
     const atEnd = run.inputWithRecovery(5000, 'n1', ['w1'])
-    expect(run.suite.durability(atEnd).get('w2')).toMatchObject({ fate: 'lost' })
+    expect(run.suite.durability(atEnd).get('w2')).toMatchObject({ status: 'lost' })
     expect(run.verdict(CHECK, atEnd)).toMatchObject({ holds: false })
   })
 
@@ -180,7 +180,7 @@ describe('register writes', () => {
 
   it('counts a write replaced by a later one as overwritten, not lost', () => {
     const run = register(false, ['w2'], ['w2'])
-    expect(durabilityAt(run, 5000, 'w1')).toMatchObject({ fate: 'overwritten' })
+    expect(durabilityAt(run, 5000, 'w1')).toMatchObject({ status: 'overwritten' })
     expect(verdictAtEnd(run)).toMatchObject({ holds: true })
   })
 
@@ -191,7 +191,7 @@ describe('register writes', () => {
 
   it('lets either of two concurrent writes win', () => {
     const run = register(true, ['w1'], ['w1'])
-    expect(durabilityAt(run, 5000, 'w2')).toMatchObject({ fate: 'overwritten' })
+    expect(durabilityAt(run, 5000, 'w2')).toMatchObject({ status: 'overwritten' })
     expect(verdictAtEnd(run)).toMatchObject({ holds: true })
   })
 
@@ -224,7 +224,7 @@ describe('register writes', () => {
     run.setCopies(30, 'n1', ['w3'])
     run.addOperation({ id: 'w3', op: 'write', value: 3, from: 28, to: 32 })
     expect(lost()).toEqual(['w2'])
-    expect(durabilityAt(run, 60, 'w1')).toMatchObject({ fate: 'overwritten' })
+    expect(durabilityAt(run, 60, 'w1')).toMatchObject({ status: 'overwritten' })
   })
 
   it('counts a write on a crashed node as at risk, then overwritten after recovery', () => {
@@ -232,9 +232,9 @@ describe('register writes', () => {
     run.applyEvent(15, 'n1', 'crash', { up: 'down' })
     run.setCopies(20, 'n2', ['w2'])
     run.addOperation({ id: 'w2', op: 'write', value: 2, from: 18, to: 22 })
-    expect(durabilityAt(run, 50, 'w1')).toMatchObject({ fate: 'atRisk', copies: 0 })
+    expect(durabilityAt(run, 50, 'w1')).toMatchObject({ status: 'atRisk', copies: 0 })
     const atEnd = run.inputWithRecovery(5000, 'n1', ['w2'])
-    expect(run.suite.durability(atEnd).get('w1')).toMatchObject({ fate: 'overwritten' })
+    expect(run.suite.durability(atEnd).get('w1')).toMatchObject({ status: 'overwritten' })
     expect(run.verdict(CHECK, atEnd)).toMatchObject({ holds: true })
   })
 
@@ -249,15 +249,15 @@ describe('write durability', () => {
   it('reports the number of copies, the target number and the nodes that hold them', () => {
     const run = laggingStandby()
     const writes = run.suite.durability(run.inputAt(50, 5000))
-    expect(writes.get('w1')).toMatchObject({ copies: 2, targetCopies: 2, liveOn: ['n1', 'n2'], fate: 'kept' })
-    expect(writes.get('w2')).toMatchObject({ copies: 1, targetCopies: 2, liveOn: ['n1'], fate: 'atRisk' })
+    expect(writes.get('w1')).toMatchObject({ copies: 2, targetCopies: 2, liveOn: ['n1', 'n2'], status: 'kept' })
+    expect(writes.get('w2')).toMatchObject({ copies: 1, targetCopies: 2, liveOn: ['n1'], status: 'atRisk' })
   })
 
   it('counts one copy as kept in a single-server cluster', () => {
     const run = new FakeRun(['n1'])
     run.setCopies(10, 'n1', ['w1'])
     run.addOperation({ id: 'w1', value: 1, from: 8, to: 12 })
-    expect(run.suite.durability(run.inputAt(50)).get('w1')).toMatchObject({ fate: 'kept' })
+    expect(run.suite.durability(run.inputAt(50)).get('w1')).toMatchObject({ status: 'kept' })
   })
 
   it('counts a write in an in-flight message as at risk, not lost', () => {
@@ -265,7 +265,7 @@ describe('write durability', () => {
     run.setCopies(50, 'n1', ['w1'])
     const statusAt = (at: number) => {
       const inFlight = [{ type: 'ship', entries: [{ id: 'w2' }] }]
-      return run.suite.durability({ ...run.inputAt(at, 5000), inFlight }).get('w2')?.fate
+      return run.suite.durability({ ...run.inputAt(at, 5000), inFlight }).get('w2')?.status
     }
     expect([statusAt(60), statusAt(5000)]).toEqual(['atRisk', 'atRisk'])
   })
@@ -274,7 +274,7 @@ describe('write durability', () => {
     const run = laggingStandby()
     const traceId = run.setCopies(50, 'n1', ['w1'], 'appendEntries', 'n2')
     const write = durabilityAt(run, 60, 'w2')
-    expect(write).toMatchObject({ fate: 'lost', lostBy: { traceId, node: 'n1', at: 50_000 } })
+    expect(write).toMatchObject({ status: 'lost', lostBy: { traceId, node: 'n1', at: 50_000 } })
   })
 
   it('reports that a write acknowledged after its client timed out is not counted', () => {

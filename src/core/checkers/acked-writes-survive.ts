@@ -27,9 +27,9 @@ export function createAckedWritesChecker(
     title: 'Durability of acknowledged writes',
     check(input) {
       const durability = durabilityOf(input)
-      const lost = input.operations.filter(({ op }) => durability.get(op.id)?.fate === 'lost')
+      const lost = input.operations.filter(({ op }) => durability.get(op.id)?.status === 'lost')
       if (lost.length > 0) return lostFinding(input, lost, durability, input.stateOf(changeReducer))
-      const acked = [...durability.values()].filter(({ fate }) => fate !== 'none').length
+      const acked = [...durability.values()].filter(({ status }) => status !== 'none').length
       const diverged = findWritesAtRiskFromDivergence(durability)
       if (diverged.length > 0) return atRiskFinding(diverged, acked, durability)
       if (input.endsAt === Infinity) return { holds: null, why: `No acknowledged write is ${labels.lost} so far.` }
@@ -46,7 +46,7 @@ export function createAckedWritesChecker(
       const opsWithStatus = (status: WriteDurabilityStatus) =>
         [...durability].flatMap(([op, write]) => (getWriteDurabilityStatus(write) === status ? [op] : []))
       const [singleCopy, outOfReach] = [opsWithStatus('atRisk'), opsWithStatus('outOfReach')]
-      const replaced = [...durability.values()].filter(({ fate, copies }) => fate === 'overwritten' && copies === 0)
+      const replaced = [...durability.values()].filter(({ status, copies }) => status === 'overwritten' && copies === 0)
       const why = [
         `No acknowledged write is ${labels.lost} (${acked} checked${replaced.length > 0 ? `, ${replaced.length} replaced by later writes` : ''}).`,
         outOfReach.length > 0 &&
@@ -109,7 +109,7 @@ function lostFinding(
   const event = durability.get(first.op.id)?.lostBy
   const events = event ? simultaneousWith(event, first.op.id, changeLog) : []
   const nodes = events.map(({ node }) => node)
-  const how =
+  const detail =
     event === undefined
       ? 'no node ever stored it'
       : `its last live ${nodes.length > 1 ? 'copies' : 'copy'} disappeared when ${describeWriteLossEvents(events)}`
@@ -123,7 +123,7 @@ function lostFinding(
     holds: false,
     at: Math.min(...lost.map((write) => timeOf(write, 'lostAt'))),
     violatedAt: timeOf(first, 'discardedAt'),
-    why: `${subject} was acknowledged at ${formatMicrosAsMs(returned)}${lost.length === 1 ? ` and is ${labels.lost}` : ''}: ${how}.${describeLateAcks(input, durability)}`,
+    why: `${subject} was acknowledged at ${formatMicrosAsMs(returned)}${lost.length === 1 ? ` and is ${labels.lost}` : ''}: ${detail}.${describeLateAcks(input, durability)}`,
     evidence: {
       operations: lost.map(({ op }) => op.id),
       ...(event && { nodes }),

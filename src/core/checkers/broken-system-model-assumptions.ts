@@ -139,14 +139,14 @@ function findInScript(
 
 function countMostDownAtOnce(applied: readonly Intervention[], until: Micros, servers: readonly string[]): number {
   const down = new Set<string>()
-  let most = 0
+  let max = 0
   for (const entry of applied.filter(({ atMs }) => msToMicros(atMs) <= until).toSorted((a, b) => a.atMs - b.atMs)) {
     if ((entry.do === 'crash' || entry.do === 'remove') && servers.includes(entry.node)) down.add(entry.node)
     if (entry.do === 'restart') down.delete(entry.node)
     if (entry.do === 'heal' && entry.all) down.clear()
-    most = Math.max(most, down.size)
+    max = Math.max(max, down.size)
   }
-  return most
+  return max
 }
 
 /** Makes a checker say so if it finds a violation in a run that is outside the system model. */

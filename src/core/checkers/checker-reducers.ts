@@ -121,15 +121,15 @@ function withPersistentLosses(
     return new Map(
       [...writes].map(([op, write]) => {
         const atEnd = before.get(op)
-        return [op, atEnd?.fate === 'lost' && !servedAgain.has(op) ? stillLost(write, atEnd) : write]
+        return [op, atEnd?.status === 'lost' && !servedAgain.has(op) ? stillLost(write, atEnd) : write]
       }),
     )
   }
 }
 
 function stillLost(write: WriteDurability, atEnd: WriteDurability): WriteDurability {
-  if (write.fate === 'atRisk') return { ...atEnd, ...write, fate: 'lost' }
-  return write.fate === 'lost' && atEnd.lostAt !== undefined ? { ...write, lostAt: atEnd.lostAt } : write
+  if (write.status === 'atRisk') return { ...atEnd, ...write, status: 'lost' }
+  return write.status === 'lost' && atEnd.lostAt !== undefined ? { ...write, lostAt: atEnd.lostAt } : write
 }
 
 function servedSince(at: Micros, { latest }: StoredWritesHistory): ReadonlySet<string> {

@@ -144,7 +144,7 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
     suite
   const latencies = memoizeWeak((input: CheckerInput) => ackLatenciesMs(input.operations, protocol))
   const countLost = (input: CheckerInput): number =>
-    [...durability(input).values()].filter(({ fate }) => fate === 'lost').length
+    [...durability(input).values()].filter(({ status }) => status === 'lost').length
   const historyAt = createRunOpHistoryGetter(initialData)
   const countOutcome = (outcome: OpOutcome): RunMetric => ({
     id: outcome,

@@ -13,8 +13,8 @@ const authored = { script: [crash, request], knobs: { ack: 'async' }, rulesOff: 
 const changesFor = (script: readonly Intervention[], overrides: object = {}) =>
   countLearnerChanges({ ...authored, ...overrides, script }, authored)
 const deviationsFor = (...script: readonly Intervention[]) =>
-  getNonFaultScriptEdits({ ...authored, script }, authored).map(({ how, isFar, intervention }) => [
-    isFar ? `${how} far` : how,
+  getNonFaultScriptEdits({ ...authored, script }, authored).map(({ editKind, isFar, intervention }) => [
+    isFar ? `${editKind} far` : editKind,
     getInterventionName(intervention),
   ])
 

@@ -104,7 +104,7 @@ export function scriptChangesSetting({ script }: LearnerEditableFields, name: st
 /** A learner's change to the authored script, other than adding a fault or changing a setting. */
 export interface NonFaultScriptEdit {
   /** `moved`: only its time differs. `altered`: other parameters differ. `changed`: added or removed. */
-  readonly how: 'moved' | 'altered' | 'changed'
+  readonly editKind: 'moved' | 'altered' | 'changed'
   readonly isFar?: true
   readonly intervention: Intervention
 }
@@ -144,10 +144,10 @@ export function getNonFaultScriptEdits(
     ...extra.filter((entry) => !interventionStartsFault(entry) && !healsAddedFault(entry, added, authored.script)),
   ]
   return [
-    ...shifted.map((intervention) => ({ how: 'moved', intervention }) as const),
-    ...far.map((intervention) => ({ how: 'moved', isFar: true, intervention }) as const),
-    ...altered.map((intervention) => ({ how: 'altered', intervention }) as const),
-    ...changed.map((intervention) => ({ how: 'changed', intervention }) as const),
+    ...shifted.map((intervention) => ({ editKind: 'moved', intervention }) as const),
+    ...far.map((intervention) => ({ editKind: 'moved', isFar: true, intervention }) as const),
+    ...altered.map((intervention) => ({ editKind: 'altered', intervention }) as const),
+    ...changed.map((intervention) => ({ editKind: 'changed', intervention }) as const),
   ]
 }
 

@@ -88,8 +88,8 @@ export const uniqueIdsChecker = (op: string): Checker => ({
 export interface AvailabilityRequirement {
   /** The operations that must succeed. Others may be rejected for valid reasons. */
   readonly ops: readonly string[]
-  /** The servers that must be connected: `all`, any majority (`most`), or a majority with the `first` server. */
-  readonly needs: 'all' | 'most' | 'first'
+  /** The servers that must be connected: `all`, any `majority`, or a majority with the `primary` (the first server). */
+  readonly needs: 'all' | 'majority' | 'primary'
   /** The number of consecutive failed requests that counts as a violation. A single failure may be random loss. */
   readonly inARow: number
   /**
@@ -131,14 +131,14 @@ export const availabilityChecker = (stable: LivenessCheckIntervals, spec: Availa
         before.length > 0
           ? ` (after ${countWithNoun(before.length, last.responder ? 'other request' : 'other unsuccessful request')})`
           : ''
-      const how = last.responder
+      const detail = last.responder
         ? `was answered only by ${last.responder} ${isMinority(last.responder) ? 'outside the majority' : `instead of ${last.op.to}`}`
         : last.outcome === 'failed'
           ? 'was rejected'
           : 'timed out'
       const since = interval.from === 0 ? 'from the start' : `since ${formatMicrosAsMs(interval.from)}`
       return createBadResponseFinding(
-        `${describeOperationRecord(last)} ${how}${more}, although ${condition} ${since}.`,
+        `${describeOperationRecord(last)} ${detail}${more}, although ${condition} ${since}.`,
         last,
         ...before,
       )
@@ -168,7 +168,7 @@ function requiresResponse(
   const needed =
     needs === 'all' || op.to === undefined
       ? stable.servers
-      : [op.to, ...(needs === 'first' ? stable.servers.slice(0, 1) : [])]
+      : [op.to, ...(needs === 'primary' ? stable.servers.slice(0, 1) : [])]
   return needed.every((id) => group.includes(id))
 }
 

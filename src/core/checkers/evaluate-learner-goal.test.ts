@@ -66,11 +66,11 @@ describe('evaluateGoal', () => {
     const more = (count: number) => Array.from({ length: count }, (_, i) => ({ ...crash, atMs: 300 + i }))
     expect(attempt(violationGoal, { script: [crash, ...more(2)] }).state).toBe('reached')
     expect(attempt(violationGoal, { script: [crash, ...more(3)] })).toMatchObject({
-      state: 'tooMuch',
+      state: 'disallowed',
       disallowed: [{ is: 'faults', count: 3, max: 2 }],
     })
     const set = { atMs: 5, do: 'set', knob: 'ack', value: 'sync' } as const
-    expect(attempt(violationGoal, { script: [set, crash] }).state).toBe('tooMuch')
+    expect(attempt(violationGoal, { script: [set, crash] }).state).toBe('disallowed')
   })
 
   test('misses the goal if a required setting is reverted during the run', () => {
@@ -82,7 +82,7 @@ describe('evaluateGoal', () => {
 
   test('disallows removing an authored fault if `keepsFaults` is set', () => {
     expect(attempt(violationGoal, { script: [] }).state).toBe('reached')
-    expect(attempt({ ...violationGoal, keepsFaults: true }, { script: [] }).state).toBe('tooMuch')
+    expect(attempt({ ...violationGoal, keepsFaults: true }, { script: [] }).state).toBe('disallowed')
   })
 
   test('disallows a fault kind that is not in `faultKinds`', () => {
@@ -91,7 +91,7 @@ describe('evaluateGoal', () => {
       { atMs: 5, do: 'drop', from: 'c1', to: 'n1' },
     ] as const
     expect(attempt({ ...violationGoal, faultKinds: ['drop'] }, { script }).state).toBe('reached')
-    expect(attempt({ ...violationGoal, faultKinds: ['hold'] }, { script }).state).toBe('tooMuch')
+    expect(attempt({ ...violationGoal, faultKinds: ['hold'] }, { script }).state).toBe('disallowed')
   })
 
   test('disallows script changes and requests that `may` does not permit', () => {
@@ -99,7 +99,7 @@ describe('evaluateGoal', () => {
     const read = { atMs: 5, do: 'op', client: 'c1', op: 'read' } as const
     const strict: LearnerGoalSpec = { ...violationGoal, may: {} }
     expect(attempt(strict, { script: moved })).toMatchObject({
-      state: 'tooMuch',
+      state: 'disallowed',
       disallowed: [{ is: 'scriptChanged', kind: 'crash' }],
     })
     for (const may of [{ change: ['crash'] }, { move: ['crash'] }] as const)
@@ -110,7 +110,7 @@ describe('evaluateGoal', () => {
     ])
     expect(attempt(alter, { script: [{ ...crash, node: 'n2' }] }).state).toBe('reached')
     expect(attempt(strict, { script: [read, crash] })).toMatchObject({
-      state: 'tooMuch',
+      state: 'disallowed',
       disallowed: [{ is: 'requestChanged', op: 'read' }],
     })
     expect(attempt({ ...violationGoal, may: { ask: ['read'] } }, { script: [read, crash] }).state).toBe('reached')
@@ -131,7 +131,7 @@ describe('evaluateGoal', () => {
     })
     const other = { atMs: 5, do: 'set', knob: 'ack', value: 'sync' } as const
     expect(attempt({ ...violationGoal, settings: { 'no-op': null } }, { script: [other, crash] })).toMatchObject({
-      state: 'tooMuch',
+      state: 'disallowed',
       disallowed: [{ is: 'set', name: 'ack' }],
     })
   })

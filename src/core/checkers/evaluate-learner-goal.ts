@@ -39,16 +39,16 @@ type AuthoredScenario = Parameters<typeof getNonFaultScriptEdits>[1] & Parameter
 
 /** Checks one edit of the scenario's script against what the learner `may` do. Undefined if it is allowed. */
 function checkDeviation(
-  { how, isFar, intervention }: NonFaultScriptEdit,
+  { editKind, isFar, intervention }: NonFaultScriptEdit,
   may: NonNullable<LearnerGoalSpec['may']>,
 ): DisallowedLearnerChange | undefined {
   const { move = [], alter = [], change = [], ask = [] } = may
   const name = getInterventionName(intervention)
   const mayMove = move.includes(name)
   const only = mayMove && { only: 'moved' as const }
-  if (mayMove && how === 'moved') return undefined
+  if (mayMove && editKind === 'moved') return undefined
   const mayAlter = alter.includes(name)
-  if (mayAlter && how !== 'changed' && !isFar) return undefined
+  if (mayAlter && editKind !== 'changed' && !isFar) return undefined
   if (intervention.do === 'op') return ask.includes(name) ? undefined : { is: 'requestChanged', op: name, ...only }
   const { do: kind } = intervention
   if (change.includes(kind)) return undefined
@@ -94,10 +94,10 @@ export type UnmetGoalCondition =
  * The result of evaluating a run against a goal. `state` is:
  * - `open`: not decided yet.
  * - `reached`, `missed`: decided at the end of the run, or earlier by a violation, which is permanent.
- * - `tooMuch`: the learner made a change that the goal does not allow.
+ * - `disallowed`: the learner made a change that the goal does not allow.
  */
 export interface GoalEvaluation {
-  readonly state: 'open' | 'reached' | 'missed' | 'tooMuch'
+  readonly state: 'open' | 'reached' | 'missed' | 'disallowed'
   readonly disallowed: readonly DisallowedLearnerChange[]
   readonly unmet: readonly UnmetGoalCondition[]
 }
@@ -123,7 +123,7 @@ export function evaluateGoal(
   getAuthoredViolations: () => readonly string[],
 ): GoalEvaluation {
   const disallowed = findDisallowedChanges(run, authored, goal)
-  if (disallowed.length > 0) return { state: 'tooMuch', disallowed, unmet: [] }
+  if (disallowed.length > 0) return { state: 'disallowed', disallowed, unmet: [] }
   const violated = result.verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : []))
   const resultFor = (condition: LearnerGoalCondition): RunVerdictsAndMetrics => {
     if (!('by' in condition) || condition.by === undefined) return result

@@ -73,10 +73,10 @@ export const broadcastChecker = (requests: CheckedOperationNames, stable: Livene
       const excused = new Set([...getOpResultAsList(read).map(valueToJsonKey), ...removedValues])
       const missing = getRequiredVisible(read, added, stable).find(({ op }) => !excused.has(valueToJsonKey(op.value)))
       if (!missing) continue
-      const how = Array.isArray(read.value)
+      const detail = Array.isArray(read.value)
         ? 'did not return that value'
         : `returned ${quoteValue(read.value)} instead of a list`
-      const why = `${missing.client} sent ${quoteValue(missing.op.value)} to ${targetOf(missing)}. When ${read.client} read from ${targetOf(read)}, the server ${how}, although all servers had been running and connected for at least ${formatMicrosAsMs(stable.gracePeriod)}.`
+      const why = `${missing.client} sent ${quoteValue(missing.op.value)} to ${targetOf(missing)}. When ${read.client} read from ${targetOf(read)}, the server ${detail}, although all servers had been running and connected for at least ${formatMicrosAsMs(stable.gracePeriod)}.`
       return createBadResponseFinding(why, read, missing)
     }
     // A missing value counts as an empty list.

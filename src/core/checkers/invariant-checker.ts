@@ -63,7 +63,7 @@ function checkInvariant(invariant: MonitoredInvariant, input: CheckerInput): Che
   if (violation === undefined) {
     const waiting = invariant.findWaiting?.(state)
     if (waiting) return checkProgress(waiting, input)
-    const open = invariant.whyOpen?.(state)
+    const open = invariant.whyUndecided?.(state)
     if (open !== undefined) return { holds: null, why: open }
     const time = formatMicrosAsMs(input.at)
     if (invariant.findWaiting) return { holds: true, why: `Nothing is left waiting at ${time}.` }

@@ -38,12 +38,12 @@ export const eventualLeaderChecker = (roles: RoleChangeReducer, stable: Liveness
         .map(({ from, to, leaderIds }) => ({ leaderIds, length: Math.min(to, end) - Math.max(from, interval.from) }))
         .filter(({ length }) => length > 0)
       if (within.some(({ leaderIds, length }) => leaderIds.length === 1 && length >= MIN_LEADER_TENURE_US)) continue
-      const how = within.some(({ leaderIds }) => leaderIds.length > 0)
+      const detail = within.some(({ leaderIds }) => leaderIds.length > 0)
         ? `none of them stayed the only leader for ${formatMicrosAsMs(MIN_LEADER_TENURE_US)}`
         : 'none of them was the leader'
       const problem =
         group.length > 1
-          ? `were running and connected, but ${how}`
+          ? `were running and connected, but ${detail}`
           : `was running but did not stay leader for ${formatMicrosAsMs(MIN_LEADER_TENURE_US)}`
       const why = `From ${formatMicrosAsMs(interval.from)} to ${formatMicrosAsMs(end)}, ${joinWithAnd(group.toSorted())} ${problem}.`
       return { holds: false, at: end, why, evidence: { nodes: group } }

@@ -76,9 +76,9 @@ export function getRequestedCheckers(suite: CheckerReducers): readonly Checker[]
         suite,
         requests,
         stable: getLivenessCheckIntervals(network?.manual ? withManualStart(plan) : plan, msToMicros(patienceMs), {
-          canReconfigure: suite.protocol.takesIn !== undefined,
+          canReconfigure: suite.protocol.admitsServers !== undefined,
         }),
-        availability: { ops: [requests.change, requests.read], needs: 'most', inARow: 3 },
+        availability: { ops: [requests.change, requests.read], needs: 'majority', inARow: 3 },
       }),
     )
     const { id, title } = checkerFor({ script: [], nodes: [] })

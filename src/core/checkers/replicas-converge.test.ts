@@ -115,7 +115,7 @@ describe('replicas-converge', () => {
     const input = run.inputAt(END)
     expect(() => run.verdict(CHECK, input)).toThrow(`no check ${CHECK}`)
     expect(getWriteDurability(input, run.suite.copyChanges).get('w1')).toMatchObject({
-      fate: 'kept',
+      status: 'kept',
       targetCopies: 1,
     })
   })

@@ -81,7 +81,7 @@ export function dataLossWindowMs({ operations }: CheckerInput, writes: Durabilit
   let to = -Infinity
   for (const { op, calledAt, returnedAt = calledAt } of operations) {
     const write = writes.get(op.id)
-    if (write?.fate !== 'lost') continue
+    if (write?.status !== 'lost') continue
     from = Math.min(from, returnedAt)
     to = Math.max(to, write.lostBy?.at ?? returnedAt)
   }

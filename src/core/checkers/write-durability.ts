@@ -26,7 +26,7 @@ export interface WriteDurability {
    * - `overwritten`: replaced by a later write to the same register, which is not a loss. A write that vanished with
    * its server, or before the later write arrived, counts as `lost`.
    */
-  readonly fate: 'none' | 'overwritten' | Exclude<WriteDurabilityStatus, 'outOfReach'>
+  readonly status: 'none' | 'overwritten' | Exclude<WriteDurabilityStatus, 'outOfReach'>
   /** For a lost write, the event that removed it from the last running server. Unset if none ever stored it. */
   readonly lostBy?: StoredWritesChangeStep['event']
   /** The time from which the write counts as lost, because it could no longer reappear. */
@@ -59,7 +59,7 @@ export type DurabilityByWrite = ReadonlyMap<string, WriteDurability>
 
 /** Returns the ids of the acknowledged writes that are at risk because the replicas have diverged. */
 export const findWritesAtRiskFromDivergence = (writes: DurabilityByWrite): readonly string[] =>
-  [...writes].flatMap(([op, { fate, threat }]) => (fate === 'atRisk' && threat ? [op] : []))
+  [...writes].flatMap(([op, { status, threat }]) => (status === 'atRisk' && threat ? [op] : []))
 
 export function getWriteDurability(
   input: CheckerInput,
@@ -75,7 +75,7 @@ export function getWriteDurability(
   const writes = new Map<string, WriteDurability>()
   const lost: string[] = []
   const recovered = createLazyRecovery(input, reducer)
-  const statusAfterRecovery = (op: string) => recovered?.().writes.get(op)?.fate
+  const statusAfterRecovery = (op: string) => recovered?.().writes.get(op)?.status
   const isSettled = changeLog.changedAt <= input.at - input.quietUs
   for (const record of operations) {
     const kind = kindOf(record)
@@ -85,16 +85,16 @@ export function getWriteDurability(
     const targetCopies = targetCopiesOf(record.op.key)
     const canReappear = (): boolean => mayReturn || isOpCarriedByMessage(record, input)
     const isReplaced = replaced.has(record.op.id)
-    const fate = isAcknowledgedWrite(record, kind)
+    const status = isAcknowledgedWrite(record, kind)
       ? classifyWrite(live.length, targetCopies, isReplaced, () =>
           canReappear() ? statusAfterRecovery(record.op.id) : 'lost',
         )
       : 'none'
-    const isLost = fate === 'lost'
+    const isLost = status === 'lost'
     if (isLost) lost.push(record.op.id)
     const outOfReach = isLost && canReappear() && { isOutOfReach: true as const }
     const gone = live.length + inactiveOn.length === 0 && discardCauses.has(record.op.id) && { isGone: true as const }
-    const isServed = live.length > 0 && (fate === 'kept' || fate === 'atRisk')
+    const isServed = live.length > 0 && (status === 'kept' || status === 'atRisk')
     // Simulating recovery is expensive, so do it only after a fault or if a replica has stopped catching up.
     const mayHaveDiverged = input.hasActiveFault === true || (isSettled && live.length < targetCopies)
     const recovery = isServed && mayHaveDiverged ? recovered?.() : undefined
@@ -104,10 +104,10 @@ export function getWriteDurability(
       targetCopies,
       liveOn: live,
       inactiveOn,
-      fate,
+      status,
       ...gone,
       ...outOfReach,
-      ...(threat && { fate: 'atRisk', threat }),
+      ...(threat && { status: 'atRisk', threat }),
       ...(recovery && isUnfinished(record.op, recovery) && { isUndecided: true }),
     })
   }
@@ -153,18 +153,18 @@ function findLostByRepair(
 }
 
 function isUnfinished({ id }: Op, { input, writes }: Recovery): boolean {
-  const { fate, copies = 0, targetCopies = 0 } = writes.get(id) ?? {}
-  return input.at < input.endsAt && fate !== 'overwritten' && copies < targetCopies
+  const { status, copies = 0, targetCopies = 0 } = writes.get(id) ?? {}
+  return input.at < input.endsAt && status !== 'overwritten' && copies < targetCopies
 }
 
 function findThreat(
   { id, key }: Op,
   { input: { nodes, protocol }, writes, lostByRepair }: Recovery,
 ): WriteDurability['threat'] {
-  const { fate, liveOn = [] } = writes.get(id) ?? {}
-  if (fate === 'lost') return 'recovery'
+  const { status, liveOn = [] } = writes.get(id) ?? {}
+  if (status === 'lost') return 'recovery'
   if (lostByRepair.has(id)) return 'readRepair'
-  if (fate === 'overwritten' || !protocol.clusterOf) return undefined
+  if (status === 'overwritten' || !protocol.clusterOf) return undefined
   const clustersOf = (servers: readonly NodeState[]) =>
     new Set(servers.flatMap((node) => protocol.clusterOf?.(node) ?? []))
   const all = clustersOf(nodes.filter((node) => protocol.isReplica?.(node, key, nodes) ?? true))
@@ -250,8 +250,8 @@ function classifyWrite(
   live: number,
   targetCopies: number,
   isReplaced: boolean,
-  statusIfUnserved: () => WriteDurability['fate'] | undefined,
-): WriteDurability['fate'] {
+  statusIfUnserved: () => WriteDurability['status'] | undefined,
+): WriteDurability['status'] {
   if (live > 1 || (live === 1 && targetCopies === 1)) return 'kept'
   if (isReplaced) return 'overwritten'
   const status = live === 0 ? statusIfUnserved() : undefined

@@ -24,10 +24,10 @@ export function withWriteLossTimes(getDurability: WriteDurabilityGetter): WriteD
     }
     for (const { op, returnedAt = 0 } of operations) {
       const write = writes.get(op.id)
-      if (write?.fate !== 'lost') continue
+      if (write?.status !== 'lost') continue
       const from = Math.max(write.lostBy?.at ?? 0, returnedAt)
       const key = `${op.id} ${from}`
-      const isLost = (time: Micros): boolean => writesAt(time).get(op.id)?.fate === 'lost'
+      const isLost = (time: Micros): boolean => writesAt(time).get(op.id)?.status === 'lost'
       const lostAt = write.isOutOfReach ? endsAt : (lossTimes.get(key) ?? findFirstTime(isLost, from, at))
       if (!write.isOutOfReach) lossTimes.set(key, lostAt)
       writes.set(op.id, { ...write, lostAt, discardedAt: from })

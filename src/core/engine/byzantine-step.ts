@@ -48,7 +48,7 @@ export function chooseByzantineSends(
   const stepRng = createKeyedRng(((event.random() * 4_294_967_296) ^ rng.seed) >>> 0)
   return getStrategies(protocol)
     .get(byzantine.strategy)
-    ?.act?.({ ...step, memory }, { rng, stepRng })
+    ?.getSends?.({ ...step, memory }, { rng, stepRng })
 }
 
 const getSends = (effects: readonly EngineEffect[]): readonly SendMessageParams[] =>

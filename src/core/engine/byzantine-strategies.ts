@@ -63,8 +63,8 @@ export function buildByzantineMessage(
   const unknown = Object.keys(parts).find((name) => form.fields.every((field) => field.name !== name))
   if (unknown !== undefined) return `the message has no part “${unknown}”`
   for (const { name, choices, isOpen } of form.fields) {
-    const given = parts[name]
-    if (!choices.some(({ value }) => value === given || (isOpen && typeof value === typeof given)))
+    const chosen = parts[name]
+    if (!choices.some(({ value }) => value === chosen || (isOpen && typeof value === typeof chosen)))
       return `“${name}” must be ${isOpen ? `a ${typeof choices[0]?.value}` : choices.map(({ value }) => value).join(' or ')}`
   }
   return form.build(parts, to, withheld)
@@ -107,7 +107,7 @@ function inventMessages(forms: readonly ByzantineMessageForm[], rng: KeyedRng): 
 const createRandomStrategy = (capabilities: ByzantineCapabilities): ByzantineStrategy => ({
   label: 'Lie at random',
   help: 'Alters, withholds and invents messages at random.',
-  act(step, { rng, stepRng }) {
+  getSends(step, { rng, stepRng }) {
     if (step.intended.length === 0) return []
     const forms = capabilities.getForms(step)
     const sends = step.intended.flatMap((send, i) => {
@@ -124,9 +124,9 @@ const createRandomStrategy = (capabilities: ByzantineCapabilities): ByzantineStr
 export function getByzantineStrategies(protocol: Protocol, config?: Config): ReadonlyMap<string, ByzantineStrategy> {
   const capabilities = getByzantineCapabilities(protocol)
   const strategies: Record<string, ByzantineStrategy> = {
-    manual: { label: 'Send by hand', help: 'Sends only the messages that you compose.', act: () => [] },
+    manual: { label: 'Send by hand', help: 'Sends only the messages that you compose.', getSends: () => [] },
     ...capabilities.strategies,
-    silent: { label: 'Stay silent', help: 'Sends nothing.', act: () => [] },
+    silent: { label: 'Stay silent', help: 'Sends nothing.', getSends: () => [] },
     random: createRandomStrategy(capabilities),
     honest: { label: 'Follow the protocol', help: 'Behaves correctly for now, but still counts as faulty.' },
   }

@@ -54,7 +54,7 @@ export interface ByzantineStrategy<State = unknown, Memory = unknown, C = Config
    * Omit it if the statechart implements the strategy. The statechart gets a `strategyChange` event when the server
    * becomes Byzantine, changes its strategy or restarts.
    */
-  act?(
+  getSends?(
     this: void,
     step: ByzantineStep<State, Memory, C>,
     random: { readonly rng: KeyedRng; readonly stepRng: KeyedRng },

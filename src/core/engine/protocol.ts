@@ -197,7 +197,7 @@ export interface Invariant<State, S = unknown> extends SettingDependent, Pick<Ru
   /** Set to also report the latest violation once the first is resolved. Default: only the first. */
   readonly reportsLatest?: true
   /** Returns why the invariant is still undecided although it was not violated, or undefined if it holds. */
-  whyOpen?(state: State): string | undefined
+  whyUndecided?(state: State): string | undefined
   /**
    * Makes this a liveness guarantee. Returns what is still waiting, or undefined if nothing is. The guarantee is
    * undecided while the run can continue, and violated once no message, timer, request or scripted event is left.
@@ -307,7 +307,7 @@ export interface Protocol {
   /** Node roles. The first is the servers' default; `client` and `newcomer` (not yet joined) are special. */
   readonly roles: Readonly<Record<string, NodeKind>>
   /** Which servers added mid-run may join the cluster: those with a `new` id, or `all`. Default: none. */
-  readonly takesIn?: 'new' | 'all'
+  readonly admitsServers?: 'new' | 'all'
   readonly knobs: Readonly<Record<string, ProtocolKnob>>
   readonly rules: readonly SwitchableSafetyRule[]
   /** Returns one-sentence warnings about unsafe or useless settings. `disks` has the servers' initial disks. */

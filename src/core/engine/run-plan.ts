@@ -194,8 +194,8 @@ export const getDefaultServerKind = (protocol: Protocol): string =>
  * Returns the role of a server added mid-run, or `newcomer` if it cannot join. Some protocols reject a reused id,
  * because peers would mistake the empty server for the old one.
  */
-export function getAddedNodeKind({ roles, takesIn }: Protocol, requested: string, isReusedId: boolean): string {
-  const canJoin = takesIn === 'all' || (takesIn === 'new' && !isReusedId)
+export function getAddedNodeKind({ roles, admitsServers }: Protocol, requested: string, isReusedId: boolean): string {
+  const canJoin = admitsServers === 'all' || (admitsServers === 'new' && !isReusedId)
   return canJoin || !('newcomer' in roles) ? requested : 'newcomer'
 }
 

@@ -35,7 +35,7 @@ type PassThroughKey =
   | 'leaderTitle'
   | 'isRecovering'
   | 'operations'
-  | 'takesIn'
+  | 'admitsServers'
   | 'laneLabels'
   | 'optionalChecks'
   | 'repairOverwrites'

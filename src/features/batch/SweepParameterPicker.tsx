@@ -78,7 +78,7 @@ function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps
               .map((parameter) => (
                 <option key={parameter.id} value={parameter.id}>
                   {strings.parameterWithValue({
-                    dial: getSweepParameterName(parameter, plan),
+                    parameter: getSweepParameterName(parameter, plan),
                     value: formatCurrentParameterValue(parameter),
                   })}
                 </option>
@@ -124,7 +124,7 @@ function RangeFields({ axis: { parameter, range }, name, maxSteps, onChange }: R
         <div key={field}>
           <span aria-hidden="true">{strings[field]()}</span>
           <NumberInput
-            label={strings.parameterField({ dial: name, field: strings[field]() })}
+            label={strings.parameterField({ parameter: name, field: strings[field]() })}
             knob={field === 'steps' ? { min: 2, max: maxSteps } : scale}
             value={range[field]}
             onChange={(value) => onChange({ ...range, [field]: field === 'steps' ? Math.round(value) : value })}

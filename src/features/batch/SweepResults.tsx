@@ -84,7 +84,7 @@ function SweepChart({ workspace, sweep, points, metric, columns, selected }: Swe
   // Durations have long tails, so default to the median. For rare events only the mean is informative.
   const statistic = isCheck ? 'share' : (chosenStatistic ?? (metric.measure.endsWith('Ms') ? 'median' : 'mean'))
   const yLabel = isCheck
-    ? strings.violationRate({ promise: getCheckTitle(metric.check, columns) })
+    ? strings.violationRate({ guarantee: getCheckTitle(metric.check, columns) })
     : getMetricLabel(metric.measure, columns.measures)
   const lines = points.map((line, i) => ({
     title: sweep.lines[i]?.title ?? '',

@@ -157,7 +157,7 @@ function Bar({ workspace, series, row, counts, isOnlySeries }: BarProps) {
       type="button"
       className={`${className} many-row-opens`}
       aria-label={strings.openViolation({
-        promise: row.title,
+        guarantee: row.title,
         series: series.inlineTitle,
         counts: text,
         seed,

@@ -55,8 +55,8 @@ export function formatBatchExpectationLabel(
   columns: BatchChecksAndMetrics,
 ): string {
   if ('check' in expectation) {
-    const promise = getCheckTitle(expectation.check, columns)
-    return expectation.holds ? strings.holdsIn({ promise }) : strings.breaksIn({ promise })
+    const guarantee = getCheckTitle(expectation.check, columns)
+    return expectation.holds ? strings.holdsIn({ guarantee }) : strings.breaksIn({ guarantee })
   }
   const measure = getMetricLabel(expectation.measure, columns.measures)
   return statistic === 'mean'

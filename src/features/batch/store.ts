@@ -69,7 +69,7 @@ export function startBatch(
     onFinished: () => {
       flush({ status: 'done' })
       const { drawer, showToast } = useUiStore.getState()
-      if (drawer !== 'many') showToast({ text: strings.done(pluralCountParams(batch.total)) })
+      if (drawer !== 'batch') showToast({ text: strings.done(pluralCountParams(batch.total)) })
     },
   })
   stopCurrentBatch = () => {

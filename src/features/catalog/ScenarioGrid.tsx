@@ -109,7 +109,7 @@ function Details({ card }: { card: ScenarioCard }) {
         <DetailRow title={strings.prerequisites()}>{needs.map(getScenarioTitle).join(', ')}</DetailRow>
       )}
       <DetailRow title={strings.terms()}>{terms.map(translate).join(', ')}</DetailRow>
-      <DetailRow title={strings.faults()}>{getFaultDisplayNames(card.acts).join(', ')}</DetailRow>
+      <DetailRow title={strings.faults()}>{getFaultDisplayNames(card.actionKinds).join(', ')}</DetailRow>
       <DetailRow title={strings.protocol()}>{translate(use(loadProtocolTitles()).get(card.protocol) ?? '')}</DetailRow>
       {cardTopics.length > 0 && (
         <DetailRow title={strings.topics()}>

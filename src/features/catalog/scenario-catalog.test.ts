@@ -7,15 +7,15 @@ import { courseSchedules } from './course-plans.ts'
 import { courseTopics } from './university-course-topics.ts'
 
 test.each(scenarioIds)('%s has valid library metadata', (id) => {
-  const { minutes, needs = [], terms = [], topics = [], ...card } = scenarioCards.get(id) ?? { acts: [] }
+  const { minutes, needs = [], terms = [], topics = [], ...card } = scenarioCards.get(id) ?? { actionKinds: [] }
   expect(minutes).toBeGreaterThan(0)
   expect(terms).not.toEqual([])
   expect(topics).not.toEqual([])
   expect(topics.filter((topic) => !(topic in courseTopics))).toEqual([])
   expect(needs.filter((need) => need === id || !scenarioIds.includes(need))).toEqual([])
   // Some scenarios have no faults, only operations (`op`) or the moves of manual delivery.
-  expect(getFaultDisplayNames(card.acts).length > 0).toBe(
-    card.acts.some((kind) => !['op', 'manual', 'release'].includes(kind)),
+  expect(getFaultDisplayNames(card.actionKinds).length > 0).toBe(
+    card.actionKinds.some((kind) => !['op', 'manual', 'release'].includes(kind)),
   )
 })
 

@@ -178,7 +178,7 @@ function FailureSummary({ failure: { why, steps } }: { failure: GradingFailure }
   const cause = steps.slice(VISIBLE_STEP_COUNT).findLast(({ kind }) => kind === 'cause')
   return (
     <p className="mt-1 leading-snug">
-      {translate(why)} {cause && strings.causeAt({ time: cause.time, cause: translate(cause.what) })}
+      {translate(why)} {cause && strings.causeAt({ time: cause.time, cause: translate(cause.summary) })}
     </p>
   )
 }
@@ -194,7 +194,7 @@ function FailureSteps({ failure, onShow }: { failure: GradingFailure; onShow: Sh
     <div>
       {size !== '' && <h3 className="mt-0.5 text-14 font-semibold">{translate(size)}</h3>}
       <ol>
-        {rows.map(({ at, time, what, kind, index, line }) => (
+        {rows.map(({ at, time, summary, kind, index, line }) => (
           <li key={index} className="flex items-center gap-2">
             <button
               type="button"
@@ -204,7 +204,7 @@ function FailureSteps({ failure, onShow }: { failure: GradingFailure; onShow: Sh
               onClick={() => onShow(scenario, at)}
             >
               <span className="w-[4.6em] shrink-0 font-normal whitespace-nowrap">{time}</span>{' '}
-              {kind === 'broken' ? strings.violationHere() : translate(what)}
+              {kind === 'broken' ? strings.violationHere() : translate(summary)}
             </button>
             {line !== undefined && <GoToCodeLineButton line={line} />}
           </li>

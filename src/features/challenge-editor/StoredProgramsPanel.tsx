@@ -88,7 +88,7 @@ function CurrentProgram(props: ProgramEditingProps) {
     const content =
       file.size > 4 * untrustedInputLimits.programChars ? undefined : await file.text().catch(() => undefined)
     if (content === undefined)
-      return showToast({ text: strings.invalidFile({ name: file.name, most: untrustedInputLimits.programChars }) })
+      return showToast({ text: strings.invalidFile({ name: file.name, max: untrustedInputLimits.programChars }) })
     replaceProgramText(props, workspace, content.replaceAll(/\r\n?/g, '\n'))
   }
   const starter =

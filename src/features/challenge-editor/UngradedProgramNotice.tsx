@@ -17,7 +17,7 @@ export function UngradedProgramNotice() {
         <Button variant="outline" onClick={() => openInspector('script')}>
           {strings.editScenario()}
         </Button>
-        <Button variant="outline" onClick={() => openDrawer('many')}>
+        <Button variant="outline" onClick={() => openDrawer('batch')}>
           {strings.manyRuns()}
         </Button>
       </p>

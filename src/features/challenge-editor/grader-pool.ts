@@ -135,5 +135,5 @@ export const countPassedRuns = (results: ChallengeRunResults): number =>
 export function formatGradingSummary(results: ChallengeRunResults): string {
   const summary = strings.tally({ held: countPassedRuns(results), count: results.filter(Boolean).length })
   const count = countUndecidedGradedRuns(results)
-  return count === 0 ? summary : strings.tallyUndecided({ tally: summary, count })
+  return count === 0 ? summary : strings.tallyUndecided({ counts: summary, count })
 }

@@ -95,7 +95,7 @@ const withScenarioProgram = (scenario: Scenario, text: string): Scenario => ({
 export async function replayWithProgram({ player }: Workspace, text: string, signal: AbortSignal): Promise<Workspace> {
   if (text.length > untrustedInputLimits.programChars) {
     const line = text.slice(0, untrustedInputLimits.programChars).split('\n').length
-    throw new ProgramLoadError({ line, text: strings.tooLong({ most: untrustedInputLimits.programChars }) })
+    throw new ProgramLoadError({ line, text: strings.tooLong({ max: untrustedInputLimits.programChars }) })
   }
   const { plan } = player.run()
   const scenario = withScenarioProgram({ ...plan.scenario, script: plan.script }, text)

@@ -56,7 +56,7 @@ const renderPrompt = (kicker: string, title: string, question: string): ReactNod
 
 async function renderEssay(essay: Essay, number: number | undefined): Promise<ReactNode> {
   const content = (
-    <HydratedFigures data={await loadFigureHydrationData(essay)} labUrl={getFigureSimulatorUrl(number)}>
+    <HydratedFigures data={await loadFigureHydrationData(essay)} simulatorUrl={getFigureSimulatorUrl(number)}>
       <EssayArticle essay={essay} number={number} />
     </HydratedFigures>
   )
@@ -75,17 +75,17 @@ function renderPage(title: string, main: ReactNode, footer?: ReactNode, figures:
 
 function HydratedFigures({
   data,
-  labUrl,
+  simulatorUrl,
   children,
 }: {
   data: FigureHydrationData
-  labUrl: string
+  simulatorUrl: string
   children: ReactNode
 }) {
   const box = useRef<HTMLDivElement>(null)
   useApplyTheme()
   useEffect(() => {
-    if (box.current) return hydrateFigures(box.current, data, { labUrl, loadProtocol: loadProtocolFor })
-  }, [data, labUrl])
+    if (box.current) return hydrateFigures(box.current, data, { simulatorUrl, loadProtocol: loadProtocolFor })
+  }, [data, simulatorUrl])
   return <div ref={box}>{children}</div>
 }

@@ -103,10 +103,10 @@ function CounterexampleCard({ found, request }: { found: FaultSearchCounterexamp
     >
       <p className="font-bold">{headline}</p>
       <ol className="my-2 grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5 empty:hidden">
-        {steps.map(({ index, time, what }) => (
+        {steps.map(({ index, time, summary }) => (
           <li key={index} className="col-span-2 grid grid-cols-subgrid">
             <span className="text-end font-mono text-13 whitespace-nowrap text-muted">{time}</span>
-            <span className="min-w-0 wrap-break-word">{what}</span>
+            <span className="min-w-0 wrap-break-word">{summary}</span>
           </li>
         ))}
       </ol>

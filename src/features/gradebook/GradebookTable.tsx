@@ -144,7 +144,7 @@ function StudentRow({ row, maxPoints }: { row: GradebookRow; maxPoints: number }
 function StudentDetails({ row, maxPoints }: { row: GradebookRow; maxPoints: number }) {
   const { result, marks, notes, submission } = row
   const remarks = new Set([...marks.map(({ text }) => text), ...notes].filter((text) => text !== result?.summary))
-  const facts = [
+  const details = [
     [strings.studentIds(), submission.studentIds.join(', ')],
     [strings.typedName(), [result?.typedName, result?.typedStudentId].filter(Boolean).join(', ')],
     [strings.answer(), result?.answer],
@@ -155,7 +155,7 @@ function StudentDetails({ row, maxPoints }: { row: GradebookRow; maxPoints: numb
     <div className="grid grid-cols-1 gap-x-10 gap-y-3 ps-6 pt-2 pb-4 text-14 whitespace-pre-line laptop:grid-cols-2">
       <div>
         <dl>
-          {facts.map(([term, value]) => (
+          {details.map(([term, value]) => (
             <div key={term} className="pb-1">
               <dt className="font-semibold text-muted">{term}</dt>
               <dd>{value}</dd>

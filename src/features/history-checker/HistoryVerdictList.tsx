@@ -132,10 +132,10 @@ function formatSummary(
   differing: number,
   undecided: number,
 ): string {
-  const judged = verdicts.length
+  const checked = verdicts.length
   const count = entries.length
-  if (isChecking) return strings.checkProgress({ judged, all: count })
-  if (judged < count) return strings.checkStopped({ judged, all: count })
+  if (isChecking) return strings.checkProgress({ checked, all: count })
+  if (checked < count) return strings.checkStopped({ checked, all: count })
   const hasExpectations = entries.some(({ expected }) => isKnown(expected))
   if (hasExpectations && differing > 0) return strings.someNotAsExpected({ count, differing })
   return hasExpectations && undecided === 0 ? strings.allAsExpected({ count }) : strings.historyCount({ count })

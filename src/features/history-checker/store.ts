@@ -76,7 +76,7 @@ export async function openHistoryFiles(
   const file = joinFileNames(inputs)
   const size = inputs.reduce((sum, input) => sum + input.size, 0)
   const maxBytes = untrustedInputLimits.logFileBytes
-  if (size > maxBytes) return onError(strings.tooLarge({ file, size: Math.ceil(size / MiB), most: maxBytes / MiB }))
+  if (size > maxBytes) return onError(strings.tooLarge({ file, size: Math.ceil(size / MiB), max: maxBytes / MiB }))
   useUiStore.setState({ drawer: null, menu: null, notice: null })
   const next = createCheckWorker()
   try {

@@ -34,7 +34,7 @@ export const strings = defineStrings('check', {
     'You can open a history (Jepsen log, EDN or JSON), a log with vector clocks (ShiViz), a Markdown essay, a challenge, submissions from Moodle or Canvas, or a file saved from Faultline. The file is not uploaded.',
   reading: 'Reading {file}…',
   tooLarge:
-    '{file} is {size} MiB, but the limit is {most} MiB. Convert it to JSON Lines with one history per line, then check it on the command line: npm run -s check -- FILE',
+    '{file} is {size} MiB, but the limit is {max} MiB. Convert it to JSON Lines with one history per line, then check it on the command line: npm run -s check -- FILE',
   checkAborted:
     'The check of {file} failed. The browser may have run out of memory. Try the command line: npm run -s check -- FILE',
   unreadable:
@@ -53,8 +53,8 @@ export const strings = defineStrings('check', {
   // History list
   histories: 'Histories',
   stop: 'Stop',
-  checkProgress: 'Checked {judged} of {all} histories…',
-  checkStopped: 'Stopped after {judged} of {all} histories',
+  checkProgress: 'Checked {checked} of {all} histories…',
+  checkStopped: 'Stopped after {checked} of {all} histories',
   historyCount: { one: '{count} history', other: '{count} histories' },
   allAsExpected: {
     one: '{count} history checked, with the expected result',

@@ -146,7 +146,7 @@ function describeStatus(status: GoalAttemptStatus, task: GoalWithScenario | unde
   const { state, reason, isUntouched } = status
   const par = task && getSolutionFaultCount(task)
   if (state === 'reached') return describeGoalReached(status.changeCount.faults, par)
-  if (state === 'tooMuch') return strings.notAllowed({ why: reason })
+  if (state === 'disallowed') return strings.notAllowed({ why: reason })
   if (state === 'open' || isUntouched) return describeChanges(status, task?.reached, par)
   return strings.missed({ why: reason })
 }

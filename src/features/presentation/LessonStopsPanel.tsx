@@ -67,7 +67,7 @@ function ShareDemo() {
       <p className="mb-2 text-14 text-muted">{strings.opensAtBeginning()}</p>
       {result && 'link' in result && <ShareLinkBox link={result.link} title={translate(run.plan.scenario.title)} />}
       {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
-      {bytes > MAX_QR_URL_BYTES && <p className="mt-2 text-14">{tooLong({ bytes, most: MAX_QR_URL_BYTES })}</p>}
+      {bytes > MAX_QR_URL_BYTES && <p className="mt-2 text-14">{tooLong({ bytes, max: MAX_QR_URL_BYTES })}</p>}
       <div className="mt-3 flex flex-col items-start gap-2">
         <Button
           variant="outline"

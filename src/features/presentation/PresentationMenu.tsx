@@ -47,7 +47,7 @@ const appEntries: readonly MenuEntry[] = [
   { title: strings.stopsAndDemo, needsRun: true, action: 'stops' },
   { title: strings.library, action: () => navigate('/course/') },
   { title: strings.share, needsRun: true, action: 'share' },
-  { title: strings.manyRuns, needsRun: true, action: 'many' },
+  { title: strings.manyRuns, needsRun: true, action: 'batch' },
   { title: strings.saved, needsRun: true, action: 'saved' },
   { title: strings.runs, needsRun: true, key: 'R', action: 'runs' },
   {

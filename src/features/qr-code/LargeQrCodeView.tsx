@@ -63,7 +63,7 @@ export function LargeQrCodeView({
 function describeProblem(result: ShareLinkResult, url: string): string {
   if ('problem' in result) return result.problem
   if (!isReachableFromPhones) return strings.localOnly()
-  return strings.tooLong({ over: utf8ByteLength(url) - MAX_QR_URL_BYTES, most: MAX_QR_URL_BYTES })
+  return strings.tooLong({ over: utf8ByteLength(url) - MAX_QR_URL_BYTES, max: MAX_QR_URL_BYTES })
 }
 
 interface QrErrorProps {

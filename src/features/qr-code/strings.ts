@@ -14,7 +14,7 @@ export const strings = defineStrings('qr', {
   showLecture: 'Show the whole lecture',
   showMoment: 'Show this moment',
   tooLong:
-    'The link is {over} bytes too long for a QR code that can be scanned from the back of the room. The limit is {most} bytes.',
+    'The link is {over} bytes too long for a QR code that can be scanned from the back of the room. The limit is {max} bytes.',
   localOnly:
     'Phones cannot open this page because it is only available on this computer. To show a QR code, open Faultline from a web address.',
   iframeWarning: 'This page is embedded in another page, so test the QR code with your own phone first.',

@@ -70,7 +70,7 @@ function AutosaveList() {
   if (autosaves.length === 0) return null
   return (
     <TitledSection title={strings.autosaves()}>
-      <p className="mb-2 text-14 text-muted">{strings.autosavesHint({ most: MAX_AUTOSAVES })}</p>
+      <p className="mb-2 text-14 text-muted">{strings.autosavesHint({ max: MAX_AUTOSAVES })}</p>
       <ul>
         {autosaves.map((slot) => (
           <AutosaveRow key={slot.id} slot={slot} />

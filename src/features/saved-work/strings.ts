@@ -16,7 +16,7 @@ export const strings = defineStrings('saved', {
   nothingNamed: 'Nothing saved yet.',
   autosaves: 'Autosaves',
   autosavesHint:
-    'Your work is autosaved when you close a tab or open something else. The {most} most recent autosaves are kept.',
+    'Your work is autosaved when you close a tab or open something else. The {max} most recent autosaves are kept.',
   runs: { one: '{count} run', other: '{count} runs' },
   summary: '{runs} · {ago}',
   open: 'Open',

@@ -179,7 +179,7 @@ function formatSummary(spec: WorkloadOpSpec, plan: RunPlan): string {
 
 function describeRequest(spec: WorkloadOpSpec, plan: RunPlan): string {
   const { label = spec.op, serverArgument } = plan.protocol.operations.find(({ op }) => op === spec.op) ?? {}
-  const who = getNodeName(plan, spec.client ?? spec.node ?? '')
+  const sender = getNodeName(plan, spec.client ?? spec.node ?? '')
   const what =
     serverArgument && serverArgument.in !== 'pair'
       ? formatRequest(spec, plan)
@@ -188,11 +188,11 @@ function describeRequest(spec: WorkloadOpSpec, plan: RunPlan): string {
         : strings.operationOnKey({ operation: translate(label), key: formatServerIdOrPair(spec.key, plan) })
   switch (getRequestArrivalPattern(spec)) {
     case 'once':
-      return strings.requestOnce({ who, what, at: spec.atMs ?? 0 })
+      return strings.requestOnce({ who: sender, what, at: spec.atMs ?? 0 })
     case 'every':
-      return strings.requestEvery({ who, what, every: spec.every ?? 0 })
+      return strings.requestEvery({ who: sender, what, every: spec.every ?? 0 })
     case 'poisson':
-      return strings.requestPoisson({ who, what, rate: spec.poissonPerSecond ?? 0 })
+      return strings.requestPoisson({ who: sender, what, rate: spec.poissonPerSecond ?? 0 })
   }
 }
 

@@ -177,7 +177,7 @@ function getFocusCenter(): { readonly x: number; readonly y: number } {
 function setLoopPoint(player: Player, edge: PlaybackLoopEdge): void {
   setLoopEdgeAtPlayhead(player, edge)
   if (player.getState().loop)
-    useUiStore.getState().showToast({ text: strings.loopSet({ stretch: formatPlaybackLoop(player) }) })
+    useUiStore.getState().showToast({ text: strings.loopSet({ interval: formatPlaybackLoop(player) }) })
 }
 
 /** Steps to the next or previous event of the focused or selected node. */

@@ -74,7 +74,7 @@ export const strings = defineStrings('keys', {
   untilLeader: 'run until there is a new leader',
   untilQuiet: 'run until the cluster is idle',
   loop: 'set the start or end of the loop',
-  loopSet: 'Loop: {stretch}.',
+  loopSet: 'Loop: {interval}.',
   loopCleared: 'Loop cleared.',
   clearLoop: 'clear the playback loop',
   runs: 'show all runs',

@@ -61,12 +61,12 @@ function findMessage(
   id: MessageId,
 ): { readonly message: Message; readonly status: MessageStatus } | undefined {
   const world = timeline.worldAt(moment)
-  const flight = world.inFlight.find(({ messageId }) => isSameMessageId(messageId, id))
-  if (flight) {
-    const isCut = flight.isBlocked ?? isLinkBlocked(id.from, id.to, world)
+  const inFlight = world.inFlight.find(({ messageId }) => isSameMessageId(messageId, id))
+  if (inFlight) {
+    const isCut = inFlight.isBlocked ?? isLinkBlocked(id.from, id.to, world)
     return {
-      message: flight.message,
-      status: flight.heldAt === undefined ? (isCut ? 'onCutLink' : 'inFlight') : (flight.waitsFor ?? 'held'),
+      message: inFlight.message,
+      status: inFlight.heldAt === undefined ? (isCut ? 'onCutLink' : 'inFlight') : (inFlight.waitsFor ?? 'held'),
     }
   }
   for (let index = timeline.traceCount(moment) - 1; index >= 0; index--) {

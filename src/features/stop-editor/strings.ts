@@ -84,9 +84,9 @@ export const strings = defineStrings('demo', {
   opensAtBeginning:
     'The link, QR code and file all open at the start of the run. After the last pause point and the last event, playback fast-forwards to the end.',
   tooLongForCode:
-    'The link is too long ({bytes} bytes; the limit is {most}), so its QR code would be too dense to scan from a distance. Share the link instead.',
+    'The link is too long ({bytes} bytes; the limit is {max}), so its QR code would be too dense to scan from a distance. Share the link instead.',
   tooLongWithStops:
-    'The link is too long for a QR code that can be scanned from the back of the room ({bytes} bytes; the limit is {most}). Share the link instead, or show a QR code for the run without its pause points.',
+    'The link is too long for a QR code that can be scanned from the back of the room ({bytes} bytes; the limit is {max}). Share the link instead, or show a QR code for the run without its pause points.',
   showCode: 'Show QR code',
   saveFile: 'Save as scenario file',
   present: 'Present with speaker view',

@@ -67,14 +67,14 @@ async function loadRuns(
   try {
     const { runs, clockEntries, runCount } = await parseInWorker(source, name, timeoutMs)
     if (runCount !== undefined)
-      return fail(strings.tooManyRuns({ file: name, many: runCount, most: untrustedInputLimits.shortListItems }))
+      return fail(strings.tooManyRuns({ file: name, count: runCount, max: untrustedInputLimits.shortListItems }))
     return clockEntries === undefined
       ? runs
       : fail(
           strings.tooManyClockEntries({
             file: name,
             counts: clockEntries,
-            most: untrustedInputLimits.vectorClockEntries,
+            max: untrustedInputLimits.vectorClockEntries,
           }),
         )
   } catch (error) {
@@ -92,9 +92,9 @@ async function loadRuns(
 function describeConflict(conflict: ImpossibleVectorClockPair, { name, files }: OpenedShivizTrace): string {
   const locate = ({ host, line, file }: ShivizEvent): string => {
     const fileName = files?.[file ?? -1]
-    const place =
+    const position =
       fileName === undefined ? strings.line({ number: line }) : strings.lineOf({ file: fileName, number: line })
-    return strings.eventAt({ host, place })
+    return strings.eventAt({ host, place: position })
   }
   const events = { file: name, event: locate(conflict.event), cause: locate(conflict.cause) }
   return conflict.kind === 'cycle'

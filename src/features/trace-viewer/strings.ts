@@ -25,9 +25,9 @@ export const strings = defineStrings('trace', {
   reading: 'Reading {file}…',
   patternTooSlow:
     'The regular expression on the first line of {file} timed out after {seconds} seconds. Try a simpler one.',
-  tooManyRuns: '{file} contains {many} runs, but the limit is {most}. Put the run you want to view in a separate file.',
+  tooManyRuns: '{file} contains {count} runs, but the limit is {max}. Put the run you want to view in a separate file.',
   tooManyClockEntries:
-    '{file} has {counts} vector clock entries, but the limit is {most}. Reduce the number of hosts or events.',
+    '{file} has {counts} vector clock entries, but the limit is {max}. Reduce the number of hosts or events.',
   search: 'Find events',
   found: { one: '{count} event', other: '{count} events' },
   firstOf: 'First {shown} of {count} events',

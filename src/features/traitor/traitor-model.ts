@@ -50,9 +50,9 @@ export const fitValuesToMessageForm = (
 ): ForgedMessageFields =>
   Object.fromEntries(
     fields.map(({ name, choices, isOpen }) => {
-      const given = parts[name]
-      const isAccepted = given !== undefined && (isOpen || choices.some(({ value }) => value === given))
-      return [name, isAccepted ? given : (choices[0]?.value ?? '')]
+      const chosen = parts[name]
+      const isAccepted = chosen !== undefined && (isOpen || choices.some(({ value }) => value === chosen))
+      return [name, isAccepted ? chosen : (choices[0]?.value ?? '')]
     }),
   )
 

@@ -28,7 +28,7 @@ export const formatMeasuredValue = (measured: CensoredNumber | null): string =>
 
 export function formatPublishedValue({ value, bound }: PublishedValue): string {
   const number = formatAsPrinted(value)
-  return bound === undefined ? number : bound === 'most' ? strings.atMost({ number }) : strings.atLeast({ number })
+  return bound === undefined ? number : bound === 'upper' ? strings.atMost({ number }) : strings.atLeast({ number })
 }
 
 export const formatTolerance = (published: PublishedValue): string =>

@@ -13,11 +13,11 @@ import type { RunDiagramEvents, RunStretch } from './run-excerpt-to-case.ts'
 import { strings } from './strings.ts'
 import { setWorksheetText, useWorksheet } from './worksheet-store.ts'
 
-const useStretch = create<{ run: RunDiagramEvents; stretch: RunStretch; text: string } | undefined>()(() => undefined)
+const useExcerpt = create<{ run: RunDiagramEvents; stretch: RunStretch; text: string } | undefined>()(() => undefined)
 
-function showStretch(run: RunDiagramEvents, stretch: RunStretch, cause: 'open' | 'slider'): void {
-  const text = printRunStretch(run, stretch)
-  useStretch.setState({ run, stretch, text })
+function showExcerpt(run: RunDiagramEvents, excerpt: RunStretch, cause: 'open' | 'slider'): void {
+  const text = printRunStretch(run, excerpt)
+  useExcerpt.setState({ run, stretch: excerpt, text })
   setWorksheetText(text, cause)
 }
 
@@ -25,17 +25,17 @@ function showStretch(run: RunDiagramEvents, stretch: RunStretch, cause: 'open' |
 export function openRunStretchInWorksheet(player: Player): void {
   const { timeline, plan } = player.run()
   const run = getRunDiagramEvents(plan, timeline.trace.slice(0, timeline.traceCount(getFurthestPlayedMoment(player))))
-  if (run.actions.length > 0) showStretch(run, getDefaultRunStretch(run, player.getState().at), 'open')
+  if (run.actions.length > 0) showExcerpt(run, getDefaultRunStretch(run, player.getState().at), 'open')
   else useUiStore.getState().setNotice({ text: strings.emptyRun(), actions: [] })
 }
 
 /** Sliders that choose the stretch of a run. They disappear once the user edits the case. */
 export function RunExcerptControls() {
-  const opened = useStretch()
+  const opened = useExcerpt()
   const text = useWorksheet((state) => state.text)
   if (opened?.text !== text) return null
-  const { run, stretch } = opened
-  const time = formatTime(run.actions[stretch.first]?.at ?? 0, run.plan)
+  const { run, stretch: excerpt } = opened
+  const time = formatTime(run.actions[excerpt.first]?.at ?? 0, run.plan)
   const sliders = [
     ['first', strings.stretchStart({ time }), time, 0, run.actions.length - 1],
     ['length', strings.stretchLength(), undefined, 1, Math.min(MAX_RUN_STRETCH_EVENTS, run.actions.length)],
@@ -49,9 +49,9 @@ export function RunExcerptControls() {
             type="range"
             className="h-11 min-w-0 flex-1 accent-ink"
             {...{ min, max }}
-            value={stretch[field]}
+            value={excerpt[field]}
             aria-valuetext={valueText}
-            onChange={({ target }) => showStretch(run, { ...stretch, [field]: target.valueAsNumber }, 'slider')}
+            onChange={({ target }) => showExcerpt(run, { ...excerpt, [field]: target.valueAsNumber }, 'slider')}
           />
         </label>
       ))}

@@ -115,19 +115,19 @@ interface Point {
 }
 
 function takeActions({ actions }: RunDiagramEvents, { first, length }: RunStretch): RunDiagramEvent[] {
-  let room = MAX_MESSAGES
+  let remaining = MAX_MESSAGES
   return actions.slice(first, first + Math.min(length, MAX_RUN_STRETCH_EVENTS)).flatMap((action) => {
-    if (room <= 0) return []
-    const sends = action.sends.slice(0, room)
-    room -= sends.length || 1
+    if (remaining <= 0) return []
+    const sends = action.sends.slice(0, remaining)
+    remaining -= sends.length || 1
     return { ...action, sends }
   })
 }
 
 /** Prints a stretch as a space-time case. Each message is followed to its receiver, even after the last send. */
-export function printRunStretch(run: RunDiagramEvents, stretch: RunStretch): string {
+export function printRunStretch(run: RunDiagramEvents, excerpt: RunStretch): string {
   const { plan, ends } = run
-  const actions = takeActions(run, stretch)
+  const actions = takeActions(run, excerpt)
   const getName = (node: NodeId) => getNodeName(plan, node)
   const getLabel = ({ message }: Send) => formatMessageLabel(plan.protocol, message, getName)
   const getDeliveries = ({ sends }: RunDiagramEvent) =>
@@ -169,18 +169,20 @@ export function printRunStretch(run: RunDiagramEvents, stretch: RunStretch): str
     if (!send) return []
     const arrows = getDeliveries(action).map(({ id }) => `${names.get(action.id)} -> ${names.get(id)}`)
     const count = (kind?: 'gone') => action.sends.filter(({ id }) => ends.get(id)?.kind === kind).length
-    const fates = (
+    const outcomes = (
       [
         [count('gone'), 'lost'],
         [count(), 'in flight'],
       ] as const
-    ).flatMap(([number, fate]) => (number === 0 ? [] : action.sends.length > 1 ? ` (${number} ${fate})` : ` (${fate})`))
+    ).flatMap(([number, outcome]) =>
+      number === 0 ? [] : action.sends.length > 1 ? ` (${number} ${outcome})` : ` (${outcome})`,
+    )
     const label = getLabel(send)
-    if (arrows.length === 0) return [`${toComment(`${names.get(action.id)}: ${label}`, 48)}${fates.join('')}`]
+    if (arrows.length === 0) return [`${toComment(`${names.get(action.id)}: ${label}`, 48)}${outcomes.join('')}`]
     const [first, ...others] = arrows
     const line = [`${first} ${shortenLabel(label)}`, ...others].join(', ')
-    if (label === shortenLabel(label) && fates.length === 0) return [line]
-    return [`${line} ${toComment(label, 32)}${fates.join('')}`]
+    if (label === shortenLabel(label) && outcomes.length === 0) return [line]
+    return [`${line} ${toComment(label, 32)}${outcomes.join('')}`]
   }
   const rank = (node: NodeId) => plan.nodes.findIndex(({ id }) => id === node) + 1 || plan.nodes.length + 1
   const rows = [...groupBy(items, ({ node }) => node)]

@@ -54,7 +54,7 @@ export function explainFailingRun(meter: ProgramWorkMeter, run: ChallengeRun, sh
   const report = minimal ?? attempt(RERUN_WORK_LIMIT, () => buildFailureReport(protocol, run))
   const headline = report?.headline ?? strings.violates({ title: translate(run.violation?.title ?? '') })
   const lines = minimal?.size
-    ? [`${headline} ${minimal.size}`, ...minimal.steps.map(({ time, what }) => `  ${time}  ${what}`)]
+    ? [`${headline} ${minimal.size}`, ...minimal.steps.map(({ time, summary }) => `  ${time}  ${summary}`)]
     : [`${headline} ${report?.why ?? ''}`.trim()]
   return { headline, text: lines.join('\n'), ...createProgramLink(meter, report?.scenario ?? run.scenario) }
 }

@@ -74,7 +74,7 @@ export const isLivenessGuarantee = (id: CodingChallenge['guarantees'][number]): 
  */
 function toIsolatedChallenge(challenge: CodingChallenge): CodingChallenge {
   const { finalCase, quorum, requests, guarantees } = challenge
-  const faultFree = quorum === 'first' ? 'allAgree' : requests === 'nothing' ? 'busy' : 'everybodyAsked'
+  const faultFree = quorum === 'primary' ? 'allAgree' : requests === 'nothing' ? 'busy' : 'everybodyAsked'
   return {
     ...challenge,
     finalCase: groupsByTestCase[finalCase] ? faultFree : finalCase,

@@ -168,8 +168,8 @@ export function buildGradebook(
     if (row.record === undefined) mark('unmatched', strings.unmatched())
     if (row.isLate) mark('late', strings.late())
     if (row.problems.length > 0 && result?.status !== 'unreadable') mark('skipped-file', row.problems.join(' '))
-    const twins = result?.fingerprint === undefined ? [] : (byFingerprint.get(result.fingerprint) ?? [])
-    if (twins.length > 1) mark('identical', strings.identical({ names: listNames(twins, row) }))
+    const duplicates = result?.fingerprint === undefined ? [] : (byFingerprint.get(result.fingerprint) ?? [])
+    if (duplicates.length > 1) mark('identical', strings.identical({ names: listNames(duplicates, row) }))
     const typedName = normalizeStudentName(result?.typedName ?? '') === '' ? undefined : result?.typedName
     const namesakes = typedName === undefined ? undefined : byName.get(normalizeStudentName(typedName))
     const isOtherName = namesakes !== undefined && !namesakes.includes(row)

@@ -172,11 +172,11 @@ export function linksToClassSubmissions(links: readonly string[]): ClassSubmissi
 export function readClassSubmissions(files: readonly UploadedLmsFile[]): ClassSubmissions {
   const { tables, works: allWorks } = collectFilesByStudent(files)
   const works = keepLatest(allWorks)
-  const given = tables.findLast(({ table }) => table.format !== 'roster') ?? tables.at(-1)
-  if (!given) return listWithoutTable(works)
+  const preferred = tables.findLast(({ table }) => table.format !== 'roster') ?? tables.at(-1)
+  if (!preferred) return listWithoutTable(works)
 
-  const match = createMatcher(given)
-  const worksByStudent = new Map(given.students.map((student) => [student, [] as CollectedStudentFiles[]]))
+  const match = createMatcher(preferred)
+  const worksByStudent = new Map(preferred.students.map((student) => [student, [] as CollectedStudentFiles[]]))
   const namesakes = new Set<LmsTableStudent>()
   const unmatched: CollectedStudentFiles[] = []
   const sameName = groupBy(
@@ -198,23 +198,23 @@ export function readClassSubmissions(files: readonly UploadedLmsFile[]): ClassSu
     }
   }
 
-  const lacksSubmissions = !given.hasTextColumn && unmatched.length === works.length
+  const lacksSubmissions = !preferred.hasTextColumn && unmatched.length === works.length
   const explainAbsence = (student: LmsTableStudent): string | undefined => {
     if (namesakes.has(student)) return strings.sameName()
     return (student.hasSubmitted ?? lacksSubmissions) ? strings.submissionNotAdded() : undefined
   }
-  const name = given.table.fileName ?? ''
+  const name = preferred.table.fileName ?? ''
   return {
-    table: given.table,
+    table: preferred.table,
     rows: [
-      ...given.students.map((student) =>
+      ...preferred.students.map((student) =>
         createRow(student, worksByStudent.get(student) ?? [], explainAbsence(student)),
       ),
       ...unmatched.map(toUnmatchedRow),
     ],
     notices: [
       ...tables
-        .filter((other) => other !== given)
+        .filter((other) => other !== preferred)
         .map(({ table }) => strings.tableNotUsed({ name: table.fileName ?? '', used: name })),
       ...(lacksSubmissions && works.length === 0 ? [strings.tableAlone({ name })] : []),
       ...(unmatched.length > 0 ? [strings.unmatchedSubmissions({ count: unmatched.length, name })] : []),

@@ -126,7 +126,7 @@ const acceptedChallenges = fc
 
 /** Returns a built-in solution that handles the challenge's requests. It need not pass. */
 function findSimilarSolution({ requests, quorum, guarantees }: CodingChallenge): string {
-  const writeNumber = guarantees.includes('one-leader-per-term') ? 11 : quorum === 'first' ? 9 : 7
+  const writeNumber = guarantees.includes('one-leader-per-term') ? 11 : quorum === 'primary' ? 9 : 7
   const numbers = { echo: 1, generate: 3, broadcast: 5, add: 6, nothing: 8, write: writeNumber, append: 12 }
   return solutions[numbers[requests] - 1] as string
 }

@@ -41,7 +41,7 @@ const checkerFactories: Readonly<
   'one-leader-per-term': ({ suite }) => findInvariantChecker(suite, 'one-leader-per-term') ?? missingRoleAndTerm,
   // With a fixed leader, the task does not ask for a commit count.
   'sure-entries-agree': (context, { quorum }) =>
-    quorum === 'first' && !getDataCheckabilityReducer(context.suite.protocol)?.hasCommitCount
+    quorum === 'primary' && !getDataCheckabilityReducer(context.suite.protocol)?.hasCommitCount
       ? undefined
       : optionalCheckers['sure-entries-agree'](context),
 }

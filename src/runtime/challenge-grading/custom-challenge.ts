@@ -22,7 +22,7 @@ const faultIds = {
   delay: 'slowLink',
   'clock-skew': 'skew',
 } as const
-const quorumIds = { all: 'all', majority: 'most', primary: 'first' } as const
+const quorums = ['all', 'majority', 'primary'] as const
 const requestIds = {
   echo: 'echo',
   generate: 'generate',
@@ -117,7 +117,7 @@ const fileSchema = objectSchema({
     {},
   ),
   checks: v.optional(boundedListSchema(nameSchema(checkIds))),
-  quorum: v.optional(nameSchema(quorumIds)),
+  quorum: v.optional(v.picklist(quorums, `one of ${quorums.join(', ')}`)),
   gracePeriodMs: v.optional(integerRangeSchema(0, 5000), 3000),
   clientTimeoutMs: v.optional(integerRangeSchema(400, 2000), 700),
   clientRetries: v.optional(integerRangeSchema(0, 2), 0),
@@ -223,7 +223,7 @@ export function parseCustomChallenge(json: unknown): CodingChallenge {
     requests: requestIds[file.requests],
     faults: namesOf(faultIds).flatMap((name) => (file.faults.includes(name) ? faultIds[name] : [])),
     guarantees: namesOf(checkIds).flatMap((name) => (file.checks.includes(name) ? checkIds[name] : [])),
-    quorum: quorumIds[file.quorum],
+    quorum: file.quorum,
   }
   return {
     ...setup,
@@ -261,7 +261,7 @@ export const toChallengeFileJson = (challenge: CodingChallenge): Readonly<Record
   faults: toNames(faultIds, getInjectedFaults(challenge)),
   network: challenge.links,
   checks: toNames(checkIds, challenge.guarantees),
-  quorum: toNames(quorumIds, [challenge.quorum])[0],
+  quorum: challenge.quorum,
   gracePeriodMs: challenge.gracePeriodMs,
   ...challenge.knobs,
   starter: toLines(challenge.starter),

@@ -61,7 +61,7 @@ export class GradingClusterDriver {
 
   /** Returns the server in `among` that a client should contact: the primary, the leader, or a random one. */
   pickTarget(among = this.ids): NodeId {
-    if (this.challenge.quorum === 'first') return this.ids[0] as NodeId
+    if (this.challenge.quorum === 'primary') return this.ids[0] as NodeId
     return this.leader(among) ?? this.nextRng().pick('server', among)
   }
 

@@ -18,16 +18,16 @@ async function getGoalState(id: string, script: readonly Intervention[]): Promis
 
 test('D11: delaying the payment reaches the goal, but dropping it does not', async () => {
   const request = { from: 'c1', to: 'n1', type: 'request', nth: 1 } as const
-  expect(await getGoalState('D11', [{ atMs: 900, do: 'drop', ...request }])).toBe('tooMuch')
+  expect(await getGoalState('D11', [{ atMs: 900, do: 'drop', ...request }])).toBe('disallowed')
   expect(await getGoalState('D11', [{ atMs: 900, do: 'hold', ...request, forMs: 1500 }])).toBe('reached')
 })
 
 test('E6: removing the partition does not reach the goal', async () => {
-  expect(await getGoalState('E6', [])).toBe('tooMuch')
+  expect(await getGoalState('E6', [])).toBe('disallowed')
 })
 
 test('C8: saving the photo with an extra fault does not reach the goal', async () => {
   const { script } = await loadScenario('C8')
-  expect(await getGoalState('C8', [{ atMs: 10, do: 'crash', node: 'n1' }, ...script])).toBe('tooMuch')
+  expect(await getGoalState('C8', [{ atMs: 10, do: 'crash', node: 'n1' }, ...script])).toBe('disallowed')
   expect(await getGoalState('C8', script)).toBe('missed')
 })

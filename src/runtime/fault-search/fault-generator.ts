@@ -63,18 +63,18 @@ function randomTarget(
   const nodes = [...servers, ...clients]
   if (nodes.length < 2) return undefined
   const { atMs: anchorMs, node: anchorNode, message } = pickRandomFaultAnchor(baseline, rng)
-  const stretch = rng.chance('stretched', 0.3) ? Math.max(1, scenario.endMs / TYPICAL_RUN_MS) : 1
+  const timeScale = rng.chance('stretched', 0.3) ? Math.max(1, scenario.endMs / TYPICAL_RUN_MS) : 1
   // Link and message faults must already be active when the message is sent.
   const hitsMessages = ['link', 'message'].includes(getInterventionTraits(kind).target)
   const startMs = hitsMessages
     ? Math.floor(anchorMs)
-    : Math.ceil(anchorMs + rng.pick('soon', START_DELAYS_MS) * stretch)
+    : Math.ceil(anchorMs + rng.pick('soon', START_DELAYS_MS) * timeScale)
   const atMs = Math.max(0, Math.min(startMs, Math.floor(scenario.endMs) - 2))
   const usesTimeout = timeoutsMs.length > 0 && rng.chance('own', 0.35)
   const holdMs = Math.ceil(
     usesTimeout
       ? rng.pick('span', timeoutsMs) * rng.pick('times', [0.9, 1.1, 1.5, 2])
-      : rng.pick('long', DURATIONS_MS) * stretch,
+      : rng.pick('long', DURATIONS_MS) * timeScale,
   )
   const near = [anchorNode, message?.to].filter((id): id is string => id !== undefined && servers.includes(id))
   const server = rng.pick('server', near.length > 0 && rng.chance('near', 0.75) ? near : servers)

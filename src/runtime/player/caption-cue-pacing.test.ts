@@ -8,12 +8,12 @@ import { captionCueAt, getPlaybackStepUs } from './caption-cue-pacing.ts'
 const { plan } = Run.create(scenario, protocol)
 
 /** Returns each caption with the real time in ms at which it appears. */
-function captionTimes(runPlan: typeof plan): readonly (readonly [ms: number, say: string])[] {
+function captionTimes(runPlan: typeof plan): readonly (readonly [ms: number, caption: string])[] {
   const times: [number, string][] = []
   let at = 0
   for (let ms = 0; at < runPlan.endsAt && ms < 60_000; ms += 20) {
-    const say = captionCueAt(runPlan, Math.floor(at))?.text
-    if (say !== undefined && say !== times.at(-1)?.[1]) times.push([ms, say])
+    const caption = captionCueAt(runPlan, Math.floor(at))?.text
+    if (caption !== undefined && caption !== times.at(-1)?.[1]) times.push([ms, caption])
     at += getPlaybackStepUs(runPlan, at, 20)
   }
   return times
@@ -22,7 +22,7 @@ function captionTimes(runPlan: typeof plan): readonly (readonly [ms: number, say
 describe('a run with captions', () => {
   test('shows every caption for at least 1.5 s', () => {
     const times = captionTimes(plan)
-    expect(times.map(([, say]) => say)).toEqual(scenario.beats?.map(({ say }) => say))
+    expect(times.map(([, caption]) => caption)).toEqual(scenario.beats?.map(({ say: caption }) => caption))
     const durations = times.slice(1).map(([ms], i) => ms - (times[i]?.[0] ?? 0))
     expect(Math.min(...durations)).toBeGreaterThanOrEqual(1500)
   })

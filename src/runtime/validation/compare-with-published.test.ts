@@ -27,20 +27,20 @@ test.each<[PublishedValue, boolean]>([
   [{ value: 10, tolerance: [2, 12] }, true],
   [{ value: 1.5, tolerance: 0.5 }, false],
   [{ value: 0, tolerance: 0.08 }, false],
-  [{ value: 10, tolerance: 0, bound: 'least' }, false],
+  [{ value: 10, tolerance: 0, bound: 'lower' }, false],
 ])('hasWideTolerance(%j) is %s', (published, isWide) => {
   expect(hasWideTolerance(published)).toBe(isWide)
 })
 
 test('a one-sided bound matches any value on its side', () => {
-  expect([1, 99].map((actual) => compareValues([actual], 'mean', { ...ten, bound: 'most' })[1])).toEqual([true, false])
-  expect([1, 99].map((actual) => compareValues([actual], 'mean', { ...ten, bound: 'least' })[1])).toEqual([false, true])
+  expect([1, 99].map((actual) => compareValues([actual], 'mean', { ...ten, bound: 'upper' })[1])).toEqual([true, false])
+  expect([1, 99].map((actual) => compareValues([actual], 'mean', { ...ten, bound: 'lower' })[1])).toEqual([false, true])
 })
 
 test('a censored value gives a verdict only if no larger value could change it', () => {
   expect(compareValues([{ atLeast: 10 }], 'mean', ten)).toEqual([{ atLeast: 10 }, null])
   expect(compareValues([{ atLeast: 12 }], 'mean', ten)[1]).toBe(false)
-  expect(compareValues([{ atLeast: 12 }], 'mean', { ...ten, bound: 'least' })[1]).toBe(true)
+  expect(compareValues([{ atLeast: 12 }], 'mean', { ...ten, bound: 'lower' })[1]).toBe(true)
   expect(compareValues([1, { atLeast: 3 }], { within: [0, 2] }, ten)[0]).toBe(0.5)
   expect(compareValues([1, { atLeast: 3 }], { within: [0, 4] }, ten)[0]).toEqual({ atLeast: 0.5 })
 })

@@ -53,7 +53,7 @@ export const isStudyResultExpected = ({ isMatch, published }: PublishedValueComp
 
 export function getPublishedValueBounds({ value, tolerance, bound }: PublishedValue): readonly [number, number] {
   if (typeof tolerance !== 'number') return tolerance
-  return [bound === 'most' ? -Infinity : value - tolerance, bound === 'least' ? Infinity : value + tolerance]
+  return [bound === 'upper' ? -Infinity : value - tolerance, bound === 'lower' ? Infinity : value + tolerance]
 }
 
 /** Returns true if the tolerance to each side exceeds a third of the value. False for one-sided bounds and for 0. */

@@ -78,8 +78,8 @@ export interface PublishedValue {
   readonly tolerance: number | readonly [number, number]
   /** How this value was obtained, if the study's general description does not cover it. */
   readonly note?: string
-  /** Set if the source gives only an upper (`most`) or lower (`least`) bound. */
-  readonly bound?: 'most' | 'least'
+  /** Set if the source gives only an upper or lower bound. */
+  readonly bound?: 'upper' | 'lower'
   /** Set if our result is known to lie outside the tolerance. A test checks that it does. */
   readonly discrepancy?: KnownPaperDiscrepancy
 }

@@ -39,8 +39,8 @@ export function replacePrerenderedPage(): void {
   for (const replay of replays) replay()
 }
 
-/** Returns a function that applies `act` to the app's control with the same label as a control of the prerendered page. */
-function createCounterpartAction(control: Element, prerender: Element, act: (control: HTMLElement) => void) {
+/** Returns a function that applies `action` to the app's control with the same label as a control of the prerendered page. */
+function createCounterpartAction(control: Element, prerender: Element, action: (control: HTMLElement) => void) {
   const getLabel = (element: Element) => element.getAttribute('aria-label') ?? element.textContent
   const label = getLabel(control)
   const findAll = (parent: Element) =>
@@ -50,6 +50,6 @@ function createCounterpartAction(control: Element, prerender: Element, act: (con
   const index = findAll(prerender).findIndex((other) => other === control)
   return () => {
     const counterpart = index < 0 ? undefined : findAll(document.body)[index]
-    if (counterpart) act(counterpart)
+    if (counterpart) action(counterpart)
   }
 }

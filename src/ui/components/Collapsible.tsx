@@ -24,10 +24,10 @@ export function Collapsible({ id, title, children }: CollapsibleProps) {
 
 type CollapsibleId =
   | 'entries'
-  | 'promises'
-  | 'flights'
-  | 'measures'
-  | 'story'
+  | 'guarantees'
+  | 'inFlight'
+  | 'metrics'
+  | 'recentEvents'
   | 'memory'
   | 'everyNode'
   | 'stops'

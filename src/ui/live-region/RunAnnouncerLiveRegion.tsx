@@ -113,8 +113,8 @@ export function describeViolationChanges(
     all.filter((verdict) => !list.some(({ check }) => check === verdict.check))
   const describeGone = isRewind ? strings.notYetBroken : strings.noLongerBroken
   return [
-    ...missingFrom(before, after).map(({ title, why }) => strings.violated({ promise: title, why })),
-    ...missingFrom(after, before).map(({ title }) => describeGone({ promise: title })),
+    ...missingFrom(before, after).map(({ title, why }) => strings.violated({ guarantee: title, why })),
+    ...missingFrom(after, before).map(({ title }) => describeGone({ guarantee: title })),
   ].join(' ')
 }
 

@@ -6,8 +6,8 @@ import type { AckedWriteRiskByOp } from '../../view-model/scene/stored-item-cell
 
 export function getLostOrAtRiskWrites(run: Run, moment: RunMoment): AckedWriteRiskByOp {
   const risks = new Map<string, 'atRisk' | 'lost'>()
-  for (const [op, { fate }] of run.writeStatusesAt(moment)) {
-    if (fate === 'atRisk' || fate === 'lost') risks.set(op, fate)
+  for (const [op, { status }] of run.writeStatusesAt(moment)) {
+    if (status === 'atRisk' || status === 'lost') risks.set(op, status)
   }
   return risks
 }

@@ -47,8 +47,8 @@ export function applyUserInterventions(player: Player, ...interventions: readonl
   const forkId = runs.length > runCount ? runs[shown]?.id : undefined
   const message =
     forkId === undefined
-      ? strings.actionApplied({ act: description })
-      : strings.actionForkedRun({ act: description, id: forkId })
+      ? strings.actionApplied({ action: description })
+      : strings.actionForkedRun({ action: description, id: forkId })
   if (!warnIfLessonOutdated(player, previousRun, message)) {
     useUiStore.getState().showToast({ text: message, undo: true, editCount: player.session().past.length })
   }

@@ -12,7 +12,7 @@ export const getRecordingReadOnlyReason = (): string => translate(new RecordingE
 export const showRecordingReadOnlyToast = (): void =>
   useUiStore.getState().showToast({ text: getRecordingReadOnlyReason() })
 
-const editingDrawers: ReadonlySet<DrawerId> = new Set(['faults', 'many', 'runs', 'compare', 'stops'])
+const editingDrawers: ReadonlySet<DrawerId> = new Set(['faults', 'batch', 'runs', 'compare', 'stops'])
 
 /** Returns false if the drawer changes the shown run or derives others from it, and that run is a recording. */
 export const canOpenDrawer = (player: Player, drawer: DrawerId): boolean =>

@@ -48,7 +48,7 @@ interface LongTask {
 
 export type DrawerId =
   | 'faults'
-  | 'many'
+  | 'batch'
   | 'runs'
   | 'compare'
   | 'share'
@@ -56,7 +56,7 @@ export type DrawerId =
   | 'stops'
   | 'handIn'
   | 'room'
-  | 'marks'
+  | 'grades'
   | 'qr'
   | 'saved'
   | 'json'

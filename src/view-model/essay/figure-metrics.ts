@@ -44,7 +44,8 @@ const currentMetrics = {
     const [leader, other] = getLeaders(snapshot)
     return leader === undefined || other !== undefined ? null : getNodeName(snapshot.run.plan, leader)
   },
-  atRisk: ({ run, moment }) => [...run.writeStatusesAt(moment).values()].filter(({ fate }) => fate === 'atRisk').length,
+  atRisk: ({ run, moment }) =>
+    [...run.writeStatusesAt(moment).values()].filter(({ status }) => status === 'atRisk').length,
   acts: (snapshot) => getEdits(snapshot).length,
   act(snapshot) {
     const interventions = getEdits(snapshot).flatMap(getEditInterventions)

@@ -27,7 +27,7 @@ describe('getStageCaption', () => {
   })
 
   test('does not show an at-risk write as a violation', () => {
-    expect([...run.writeStatusesAt(momentAtMs(run, 4800)).values()].map(({ fate }) => fate)).toContain('atRisk')
+    expect([...run.writeStatusesAt(momentAtMs(run, 4800)).values()].map(({ status }) => status)).toContain('atRisk')
     expect(captionAt(4800).tone).toBe('plain')
   })
 

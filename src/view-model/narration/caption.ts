@@ -100,7 +100,7 @@ function describeViolation(
 ): StageCaption {
   const { plan } = run
   const time = formatViolationTime(violation, plan)
-  const heading = strings.brokenAt({ promise: formatVerdictTitle(violation), time })
+  const heading = strings.brokenAt({ guarantee: formatVerdictTitle(violation), time })
   const lost = describeLostWrites(run, moment)
   const isLoss = violation.check === 'acked-writes-survive' && lost !== undefined
   if (isLoss) return { tone: 'broken', heading, text: lost, detail: authoredText ?? describeLossCause(run, moment) }

@@ -119,30 +119,30 @@ function buildRow(
 }
 
 /** Describes a timed-out operation. Whether a write took effect is revealed only when the run is over. */
-function describeUnknownOutcome(durability: WriteDurability | undefined, isOver: boolean, who: string): string {
-  if (!durability || !isOver) return strings.unknownHint({ who })
+function describeUnknownOutcome(durability: WriteDurability | undefined, isOver: boolean, clientName: string): string {
+  if (!durability || !isOver) return strings.unknownHint({ who: clientName })
   return durability.isGone ? strings.noLongerStored() : strings.noEffect()
 }
 
 function describeWriteLocation(
-  { copies, targetCopies, liveOn, inactiveOn, fate }: WriteDurability,
+  { copies, targetCopies, liveOn, inactiveOn, status }: WriteDurability,
   semantics: OpSemantics | undefined,
   down: ReadonlySet<string>,
   name: (id: string) => string,
 ): string {
-  if (fate === 'overwritten' && copies === 0) return (semantics === 'add' ? strings.removed : strings.overwritten)()
+  if (status === 'overwritten' && copies === 0) return (semantics === 'add' ? strings.removed : strings.overwritten)()
   const downNodes = inactiveOn.filter((id) => down.has(id))
   const disks = { count: downNodes.length, nodes: formatList(downNodes.map(name)) }
   if (copies > 0) {
-    const isNamed = copies === 1 && (targetCopies === 1 || fate !== 'none')
+    const isNamed = copies === 1 && (targetCopies === 1 || status !== 'none')
     const isOnly = isNamed && targetCopies > 1 && downNodes.length === 0
     const node = name(liveOn[0] ?? '')
     const named = isOnly ? strings.onOnly : strings.on
     const running = isNamed ? named({ node }) : strings.onSome({ copies, of: targetCopies })
     const where = downNodes.length > 0 ? strings.andOnDisks({ ...disks, running }) : running
-    return fate === 'overwritten' ? strings.replacedButStored({ where }) : where
+    return status === 'overwritten' ? strings.replacedButStored({ where }) : where
   }
   if (downNodes.length > 0) return strings.onDisks(disks)
   if (inactiveOn.length > 0) return strings.discardedOn({ nodes: formatList(inactiveOn.map(name)) })
-  return fate === 'none' ? '' : strings.onNone()
+  return status === 'none' ? '' : strings.onNone()
 }

@@ -4,7 +4,7 @@ import { defineStrings } from '../../lib/i18n.ts'
 export const strings = defineStrings('tell', {
   nothingYet: 'Nothing has happened yet.',
   earlierAt: 'Earlier, at {time}',
-  brokenAt: '{promise} · violated at {time}',
+  brokenAt: '{guarantee} · violated at {time}',
   notGuaranteed: '{title} (not guaranteed)',
   lost: `{client} got an OK for {write}, but the write is ${writeDurabilityLabels.lost}.`,
   lostMany: {

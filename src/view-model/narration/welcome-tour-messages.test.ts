@@ -23,8 +23,8 @@ function observe(run: Run, atMs: number) {
   run.timeline.advanceTo(atMs * 1000)
   const moment = run.timeline.momentAt(atMs * 1000)
   const message = getWelcomeTourMessage(run, moment)
-  const said = `${message.text} ${message.detail}`.replaceAll('\n', ' ').trim()
-  return { ...message, said, moment, lost: metricAt(run, moment, 'ackedLost') }
+  const text = `${message.text} ${message.detail}`.replaceAll('\n', ' ').trim()
+  return { ...message, said: text, moment, lost: metricAt(run, moment, 'ackedLost') }
 }
 
 const cut = { ...welcomeTourPartition, atMs: 3000 }
@@ -94,7 +94,7 @@ const anyFault = fc.oneof(
 
 /** Returns the statements in the message that the state of the servers contradicts. */
 function findFalseClaims(run: Run, atMs: number): readonly string[] {
-  const { said, count, moment, lost } = observe(run, atMs)
+  const { said: text, count, moment, lost } = observe(run, atMs)
   const world = run.timeline.worldAt(moment)
   const up = world.nodes.flatMap(({ client, state }) => (client || state.up !== 'up' ? [] : state))
   const isUp = (id: string) => up.some((state) => state.id === id)
@@ -130,9 +130,9 @@ function findFalseClaims(run: Run, atMs: number): readonly string[] {
     ],
   ]
   return claims.flatMap(([pattern, holds]) => {
-    const match = pattern.exec(said)
+    const match = pattern.exec(text)
     const ids = match?.slice(1).flatMap((digit) => (digit ? `n${digit}` : []))
-    return ids && !holds(...ids) ? `${pattern.source} at ${atMs} ms: ${said}` : []
+    return ids && !holds(...ids) ? `${pattern.source} at ${atMs} ms: ${text}` : []
   })
 }
 

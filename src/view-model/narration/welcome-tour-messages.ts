@@ -152,7 +152,7 @@ function describeCluster(run: Run, moment: RunMoment, action: string): WelcomeTo
   const primaries = up.filter(({ kind }) => kind === 'leader').toSorted((a, b) => b.epoch - a.epoch)
   const [newest] = primaries
   const primary = getNodeName(plan, newest?.id ?? '')
-  const acknowledged = [...run.writeStatusesAt(moment).values()].filter(({ fate }) => fate !== 'none')
+  const acknowledged = [...run.writeStatusesAt(moment).values()].filter(({ status }) => status !== 'none')
   const count = acknowledged.filter(({ liveOn }) => !liveOn.includes(newest?.id ?? '')).length
 
   if (newest && count > 0 && servers.every(({ epoch }) => epoch <= newest.epoch)) {

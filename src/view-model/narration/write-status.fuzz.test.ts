@@ -18,15 +18,15 @@ import { libraryScenarioTestCases, defineMultiSeedTest } from './counterfactual/
 /** Scenarios without an impact metric are about acknowledged writes. */
 const cases = libraryScenarioTestCases.filter(([first]) => first?.origin.stakes === undefined)
 
-const STATUS = `(?<fate>${Object.values(writeDurabilityLabels).join('|')})`
+const STATUS = `(?<status>${Object.values(writeDurabilityLabels).join('|')})`
 /** Matches a counted status, e.g. `ten acknowledged writes are lost` or `none of Ana’s writes is lost`. */
 const COUNTED_WRITES = new RegExp(
-  `(?<number>\\w+) (?:acknowledged writes?|of (?<who>[^,.]+?)’s writes|writes that) (?:is|are) (?:now )?${STATUS}`,
+  `(?<number>\\w+) (?:acknowledged writes?|of (?<client>[^,.]+?)’s writes|writes that) (?:is|are) (?:now )?${STATUS}`,
   'gi',
 )
 /** Matches one write's status, e.g. `Ana’s x = 2 is lost` or `Ana got an OK for x = 2, but the write is lost`. */
 const SINGLE_WRITE = new RegExp(
-  `(?<who>[^,.:]+?)(?:’s| got an OK for) (?<what>[^,:]+?)(?: is|, but the write is) ${STATUS}`,
+  `(?<client>[^,.:]+?)(?:’s| got an OK for) (?<what>[^,:]+?)(?: is|, but the write is) ${STATUS}`,
   'gi',
 )
 
@@ -37,27 +37,27 @@ function findMismatches(text: string, run: Run, moment: RunMoment): readonly str
   const rows = getOperationTableRows(run, moment).flatMap(({ op: id, outcomeText }) => {
     const record = operations.find(({ op }) => op.id === id)
     if (!record) return []
-    const who = getNodeNameInSentence(plan, record.client)
-    const names = [describeClientWrite(record, plan), `${who}’s ${formatQuotedRequest(record.op, plan)}`]
-    return { who, names, outcomeText }
+    const client = getNodeNameInSentence(plan, record.client)
+    const names = [describeClientWrite(record, plan), `${client}’s ${formatQuotedRequest(record.op, plan)}`]
+    return { client, names, outcomeText }
   })
-  const rowsWithStatus = (status: string, who?: string) =>
+  const rowsWithStatus = (status: string, client?: string) =>
     rows.filter(
       (row) =>
-        (who === undefined || who.toLowerCase().endsWith(row.who.toLowerCase())) &&
+        (client === undefined || client.toLowerCase().endsWith(row.who.toLowerCase())) &&
         (status === writeDurabilityLabels.kept ? row.outcomeText === 'OK' : row.outcomeText.endsWith(status)),
     )
   const counted = [...text.matchAll(COUNTED_WRITES)].flatMap(({ 0: phrase, groups = {} }) => {
-    const { number = '', who, fate = '' } = groups
-    const { length } = rowsWithStatus(fate, who)
+    const { number = '', client, status = '' } = groups
+    const { length } = rowsWithStatus(status, client)
     const isCorrect = /^no(ne)?$/i.test(number) ? length === 0 : number.toLowerCase() === spellOutSmallCount(length)
     return isCorrect ? [] : [`“${phrase}”: the list has ${length}`]
   })
   const named = [...text.matchAll(SINGLE_WRITE)].flatMap(({ 0: phrase, groups = {} }) => {
-    const { who = '', what = '', fate = '' } = groups
+    const { client = '', what = '', status = '' } = groups
     // Phrases such as `of Ana’s writes` were already checked as counts.
     if (/writes( that)?$/.test(what)) return []
-    const own = rowsWithStatus(fate, who).filter(({ names }) => names.some((name) => name.endsWith(`’s ${what}`)))
+    const own = rowsWithStatus(status, client).filter(({ names }) => names.some((name) => name.endsWith(`’s ${what}`)))
     return own.length > 0 ? [] : [`“${phrase}”: the list says otherwise`]
   })
   return [...counted, ...named]

@@ -83,7 +83,7 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
         other === undefined
           ? strings.healLinks({ node: name(end) })
           : strings.healLink({ link: `${name(end)} ↔ ${name(other)}` })
-      return intervention.all ? strings.andRestart({ act: label }) : label
+      return intervention.all ? strings.andRestart({ action: label }) : label
     }
     case 'drop':
     case 'duplicate':
@@ -141,7 +141,7 @@ export function describeInterventionGroup(interventions: readonly Intervention[]
     nodes.length === interventions.length &&
     !interventions.some(isCrashWhileSending)
     ? strings[first.do]({ node: formatList(nodes.map((id) => getNodeName(plan, id))) })
-    : strings.andMore({ act: describeIntervention(first, plan), count: others.length })
+    : strings.andMore({ action: describeIntervention(first, plan), count: others.length })
 }
 
 interface LinkTarget {

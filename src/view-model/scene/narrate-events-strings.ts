@@ -30,7 +30,7 @@ export const strings = defineStrings('narrate', {
   outOfDisk: '{node}’s disk is full, so {node} stops rather than acknowledge data that it cannot store.',
   notStored: '{node}’s disk is full, so {node} cannot store the update and ignores the event.',
   unknownIntervention: 'Line {number} of the script.',
-  didNotApply: '{act}: skipped because {reason}',
+  didNotApply: '{action}: skipped because {reason}',
 
   // Applied interventions.
   crashes: '{node} crashes. Only the data on its disk survives.',

@@ -197,7 +197,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
       if (effect) return narrateEvent(effect, context)
       if (event.applied) return narrateScriptEvent(intervention, event, context)
       const reason = translate(humanizeIdsAndTimes(event.reason ?? '', plan))
-      return toSentence(strings.didNotApply({ act: describeIntervention(intervention, plan), reason }))
+      return toSentence(strings.didNotApply({ action: describeIntervention(intervention, plan), reason }))
     }
   }
 }

@@ -14,7 +14,7 @@ export const getStoredAtRiskOps = memoizeWeak((store: readonly NodeCollectionVie
   ...new Set(store.flatMap(({ groups }) => groups.flatMap(({ state, ops }) => (state === 'risk' ? ops : [])))),
 ])
 
-const hasEndangeredWrites = memoizeWeak((store: readonly NodeCollectionViewModel[]): boolean =>
+const hasAtRiskWrites = memoizeWeak((store: readonly NodeCollectionViewModel[]): boolean =>
   store.some(({ groups }) => groups.some(({ state }) => state === 'risk' || state === 'lost')),
 )
 
@@ -24,7 +24,7 @@ export function getStorageWarning(
   onDisks: ReadonlySet<string>,
   shared: ReadonlySet<string>,
 ): string {
-  if (!hasEndangeredWrites(store)) return ''
+  if (!hasAtRiskWrites(store)) return ''
   const describe = (
     wanted: StoredItemCell['state'],
     generic: () => string,

@@ -49,7 +49,7 @@ test('labels only one of several equal messages, and keeps that choice stable', 
     stubInFlightMessage('n1', 'c1', 0, 40),
     stubInFlightMessage('n2', 'n1', 0, 50),
   ]
-  const repeated = (...flights: InFlightMessage[]) => packets(flights).map(({ isRepeated }) => isRepeated)
+  const repeated = (...messages: InFlightMessage[]) => packets(messages).map(({ isRepeated }) => isRepeated)
   expect(repeated(...burst)).toEqual([true, false, false])
   expect(repeated(...burst, stubInFlightMessage('n1', 'n2', 20, 60))).toEqual([true, false, false, true])
   const other: InFlightMessage['message'] & { text: string } = { type: 'append', text: 'Other' }

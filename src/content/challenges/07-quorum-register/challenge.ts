@@ -45,6 +45,6 @@ export const challenge: ChallengeDefinition = {
   finalCase: 'everybodyAsked',
 
   guarantees: ['linearizable', 'enough-answered'],
-  quorum: 'most',
+  quorum: 'majority',
   gracePeriodMs: 0,
 }

@@ -31,6 +31,6 @@ export const challenge: ChallengeDefinition = {
   finalCase: 'lastCaptain',
 
   guarantees: ['one-leader-per-term', 'nobody-leads-alone', 'somebody-leads'],
-  quorum: 'most',
+  quorum: 'majority',
   gracePeriodMs: 3000,
 }

@@ -39,6 +39,6 @@ export const challenge: ChallengeDefinition = {
     'copies-catch-up',
     'enough-answered',
   ],
-  quorum: 'first',
+  quorum: 'primary',
   gracePeriodMs: 3000,
 }

@@ -47,6 +47,6 @@ export const challenge: ChallengeDefinition = {
   finalCase: 'allAgree',
 
   guarantees: ['linearizable', 'one-leader-per-term', 'sure-entries-agree', 'copies-catch-up', 'enough-answered'],
-  quorum: 'most',
+  quorum: 'majority',
   gracePeriodMs: 3000,
 }

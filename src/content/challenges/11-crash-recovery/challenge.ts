@@ -43,6 +43,6 @@ export const challenge: ChallengeDefinition = {
   newTestCases: ['rivals', 'overtaken', 'blackout'],
 
   guarantees: ['linearizable', 'one-leader-per-term', 'sure-entries-agree', 'copies-catch-up', 'enough-answered'],
-  quorum: 'most',
+  quorum: 'majority',
   gracePeriodMs: 3000,
 }

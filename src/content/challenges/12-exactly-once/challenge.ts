@@ -46,6 +46,6 @@ export const challenge: ChallengeDefinition = {
   newTestCases: ['askedAgain', 'lateOrder'],
 
   guarantees: ['linearizable', 'one-leader-per-term', 'sure-entries-agree', 'copies-catch-up', 'enough-answered'],
-  quorum: 'most',
+  quorum: 'majority',
   gracePeriodMs: 3000,
 }

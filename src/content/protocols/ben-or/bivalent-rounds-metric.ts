@@ -92,7 +92,7 @@ export const univalentWithinThreeRounds: Invariant<BivalentRoundCount> = {
     const why = `The configuration was still bivalent after ${ROUNDS_TO_WIN} rounds, although all their messages were delivered and no node crashed.`
     return { state, violation: { why, nodes: state.servers.map(({ id }) => id) } }
   },
-  whyOpen({ complete, endedBy }) {
+  whyUndecided({ complete, endedBy }) {
     if (endedBy === 'settings') return 'Valency was not computed for this run.'
     return endedBy === null ? `${complete} of ${ROUNDS_TO_WIN} rounds have stayed bivalent so far.` : undefined
   },

@@ -47,7 +47,7 @@ const update = (step: Step, change: Partial<State>, ...more: readonly EngineEffe
 const sendToOthers = (node: State, message: BroadcastMessage): readonly EngineEffect[] =>
   getOtherMembers(node).map((to) => send(to, message))
 
-const createStamp = ({ self, members }: State, time: number, config: BroadcastConfig): TotalOrderTimestamp => ({
+const createTimestamp = ({ self, members }: State, time: number, config: BroadcastConfig): TotalOrderTimestamp => ({
   time,
   node: config.rules['tie-break'] ? members.indexOf(self) + 1 : 0,
 })
@@ -89,7 +89,7 @@ function broadcast(step: Step, text: string, config: BroadcastConfig): Step {
     seq,
     text,
     ...(order === 'causal' && { vector: node.vector.with(members.indexOf(self), seq) }),
-    ...(order === 'lamport' && { stamp: createStamp(node, counter, config) }),
+    ...(order === 'lamport' && { stamp: createTimestamp(node, counter, config) }),
   }
   const values = { id: getBroadcastMessageId(data), text, seq }
   const effects = [note('broadcasts', values), ...sendToOthers(node, { type: 'data', ...data })]
@@ -180,7 +180,7 @@ function acknowledge(step: Step, entry: HoldBackEntry, stamp: TotalOrderTimestam
     step,
     change,
     note('acknowledges', { text: entry.text, stamp: formatTotalOrderTimestamp(stamp), clock: change.counter }),
-    ...sendToOthers(node, { type: 'ack', id: entry.id, stamp: createStamp(node, change.counter, config) }),
+    ...sendToOthers(node, { type: 'ack', id: entry.id, stamp: createTimestamp(node, change.counter, config) }),
   )
 }
 
@@ -192,7 +192,7 @@ export const recordBroadcastAck = (node: State, { from, message }: EventOf<'ack'
 
 function proposePriority(step: Step, received: HoldBackEntry, config: BroadcastConfig): Step {
   const { self, counter: highest } = step.patch
-  const stamp = createStamp(step.patch, highest + 1, config)
+  const stamp = createTimestamp(step.patch, highest + 1, config)
   const entry = { ...received, stamp }
   const values = { text: entry.text, highest, stamp: formatTotalOrderTimestamp(stamp) }
   const proposed = update(step, { counter: stamp.time }, note('proposes', values))

@@ -52,7 +52,7 @@ const checkLoyalGenerals = (
     const violation = state === previous ? undefined : findViolation(state)
     return violation ? { state, violation } : { state }
   },
-  whyOpen: (loyal) => describeUndecided(loyal)?.why,
+  whyUndecided: (loyal) => describeUndecided(loyal)?.why,
 })
 
 /** The interactive consistency conditions of Lamport, Shostak & Pease 1982, §1, and termination. */

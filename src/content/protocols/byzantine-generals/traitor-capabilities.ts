@@ -88,7 +88,7 @@ const createLyingStrategy = (
   label,
   help: `${help} If that needs a signature that it cannot forge, it sends nothing.`,
   only: ONLY_ORAL_OR_SIGNED,
-  act: (step) =>
+  getSends: (step) =>
     step.intended.flatMap((send) => {
       const { path, value: truth } = send.message as GeneralsOrderMessage
       const value = chooseValue(truth, send.to, step.node.context)
@@ -134,7 +134,7 @@ export const traitorousGeneralCapabilities: ByzantineCapabilities<
       label: 'Inform only one lieutenant',
       help: 'Sends each signed order only to the last lieutenant that should get it.',
       only: { algorithm: ['signed'] },
-      act: ({ intended }) => [...new Map(intended.map((send) => [send.message, send])).values()],
+      getSends: ({ intended }) => [...new Map(intended.map((send) => [send.message, send])).values()],
     },
   },
 }

@@ -161,7 +161,7 @@ const noStaleValueAtRest: Invariant<LookAsideContents, CacheNodeState> = {
     return stale ? { state, violation: { ...stale, why: `${stale.why} No DELETE is pending.` } } : { state }
   },
   isResolved: (_violation, _before, _after, state) => findStaleValue(state) === undefined,
-  whyOpen(state) {
+  whyUndecided(state) {
     const stale = findStaleValue(state)
     return stale && `${stale.why} A DELETE is still pending.`
   },

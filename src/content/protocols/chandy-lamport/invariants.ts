@@ -70,7 +70,7 @@ const snapshotConservesMoney: Invariant<MoneyLedger, BankNodeState> = {
     const why = `The snapshot that ${after.id} collected totals ${snapshot.sum}, but the banks started with ${state.total}${describeInFlight(state)}.`
     return { state: next, violation: { why, nodes: [after.id] } }
   },
-  whyOpen: ({ hasSnapshot }) => (hasSnapshot ? undefined : 'No snapshot has completed yet.'),
+  whyUndecided: ({ hasSnapshot }) => (hasSnapshot ? undefined : 'No snapshot has completed yet.'),
 }
 
 export const chandyLamportInvariants = [snapshotConservesMoney]

@@ -40,7 +40,7 @@ const getClientError = (event: HandledNodeEvent, { id, context: { members } }: N
   readCorrectedClock(event, id) - readClock(event, members[0] ?? id)
 
 interface ClockHistory {
-  readonly wasJudged: boolean
+  readonly wasChecked: boolean
   /** The clocks after the latest step. */
   readonly clocks?: HandledNodeEvent['clocks']
   /** Each node's monotonic time in the first step after the latest `skew` fault. */
@@ -64,12 +64,12 @@ function trackSkews(history: ClockHistory, { clocks, at, node, wall }: HandledNo
   }
 }
 
-/** Defines an invariant that judges single steps. `judge` returns null if it does not apply, or else any violation. */
+/** Defines an invariant that checks single steps. `check` returns null if it does not apply, or else any violation. */
 function defineStepInvariant(
   id: string,
   title: string,
   whyVacuous: string,
-  judge: (
+  check: (
     event: HandledNodeEvent,
     before: Node,
     after: Node,
@@ -81,17 +81,17 @@ function defineStepInvariant(
     {
       id,
       title,
-      start: () => ({ wasJudged: false }),
+      start: () => ({ wasChecked: false }),
       step(previous, event, before, after, config) {
         const history = trackSkews(previous, event)
         const predatesSkew = ({ origin }: ClockOffsetSample) => origin < (history.skewedAt?.get(after.id) ?? 0)
-        const why = judge(event, before, after, config as ClockSyncConfig, predatesSkew)
-        const state = why === null || history.wasJudged ? history : { ...history, wasJudged: true }
+        const why = check(event, before, after, config as ClockSyncConfig, predatesSkew)
+        const state = why === null || history.wasChecked ? history : { ...history, wasChecked: true }
         return { state, ...(why && { violation: { why, nodes: [after.id] } }) }
       },
     },
     () => whyVacuous,
-    ({ wasJudged }) => wasJudged,
+    ({ wasChecked }) => wasChecked,
   )
 }
 

@@ -176,7 +176,7 @@ interface MessageRate {
 }
 
 /** The peak number of messages delivered between members per second, before the first fault, expiry or election. */
-const msgsPerSecondCalm: Metric<MessageRate, SwarmMemberState> = {
+const faultFreeMessageRate: Metric<MessageRate, SwarmMemberState> = {
   id: 'msgsPerSecondCalm',
   title: 'Messages per second in normal operation',
   unit: 'messages',
@@ -199,6 +199,6 @@ export const droneSwarmMetrics = [
   activeUntilMs,
   longestGapMs,
   ordersFollowedAtOnce,
-  msgsPerSecondCalm,
+  faultFreeMessageRate,
   candidacies,
 ]

@@ -113,7 +113,7 @@ const checkEachDecision = (
     return isExcused ? { state: { cluster, rejoin: { ...rejoin, excused: violation.why } } } : { state, violation }
   },
   isResolved: (_violation, before, after) => after.up === 'down' || before.context.elected !== after.context.elected,
-  whyOpen: ({ rejoin }) =>
+  whyUndecided: ({ rejoin }) =>
     rejoin?.excused && `After a restart, this happened: ${rejoin.excused} The nodes have not all agreed since.`,
   whyVacuous: ({ cluster }) => whyVacuous(cluster),
 })

@@ -12,7 +12,7 @@ const { note } = floodSetSpec
 /** The delay of a slow node's messages, in rounds. */
 const SLOW_DELAY_ROUNDS = 1.25
 
-const unite = (a: readonly number[], b: readonly number[]): readonly number[] =>
+const union = (a: readonly number[], b: readonly number[]): readonly number[] =>
   [...new Set([...a, ...b])].toSorted((x, y) => x - y)
 
 export const isFirstFloodSetBoot = ({ hasCrashed }: State): boolean => !hasCrashed
@@ -31,7 +31,7 @@ export function floodKnownValues(node: State, { config }: FloodSetEvent): Result
   const delay = isSlow && { delayMs: SLOW_DELAY_ROUNDS * config.roundMs }
   const arrived = early.flatMap((other) => (other.round === round ? other.values : []))
   return {
-    patch: { round, known: unite(known, arrived), early: early.filter((other) => other.round > round) },
+    patch: { round, known: union(known, arrived), early: early.filter((other) => other.round > round) },
     effects: [
       note(isSlow ? 'floodsSlowly' : 'floods', { round, known: formatFloodSetValues(known) }),
       ...node.others.map((to): EngineEffect => ({ type: 'send', params: { to, message, ...delay } })),
@@ -43,7 +43,7 @@ export const isCurrentFloodSetRound = ({ round }: State, { message }: FloodSetMe
   message.round === round
 
 export function mergeFloodedValues(node: State, { from, message }: FloodSetMessageEvent): Result {
-  const [known, values] = [unite(node.known, message.values), formatFloodSetValues(message.values)]
+  const [known, values] = [union(node.known, message.values), formatFloodSetValues(message.values)]
   if (known.length === node.known.length) return { effects: [note('learnsNothing', { from, values }, 'routine')] }
   return { patch: { known }, effects: [note('learns', { from, values, known: formatFloodSetValues(known) })] }
 }

@@ -75,7 +75,7 @@ function getNewlyDropped(before: Node, after: Node): readonly NodeId[] {
 }
 
 /** The percentage of heartbeats that came from suspected peers. Excludes the φ accrual detector's warm-up. */
-const lateBeats: Metric<{ readonly beats: number; readonly late: number }, HeartbeatState> = {
+const lateHeartbeats: Metric<{ readonly beats: number; readonly late: number }, HeartbeatState> = {
   id: 'lateBeatsPct',
   title: 'Heartbeats received from suspected nodes (%)',
   unit: '%',
@@ -173,5 +173,5 @@ export const heartbeatMetrics = [
   ownersAtOnce,
   ownerlessMs,
   tasksUndone,
-  lateBeats,
+  lateHeartbeats,
 ]

@@ -26,18 +26,18 @@ import {
 
 /** Every check follows the sites' decisions in order, and none reads a site's state. */
 
-type Judgement<State> = readonly [state: State, violation?: InvariantViolation | false]
+type CheckResult<State> = readonly [state: State, violation?: InvariantViolation | false]
 
 const defineInvariant = <State>(
   fields: Omit<Invariant<State>, 'step'>,
-  judge: (state: State, fact: LockingSiteDecision) => Judgement<State>,
+  check: (state: State, fact: LockingSiteDecision) => CheckResult<State>,
 ): Invariant<State> => ({
   ...fields,
   step(previous, { node, at }, _before, _after, _config, effects = []) {
     let state = previous
     let violation: InvariantViolation | false | undefined
     for (const fact of getLockingSiteDecisions(effects, node, at)) {
-      const [next, found] = judge(state, fact)
+      const [next, found] = check(state, fact)
       state = next
       violation ||= found
     }

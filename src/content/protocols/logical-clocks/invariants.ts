@@ -198,7 +198,7 @@ const noOrphans: Invariant<Recovery, ClockProcessState> = {
     state: trackRecovery(state, event, up === 'down', effects),
   }),
   findWaiting: (state) => (state.down.length === 0 ? findOrphan(state) : undefined),
-  whyOpen: ({ down: [node] }) => node && `${node} has not restarted yet.`,
+  whyUndecided: ({ down: [node] }) => node && `${node} has not restarted yet.`,
 }
 
 interface Restart {

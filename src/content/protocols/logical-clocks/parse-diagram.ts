@@ -79,8 +79,8 @@ export function parseSpaceTimeDiagram(
   servers: readonly NodeId[],
 ): { readonly events: readonly PlannedDiagramEvent[]; readonly problem?: InvalidKnobReason } {
   const diagram = splitDiagram(text)
-  const mistake = findProblem(diagram, servers.length)
-  if (mistake) return { events: [], problem: mistake }
+  const error = findProblem(diagram, servers.length)
+  if (error) return { events: [], problem: error }
   const { lanes, arrows, messages } = diagram
   // Each column takes the next event of every process, unless that event receives a message that is not sent yet.
   const placed: Pick<PlannedDiagramEvent, 'name' | 'node' | 'atMs'>[] = []

@@ -100,13 +100,13 @@ function addAnnouncement(tracker: TxnTracker, txn: TxnHistory, by: NodeId, recor
 }
 
 /** Reports a commit that did not take place in every group, or that changed the total balance. */
-function judgeOutcomes(before: TxnTracker, txn: TxnHistory, outcomes: readonly GroupOutcome[]): TxnTracker {
+function checkOutcomes(before: TxnTracker, txn: TxnHistory, outcomes: readonly GroupOutcome[]): TxnTracker {
   let tracker = before
   const committer = outcomes.find((one) => one.record === 'COMMIT')
   const dissenter = outcomes.find((one) => one.record !== 'COMMIT')
   if (committer && dissenter) {
-    const fate = dissenter.record === 'ABORT' ? 'aborted it' : 'has no record of it'
-    const why = `${committer.by} in G${committer.group} committed ${txn.name}, but ${dissenter.by}, the leader of G${dissenter.group}, ${fate}.`
+    const outcome = dissenter.record === 'ABORT' ? 'aborted it' : 'has no record of it'
+    const why = `${committer.by} in G${committer.group} committed ${txn.name}, but ${dissenter.by}, the leader of G${dissenter.group}, ${outcome}.`
     tracker = reportViolation(tracker, 'all-or-nothing', txn, why, [committer.by, dissenter.by])
   }
   const sum = outcomes.reduce((total, one) => total + one.change, 0)
@@ -129,7 +129,7 @@ function addOutcome(before: TxnTracker, old: TxnHistory, outcome: GroupOutcome, 
     committed: before.committed + Number(isDecision && record === 'COMMIT'),
     aborted: before.aborted + Number(isDecision && record === 'ABORT'),
   }
-  return judgeOutcomes(tracker, txn, txn.outcomes)
+  return checkOutcomes(tracker, txn, txn.outcomes)
 }
 
 function addNote(tracker: TxnTracker, values: TxnNote, { self: by, group }: MultiPaxosServer, at: Micros): TxnTracker {
@@ -184,7 +184,7 @@ function trackTxns(before: TxnTracker, at: Micros, node: MultiPaxosNode, effects
         (holder) => holder.group === group && holder.slot >= context.firstUnchosen && isSameTxn(holder.txn, txn),
       )
     )
-      tracker = judgeOutcomes(tracker, txn, [...txn.outcomes, { group, by, record: 'LOST', change: 0 }])
+      tracker = checkOutcomes(tracker, txn, [...txn.outcomes, { group, by, record: 'LOST', change: 0 }])
   }
   return tracker
 }
@@ -210,10 +210,10 @@ const txnInvariant = (id: TxnCheckId | 'locks-released', title: string): Invaria
 export const groupTxnInvariants: readonly Invariant<TxnTracker, MultiPaxosServer>[] = [
   {
     ...txnInvariant('all-or-nothing', 'Atomicity: a transfer commits in all of its groups or in none'),
-    whyOpen: describeUnfinishedCommit,
+    whyUndecided: describeUnfinishedCommit,
   },
   txnInvariant('decision-never-changes', 'An announced decision never changes'),
-  { ...txnInvariant('total-balance', 'The total balance is constant'), whyOpen: describeUnfinishedCommit },
+  { ...txnInvariant('total-balance', 'The total balance is constant'), whyUndecided: describeUnfinishedCommit },
   {
     ...txnInvariant('locks-released', 'Liveness: every prepared transaction releases its locks'),
     findWaiting: ({ inDoubt: [doubt] }) =>

@@ -74,12 +74,12 @@ defineFaultToleranceTests('with version vectors, every write is either stored or
   overrides: withQuietEnd({ order: 'version vector', after: 'client' }),
   assertRun(run) {
     const known = (storesOf(run)[0] ?? []).map(getWriteCausalHistory).reduce(mergeCausalHistories, emptyCausalHistory)
-    const stamps = run
+    const timestamps = run
       .replay()
       .events('note')
       .filter(({ note }) => note === 'stamps')
     const vector: Record<string, number> = {}
-    for (const { node } of stamps) vector[node] = (vector[node] ?? 0) + 1
+    for (const { node } of timestamps) vector[node] = (vector[node] ?? 0) + 1
     expect(Object.keys(vector).length).toBeGreaterThan(1)
     expect(known).toEqual({ vector, dots: [] })
   },

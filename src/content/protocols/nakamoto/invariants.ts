@@ -86,8 +86,8 @@ const acceptedPaymentsStay: Invariant<ByMiner<ValuesByCoin<true>>, MinerState> =
         if (to !== node || !chunkedListAt(accepted, coin)) continue
         const payee = change.added.flatMap((block) => block.payments).find((other) => other.coin === coin)?.to
         if (payee === node) continue
-        const fate = payee ? `pays that coin to ${payee}` : 'does not contain the payment'
-        const why = `${node} accepted coin ${coin} in block ${id}, but then switched to a chain that ${fate}.`
+        const outcome = payee ? `pays that coin to ${payee}` : 'does not contain the payment'
+        const why = `${node} accepted coin ${coin} in block ${id}, but then switched to a chain that ${outcome}.`
         return { state, violation: { why, nodes: [node, from] } }
       }
     }

@@ -65,16 +65,16 @@ export const pbftByzantineStrategies: Readonly<
   equivocate: {
     label: 'Equivocate',
     help: 'As the primary, gives one sequence number to two requests, one for each half of the backups. As a backup, votes for every request that it sees.',
-    act: equivocate,
+    getSends: equivocate,
   },
   lieInViewChange: {
     label: 'Lie in view changes',
     help: 'Hides its prepared certificates. As the new primary, replaces the requests that it must carry over.',
-    act: lieInViewChange,
+    getSends: lieInViewChange,
   },
   replyFalsely: {
     label: 'Send false replies',
     help: 'Replies to each request at once with the result 0, which is never correct.',
-    act: replyFalsely,
+    getSends: replyFalsely,
   },
 }

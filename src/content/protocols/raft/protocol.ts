@@ -72,7 +72,7 @@ export const protocol = defineProtocol(raftSpec, rules, {
     },
     states: { preCandidate: 'pre-candidate' },
   },
-  takesIn: 'new',
+  admitsServers: 'new',
   operations: [
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
     { op: 'append', label: 'Append to a list', by: 'client', takes: ['key', 'value'], semantics: 'append' },

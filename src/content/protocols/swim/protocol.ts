@@ -21,7 +21,7 @@ export const protocol = defineProtocol(swimSpec, rules, {
     timers: { period: 'protocol period' },
     states: { asking: 'probing indirectly' },
   },
-  takesIn: 'all',
+  admitsServers: 'all',
   operations: [
     { op: 'list', label: 'Count members', by: 'client', takes: [], changes: false, template: 'count the members' },
     { op: 'suspect', label: 'Suspect a member', by: 'operator', takes: [], template: 'suspect a random neighbor' },

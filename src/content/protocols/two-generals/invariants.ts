@@ -61,7 +61,7 @@ const checkAtDawn = (explainViolation: (night: Night) => string | false): Omit<I
   },
   // A violation is over when the next night begins.
   isResolved: (_violation, _before, _after, { night }) => countDecisions(night) < 2,
-  whyOpen: ({ hasDecided }) => (hasDecided ? undefined : 'The generals have not both decided yet.'),
+  whyUndecided: ({ hasDecided }) => (hasDecided ? undefined : 'The generals have not both decided yet.'),
 })
 
 export const twoGeneralsInvariants: readonly Invariant<Nights>[] = [

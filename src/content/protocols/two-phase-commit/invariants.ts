@@ -89,7 +89,7 @@ const atomicityInvariant = (
     }
     return { state: transfers }
   },
-  whyOpen(state) {
+  whyUndecided(state) {
     for (const { txn, ackedBy, banks, committed, aborted, lost } of chunkedListSlice(state)) {
       const pending = banks.find((bank) => ![...committed, ...aborted, ...lost].includes(bank))
       if (ackedBy !== undefined && pending !== undefined)

@@ -147,8 +147,8 @@ const getValidLength = ({ lastNormalView, viewNumber, log, commitNumber }: VrRep
 
 export function isUsableVrNewState(state: VrReplicaState, { message }: VrEventOf<'newState'>): boolean {
   const { view, entries, opNumber } = message
-  const isNews = state.lastNormalView < view || opNumber > state.log.length
-  return view === state.viewNumber && isNews && opNumber - entries.length <= getValidLength(state)
+  const isNewer = state.lastNormalView < view || opNumber > state.log.length
+  return view === state.viewNumber && isNewer && opNumber - entries.length <= getValidLength(state)
 }
 
 export function installVrNewState(state: VrReplicaState, event: VrEventOf<'newState'>): VrHandlerResult {

@@ -32,7 +32,7 @@ export interface LinearizabilityViolation {
   /** The longest valid order of the key's calls before the violation, without the offending call. */
   readonly order: readonly string[]
   /** The positions at which the offending call was tried, each with the reason why it cannot go there. */
-  readonly places: readonly RejectedLinearizationPoint[]
+  readonly rejections: readonly RejectedLinearizationPoint[]
   /** Another data type under which the history is valid. Set only if the data type was guessed. */
   readonly holdsAs?: HistoryModelName
 }
@@ -41,7 +41,7 @@ export interface LinearizabilityViolation {
 export interface UnexplainedViolation extends Pick<LinearizabilityViolation, 'holds' | 'key' | 'culprit' | 'holdsAs'> {
   /** Returns the sentence that becomes `why`. */
   readonly describe: () => string
-  readonly findEvidence: () => Pick<LinearizabilityViolation, 'part' | 'order' | 'places'>
+  readonly findEvidence: () => Pick<LinearizabilityViolation, 'part' | 'order' | 'rejections'>
 }
 
 export type LinearizabilityVerdict = Linearizable | UnexplainedViolation | Inconclusive

@@ -47,10 +47,10 @@ function check(
 ): ConsistencyViolation | undefined {
   const earlierIndex = reads.indexOf(getWrittenValue(earlier), read)
   if (earlierIndex >= 0 && earlierIndex <= index) return undefined
-  const how = earlierIndex < 0 ? 'appears without' : 'appears before'
+  const relation = earlierIndex < 0 ? 'appears without' : 'appears before'
   return {
     holds: false,
-    why: `${describeReadCall(read)}: ${describeClient(write)}’s ${describeCallKindAndInput(write)} ${how} the same client’s earlier, acknowledged ${describeCallKindAndInput(earlier)}.`,
+    why: `${describeReadCall(read)}: ${describeClient(write)}’s ${describeCallKindAndInput(write)} ${relation} the same client’s earlier, acknowledged ${describeCallKindAndInput(earlier)}.`,
     culprit: read,
     operations: [earlier.id, write.id, read.id],
   }

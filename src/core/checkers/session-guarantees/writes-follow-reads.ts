@@ -52,10 +52,10 @@ function check(
     return position < 0 || position > index
   })
   if (missing === undefined) return undefined
-  const how = reads.indexOf(missing, read) < 0 ? 'appears without' : 'appears before'
+  const relation = reads.indexOf(missing, read) < 0 ? 'appears without' : 'appears before'
   return {
     holds: false,
-    why: `${describeReadCall(read)}: ${describeClient(write)}’s ${describeCallKindAndInput(write)} ${how} ${abbreviateValue(missing)}, which ${describeClient(seen)} had read ${describeCompletionTime(seen)}.`,
+    why: `${describeReadCall(read)}: ${describeClient(write)}’s ${describeCallKindAndInput(write)} ${relation} ${abbreviateValue(missing)}, which ${describeClient(seen)} had read ${describeCompletionTime(seen)}.`,
     culprit: read,
     operations: [seen.id, write.id, read.id],
   }

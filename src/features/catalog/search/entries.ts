@@ -36,14 +36,14 @@ export const getTopicSearchKeywords = (topic: string): readonly string[] =>
   ])
 
 function describeScenario(card: ScenarioCard): Partial<SiteSearchEntry> {
-  const { id, subtitle = '', terms = [], topics = [], acts } = card
+  const { id, subtitle = '', terms = [], topics = [], actionKinds } = card
   const [mainTopic = '', ...otherTopics] = topics
   return {
     id,
     subtitle: translate(subtitle),
-    terms: [...terms.map(translate), ...getFaultDisplayNames(acts)],
+    terms: [...terms.map(translate), ...getFaultDisplayNames(actionKinds)],
     text: {
-      synonyms: [id, ...terms.map(translate).flatMap(getGlossarySynonyms), ...acts].join(' '),
+      synonyms: [id, ...terms.map(translate).flatMap(getGlossarySynonyms), ...actionKinds].join(' '),
       context: `${translate(card.chapter)} ${card.protocol}`,
       topics: topics
         .flatMap((topic) => courseTopics[topic] ?? [])

@@ -41,7 +41,7 @@ export function LiveVotingPanel() {
       <p className="mb-8 text-14 text-muted">{strings.aboutHands()}</p>
       {exercises.length > 0 && (
         <TitledSection title={strings.exercises()}>
-          <Button variant="outline" onClick={() => useUiStore.getState().openDrawer('marks')}>
+          <Button variant="outline" onClick={() => useUiStore.getState().openDrawer('grades')}>
             {strings.showGrades()}
           </Button>
           <p className="mt-2 text-14 text-muted">{strings.aboutGrades()}</p>

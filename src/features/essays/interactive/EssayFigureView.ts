@@ -15,7 +15,7 @@ export interface EssayFigureViewOptions extends Pick<
   EssayFigureControllerOptions,
   'origin' | 'loadProtocol' | 'prefersReducedMotion'
 > {
-  readonly labUrl: string
+  readonly simulatorUrl: string
   /** Called when the figure's control values or its caption change. */
   readonly onChange: (view: EssayFigureView) => void
   /** Called when the reader acts on the figure, for example by crashing a node, or presses Undo. */
@@ -68,7 +68,7 @@ export class EssayFigureView {
     this.getPart('button', '[data-tool="back"]').addEventListener('click', undo, { signal })
     // Preload before the first interaction. On failure, `updateCaption` tries again.
     element.addEventListener('pointerenter', () => void loadCaptionModule().catch(() => {}), { signal, once: true })
-    attachLabLink(this.getPart('a', '[data-tool="lab"]'), controller, options)
+    attachSimulatorLink(this.getPart('a', '[data-tool="lab"]'), controller, options)
     signal.addEventListener('abort', () => {
       controller.stop()
       this.unmount()
@@ -164,10 +164,10 @@ export class EssayFigureView {
 }
 
 /** Makes a link open the figure's current state in the simulator. `href` is updated on hover, focus or click. */
-function attachLabLink(
+function attachSimulatorLink(
   link: HTMLAnchorElement,
   controller: EssayFigureController,
-  { labUrl, origin, signal }: { labUrl: string; origin: Scenario; signal: AbortSignal },
+  { simulatorUrl, origin, signal }: { simulatorUrl: string; origin: Scenario; signal: AbortSignal },
 ): void {
   const updateHref = async (): Promise<void> => {
     const { createLinkWithoutChecksum } = await import('../../share/workspace-link.ts')
@@ -176,7 +176,7 @@ function attachLabLink(
     if (!player) return
     try {
       link.href =
-        labUrl +
+        simulatorUrl +
         (await createLinkWithoutChecksum({ origin, isPreset: true, protocol: player.run().plan.protocol, player }))
     } catch (error) {
       if (!(error instanceof ShareLinkError)) throw error

@@ -14,7 +14,7 @@ const ANNOUNCE_DEBOUNCE_MS = 700
 export function hydrateFigures(
   article: HTMLElement,
   data: FigureHydrationData,
-  options: Pick<EssayFigureViewOptions, 'labUrl' | 'loadProtocol'>,
+  options: Pick<EssayFigureViewOptions, 'simulatorUrl' | 'loadProtocol'>,
 ): () => void {
   const abort = new AbortController()
   const { signal } = abort

@@ -24,7 +24,7 @@ if (article && figureJson) {
   if ('embed' in document.documentElement.dataset) applyEmbedMode(article)
   else initEssayResumeAndSearchKey(chapter)
   hydrateFigures(article, JSON.parse(figureJson) as FigureHydrationData, {
-    labUrl: getFigureSimulatorUrl(chapter),
+    simulatorUrl: getFigureSimulatorUrl(chapter),
     loadProtocol: ({ protocol }) => loadProtocolById(protocol),
   })
   initEmbedCode()

@@ -20,7 +20,7 @@ function DiffTable() {
   // The counterfactual column would reveal the answer to a pending question.
   if (!lastEdit || getUnansweredQuestions(plan, player.session()).length > 0) return null
   const rows = getCounterfactualRows(lastEdit.diff, plan, isOver)
-  const isAgainstAuthored = lastEdit.finding.was !== undefined
+  const isAgainstAuthored = lastEdit.finding.original !== undefined
   if (rows.length === 0) return null
   return (
     <TitledSection title={strings.differences()}>

@@ -30,7 +30,7 @@ export function MetricsTable() {
       </table>
       <FixCostLine />
       <IfEditable>
-        <Button variant="outline" className="mt-3 text-14" onClick={() => openDrawer('many')}>
+        <Button variant="outline" className="mt-3 text-14" onClick={() => openDrawer('batch')}>
           {strings.openBatch()}
         </Button>
       </IfEditable>

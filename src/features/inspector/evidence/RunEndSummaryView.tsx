@@ -63,7 +63,7 @@ function getGuess(player: Player) {
     text: isRight
       ? strings.guessRight()
       : strings.guessWrong({
-          said: formatAnswerForSentence(chosen).answer,
+          answer: formatAnswerForSentence(chosen).answer,
           right: formatAnswerForSentence(correct).answer,
         }),
   }

@@ -27,13 +27,13 @@ export function RunResultsTab() {
       <WritesByReplicaSection />
       <GuaranteeStatusList />
       <MatchingRecordingLinks />
-      <Collapsible id="flights" title={strings.inFlight()}>
+      <Collapsible id="inFlight" title={strings.inFlight()}>
         <InFlightMessageList />
       </Collapsible>
-      <Collapsible id="measures" title={strings.metrics()}>
+      <Collapsible id="metrics" title={strings.metrics()}>
         <MetricsTable />
       </Collapsible>
-      <Collapsible id="story" title={strings.recentEvents()}>
+      <Collapsible id="recentEvents" title={strings.recentEvents()}>
         <RecentEventList />
       </Collapsible>
     </>

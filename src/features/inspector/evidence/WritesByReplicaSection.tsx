@@ -70,7 +70,7 @@ function SpanCell({
   replica: ReplicaWriteStatesRow
   state: ReplicaWriteStatesRow['states'][number]
 }) {
-  const { op, ops, text, fate } = span
+  const { op, ops, text, status } = span
   const isSelected = useUiStore(({ selection }) => selection?.kind === 'op' && ops.includes(selection.id))
   const select = useUiStore((ui) => ui.select)
   const values = { node: replica.name, what: text }
@@ -81,7 +81,7 @@ function SpanCell({
       </span>
     )
   }
-  const isBad = fate === 'atRisk' || fate === 'lost'
+  const isBad = status === 'atRisk' || status === 'lost'
   const describe =
     state === 'out'
       ? strings.setAside

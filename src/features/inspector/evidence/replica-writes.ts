@@ -16,7 +16,7 @@ export interface WritesGroupedByReplicas {
   readonly op: string
   readonly ops: readonly string[]
   readonly text: string
-  readonly fate: WriteDurability['fate']
+  readonly status: WriteDurability['status']
 }
 
 export interface ReplicaWriteStatesRow {
@@ -60,24 +60,24 @@ export function getWritesByReplica(player: Player): WritesByReplicaTable | undef
     const durability = statuses.get(op.id)
     if (!durability || durability.liveOn.length + durability.inactiveOn.length === 0) continue
     // Hide the at-risk status while a question is pending, because it could reveal the answer.
-    const fate = durability.fate === 'atRisk' && isPausedAtQuestion(player) ? 'kept' : durability.fate
+    const status = durability.status === 'atRisk' && isPausedAtQuestion(player) ? 'kept' : durability.status
     const [liveOn, inactiveOn] = [new Set(durability.liveOn), new Set(durability.inactiveOn)]
     const states = logs.map(({ node, byOp }): CollectionItemStatus | undefined => {
       if (!liveOn.has(node.id) && !inactiveOn.has(node.id)) return undefined
       return byOp.get(op.id) ?? (liveOn.has(node.id) || node.up === 'down' ? 'plain' : 'out')
     })
     const match = (isSharded ? spans : spans.slice(-1)).find(
-      (span) => span.fate === fate && span.states.every((state, i) => state === states[i]),
+      (span) => span.status === status && span.states.every((state, i) => state === states[i]),
     )
     if (isRequestTooNewToShow(calledAt, player) && !match) continue
     const text = formatRequest(op, plan)
     if (match) {
       match.texts.push(text)
       match.ops.push(op.id)
-    } else spans.push({ op: op.id, ops: [op.id], text, texts: [text], fate, states })
+    } else spans.push({ op: op.id, ops: [op.id], text, texts: [text], status, states })
   }
   return {
-    spans: spans.map(({ ops, texts, fate }) => ({ op: ops.at(-1) ?? '', ops, text: formatSpan(texts), fate })),
+    spans: spans.map(({ ops, texts, status }) => ({ op: ops.at(-1) ?? '', ops, text: formatSpan(texts), status })),
     replicas: visible.map(({ id, up }, index) => ({
       id,
       name: getNodeName(plan, id),

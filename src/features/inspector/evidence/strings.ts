@@ -85,7 +85,7 @@ export const strings = defineStrings('evidence', {
   // Summary at the end of an authored run.
   whatHappened: 'What happened',
   guessRight: 'Your answer was correct',
-  guessWrong: 'You answered “{said}”. The correct answer is “{right}”.',
+  guessWrong: 'You answered “{answer}”. The correct answer is “{right}”.',
 
   longestOrder: 'The longest valid order, and why {call} does not fit anywhere in it',
 })

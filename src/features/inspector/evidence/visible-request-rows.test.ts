@@ -49,5 +49,5 @@ test('F2: shows where writes are stored during the question, but not that they a
     return spans.flatMap(({ ops }, index) => (states?.[index] === undefined ? [] : ops)).length
   }
   expect(['S1', 'S2', 'S3'].map(writesOf)).toEqual([5, 3, 3])
-  expect(spans.map(({ fate }) => fate)).not.toContain('atRisk')
+  expect(spans.map(({ status }) => status)).not.toContain('atRisk')
 })

@@ -55,7 +55,7 @@ export function getNodeBeliefs(player: Player, id: NodeId): readonly NodeBelief[
 
   if (isPausedAtQuestion(player)) return beliefs
   const soleCopyCount = [...run.writeStatusesAt(player.getState().moment).values()].filter(
-    ({ fate, liveOn }) => fate === 'atRisk' && liveOn.length === 1 && liveOn[0] === id,
+    ({ status, liveOn }) => status === 'atRisk' && liveOn.length === 1 && liveOn[0] === id,
   ).length
   if (soleCopyCount > 0) {
     beliefs.push({

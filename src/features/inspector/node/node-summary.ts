@@ -94,8 +94,8 @@ export function describeNodeCollections(player: Player, id: string): readonly st
   return getCachedNodeCollections(plan.protocol, nodeState).flatMap((collection) =>
     buildCollectionModels([collection], new Map(), (nodeId) => getNodeName(plan, nodeId)).map(({ name, groups }) =>
       strings.collectionContents({
-        place: name,
-        things: groups.map(({ text, state }) => storedItemStateLabels[state]({ text })).join('; '),
+        collection: name,
+        items: groups.map(({ text, state }) => storedItemStateLabels[state]({ text })).join('; '),
       }),
     ),
   )

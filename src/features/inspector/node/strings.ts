@@ -31,7 +31,7 @@ export const strings = defineStrings('node', {
   injectFault: 'Inject a fault',
 
   everyNode: 'Summary of all nodes',
-  collectionContents: '{place}: {things}',
+  collectionContents: '{collection}: {items}',
 
   drifts: 'drifts by {ppm} ppm',
   timer: '{timer} in {duration}',

@@ -147,7 +147,7 @@ function InterventionRow({ intervention, description, status, onMove, onDelete }
     <li className="grid grid-cols-[auto_1fr_auto] items-center gap-x-3 border-b border-line py-1">
       <span className="flex items-center gap-1 text-13 text-muted">
         <NumberInput
-          label={strings.timeOf({ act: description })}
+          label={strings.timeOf({ action: description })}
           knob={{ min: 0, max: Number.MAX_SAFE_INTEGER }}
           value={intervention.atMs}
           // Round to whole microseconds.
@@ -161,7 +161,7 @@ function InterventionRow({ intervention, description, status, onMove, onDelete }
           {describeStatus(status, (text) => translate(humanizeIdsAndTimes(text, player.run().plan)))}
         </p>
       </div>
-      <Button aria-label={strings.delete({ act: description })} className="text-muted" onClick={onDelete}>
+      <Button aria-label={strings.delete({ action: description })} className="text-muted" onClick={onDelete}>
         <Icon name="trash" size={18} />
       </Button>
     </li>

@@ -11,9 +11,9 @@ const useDrafts = create<Readonly<Record<string, string | undefined>>>()(() => (
 
 function findLengthError(text: string): string | undefined {
   const { textChars, lines } = textSlideLimits
-  if (text.length > textChars) return strings.slideTooLong({ count: text.length, most: textChars })
+  if (text.length > textChars) return strings.slideTooLong({ count: text.length, max: textChars })
   const count = countSlideLines(text)
-  return count > lines ? strings.slideTooManyLines({ count, most: lines }) : undefined
+  return count > lines ? strings.slideTooManyLines({ count, max: lines }) : undefined
 }
 
 /** Edits a title or text slide, with a preview. */

@@ -98,7 +98,7 @@ export function addLecturePart(
   position?: ListDropPosition,
 ): LectureEditorListItem | undefined {
   if (useLectureEditor.getState().items.length >= MAX_LECTURE_PARTS) {
-    useUiStore.getState().showToast({ text: strings.full({ most: MAX_LECTURE_PARTS }) })
+    useUiStore.getState().showToast({ text: strings.full({ max: MAX_LECTURE_PARTS }) })
     return undefined
   }
   const item = createItem(part)

@@ -23,7 +23,7 @@ export const strings = defineStrings('lecturePage', {
   remove: 'Remove {title}',
   added: 'Added “{title}” as part {number}.',
   removed: 'Removed “{title}”.',
-  full: 'A lecture can have at most {most} parts.',
+  full: 'A lecture can have at most {max} parts.',
   minutes: 'Duration of {title} in minutes',
   min: 'min',
   change: 'Edit',
@@ -58,9 +58,9 @@ export const strings = defineStrings('lecturePage', {
     'Start a line with “- ” for a bullet. Use **bold**, *italic* and `code`. HTML, images and formulas are shown as typed.',
   slidePreview: 'Preview',
   slideTooLong:
-    'This text is not saved, because it has {count} characters and a slide can have {most}. Move some to another slide.',
+    'This text is not saved, because it has {count} characters and a slide can have {max}. Move some to another slide.',
   slideTooManyLines:
-    'This text is not saved, because it has {count} lines and a slide can have {most}. Move some to another slide.',
+    'This text is not saved, because it has {count} lines and a slide can have {max}. Move some to another slide.',
 
   chooseScenarios: 'Choose scenarios',
   challenges: 'Challenges',

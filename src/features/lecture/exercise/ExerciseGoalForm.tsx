@@ -62,7 +62,7 @@ export function ExerciseGoalForm({ goal, context, onChange }: GoalFormProps) {
             <optgroup key={kind} label={strings[kind]()}>
               {context.verdicts.map(({ check, title }) => (
                 <option key={check} value={`${kind} ${check}`}>
-                  {strings[kind === 'breaks' ? 'violatedOption' : 'holdsOption']({ promise: translate(title) })}
+                  {strings[kind === 'breaks' ? 'violatedOption' : 'holdsOption']({ guarantee: translate(title) })}
                 </option>
               ))}
             </optgroup>

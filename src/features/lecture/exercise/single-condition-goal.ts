@@ -52,5 +52,5 @@ export function describeSingleConditionGoal(spec: LearnerGoalSpec, { verdicts, p
       wanted: goal.amount,
     })
   const guarantee = translate(verdicts.find(({ check }) => check === goal.id)?.title ?? goal.id)
-  return strings[goal.kind === 'breaks' ? 'violateGoal' : 'holdGoal']({ promise: guarantee })
+  return strings[goal.kind === 'breaks' ? 'violateGoal' : 'holdGoal']({ guarantee })
 }

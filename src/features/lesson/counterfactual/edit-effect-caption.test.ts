@@ -24,7 +24,7 @@ const heading = 'A guarantee was violated at 2 s'
 /** The base case: the user killed S1, and Ana's write was lost. */
 const baseInput: EditEffectCaptionInput = {
   editText: 'You killed S1.',
-  finding: finding('harm'),
+  finding: finding('caused'),
   findingText: { now: 'So a write is lost.', without: 'Without that: none is lost.' },
   caption: { tone: 'broken', heading, text: 'An acknowledged write is gone.' },
   isOnlyEdit: true,
@@ -51,7 +51,7 @@ test.each<[string, Partial<EditEffectCaptionInput>, Partial<EditEffectCaptionMod
   ],
   [
     'does not show a helpful edit in red, but keeps the violation heading',
-    { finding: finding('rescue') },
+    { finding: finding('prevented') },
     { tone: 'plain', heading, text: editAndEffect },
   ],
   [
@@ -114,7 +114,7 @@ test.each<[string, Partial<EditEffectCaptionInput>, Partial<EditEffectCaptionMod
 })
 
 test('a leader change is a visible effect, but a missing or empty finding is not', () => {
-  const findings = [undefined, finding('nothing'), finding('otherwise', 'leaders')]
+  const findings = [undefined, finding('nothing'), finding('other', 'leaders')]
   expect(findings.map(editHasEffect)).toEqual([false, false, true])
 })
 

@@ -46,7 +46,7 @@ export function buildEditEffectCaption(input: EditEffectCaptionInput): EditEffec
   } = input
   const effectText = findingText?.now ?? ''
   const isDrawnRed = caption.tone === 'broken' && hasNewViolation && !isGoalReached
-  const isBroken = isDrawnRed && finding?.effect !== 'rescue'
+  const isBroken = isDrawnRed && finding?.effect !== 'prevented'
   const wouldSpoil = hasQuestion && finding !== undefined && finding.without.length > 0
   // Claim this only if both runs are identical so far, and never before the authored question is answered.
   const isAlsoInAuthored =
@@ -59,7 +59,7 @@ export function buildEditEffectCaption(input: EditEffectCaptionInput): EditEffec
   const isRedundant = effectText.toLowerCase().includes(caption.text.toLowerCase().replace(/\.$/, ''))
   const usesCaption = isBroken && !isRedundant
   // With a goal the effect text is omitted, so mention the edit only if it may have caused the violation.
-  const isCausedByEdit = !hasGoal || finding === undefined || ['harm', 'more'].includes(finding.effect)
+  const isCausedByEdit = !hasGoal || finding === undefined || ['caused', 'more'].includes(finding.effect)
   const detail = [
     ...outcomes,
     isAlsoInAuthored ? strings.alsoInAuthored() : '',

@@ -34,7 +34,7 @@ export function canAskForPrediction(player: Player): boolean {
 export function askForPrediction(player: Player): void {
   const run = player.run()
   const guarantees = getGroupedGuaranteeStatuses(player).primary.filter(({ isNotGuaranteed }) => !isNotGuaranteed)
-  const options = [strings.allHold(), ...guarantees.map(({ title }) => strings.violates({ promise: title }))]
+  const options = [strings.allHold(), ...guarantees.map(({ title }) => strings.violates({ guarantee: title }))]
   player.pause()
   askAdHocQuestion(player, {
     question: strings.whatWillHappen(),

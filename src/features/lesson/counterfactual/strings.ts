@@ -10,7 +10,7 @@ export const strings = defineStrings('changed', {
   whatWillHappen: 'What will happen?',
   yourRun: 'By the end of your run',
   allHold: 'All guarantees hold',
-  violates: 'Violated: {promise}',
+  violates: 'Violated: {guarantee}',
   yourPrediction: 'Your prediction: “{answer}”.',
   predictionCorrect: 'You predicted “{answer}”, and you were right.',
   predictionWrong: 'You predicted “{answer}”, but the outcome was different.',

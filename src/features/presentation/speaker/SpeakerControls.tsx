@@ -72,7 +72,7 @@ function LoopButton() {
   return (
     <Button variant="outline" className="text-14" onClick={() => player.loop(null)}>
       <Icon name="loop" />
-      {strings.looping({ stretch: formatPlaybackLoop(player) })}
+      {strings.looping({ interval: formatPlaybackLoop(player) })}
       <span className="sr-only">{strings.endLoop()}</span>
       <Icon name="close" size={16} />
     </Button>

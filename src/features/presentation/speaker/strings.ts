@@ -44,7 +44,7 @@ export const strings = defineStrings('speaker', {
   nextPart: 'Next part',
   play: 'Play',
   pause: 'Pause',
-  looping: 'Loop: {stretch}',
+  looping: 'Loop: {interval}',
   endLoop: 'Clear loop',
   blackout: 'Black screen',
   blackedOut: 'The audience sees a black screen.',

@@ -54,7 +54,7 @@ function SideOutcome({ summary, isFirst }: { summary: RunOutcomeSummary | undefi
           ) : (
             <span className="compare-broken">
               <ViolationIcon size={16} />
-              {strings.violations({ promises: formatGuarantees(broken) })}
+              {strings.violations({ guarantees: formatGuarantees(broken) })}
             </span>
           ))}
         {cost}
@@ -67,7 +67,7 @@ function SideOutcome({ summary, isFirst }: { summary: RunOutcomeSummary | undefi
 const MAX_NAMED = 1
 
 function formatGuarantees(violated: readonly string[]): string {
-  const names = violated.slice(0, MAX_NAMED).map((promise) => strings.guarantee({ promise }))
+  const names = violated.slice(0, MAX_NAMED).map((guarantee) => strings.guarantee({ guarantee }))
   const more = violated.length - names.length
   return formatList(more > 0 ? [...names, strings.moreViolations({ count: more })] : names)
 }
@@ -76,7 +76,7 @@ function formatGuarantees(violated: readonly string[]): string {
 const formatRemainingViolations = (violated: readonly string[], why: string | undefined): string =>
   why !== undefined && violated.length === 1
     ? strings.remainingViolation({ what: why })
-    : strings.remainingViolations({ promises: formatGuarantees(violated) })
+    : strings.remainingViolations({ guarantees: formatGuarantees(violated) })
 
 /** Returns both runs' outcomes up to the playhead, or `undefined` if they do not differ meaningfully. */
 function useOutcomeSummaries(): readonly [RunOutcomeSummary, RunOutcomeSummary] | undefined {

@@ -14,11 +14,11 @@ export const strings = defineStrings('compare', {
   onlyOne: 'There is only one run. To get a second run to compare, rewind and inject a fault, or choose “See the fix”.',
 
   noDifference: 'So far, clients have received the same responses in both runs.',
-  violations: 'Violated: {promises}',
+  violations: 'Violated: {guarantees}',
   remainingViolation: 'Remaining problem: {what}',
-  remainingViolations: 'Still violated: {promises}',
+  remainingViolations: 'Still violated: {guarantees}',
   timelineOf: 'Timeline: {run}',
-  guarantee: '“{promise}”',
+  guarantee: '“{guarantee}”',
   moreViolations: '{count} more',
 
   divergence: 'Where the two runs diverge',

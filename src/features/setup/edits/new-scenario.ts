@@ -41,8 +41,8 @@ type Knobs = NonNullable<Scenario['knobs']>
  * Creates a scenario with the protocol's typical cluster. The default is three servers (in different roles, if there
  * are several) and one idle client.
  */
-export function createStarterScenario(protocol: Protocol, given: Knobs = {}): Scenario {
-  const knobs = { ...given, ...getDeprecatedKnobReplacements(protocol.knobs, given) }
+export function createStarterScenario(protocol: Protocol, overrides: Knobs = {}): Scenario {
+  const knobs = { ...overrides, ...getDeprecatedKnobReplacements(protocol.knobs, overrides) }
   const nodes = [0, 1, 2].map((i) => ({ id: `n${i + 1}`, ...getRoleField(protocol, i) }))
   return {
     v: 1,

@@ -54,7 +54,7 @@ export function JsonEditor({ text, onChange, problem, warning }: JsonEditorProps
     const count = event.clipboardData.getData('text').length
     if (count <= MAX_SCENARIO_TEXT_LENGTH) return
     event.preventDefault()
-    setPasteError(strings.pastedTooLong({ count, most: MAX_SCENARIO_TEXT_LENGTH }))
+    setPasteError(strings.pastedTooLong({ count, max: MAX_SCENARIO_TEXT_LENGTH }))
   }
 
   const marked = problem ?? warning

@@ -19,7 +19,7 @@ interface ParsedJson {
 /** Parses JSON or returns its first error. As strict as the loader for scenario files and the CLI. */
 export function parseStrictJson(text: string): ParsedJson | JsonTextSyntaxError {
   if (text.length > MAX_SCENARIO_TEXT_LENGTH) {
-    return { from: 0, to: 0, message: strings.tooLong({ count: text.length, most: MAX_SCENARIO_TEXT_LENGTH }) }
+    return { from: 0, to: 0, message: strings.tooLong({ count: text.length, max: MAX_SCENARIO_TEXT_LENGTH }) }
   }
   if (isJsonTooDeep(text, untrustedInputLimits.depth)) {
     const { offset } = locateJsonSyntaxError(text, untrustedInputLimits.depth)

@@ -18,9 +18,9 @@ export const strings = defineStrings('build-text', {
   tooDeep: 'Brackets are nested more than {deepest} levels deep.',
   duplicateField: 'Duplicate field {field}.',
   tooLong:
-    'The text has {count} characters, but the editor’s limit is {most}. Save it as a file and drop the file onto the page.',
+    'The text has {count} characters, but the editor’s limit is {max}. Save it as a file and drop the file onto the page.',
   pastedTooLong:
-    'Nothing was pasted, because the text has {count} characters and the editor’s limit is {most}. Save it as a file and drop the file onto the page.',
+    'Nothing was pasted, because the text has {count} characters and the editor’s limit is {max}. Save it as a file and drop the file onto the page.',
 
   // Valid JSON that is not a valid scenario
   invalidValue: 'Invalid value at {place}. Expected {expected}, but found {found}.',

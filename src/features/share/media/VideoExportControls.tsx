@@ -41,7 +41,7 @@ export function VideoExportControls({ options }: { options: MediaExportOptions }
           <span className="font-semibold">{strings.animation()}</span>{' '}
           <span className="text-muted">
             {loop
-              ? strings.loopInterval({ stretch: formatPlaybackLoop(player) })
+              ? strings.loopInterval({ interval: formatPlaybackLoop(player) })
               : strings.interval({
                   from: formatTime(interval.from, plan),
                   to: formatTime(interval.to, plan),

@@ -21,7 +21,7 @@ export const strings = defineStrings('pictures', {
   recentStart: 'Shortly before the current time',
   eventOption: '{time}: {event}',
   interval: '{from} to {to}',
-  loopInterval: 'Current playback loop, {stretch}',
+  loopInterval: 'Current playback loop, {interval}',
   emptyInterval: 'Play part of the run first, or set a loop with [ and ].',
   truncated: '{format} export is limited to {seconds} s, so the rest is cut off.',
   saveAnimation: 'Save the animation as {format}',

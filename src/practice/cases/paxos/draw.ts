@@ -78,10 +78,10 @@ export const toAcceptorTableRow = ({ name, promised, accepted }: PaxosAcceptor):
 ]
 
 function describeRequest({ phase, n, value }: PaxosRequest, position: number): string {
-  const wish = value === null ? '' : `, own value ${value}`
+  const ownValue = value === null ? '' : `, own value ${value}`
   return phase === 'propose'
-    ? `Question: proposal ${n}${wish}`
-    : `${position + 1}. ${phase === 'prepare' ? 'Prepare' : 'Accept'} ${n}${wish}`
+    ? `Question: proposal ${n}${ownValue}`
+    : `${position + 1}. ${phase === 'prepare' ? 'Prepare' : 'Accept'} ${n}${ownValue}`
 }
 
 function getAnswerParagraphs({

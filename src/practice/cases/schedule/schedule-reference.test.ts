@@ -76,12 +76,12 @@ function canLock(steps: readonly Step[], keptModes: readonly number[]): boolean 
 }
 
 function orderByTimestamps(steps: readonly Step[], byAge: readonly number[], hasThomasRule: boolean) {
-  const stamps = new Map<string, number>()
+  const timestamps = new Map<string, number>()
   for (const { type, txn, item, position } of steps.filter((step) => step.item !== '')) {
-    const [own, read = 0, written = 0] = [byAge.indexOf(txn), stamps.get(`r${item}`), stamps.get(`w${item}`)]
+    const [own, read = 0, written = 0] = [byAge.indexOf(txn), timestamps.get(`r${item}`), timestamps.get(`w${item}`)]
     if (type === 'r' ? own < written : own < read || (own < written && !hasThomasRule))
       return { allowed: false, rejected: position }
-    stamps.set(type + item, Math.max(own, type === 'r' ? read : written))
+    timestamps.set(type + item, Math.max(own, type === 'r' ? read : written))
   }
   return { allowed: true, rejected: null }
 }

@@ -171,7 +171,7 @@ export function drawSpaceTimeCase(
   const answerLine = isEditable && cuts.length === 0 && fields && getSnapshotOrRecoveryLine(diagram, grid, fields)
   const crossings = fields?.cuts.map(({ counts }) => findOrphanAndInTransitMessages(diagram, counts)) ?? []
 
-  const stretches = getEventGraph(diagram).events.flatMap((event): FigureShape[] => {
+  const segments = getEventGraph(diagram).events.flatMap((event): FigureShape[] => {
     const { previous } = event
     const tone = previous && getLinkTone(previous, event)
     if (!previous || !tone) return []
@@ -181,7 +181,7 @@ export function drawSpaceTimeCase(
 
   return drawSpaceTimeDiagram(diagram, grid, layout, {
     cuts: answerLine ? [answerLine] : cuts,
-    belowMessages: isEditable ? [...stretches, ...drawProcessTargets(diagram, grid, view)] : [],
+    belowMessages: isEditable ? [...segments, ...drawProcessTargets(diagram, grid, view)] : [],
     belowEvents: isEditable
       ? [...drawCutHandles(diagram, grid, view, cuts), ...drawRefusedCycle(diagram, grid, view)]
       : [],

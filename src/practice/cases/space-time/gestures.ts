@@ -38,13 +38,13 @@ function createEditContext(text: string, diagram: SpaceTimeCase, display: Worksh
 
   function refuse(error: NotationError, { diagram: refused, columns }: DiagramDraft): WorksheetEdit {
     if (!(error instanceof CausalCycleError)) return { view, message: `${error.message} ${error.remedy}` }
-    const places = error.cycle.map((name) => `${columns.get(name)},${getEventGraph(refused).byName.get(name)?.process}`)
+    const cells = error.cycle.map((name) => `${columns.get(name)},${getEventGraph(refused).byName.get(name)?.process}`)
     const last = error.cycle.length - 1
     const names = error.cycle.map((name, i) =>
       graph.byName.has(name) ? name : i === last ? 'the send' : 'the receive',
     )
     return {
-      view: { ...view, ...NO_SELECTION, cycle: [hashSpaceTimeCase(diagram), ...places].join(' ') },
+      view: { ...view, ...NO_SELECTION, cycle: [hashSpaceTimeCase(diagram), ...cells].join(' ') },
       message: `This would create a cycle: ${[...names, names[0]].join(' → ')}. An event cannot happen before itself.`,
     }
   }

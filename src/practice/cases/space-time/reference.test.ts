@@ -86,7 +86,7 @@ function solveByDefinition(execution: Execution) {
     [[]],
   )
   const consistent = allCuts.filter((c) => events.every((e) => !has(c, e) || causes(e).every((cause) => has(c, cause))))
-  const judge = (counts: number[] = []) => ({
+  const check = (counts: number[] = []) => ({
     counts,
     consistent: consistent.some((c) => String(c) === String(counts)),
     orphans: messages.filter(([s, r]) => has(counts, r) && !has(counts, s)).map(names),
@@ -135,9 +135,9 @@ function solveByDefinition(execution: Execution) {
     future: table((e) => names(events.filter((x) => before(e, x)))),
     concurrent: table((e) => names(events.filter((x) => x !== e && !before(e, x) && !before(x, e)))),
     consistentCuts: { count: consistent.length, list: consistent.slice(0, 100) },
-    cuts: [judge(cut)],
+    cuts: [check(cut)],
     recovery: events.some((e) => e.hasCheckpoint)
-      ? { latest: judge(allCuts.findLast(isCheckpointed)), line: judge(consistent.findLast(isCheckpointed)) }
+      ? { latest: check(allCuts.findLast(isCheckpointed)), line: check(consistent.findLast(isCheckpointed)) }
       : null,
     snapshot:
       markers.length === 0

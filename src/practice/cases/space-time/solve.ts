@@ -94,7 +94,7 @@ export function findOrphanAndInTransitMessages(diagram: SpaceTimeCase, counts: r
   }
 }
 
-function judgeCut(diagram: SpaceTimeCase, counts: readonly number[]): CutVerdict {
+function checkCut(diagram: SpaceTimeCase, counts: readonly number[]): CutVerdict {
   const { orphans, inTransit } = findOrphanAndInTransitMessages(diagram, counts)
   return { counts, consistent: orphans.length === 0, orphans: orphans.map(toPair), inTransit: inTransit.map(toPair) }
 }
@@ -139,7 +139,7 @@ function findRecoveryLine(diagram: SpaceTimeCase) {
   const latest = processes.map(({ checkpoints }) => checkpoints.at(-1) ?? 0)
   for (let counts = latest; ;) {
     const orphan = findOrphanAndInTransitMessages(diagram, counts).orphans[0]?.receive
-    if (!orphan) return { recovery: { latest: judgeCut(diagram, latest), line: judgeCut(diagram, counts) }, rollbacks }
+    if (!orphan) return { recovery: { latest: checkCut(diagram, latest), line: checkCut(diagram, counts) }, rollbacks }
     const count = processes[orphan.process]?.checkpoints.findLast((n) => n <= orphan.index) ?? 0
     rollbacks.push({ receive: orphan.name, count })
     counts = counts.with(orphan.process, count)
@@ -242,7 +242,7 @@ export function solveSpaceTimeCase(diagram: SpaceTimeCase): SpaceTimeSolution {
     future: relate((a, b) => shivizEventHappensBefore(b, a)),
     concurrent: relate((a, b) => a !== b && !shivizEventHappensBefore(a, b) && !shivizEventHappensBefore(b, a)),
     consistentCuts,
-    cuts: diagram.cuts.map((cut) => judgeCut(diagram, countCutEventsPerProcess(diagram, cut))),
+    cuts: diagram.cuts.map((cut) => checkCut(diagram, countCutEventsPerProcess(diagram, cut))),
     recovery,
     snapshot: recordSnapshot(diagram),
     delivery: checkDelivery(diagram, shivizEventHappensBefore),

@@ -18,12 +18,12 @@ const checks =
 const hasRequests: Condition = ({ requests }) => requests !== 'nothing'
 const hasKeys: Condition = ({ requests }) => requests === 'write' || requests === 'append'
 const hasElections = checks('one-leader-per-term')
-const hasPrimary: Condition = ({ quorum }) => quorum === 'first'
+const hasPrimary: Condition = ({ quorum }) => quorum === 'primary'
 const hasLeader: Condition = (setup) => hasElections(setup) || hasPrimary(setup)
 const isLeaderless: Condition = (setup) => !hasLeader(setup)
 const isGossip: Condition = ({ requests }) => requests === 'broadcast' || requests === 'add'
 const isRegister: Condition = (setup) =>
-  hasKeys(setup) && isLeaderless(setup) && setup.servers === 3 && setup.quorum === 'most'
+  hasKeys(setup) && isLeaderless(setup) && setup.servers === 3 && setup.quorum === 'majority'
 const hasFiveServers: Condition = ({ servers }) => servers === 5
 const isRaft: Condition = (setup) => hasKeys(setup) && hasElections(setup) && hasFiveServers(setup)
 const duplicates: Condition = ({ links }) => (links.duplicatePct ?? 0) > 0

@@ -104,7 +104,7 @@ const findRepeatedWrites = (run: RunWithSteps, writes: readonly OperationRecord[
     return step ? [{ kind: 'storedTwice', step, write }] : []
   })
 
-const PLACES = ['state', 'disk'] as const
+const STORES = ['state', 'disk'] as const
 
 /** Finds the variables that a restart changed and whose old values would have prevented the violation. */
 function findForgottenVariables(
@@ -118,17 +118,17 @@ function findForgottenVariables(
       type === 'start' && steps.findLast(({ event }, j) => j < i && event.node === node && event.type === 'crash')
     if (!crash) return []
     const [old, now] = [getProgramVariables(crash.before), getProgramVariables(step.after)]
-    return PLACES.flatMap((place) =>
-      Object.entries(old[place] ?? {})
+    return STORES.flatMap((store) =>
+      Object.entries(old[store] ?? {})
         // A leader that stays the leader would only undo the crash.
-        .filter(([name, before]) => name !== 'role' && !hasSameJsonText(before, now[place]?.[name]))
+        .filter(([name, before]) => name !== 'role' && !hasSameJsonText(before, now[store]?.[name]))
         .map(([name, before]) => ({
           step,
-          place,
+          place: store,
           name,
-          variable: `${place}.${name}`,
+          variable: `${store}.${name}`,
           before,
-          after: now[place]?.[name],
+          after: now[store]?.[name],
         })),
     )
   })
@@ -140,7 +140,8 @@ function findForgottenVariables(
         ({ step }) => event.kind === 'start' && step.event.node === id && step.event.at === event.at,
       )
       const context = { ...getProgramVariables(result) }
-      for (const { place, name } of restored) context[place] = { ...context[place], [name]: old?.[place]?.[name] }
+      for (const { place: store, name } of restored)
+        context[store] = { ...context[store], [name]: old?.[store]?.[name] }
       latest.set(id, context)
       return { ...result, context }
     }
@@ -243,8 +244,8 @@ function checkResponse(
   )
   // A program may also keep the write outside the data that it tracks.
   const mentions = ({ state }: (typeof nodes)[number]) =>
-    PLACES.some((place) =>
-      JSON.stringify(getProgramVariables(state)[place] ?? {}).includes(JSON.stringify(write?.op.id ?? null)),
+    STORES.some((store) =>
+      JSON.stringify(getProgramVariables(state)[store] ?? {}).includes(JSON.stringify(write?.op.id ?? null)),
     )
   const holders = all.filter(
     (id) =>
@@ -259,6 +260,6 @@ function checkResponse(
     links.some(({ from, to, cut, isPartialCut }) => cut && !isPartialCut && from === node && to === peer)
   const servers = all.filter(isCutOff)
   if (isMinority(all.length - servers.length)) return [{ kind: 'cutOff', step, request, servers }]
-  const isCulprit = quorum === 'most' && request.op.id === evidence.operations?.[0]
+  const isCulprit = quorum === 'majority' && request.op.id === evidence.operations?.[0]
   return isCulprit && step.event.message?.type === 'request' ? [{ kind: 'immediate', step, request }] : []
 }

@@ -101,7 +101,7 @@ function playRun(context: BugSearchMoveContext): void {
 /** Picks a bare majority. With elections, it often has no leader and only one server whose log is up to date. */
 function pickSurvivors(run: BugSearchRun): readonly NodeId[] {
   const { rng, servers, majority } = run
-  const first = run.challenge.quorum === 'first' ? servers.ids.slice(0, 1) : []
+  const first = run.challenge.quorum === 'primary' ? servers.ids.slice(0, 1) : []
   const [newest, ...older] = rng
     .shuffle(servers.except(...run.leaders.slice(-1)))
     .toSorted((a, b) => run.compareLogs(b, a))

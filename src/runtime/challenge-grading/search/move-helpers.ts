@@ -9,12 +9,12 @@ export interface BugSearchMoveContext extends ViolationProbeContext {
 }
 
 /** Simulates until the network is idle, or only for a few more events. Probes after each milestone. */
-export function simulateAndProbe(context: BugSearchMoveContext, haste = context.swarm.haste): void {
+export function simulateAndProbe(context: BugSearchMoveContext, earlyStopRate = context.swarm.earlyStopRate): void {
   const { run } = context
   const { rng } = run
   const counter = rng.pick(['changes', 'changes', 'deliveries', 'milestones'] as const)
   const more = counter === 'milestones' ? 1 : rng.pick([0, 1, 1, 2, 3, 4, 5, 6, 8, 12])
-  const goal = rng.chance(haste) ? run.seen[counter] + more : Infinity
+  const goal = rng.chance(earlyStopRate) ? run.seen[counter] + more : Infinity
   for (let stops = 0; stops < 20; stops++) {
     const { milestones } = run.seen
     run.settle(() => run.seen[counter] >= goal || run.seen.milestones > milestones)
@@ -59,7 +59,7 @@ export function sendRandomRequests(
   reads = swarm.reads,
 ): void {
   const { rng, clients, model, challenge } = run
-  const isSpread = isBurst && !model.hasElections && challenge.quorum !== 'first' && rng.chance(0.5)
+  const isSpread = isBurst && !model.hasElections && challenge.quorum !== 'primary' && rng.chance(0.5)
   const requests = Array.from({ length: isBurst ? swarm.burstSize : 1 }, () => {
     const key = rng.pick(swarm.keys)
     return {
@@ -79,7 +79,7 @@ export function sendRandomRequests(
 
 /** Picks the server for a request: usually a leader, and often the latest. */
 export function pickRequestTarget({ rng, leaders, servers, challenge }: BugSearchRun): NodeId {
-  const preferred = challenge.quorum === 'first' ? servers.ids.slice(0, 1) : leaders
+  const preferred = challenge.quorum === 'primary' ? servers.ids.slice(0, 1) : leaders
   return (
     (rng.chance(0.6) && leaders.at(-1)) || rng.pick(preferred.length > 0 && rng.chance(0.9) ? preferred : servers.ids)
   )

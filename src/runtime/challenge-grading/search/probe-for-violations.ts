@@ -272,7 +272,7 @@ function probeRepeatedRequests(context: ViolationProbeContext): void {
 /** Duplicates old messages to the leader. If they change its state, checks that it still replicates to every server. */
 function probeDuplicatesAtLeader(context: ViolationProbeContext): void {
   const { run } = context
-  const leader = run.challenge.quorum === 'first' ? run.servers.ids[0] : run.leaders.at(-1)
+  const leader = run.challenge.quorum === 'primary' ? run.servers.ids[0] : run.leaders.at(-1)
   if (leader === undefined || !run.model.duplicates) return
   const { ids } = run.servers
   const duplicates = run.oldMessages.filter(

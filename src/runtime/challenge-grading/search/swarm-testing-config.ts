@@ -29,7 +29,7 @@ export interface SwarmTestingConfig {
   readonly reads: number
   readonly bursts: number
   /** The probability that a move ends after a few events, and not when the network is idle. */
-  readonly haste: number
+  readonly earlyStopRate: number
   readonly burstSize: number
   /** The probability that a new leader is immediately cut off from some of the servers that it needs. */
   readonly divergence: number
@@ -67,7 +67,7 @@ export function randomSwarmTestingConfig({ rng, model, challenge }: BugSearchRun
       reads: rng.pick([0, 0, 0.3]),
       bursts: 0.2,
       burstSize: rng.pick([3, 4, 4, 4, 5, 9, 12]),
-      haste: rng.pick([0, 0, 0.3]),
+      earlyStopRate: rng.pick([0, 0, 0.3]),
       divergence: 1,
     }
   return {
@@ -78,7 +78,7 @@ export function randomSwarmTestingConfig({ rng, model, challenge }: BugSearchRun
     keys: GRADING_WORKLOAD_KEYS.slice(0, rng.pick([1, 1, 2])),
     reads: rng.pick(model.hasElections ? [0, 0.2, 0.5] : [0.2, 0.5, 0.7]),
     bursts: rng.pick([0, 0.2, 0.5]),
-    haste: rng.pick([0.1, 0.4, 0.8]),
+    earlyStopRate: rng.pick([0.1, 0.4, 0.8]),
     burstSize: rng.pick(model.hasElections ? [2, 3, 4, 4, 4, 5, 9, 12] : [2, 2, 3]),
     divergence: rng.pick([0, 0.6, 0.6]),
   }

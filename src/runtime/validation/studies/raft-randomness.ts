@@ -16,7 +16,7 @@ export const study: PaperReproductionStudy = {
     {
       ...leaderCrashSweepPoint(150, 150, 10_200),
       x: 0,
-      published: { median: { value: 10_000, tolerance: 0, bound: 'least' } },
+      published: { median: { value: 10_000, tolerance: 0, bound: 'lower' } },
     },
     { ...leaderCrashSweepPoint(150, 151, 3000), x: 1, published: { median: { value: 1198, tolerance: 300 } } },
     { ...leaderCrashSweepPoint(150, 155, 1000), x: 5, published: { median: { value: 287, tolerance: 72 } } },

@@ -10,11 +10,11 @@ export const MENU_BUTTON_SIZE = 30
 /** The ⋯ button beside the hovered, focused or selected target. Opens its context menu without a right click. */
 export class StageContextMenuButton {
   private readonly group: CachedSvgElement<'g'>
-  private readonly getLabel: (thing: string) => string
+  private readonly getLabel: (name: string) => string
   private target: StageClickTarget | undefined
 
   /** `glyph` is the SVG path of the button's icon. `getLabel` builds its accessible name from the target's name. */
-  constructor(layer: CachedSvgElement, glyph = ellipsisGlyph, getLabel = (thing: string) => strings.menuOf({ thing })) {
+  constructor(layer: CachedSvgElement, glyph = ellipsisGlyph, getLabel = (name: string) => strings.menuOf({ name })) {
     this.getLabel = getLabel
     this.group = layer.add('g', 'handle').setAll({ role: 'button', tabindex: -1, 'aria-label': strings.menu() })
     this.group.add('circle', 'hit').set('r', 22)

@@ -47,7 +47,7 @@ describe('stage tools', () => {
     const { step } = run.timeline.momentAt(arrivesAt - 1)
     const world = run.timeline.worldAt({ at: arrivesAt, step })
     const late = run.intervene({ at: arrivesAt, step }, { ...buildDropIntervention(messageId), atMs: 0 })
-    expect(world.inFlight.map((flight) => flight.messageId)).toContainEqual(messageId)
+    expect(world.inFlight.map((inFlight) => inFlight.messageId)).toContainEqual(messageId)
     expect(late.timeline.trace.findLast(({ kind }) => kind === 'script')).toMatchObject({ applied: false })
     expect(canApplyFaultTool('drop', { kind: 'message', messageId }, world, run.plan)).toBe(false)
   })

@@ -98,7 +98,7 @@ function summarizeCharts(
         ? strings.neverLeaderless()
         : strings.leaderlessTotal({
             total: formatDuration(getLeaderlessTime(leadership, frontierAt)),
-            stretches: formatList(gapLabels.slice(-MAX_LISTED_GAPS)),
+            intervals: formatList(gapLabels.slice(-MAX_LISTED_GAPS)),
           }),
     messages: joinWithCommas([
       strings.labeledCount({ what: strings.keyDelivered(), number: total.delivered }),

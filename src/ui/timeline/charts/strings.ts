@@ -39,7 +39,7 @@ export const strings = defineStrings('charts', {
   availableRow: 'Availability (share of requests that succeeded)',
   leaderlessRow: 'Time without a leader',
   leaderlessInterval: '{from} to {to}',
-  leaderlessTotal: '{total}: {stretches}',
+  leaderlessTotal: '{total}: {intervals}',
   leaderlessSince: 'since {from}',
   neverLeaderless: 'there was always a leader',
   messagesRow: 'Messages delivered per second',

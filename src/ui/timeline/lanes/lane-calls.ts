@@ -45,7 +45,7 @@ export function getTimelineClientCalls(
   const violating = new Set(context.violated.flatMap(({ evidence }) => findViolatingOps(evidence, observations)))
   const isBad = ({ op, returnedAt = at }: OperationRecord): boolean => {
     if (context.isOutcomeHidden) return false
-    const writeStatus = context.writeStatuses.get(op.id)?.fate
+    const writeStatus = context.writeStatuses.get(op.id)?.status
     return violating.has(op.id) || writeStatus === 'lost' || (writeStatus === 'atRisk' && returnedAt <= settledBefore)
   }
   const calls = new Map<string, TimelineClientCall[]>()

@@ -57,7 +57,7 @@ describe.each(programs.filter(({ name }) => process.env['LADDER'] === 'all' || n
       const first = runWithSeed(1)
       const failing: GradedRun = first.violation ? first : runWithSeed(2)
       const { scenario, steps } = buildMinimalFailureReport(challenge, protocol, failing) as ProgramFailureReport
-      expect(steps.map(({ what }) => what).join('\n')).toMatch(expectedCauses[name] ?? /./)
+      expect(steps.map(({ summary }) => summary).join('\n')).toMatch(expectedCauses[name] ?? /./)
 
       const { script } = scenario
       const check = gradeChallengeScenario(challenge, protocol, scenario).violation?.check
@@ -79,7 +79,7 @@ describe.each(programs.filter(({ name }) => process.env['LADDER'] === 'all' || n
       expect(simulation.world().script.filter(({ state }) => state !== 'applied')).toEqual([])
       expect(steps.findIndex(({ kind }) => kind === 'broken')).toBe(steps.length - 1)
       expect(steps.map(({ at }) => at)).toEqual(steps.map(({ at }) => at).toSorted((a, b) => a - b))
-      const requests = steps.filter(({ what }) => what.includes(' a request: '))
+      const requests = steps.filter(({ summary }) => summary.includes(' a request: '))
       expect(requests).toHaveLength(script.filter((line) => line.do === 'op').length)
     })
   },

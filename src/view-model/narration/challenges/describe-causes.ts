@@ -102,7 +102,7 @@ function describeTrigger({ event }: RecordedServerStep, { trace, plan }: RunWith
 /** Describes the arrival of a late, duplicated or reordered message, and the values that it changes at the receiver. */
 export function describeUnusualDelivery(
   { id, birth, message }: TraceEventOf<'deliver'>,
-  how: 'late' | 'reordered' | 'duplicate' | 'replayed',
+  anomaly: 'late' | 'reordered' | 'duplicate' | 'replayed',
   { plan, steps }: RunWithSteps,
 ): string {
   const fields = omit(message, 'type')
@@ -113,11 +113,11 @@ export function describeUnusualDelivery(
     message: contents === undefined ? `“${birth.type}”` : `“${birth.type}” ${contents}`,
     time: formatTime(birth.sentAt, plan, 1000),
   }
-  const arrival = strings[how](values)
+  const arrival = strings[anomaly](values)
   const step = steps.find(({ event }) => event.traceId === id)
-  const changes = (['disk', 'state'] as const).flatMap((place) =>
+  const changes = (['disk', 'state'] as const).flatMap((store) =>
     step
-      ? listChanges(place, getProgramVariables(step.before)[place], getProgramVariables(step.after)[place], plan)
+      ? listChanges(store, getProgramVariables(step.before)[store], getProgramVariables(step.after)[store], plan)
       : [],
   )
   return changes.length === 0 || changes.length > MAX_CHANGES

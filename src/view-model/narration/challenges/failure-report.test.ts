@@ -19,10 +19,10 @@ async function getFailureSteps(
   const graded = runGradingTestCases(challenge, protocol, 2, [testCase, challenge.finalCase])
   const failure = buildMinimalFailureReport(challenge, protocol, graded)
   expect(failure).toBeDefined()
-  return failure?.steps.map(({ what }) => translate(what)) ?? []
+  return failure?.steps.map(({ summary }) => translate(summary)) ?? []
 }
 
-const getReorderings = (steps: readonly string[]) => steps.filter((what) => what.includes('out of order'))
+const getReorderings = (steps: readonly string[]) => steps.filter((summary) => summary.includes('out of order'))
 
 /** A counter program that broadcasts each add once, plus `hello` messages whose order is harmless. */
 const counter = (readResult: string) => `disk = { of: {} }
@@ -63,7 +63,7 @@ test('describes a replayed message as a delayed duplicate, and omits the lines w
   const scenario = { ...buildChallengeScenario(challenge, text), network: {}, script, endMs: 5000 }
   const report = buildMinimalFailureReport(challenge, protocol, gradeChallengeScenario(challenge, protocol, scenario))
   expect(report?.scenario.script.map((line) => line.do)).toEqual(['op', 'op', 'replay', 'op'])
-  expect(report?.steps.find(({ kind }) => kind === 'cause')?.what).toMatch(
+  expect(report?.steps.find(({ kind }) => kind === 'cause')?.summary).toMatch(
     /^S3 receives a delayed duplicate of S1’s “count” \{count: 1\}.* from 3 to 1\. An asynchronous network allows/,
   )
 })

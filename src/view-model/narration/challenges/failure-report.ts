@@ -42,7 +42,7 @@ export interface ProgramFailureReport {
 export interface FailureReportStep {
   readonly at: Micros
   readonly time: string
-  readonly what: string
+  readonly summary: string
   /** The step's type. `request` includes responses, `cause` explains the violation, and `broken` is the violation. */
   readonly kind: 'request' | 'fault' | 'recovery' | 'leader' | 'cause' | 'broken'
 }
@@ -89,21 +89,21 @@ export function buildFailureReport(
     headline: getHeadline(violation, operations, plan),
     size: stepCount === 0 ? '' : describeSize(scenario, operations.length, isMinimal),
     why,
-    steps: [...steps, { at: end, kind: 'broken', what: why } as const].map(({ at, kind, what }) => ({
+    steps: [...steps, { at: end, kind: 'broken', summary: why } as const].map(({ at, kind, summary }) => ({
       at,
       kind,
-      what,
+      summary,
       time: formatTime(at, plan, 1000),
     })),
     scenario,
   }
 }
 
-const toTracedStep = ({ event }: RecordedServerStep, kind: TracedStep['kind'], what: string): TracedStep => ({
+const toTracedStep = ({ event }: RecordedServerStep, kind: TracedStep['kind'], summary: string): TracedStep => ({
   at: event.at,
   id: event.traceId,
   kind,
-  what,
+  summary,
 })
 
 const isFault = (entry: Intervention): boolean => interventionStartsFault(entry) || entry.do === 'remove'
@@ -126,11 +126,12 @@ function getScriptSteps(run: RunWithSteps): readonly TracedStep[] {
           at,
           id: replayed.id,
           kind: 'cause',
-          what: line === firstReplay ? `${arrival} ${strings.replayIsAllowed()}` : arrival,
+          summary: line === firstReplay ? `${arrival} ${strings.replayIsAllowed()}` : arrival,
         },
       ]
     }
-    if (intervention.do === 'timeout') return [{ at, id, kind: 'fault', what: describeTimeout(intervention, id, run) }]
+    if (intervention.do === 'timeout')
+      return [{ at, id, kind: 'fault', summary: describeTimeout(intervention, id, run) }]
     const count = trace.filter((event) => event.kind === 'gone' && event.cause === id).length
     const next = plan.script.slice(line + 1).find((other) => other.do === 'partition' || other.do === 'heal')
     // A partition that ends at once would seem to have no effect.
@@ -140,17 +141,17 @@ function getScriptSteps(run: RunWithSteps): readonly TracedStep[] {
           at,
           id,
           kind: 'fault',
-          what: strings.dropsInFlight({ action: describeIntervention(intervention, plan), count }),
+          summary: strings.dropsInFlight({ action: describeIntervention(intervention, plan), count }),
         },
       ]
     // Name the type of the message that a fault such as "drop the next message" hit.
     const hit = trace[applied?.cause ?? -1]
     const isUntyped = hit?.kind === 'send' && !('nth' in intervention)
-    const what = describeIntervention(
+    const summary = describeIntervention(
       isUntyped ? ({ ...intervention, type: hit.birth.type } as Intervention) : intervention,
       plan,
     )
-    return [{ at, id, what, kind: isFault(intervention) ? 'fault' : 'recovery' }]
+    return [{ at, id, summary, kind: isFault(intervention) ? 'fault' : 'recovery' }]
   })
 }
 
@@ -177,7 +178,7 @@ function getRequestSteps(record: OperationRecord, run: RunWithSteps, { evidence 
   const client = getNodeName(plan, record.client)
   const { to = '', ...request } = op
   const requestText = strings.request({ client, server: getNodeName(plan, to), request: formatRequest(request, plan) })
-  const call = { at: calledAt, id: callId, what: requestText, kind: 'request' } as const
+  const call = { at: calledAt, id: callId, summary: requestText, kind: 'request' } as const
   // A client that gives up affects nothing, unless the violation is about unanswered requests.
   const isCulpritUnanswered = run.operations.some(
     (other) => other.op.id === evidence.operations?.[0] && other.outcome !== 'ok',
@@ -189,8 +190,8 @@ function getRequestSteps(record: OperationRecord, run: RunWithSteps, { evidence 
   const response = hasValue ? strings.response({ client, value: quoteValue(value) }) : strings.acknowledged({ client })
   const responder = findResponseStep(run, record)?.event.node ?? to
   const ok = responder === to ? response : strings.from({ response, server: getNodeName(plan, responder) })
-  const what = outcome === 'ok' ? ok : strings[outcome === 'failed' ? 'refused' : 'givesUp']({ client })
-  return [call, { at: returnedAt, id: returnId, what, kind: 'request' }]
+  const summary = outcome === 'ok' ? ok : strings[outcome === 'failed' ? 'refused' : 'givesUp']({ client })
+  return [call, { at: returnedAt, id: returnId, summary, kind: 'request' }]
 }
 
 /** Describes an election. If the violation is about leaders, also names the senders of the messages that it counted. */
@@ -207,8 +208,8 @@ function getElectionStep(step: RecordedServerStep, { plan, steps }: RunWithSteps
     )
     .filter(({ before, after }) => getProgramVariables(before).state !== getProgramVariables(after).state)
     .map(({ event }) => getNodeName(plan, event.from ?? ''))
-  const what = senders.length === 0 ? leads : strings.elected({ leads, type, servers: formatList(senders) })
-  return toTracedStep(step, 'leader', what)
+  const summary = senders.length === 0 ? leads : strings.elected({ leads, type, servers: formatList(senders) })
+  return toTracedStep(step, 'leader', summary)
 }
 
 function describeSize(scenario: Scenario, requests: number, isMinimal: boolean): string {
@@ -250,5 +251,5 @@ function getHeadline(
     'falls-silent': strings.notQuiescent,
     'enough-answered': first?.responder ? strings.answeredElsewhere : strings.unanswered,
   }
-  return headlines[check]?.(params) ?? strings.broken({ promise: translate(title) })
+  return headlines[check]?.(params) ?? strings.broken({ guarantee: translate(title) })
 }

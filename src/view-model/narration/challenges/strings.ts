@@ -21,7 +21,7 @@ export const strings = defineStrings('failure', {
   notQuiescent: 'Your servers never stop sending messages.',
   unanswered: 'Your program did not complete {client}’s request.',
   answeredElsewhere: 'Your program answered {client}’s request from the wrong server.',
-  broken: 'Your program violated “{promise}”.',
+  broken: 'Your program violated “{guarantee}”.',
 
   undecided: 'Undecided in run {run}: {titles}. {why}',
 

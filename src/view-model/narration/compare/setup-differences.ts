@@ -78,10 +78,10 @@ function describeFirstScriptChange(plan: RunPlan, before: RunPlan): string | und
   const added = getEarliest(subtractInterventions(plan.script, before.script))
   const removed = getEarliest(subtractInterventions(before.script, plan.script))
   if (added.length === 0)
-    return removed.length === 0 ? undefined : strings.without({ act: describeInterventionGroup(removed, before) })
+    return removed.length === 0 ? undefined : strings.without({ action: describeInterventionGroup(removed, before) })
   const moved = added.filter((entry) => removed.some((old) => hasSameJsonText({ ...old, atMs: entry.atMs }, entry)))
-  const act = describeInterventionGroup(added, plan)
-  return moved.length === added.length ? strings.moved({ act }) : act
+  const action = describeInterventionGroup(added, plan)
+  return moved.length === added.length ? strings.moved({ action }) : action
 }
 
 const getEarliest = (script: RunPlan['script']): RunPlan['script'] =>

@@ -19,8 +19,8 @@ export const strings = defineStrings('compare-scene', {
   original: 'as opened',
   forkedAt: '{what}, at {time}',
   fromTheStart: '{what}, from the start',
-  moved: '{act}, at a different time',
-  without: 'Without: {act}',
+  moved: '{action}, at a different time',
+  without: 'Without: {action}',
   changed: '{what}: {before} → {after}',
   separateRun: 'A separate run',
 

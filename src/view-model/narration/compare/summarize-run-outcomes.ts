@@ -114,16 +114,16 @@ function toOutcomeText({ effect, now }: CounterfactualFinding, state: UserVisibl
   return {
     text: describeCounterfactualFinding({ effect: 'nothing', now: [claim], without: [] }, plan, isOver).now,
     ...(costClaim && { cost: describeFewerSuccesses(costClaim, plan, isOver) }),
-    isRescue: effect === 'rescue',
+    isRescue: effect === 'prevented',
   }
 }
 
 function describeFewerSuccesses(
-  { client, count, fewer }: Extract<CounterfactualClaim, { is: 'successCount' }>,
+  { client, count, shortfall }: Extract<CounterfactualClaim, { is: 'successCount' }>,
   plan: RunPlan,
   isOver: boolean,
 ): string {
-  const other = count > 2 ? String(count + fewer) : describeTimes(count + fewer)
+  const other = count > 2 ? String(count + shortfall) : describeTimes(count + shortfall)
   if (client === undefined) {
     return count === 0 ? strings.noOksOfAll({ other }) : strings.fewerOksOfAll({ times: describeTimes(count), other })
   }

@@ -6,14 +6,14 @@ export type CounterfactualClaim =
   /** The value of the metric by which the scenario measures harm, such as the number of stale reads. */
   | { readonly is: 'impact'; readonly count: number }
   /**
-   * Exactly these writes have the outcome `fate`, such as `lost`. If `whose` is set, only that client's writes are
+   * Exactly these writes have the outcome `outcome`, such as `lost`. If `writer` is set, only that client's writes are
    * considered. For writes that are unreachable, `on` lists the crashed servers that store them.
    */
   | {
       readonly is: 'writes'
-      readonly fate: CounterfactualWriteOutcome
+      readonly outcome: CounterfactualWriteOutcome
       readonly writes: readonly ClientWriteRef[]
-      readonly whose?: NodeId
+      readonly writer?: NodeId
       readonly on?: readonly NodeId[]
     }
   /** Whether a guarantee holds so far. `holds` is null if the guarantee cannot be checked. */
@@ -25,21 +25,21 @@ export type CounterfactualClaim =
       readonly isNotGuaranteed?: true
     }
   /** These nodes are leaders now, or were leaders in the interval `during`. */
-  | { readonly is: 'leaders'; readonly who: readonly NodeId[]; readonly during?: readonly [from: Micros, to: Micros] }
+  | { readonly is: 'leaders'; readonly nodes: readonly NodeId[]; readonly during?: readonly [from: Micros, to: Micros] }
   /** There is no leader because these candidates compete with each other. */
-  | { readonly is: 'competingCandidates'; readonly who: readonly NodeId[] }
-  /** The node became leader in this run but not the other. `beside`: another node was leader as well. */
-  | { readonly is: 'takesOver'; readonly who: NodeId; readonly beside: boolean }
+  | { readonly is: 'competingCandidates'; readonly nodes: readonly NodeId[] }
+  /** The node became leader in this run but not the other. `hasRival`: another node was leader as well. */
+  | { readonly is: 'takesOver'; readonly node: NodeId; readonly hasRival: boolean }
   | { readonly is: 'response'; readonly client: NodeId; readonly op: Op; readonly answer: ClientResponseInClaim }
   /**
-   * `count` requests succeeded before their timeout; `fewer` is the shortfall against the other run. `isLate` means
+   * `count` requests succeeded before their timeout, `shortfall` fewer than in the other run. `isLate` means
    * that more succeeded after their timeout. The counts are for `client`, or for all clients if it is omitted.
    */
   | {
       readonly is: 'successCount'
       readonly client?: NodeId
       readonly count: number
-      readonly fewer: number
+      readonly shortfall: number
       readonly isLate?: true
     }
   /** The response took `laterBy` longer than in the other run (negative if it was faster). */
@@ -83,10 +83,10 @@ export interface EditNoEffectReason {
 }
 
 /**
- * The effect of a user edit on clients. `harm`: it caused a problem; `rescue`: it prevented one; `more` and `less`: it
- * changed a problem's size; `otherwise`: any other difference; `nothing`: no visible difference.
+ * The effect of a user edit on clients. `caused`: it caused a problem; `prevented`: it prevented one; `more` and `less`: it
+ * changed a problem's size; `other`: any other difference; `nothing`: no visible difference.
  */
-export type EditEffectKind = 'harm' | 'rescue' | 'more' | 'less' | 'otherwise' | 'nothing'
+export type EditEffectKind = 'caused' | 'prevented' | 'more' | 'less' | 'other' | 'nothing'
 
 /** A difference between a run and the same run without one user edit, with facts about each of the two. */
 export interface CounterfactualFinding {
@@ -94,8 +94,8 @@ export interface CounterfactualFinding {
   /** Facts about the displayed run. `without` has the facts about the run without the user's edit. */
   readonly now: readonly CounterfactualClaim[]
   readonly without: readonly CounterfactualClaim[]
-  /** Set if the user changed a scripted intervention: its original time if it was moved, or else `otherwise`. */
-  readonly was?: Micros | 'otherwise'
+  /** Set if the user changed a scripted intervention: its original time if it was moved, or else `other`. */
+  readonly original?: Micros | 'other'
   /** True if the run ended while a slow or paused server still had messages to process. */
   readonly isOpen?: true
 }

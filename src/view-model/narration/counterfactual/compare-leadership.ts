@@ -22,7 +22,7 @@ function getLeaders({ run, moment }: RunAtMoment): readonly NodeId[] {
 
 export const getCurrentLeadersClaim = (state: RunAtMoment): CounterfactualClaim => ({
   is: 'leaders',
-  who: getLeaders(state),
+  nodes: getLeaders(state),
 })
 
 /** Checks whether two runs have different leaders, ignoring brief differences. May simulate a little ahead. */
@@ -65,7 +65,7 @@ const findPeakLeadership = ({ leaderships, editAt }: UserVisibleRunState): Leade
 
 const toLeaderClaim = ({ leaders, from, to }: LeadershipInterval): CounterfactualClaim => ({
   is: 'leaders',
-  who: leaders,
+  nodes: leaders,
   ...(to !== Infinity && { during: [from, to] as const }),
 })
 
@@ -82,7 +82,7 @@ export function findNewLeaderDifferences(
   const newLeader = period?.leaders.find((id) => !known.has(id))
   if (newLeader === undefined || !period) return []
   const rivals = period.byGroup?.find((leaders) => leaders.includes(newLeader)) ?? period.leaders
-  return [{ is: 'takesOver', who: newLeader, beside: rivals.length > 1 }]
+  return [{ is: 'takesOver', node: newLeader, hasRival: rivals.length > 1 }]
 }
 
 /** Reports that neither run has an elected leader, and names any competing candidates. */
@@ -96,8 +96,8 @@ export const findNoLeaderInEitherRun: RunComparator = (run, without) => {
     views.some(({ epoch }) => epoch !== undefined) && (run.leaderships.length > 1 || candidates.length > 0)
   const hasLeader = run.leaderships.length === 0 || [run, without].some((state) => getLeaders(state).length > 0)
   if (!hasElections || hasLeader) return undefined
-  const nobody: CounterfactualClaim = { is: 'leaders', who: [] }
+  const noLeader: CounterfactualClaim = { is: 'leaders', nodes: [] }
   const reason: readonly CounterfactualClaim[] =
-    candidates.length > 1 ? [{ is: 'competingCandidates', who: candidates }] : []
-  return { effect: 'nothing', now: [nobody, ...reason], without: [nobody] }
+    candidates.length > 1 ? [{ is: 'competingCandidates', nodes: candidates }] : []
+  return { effect: 'nothing', now: [noLeader, ...reason], without: [noLeader] }
 }

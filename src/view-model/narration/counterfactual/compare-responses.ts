@@ -48,7 +48,7 @@ export const findResponseChangeBetweenRuns: RunComparator = createRunComparator(
 )
 
 const toComparativeFinding = (now: readonly CounterfactualClaim[]): CounterfactualFinding | undefined =>
-  now.length === 0 ? undefined : { effect: 'otherwise', now, without: [] }
+  now.length === 0 ? undefined : { effect: 'other', now, without: [] }
 
 /** Reports that fewer requests succeeded in total than in the other run, if several clients were affected. */
 export const findSuccessDropBetweenRuns: RunComparator = (run, without) =>
@@ -103,8 +103,8 @@ export function getFewerSuccessClaims(
     ({ client, late }) => late?.outcome === 'ok' && (coversAll || client === worst),
   )
   const counts = coversAll
-    ? { count, fewer: others - count }
-    : { client: worst, count: inRun.get(worst) ?? 0, fewer: shortfall(worst) }
+    ? { count, shortfall: others - count }
+    : { client: worst, count: inRun.get(worst) ?? 0, shortfall: shortfall(worst) }
   return [{ is: 'successCount', ...counts, ...(isLate && { isLate }) }]
 }
 

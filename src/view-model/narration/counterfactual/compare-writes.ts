@@ -8,13 +8,13 @@ import { createRunComparator } from './run-comparator-helpers.ts'
 
 type WritesClaim = Extract<CounterfactualClaim, { is: 'writes' }>
 
-/** Lists a run's writes that have a status such as `lost`. `whose` limits them to one client. */
+/** Lists a run's writes that have a status such as `lost`. `writer` limits them to one client. */
 export function getWriteDurabilityClaim(
   status: WriteDurabilityStatus,
   { run, moment, world }: UserVisibleRunState,
-  whose?: NodeId,
+  writer?: NodeId,
 ): WritesClaim {
-  const records = getWritesWithStatus(status, run, moment).filter(({ client }) => client === (whose ?? client))
+  const records = getWritesWithStatus(status, run, moment).filter(({ client }) => client === (writer ?? client))
   const down = world.nodes.filter(({ state, client }) => !client && state.up === 'down')
   const disks = down.map(({ state }) => ({
     id: state.id,
@@ -25,9 +25,9 @@ export function getWriteDurabilityClaim(
   const on = disks.filter(({ ops }) => records.some(({ op }) => ops.includes(op.id))).map(({ id }) => id)
   return {
     is: 'writes',
-    fate: status,
+    outcome: status,
     writes: records.map(({ client, op }) => ({ client, op })),
-    ...(whose !== undefined && { whose }),
+    ...(writer !== undefined && { writer }),
     ...(status === 'outOfReach' && isOnDisk && { on: on.toSorted() }),
   }
 }
@@ -39,7 +39,7 @@ export function getSingleWriteClaim(state: UserVisibleRunState, id: string): Wri
   const { client, op } = record
   const outcome = getWriteOutcome(state, record)
   const { on } = outcome === 'outOfReach' ? getWriteDurabilityClaim(outcome, state) : {}
-  return { is: 'writes', fate: outcome, writes: [{ client, op }], ...(on && { on }) }
+  return { is: 'writes', outcome, writes: [{ client, op }], ...(on && { on }) }
 }
 
 function getWriteOutcome(
@@ -48,7 +48,7 @@ function getWriteOutcome(
 ): CounterfactualWriteOutcome {
   if (outcome !== 'ok') return outcome === 'open' ? 'waits' : 'unacknowledged'
   const durability = writeStatuses.get(op.id)
-  return durability?.fate === 'overwritten' ? 'replaced' : (getWriteDurabilityStatus(durability) ?? 'kept')
+  return durability?.status === 'overwritten' ? 'replaced' : (getWriteDurabilityStatus(durability) ?? 'kept')
 }
 
 /** Finds a difference between two runs in the number of acknowledged writes that are lost, or else unreachable. */
@@ -63,15 +63,15 @@ export const findLostWritesChange = createRunComparator(
     const single = more.length === 0 ? getSingleWriteClaim(state, only) : undefined
     if (single) return single
     const [client, ...others] = new Set(records.map((record) => record.client))
-    const whose = others.length === 0 ? client : undefined
+    const writer = others.length === 0 ? client : undefined
     const { moment, run } = state
     // At the end no further fault can lose a write, but diverged replicas still can.
     const canBeLost =
       moment.at < run.plan.endsAt || findWritesAtRiskFromDivergence(state.writeStatuses).some((op) => ids.has(op))
     const riskStatuses = canBeLost ? (['outOfReach', 'atRisk'] as const) : (['outOfReach'] as const)
     const found = [...(field === 'lost' ? (['lost'] as const) : []), ...riskStatuses]
-      .map((status) => getWriteDurabilityClaim(status, state, whose))
+      .map((status) => getWriteDurabilityClaim(status, state, writer))
       .find(({ writes }) => writes.some(({ op }) => ids.has(op.id)))
-    return found ?? { is: 'writes', fate: field, writes: [], ...(whose !== undefined && { whose }) }
+    return found ?? { is: 'writes', outcome: field, writes: [], ...(writer !== undefined && { writer }) }
   },
 )

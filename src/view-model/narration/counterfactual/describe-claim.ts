@@ -45,25 +45,25 @@ export function describeCounterfactualClaim(claim: CounterfactualClaim, context:
     case 'guarantee': {
       // Omit the guarantee's title if it follows another claim or is long.
       const title = shortenGuaranteeTitle(translate(claim.title))
-      const promise = wasJustMentioned(claim, preceding)
+      const guarantee = wasJustMentioned(claim, preceding)
         ? strings.they({ count: 1 })
         : preceding.length > 0 || isLongGuaranteeTitle(title)
           ? strings[claim.isNotGuaranteed ? 'someProperty' : 'someGuarantee']()
           : strings[claim.isNotGuaranteed ? 'quotedProperty' : 'quoted']({ text: title })
-      if (claim.holds === null) return strings.unchecked({ promise })
-      return claim.holds ? strings.stillHolds({ promise }) : strings.broken({ promise })
+      if (claim.holds === null) return strings.unchecked({ guarantee })
+      return claim.holds ? strings.stillHolds({ guarantee }) : strings.broken({ guarantee })
     }
     case 'leaders':
       return describeLeaders(claim, context)
     case 'takesOver': {
-      const [who, { leaderTitle: title }] = [name(claim.who), plan.protocol]
-      if (!claim.beside) return strings.takesOver({ who })
-      return title ? strings.alsoGotLeaderTitle({ who, office: title }) : strings.leadsToo({ who })
+      const [who, { leaderTitle: title }] = [name(claim.node), plan.protocol]
+      if (!claim.hasRival) return strings.takesOver({ who })
+      return title ? strings.alsoGotLeaderTitle({ who, title }) : strings.leadsToo({ who })
     }
     case 'successCount': {
-      const { client, count, fewer, isLate } = claim
+      const { client, count, shortfall, isLate } = claim
       const isNone = count === 0 && !isLate
-      const values = { count: fewer, number: spellOutSmallCount(fewer) }
+      const values = { count: shortfall, number: spellOutSmallCount(shortfall) }
       if (client === undefined) return isNone ? strings.noClientHasOk() : strings.fewerServedOfAll(values)
       const who = name(client)
       return isNone ? strings.noOks({ who }) : strings.fewerServed({ who, ...values })
@@ -163,13 +163,13 @@ function getSubjectKey(claim: CounterfactualClaim): string | undefined {
   return 'op' in claim ? claim.op.id : undefined
 }
 
-function describeLeaders({ who, during }: ClaimOf<'leaders'>, { plan, others = [] }: PhrasingContext): string {
+function describeLeaders({ nodes, during }: ClaimOf<'leaders'>, { plan, others = [] }: PhrasingContext): string {
   const title = plan.protocol.leaderTitle ?? ''
-  const [count, names] = [who.length || 1, who.length === 0 ? strings.nobody() : formatNodeNames(who, plan)]
-  const values = { count, who: names, office: title }
+  const [count, names] = [nodes.length || 1, nodes.length === 0 ? strings.nobody() : formatNodeNames(nodes, plan)]
+  const values = { count, who: names, title }
   const [past, present] = title ? [strings.hadLeaderTitle, strings.hasLeaderTitle] : [strings.led, strings.leads]
   const text = (during ? past : present)(values)
-  if (who.length > 1) {
+  if (nodes.length > 1) {
     const concurrent = strings.simultaneously({ text })
     return during
       ? strings.lasted({ text: concurrent, time: formatDuration(during[1] - during[0], plan.protocol) })
@@ -177,7 +177,7 @@ function describeLeaders({ who, during }: ClaimOf<'leaders'>, { plan, others = [
   }
   // If the other run has additional leaders, the difference is that this node is the only one.
   const isAlone = others.some(
-    (other) => other.is === 'leaders' && other.who.length > 1 && who.some((id) => other.who.includes(id)),
+    (other) => other.is === 'leaders' && other.nodes.length > 1 && nodes.some((id) => other.nodes.includes(id)),
   )
   const alone = isAlone ? strings.only({ text }) : text
   return during ? strings.atThatTime({ text: alone }) : alone
@@ -185,12 +185,12 @@ function describeLeaders({ who, during }: ClaimOf<'leaders'>, { plan, others = [
 
 /** Describes the outcome of writes, using the same status words as the rest of the UI. */
 function describeWritesClaim(claim: ClaimOf<'writes'>, { plan, isOver, preceding = [] }: PhrasingContext): string {
-  const { writes, whose, on = [] } = claim
+  const { writes, writer, on = [] } = claim
   const [only, ...more] = writes
   const last = preceding.at(-1)
   const count = writes.length
   const isMentioned = wasJustMentioned(claim, preceding)
-  if (isMentioned && last?.is === 'writes' && ['waits', 'unacknowledged'].includes(last.fate)) {
+  if (isMentioned && last?.is === 'writes' && ['waits', 'unacknowledged'].includes(last.outcome)) {
     // The other run gave no OK, so point out that this run acknowledged the write despite its status.
     const pronoun = strings.they({ count })
     return strings.but({
@@ -198,7 +198,7 @@ function describeWritesClaim(claim: ClaimOf<'writes'>, { plan, isOver, preceding
       next: describeWriteOutcome(claim, pronoun),
     })
   }
-  const sharesSubject = last?.is === 'writes' && count !== 1 && (whose === undefined || last.whose === whose)
+  const sharesSubject = last?.is === 'writes' && count !== 1 && (writer === undefined || last.writer === writer)
   const what = isMentioned
     ? strings.they({ count })
     : sharesSubject
@@ -212,8 +212,8 @@ function describeWritesClaim(claim: ClaimOf<'writes'>, { plan, isOver, preceding
   return strings.because({ text, why: strings.areDown({ count: on.length, nodes: formatNodeNames(on, plan) }) })
 }
 
-function describeWriteOutcome({ fate, writes }: ClaimOf<'writes'>, what: string): string {
-  return strings[fate]({ what, count: writes.length || 1 })
+function describeWriteOutcome({ outcome, writes }: ClaimOf<'writes'>, what: string): string {
+  return strings[outcome]({ what, count: writes.length || 1 })
 }
 
 function describeResponseClaim(claim: ClaimOf<'response'>, { plan, preceding = [] }: PhrasingContext): string {

@@ -27,7 +27,7 @@ export function describeCounterfactualFinding(
   plan: RunPlan,
   isOver: boolean,
 ): CounterfactualSentences {
-  const { effect, now, without, was, isOpen } = finding
+  const { effect, now, without, original, isOpen } = finding
   const describePair = (claim: CounterfactualClaim): string | undefined => {
     const counterpart = findSameCounterfactualClaim(claim, without)
     return counterpart && describeClaimPair(claim, counterpart, { plan, isOver })
@@ -35,12 +35,12 @@ export function describeCounterfactualFinding(
   const describe = (claims: readonly CounterfactualClaim[]): string =>
     claims.reduce((first, claim, i) => {
       if (claim.is === 'competingCandidates')
-        return strings.competingCandidates({ text: first, who: formatNodeNames(claim.who, plan) })
+        return strings.competingCandidates({ text: first, who: formatNodeNames(claim.nodes, plan) })
       const next =
         describePair(claim) ??
         describeCounterfactualClaim(claim, { plan, isOver, preceding: claims.slice(0, i), others: without })
       if (i === 0) return next
-      return effect === 'rescue' || effect === 'less' ? strings.but({ first, next }) : strings.and({ first, next })
+      return effect === 'prevented' || effect === 'less' ? strings.but({ first, next }) : strings.and({ first, next })
     }, '')
   const stated = fitToLength(now, MAX_WORDS.now, describe)
   const text = describe(stated)
@@ -68,15 +68,15 @@ export function describeCounterfactualFinding(
     }),
     ...(now[0]?.is === 'noClock' && { without: strings.clockMatters() }),
     ...(cost.length > 0 && { without: strings.cost({ text: describe(cost) }) }),
-    ...(others.length > 0 && { without: introduceCounterfactual(describeOther(others), was, plan) }),
+    ...(others.length > 0 && { without: introduceCounterfactual(describeOther(others), original, plan) }),
   }
 }
 
-function introduceCounterfactual(text: string, was: CounterfactualFinding['was'], plan: RunPlan): string {
-  if (was === undefined) return strings.without({ text })
-  return was === 'otherwise'
+function introduceCounterfactual(text: string, original: CounterfactualFinding['original'], plan: RunPlan): string {
+  if (original === undefined) return strings.without({ text })
+  return original === 'other'
     ? strings.withAuthoredEdit({ text })
-    : strings.withEditAt({ time: formatTime(was, plan), text })
+    : strings.withEditAt({ time: formatTime(original, plan), text })
 }
 
 /** If the claims' text exceeds `maxWords`, drops the first claim if it is a leader change, or else all the others. */

@@ -37,10 +37,10 @@ const strings = defineStrings('did', {
   skewed: 'You changed {node}’s clock.',
   skewedUntil: 'You changed {node}’s clock. It will be changed again at {time}.',
   set: 'You set “{knob}” to {value}.',
-  yourAction: 'Your action: {act}.',
+  yourAction: 'Your action: {action}.',
   lastedUntil: '{did} That lasted until {time}.',
-  fromLink: 'Action in this run: {act}.',
-  undone: 'Undone: {act}.',
+  fromLink: 'Action in this run: {action}.',
+  undone: 'Undone: {action}.',
 })
 
 /** Describes a user's edit and when its effect ended. Avoids "You" if the edit came from a shared link. */
@@ -51,7 +51,7 @@ export function describeEditWithDuration(
   isFromLink = false,
 ): string {
   const text = isFromLink
-    ? strings.fromLink({ act: describeInterventionGroup(getEditInterventions(edit), run.plan) })
+    ? strings.fromLink({ action: describeInterventionGroup(getEditInterventions(edit), run.plan) })
     : describeUserEdit(edit, run.plan, moment.at)
   const end = getEditEndTime(run, edit, moment)
   return end === undefined ? text : strings.lastedUntil({ did: text, time: formatTime(end, run.plan) })
@@ -64,15 +64,15 @@ export function describeUserEdit(
   at: Micros = msToMicros(edit.intervention.atMs),
 ): string {
   const { intervention, isRemoved } = edit
-  if (isRemoved) return strings.undone({ act: describeInterventionGroup(getEditInterventions(edit), plan) })
+  if (isRemoved) return strings.undone({ action: describeInterventionGroup(getEditInterventions(edit), plan) })
   const name = (id: string) => getNodeNameInSentence(plan, id)
-  const generic = () => strings.yourAction({ act: describeIntervention(intervention, plan) })
+  const generic = () => strings.yourAction({ action: describeIntervention(intervention, plan) })
   const nodes = getEditInterventions(edit).flatMap((other) => (isLifecycleIntervention(other) ? name(other.node) : []))
   const names = { node: formatList([...new Set(nodes)]) }
   switch (intervention.do) {
     case 'crash':
       return getEditInterventions(edit).some(isCrashWhileSending)
-        ? strings.yourAction({ act: describeInterventionGroup(getEditInterventions(edit), plan) })
+        ? strings.yourAction({ action: describeInterventionGroup(getEditInterventions(edit), plan) })
         : strings.killed(names)
     case 'restart':
       return strings.restarted(names)

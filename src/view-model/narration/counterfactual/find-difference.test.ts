@@ -49,8 +49,8 @@ test('stripFindingSpoilers does not attribute claims that hold in both runs to t
   expect(stripFindingSpoilers({ effect: 'more', now: [drones], without: [{ is: 'impact', count: 5 }] })).toEqual(
     unattributed,
   )
-  const leads = { is: 'leaders', who: ['n2'] } as const
-  expect(stripFindingSpoilers({ effect: 'otherwise', now: [leads, drones], without: [drones] })?.now).toEqual([leads])
+  const leads = { is: 'leaders', nodes: ['n2'] } as const
+  expect(stripFindingSpoilers({ effect: 'other', now: [leads, drones], without: [drones] })?.now).toEqual([leads])
 })
 
 test('J8: ignores impact values that have the same wording', async () => {
@@ -98,7 +98,7 @@ test('ignores a leader difference caused by a small shift in election time', asy
     side.timeline.advanceTo(5_600_000)
     return getUserVisibleRunState(side, side.timeline.momentAt(5_600_000))
   }) as [UserVisibleRunState, UserVisibleRunState]
-  expect([late, soon].map(getCurrentLeadersClaim)).toMatchObject([{ who: ['n1'] }, { who: ['n1', 'n2'] }])
+  expect([late, soon].map(getCurrentLeadersClaim)).toMatchObject([{ nodes: ['n1'] }, { nodes: ['n1', 'n2'] }])
   expect([findLeaderChangeBetweenRuns(late, soon), findLeaderChangeBetweenRuns(soon, late)]).toEqual([
     undefined,
     undefined,

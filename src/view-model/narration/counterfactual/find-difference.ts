@@ -58,7 +58,7 @@ export function findEditEffect(pair: CounterfactualRunPair, { at }: RunMoment): 
     ...finding,
     ...(isOpen && { isOpen }),
     ...(edit.replaced && {
-      was: isPostponedIntervention(edit.replaced, edit.intervention) ? msToMicros(edit.replaced.atMs) : 'otherwise',
+      original: isPostponedIntervention(edit.replaced, edit.intervention) ? msToMicros(edit.replaced.atMs) : 'other',
     }),
   }
 }
@@ -75,10 +75,10 @@ export const withCostOrCauseClaims =
   (run, without) => {
     const finding = find(run, without)
     const [claim] = finding?.now ?? []
-    const isMissing = claim?.is === 'writes' && ['waits', 'unacknowledged'].includes(claim.fate)
-    if (!finding || !claim || isMissing || finding.effect === 'otherwise') return finding
+    const isMissing = claim?.is === 'writes' && ['waits', 'unacknowledged'].includes(claim.outcome)
+    if (!finding || !claim || isMissing || finding.effect === 'other') return finding
     const { effect, now, without: other } = finding
-    if (effect === 'harm' || effect === 'more')
+    if (effect === 'caused' || effect === 'more')
       return { ...finding, now: [...findNewLeaderDifferences(run, without), ...now] }
     const cost = getCostClaims(run, without, claim)
     return {
@@ -110,7 +110,7 @@ function getCostClaims(
  */
 const findNewViolation: RunComparator = (run, without) => {
   const finding = findInvariantVerdictChange(run, without)
-  return finding?.effect === 'harm' ? finding : undefined
+  return finding?.effect === 'caused' ? finding : undefined
 }
 
 /** Builds a comparator that finds harm that began after the user's edit but also occurs in the run without the edit. */

@@ -39,11 +39,11 @@ export function describeClientWrite({ client, op }: ClientWriteRef, plan: RunPla
 
 /** Describes a number of writes, e.g. `ten of Ana’s writes` or `no acknowledged write`. */
 export function describeWriteCount(
-  { writes, whose }: Pick<Extract<CounterfactualClaim, { is: 'writes' }>, 'writes' | 'whose'>,
+  { writes, writer }: Pick<Extract<CounterfactualClaim, { is: 'writes' }>, 'writes' | 'writer'>,
   plan: RunPlan,
 ): string {
   const [count, number] = [writes.length, spellOutSmallCount(writes.length)]
-  if (whose !== undefined) return strings.writesOf({ number, name: getNodeNameInSentence(plan, whose) })
+  if (writer !== undefined) return strings.writesOf({ number, name: getNodeNameInSentence(plan, writer) })
   return count === 0 ? strings.noWrite() : strings.writes({ count, number })
 }
 

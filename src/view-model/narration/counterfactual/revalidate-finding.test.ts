@@ -14,7 +14,7 @@ async function runWithEdits(id: string, ...edits: readonly Intervention[]) {
 test('A1: a leader claim becomes false when that leader crashes', async () => {
   const { run, at } = await runWithEdits('A1', fault('crash', 'hq', 3800), fault('restart', 'hq', 3850))
   const finding = findLastEditEffect(run, at(5050))
-  expect(finding?.now).toEqual([{ is: 'leaders', who: ['hq'] }])
+  expect(finding?.now).toEqual([{ is: 'leaders', nodes: ['hq'] }])
   expect([5090, 5100].map((ms) => finding && isFindingStillTrue(finding, run, at(ms)))).toEqual([true, false])
 })
 

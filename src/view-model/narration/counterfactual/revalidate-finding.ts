@@ -56,9 +56,9 @@ function recomputeClaim(claim: CounterfactualClaim, state: UserVisibleRunState):
       const [only, ...more] = claim.writes
       // Keep the original `on`, because the reason may have been omitted on purpose.
       const on = claim.on && { on: claim.on }
-      if (only && more.length === 0 && claim.whose === undefined)
+      if (only && more.length === 0 && claim.writer === undefined)
         return { ...getSingleWriteClaim(state, only.op.id), ...on } as CounterfactualClaim
-      return claim.fate === 'lost' ? getWriteDurabilityClaim('lost', state, claim.whose) : claim
+      return claim.outcome === 'lost' ? getWriteDurabilityClaim('lost', state, claim.writer) : claim
     }
     case 'guarantee':
       return getGuaranteeVerdictClaim(state, claim.guaranteeId)

@@ -35,16 +35,16 @@ export function getClaimHarmScore(claim: CounterfactualClaim, { scenario: { stak
 }
 
 function classifyEffect(inRun: number | undefined, inOther: number | undefined): EditEffectKind {
-  if (inRun === undefined || inOther === undefined || inRun === inOther) return 'otherwise'
-  if (inRun === 0) return 'rescue'
-  return inOther === 0 ? 'harm' : inRun > inOther ? 'more' : 'less'
+  if (inRun === undefined || inOther === undefined || inRun === inOther) return 'other'
+  if (inRun === 0) return 'prevented'
+  return inOther === 0 ? 'caused' : inRun > inOther ? 'more' : 'less'
 }
 
 /** Returns the number that a claim states, such as how many writes are lost, or 0 if it states none. */
 export function getNumberStatedByClaim(claim: CounterfactualClaim): number {
   if (claim.is === 'copies') return claim.on.length
   if (claim.is === 'impact') return claim.count
-  const isGone = claim.is === 'writes' && (claim.fate === 'lost' || claim.fate === 'outOfReach')
+  const isGone = claim.is === 'writes' && (claim.outcome === 'lost' || claim.outcome === 'outOfReach')
   return isGone ? claim.writes.length : 0
 }
 
@@ -63,7 +63,7 @@ function hasSameSubject(a: CounterfactualClaim, b: CounterfactualClaim): boolean
   if (a.is !== 'writes' || b.is !== 'writes') return a.is === b.is
   // Two different single writes are separate subjects, because each is mentioned by name.
   const areMany = a.writes.length > 1 || b.writes.length > 1
-  return a.fate === b.fate && (areMany || a.writes[0]?.op.id === b.writes[0]?.op.id)
+  return a.outcome === b.outcome && (areMany || a.writes[0]?.op.id === b.writes[0]?.op.id)
 }
 
 export const getImpactMetricClaim = ({ impact: count }: UserVisibleRunState): CounterfactualClaim | undefined =>

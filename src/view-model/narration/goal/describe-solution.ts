@@ -8,7 +8,9 @@ import { strings } from './strings.ts'
 export function describeExerciseSolution(solution: Partial<ExerciseSolution>, basePlan: RunPlan): string {
   const plan = createRunPlan({ ...basePlan.scenario, ...solution }, basePlan.protocol)
   const differences = diffRunSetups(basePlan, plan).map(({ label, a, b }) =>
-    b === compareStrings.absent() ? strings.removed({ what: label, act: a }) : strings.changed({ what: label, act: b }),
+    b === compareStrings.absent()
+      ? strings.removed({ what: label, action: a })
+      : strings.changed({ what: label, action: b }),
   )
   return differences.join('; ')
 }

@@ -44,8 +44,8 @@ function describeExcess(excess: GoalAttemptResult['excess'][number]): string {
 export function describeUnmetGoalRequirement(unmet: UnmetGoalRequirement): string {
   const title = translate(unmet.title ?? '')
   if (unmet.is === 'atRisk') return strings.writesAtRisk()
-  if (unmet.whyUndecided !== undefined) return strings.undecided({ promise: title, why: unmet.whyUndecided })
-  if (unmet.is === 'violated') return strings.newViolation({ promise: title || unmet.check })
+  if (unmet.whyUndecided !== undefined) return strings.undecided({ guarantee: title, why: unmet.whyUndecided })
+  if (unmet.is === 'violated') return strings.newViolation({ guarantee: title || unmet.check })
   if (unmet.is === 'setting') {
     // Drop the list of options in parentheses after the title.
     const [setting = ''] = (title || unmet.name).split(' (')
@@ -62,7 +62,7 @@ export function describeUnmetGoalRequirement(unmet: UnmetGoalRequirement): strin
     })
   if (condition.missed !== undefined) return fillTemplate(translate(condition.missed), { came: value })
   if ('check' in condition) {
-    return strings[condition.holds ? 'mustHold' : 'mustBreak']({ promise: title || condition.check })
+    return strings[condition.holds ? 'mustHold' : 'mustBreak']({ guarantee: title || condition.check })
   }
   const { measure: id, min, max } = condition
   const params = { measure: getMetricLabel(id, [{ id, title: unmet.title }]), value }

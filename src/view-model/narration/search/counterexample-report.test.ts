@@ -25,7 +25,7 @@ const buildReport = (change: Partial<Scenario>, origin: FaultSearchCounterexampl
 
 test('reports the faults, the violation and the role of the disabled rule', () => {
   const { headline, steps, why, remarks } = buildReport({}, { is: 'own' })
-  expect([headline, ...steps.map(({ time, what }) => `${time} ${what}`), why, ...remarks]).toMatchInlineSnapshot(`
+  expect([headline, ...steps.map(({ time, summary }) => `${time} ${summary}`), why, ...remarks]).toMatchInlineSnapshot(`
     [
       "2 faults cause a violation of “Election Safety: at most one leader per term”.",
       "0.010 s Fire S1’s election timer",

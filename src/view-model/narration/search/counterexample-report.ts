@@ -29,19 +29,19 @@ const strings = defineStrings('found', {
   withoutRule: 'Without the rule “{rule}”',
   withKnob: 'With “{knob}” set to {value}',
   protocolBroken: '{protocol}: counterexample',
-  question: 'How can “{promise}” be violated?',
+  question: 'How can “{guarantee}” be violated?',
   ruleOn: 'With the rule on',
   knobReverted: 'With “{knob}” reset to {value}',
 
   // The description of the counterexample and how reproducible it is.
   breaks: {
-    one: '{count} fault causes a violation of “{promise}”.',
-    other: '{count} faults cause a violation of “{promise}”.',
+    one: '{count} fault causes a violation of “{guarantee}”.',
+    other: '{count} faults cause a violation of “{guarantee}”.',
   },
-  breaksByItself: '“{promise}” is violated without any faults.',
-  breaksByOperator: 'An operator’s action violates “{promise}” even though no faults occur.',
-  breaksOnItsNetwork: '“{promise}” is violated without any added faults.',
-  violatedAt: '“{promise}” is violated at {time}.',
+  breaksByItself: '“{guarantee}” is violated without any faults.',
+  breaksByOperator: 'An operator’s action violates “{guarantee}” even though no faults occur.',
+  breaksOnItsNetwork: '“{guarantee}” is violated without any added faults.',
+  violatedAt: '“{guarantee}” is violated at {time}.',
   randomLoss: 'The network also loses or duplicates messages at random.',
   recurring: '{request}, repeatedly',
   holdsWithRule: 'With the rule on, the same scenario does not violate the guarantee.',
@@ -89,7 +89,7 @@ export interface FaultSearchReport {
 interface ReportStep {
   readonly index: number
   readonly time: string
-  readonly what: string
+  readonly summary: string
 }
 
 /** The longest that a viewer should have to watch a counterexample, at 1× speed, until the violation. */
@@ -111,7 +111,7 @@ export function buildCounterexampleReport(
     headline: getHeadline(plan.scenario, guarantee),
     steps: getSteps(plan),
     why: translate(humanizeIdsAndTimes(why, plan)),
-    violation: { at, text: strings.violatedAt({ promise: guarantee, time: formatTime(at, plan) }) },
+    violation: { at, text: strings.violatedAt({ guarantee, time: formatTime(at, plan) }) },
     remarks: [
       ...describeCause(plan, request),
       ...describeSetupDifferences(found, plan, createRunPlan(getFaultSearchScenario(request, protocol), protocol)),
@@ -124,7 +124,7 @@ export function buildCounterexampleReport(
       id: 'found',
       title: getTitle(protocol, underTest?.current),
       chapter: strings.chapter(),
-      question: strings.question({ promise: guarantee }),
+      question: strings.question({ guarantee }),
       ...(pace > plan.pace && { pace }),
       expect: [{ check, holds: false }],
       ...(underTest && { variants: [buildFixVariant(plan, underTest.previous, check)] }),
@@ -146,9 +146,9 @@ export function describeFaultSearchProgress(
 
 function getHeadline(scenario: Scenario, guarantee: string): string {
   const { faults } = countLearnerChanges(scenario, { ...scenario, script: [] })
-  if (faults > 0) return strings.breaks({ count: faults, promise: guarantee })
-  if (hasRandomLoss(scenario)) return strings.breaksOnItsNetwork({ promise: guarantee })
-  return strings[countFaultsAndCommands(scenario) > 0 ? 'breaksByOperator' : 'breaksByItself']({ promise: guarantee })
+  if (faults > 0) return strings.breaks({ count: faults, guarantee })
+  if (hasRandomLoss(scenario)) return strings.breaksOnItsNetwork({ guarantee })
+  return strings[countFaultsAndCommands(scenario) > 0 ? 'breaksByOperator' : 'breaksByItself']({ guarantee })
 }
 
 /** Returns all requests and interventions, sorted by time. */
@@ -156,12 +156,12 @@ function getSteps(plan: RunPlan): readonly ReportStep[] {
   const requests = plan.workload.map((spec) => {
     const { atMs = 0 } = spec
     const text = describeIntervention({ ...spec, atMs, do: 'op' }, plan)
-    return { atMs, what: isRecurringOp(spec) ? strings.recurring({ request: text }) : text }
+    return { atMs, summary: isRecurringOp(spec) ? strings.recurring({ request: text }) : text }
   })
-  const scripted = plan.script.map((entry) => ({ atMs: entry.atMs, what: describeIntervention(entry, plan) }))
+  const scripted = plan.script.map((entry) => ({ atMs: entry.atMs, summary: describeIntervention(entry, plan) }))
   return [...requests, ...scripted]
     .toSorted((a, b) => a.atMs - b.atMs)
-    .map(({ atMs, what }, index) => ({ index, time: formatTime(msToMicros(atMs), plan), what }))
+    .map(({ atMs, summary }, index) => ({ index, time: formatTime(msToMicros(atMs), plan), summary }))
 }
 
 const getRuleTitle = ({ rules }: Protocol, id: string): string =>

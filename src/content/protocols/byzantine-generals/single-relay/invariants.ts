@@ -91,7 +91,7 @@ const consistencyCondition = (
   },
   // A new order starts a new round, which ends the violation.
   isResolved: (_violation, _before, _after, round) => round === null || findViolation(round) === undefined,
-  whyOpen(round) {
+  whyUndecided(round) {
     const waiting = round?.lieutenants.find(
       (lieutenant) => round.decisions[lieutenant] === undefined && !round.traitors.includes(lieutenant),
     )

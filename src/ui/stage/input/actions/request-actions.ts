@@ -86,7 +86,7 @@ const buildAction = (
   const id = `op-${op}`
   const text = translate(label)
   return form.length > 0
-    ? { id, label: strings.withEllipsis({ act: text }), intervention, form }
+    ? { id, label: strings.withEllipsis({ action: text }), intervention, form }
     : { id, label: text, intervention }
 }
 

@@ -5,7 +5,7 @@ export const strings = defineStrings('actions', {
   percent: '%',
   kbps: 'kbit/s',
   ppm: 'ppm',
-  withEllipsis: '{act}…',
+  withEllipsis: '{action}…',
 
   crash: 'Crash',
   crashHint: 'Data in memory is lost, but data on disk is preserved.',

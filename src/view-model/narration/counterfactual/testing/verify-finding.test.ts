@@ -22,13 +22,13 @@ const write: ClientWriteRef = { client: 'c1', op }
 /** One false claim of each kind. S2 crashes before it can take over, so none of Ana's writes is lost. */
 const falseClaims: { readonly [Kind in CounterfactualClaim['is']]: Extract<CounterfactualClaim, { is: Kind }> } = {
   impact: { is: 'impact', count: 1 },
-  writes: { is: 'writes', fate: 'lost', writes: [write] },
+  writes: { is: 'writes', outcome: 'lost', writes: [write] },
   guarantee: { is: 'guarantee', guaranteeId: 'one-primary-per-epoch', title: '', holds: false },
-  leaders: { is: 'leaders', who: ['n2'] },
-  competingCandidates: { is: 'competingCandidates', who: ['n1', 'n2'] },
-  takesOver: { is: 'takesOver', who: 'n2', beside: false },
+  leaders: { is: 'leaders', nodes: ['n2'] },
+  competingCandidates: { is: 'competingCandidates', nodes: ['n1', 'n2'] },
+  takesOver: { is: 'takesOver', node: 'n2', hasRival: false },
   response: { is: 'response', client: 'c1', op, answer: { outcome: 'ok' } },
-  successCount: { is: 'successCount', client: 'c1', count: 3, fewer: 1 },
+  successCount: { is: 'successCount', client: 'c1', count: 3, shortfall: 1 },
   latency: { is: 'latency', client: 'c1', op, laterBy: 1 },
   storedValues: { is: 'storedValues', node: 'n1', key: 'x', values: [1] },
   writeCount: { is: 'writeCount', node: 'n1', count: 3 },
@@ -44,7 +44,7 @@ const falseClaims: { readonly [Kind in CounterfactualClaim['is']]: Extract<Count
 }
 
 const verify = (now: readonly CounterfactualClaim[], without: readonly CounterfactualClaim[] = [], at = 11_000_000) =>
-  verifyFindingAgainstOracles({ effect: 'harm', now, without }, run, authored, at, { intervention, isRemoved: false })
+  verifyFindingAgainstOracles({ effect: 'caused', now, without }, run, authored, at, { intervention, isRemoved: false })
 
 test.each(Object.values(falseClaims).map((claim) => [JSON.stringify(claim), claim] as const))(
   'rejects the false claim %s',
@@ -53,14 +53,14 @@ test.each(Object.values(falseClaims).map((claim) => [JSON.stringify(claim), clai
 
 test('rejects false claims about several writes and about a period of leadership', () => {
   const many = [write, { ...write, op: { ...op, id: 'c1@7100' } }]
-  expect(verify([{ is: 'writes', fate: 'outOfReach', writes: many, whose: 'c1' }])).not.toEqual([])
-  expect(verify([{ is: 'leaders', who: ['n1', 'n2'], during: [6_000_000, 7_000_000] }])).not.toEqual([])
+  expect(verify([{ is: 'writes', outcome: 'outOfReach', writes: many, writer: 'c1' }])).not.toEqual([])
+  expect(verify([{ is: 'leaders', nodes: ['n1', 'n2'], during: [6_000_000, 7_000_000] }])).not.toEqual([])
 })
 
 test('rejects a claim that is attributed to the edit but also true without it', () => {
-  const now = [{ is: 'leaders', who: ['n1'] }] as const
+  const now = [{ is: 'leaders', nodes: ['n1'] }] as const
   expect(verify(now, now, 5_500_000)).toEqual([])
-  const without = [{ is: 'leaders', who: ['n1', 'n2'] }] as const
+  const without = [{ is: 'leaders', nodes: ['n1', 'n2'] }] as const
   // Accepted because it is phrased as `only S1`.
   expect(verify(now, without, 5_700_000)).toEqual([])
   const ackedWrite = authored.callsAt(5_500_000).find((call) => call.outcome === 'ok')

@@ -49,7 +49,7 @@ export function verifyFindingAgainstOracles(
       wasTrueBefore(claim),
   )
   const lost = actual.lostAt(at)
-  const isHidden = effect === 'rescue' && lost.length > 0 && !hasClaim('writes', 'takesOver')
+  const isHidden = effect === 'prevented' && lost.length > 0 && !hasClaim('writes', 'takesOver')
   const claimsNoEffect = hasClaim('unchanged', 'unharmed') || (hasClaim('unnoticed') && at >= actual.plan.endsAt)
   const claimsNoOp = hasClaim('already', 'notApplied')
   return [
@@ -64,9 +64,9 @@ export function verifyFindingAgainstOracles(
 }
 
 const isSoleLeaderClaim = (
-  { who }: Extract<CounterfactualClaim, { is: 'leaders' }>,
+  { nodes }: Extract<CounterfactualClaim, { is: 'leaders' }>,
   others: readonly CounterfactualClaim[],
-): boolean => others.some((claim) => claim.is === 'leaders' && claim.who.length > who.length)
+): boolean => others.some((claim) => claim.is === 'leaders' && claim.nodes.length > nodes.length)
 
 /** Returns a message for each write that has a different number of copies in the two runs. */
 const findCopyCountDifferences = (a: ReplayedRunTestOracle, b: ReplayedRunTestOracle, at: Micros): readonly string[] =>
@@ -122,19 +122,19 @@ function verifyClaim(claim: CounterfactualClaim, context: CounterfactualTestCont
     case 'leaders': {
       const [from, to] = claim.during ?? []
       if (from === undefined)
-        return hasSameJsonText(run.effectiveLeadersAt(at), claim.who) || run.effectiveLeadersAt(at)
+        return hasSameJsonText(run.effectiveLeadersAt(at), claim.nodes) || run.effectiveLeadersAt(at)
       const after = run.leaderChanges.find((change) => change.at > from && change.at <= at)?.at
-      const isWhole = claim.who.length < 2 || after === to
-      return (hasSameJsonText(run.leadersAt(from), claim.who) && isWhole) || { led: run.leadersAt(from), after }
+      const isWhole = claim.nodes.length < 2 || after === to
+      return (hasSameJsonText(run.leadersAt(from), claim.nodes) && isWhole) || { led: run.leadersAt(from), after }
     }
     case 'competingCandidates':
-      return claim.who.every((id) => run.hasRoleAt('candidate', id, at)) || 'they are not all candidates'
+      return claim.nodes.every((id) => run.hasRoleAt('candidate', id, at)) || 'they are not all candidates'
     case 'takesOver': {
-      const first = run.leaderChanges.find(({ leaders }) => leaders.includes(claim.who))
-      const ledInOther = other.leaderChanges.some((change) => change.at <= at && change.leaders.includes(claim.who))
+      const first = run.leaderChanges.find(({ leaders }) => leaders.includes(claim.node))
+      const ledInOther = other.leaderChanges.some((change) => change.at <= at && change.leaders.includes(claim.node))
       const groups = new Map(run.serversAt(0).map((node) => [node.id, run.plan.protocol.view(node).group]))
-      const rivals = first?.leaders.filter((id) => groups.get(id) === groups.get(claim.who)) ?? []
-      const isBeside = first !== undefined && rivals.length > 1 === claim.beside
+      const rivals = first?.leaders.filter((id) => groups.get(id) === groups.get(claim.node)) ?? []
+      const isBeside = first !== undefined && rivals.length > 1 === claim.hasRival
       return (isBeside && first.at <= at && !ledInOther) || { first, ledInOther }
     }
     case 'response': {
@@ -149,7 +149,7 @@ function verifyClaim(claim: CounterfactualClaim, context: CounterfactualTestCont
         (calls) => calls?.filter(({ outcome }) => outcome === 'ok').length,
       )
       const isLate = inRun?.some(({ op }) => run.lateResponseTo(op.id, at)?.outcome === 'ok')
-      const isTrue = count === claim.count && otherCount - count === claim.fewer && otherCount > count
+      const isTrue = count === claim.count && otherCount - count === claim.shortfall && otherCount > count
       return (isTrue && isLate === (claim.isLate === true)) || { count, otherCount, isLate }
     }
     case 'latency': {
@@ -224,7 +224,7 @@ type WritesClaim = Extract<CounterfactualClaim, { is: 'writes' }>
 
 /** Verifies that exactly the claimed writes have the outcome. Returns `true` or the actual outcomes. */
 function verifyWritesClaim(claim: WritesClaim, run: ReplayedRunTestOracle, at: Micros): unknown {
-  const { fate, whose, writes } = claim
+  const { outcome, writer, writes } = claim
   const calls = run.callsAt(at)
   const outcomeOf = (id: string) => {
     const call = calls.find(({ op }) => op.id === id)
@@ -235,12 +235,12 @@ function verifyWritesClaim(claim: WritesClaim, run: ReplayedRunTestOracle, at: M
   // A claim that one client lost writes must cover all lost writes. A single write is checked alone.
   const actual =
     ids.length === 1
-      ? ids.filter((id) => outcomeOf(id) === fate)
+      ? ids.filter((id) => outcomeOf(id) === outcome)
       : [...run.writesAt(at).keys()]
-          .filter((id) => fate === 'lost' || whose === undefined || clientOf(id) === whose)
-          .filter((id) => outcomeOf(id) === fate)
+          .filter((id) => outcome === 'lost' || writer === undefined || clientOf(id) === writer)
+          .filter((id) => outcomeOf(id) === outcome)
           .toSorted()
-  const areFromOneClient = whose === undefined || ids.every((id) => clientOf(id) === whose)
+  const areFromOneClient = writer === undefined || ids.every((id) => clientOf(id) === writer)
   const isTrue = actual.join() === ids.join() && areFromOneClient && isOnDisks(claim, run, at)
   return isTrue || { actual, is: ids.map(outcomeOf) }
 }
@@ -254,7 +254,7 @@ function isOnDisks({ writes, on = [] }: WritesClaim, run: ReplayedRunTestOracle,
   return disks.toSorted().join() === on.join()
 }
 
-function getOutcome(run: ReplayedRunTestOracle, id: string, at: Micros): WritesClaim['fate'] {
+function getOutcome(run: ReplayedRunTestOracle, id: string, at: Micros): WritesClaim['outcome'] {
   const status = run.writesAt(at).get(id)
   if (status === undefined) return 'unacknowledged'
   if (run.lostAt(at).includes(id)) return 'lost'

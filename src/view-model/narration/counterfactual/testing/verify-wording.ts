@@ -92,5 +92,5 @@ const getClaimNodes = (claim: CounterfactualClaim): readonly string[] => {
   if ('node' in claim) return [claim.node]
   if ('client' in claim) return [claim.client]
   if (claim.is === 'writes' && claim.on) return claim.on
-  return 'who' in claim ? [claim.who].flat() : []
+  return 'nodes' in claim ? claim.nodes : []
 }
