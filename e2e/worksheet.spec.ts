@@ -82,7 +82,7 @@ test('exports a figure, opens it as a run and returns @whole', async ({ page }) 
   await expect(notice(page)).toContainText('incomplete or damaged')
 })
 
-test('opens a stretch of a run without its heartbeats @whole', async ({ page }) => {
+test('opens an excerpt of a run without its heartbeats @whole', async ({ page }) => {
   await openApp(page, 'simulator/')
   await playToEnd(page)
   await press(page, 't')

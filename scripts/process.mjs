@@ -12,9 +12,9 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP']
  * @param {string} command
  * @param {string[]} args
  * @param {{ limitMinutes: number, env?: Record<string, string>, onStdout?: (text: string) => void, detached?: boolean }} options
- *   `hear` receives the program's standard output instead of the terminal. With `detached: false` the program stays in this
+ *   `onStdout` receives the output instead of the terminal. With `detached: false` the program stays in this
  *   process group, so that it dies with the group; its own children are then not ended.
- * @returns {Promise<string>} what went wrong, in words; empty if nothing did
+ * @returns {Promise<string>} an error message, or an empty string on success
  */
 export function runProcess(command, args, { limitMinutes, env = {}, onStdout, detached = true }) {
   return new Promise((resolve) => {

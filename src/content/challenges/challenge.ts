@@ -60,7 +60,7 @@ export interface CodingChallenge extends ChallengeDefinition {
 /** The request that clients send, named as in Maelstrom. With the last four kinds, clients also send `read`. */
 type WorkloadKind = 'nothing' | 'echo' | 'generate' | 'write' | 'broadcast' | 'add' | 'append'
 
-/** The id of a fault pattern that targets a known bug in solutions. See `runtime/challenge-grading/cases`. */
+/** The id of a test case. It seeds the RNG, so it is frozen. `testCasesById` gives each a descriptive name. */
 export type ChallengeFaultPatternId =
   | 'busy'
   | 'atOnce'

@@ -33,6 +33,7 @@ export interface MessageId {
 export const messageLossReasons = ['blocked', 'lost', 'dropped', 'refused'] as const
 export type MessageLossReason = (typeof messageLossReasons)[number]
 
+/** `sim --trace --json` prints these keys. `birth` is the message id, and `again` marks a restart. */
 export type TraceEvent = TraceEventBase &
   (
     | { readonly kind: 'start'; readonly node: NodeId; readonly again: boolean }

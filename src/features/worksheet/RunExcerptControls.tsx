@@ -29,7 +29,7 @@ export function openRunStretchInWorksheet(player: Player): void {
   else useUiStore.getState().setNotice({ text: strings.emptyRun(), actions: [] })
 }
 
-/** Sliders that choose the stretch of a run. They disappear once the user edits the case. */
+/** Sliders that choose the excerpt of a run. They disappear once the user edits the case. */
 export function RunExcerptControls() {
   const opened = useExcerpt()
   const text = useWorksheet((state) => state.text)

@@ -17,7 +17,7 @@ async function readActions(id: string) {
   return getRunDiagramEvents(plan, trace)
 }
 
-describe('a stretch of a run', () => {
+describe('an excerpt of a run', () => {
   test('has the messages around the playhead, marks lost ones and omits heartbeats', async () => {
     const run = await readActions('E3')
     const firstLoss = run.actions.find(({ sends }) => sends.some(({ id }) => run.ends.get(id)?.kind === 'gone'))

@@ -63,7 +63,7 @@ export function getRunDiagramEvents(plan: RunPlan, trace: readonly TraceEvent[])
   return { plan, actions, ends, eventNames }
 }
 
-/** Returns a stretch around `at` that is about as long as a diagram in an exam. */
+/** Returns an excerpt around `at` that is about as long as a diagram in an exam. */
 export function getDefaultRunStretch({ actions }: RunDiagramEvents, at: Micros): RunStretch {
   let first = actions.findLastIndex((action) => action.at <= at) + 1
   let end = first
@@ -124,7 +124,7 @@ function takeActions({ actions }: RunDiagramEvents, { first, length }: RunStretc
   })
 }
 
-/** Prints a stretch as a space-time case. Each message is followed to its receiver, even after the last send. */
+/** Prints an excerpt as a space-time case. Each message is followed to its receiver, even after the last send. */
 export function printRunStretch(run: RunDiagramEvents, excerpt: RunStretch): string {
   const { plan, ends } = run
   const actions = takeActions(run, excerpt)

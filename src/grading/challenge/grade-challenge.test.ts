@@ -165,5 +165,5 @@ describe('the fingerprint', () => {
     ["f('a b')", "f('a  b')"],
     [String.raw`f(/\/*/, 1)`, String.raw`f(/\/*/, 2)`],
     ['a / b / c + 1', 'a / b / c + 2'],
-  ])('tells %s from %s', (a, b) => expect(getProgramFingerprint(a)).not.toBe(getProgramFingerprint(b)))
+  ])('distinguishes %s from %s', (a, b) => expect(getProgramFingerprint(a)).not.toBe(getProgramFingerprint(b)))
 })

@@ -100,7 +100,7 @@ describe('gradeGoalSubmission', () => {
     expect(await gradeText(await createLink(right, origin, 2))).toMatchObject({ flags: [{ kind: 'other-version' }] })
   })
 
-  test('tells missing, unreadable and oversized answers apart', async () => {
+  test('distinguishes missing, unreadable and oversized answers', async () => {
     const lecture = encodeLectureLink({ lecture: 1, title: '', parts: [{ scenario: 'E2' }] })
     const unreadable = [(await createLink(right)).slice(0, -5), await createLink({}, await loadScenario('F1')), lecture]
     expect(await gradeText('I could not do it')).toMatchObject({ status: 'missing', score: 0 })

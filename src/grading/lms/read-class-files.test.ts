@@ -89,7 +89,7 @@ describe('Moodle', () => {
     expect(grade([worksheet([''])]).rows).toMatchObject([{ points: null, result: { status: 'not-graded' } }])
   })
 
-  test('keeps existing grades and feedback unless it is told to replace them', () => {
+  test('keeps existing grades and feedback unless replacing is requested', () => {
     const files = [worksheet(['x', '3.00', 'Old'], ['x', '', 'Old'], ['x', '7.50', 'Good.'])]
     const cells = (overwrite: boolean) =>
       grade(files, { overwrite })

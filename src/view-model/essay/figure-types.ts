@@ -12,6 +12,7 @@ export interface EssayFigure extends Omit<FigureBlock, 'acts'> {
   readonly name: string
   /** Line of the essay file on which the figure's block starts (1-based). */
   readonly line: number
+  /** The interventions that each `act:` link in the prose applies, by name. */
   readonly acts: Readonly<Record<string, readonly UntimedIntervention[]>>
   /** The text that represents each number control in the prose, such as `0.5 s`. */
   readonly written: Readonly<Record<string, string>>

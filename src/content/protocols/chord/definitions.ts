@@ -4,10 +4,10 @@ import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ChordRing } from './identifier-ring.ts'
 
-/** A lookup of the successor of `point`: the first peer at or after that point on the ring. */
+/** A lookup by its initiator (`asker`) of the successor of `point`: the first peer at or after that point on the ring. */
 export interface ChordLookup {
   readonly point: number
-  /** The peers that the lookup has visited, in order. */
+  /** The lookup path: the peers visited so far, in order. */
   readonly way: readonly NodeId[]
   readonly asker: NodeId
   /** The lookup's purpose: a client request (its id) or a finger table entry to refresh (its index). */

@@ -18,6 +18,7 @@ export type HeartbeatMessage =
   | { readonly type: 'grant'; readonly askedAt: Micros; readonly loans: readonly TaskAssignment[] }
   /** Asks the receiver to ping `target` on the sender's behalf, and to reply `reached` if it responds. */
   | { readonly type: 'probe'; readonly target: NodeId }
+  /** An indirect probe. `asker` is the node that requested it. */
   | { readonly type: 'ping'; readonly asker: NodeId }
   | { readonly type: 'pong'; readonly asker: NodeId }
   | { readonly type: 'reached'; readonly target: NodeId }

@@ -12,6 +12,7 @@ export interface RackMachine {
   readonly dueAt: Micros | null
   /** The seed from which this machine's times to failure are drawn, independently of all other events. */
   readonly random: number
+  /** The incarnation number: how many times the machine has started. */
   readonly lives: number
 }
 
