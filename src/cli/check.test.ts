@@ -133,7 +133,7 @@ describe('text output', () => {
       key: '',
       culprit: '3',
       describe: () => (out += 'explaining\n') && 'The read is stale.',
-      findEvidence: () => ({ part: [], order: [], rejections: [] }),
+      findEvidence: () => ({ part: [], order: [], places: [] }),
     } as const
     const decided = { imported: readHistories(stale, 'a.edn')[0] as ImportedHistory, verdict, ms: 1 }
     printSingleHistoryCheck(decided, false, false)

@@ -155,7 +155,7 @@ function formatHeadline(verdict: HistoryVerdict): string {
 const MAX_ROWS = 20
 
 function formatCounterexample(violation: LinearizabilityViolation, imported: ImportedHistory, showAll: boolean) {
-  const { culprit, part, order, rejections } = violation
+  const { culprit, part, order, places } = violation
   const limit = showAll ? Infinity : MAX_ROWS
   const calls = new Map(imported.history.calls.map((call) => [call.id, call]))
   const toRows = (ids: readonly string[]) =>
@@ -174,7 +174,7 @@ function formatCounterexample(violation: LinearizabilityViolation, imported: Imp
     ...formatTableSection(`Longest valid order without the operation marked →${truncationNote(order)}`, toRows(order)),
     ...formatTableSection(
       'Positions in the order that the checker tried for the marked operation',
-      rejections.map(({ after, why }) => [describePosition(after), why]),
+      places.map(({ after, why }) => [describePosition(after), why]),
     ),
   ]
 }

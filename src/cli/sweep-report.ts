@@ -34,7 +34,7 @@ interface CompletedSweep {
 /** The results for one combination of parameter values. If a run threw, all are dropped to avoid a biased sample. */
 interface PointRow extends Pick<SweepGridPoint, 'settings'> {
   readonly outcomes: readonly BatchRunOutcome[]
-  readonly problem: string | undefined
+  readonly whyNot: string | undefined
 }
 
 /** Resolves `--read` ids to metrics or checks. Throws `CliUsageError` for an unknown id. */
@@ -54,12 +54,12 @@ export function printSweepResults(
 ): ExitStatus {
   const rows = sweep.points.map(({ settings, cell }, index): PointRow => {
     const { outcomes = [], failure } = sweep.results[index] ?? {}
-    const problem = 'error' in cell ? cell.error : failure && `seed ${failure.seed}: ${failure.why}`
-    return { settings, outcomes: problem === undefined ? outcomes : [], problem }
+    const whyNot = 'error' in cell ? cell.error : failure && `seed ${failure.seed}: ${failure.why}`
+    return { settings, outcomes: whyNot === undefined ? outcomes : [], whyNot }
   })
   if (json) printEscapedText(JSON.stringify(buildJsonReport(sweep, rows, selected), null, 2))
   else printEscapedLines(formatTextReport(sweep, rows, selected))
-  return rows.every(({ problem }) => problem === undefined) ? 0 : 3
+  return rows.every(({ whyNot }) => whyNot === undefined) ? 0 : 3
 }
 
 /** Summarizes a metric and adds the seeds of the minimum, median and maximum runs. */
@@ -95,14 +95,14 @@ function buildJsonReport(
     firstSeed: job.scenario.seed,
     seeds: job.seeds,
     dials: job.dials,
-    points: rows.map(({ settings, outcomes, problem }) => ({
+    points: rows.map(({ settings, outcomes, whyNot }) => ({
       at: Object.fromEntries(settings.map(({ parameter, value }) => [parameter.id, value])),
-      ...(problem === undefined
+      ...(whyNot === undefined
         ? {
             checks: byId(columns.checks, (id) => summarizeCheck(outcomes, id, columns)),
             measures: byId(columns.measures, (id) => summarizeMetric(outcomes, id, columns)),
           }
-        : { problem }),
+        : { whyNot }),
     })),
   }
 }
@@ -121,8 +121,8 @@ function formatTextReport(
   const metrics = selected.length > 0 ? selected : defaultId === undefined ? [] : [{ measure: defaultId }]
   const shownIds = metrics.map(getBatchMetricId)
   const others = [...available.varying, ...available.violated].filter((other) => !shownIds.includes(other))
-  const failures = rows.flatMap(({ settings, problem }) =>
-    problem === undefined ? [] : [[settings.map((item) => describeParameterSetting(item, plan)).join(', '), problem]],
+  const failures = rows.flatMap(({ settings, whyNot }) =>
+    whyNot === undefined ? [] : [[settings.map((item) => describeParameterSetting(item, plan)).join(', '), whyNot]],
   )
   const tables = metrics.flatMap((metric) => formatMetricTable(metric, rows, parameters, columns))
   return [
@@ -159,8 +159,8 @@ function formatMetricTable(
   ) =>
     formatTableSection(title, [
       [...parameters.map(({ id }) => id), ...headers],
-      ...rows.map(({ settings, outcomes, problem }) => {
-        const cells = problem === undefined ? getCells(outcomes) : []
+      ...rows.map(({ settings, outcomes, whyNot }) => {
+        const cells = whyNot === undefined ? getCells(outcomes) : []
         return [...settings.map(formatSweepParameterValue), ...headers.map((_, i) => String(cells[i] ?? '–'))]
       }),
     ])

@@ -28,7 +28,7 @@ export function LinearizabilityEvidenceView({ result, checked, ...selection }: E
       </TitledSection>
     )
   }
-  const { part, culprit, order, rejections } = result
+  const { part, culprit, order, places } = result
   return (
     <>
       <TitledSection title={strings.failingPart({ part: part.length, count: selection.calls.size })}>
@@ -37,7 +37,7 @@ export function LinearizabilityEvidenceView({ result, checked, ...selection }: E
         </ExpandableTail>
       </TitledSection>
       <TitledSection title={strings.longestOrder()}>
-        <PartialLinearization order={order} rejections={rejections} {...selection} />
+        <PartialLinearization order={order} places={places} {...selection} />
       </TitledSection>
     </>
   )
@@ -157,12 +157,12 @@ const Linearization = ({ calls, selected, onSelect, ...tailProps }: OrderProps) 
   </ExpandableTail>
 )
 
-type LongestOrder = Pick<LinearizabilityViolation, 'order' | 'rejections'>
+type LongestOrder = Pick<LinearizabilityViolation, 'order' | 'places'>
 
 /** Shows the longest valid order of operations, and why the offending operation fits nowhere in it. */
-export const PartialLinearization = ({ order, rejections, ...selection }: HistoryCallSelectionProps & LongestOrder) => (
+export const PartialLinearization = ({ order, places, ...selection }: HistoryCallSelectionProps & LongestOrder) => (
   <ol>
-    {splitPartialLinearization({ order, rejections }).map(({ ids, why }) => (
+    {splitPartialLinearization({ order, places }).map(({ ids, why }) => (
       <li key={ids.at(-1)}>
         <Linearization ids={ids} initialCount={2} {...selection} />
         {why !== undefined && (
@@ -186,10 +186,10 @@ interface OrderSegment {
 }
 
 /** Splits the longest valid order at each position where the checker tried to insert the violating operation. */
-export function splitPartialLinearization({ order, rejections }: LongestOrder): readonly OrderSegment[] {
+export function splitPartialLinearization({ order, places }: LongestOrder): readonly OrderSegment[] {
   const segments: OrderSegment[] = []
   let from = 0
-  for (const { after, why } of rejections) {
+  for (const { after, why } of places) {
     const to = after === null ? from : Math.max(from, order.indexOf(after) + 1)
     segments.push({ ids: order.slice(from, to), why })
     from = to

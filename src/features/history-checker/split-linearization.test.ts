@@ -3,12 +3,12 @@ import { splitPartialLinearization } from './LinearizabilityEvidenceView.tsx'
 
 test('splits the order at each tried position and keeps every call', () => {
   const order = ['a', 'b', 'c', 'd', 'e']
-  const rejections = [
+  const places = [
     { after: null, why: 'too early' },
     { after: 'c', why: 'it is 1 there' },
     { after: 'd', why: 'it is 2 there' },
   ]
-  expect(splitPartialLinearization({ order, rejections })).toEqual([
+  expect(splitPartialLinearization({ order, places })).toEqual([
     { ids: [], why: 'too early' },
     { ids: ['a', 'b', 'c'], why: 'it is 1 there' },
     { ids: ['d'], why: 'it is 2 there' },
@@ -17,5 +17,5 @@ test('splits the order at each tried position and keeps every call', () => {
 })
 
 test('returns one segment if no position was tried', () => {
-  expect(splitPartialLinearization({ order: ['a', 'b'], rejections: [] })).toEqual([{ ids: ['a', 'b'] }])
+  expect(splitPartialLinearization({ order: ['a', 'b'], places: [] })).toEqual([{ ids: ['a', 'b'] }])
 })

@@ -44,7 +44,7 @@ function findMismatches(text: string, run: Run, moment: RunMoment): readonly str
   const rowsWithStatus = (status: string, client?: string) =>
     rows.filter(
       (row) =>
-        (client === undefined || client.toLowerCase().endsWith(row.who.toLowerCase())) &&
+        (client === undefined || client.toLowerCase().endsWith(row.client.toLowerCase())) &&
         (status === writeDurabilityLabels.kept ? row.outcomeText === 'OK' : row.outcomeText.endsWith(status)),
     )
   const counted = [...text.matchAll(COUNTED_WRITES)].flatMap(({ 0: phrase, groups = {} }) => {

@@ -3,6 +3,7 @@ import type { HistoryInitialValue, HistoryModelName, HistoryCall } from '../hist
 import type { LinearizabilityProblem } from './problem.ts'
 
 /** The result of a linearizability check, as plain data. `why` is a one-sentence explanation for the user. */
+/** `check --json` prints these objects, so their keys must not change. */
 export type LinearizabilityResult = Linearizable | LinearizabilityViolation | Inconclusive
 
 interface Linearizable {
@@ -32,7 +33,7 @@ export interface LinearizabilityViolation {
   /** The longest valid order of the key's calls before the violation, without the offending call. */
   readonly order: readonly string[]
   /** The positions at which the offending call was tried, each with the reason why it cannot go there. */
-  readonly rejections: readonly RejectedLinearizationPoint[]
+  readonly places: readonly RejectedLinearizationPoint[]
   /** Another data type under which the history is valid. Set only if the data type was guessed. */
   readonly holdsAs?: HistoryModelName
 }
@@ -41,7 +42,7 @@ export interface LinearizabilityViolation {
 export interface UnexplainedViolation extends Pick<LinearizabilityViolation, 'holds' | 'key' | 'culprit' | 'holdsAs'> {
   /** Returns the sentence that becomes `why`. */
   readonly describe: () => string
-  readonly findEvidence: () => Pick<LinearizabilityViolation, 'part' | 'order' | 'rejections'>
+  readonly findEvidence: () => Pick<LinearizabilityViolation, 'part' | 'order' | 'places'>
 }
 
 export type LinearizabilityVerdict = Linearizable | UnexplainedViolation | Inconclusive

@@ -177,12 +177,12 @@ function LinearizabilityFailure() {
   const selected = useUiStore(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
   const culprit = failure?.calls.find(({ id }) => id === failure.culprit)
   if (!failure || !culprit) return null
-  const { order, rejections } = failure
+  const { order, places } = failure
   const calls = new Map(failure.calls.map((call) => [call.id, call]))
   return (
     <>
       <p className="my-2 font-semibold">{strings.longestOrder({ call: formatHistoryOp(culprit) })}</p>
-      <PartialLinearization {...{ order, rejections, calls, selected }} onSelect={(id) => select({ kind: 'op', id })} />
+      <PartialLinearization {...{ order, places, calls, selected }} onSelect={(id) => select({ kind: 'op', id })} />
     </>
   )
 }
@@ -191,6 +191,6 @@ function getLinearizabilityFailure(player: Player) {
   const run = player.run()
   const { history, result } = linearizationAt(run, player.getState().moment)
   if (result.holds !== false) return undefined
-  const rejections = result.rejections.map(({ after, why }) => ({ after, why: humanizeIdsAndTimes(why, run.plan) }))
-  return { ...result, rejections, calls: history.calls }
+  const places = result.places.map(({ after, why }) => ({ after, why: humanizeIdsAndTimes(why, run.plan) }))
+  return { ...result, places, calls: history.calls }
 }

@@ -46,7 +46,7 @@ test('an undecided result has no points; a violation has points for its longest 
     culprit: 'c',
     part: ['b', 'c'],
     order: ['a', 'b'],
-    rejections: [],
+    places: [],
   }
   expect(getLinearizationPoints(history(calls), { holds: null, why: '' }, 9).size).toBe(0)
   expect([...getLinearizationPoints(history(calls), refuted, 9).keys()]).toEqual(['a', 'b'])

@@ -199,7 +199,7 @@ describe('rejected positions of the culprit', () => {
       read('c2', 1, 40, 60),
     ])
     expect(result.order).toEqual(['0', '1', '2', '3'])
-    expect(result.rejections).toEqual([
+    expect(result.places).toEqual([
       { after: null, why: 'c1’s write of 2 had completed before this operation started at 40 ms' },
       { after: '1', why: 'x is 2 at that point, not 1' },
       { after: '2', why: 'x is 3 at that point, not 1' },
@@ -212,7 +212,7 @@ describe('rejected positions of the culprit', () => {
       cas('c2', [1, 2], 20, 30, true),
       cas('c3', [1, 3], 25, 40, true),
     ])
-    expect(result.rejections).toEqual([
+    expect(result.places).toEqual([
       { after: null, why: 'c1’s write of 1 had completed before this operation started at 25 ms' },
       { after: '0', why: 'then c2’s compare-and-set does not fit: x is 3 at that point, not 1' },
       { after: '1', why: 'x is 2 at that point, not 1' },

@@ -40,7 +40,7 @@ export function buildNonLinearizableReport(
     findEvidence: () => ({
       part: getCounterexample().map(({ id }) => id),
       order: getOrder().map(({ id }) => id),
-      rejections: getPositions(),
+      places: getPositions(),
     }),
   }
 }
