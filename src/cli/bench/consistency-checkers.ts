@@ -62,7 +62,7 @@ function timeHistory(label: string, history: OperationHistory, atMost: number): 
 }
 
 function withStaleLastRead(history: OperationHistory): OperationHistory {
-  const last = history.calls.findLastIndex(({ does, outcome }) => does === 'read' && outcome === 'ok')
+  const last = history.calls.findLastIndex(({ kind, outcome }) => kind === 'read' && outcome === 'ok')
   const calls = history.calls.map((call, index) => (index === last ? { ...call, output: null } : call))
   return { ...history, calls }
 }

@@ -36,13 +36,13 @@ test('seq-kv is always sequentially consistent', () => {
     fc.property(fc.nat(), fc.array(request, { minLength: 10, maxLength: 20 }), (seed, requests) => {
       const call = connect('seq-kv', seed)
       const calls = requests.map(({ src, key, isWrite }, i): HistoryCall => {
-        const does = isWrite ? 'write' : 'read'
-        const { value: output = null } = call({ type: does, key, value: i }, src)
+        const kind = isWrite ? 'write' : 'read'
+        const { value: output = null } = call({ type: kind, key, value: i }, src)
         const times = { start: 2 * i, end: 2 * i + 1 }
         return {
           id: `${i}`,
           process: src,
-          does,
+          kind,
           key: `${key}`,
           input: isWrite ? i : null,
           output,

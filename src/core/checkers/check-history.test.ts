@@ -3,17 +3,17 @@ import type { OpOutcome, Value } from '../engine/protocol.ts'
 import type { HistoryCall, OperationHistory, HistoryModelName, OpKind } from './history.ts'
 import { checkHistory } from './check-history.ts'
 
-type CallSpec = readonly [does: OpKind, input: Value, output?: Value, key?: string, outcome?: OpOutcome]
+type CallSpec = readonly [kind: OpKind, input: Value, output?: Value, key?: string, outcome?: OpOutcome]
 
 /** Builds a history of non-overlapping calls. */
 const history = (model: HistoryModelName, ...all: readonly CallSpec[]): OperationHistory => ({
   model,
   initial: { value: null },
   faults: [],
-  calls: all.map(([does, input, output = null, key = '', outcome = 'ok'], i): HistoryCall => {
+  calls: all.map(([kind, input, output = null, key = '', outcome = 'ok'], i): HistoryCall => {
     const end = outcome === 'unknown' ? Infinity : 2 * i + 1
     const when = { unit: 'event', start: 2 * i } as const
-    return { id: `${i}`, process: `${i}`, does, key, input, output, outcome, start: 2 * i, end, when }
+    return { id: `${i}`, process: `${i}`, kind, key, input, output, outcome, start: 2 * i, end, when }
   }),
 })
 const check = (input: OperationHistory) => checkHistory(input, { isInitialAssumed: true })

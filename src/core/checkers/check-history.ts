@@ -61,8 +61,7 @@ export function decideHistory(history: OperationHistory, options: Options = {}):
 /** Replaces reads of null with reads of `''` in a key-value history, where a missing key holds `''`. */
 function withEmptyStrings(history: OperationHistory): OperationHistory {
   if (history.model !== 'kv' || history.initial === 'any') return history
-  const isMissing = ({ does: kind, outcome, output }: HistoryCall) =>
-    kind === 'read' && outcome === 'ok' && output === null
+  const isMissing = ({ kind, outcome, output }: HistoryCall) => kind === 'read' && outcome === 'ok' && output === null
   return {
     ...history,
     calls: history.calls.map((call) => (isMissing(call) ? { ...call, output: '' } : call)),
@@ -150,10 +149,10 @@ function whyHistoryIsVacuous({ model, calls }: OperationHistory): string | null 
   return `The history has no successful reads, so ${countWithNoun(answered.length, 'acknowledged operation')} may or may not have taken effect.`
 }
 
-const revealsState = ({ does: kind, outcome, output }: HistoryCall): boolean =>
+const revealsState = ({ kind, outcome, output }: HistoryCall): boolean =>
   outcome === 'ok' &&
   (kind === 'txn' ? Array.isArray(output) && output.some(isReadStep) : !blindWriteKinds.includes(kind))
 
-const blindWriteKinds: readonly HistoryCall['does'][] = ['write', 'append', 'add', 'enqueue']
+const blindWriteKinds: readonly HistoryCall['kind'][] = ['write', 'append', 'add', 'enqueue']
 
 const isReadStep = (step: Value): boolean => Array.isArray(step) && step[0] !== 'write' && step[0] !== 'append'

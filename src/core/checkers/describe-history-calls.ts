@@ -81,30 +81,30 @@ const phrasing: Partial<
 }
 
 /** Describes a call's kind and input: `write of 2`. */
-export const describeCallKindAndInput = ({ does, input }: HistoryCall): string =>
-  `${phrasing[does]?.noun ?? does}${phrasing[does]?.showsInput ? ` of ${abbreviateValue(input)}` : ''}`
+export const describeCallKindAndInput = ({ kind, input }: HistoryCall): string =>
+  `${phrasing[kind]?.noun ?? kind}${phrasing[kind]?.showsInput ? ` of ${abbreviateValue(input)}` : ''}`
 
 export const describeCallWithoutKey = (call: HistoryCall): string =>
   `${describeClient(call)}’s ${describeCallKindAndInput(call)}`
 
 export function describeCall(call: HistoryCall): string {
-  const { does, key } = call
-  if (does === 'txn') return describeCallWithoutKey(call)
-  const text = `${describeCallWithoutKey(call)}${key === '' ? '' : ` ${phrasing[does]?.preposition ?? 'of'} ${key}`}`
-  if (does !== 'cas') return text
+  const { kind, key } = call
+  if (kind === 'txn') return describeCallWithoutKey(call)
+  const text = `${describeCallWithoutKey(call)}${key === '' ? '' : ` ${phrasing[kind]?.preposition ?? 'of'} ${key}`}`
+  if (kind !== 'cas') return text
   const [expected, next] = getCasArgs(call)
   return `${text} from ${abbreviateValue(expected)} to ${abbreviateValue(next)}`
 }
 
 /** Describes a call's result and completion time: `c2's read of x returned 1 at 300 ms`. */
 export function describeCallResponse(call: HistoryCall): string {
-  const { does, output } = call
+  const { kind, output } = call
   const result =
-    does === 'read' || does === 'dequeue' || does === 'txn'
-      ? `returned ${does === 'txn' ? describeMicroOps(output) : abbreviateValue(output)}`
+    kind === 'read' || kind === 'dequeue' || kind === 'txn'
+      ? `returned ${kind === 'txn' ? describeMicroOps(output) : abbreviateValue(output)}`
       : output === false
         ? 'was rejected'
-        : does === 'cas'
+        : kind === 'cas'
           ? 'succeeded'
           : 'was acknowledged'
   return `${describeCall(call)} ${result} ${describeCompletionTime(call)}`
@@ -114,8 +114,8 @@ const describeMicroOps = (output: Value): string =>
   Array.isArray(output)
     ? (output as readonly (readonly Value[])[])
         .map(
-          ([does, key, value = null]) =>
-            `${String(key)} ${does === 'r' || does === 'read' ? 'is' : 'becomes'} ${abbreviateValue(value)}`,
+          ([kind, key, value = null]) =>
+            `${String(key)} ${kind === 'r' || kind === 'read' ? 'is' : 'becomes'} ${abbreviateValue(value)}`,
         )
         .join(', ')
     : abbreviateValue(output)

@@ -76,7 +76,7 @@ describe('checkNoGarbageReads', () => {
 
   it('is undecided for appended strings and transactions', () => {
     expect(check([benCalls.appends('t', 'a'), anaCalls.reads('t', 'b')], { model: 'kv' }).holds).toBe(null)
-    expect(check([{ ...anaCalls.reads('', null), does: 'txn' }], { model: 'rw-register' }).holds).toBe(null)
+    expect(check([{ ...anaCalls.reads('', null), kind: 'txn' }], { model: 'rw-register' }).holds).toBe(null)
   })
 
   it('accepts any linearizable history, and rejects it after one read is corrupted', () => {
@@ -86,7 +86,7 @@ describe('checkNoGarbageReads', () => {
       fc.property(draws, (drawn) => {
         const history = withLinearizableOutputs(buildRandomHistory(drawn, kinds, { model: 'list' }), [0.3, 0.6, 0.8])
         expect(checkNoGarbageReads(history).holds).toBe(true)
-        const last = history.calls.findLast(({ does, outcome }) => does === 'read' && outcome === 'ok')
+        const last = history.calls.findLast(({ kind, outcome }) => kind === 'read' && outcome === 'ok')
         const corrupted = history.calls.map((call) => (call === last ? { ...call, output: [5] } : call))
         expect(checkNoGarbageReads({ ...history, calls: corrupted }).holds).toBe(last === undefined)
       }),

@@ -18,7 +18,7 @@ import {
  * later. Initial values are allowed; for a run, `initialValues` lists them.
  */
 export function checkNoGarbageReads(history: OperationHistory, initialValues?: ReadonlySet<Value>): ConsistencyResult {
-  if (history.calls.some(({ does }) => does === 'txn'))
+  if (history.calls.some(({ kind }) => kind === 'txn'))
     return { holds: null, why: 'Transactions are covered by the isolation checks instead.' }
   const objects = getHistoriesOfReadKeys(history)
   const violations = objects.flatMap((object) => {

@@ -58,7 +58,7 @@ export interface HistoryCall {
   readonly id: string
   /** The caller, which runs one operation at a time. After a timeout, a client continues as a new process. */
   readonly process: string
-  readonly does: OpKind
+  readonly kind: OpKind
   /** The key that the operation accesses, or `''` if the history has no keys. */
   readonly key: string
   readonly input: Value

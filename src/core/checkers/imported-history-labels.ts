@@ -72,7 +72,7 @@ function mapCall(call: HistoryCall, mapKey: MapKey, mapValue: MapValue): History
     if (kind === 'select') return [kind, key, value === null ? null : mapRows(value, mapKey, mapValue)]
     return [kind, typeof key === 'string' ? mapKey(key) : key, mapValue(value)]
   }
-  const mapPart = call.does === 'txn' ? mapStep : call.does === 'cas' ? mapValue : undefined
+  const mapPart = call.kind === 'txn' ? mapStep : call.kind === 'cas' ? mapValue : undefined
   const mapContent = (value: Value): Value => (mapPart && Array.isArray(value) ? value.map(mapPart) : mapValue(value))
   return {
     ...call,

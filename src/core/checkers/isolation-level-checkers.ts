@@ -38,7 +38,7 @@ export function createRunIsolationCheck(
       }),
     )
     const history = runToOperationHistory(operations, protocol)
-    const calls = history.calls.filter(({ does }) => does === 'txn')
+    const calls = history.calls.filter(({ kind }) => kind === 'txn')
     // The model is set explicitly, because a history without transactions is inferred as another model.
     return checkIsolation({ ...history, model: 'rw-register', calls }, { versions, initialValues })
   }

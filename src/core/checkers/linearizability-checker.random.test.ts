@@ -20,23 +20,23 @@ const times = (count: number) =>
     { minLength: 2 * count },
   )
 
-const histories = (kinds: fc.Arbitrary<Pick<HistoryCall, 'does' | 'input' | 'output'>>): fc.Arbitrary<HistoryCall[]> =>
+const histories = (kinds: fc.Arbitrary<Pick<HistoryCall, 'kind' | 'input' | 'output'>>): fc.Arbitrary<HistoryCall[]> =>
   fc.array(fc.record({ kind: kinds, isLost: fc.boolean() }), { minLength: 1, maxLength: 6 }).chain((drafts) =>
     times(drafts.length).map((moments) =>
-      drafts.map(({ kind, isLost }, i) => {
+      drafts.map(({ kind: template, isLost }, i) => {
         const span = moments.slice(2 * i, 2 * i + 2)
-        const lost = isLost && kind.does !== 'read' && ({ outcome: 'unknown', output: null } as const)
-        const spec = { ...kind, process: `c${i}`, key: 'k', outcome: 'ok' as const, ...lost }
+        const lost = isLost && template.kind !== 'read' && ({ outcome: 'unknown', output: null } as const)
+        const spec = { ...template, process: `c${i}`, key: 'k', outcome: 'ok' as const, ...lost }
         return buildTestCall(`${i}`, spec, Math.min(...span), Math.max(...span))
       }),
     ),
   )
 
 const read = (output: fc.Arbitrary<Value>) =>
-  output.map((seen) => ({ does: 'read' as const, input: null, output: seen }))
-const update = (does: 'write' | 'append' | 'add') => value.map((input) => ({ does, input, output: null }))
+  output.map((seen) => ({ kind: 'read' as const, input: null, output: seen }))
+const update = (kind: 'write' | 'append' | 'add') => value.map((input) => ({ kind, input, output: null }))
 const cas = fc.tuple(value, value, fc.constantFrom(null, false)).map(([expected, next, output]) => ({
-  does: 'cas' as const,
+  kind: 'cas' as const,
   input: [expected, next],
   output,
 }))
@@ -66,8 +66,8 @@ it.each(randomHistories)('%s: matches brute force on the verdict and the time of
   )
 })
 
-const toRecord = ({ id, does, input, output, outcome, start, end }: HistoryCall): OperationRecord => ({
-  op: { id, op: does, key: 'k', value: input },
+const toRecord = ({ id, kind, input, output, outcome, start, end }: HistoryCall): OperationRecord => ({
+  op: { id, op: kind, key: 'k', value: input },
   client: `c${id}`,
   process: 0,
   calledAt: start,

@@ -30,7 +30,7 @@ export function createRunLinearizabilityCheck(
     const onDisks = new Set(stateOf(initialData).map(({ key }) => key))
     const { calls } = runToOperationHistory(operations, protocol)
     const byKey = new Map<string, KeyResult>()
-    for (const [key, keyCalls] of groupCallsByKey(calls.filter(({ does }) => does !== 'txn'))) {
+    for (const [key, keyCalls] of groupCallsByKey(calls.filter(({ kind }) => kind !== 'txn'))) {
       const completed = keyCalls.filter(({ outcome }) => outcome === 'ok').toSorted((a, b) => a.end - b.end)
       const before = cache.get(key)
       const isCached = before !== undefined && isStillValid(before, completed)
@@ -68,7 +68,7 @@ function checkKey(
   model: HistoryModelName,
   isOnDisk: boolean,
 ): LinearizabilityResult {
-  if (calls.every(({ does }) => does === 'write' || does === 'append' || does === 'add')) {
+  if (calls.every(({ kind }) => kind === 'write' || kind === 'append' || kind === 'add')) {
     const completed = calls.filter(({ outcome }) => outcome === 'ok').toSorted((a, b) => a.end - b.end)
     return {
       holds: true,
@@ -76,7 +76,7 @@ function checkKey(
       order: completed.map(({ id }) => id),
     }
   }
-  const kinds = new Set(calls.flatMap(({ does }) => dataTypeByOp[does] ?? []))
+  const kinds = new Set(calls.flatMap(({ kind }) => dataTypeByOp[kind] ?? []))
   if (kinds.size > 1) {
     return {
       holds: null,

@@ -88,8 +88,8 @@ test('does not apply until a client has received an id', () => {
 
 test('infers the id of an indeterminate insert from a read that returned its value', () => {
   const keysOf = (table: Table) =>
-    runToOperationHistory(table.inputAt(100).operations, protocol).calls.flatMap(({ does, key }) =>
-      does === 'write' ? [key] : [],
+    runToOperationHistory(table.inputAt(100).operations, protocol).calls.flatMap(({ kind, key }) =>
+      kind === 'write' ? [key] : [],
     )
   const sameValues = new Table().inserts('ana', '1').inserts('ana', undefined)
   expect(keysOf(sameValues.reads('ben', '1', 'ana'))).toEqual(['1', ''])

@@ -18,7 +18,7 @@ test('positions each call by the trace ids of its invocation and completion', ()
     {
       id: 'w1',
       process: 'c1',
-      does: 'write',
+      kind: 'write',
       key: 'x',
       input: 1,
       output: null,
@@ -30,7 +30,7 @@ test('positions each call by the trace ids of its invocation and completion', ()
     {
       id: 'r1',
       process: 'c2',
-      does: 'read',
+      kind: 'read',
       key: 'x',
       input: null,
       output: 1,

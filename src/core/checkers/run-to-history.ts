@@ -56,18 +56,18 @@ export function inferWriteKeys(operations: readonly OperationRecord[], protocol:
   })
 }
 
-function toCall(record: OperationRecord, does: OpSemantics, process: string, of?: string): HistoryCall {
+function toCall(record: OperationRecord, kind: OpSemantics, process: string, of?: string): HistoryCall {
   const { op, calledAt, callId, returnId, returnedAt, value = null } = record
   const outcome = record.outcome === 'open' ? 'unknown' : record.outcome
   const isKnown = outcome !== 'unknown'
   return {
     id: op.id,
     process,
-    does,
+    kind,
     key: of === undefined ? (op.key ?? '') : `${op.key} (${of})`,
-    input: does === 'txn' ? getMicroOps(record) : (op.value ?? null),
+    input: kind === 'txn' ? getMicroOps(record) : (op.value ?? null),
     // A successful `cas` that returns no value matched.
-    output: outcome !== 'ok' ? null : does === 'cas' && value === null ? true : value,
+    output: outcome !== 'ok' ? null : kind === 'cas' && value === null ? true : value,
     outcome,
     start: callId,
     end: isKnown && returnId !== undefined ? returnId : Infinity,
@@ -107,10 +107,10 @@ function createProcessNamer(): (record: OperationRecord) => string {
  * several types, the calls that were made decide.
  */
 export function inferHistoryModel(
-  calls: readonly Pick<HistoryCall, 'does'>[],
+  calls: readonly Pick<HistoryCall, 'kind'>[],
   { operations }: Protocol,
 ): HistoryModelName {
-  const used = new Set(calls.map(({ does }) => does))
+  const used = new Set(calls.map(({ kind }) => kind))
   const supported = new Set(
     operations.flatMap(({ semantics, of }) => (semantics && of === undefined ? [semantics] : [])),
   )

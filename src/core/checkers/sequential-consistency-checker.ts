@@ -15,7 +15,7 @@ export function createSeqConsistencyChecker(
 ): Checker {
   return createHistoryChecker('sequential', 'Sequential consistency', historyAt, (history, input) => {
     // The linearizability check ignores transactions, so its result cannot be reused.
-    const linearizability = history.calls.some(({ does }) => does === 'txn')
+    const linearizability = history.calls.some(({ kind }) => kind === 'txn')
       ? { holds: null }
       : getLinearizability(input)
     return checkIgnoringSiblingReads(history.calls, (calls) =>

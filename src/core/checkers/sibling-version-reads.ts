@@ -33,7 +33,7 @@ export function checkIgnoringSiblingReads<Result extends { readonly holds: boole
 
 function siblingReads(calls: readonly HistoryCall[]): readonly HistoryCall[] {
   const lists = calls.filter((call) => isReadCall(call) && call.outcome === 'ok' && Array.isArray(call.output))
-  if (lists.length === 0 || calls.some(({ does }) => does === 'append' || does === 'add')) return []
+  if (lists.length === 0 || calls.some(({ kind }) => kind === 'append' || kind === 'add')) return []
   const written = new Set(
     calls.filter((call) => !isReadCall(call)).map((call) => toComparablePrimitive(getWrittenValue(call))),
   )

@@ -26,7 +26,7 @@ describe('a guessed initial value never creates an anomaly', () => {
     const explicit = (call: HistoryCall): HistoryCall => ({
       ...call,
       input: Array.isArray(call.input) ? call.input.map((value: Value) => value ?? 0) : call.input,
-      output: call.does === 'read' ? (call.output ?? 0) : call.output,
+      output: call.kind === 'read' ? (call.output ?? 0) : call.output,
     })
     fc.assert(
       fc.property(draws, (drawn) => {

@@ -52,7 +52,7 @@ export function buildImportedHistory(
   const sorted = drafts.toSorted((a, b) => a.raw.start - b.raw.start)
   const processes = assignProcesses(sorted)
   const nameKey = createHistoryKeyNamer(
-    drafts.filter(({ does }) => does === 'txn').flatMap(({ input, output }) => [input, output].flatMap(getTxnKeys)),
+    drafts.filter(({ kind }) => kind === 'txn').flatMap(({ input, output }) => [input, output].flatMap(getTxnKeys)),
   )
   const calls = sorted.map((draft, i) => buildCall(draft, processes[i] ?? '', { model, isTimed, nameKey }))
   const history = {
@@ -75,7 +75,7 @@ export function buildImportedHistory(
         ? ['The timestamps are not shown because their differences are too small for the unit to be nanoseconds.']
         : []),
       ...buildHistoryImportNote(
-        isSetModel(model) ? drafts.filter(({ does }) => does === 'write').map(({ raw }) => raw) : [],
+        isSetModel(model) ? drafts.filter(({ kind }) => kind === 'write').map(({ raw }) => raw) : [],
         'A write adds its value to a set instead of replacing the previous value',
       ),
       ...getReinterpretedValueNotes(history),
@@ -104,16 +104,16 @@ interface Context {
 function buildCall(draft: ClassifiedHistoryOp, process: string, context: Context): HistoryCall {
   const { model, isTimed } = context
   const { at, outcome, start, end, location, time, origin, isFinal } = draft.raw
-  const does = getOpKindInModel(draft, model)
-  if (!modelSupportsOpKind(model, does)) {
-    const found = `found ${draft.raw.f ?? does}, which the ${model} model does not support`
+  const kind = getOpKindInModel(draft, model)
+  if (!modelSupportsOpKind(model, kind)) {
+    const found = `found ${draft.raw.f ?? kind}, which the ${model} model does not support`
     throw historyErrorAtOp(draft.raw, 'f', found, `one of ${opKindsByModel[model].join(', ')}, or another model`)
   }
   const { input, output } = parseValues(draft, context)
   return {
     id: draft.id,
     process,
-    does,
+    kind,
     key: draft.key,
     input,
     output,
@@ -127,17 +127,17 @@ function buildCall(draft: ClassifiedHistoryOp, process: string, context: Context
 }
 
 function parseValues(draft: ClassifiedHistoryOp, { model, nameKey }: Context): Pick<HistoryCall, 'input' | 'output'> {
-  const { raw, does, input, output } = draft
-  if (does === 'cas' && !(Array.isArray(input) && input.length === 2)) {
+  const { raw, kind, input, output } = draft
+  if (kind === 'cas' && !(Array.isArray(input) && input.length === 2)) {
     const found = `found ${toCanonicalEdn(input)} for a cas`
     throw historyErrorAtOp(raw, 'v', found, 'a pair of the expected value and the new value')
   }
   const mismatch = findValueTypeError(draft, model)
-  if (mismatch) throw historyErrorAtOp(raw, does === 'read' ? 'out' : 'v', ...mismatch)
+  if (mismatch) throw historyErrorAtOp(raw, kind === 'read' ? 'out' : 'v', ...mismatch)
   // Ignore a read's input, because some clients copy the result into it.
-  if (does === 'read' || does === 'dequeue')
+  if (kind === 'read' || kind === 'dequeue')
     return { input: null, output: (isSetModel(model) ? getEdnSetMembers(output) : undefined) ?? output }
-  if (does !== 'txn') return { input, output }
+  if (kind !== 'txn') return { input, output }
   const parseSteps = (value: Value, field: 'v' | 'out'): Value => {
     const allowed = historyModelTraits[model].steps ?? []
     const steps = parseTxnSteps(value, allowed, nameKey)

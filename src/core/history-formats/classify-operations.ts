@@ -25,7 +25,7 @@ export function classifyOps(rawOps: readonly RawHistoryOp[]): readonly Classifie
   const nameKey = createHistoryKeyNamer(rawOps.map(({ key }) => key))
   const expanded = rawOps.some(({ f }) => f === 'drain') ? rawOps.flatMap(expandDrain) : rawOps
   return expanded.map((op) => {
-    const does = areTransactions ? 'txn' : getKind(op)
+    const kind = areTransactions ? 'txn' : getKind(op)
     if (op.f === 'delete' && op.input !== null && !areTransactions) {
       const found = `found a delete with the value ${toCanonicalEdn(op.input)}`
       throw historyErrorAtOp(op, 'v', found, 'no value, because a delete writes nil to its key')
@@ -33,8 +33,8 @@ export function classifyOps(rawOps: readonly RawHistoryOp[]): readonly Classifie
     return {
       raw: op,
       // Transaction ids look like T27, as in the literature.
-      id: op.id ?? `${does === 'txn' ? 'T' : ''}${op.number}`,
-      does,
+      id: op.id ?? `${kind === 'txn' ? 'T' : ''}${op.number}`,
+      kind,
       key: nameKey(op.key),
       input: normalizeInput(op),
       output: op.output,

@@ -13,7 +13,7 @@ import {
  * next store-wide revision, so a condition on a revision becomes a read of the value written at it.
  */
 
-type Step = readonly [does: 'read' | 'write', key: string, value: Value]
+type Step = readonly [kind: 'read' | 'write', key: string, value: Value]
 
 /** The reads and writes that an etcd request performed atomically. */
 export interface EtcdTxn {

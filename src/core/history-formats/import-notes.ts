@@ -37,7 +37,7 @@ export function describeIgnoredFields(ignored: ReadonlySet<string>): readonly st
 export function getReinterpretedValueNotes(history: OperationHistory): readonly string[] {
   const { model, initial, calls } = history
   const succeeded = calls.filter(({ outcome }) => outcome === 'ok')
-  const reads = succeeded.filter(({ does }) => does === 'read')
+  const reads = succeeded.filter(({ kind }) => kind === 'read')
   const readsWhere = (models: readonly OperationHistory['model'][], predicate: (output: Value) => boolean) =>
     models.includes(model) ? reads.filter(({ output }) => predicate(output)) : []
   const initialValue = initial === 'any' ? undefined : initial.value
@@ -50,7 +50,7 @@ export function getReinterpretedValueNotes(history: OperationHistory): readonly 
   const nilStrings = readsWhere(initial === 'any' ? [] : ['kv'], (output) => output === null)
   const singleValues = readsWhere(['list'], (output) => output !== null && !Array.isArray(output))
   const emptyTxns = succeeded.filter(
-    ({ does, input, output }) => does === 'txn' && output === null && hasReadStep(input),
+    ({ kind, input, output }) => kind === 'txn' && output === null && hasReadStep(input),
   )
   const nilReads = uncheckedNilReads(history)
   return [
@@ -80,11 +80,11 @@ function uncheckedNilReads({ model, initial, calls }: OperationHistory): readonl
     .flatMap((keyCalls) => {
       const problem = createLinearizabilityProblem(model, initial, keyCalls)
       return problem.calls.filter((call) =>
-        call.does === 'txn'
+        call.kind === 'txn'
           ? getMultiRegisterOps(call).some(
               ({ isRead, key, value }) => isRead && !doesReadRevealState(problem, value, key),
             )
-          : call.does === 'read' && !doesReadRevealState(problem, call.output),
+          : call.kind === 'read' && !doesReadRevealState(problem, call.output),
       )
     })
     .sort((a, b) => a.start - b.start)

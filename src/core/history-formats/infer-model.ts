@@ -56,8 +56,8 @@ export const historyModelTraits: Readonly<Record<HistoryModelName, ModelTraits>>
 }
 
 export function inferModelFromOps(drafts: readonly ClassifiedHistoryOp[]): HistoryModelName {
-  const kinds = new Set(drafts.map(({ does }) => does))
-  const readValues = drafts.filter(({ does, output }) => does === 'read' && output !== null).map(({ output }) => output)
+  const kinds = new Set(drafts.map(({ kind }) => kind))
+  const readValues = drafts.filter(({ kind, output }) => kind === 'read' && output !== null).map(({ output }) => output)
   if (kinds.has('txn'))
     return inferTxnModel(drafts.flatMap(({ input, output }) => [...asListOrEmpty(input), ...asListOrEmpty(output)]))
   if (kinds.has('echo')) return 'echo'
@@ -73,7 +73,7 @@ export function inferModelFromOps(drafts: readonly ClassifiedHistoryOp[]): Histo
     return isCounter ? (subtracts ? 'pn-counter' : 'g-counter') : 'g-set'
   }
   if (kinds.has('cas')) return 'cas-register'
-  const inputs = drafts.filter(({ does }) => does !== 'read').map(({ input }) => input)
+  const inputs = drafts.filter(({ kind }) => kind !== 'read').map(({ input }) => input)
   const areStrings = [...readValues, ...inputs].every((value) => value === null || isStringNotEdnLiteral(value))
   if (kinds.has('append')) return areStrings ? 'kv' : 'list'
   // Jepsen's comments test writes elements one at a time and reads them all at once.
@@ -89,15 +89,15 @@ export function inferModelFromOps(drafts: readonly ClassifiedHistoryOp[]): Histo
  */
 function endsWithFinalReads(drafts: readonly ClassifiedHistoryOp[], isCounter: boolean): boolean {
   if (drafts.some(({ raw }) => raw.isFinal)) return true
-  const matchesWorkload = ({ raw: { origin, f, key }, does, output }: ClassifiedHistoryOp): boolean =>
+  const matchesWorkload = ({ raw: { origin, f, key }, kind, output }: ClassifiedHistoryOp): boolean =>
     key === null &&
     (f === 'add' || f === 'read') &&
     (isCounter
       ? origin === 'log'
-      : origin !== undefined && (does === 'add' || output === null || Array.isArray(output)))
+      : origin !== undefined && (kind === 'add' || output === null || Array.isArray(output)))
   if (!drafts.every(matchesWorkload) || drafts.filter(({ output }) => output !== null).length < 2) return false
   const readers = new Set(
-    inferFinalCounterReads(drafts.map(({ raw, does }) => ({ ...raw, does }))).map(({ process }) => process),
+    inferFinalCounterReads(drafts.map(({ raw, kind }) => ({ ...raw, kind }))).map(({ process }) => process),
   )
   if (readers.size === 0 || !isCounter) return readers.size > 0
   const crashed = new Set(drafts.flatMap(({ raw }) => (raw.outcome === 'unknown' ? [raw.process] : [])))
@@ -114,9 +114,9 @@ function inferTxnModel(steps: readonly Value[]): HistoryModelName {
 }
 
 /** Returns the operation's kind under `model`. In set models, write, add and broadcast all mean insert. */
-export function getOpKindInModel({ does }: ClassifiedHistoryOp, model: HistoryModelName): OpKind {
-  const isInsert = does === 'write' || does === 'add' || does === 'broadcast'
-  if (!isInsert || !isSetModel(model)) return does
+export function getOpKindInModel({ kind }: ClassifiedHistoryOp, model: HistoryModelName): OpKind {
+  const isInsert = kind === 'write' || kind === 'add' || kind === 'broadcast'
+  if (!isInsert || !isSetModel(model)) return kind
   return model === 'broadcast' ? 'broadcast' : 'add'
 }
 
@@ -125,14 +125,14 @@ export const isSetModel = (model: HistoryModelName): boolean =>
 
 /** Returns error text if an operation's value does not fit the data type, such as a string in a counter. */
 export function findValueTypeError(
-  { does, input, output }: ClassifiedHistoryOp,
+  { kind, input, output }: ClassifiedHistoryOp,
   model: HistoryModelName,
 ): readonly [found: string, expected: string] | undefined {
-  const isRead = does === 'read'
+  const isRead = kind === 'read'
   const value = isRead ? output : input
   if (isRead && value === null) return undefined
   const describe = () =>
-    `found ${toJsonWithEdn(value)} ${isRead ? 'read from' : does === 'write' ? 'written to' : 'added to'} a ${model}`
+    `found ${toJsonWithEdn(value)} ${isRead ? 'read from' : kind === 'write' ? 'written to' : 'added to'} a ${model}`
   if (isSetModel(model) && isRead && !isListOrSet(value))
     return [describe(), 'a list of elements, or another model, such as counter']
   if (model === 'counter' && typeof value !== 'number') return [describe(), 'a number, or another model, such as set']

@@ -21,22 +21,22 @@ export function interpretOkCompletions(ops: readonly ClassifiedHistoryOp[]): {
   const ignoredResults: RawHistoryOp[] = []
   const ignoredArguments: RawHistoryOp[] = []
   const drafts = ops.map((draft): ClassifiedHistoryOp => {
-    const { raw, does, input, output } = draft
-    if (raw.outcome !== 'ok' || does === 'txn') return draft
-    if (does === 'echo') return withValues(draft, input, getEchoPayload(output))
-    if (does === 'read' || does === 'dequeue' || does === 'generate') {
+    const { raw, kind, input, output } = draft
+    if (raw.outcome !== 'ok' || kind === 'txn') return draft
+    if (kind === 'echo') return withValues(draft, input, getEchoPayload(output))
+    if (kind === 'read' || kind === 'dequeue' || kind === 'generate') {
       if (input !== null && !isSameEdnValue(input, output)) ignoredArguments.push(raw)
       return draft
     }
-    const isLock = does === 'acquire' || does === 'release'
-    if (output === false && (does === 'cas' || isLock)) return draft
-    const done = withValues(draft, input, does === 'cas' ? true : null)
+    const isLock = kind === 'acquire' || kind === 'release'
+    if (output === false && (kind === 'cas' || isLock)) return draft
+    const done = withValues(draft, input, kind === 'cas' ? true : null)
     if (isLock && input !== null) ignoredArguments.push(raw)
     if (isSameEdnValue(raw.input, output)) return done
     const lacksInput = input === null && raw.f !== 'delete' && !isLock
     if (isAcknowledgement(output) && !(lacksInput && output === true)) {
       // After a write of "a", "ok" could also be a conflicting value, so add a note.
-      if (input !== null && typeof output === typeof input && !Array.isArray(input) && does !== 'cas')
+      if (input !== null && typeof output === typeof input && !Array.isArray(input) && kind !== 'cas')
         acknowledged.push(raw)
       return done
     }
@@ -69,10 +69,10 @@ export function interpretOkCompletions(ops: readonly ClassifiedHistoryOp[]): {
   }
 }
 
-const withValues = ({ raw, id, does, key }: ClassifiedHistoryOp, input: Value, output: Value): ClassifiedHistoryOp => ({
+const withValues = ({ raw, id, kind, key }: ClassifiedHistoryOp, input: Value, output: Value): ClassifiedHistoryOp => ({
   raw,
   id,
-  does,
+  kind,
   key,
   input,
   output,

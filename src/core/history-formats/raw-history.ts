@@ -103,8 +103,8 @@ function groupByModel(drafts: readonly ClassifiedHistoryOp[]): readonly (readonl
 
 /** Returns true if a key's data type can be inferred: it has an update, and an operation that returns its state. */
 const revealsModel = (ops: readonly ClassifiedHistoryOp[]): boolean =>
-  ops.some(({ does }) => does !== 'read') &&
-  ops.some(({ does, output }) => (does === 'read' ? output !== null : !blindWrites.includes(does)))
+  ops.some(({ kind }) => kind !== 'read') &&
+  ops.some(({ kind, output }) => (kind === 'read' ? output !== null : !blindWrites.includes(kind)))
 
 const blindWrites: readonly OpKind[] = ['write', 'append', 'add', 'enqueue', 'broadcast']
 

@@ -39,7 +39,7 @@ export interface RawHistoryOp {
 export interface ClassifiedHistoryOp {
   readonly raw: RawHistoryOp
   readonly id: string
-  readonly does: OpKind
+  readonly kind: OpKind
   /** The key's name, or `''` if the history has only one object. */
   readonly key: string
   readonly input: Value

@@ -19,8 +19,8 @@ describe('Jepsen logs', () => {
     )
     const span = (start: number, end: number) => ({ id: `${start}`, start, end, when: { unit: 'line', start, end } })
     expect(calls).toEqual([
-      { process: '0', does: 'write', key: '', input: 4, output: null, outcome: 'ok', ...span(2, 5) },
-      { process: '1', does: 'read', key: '', input: null, output: 4, outcome: 'ok', ...span(4, 6) },
+      { process: '0', kind: 'write', key: '', input: 4, output: null, outcome: 'ok', ...span(2, 5) },
+      { process: '1', kind: 'read', key: '', input: null, output: 4, outcome: 'ok', ...span(4, 6) },
     ])
   })
 

@@ -12,8 +12,8 @@ test('reads one history per line, with its model, initial value and expected ver
     {"id":"a","model":"kv","initial":"","expected":"ok","ops":[{"p":1,"f":"append","k":"x","call":2,"status":"ok","v":"a;","ret":4}]}
 
     {"model":"multi-register","initial":{"x":0},"ops":[{"p":1,"f":"txn","call":0,"v":[["read","x",null]]}]}`
-  const append = { id: '2', process: '1', does: 'append', key: 'x', input: 'a;', output: null, outcome: 'ok' }
-  const txn = { id: 'T0', process: '1', does: 'txn', key: '', input: [['read', 'x', null]], output: null }
+  const append = { id: '2', process: '1', kind: 'append', key: 'x', input: 'a;', output: null, outcome: 'ok' }
+  const txn = { id: 'T0', process: '1', kind: 'txn', key: '', input: [['read', 'x', null]], output: null }
   const appends = [{ ...append, start: 2, end: 4, when: { unit: 'event', start: 2, end: 4 } }]
   const txns = [{ ...txn, outcome: 'unknown', start: 0, end: Infinity, when: { unit: 'event', start: 0 } }]
   const kv = { model: 'kv', initial: { value: '' }, faults: [], calls: appends }

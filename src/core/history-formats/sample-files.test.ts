@@ -17,7 +17,7 @@ const readOne = (path: string) => importTestHistory(readFileSync(path, 'utf8'), 
 const comparable = (calls: readonly HistoryCall[]) =>
   calls
     .filter(({ outcome, output }) => outcome !== 'failed' && output !== false)
-    .map(({ process, does, input, output, outcome, start, end }) => [process, does, input, output, outcome, start, end])
+    .map(({ process, kind, input, output, outcome, start, end }) => [process, kind, input, output, outcome, start, end])
 
 testOwnAndThirdPartyCases(
   'a Jepsen log has the same calls as its line in a .jsonl file',

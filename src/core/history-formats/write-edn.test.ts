@@ -18,7 +18,7 @@ import { readTestHistory } from './testing/history-helpers.ts'
 /** Checks exported EDN with a reimplementation of the target tool, and then by importing it again. */
 
 const keyed = (keys: readonly string[], ...kinds: readonly Parameters<typeof enumerateCallTemplates>[]) =>
-  kinds.map(([does, inputs, outputs]) => enumerateCallTemplates(does, inputs, outputs, keys))
+  kinds.map(([kind, inputs, outputs]) => enumerateCallTemplates(kind, inputs, outputs, keys))
 
 const templatesByModel: Readonly<
   Record<KnossosModel, (keys: readonly string[]) => readonly (readonly RandomCallTemplate[])[]>
@@ -34,14 +34,14 @@ const templatesByModel: Readonly<
       ['read', 'x', 1],
       ['read', 'y', 2],
     ].map((step): RandomCallTemplate => ({
-      does: 'txn',
+      kind: 'txn',
       key: '',
       input: [[step[0] ?? '', step[1] ?? '', null]],
       output: [step],
     })),
     [1, 2].map((value): RandomCallTemplate => {
       const steps = [['write', 'x', value], ['write', 'y', value]] // prettier-ignore
-      return { does: 'txn', key: '', input: steps, output: steps }
+      return { kind: 'txn', key: '', input: steps, output: steps }
     }),
   ],
 }
@@ -65,7 +65,7 @@ describe.each(Object.entries(templatesByModel))('EDN export of a %s history', (n
         const hasManyKeys = new Set(history.calls.map(({ key }) => key)).size > 1
         expect(isValidToKnossos(text, model, hasManyKeys)).toBe(holds)
         // The set model cannot be inferred from reads alone.
-        const options = history.calls.some(({ does }) => does !== 'read') ? {} : { model }
+        const options = history.calls.some(({ kind }) => kind !== 'read') ? {} : { model }
         expect(checkLinearizability(readTestHistory(text, options)).holds).toBe(holds)
         verdicts.add(holds === true)
       }),
@@ -95,7 +95,7 @@ test.each(['list-append', 'rw-register'] as const)(
       ] // prettier-ignore
     const kinds = steps.flatMap((a) =>
       steps.map((b): readonly RandomCallTemplate[] => [
-        { does: 'txn', key: '', input: [a[0], b[0]], output: [a[1], b[1]] },
+        { kind: 'txn', key: '', input: [a[0], b[0]], output: [a[1], b[1]] },
       ]),
     )
     const initial = { value: isListAppend ? [] : null }
@@ -146,7 +146,7 @@ test('names transaction steps as Elle and Knossos do', () => {
   const call: HistoryCall = {
     id: 'T1',
     process: 'c1',
-    does: 'txn',
+    kind: 'txn',
     key: '',
     input: [
       ['append', 'x', 1],

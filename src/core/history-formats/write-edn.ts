@@ -39,7 +39,7 @@ export function writeEdnHistory(history: OperationHistory): string {
       const { key, text } = formatter.addKey(call.key, value)
       const time = at === undefined ? '' : `, :time ${at * 1000}`
       const process = processes.get(call.process) ?? 0
-      return `{:process ${process}, :type :${type}, :f :${getFunctionName(call.does, model)}${key}, :value ${text}${time}, :index ${index}}`
+      return `{:process ${process}, :type :${type}, :f :${getFunctionName(call.kind, model)}${key}, :value ${text}${time}, :index ${index}}`
     })
   return `[${lines.join('\n ')}]`
 }
@@ -54,12 +54,12 @@ interface Event {
 }
 
 function toEvents(call: HistoryCall, formatter: EdnFormatter): readonly Event[] {
-  const { does, input, output, outcome, start, end, when } = call
+  const { kind, input, output, outcome, start, end, when } = call
   const [startAt, endAt] = when.unit === 'us' ? [when.start, when.end] : []
   const invoked = formatter.formatInput(call, input)
   const invoke: Event = { position: start, call, type: 'invoke', value: invoked, at: startAt }
   if (outcome === 'unknown') return [invoke]
-  const hasFailed = outcome === 'failed' || (output === false && does !== 'read')
+  const hasFailed = outcome === 'failed' || (output === false && kind !== 'read')
   const value = hasFailed ? undefined : formatter.formatOutput(call, invoked)
   return [
     invoke,
@@ -101,17 +101,17 @@ class EdnFormatter {
     return { key: '', text: this.hasManyKeys ? `[${formatEdn(key)} ${value}]` : value }
   }
 
-  formatInput({ does }: HistoryCall, input: Value): string {
-    if (does === 'txn') return this.formatSteps(input)
-    if (does === 'write' || does === 'cas') return this.formatStored(input)
+  formatInput({ kind }: HistoryCall, input: Value): string {
+    if (kind === 'txn') return this.formatSteps(input)
+    if (kind === 'write' || kind === 'cas') return this.formatStored(input)
     return formatEdn(input)
   }
 
   /** Formats a completion's value. Returns `undefined` if the result carries no information. */
-  formatOutput({ does, key, output }: HistoryCall, invoked: string): string | undefined {
-    if (does === 'txn') return output === null ? invoked : this.formatSteps(output, this.problems.get(key))
-    if (does === 'dequeue') return output === null ? undefined : formatEdn(output)
-    if (does !== 'read') return invoked
+  formatOutput({ kind, key, output }: HistoryCall, invoked: string): string | undefined {
+    if (kind === 'txn') return output === null ? invoked : this.formatSteps(output, this.problems.get(key))
+    if (kind === 'dequeue') return output === null ? undefined : formatEdn(output)
+    if (kind !== 'read') return invoked
     if (output === null && !this.isNullInformative(this.problems.get(key))) return undefined
     if (this.model !== 'set') return this.formatStored(output)
     return `#{${valueAsList(output).map(formatEdn).join(' ')}}`
@@ -158,8 +158,8 @@ function getInitialWrites({ model, initial, calls }: OperationHistory): readonly
   if (initial === 'any') return []
   const first = calls[0]
   const startTime = first?.when.unit === 'us' ? first.when.start : undefined
-  const inputs = (does: OpKind, values: readonly Value[]) => values.map((input) => ({ does, input }))
-  const writes = (): readonly { readonly does: OpKind; readonly input: Value }[] => {
+  const inputs = (kind: OpKind, values: readonly Value[]) => values.map((input) => ({ kind, input }))
+  const writes = (): readonly { readonly kind: OpKind; readonly input: Value }[] => {
     switch (model) {
       case 'register':
       case 'cas-register':
@@ -185,13 +185,13 @@ function getInitialWrites({ model, initial, calls }: OperationHistory): readonly
   const keyedWrites = (model === 'multi-register' ? keys.slice(0, 1) : keys).flatMap((key) =>
     writes().map((write) => ({ ...write, key })),
   )
-  return keyedWrites.map(({ does, input, key }, i): HistoryCall => {
+  return keyedWrites.map(({ kind, input, key }, i): HistoryCall => {
     const start = (first?.start ?? 0) - keyedWrites.length + i
     const when =
       startTime === undefined
         ? ({ unit: 'event', start } as const)
         : ({ unit: 'us', start: startTime, end: startTime } as const)
-    return { id: '', process: '', does, key, input, output: null, outcome: 'ok', start, end: start + 0.5, when }
+    return { id: '', process: '', kind, key, input, output: null, outcome: 'ok', start, end: start + 0.5, when }
   })
 }
 

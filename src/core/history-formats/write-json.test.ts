@@ -11,8 +11,8 @@ const key = fc.string()
 const rows = fc.constantFrom<Value>(null, [])
 const predicate = fc.constantFrom<Value[]>(true, ['=', 'a'], ['mod', 3, 0], ['>', 4])
 
-const getOr = (byKind: Readonly<Record<string, Value | undefined>>, does: string, fallback: Value): Value => {
-  const found = byKind[does]
+const getOr = (byKind: Readonly<Record<string, Value | undefined>>, kind: string, fallback: Value): Value => {
+  const found = byKind[kind]
   return found === undefined ? fallback : found
 }
 
@@ -27,7 +27,7 @@ const history = (isTimed: boolean): fc.Arbitrary<OperationHistory> =>
     )
     const steps = fc.array(step)
     const draft = fc.record({
-      does: fc.constantFrom(...opKindsByModel[model]),
+      kind: fc.constantFrom(...opKindsByModel[model]),
       key,
       outcome: fc.constantFrom('ok' as const, 'failed' as const, 'unknown' as const),
       pair: fc.tuple(value, value),
@@ -39,7 +39,7 @@ const history = (isTimed: boolean): fc.Arbitrary<OperationHistory> =>
       durationMs: fc.integer({ min: 1, max: 9 }),
     })
     const callAt = (sample: typeof draft extends fc.Arbitrary<infer T> ? T : never, i: number): HistoryCall => {
-      const { does, outcome, durationMs } = sample
+      const { kind, outcome, durationMs } = sample
       const start = i * 100
       const isKnown = outcome !== 'unknown'
       const end = isKnown ? start + durationMs : Infinity
@@ -50,24 +50,24 @@ const history = (isTimed: boolean): fc.Arbitrary<OperationHistory> =>
         counter: { add: durationMs, read: durationMs },
         kv: { write: String(sample.input), read: String(sample.output) },
       }
-      const kind = kinds[model.replace(/^(?:g|pn)-/, '')]
+      const samples = kinds[model.replace(/^(?:g|pn)-/, '')]
       const input = {
-        add: kind?.['add'],
-        write: kind?.['write'],
-        append: kind?.['write'],
+        add: samples?.['add'],
+        write: samples?.['write'],
+        append: samples?.['write'],
         cas: sample.pair,
         txn: sample.steps,
         read: null,
         dequeue: null,
       }
-      const output = { cas: sample.matched, txn: sample.hasOutput ? sample.steps : null, read: kind?.['read'] }
+      const output = { cas: sample.matched, txn: sample.hasOutput ? sample.steps : null, read: samples?.['read'] }
       return {
         id: `op ${i}`,
         process: `c${i}`,
-        does,
+        kind,
         key: sample.key,
-        input: getOr(input, does, sample.input),
-        output: outcome === 'ok' ? getOr(output, does, sample.output) : null,
+        input: getOr(input, kind, sample.input),
+        output: outcome === 'ok' ? getOr(output, kind, sample.output) : null,
         outcome,
         start,
         end,

@@ -21,11 +21,11 @@ export function writeJsonHistory({ model, initial, calls, faults }: OperationHis
   })
 }
 
-function serializeCall({ id, process, does, key, input, output, outcome, start, end, when }: HistoryCall) {
+function serializeCall({ id, process, kind, key, input, output, outcome, start, end, when }: HistoryCall) {
   return {
     id,
     p: process,
-    f: does,
+    f: kind,
     k: key,
     call: start,
     ret: omitInfinity(end),

@@ -116,7 +116,7 @@ function reportStrictErrors(checker: Checker): Checker {
     if (!results.has(okCount)) {
       const history = runToOperationHistory(operations, protocol)
       const calls = history.calls.filter(
-        ({ does, outcome, output }) => !(outcome === 'ok' && output === (does === 'read' ? null : false)),
+        ({ kind, outcome, output }) => !(outcome === 'ok' && output === (kind === 'read' ? null : false)),
       )
       results.set(okCount, checkLinearizability({ ...history, calls }, { limit: LENIENT_SEARCH_LIMIT }).holds === true)
     }

@@ -171,7 +171,7 @@ function CallDetail({ call, checked }: { call: HistoryCall; checked: DisplayedHi
     >
       <p className="flex flex-wrap items-baseline gap-x-4">
         <span className="font-mono text-18 font-semibold">
-          {call.does === 'txn' && `${call.id}: `}
+          {call.kind === 'txn' && `${call.id}: `}
           {formatHistoryOp(call)}
         </span>
         <span className="text-14 text-muted">

@@ -84,7 +84,7 @@ export const HistoryCallRows = ({ ids, checked, culprit, calls, selected, onSele
               className={`flex min-h-11 w-full flex-wrap items-center gap-x-2 border-b px-2 py-1 text-start text-14 aria-pressed:outline-2 aria-pressed:-outline-offset-2 aria-pressed:outline-ink ${isCulprit ? 'border-b-2 border-lost bg-lost-soft' : 'border-line hover:bg-bg'}`}
             >
               {isCulprit && <ViolationIcon size={16} />}
-              {call.does === 'txn' && <span className="font-bold">{call.id}</span>}
+              {call.kind === 'txn' && <span className="font-bold">{call.id}</span>}
               <span className="me-auto font-mono font-semibold">
                 <span aria-hidden={isCulprit}>{text}</span>
                 {isCulprit && <span className="sr-only">{strings.culprit({ call: text })}</span>}

@@ -15,7 +15,7 @@ test('reads that overlap a write may return the old value and then the new one',
 })
 
 test.each([
-  ['staleRead', 'fails at the stale read', { failing: { process: 'Ben', does: 'read' } }],
+  ['staleRead', 'fails at the stale read', { failing: { process: 'Ben', kind: 'read' } }],
   ['writeSkew', 'shows write skew and no other anomaly', { anomalies: [{ type: 'G2-item', called: 'write skew' }] }],
 ] as const)('%s %s', (name, _, expected) => {
   expect(check(exampleHistories[name].text)).toMatchObject({ holds: false, ...expected })

@@ -7,7 +7,7 @@ const calls = (...specs: readonly (readonly [process: string, outcome: OpOutcome
   specs.map(([process, outcome], i) => ({
     id: String(i),
     process,
-    does: 'read',
+    kind: 'read',
     key: '',
     input: null,
     output: null,

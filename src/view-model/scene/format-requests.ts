@@ -168,7 +168,7 @@ export const isNoEffectResponse = (
 ): boolean => outcome === 'ok' && value === false && (opKind === 'cas' || opKind === 'acquire' || opKind === 'release')
 
 interface HistoryOp {
-  readonly does: string
+  readonly kind: string
   readonly key: string
   readonly input: Value
   readonly output: Value
@@ -176,11 +176,11 @@ interface HistoryOp {
 }
 
 /** Formats an operation with its response: `x = 2`, `read x → 1`, `set x from 1 to 2 ✗`. */
-export function formatHistoryOp({ does, key, input, output, outcome }: HistoryOp): string {
+export function formatHistoryOp({ kind, key, input, output, outcome }: HistoryOp): string {
   const isAnswered = outcome === 'ok'
-  if (does === 'txn') return formatTransactionSteps(isAnswered ? output : input)
-  const request = formatStandardOp(does, key, input) ?? (input === null ? does : `${does} ${formatOpValue(input)}`)
-  return appendResponse(request, { outcome, value: output }, does)
+  if (kind === 'txn') return formatTransactionSteps(isAnswered ? output : input)
+  const request = formatStandardOp(kind, key, input) ?? (input === null ? kind : `${kind} ${formatOpValue(input)}`)
+  return appendResponse(request, { outcome, value: output }, kind)
 }
 
 /** Formats an operation of a run with its response, using the protocol's own template. */

@@ -56,7 +56,7 @@ export function canProveStrictSerializable(
   const explicit = (value: Value | undefined): Value => value ?? ednLiteral('nothing')
   const explicitCalls = calls.map((call, i) => {
     const ops = (txns[i]?.ops ?? []).flatMap((op) =>
-      op.does === 'select' ? [] : [[op.does, op.key, explicit(op.value)]],
+      op.kind === 'select' ? [] : [[op.kind, op.key, explicit(op.value)]],
     )
     return { ...call, key: '', input: ops, output: call.outcome === 'ok' ? ops : null }
   })

@@ -98,7 +98,7 @@ const permutations = (values: readonly Value[]): readonly (readonly Value[])[] =
 const matchesReads = ({ calls }: OperationHistory, versions: Versions): boolean =>
   calls.every(({ output }) =>
     (output as readonly (readonly [string, string, Value])[]).every(
-      ([does, key, value]) =>
-        does !== 'read' || (value as readonly Value[]).every((element, i) => versions.get(key)?.[i] === element),
+      ([kind, key, value]) =>
+        kind !== 'read' || (value as readonly Value[]).every((element, i) => versions.get(key)?.[i] === element),
     ),
   )

@@ -69,8 +69,8 @@ export function getRegisterReads(txn: Txn, isSoleWriter: (key: string, value: Va
   }
 
   for (const [index, op] of txn.ops.entries()) {
-    if (op.does === 'write') known.set(op.key, { value: op.value, followsOwnWrite: true })
-    else if (op.does === 'read') addRead(index, op.key, op.value)
+    if (op.kind === 'write') known.set(op.key, { value: op.value, followsOwnWrite: true })
+    else if (op.kind === 'read') addRead(index, op.key, op.value)
     else addSelect(index, op)
   }
   return { reads, selects, inconsistentReads }
@@ -81,10 +81,10 @@ export function getListReads(txn: Txn): TxnReads {
   const inconsistentReads: InternallyInconsistentRead[] = []
   const known = new Map<string, KnownList>()
   for (const [index, op] of txn.ops.entries()) {
-    if (op.does === 'select') continue
-    const { does, key, value } = op
+    if (op.kind === 'select') continue
+    const { kind, key, value } = op
     const before = known.get(key) ?? { suffix: [], isComplete: false, followsOwnWrite: false }
-    if (does === 'write') {
+    if (kind === 'write') {
       known.set(key, { ...before, suffix: [...before.suffix, value], followsOwnWrite: true })
       continue
     }
@@ -121,6 +121,6 @@ function endsWith(list: readonly Value[], { suffix, isComplete }: KnownList): bo
 const getLaterWrites = (txn: Txn, index: number, key: string) =>
   txn.ops
     .slice(index)
-    .filter((op) => op.does === 'write')
+    .filter((op) => op.kind === 'write')
     .filter((op) => op.key === key)
     .map((op) => toComparableValueKey(op.value))

@@ -10,13 +10,13 @@ import { generatePredicateHistory, type TestPredicateTxnPlan } from './testing/p
 
 vi.setConfig({ testTimeout: 60_000 })
 
-type StepKind = TestPredicateTxnPlan['steps'][number]['does']
-const plans = (does: readonly StepKind[]): fc.Arbitrary<readonly TestPredicateTxnPlan[]> =>
+type StepKind = TestPredicateTxnPlan['steps'][number]['kind']
+const plans = (kind: readonly StepKind[]): fc.Arbitrary<readonly TestPredicateTxnPlan[]> =>
   fc.array(
     fc.record({
       outcome: fc.constantFrom<OpOutcome[]>('ok', 'ok', 'ok', 'ok', 'unknown', 'failed'),
       steps: fc.array(
-        fc.record({ does: fc.constantFrom(...does), key: fc.constantFrom('x', 'y', 'z'), lag: fc.nat(3) }),
+        fc.record({ kind: fc.constantFrom(...kind), key: fc.constantFrom('x', 'y', 'z'), lag: fc.nat(3) }),
         { minLength: 1, maxLength: 4 },
       ),
     }),

@@ -17,20 +17,20 @@ export interface Txn {
 /** One operation of a transaction. Reads are included only if the transaction committed. */
 type MicroOp = Read | Write | PredicateRead
 interface Read {
-  readonly does: 'read'
+  readonly kind: 'read'
   readonly key: string
   /** The value that was read. Always a list in a list-append history. */
   readonly value: Value
 }
 interface Write {
-  readonly does: 'write'
+  readonly kind: 'write'
   readonly key: string
   readonly value: Value
 }
 
 /** A query for all rows that match a condition. Its result also implies that no other row matches. */
 export interface PredicateRead {
-  readonly does: 'select'
+  readonly kind: 'select'
   readonly predicate: RowPredicate
   readonly rows: readonly PredicateReadRow[]
 }
@@ -38,7 +38,7 @@ export type PredicateReadRow = readonly [string, Value]
 
 export type TxnDataModel = 'list-append' | 'rw-register'
 
-const opKinds: Readonly<Record<TxnDataModel, Readonly<Record<string, MicroOp['does']>>>> = {
+const opKinds: Readonly<Record<TxnDataModel, Readonly<Record<string, MicroOp['kind']>>>> = {
   'list-append': { append: 'write', a: 'write', read: 'read', r: 'read' },
   'rw-register': { write: 'write', w: 'write', read: 'read', r: 'read', select: 'select', rp: 'select' },
 }
@@ -53,7 +53,7 @@ export function parseTransactions({ model, calls }: OperationHistory): readonly 
   return calls.map((call, index) => {
     const { id, process, outcome, start, end } = call
     const ops = parseOps(call, model)
-    const isUnkeyed = (op: MicroOp): boolean => outcome !== 'ok' && op.does === 'write' && op.key === formatKey(null)
+    const isUnkeyed = (op: MicroOp): boolean => outcome !== 'ok' && op.kind === 'write' && op.key === formatKey(null)
     return {
       index,
       id,
@@ -62,32 +62,32 @@ export function parseTransactions({ model, calls }: OperationHistory): readonly 
       start,
       end,
       ops: ops.filter((op) => !isUnkeyed(op)),
-      unkeyedWrites: ops.flatMap((op) => (op.does === 'write' && isUnkeyed(op) ? [op.value] : [])),
+      unkeyedWrites: ops.flatMap((op) => (op.kind === 'write' && isUnkeyed(op) ? [op.value] : [])),
     }
   })
 }
 
-function parseOps({ id, does, input, output, outcome }: HistoryCall, model: TxnDataModel): readonly MicroOp[] {
+function parseOps({ id, kind, input, output, outcome }: HistoryCall, model: TxnDataModel): readonly MicroOp[] {
   const hasOutput = outcome === 'ok' && output !== null
   const rawOps = hasOutput ? output : input
-  if (does !== 'txn' || !Array.isArray(rawOps)) {
+  if (kind !== 'txn' || !Array.isArray(rawOps)) {
     throw new Error(`${id} is not a transaction: expected a list of steps, found ${JSON.stringify(rawOps)}.`)
   }
   const ops = rawOps.map((rawOp: Value, index) => parseOp(id, index, rawOp, model))
-  return hasOutput ? ops : ops.filter((op) => op.does === 'write')
+  return hasOutput ? ops : ops.filter((op) => op.kind === 'write')
 }
 
 function parseOp(id: string, index: number, rawOp: Value, model: TxnDataModel): MicroOp {
   const [name, key, value = null] = Array.isArray(rawOp) ? (rawOp as readonly Value[]) : []
-  const does = typeof name === 'string' ? opKinds[model][name] : undefined
-  if (does === undefined || key === undefined) throw malformedOpError(id, index, rawOp, model)
-  if (does === 'select') {
+  const kind = typeof name === 'string' ? opKinds[model][name] : undefined
+  if (kind === undefined || key === undefined) throw malformedOpError(id, index, rawOp, model)
+  if (kind === 'select') {
     const select = parsePredicateRead(key, value)
     if (select === undefined) throw malformedOpError(id, index, rawOp, model)
     return select
   }
-  const op = { does, key: formatKey(key) }
-  if (does === 'write' || model === 'rw-register') return { ...op, value }
+  const op = { kind, key: formatKey(key) }
+  if (kind === 'write' || model === 'rw-register') return { ...op, value }
   if (value !== null && !Array.isArray(value)) throw malformedOpError(id, index, rawOp, model)
   return { ...op, value: value ?? [] }
 }
@@ -103,7 +103,7 @@ function parsePredicateRead(rawPredicate: Value, result: Value): PredicateRead |
   })
   const rows = parsed.filter((row) => row !== undefined)
   const areDistinct = new Set(rows.map(([key]) => key)).size === parsed.length
-  return areDistinct ? { does: 'select', predicate, rows } : undefined
+  return areDistinct ? { kind: 'select', predicate, rows } : undefined
 }
 
 const formatKey = (key: Value): string => (typeof key === 'string' ? key : JSON.stringify(key))

@@ -72,7 +72,7 @@ const isIncrement = (value: Value): boolean =>
   Array.isArray(value) && value.at(-2) === '+' && typeof value.at(-1) === 'number'
 
 function getWrites(txn: Txn): readonly TxnWrite[] {
-  const writes = txn.ops.filter((op) => op.does === 'write')
+  const writes = txn.ops.filter((op) => op.kind === 'write')
   const last = new Map(writes.map((write) => [write.key, write]))
   return writes.map((write) => ({ txn, key: write.key, value: write.value, isFinal: last.get(write.key) === write }))
 }

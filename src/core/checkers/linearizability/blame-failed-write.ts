@@ -36,7 +36,7 @@ export function explainByMisrecordedFailure(
   )
   const seen = new Set(getValuesRead(culprit).map((value) => toJsonWithEdn(value)))
   const isRelevant = (call: HistoryCall): boolean => {
-    if (model === 'counter' || model === 'mutex' || call.does === 'dequeue') return !isReadCall(call)
+    if (model === 'counter' || model === 'mutex' || call.kind === 'dequeue') return !isReadCall(call)
     if (model === 'kv' && !isReadCall(call)) return String(culprit.output).includes(String(call.input))
     return getValuesWritten(call).some((value) => seen.has(toJsonWithEdn(value)))
   }
@@ -47,7 +47,7 @@ export function explainByMisrecordedFailure(
   // A compare-and-set fails in normal operation, so it is suspect only if nothing else writes the value.
   const isOnlySource = !earlier.some((call) => call !== culprit && call.outcome !== 'failed' && isRelevant(call))
   const suspect = earlier
-    .filter((call) => call.outcome === 'failed' && isRelevant(call) && (call.does !== 'cas' || isOnlySource))
+    .filter((call) => call.outcome === 'failed' && isRelevant(call) && (call.kind !== 'cas' || isOnlySource))
     .slice(-MAX_SUSPECTS)
     .findLast((failed) => {
       const revised = prefix.map((call) => (call === failed ? withoutCallResponse(call) : call))
@@ -61,13 +61,13 @@ export function explainByMisrecordedFailure(
 }
 
 function getValuesRead(call: HistoryCall): readonly Value[] {
-  if (call.does === 'txn') return getMultiRegisterOps(call).flatMap((op) => (op.isRead ? [[op.key, op.value]] : []))
-  if (call.does === 'cas') return isRejectedCasOrLockCall(call) ? [] : [getCasArgs(call)[0]]
+  if (call.kind === 'txn') return getMultiRegisterOps(call).flatMap((op) => (op.isRead ? [[op.key, op.value]] : []))
+  if (call.kind === 'cas') return isRejectedCasOrLockCall(call) ? [] : [getCasArgs(call)[0]]
   return [call.output, ...valueAsList(call.output)]
 }
 
 function getValuesWritten(call: HistoryCall): readonly Value[] {
-  if (call.does === 'txn') return getMultiRegisterOps(call).flatMap((op) => (op.isRead ? [] : [[op.key, op.value]]))
-  if (call.does === 'cas') return [getCasArgs(call)[1]]
+  if (call.kind === 'txn') return getMultiRegisterOps(call).flatMap((op) => (op.isRead ? [] : [[op.key, op.value]]))
+  if (call.kind === 'cas') return [getCasArgs(call)[1]]
   return isReadCall(call) ? [] : [call.input]
 }

@@ -34,15 +34,15 @@ const relaxOthers = (calls: readonly HistoryCall[], counterexample: readonly str
         : { ...call, outcome: 'unknown', start: -1, end: Infinity },
     )
 
-const isEmptyDequeue = ({ does, outcome, output }: HistoryCall): boolean =>
-  does === 'dequeue' && outcome === 'ok' && output === null
+const isEmptyDequeue = ({ kind, outcome, output }: HistoryCall): boolean =>
+  kind === 'dequeue' && outcome === 'ok' && output === null
 
 vi.setConfig({ testTimeout: 60_000 })
 
 /** Runs per model. The tests once passed with 20,000, but a few hundred are enough to catch a bug. */
 const RUNS = 400
 
-type CallTemplate = Pick<HistoryCall, 'does' | 'input' | 'output'>
+type CallTemplate = Pick<HistoryCall, 'kind' | 'input' | 'output'>
 
 /** Generates up to six calls, some failed or indeterminate. `kinds(i)` generates the i-th call. */
 const histories = (kinds: (i: number) => fc.Arbitrary<CallTemplate>): fc.Arbitrary<HistoryCall[]> =>
@@ -75,8 +75,8 @@ const histories = (kinds: (i: number) => fc.Arbitrary<CallTemplate>): fc.Arbitra
         .sort((a, b) => a.start - b.start),
     )
 
-const callOf = (does: HistoryCall['does'], inputs: readonly Value[], outputs: readonly Value[] = [null]) =>
-  fc.record({ does: fc.constant(does), input: fc.constantFrom(...inputs), output: fc.constantFrom(...outputs) })
+const callOf = (kind: HistoryCall['kind'], inputs: readonly Value[], outputs: readonly Value[] = [null]) =>
+  fc.record({ kind: fc.constant(kind), input: fc.constantFrom(...inputs), output: fc.constantFrom(...outputs) })
 
 const readOf = (outputs: readonly Value[]) => callOf('read', [null], outputs)
 const twice = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T>[] => [arbitrary, arbitrary]
@@ -95,7 +95,7 @@ const steps = fc.array(
   { minLength: 1, maxLength: 3 },
 )
 const txn: fc.Arbitrary<CallTemplate> = steps.map((output) => ({
-  does: 'txn',
+  kind: 'txn',
   input: output.map(([kind, key, value]) => [kind, key, kind === 'r' ? null : value]),
   output,
 }))

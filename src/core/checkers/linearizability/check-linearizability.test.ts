@@ -5,14 +5,14 @@ import { buildTestCall } from '../testing/history-builder.ts'
 import { checkObjectLinearizability, checkLinearizability } from './check-linearizability.ts'
 import { fewValuesRegisterWorkload, generateLinearizableHistory } from './testing/synthetic-histories.ts'
 
-type CallSpec = readonly [key: string, does: OpKind, input: Value, output: Value, start: number, end: number]
+type CallSpec = readonly [key: string, kind: OpKind, input: Value, output: Value, start: number, end: number]
 
 const history = (model: HistoryModelName, specs: readonly CallSpec[]): OperationHistory => ({
   model,
   initial: { value: null },
   faults: [],
-  calls: specs.map(([key, does, input, output, start, end], i) =>
-    buildTestCall(`${i}`, { process: `${i}`, key, does, input, output, outcome: 'ok' }, start, end),
+  calls: specs.map(([key, kind, input, output, start, end], i) =>
+    buildTestCall(`${i}`, { process: `${i}`, key, kind, input, output, outcome: 'ok' }, start, end),
   ),
 })
 
@@ -95,7 +95,7 @@ it('reports progress that never decreases', () => {
 it('linearizes every completed call and no failed call', () => {
   const { initial, calls } = randomRegister({ count: 300, clients: 5, seed: 3, lostEvery: 5 })
   const failed = calls.map((call): HistoryCall =>
-    call.does === 'read' && call.outcome === 'unknown' ? { ...call, does: 'write', input: 5, outcome: 'failed' } : call,
+    call.kind === 'read' && call.outcome === 'unknown' ? { ...call, kind: 'write', input: 5, outcome: 'failed' } : call,
   )
   const result = checkObjectLinearizability('register', initial, failed)
   const order = result.holds === true ? result.order : []

@@ -47,25 +47,25 @@ export function createLinearizabilityProblem(
 function findKeysWithNullWrites(calls: readonly HistoryCall[]): ReadonlySet<string> {
   const keys = new Set<string>()
   for (const call of calls) {
-    if (call.does === 'txn') {
+    if (call.kind === 'txn') {
       for (const { key, value } of getMultiRegisterOps({ ...call, outcome: 'unknown' }))
         if (value === null) keys.add(key)
-    } else if (call.does === 'cas' ? getCasArgs(call)[1] === null : call.does === 'write' && call.input === null)
+    } else if (call.kind === 'cas' ? getCasArgs(call)[1] === null : call.kind === 'write' && call.input === null)
       keys.add('')
   }
   return keys
 }
 
-const isRelevant = ({ outcome, does }: HistoryCall): boolean =>
-  outcome !== 'failed' && (outcome === 'ok' || does !== 'read')
+const isRelevant = ({ outcome, kind }: HistoryCall): boolean =>
+  outcome !== 'failed' && (outcome === 'ok' || kind !== 'read')
 
 export function whyLinearizabilityUncheckable({ model, initial, calls }: LinearizabilityProblem): string | null {
   if (model === 'list-append' || model === 'rw-register')
     return `${model} histories are checked for isolation, not for linearizability.`
   if (!isLinearizabilityModel(model))
     return `The ${model} workload is checked against Maelstrom’s correctness condition, not for linearizability.`
-  const unsupported = calls.find(({ does }) => !modelSupportsOpKind(model, does))
-  if (unsupported !== undefined) return `The ${model} model has no ${unsupported.does} operation.`
+  const unsupported = calls.find(({ kind }) => !modelSupportsOpKind(model, kind))
+  if (unsupported !== undefined) return `The ${model} model has no ${unsupported.kind} operation.`
   return isQueueModel(model) && initial === 'any'
     ? 'A queue can be checked only if its initial contents are known.'
     : null
@@ -81,7 +81,7 @@ export function getCasArgs({ input }: HistoryCall): readonly [expected: Value, n
 export const isRejectedCasOrLockCall = ({ outcome, output }: HistoryCall): boolean =>
   outcome === 'ok' && output === false
 
-export const isReadCall = ({ does }: HistoryCall): boolean => does === 'read'
+export const isReadCall = ({ kind }: HistoryCall): boolean => kind === 'read'
 
 /** Returns true if a read of `value` reveals the state. In some histories, null only means "result unknown". */
 export function doesReadRevealState(
@@ -117,8 +117,8 @@ export function getMultiRegisterOps({ outcome, input, output }: HistoryCall): re
   const hasOutput = outcome === 'ok' && Array.isArray(output)
   const ops = ((hasOutput ? output : input) ?? []) as readonly (readonly [string, string, Value?])[]
   return ops
-    .map(([does, key, value = null]) => ({
-      isRead: does === 'r' || does === 'read',
+    .map(([kind, key, value = null]) => ({
+      isRead: kind === 'r' || kind === 'read',
       key,
       value,
     }))

@@ -31,7 +31,7 @@ const NEVER: Interval = [Infinity, Infinity]
 export function createQueueHistoryChecker(problem: LinearizabilityProblem): HistoryPrefixChecker | null {
   const { model, initial, calls } = problem
   const initialItems = initial === 'any' ? [] : valueAsList(initial.value).map((value) => JSON.stringify(value))
-  const enqueued = calls.flatMap(({ does, input }) => (does === 'enqueue' ? [JSON.stringify(input)] : []))
+  const enqueued = calls.flatMap(({ kind, input }) => (kind === 'enqueue' ? [JSON.stringify(input)] : []))
   if (new Set([...initialItems, ...enqueued]).size < initialItems.length + enqueued.length) return null
   return (until): HistoryPrefixResult => {
     const started = calls.filter(({ start }) => start <= until)
@@ -61,9 +61,9 @@ const findEmptyDequeues = (
   calls: readonly HistoryCall[],
   spans: readonly Interval[],
 ): readonly (readonly [number, Interval])[] =>
-  calls.flatMap(({ does, output }, index) => {
+  calls.flatMap(({ kind, output }, index) => {
     const span = spans[index]
-    return does === 'dequeue' && output === null && span && span[1] < Infinity ? [[index, span] as const] : []
+    return kind === 'dequeue' && output === null && span && span[1] < Infinity ? [[index, span] as const] : []
   })
 
 /** Pairs each enqueue with its dequeue. Pending dequeues are assigned to the oldest remaining elements. */
@@ -77,14 +77,14 @@ function matchElements(
     elements.set(name, { enqueue, dequeue: -1, isUnobserved: true, enqueueSpan, dequeueSpan: NEVER })
   initialItems.forEach((name, i, { length }) => addElement(name, -1, [i - length, i - length]))
   const pending: number[] = []
-  for (const [index, { does, input }] of calls.entries()) {
+  for (const [index, { kind, input }] of calls.entries()) {
     const span = spans[index] as Interval
-    if (does === 'enqueue') addElement(JSON.stringify(input), index, span)
+    if (kind === 'enqueue') addElement(JSON.stringify(input), index, span)
     else if (span[1] === Infinity) pending.push(index)
   }
-  for (const [index, { does, output }] of calls.entries()) {
+  for (const [index, { kind, output }] of calls.entries()) {
     const span = spans[index] as Interval
-    if (does !== 'dequeue' || output === null || span[1] === Infinity) continue
+    if (kind !== 'dequeue' || output === null || span[1] === Infinity) continue
     const name = JSON.stringify(output)
     const element = elements.get(name)
     if (!element) return { conflict: [index], isTentative: false }

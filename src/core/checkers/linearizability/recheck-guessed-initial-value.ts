@@ -19,7 +19,7 @@ export function recheckGuessedInitialValue(
   history: OperationHistory,
   violation: UnexplainedViolation,
 ): LinearizabilityVerdict {
-  const isRegister = history.calls.every(({ does }) => does === 'read' || does === 'write' || does === 'cas')
+  const isRegister = history.calls.every(({ kind }) => kind === 'read' || kind === 'write' || kind === 'cas')
   return isRegister && ['register', 'cas-register', 'kv'].includes(history.model)
     ? recheckRegisters(history, violation)
     : recheckCollection(history, violation)
@@ -80,7 +80,7 @@ function findBestInitial(
 }
 
 function observedBy(call: HistoryCall): Value | undefined {
-  if (call.outcome === 'failed' || call.does === 'write') return undefined
+  if (call.outcome === 'failed' || call.kind === 'write') return undefined
   if (isReadCall(call)) return call.outcome === 'ok' ? call.output : undefined
   return isRejectedCasOrLockCall(call) ? OTHER : getCasArgs(call)[0]
 }
@@ -88,7 +88,7 @@ function observedBy(call: HistoryCall): Value | undefined {
 function withExplicitNull(call: HistoryCall): HistoryCall {
   if (isReadCall(call)) return { ...call, output: call.output ?? EXPLICIT_NULL }
   const input =
-    call.does === 'cas' ? getCasArgs(call).map((value) => value ?? EXPLICIT_NULL) : (call.input ?? EXPLICIT_NULL)
+    call.kind === 'cas' ? getCasArgs(call).map((value) => value ?? EXPLICIT_NULL) : (call.input ?? EXPLICIT_NULL)
   return { ...call, input }
 }
 
@@ -139,7 +139,7 @@ function recheckCollection(
     const held: HistoryCall = {
       ...first,
       id: '',
-      does: 'acquire',
+      kind: 'acquire',
       output: null,
       outcome: 'ok',
       start,
@@ -150,7 +150,7 @@ function recheckCollection(
   if (isQueueModel(model)) {
     const culprit = keyCalls.find(({ id }) => id === violation.culprit)
     // More initial elements cannot explain an empty queue.
-    return culprit?.does === 'dequeue' && culprit.output === null ? violation : assuming('empty')
+    return culprit?.kind === 'dequeue' && culprit.output === null ? violation : assuming('empty')
   }
   // Under an unknown initial value a read of null matches anything, but here it means empty.
   const explicit = keyCalls.map((call) =>

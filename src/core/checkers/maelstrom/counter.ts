@@ -49,11 +49,11 @@ export function checkEventualCounter(calls: readonly HistoryCall[], initial: num
 }
 
 /** Returns each process's last read, if it starts after every add has completed (or started, if indeterminate). */
-export function inferFinalCounterReads<T extends Pick<HistoryCall, 'does' | 'process' | 'start' | 'end'>>(
+export function inferFinalCounterReads<T extends Pick<HistoryCall, 'kind' | 'process' | 'start' | 'end'>>(
   calls: readonly T[],
 ): readonly T[] {
   const quietFrom = calls.reduce(
-    (at, { does, start, end }) => (does === 'read' ? at : Math.max(at, end < Infinity ? end : start)),
+    (at, { kind, start, end }) => (kind === 'read' ? at : Math.max(at, end < Infinity ? end : start)),
     -Infinity,
   )
   const late = calls.filter(({ start }) => start > quietFrom).sort((a, b) => a.start - b.start)

@@ -15,7 +15,7 @@ const check = (history: OperationHistory) => checkSequentialConsistency(history,
 function bruteForce(history: OperationHistory): boolean {
   const processes = new Map<string, HistoryCall[]>()
   for (const call of history.calls) {
-    const isRelevant = call.outcome === 'ok' || (call.outcome === 'unknown' && call.does !== 'read')
+    const isRelevant = call.outcome === 'ok' || (call.outcome === 'unknown' && call.kind !== 'read')
     if (isRelevant) processes.set(call.process, [...(processes.get(call.process) ?? []), call])
   }
   const initialValue = history.initial === 'any' ? null : history.initial.value
@@ -36,8 +36,8 @@ const keys = ['x', 'y']
 const reads = (outputs: readonly Value[]) => enumerateCallTemplates('read', [null], outputs, keys)
 const lists: readonly Value[] = [[], [1], [2], [1, 2], [2, 1], [3, 1], [1, 3], [1, 2, 3], 1, 2, 3]
 const sets: readonly Value[] = [[], [1], [2], [1, 2], [1, 3], [1, 2, 3]]
-const updates = (does: HistoryCall['does'], inputs: readonly Value[]) =>
-  enumerateCallTemplates(does, inputs, [null], keys)
+const updates = (kind: HistoryCall['kind'], inputs: readonly Value[]) =>
+  enumerateCallTemplates(kind, inputs, [null], keys)
 const casInputs = [
   [1, 2],
   [2, 1],
@@ -86,7 +86,7 @@ describe.each(Object.entries(kinds))('%s', (_, [model, initial, templates]) => {
           ...history,
           calls: history.calls.flatMap((call) => {
             if (isKnown(call) || call.outcome !== 'ok') return [call]
-            return call.does === 'read' ? [] : [{ ...call, outcome: 'unknown', end: Infinity, output: null }]
+            return call.kind === 'read' ? [] : [{ ...call, outcome: 'unknown', end: Infinity, output: null }]
           }),
         })
         expect(check(onlyKnown(({ end }) => end <= culprit.end)).holds).toBe(false)

@@ -146,9 +146,9 @@ function shrinkCalls(
 
 function formatCall(call: HistoryCall): string {
   // This wording is fixed by a golden file.
-  if (call.does === 'cas')
+  if (call.kind === 'cas')
     return `${describeClient(call)}’s cas of ${abbreviateValue(call.input)}${call.key === '' ? '' : ` to ${call.key}`}`
-  if (call.does !== 'read') return describeCall(call)
+  if (call.kind !== 'read') return describeCall(call)
   return `${describeClient(call)}’s read of ${call.key === '' ? '' : `${call.key} = `}${abbreviateValue(call.output)}`
 }
 

@@ -36,7 +36,7 @@ export interface SeqConsistencyKeyHistory extends PerKeyHistory {
 /** Splits a history by key for the sequential consistency check, or returns why it cannot be checked. */
 export function splitHistoryForSeqCheck(history: OperationHistory): readonly SeqConsistencyKeyHistory[] | string {
   const { model, calls } = history
-  if (model !== 'multi-register' && calls.some(({ does }) => does === 'txn'))
+  if (model !== 'multi-register' && calls.some(({ kind }) => kind === 'txn'))
     return 'Transactions are covered by the isolation checks instead.'
   const entries = model === 'multi-register' ? [['', calls] as const] : [...groupCallsByKey(calls)]
   const objects: SeqConsistencyKeyHistory[] = []
@@ -53,7 +53,7 @@ export function splitHistoryForSeqCheck(history: OperationHistory): readonly Seq
 function createObject(object: PerKeyHistory, problem: LinearizabilityProblem): SeqConsistencyKeyHistory {
   const { calls } = problem
   const spec = createSequentialModel(problem)
-  const valuesRead = calls.some(({ does }) => does === 'cas') ? null : collectValuesRead(object)
+  const valuesRead = calls.some(({ kind }) => kind === 'cas') ? null : collectValuesRead(object)
   const certain = calls.filter((call) => call.outcome === 'ok' || (valuesRead && !isReadCall(call)))
   return {
     ...object,

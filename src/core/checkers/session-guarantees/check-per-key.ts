@@ -10,7 +10,7 @@ export function checkHistoryPerKey(
   okMessage: string,
   checkKey: (object: PerKeyHistory) => ConsistencyViolation | undefined,
 ): ConsistencyResult {
-  if (history.calls.some(({ does }) => does === 'txn'))
+  if (history.calls.some(({ kind }) => kind === 'txn'))
     return { holds: null, why: 'Transactions are covered by the isolation checks instead.' }
   const objects = getHistoriesOfReadKeys(history)
   const violation = findEarliestViolation(
@@ -19,7 +19,7 @@ export function checkHistoryPerKey(
   if (violation) return violation
   const mixed = objects.find(({ kind }) => kind === null)
   if (mixed === undefined) return { holds: true, why: okMessage }
-  const kinds = [...new Set(mixed.updates.map(({ does }) => does))].join(' and ')
+  const kinds = [...new Set(mixed.updates.map(({ kind }) => kind))].join(' and ')
   const why = `${mixed.key || 'The object'} is updated by a mix of ${kinds} operations, so it is unknown which version a read returned.`
   return { holds: null, why }
 }

@@ -51,8 +51,8 @@ const byEnd = (a: HistoryCall, b: HistoryCall): number => a.end - b.end
 
 /** Infers a key's data type from its updates, or from the history's model if it is only read. */
 function inferKind(calls: readonly HistoryCall[], model: HistoryModelName): PerKeyHistory['kind'] {
-  const used = new Set(calls.map((call) => call.does))
-  const only = (...kinds: readonly HistoryCall['does'][]): boolean =>
+  const used = new Set(calls.map((call) => call.kind))
+  const only = (...kinds: readonly HistoryCall['kind'][]): boolean =>
     [...used].every((kind) => kind === 'read' || kinds.includes(kind))
   if (only()) return kindOfModel[model] ?? 'register'
   if (only('write', 'cas')) return 'register'
@@ -66,7 +66,7 @@ const kindOfModel: Readonly<Partial<Record<HistoryModelName, PerKeyHistory['kind
   set: 'set',
 }
 
-export const getWrittenValue = (call: HistoryCall): Value => (call.does === 'cas' ? getCasArgs(call)[1] : call.input)
+export const getWrittenValue = (call: HistoryCall): Value => (call.kind === 'cas' ? getCasArgs(call)[1] : call.input)
 
 /** Returns true if the call failed, or was a compare-and-set that did not match. */
 export const callHadNoEffect = (call: HistoryCall): boolean =>

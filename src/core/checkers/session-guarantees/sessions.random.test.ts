@@ -46,8 +46,8 @@ const before = (a: HistoryCall, b: HistoryCall): boolean => getCallSession(a) ==
 function checkByDefinition(history: OperationHistory, isList: boolean): readonly boolean[] {
   const { calls } = history
   const elements = ({ output }: HistoryCall): readonly Value[] => (output ?? []) as readonly Value[]
-  const reads = calls.filter(({ does, outcome }) => does === 'read' && outcome === 'ok')
-  const writes = calls.filter(({ does, outcome }) => does !== 'read' && outcome !== 'failed')
+  const reads = calls.filter(({ kind, outcome }) => kind === 'read' && outcome === 'ok')
+  const writes = calls.filter(({ kind, outcome }) => kind !== 'read' && outcome !== 'failed')
   const acked = writes.filter(({ outcome }) => outcome === 'ok')
   const uniqueWrites = writes.filter(({ input }) => writes.filter((other) => other.input === input).length === 1)
   const indexIn = (read: HistoryCall, value: Value): number => elements(read).indexOf(value)
@@ -76,9 +76,9 @@ function checkByDefinition(history: OperationHistory, isList: boolean): readonly
 describe.each([
   ['lists', 'list', 'append', true],
   ['sets', 'set', 'add', false],
-] as const)('random responses: %s', (_, model, does, isList) => {
+] as const)('random responses: %s', (_, model, kind, isList) => {
   it('all four checks agree with their definitions, on valid and invalid histories', () => {
-    const kinds = [enumerateCallTemplates('read', [null], lists), enumerateCallTemplates(does, values)]
+    const kinds = [enumerateCallTemplates('read', [null], lists), enumerateCallTemplates(kind, values)]
     const seen = new Set<string>()
     fc.assert(
       fc.property(draws(6), (drawn) => {
@@ -95,14 +95,14 @@ describe.each([
 
 /** Returns true if some version order agrees with every session's writes and reads. Assumes unique values. */
 function hasVersionOrder({ calls }: OperationHistory): boolean {
-  const writes = calls.filter(({ does, outcome }) => does === 'write' && outcome !== 'failed')
-  const reads = calls.filter(({ does, outcome }) => does === 'read' && outcome === 'ok')
+  const writes = calls.filter(({ kind, outcome }) => kind === 'write' && outcome !== 'failed')
+  const reads = calls.filter(({ kind, outcome }) => kind === 'read' && outcome === 'ok')
   return permutations(writes).some((order) => {
-    const rank = ({ does, input, output }: HistoryCall): number =>
-      order.findIndex((write) => write.input === (does === 'read' ? output : input))
+    const rank = ({ kind, input, output }: HistoryCall): number =>
+      order.findIndex((write) => write.input === (kind === 'read' ? output : input))
     return [...writes, ...reads].every((a) =>
       [...writes, ...reads].every(
-        (b) => !before(a, b) || rank(a) < rank(b) || (b.does === 'read' && rank(a) === rank(b)),
+        (b) => !before(a, b) || rank(a) < rank(b) || (b.kind === 'read' && rank(a) === rank(b)),
       ),
     )
   })
@@ -115,12 +115,12 @@ const permutations = <T>(items: readonly T[]): readonly (readonly T[])[] =>
 
 /** Returns true if no value was written twice or read before its write was invoked. */
 function hasUniqueValidValues({ calls }: OperationHistory): boolean {
-  const writes = calls.filter(({ does, outcome }) => does === 'write' && outcome !== 'failed')
+  const writes = calls.filter(({ kind, outcome }) => kind === 'write' && outcome !== 'failed')
   const isWritten = ({ output, end }: HistoryCall): boolean =>
     output === null || writes.some(({ input, start }) => input === output && start < end)
   return (
     new Set(writes.map(({ input }) => input)).size === writes.length &&
-    calls.every((call) => call.does !== 'read' || isWritten(call))
+    calls.every((call) => call.kind !== 'read' || isWritten(call))
   )
 }
 
@@ -146,7 +146,7 @@ describe('random responses: registers', () => {
 describe('a sequentially consistent history violates no session guarantee', () => {
   const keys = ['x', 'y']
   const reads = (outputs: readonly Value[]) => enumerateCallTemplates('read', [null], outputs, keys)
-  const updates = (does: HistoryCall['does'], inputs = values) => enumerateCallTemplates(does, inputs, [null], keys)
+  const updates = (kind: HistoryCall['kind'], inputs = values) => enumerateCallTemplates(kind, inputs, [null], keys)
   const cas = enumerateCallTemplates('cas', casInputs, [null, false], keys)
   it.each([
     ['registers', 'register', [reads([null, 1, 2, 3]), updates('write', [1, 2, 3])]],

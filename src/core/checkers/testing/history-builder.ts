@@ -1,12 +1,12 @@
 import { msToMicros, type Value } from '../../engine/protocol.ts'
 import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history.ts'
 
-export type TestCallSpec = Pick<HistoryCall, 'process' | 'does' | 'key' | 'input' | 'output' | 'outcome'>
+export type TestCallSpec = Pick<HistoryCall, 'process' | 'kind' | 'key' | 'input' | 'output' | 'outcome'>
 
 /** Returns builders for one client's calls: `createClientCallBuilders('ana').writes('x', 1)`. */
 export function createClientCallBuilders(process: string) {
-  const createSpec = (does: HistoryCall['does'], key: string, input: Value, output: Value = null) =>
-    ({ process, does, key, input, output, outcome: 'ok' }) as const
+  const createSpec = (kind: HistoryCall['kind'], key: string, input: Value, output: Value = null) =>
+    ({ process, kind, key, input, output, outcome: 'ok' }) as const
   return {
     writes: (key: string, value: Value) => createSpec('write', key, value),
     appends: (key: string, value: Value) => createSpec('append', key, value),

@@ -2,7 +2,7 @@ import type { Value } from '../../engine/protocol.ts'
 import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history.ts'
 import { buildTestCall } from './history-builder.ts'
 
-export type RandomCallTemplate = Pick<HistoryCall, 'does' | 'key' | 'input' | 'output'>
+export type RandomCallTemplate = Pick<HistoryCall, 'kind' | 'key' | 'input' | 'output'>
 
 interface HistoryOptions {
   readonly model: HistoryModelName
@@ -12,12 +12,12 @@ interface HistoryOptions {
 
 /** Returns every combination of key, input and output for one kind of operation. */
 export const enumerateCallTemplates = (
-  does: HistoryCall['does'],
+  kind: HistoryCall['kind'],
   inputs: readonly Value[],
   outputs: readonly Value[] = [null],
   keys: readonly string[] = ['x'],
 ): readonly RandomCallTemplate[] =>
-  keys.flatMap((key) => inputs.flatMap((input) => outputs.map((output) => ({ does, key, input, output }))))
+  keys.flatMap((key) => inputs.flatMap((input) => outputs.map((output) => ({ kind, key, input, output }))))
 
 const outcomes: readonly HistoryCall['outcome'][] = ['ok', 'ok', 'ok', 'ok', 'ok', 'unknown', 'failed']
 
@@ -93,9 +93,9 @@ export function withLinearizableOutputs(history: OperationHistory, fractions: re
   }
 }
 
-function applyCall({ does, input }: HistoryCall, state: Value): readonly [after: Value, output: Value] {
+function applyCall({ kind, input }: HistoryCall, state: Value): readonly [after: Value, output: Value] {
   const list = Array.isArray(state) ? (state as readonly Value[]) : []
-  switch (does) {
+  switch (kind) {
     case 'read':
       return [state, state]
     case 'append':

@@ -26,9 +26,9 @@ export function getThrownHistoryErrorText(parse: () => unknown): string {
 export const getHistoryParseError = (text: string, options: HistoryImportOptions = {}): string =>
   getThrownHistoryErrorText(() => readTestHistory(text, options))
 
-export const historyCallToTuple = ({ process, does, key, input, output, outcome }: HistoryCall) => [
+export const historyCallToTuple = ({ process, kind, key, input, output, outcome }: HistoryCall) => [
   process,
-  does,
+  kind,
   key,
   input,
   output,

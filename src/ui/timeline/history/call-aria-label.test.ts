@@ -7,22 +7,22 @@ import { getCallAriaLabel } from './call-aria-label.ts'
 const text = (overrides: Partial<HistoryCall>) => formatHistoryOp(createCall('1', 'p', 4, 5, overrides))
 
 test('formats each kind of call with its input and output', () => {
-  expect(text({ does: 'write', input: 2 })).toBe('x = 2')
-  expect(text({ does: 'write', input: 2, key: '' })).toBe('write 2')
-  expect(text({ does: 'read', output: 1 })).toBe('read x → 1')
-  expect(text({ does: 'read', output: null })).toBe('read x → nothing')
-  expect(text({ does: 'read', outcome: 'unknown' })).toBe('read x')
-  expect(text({ does: 'cas', input: [1, 2], output: true })).toBe('set x from 1 to 2')
-  expect(text({ does: 'cas', input: [1, 2], output: false })).toBe('set x from 1 to 2 ✗')
-  expect(text({ does: 'append', input: 'a' })).toBe('append a to x')
-  expect(text({ does: 'add', input: 3, key: '' })).toBe('add 3')
-  expect(text({ does: 'acquire', key: '', output: true })).toBe('acquire')
+  expect(text({ kind: 'write', input: 2 })).toBe('x = 2')
+  expect(text({ kind: 'write', input: 2, key: '' })).toBe('write 2')
+  expect(text({ kind: 'read', output: 1 })).toBe('read x → 1')
+  expect(text({ kind: 'read', output: null })).toBe('read x → nothing')
+  expect(text({ kind: 'read', outcome: 'unknown' })).toBe('read x')
+  expect(text({ kind: 'cas', input: [1, 2], output: true })).toBe('set x from 1 to 2')
+  expect(text({ kind: 'cas', input: [1, 2], output: false })).toBe('set x from 1 to 2 ✗')
+  expect(text({ kind: 'append', input: 'a' })).toBe('append a to x')
+  expect(text({ kind: 'add', input: 3, key: '' })).toBe('add 3')
+  expect(text({ kind: 'acquire', key: '', output: true })).toBe('acquire')
   const output = [
     ['append', 'x', 1],
     ['r', 'y', [2, 3]],
     ['w', 'z', 4],
   ]
-  expect(text({ does: 'txn', output })).toBe('appends x = 1, reads y = [2, 3], writes z = 4')
+  expect(text({ kind: 'txn', output })).toBe('appends x = 1, reads y = [2, 3], writes z = 4')
 })
 
 test('the accessible label describes the whole bar and separates unknown from failed', () => {

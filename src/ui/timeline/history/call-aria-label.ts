@@ -22,11 +22,11 @@ export function getCallAriaLabel(
   const { clientName, text, formatAt, role, isInViolation, isPending, lateResponse, point } = details
   const params = { client: clientName, call: text }
   return [
-    call.does === 'write' && call.key !== '' ? strings.writeCall(params) : strings.call(params),
+    call.kind === 'write' && call.key !== '' ? strings.writeCall(params) : strings.call(params),
     formatTimeSpan(getCallStartTime(call), getCallEndTime(call), formatAt),
     isPending
       ? strings.waiting()
-      : call.does === 'read' && call.outcome === 'ok'
+      : call.kind === 'read' && call.outcome === 'ok'
         ? strings.answered()
         : (lateResponse ?? outcomes[call.outcome]()),
     point && strings.linearizationOrder({ n: point.ordinal }),

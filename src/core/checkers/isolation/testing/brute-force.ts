@@ -45,9 +45,9 @@ export function hasSerialOrder(
         if (outcome === 'ok' && canonicalize(step[2]) !== canonicalize(selectRows(data, step[1]))) return undefined
         continue
       }
-      const [does, key, value] = step
+      const [kind, key, value] = step
       const current = data.get(key) ?? (isListAppend ? (start ?? []) : start)
-      if (does === 'read') {
+      if (kind === 'read') {
         if (outcome === 'ok' && JSON.stringify(current) !== JSON.stringify(value)) return undefined
       } else {
         data.set(key, isListAppend ? [...(current as readonly Value[]), value] : value)

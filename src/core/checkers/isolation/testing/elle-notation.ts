@@ -21,9 +21,9 @@ export interface TestTxnSpec {
 const opNames: Readonly<Record<string, string>> = { a: 'append', w: 'write', r: 'read' }
 
 function parseOps(ops: string, model: TxnDataModel): readonly (readonly Value[])[] {
-  return [...ops.matchAll(/([awr])([a-z])(\d*|_)(?=[awr][a-z]|$)/g)].map(([, does = '', key = '', digits = '']) => {
+  return [...ops.matchAll(/([awr])([a-z])(\d*|_)(?=[awr][a-z]|$)/g)].map(([, kind = '', key = '', digits = '']) => {
     const numbers = digits.replace('_', '').split('').map(Number)
-    if (does !== 'r') return [opNames[does] ?? '', key, Number(digits)]
+    if (kind !== 'r') return [opNames[kind] ?? '', key, Number(digits)]
     if (model === 'list-append') return ['read', key, numbers]
     return ['read', key, numbers.length === 0 ? null : Number(digits)]
   })
@@ -39,17 +39,17 @@ export function parseElleNotation(
     const spec: TestTxnSpec = typeof item === 'string' ? { ops: item } : item
     const outcome = spec.outcome ?? 'ok'
     const steps = typeof spec.ops === 'string' ? parseOps(spec.ops, model) : spec.ops
-    const input = steps.map(([does = '', key = '', value = null]) => [
-      does,
+    const input = steps.map(([kind = '', key = '', value = null]) => [
+      kind,
       key,
-      does === 'read' || does === 'select' ? null : value,
+      kind === 'read' || kind === 'select' ? null : value,
     ])
     const start = spec.start ?? i
     const end = outcome === 'unknown' ? Infinity : (spec.end ?? specs.length + i)
     return {
       id: `T${i + 1}`,
       process: spec.process ?? `p${i + 1}`,
-      does: 'txn',
+      kind: 'txn',
       key: '',
       input,
       output: outcome === 'ok' ? steps : null,

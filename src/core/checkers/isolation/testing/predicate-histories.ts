@@ -8,7 +8,7 @@ import type { GeneratedTxnTestHistory } from './random-histories.ts'
 export interface TestPredicateTxnPlan {
   readonly outcome: OpOutcome
   readonly steps: readonly {
-    readonly does: 'read' | 'write' | 'delete' | RowPredicate
+    readonly kind: 'read' | 'write' | 'delete' | RowPredicate
     readonly key: string
     /** The step reads a snapshot that is this many commits old. */
     readonly lag: number
@@ -24,15 +24,15 @@ export function generatePredicateHistory(
   let next = 1
   const txns = plans.map(({ outcome, steps }) => {
     const writes = new Map<string, Value>()
-    const ops = steps.map(({ does, key, lag }): readonly Value[] => {
+    const ops = steps.map(({ kind, key, lag }): readonly Value[] => {
       const snapshot = new Map([...(states[Math.max(0, states.length - 1 - lag)] ?? initialValues), ...writes])
-      if (does === 'read') return ['read', key, snapshot.get(key) ?? null]
-      if (does === 'write' || does === 'delete') {
-        const value = does === 'delete' ? null : next++
+      if (kind === 'read') return ['read', key, snapshot.get(key) ?? null]
+      if (kind === 'write' || kind === 'delete') {
+        const value = kind === 'delete' ? null : next++
         writes.set(key, value)
         return ['write', key, value]
       }
-      return ['select', does, [...snapshot].filter(([, value]) => matchesRowPredicate(does, value))]
+      return ['select', kind, [...snapshot].filter(([, value]) => matchesRowPredicate(kind, value))]
     })
     if (outcome !== 'failed') {
       states.push(new Map([...(states.at(-1) ?? initialValues), ...writes]))

@@ -48,7 +48,7 @@ export function generateTxnHistory(
     return done
   })
   const writes = executed.flatMap((steps) => steps.flatMap((step) => (step[0] === 'read' ? [] : [step])))
-  const reads = executed.flat().filter(([does]) => does === 'read')
+  const reads = executed.flat().filter(([kind]) => kind === 'read')
   const changed = new Map<Step, Step>()
   for (const { read, offset } of mutations) {
     const target = reads[read % Math.max(1, reads.length)]
@@ -60,9 +60,9 @@ export function generateTxnHistory(
     return {
       id: `T${index + 1}`,
       process,
-      does: 'txn',
+      kind: 'txn',
       key: '',
-      input: steps.map(([does, key, value]) => [does, key, does === 'read' ? null : value]),
+      input: steps.map(([kind, key, value]) => [kind, key, kind === 'read' ? null : value]),
       output: outcome === 'ok' ? steps.map((step) => changed.get(step) ?? step) : null,
       outcome,
       start,
@@ -79,18 +79,18 @@ export function generateTxnHistory(
 /** Corrupts a read so that it returns a value `offset` versions older or newer. */
 function mutateRead(
   model: TxnDataModel,
-  [does, key, value]: Step,
+  [kind, key, value]: Step,
   offset: number,
   writes: readonly Step[],
   states: ReadonlyMap<string, readonly Value[]>,
 ): Step {
   if (model === 'list-append') {
     const list = states.get(key) ?? []
-    return [does, key, list.slice(0, Math.max(0, (value as readonly Value[]).length + offset))]
+    return [kind, key, list.slice(0, Math.max(0, (value as readonly Value[]).length + offset))]
   }
   const written = [null, ...writes.filter(([, other]) => other === key).map(([, , candidate]) => candidate)]
   const index = written.indexOf(value) + offset
-  return [does, key, written[Math.min(Math.max(index, 0), written.length - 1)] ?? null]
+  return [kind, key, written[Math.min(Math.max(index, 0), written.length - 1)] ?? null]
 }
 
 /** Gives each planned transaction unique start and end times, and a process that is idle at its start. */

@@ -79,7 +79,7 @@ export function runTxnsOnReferenceStore(
     calls.push({
       id: `T${calls.length + 1}`,
       process: `c${client}`,
-      does: 'txn',
+      kind: 'txn',
       key: '',
       input: executed.map((step) => (isWrite(step) ? step : [step[0], step[1], null])),
       output: outcome === 'ok' ? executed : null,
@@ -107,8 +107,8 @@ export function runTxnsOnReferenceStore(
     } else if (isLocked(step.key, txn.client)) {
       end(txn, 'failed')
     } else {
-      const does = model === 'list-append' ? 'append' : 'write'
-      open.set(txn.client, { ...txn, executed: [...txn.executed, [does, step.key, next++]] })
+      const kind = model === 'list-append' ? 'append' : 'write'
+      open.set(txn.client, { ...txn, executed: [...txn.executed, [kind, step.key, next++]] })
     }
   }
 

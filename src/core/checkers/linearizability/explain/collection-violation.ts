@@ -51,7 +51,7 @@ function explainOverwritten({ prefix, culprit }: NonLinearizableContext, seen: r
   const baseWrites = findBaseWrites(prefix, seen)
   const newer = prefix.calls.findLast(
     (call) =>
-      call.does === 'write' &&
+      call.kind === 'write' &&
       !baseWrites.includes(call) &&
       call.end < culprit.start &&
       baseWrites.every(({ end }) => end < call.start),
@@ -69,7 +69,7 @@ function explainMissing(prefix: LinearizabilityProblem, culprit: HistoryCall, se
     call.end < culprit.start || seen.some((piece) => isWrittenAfter(prefix, piece, call) && !isInitial(prefix, piece))
   const lost = prefix.calls.find(
     (call) =>
-      (call.does === 'append' || call.does === 'add') &&
+      (call.kind === 'append' || call.kind === 'add') &&
       !seen.some((piece) => isSameCallValue(piece, call.input)) &&
       isBefore(call) &&
       baseWrites.every(({ end }) => end < call.start),
@@ -150,7 +150,7 @@ const isInitial = ({ initial }: LinearizabilityProblem, piece: Value): boolean =
 
 /** Returns the writes that may have set the first piece of a string, before later pieces were appended. */
 const findBaseWrites = (problem: LinearizabilityProblem, pieces: readonly Value[]): readonly HistoryCall[] =>
-  pieces[0] === undefined ? [] : findWriters(problem, pieces[0]).filter(({ does }) => does === 'write')
+  pieces[0] === undefined ? [] : findWriters(problem, pieces[0]).filter(({ kind }) => kind === 'write')
 
 const countOf = (pieces: readonly Value[], piece: Value): number =>
   pieces.filter((item) => isSameCallValue(item, piece)).length

@@ -59,7 +59,7 @@ function firstGuess(
 function createSubsetTest(problem: LinearizabilityProblem): (subset: readonly HistoryCall[]) => boolean {
   const updates = problem.calls.filter((call) => !isReadCall(call))
   // One pending call stands for all updates of the same kind with the same input.
-  const groups = [...groupBy(updates, ({ does, input }) => `${does} ${JSON.stringify(input)}`).values()].map(
+  const groups = [...groupBy(updates, ({ kind, input }) => `${kind} ${JSON.stringify(input)}`).values()].map(
     (calls) => {
       const pending: HistoryCall = { ...(calls[0] as HistoryCall), outcome: 'unknown', end: Infinity }
       return { calls, pending }

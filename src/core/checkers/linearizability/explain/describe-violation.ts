@@ -41,21 +41,21 @@ function explainGeneric({ culprit, getCounterexample, getPositions }: NonLineari
 function explainMutexViolation({ prefix, culprit }: NonLinearizableContext): string | null {
   const { calls } = prefix
   if (isRejectedCasOrLockCall(culprit)) return null
-  if (culprit.does === 'release') {
+  if (culprit.kind === 'release') {
     const isHeld = calls.some(
-      ({ does, outcome, output }) => does === 'acquire' && (outcome !== 'ok' || output !== false),
+      ({ kind, outcome, output }) => kind === 'acquire' && (outcome !== 'ok' || output !== false),
     )
     return isHeld ? null : 'no client had ever acquired the lock'
   }
   const holder = calls.findLast(
     (call) =>
       call !== culprit &&
-      call.does === 'acquire' &&
+      call.kind === 'acquire' &&
       call.outcome === 'ok' &&
       !isRejectedCasOrLockCall(call) &&
       !calls.some(
         (other) =>
-          other.does === 'release' && getCallSession(other) === getCallSession(call) && other.start > call.start,
+          other.kind === 'release' && getCallSession(other) === getCallSession(call) && other.start > call.start,
       ),
   )
   if (holder === undefined) return null

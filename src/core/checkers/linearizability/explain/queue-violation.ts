@@ -24,14 +24,14 @@ export function findQueueCounterexample(
   hint: readonly HistoryCall[] | null,
 ): readonly HistoryCall[] {
   const { calls, initial, model } = problem
-  const pending = calls.filter(({ does, end }) => does === 'dequeue' && end === Infinity)
+  const pending = calls.filter(({ kind, end }) => kind === 'dequeue' && end === Infinity)
   const fails = (subset: readonly HistoryCall[], checkAs: HistoryModelName): boolean => {
     const values = new Set(subset.map((call) => JSON.stringify(valueOf(call))))
     // Calls outside the subset may have taken effect at any time.
     const others = calls.filter(
       (call) =>
         !subset.includes(call) &&
-        (pending.includes(call) || (call.does === 'enqueue' && values.has(JSON.stringify(call.input)))),
+        (pending.includes(call) || (call.kind === 'enqueue' && values.has(JSON.stringify(call.input)))),
     )
     const start = (calls[0]?.start ?? 0) - others.length - 1
     const relaxed = others.map((call, i): HistoryCall => ({
@@ -41,7 +41,7 @@ export function findQueueCounterexample(
       end: Infinity,
     }))
     const wasDequeued = (value: Value): boolean =>
-      calls.some((call) => call.does === 'dequeue' && isSameCallValue(call.output, value) && !subset.includes(call))
+      calls.some((call) => call.kind === 'dequeue' && isSameCallValue(call.output, value) && !subset.includes(call))
     const initialItems = initial === 'any' ? [] : valueAsList(initial.value).filter((value) => !wasDequeued(value))
     const subproblem = { ...problem, model: checkAs, initial: { value: initialItems }, calls: [...relaxed, ...subset] }
     const check =
@@ -64,28 +64,28 @@ export function explainQueueViolation({
   culprit,
   getCounterexample,
 }: NonLinearizableContext): string | null {
-  if (culprit.does !== 'dequeue' || prefix.initial === 'any') return null
+  if (culprit.kind !== 'dequeue' || prefix.initial === 'any') return null
   const seen = culprit.output
   if (seen === null) return null
   const isInitial = valueAsList(prefix.initial.value).some((value) => isSameCallValue(value, seen))
-  const enqueues = prefix.calls.filter(({ does, input }) => does === 'enqueue' && isSameCallValue(input, seen))
+  const enqueues = prefix.calls.filter(({ kind, input }) => kind === 'enqueue' && isSameCallValue(input, seen))
   if (enqueues.length === 0 && !isInitial) {
-    const later = full.calls.find(({ does, input }) => does === 'enqueue' && isSameCallValue(input, seen))
+    const later = full.calls.find(({ kind, input }) => kind === 'enqueue' && isSameCallValue(input, seen))
     return later
       ? `${abbreviateValue(seen)} had not been enqueued yet: ${describeCallWithoutKey(later)} started ${describeInvocationTime(later)}`
       : `no client ever enqueued ${abbreviateValue(seen)}${formatCallKeySuffix(culprit)}`
   }
   const other = getCounterexample().find(
-    (call) => call !== culprit && call.does === 'dequeue' && isSameCallValue(call.output, seen),
+    (call) => call !== culprit && call.kind === 'dequeue' && isSameCallValue(call.output, seen),
   )
   if (other && enqueues.length + Number(isInitial) === 1)
     return `${describeCallWithoutKey(other)} had returned the same element ${describeCompletionTime(other)}, and it was enqueued only once`
   const [enqueue] = enqueues
   const before = getCounterexample().find(
-    ({ does, input, end }) => does === 'enqueue' && !isSameCallValue(input, seen) && enqueue && end < enqueue.start,
+    ({ kind, input, end }) => kind === 'enqueue' && !isSameCallValue(input, seen) && enqueue && end < enqueue.start,
   )
   if (prefix.model !== 'fifo-queue' || !before || !enqueue) return null
   return `${describeCallWithoutKey(before)} had completed ${describeCompletionTime(before)}, before the enqueue of ${abbreviateValue(seen)} started, and the earlier element had not been dequeued yet`
 }
 
-const valueOf = ({ does, input, output }: HistoryCall): Value => (does === 'enqueue' ? input : output)
+const valueOf = ({ kind, input, output }: HistoryCall): Value => (kind === 'enqueue' ? input : output)

@@ -19,9 +19,9 @@ interface Observation extends NonLinearizableContext {
 
 export function explainRegisterViolation(context: NonLinearizableContext): string | null {
   const { full, prefix, culprit } = context
-  if (culprit.does === 'cas' && isRejectedCasOrLockCall(culprit)) return explainFailedCas(prefix.calls, culprit)
-  if (!isReadCall(culprit) && culprit.does !== 'cas') return null
-  const seen = culprit.does === 'cas' ? getCasArgs(culprit)[0] : culprit.output
+  if (culprit.kind === 'cas' && isRejectedCasOrLockCall(culprit)) return explainFailedCas(prefix.calls, culprit)
+  if (!isReadCall(culprit) && culprit.kind !== 'cas') return null
+  const seen = culprit.kind === 'cas' ? getCasArgs(culprit)[0] : culprit.output
   const writers = prefix.calls.filter((call) => call !== culprit && writesValue(call, seen))
   const mayBeInitial = prefix.initial === 'any' || isSameCallValue(prefix.initial.value, seen)
   if (writers.length === 0 && !mayBeInitial) return explainUnwritten(full.calls, culprit, seen)
@@ -75,7 +75,7 @@ function explainReadInversion({ getCounterexample, writers, culprit, seen }: Obs
 function explainConsumedByCas({ prefix: { calls }, culprit, seen }: Observation, times: number): string | null {
   const consumers = calls.filter(
     (call) =>
-      call.does === 'cas' &&
+      call.kind === 'cas' &&
       isSameCallValue(getCasArgs(call)[0], seen) &&
       !writesValue(call, seen) &&
       isUpdate(call) &&
@@ -119,11 +119,11 @@ function explainFailedCas(calls: readonly HistoryCall[], culprit: HistoryCall): 
 }
 
 const isUpdate = (call: HistoryCall): boolean =>
-  call.does === 'write' || (call.does === 'cas' && !isRejectedCasOrLockCall(call))
+  call.kind === 'write' || (call.kind === 'cas' && !isRejectedCasOrLockCall(call))
 
 const writesValue = (call: HistoryCall, value: Value): boolean =>
-  isUpdate(call) && isSameCallValue(call.does === 'cas' ? getCasArgs(call)[1] : call.input, value)
+  isUpdate(call) && isSameCallValue(call.kind === 'cas' ? getCasArgs(call)[1] : call.input, value)
 
-const nounOf = ({ does }: HistoryCall): string => (does === 'cas' ? 'compare-and-set' : 'read')
+const nounOf = ({ kind }: HistoryCall): string => (kind === 'cas' ? 'compare-and-set' : 'read')
 
 const lastToEnd = (calls: readonly HistoryCall[]): HistoryCall | undefined => calls.toSorted((a, b) => b.end - a.end)[0]

@@ -31,7 +31,7 @@ export function getInitialModelState(
 
 /** Returns the state after `call`, without checking that the call is legal. */
 export function applyCallToState(model: LinearizabilityProblem['model'], state: Value, call: HistoryCall): Value {
-  switch (call.does) {
+  switch (call.kind) {
     case 'write':
       return model === 'kv' ? valueAsText(call.input) : call.input
     case 'cas':
@@ -43,7 +43,7 @@ export function applyCallToState(model: LinearizabilityProblem['model'], state: 
       return [...valueAsList(state).filter((item) => item !== call.input), call.input]
     case 'acquire':
     case 'release':
-      return isRejectedCasOrLockCall(call) ? state : call.does === 'acquire'
+      return isRejectedCasOrLockCall(call) ? state : call.kind === 'acquire'
     case 'enqueue':
       return [...valueAsList(state), call.input]
     case 'dequeue': {
@@ -66,7 +66,7 @@ export function applyCallToState(model: LinearizabilityProblem['model'], state: 
 export function explainIllegalCall(problem: LinearizabilityProblem, state: Value, call: HistoryCall): string | null {
   const { model } = problem
   const object = call.key === '' ? 'it' : call.key
-  switch (call.does) {
+  switch (call.kind) {
     case 'read':
       return !doesReadRevealState(problem, call.output) || matchesState(model, state, call.output)
         ? null
@@ -79,7 +79,7 @@ export function explainIllegalCall(problem: LinearizabilityProblem, state: Value
     }
     case 'acquire':
     case 'release': {
-      const needsHeld = (call.does === 'release') !== isRejectedCasOrLockCall(call)
+      const needsHeld = (call.kind === 'release') !== isRejectedCasOrLockCall(call)
       return (state === true) === needsHeld ? null : `the lock is ${state === true ? 'held' : 'free'} at that point`
     }
     case 'dequeue': {

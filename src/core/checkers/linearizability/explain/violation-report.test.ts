@@ -4,13 +4,13 @@ import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../../h
 import { checkObjectLinearizability } from '../check-linearizability.ts'
 import { buildTestCall } from '../../testing/history-builder.ts'
 
-type CallSpec = Pick<HistoryCall, 'process' | 'does' | 'input' | 'output' | 'start' | 'end'>
+type CallSpec = Pick<HistoryCall, 'process' | 'kind' | 'input' | 'output' | 'start' | 'end'>
 
 /** Returns a builder of calls that take an input. Times are in ms. A call that ends at `Infinity` is indeterminate. */
-function updates(does: HistoryCall['does']) {
+function updates(kind: HistoryCall['kind']) {
   return (process: string, input: Value, start: number, end: number, output: Value = null): CallSpec => ({
     process,
-    does,
+    kind,
     input,
     output,
     start,
@@ -18,8 +18,8 @@ function updates(does: HistoryCall['does']) {
   })
 }
 /** Returns a builder of calls that have only an output. */
-const queries = (does: HistoryCall['does']) => (process: string, output: Value, start: number, end: number) =>
-  updates(does)(process, null, start, end, output)
+const queries = (kind: HistoryCall['kind']) => (process: string, output: Value, start: number, end: number) =>
+  updates(kind)(process, null, start, end, output)
 
 const [write, cas, append, add] = [updates('write'), updates('cas'), updates('append'), updates('add')]
 const [acquire, release, enqueue, txn] = [updates('acquire'), updates('release'), updates('enqueue'), updates('txn')]

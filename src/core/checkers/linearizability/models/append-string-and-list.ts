@@ -67,10 +67,10 @@ function createSequenceModel(problem: LinearizabilityProblem, { whole, piece, is
   const opOf = (kind: number, text: string): number => ops.idOf(kind, internPiece(text, text))
   const writes = new Map<string, number>()
   const appends = new Map<string, number>()
-  const updateOp = ({ does, input }: HistoryCall): number => {
+  const updateOp = ({ kind, input }: HistoryCall): number => {
     const text = piece(input)
-    const op = opOf(does === 'write' ? WRITE : APPEND, text)
-    ;(does === 'write' ? writes : appends).set(text, op)
+    const op = opOf(kind === 'write' ? WRITE : APPEND, text)
+    ;(kind === 'write' ? writes : appends).set(text, op)
     return op
   }
   const textOfOp = (op: number): string => pieceTexts[ops.arg1[op] as number] ?? ''
@@ -89,7 +89,7 @@ function createSequenceModel(problem: LinearizabilityProblem, { whole, piece, is
     pendingOp(call) {
       if (isReadCall(call)) return NO_EFFECT_MODEL_OP_ID
       const text = piece(call.input)
-      const isObserved = call.does === 'write' ? isPrefixOfAny(seen, text) : wasRead(text)
+      const isObserved = call.kind === 'write' ? isPrefixOfAny(seen, text) : wasRead(text)
       return isObserved || lasts.has(text) ? updateOp(call) : NO_EFFECT_MODEL_OP_ID
     },
     step: memoizeModelStep((state, op) => {
@@ -145,7 +145,7 @@ function getInitialCandidates(
   calls: readonly HistoryCall[],
   piece: (value: Value) => string,
 ): readonly (readonly [text: string | null, last: string])[] {
-  const pieces = new Set(calls.filter(({ does }) => does === 'append').map(({ input }) => piece(input)))
+  const pieces = new Set(calls.filter(({ kind }) => kind === 'append').map(({ input }) => piece(input)))
   const found = new Set(seen)
   for (const text of found) {
     for (const end of pieces) if (end !== '' && text.endsWith(end)) found.add(text.slice(0, -end.length))

@@ -13,10 +13,10 @@ const FAILED_RELEASE = 3
 export const createMutexModel = (): SequentialModel => ({
   initialStates: [FREE],
   completedOp(call) {
-    if (call.does === 'acquire') return isRejectedCasOrLockCall(call) ? FAILED_ACQUIRE : ACQUIRE
+    if (call.kind === 'acquire') return isRejectedCasOrLockCall(call) ? FAILED_ACQUIRE : ACQUIRE
     return isRejectedCasOrLockCall(call) ? FAILED_RELEASE : RELEASE
   },
-  pendingOp: ({ does }) => (does === 'acquire' ? ACQUIRE : RELEASE),
+  pendingOp: ({ kind }) => (kind === 'acquire' ? ACQUIRE : RELEASE),
   step(state, op) {
     const required = op === ACQUIRE || op === FAILED_RELEASE ? FREE : HELD
     if (state !== required) return ILLEGAL_MODEL_STATE

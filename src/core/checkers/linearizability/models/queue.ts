@@ -12,7 +12,7 @@ const DEQUEUE_ANY = 3
 export function createQueueModel({ model, initial, calls }: LinearizabilityProblem): SequentialModel {
   const isOrdered = model === 'fifo-queue'
   const values = new ValueInterner()
-  const dequeued = new Set(calls.flatMap(({ does, output }) => (does === 'dequeue' ? [values.idOf(output)] : [])))
+  const dequeued = new Set(calls.flatMap(({ kind, output }) => (kind === 'dequeue' ? [values.idOf(output)] : [])))
   const contents: (readonly number[])[] = []
   const internState = createInterner(contents)
   const stateOf = (items: readonly number[]): number => {
@@ -24,12 +24,12 @@ export function createQueueModel({ model, initial, calls }: LinearizabilityProbl
 
   return {
     initialStates: [root],
-    completedOp({ does, input, output }) {
-      if (does === 'enqueue') return ops.idOf(ENQUEUE, values.idOf(input))
+    completedOp({ kind, input, output }) {
+      if (kind === 'enqueue') return ops.idOf(ENQUEUE, values.idOf(input))
       return output === null ? ops.idOf(DEQUEUE_EMPTY) : ops.idOf(DEQUEUE, values.idOf(output))
     },
-    pendingOp({ does, input }) {
-      if (does === 'dequeue') return ops.idOf(DEQUEUE_ANY)
+    pendingOp({ kind, input }) {
+      if (kind === 'dequeue') return ops.idOf(DEQUEUE_ANY)
       const id = values.idOf(input)
       return dequeued.has(id) ? ops.idOf(ENQUEUE, id) : NO_EFFECT_MODEL_OP_ID
     },

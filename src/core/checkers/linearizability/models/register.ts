@@ -23,16 +23,16 @@ export function createRegisterModel(problem: LinearizabilityProblem): Sequential
   const { initial, calls } = problem
   const observed = new ValueInterner()
   for (const call of calls) {
-    if (call.does === 'cas') observed.idOf(getCasArgs(call)[0])
+    if (call.kind === 'cas') observed.idOf(getCasArgs(call)[0])
     else if (isReadCall(call) && doesReadRevealState(problem, call.output)) observed.idOf(call.output)
   }
   const stateOf = (value: Value): number => (observed.find(value) ?? -1) + 1
   // A failed compare-and-set can observe `OTHER`, because it found something other than the expected value.
-  const hasFailedCas = calls.some((call) => call.does === 'cas' && isRejectedCasOrLockCall(call))
+  const hasFailedCas = calls.some((call) => call.kind === 'cas' && isRejectedCasOrLockCall(call))
   const ops = new ModelOpInterner()
   const opsByResult = new Map<number, number[]>()
   const updateOp = (call: HistoryCall): number => {
-    const casArgs = call.does === 'cas' ? getCasArgs(call) : undefined
+    const casArgs = call.kind === 'cas' ? getCasArgs(call) : undefined
     const result = stateOf(casArgs ? casArgs[1] : call.input)
     const op = casArgs ? ops.idOf(CAS, stateOf(casArgs[0]), result) : ops.idOf(WRITE, result)
     const known = opsByResult.get(result)
@@ -47,12 +47,12 @@ export function createRegisterModel(problem: LinearizabilityProblem): Sequential
     completedOp(call) {
       if (isReadCall(call))
         return doesReadRevealState(problem, call.output) ? ops.idOf(READ, stateOf(call.output)) : ops.idOf(READ_ANY)
-      return isRejectedCasOrLockCall(call) && call.does === 'cas'
+      return isRejectedCasOrLockCall(call) && call.kind === 'cas'
         ? ops.idOf(FAILED_CAS, stateOf(getCasArgs(call)[0]))
         : updateOp(call)
     },
     pendingOp(call) {
-      const next = isReadCall(call) ? OTHER : stateOf(call.does === 'cas' ? getCasArgs(call)[1] : call.input)
+      const next = isReadCall(call) ? OTHER : stateOf(call.kind === 'cas' ? getCasArgs(call)[1] : call.input)
       return isReadCall(call) || (next === OTHER && !hasFailedCas) ? NO_EFFECT_MODEL_OP_ID : updateOp(call)
     },
     step(state, op) {

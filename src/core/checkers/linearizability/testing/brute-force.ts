@@ -18,12 +18,12 @@ export const createBruteForceModelSpec = (
   keysWithNullWrites: new Set(calls.filter(({ outcome }) => outcome !== 'failed').flatMap(getNullWriteKeys)),
 })
 
-function getNullWriteKeys({ does, input }: HistoryCall): readonly string[] {
+function getNullWriteKeys({ kind, input }: HistoryCall): readonly string[] {
   const parts = (input ?? []) as readonly Value[]
-  if (does === 'cas') return parts[1] === null ? [''] : []
-  if (does !== 'txn') return does === 'write' && input === null ? [''] : []
+  if (kind === 'cas') return parts[1] === null ? [''] : []
+  if (kind !== 'txn') return kind === 'write' && input === null ? [''] : []
   const steps = parts as readonly (readonly [string, string, Value])[]
-  return steps.filter(([kind, , value]) => kind === 'w' && value === null).map(([, key]) => key)
+  return steps.filter(([stepKind, , value]) => stepKind === 'w' && value === null).map(([, key]) => key)
 }
 
 /** A test oracle that tries every order, every subset of the pending calls and every initial state. */
@@ -122,7 +122,7 @@ const values: readonly Value[] = [null, 0, 1, 2, 3, 4, 99]
 export function applyCallIfLegal(
   { model, initial, keysWithNullWrites }: BruteForceModelSpec,
   state: Value,
-  { does, input, output, outcome }: HistoryCall,
+  { kind, input, output, outcome }: HistoryCall,
 ): Value | undefined {
   const initialValue = initial === 'any' ? null : initial.value
   const isNullWildcard = (key: string, first: Value): boolean =>
@@ -130,7 +130,7 @@ export function applyCallIfLegal(
   const matchesAny = output === null && isNullWildcard('', initialValue)
   const list = Array.isArray(state) ? (state as readonly Value[]) : []
   const response = outcome === 'ok' ? output : null
-  switch (`${model} ${does}`) {
+  switch (`${model} ${kind}`) {
     case 'register read':
     case 'cas-register read':
       return matchesAny || isEqual(state, output) ? state : undefined
@@ -180,9 +180,9 @@ export function applyCallIfLegal(
     case 'multi-register txn': {
       const registers = [...list]
       const steps = (outcome === 'ok' ? output : input) as readonly (readonly [string, string, Value])[]
-      for (const [kind, key, value] of steps) {
+      for (const [stepKind, key, value] of steps) {
         const i = key === 'x' ? 0 : 1
-        const isWrite = kind === 'write' || kind === 'w'
+        const isWrite = stepKind === 'write' || stepKind === 'w'
         if (isWrite) registers[i] = value
         else if (outcome === 'ok' && !(value === null && isNullWildcard(key, getInitialValue(initialValue, key)))) {
           if (!isEqual(registers[i] as Value, value)) return undefined
@@ -191,7 +191,7 @@ export function applyCallIfLegal(
       return registers
     }
     default:
-      throw new RangeError(`${model} ${does}`)
+      throw new RangeError(`${model} ${kind}`)
   }
 }
 

@@ -48,7 +48,7 @@ function toCall({ p, f, k, call, ret, status, v = null, out = null }: Operation)
   return {
     id: `${call}`,
     process: `${p}`,
-    does: f,
+    kind: f,
     key: k,
     input: v,
     output: out,

@@ -6,22 +6,22 @@ export interface SyntheticHistoryWorkload<State> {
   readonly model: HistoryModelName
   readonly initial: Value
   readonly initialState: State
-  nextRequest(random: () => number, index: number): Pick<HistoryCall, 'does' | 'input'>
-  apply(state: State, does: HistoryCall['does'], input: Value): { readonly next: State; readonly output: Value }
+  nextRequest(random: () => number, index: number): Pick<HistoryCall, 'kind' | 'input'>
+  apply(state: State, kind: HistoryCall['kind'], input: Value): { readonly next: State; readonly output: Value }
 }
 
 export const uniqueWritesTestWorkload: SyntheticHistoryWorkload<Value> = {
   model: 'register',
   initial: null,
   initialState: null,
-  nextRequest: (random, index) => (random() < 0.5 ? { does: 'read', input: null } : { does: 'write', input: index }),
-  apply: (state, does, input) => (does === 'read' ? { next: state, output: state } : { next: input, output: null }),
+  nextRequest: (random, index) => (random() < 0.5 ? { kind: 'read', input: null } : { kind: 'write', input: index }),
+  apply: (state, kind, input) => (kind === 'read' ? { next: state, output: state } : { next: input, output: null }),
 }
 
 export const fewValuesRegisterWorkload: SyntheticHistoryWorkload<Value> = {
   ...uniqueWritesTestWorkload,
   nextRequest: (random) =>
-    random() < 0.5 ? { does: 'read', input: null } : { does: 'write', input: Math.floor(random() * 10) },
+    random() < 0.5 ? { kind: 'read', input: null } : { kind: 'write', input: Math.floor(random() * 10) },
 }
 
 export const repeatedAppendsWorkload: SyntheticHistoryWorkload<string> = {
@@ -29,14 +29,14 @@ export const repeatedAppendsWorkload: SyntheticHistoryWorkload<string> = {
   initial: '',
   initialState: '',
   nextRequest(random) {
-    const kind = random()
+    const roll = random()
     const piece = `${Math.floor(random() * 20)};`
-    if (kind < 0.5) return { does: 'read', input: null }
-    return kind < 0.6 ? { does: 'write', input: piece } : { does: 'append', input: piece }
+    if (roll < 0.5) return { kind: 'read', input: null }
+    return roll < 0.6 ? { kind: 'write', input: piece } : { kind: 'append', input: piece }
   },
-  apply(state, does, input) {
-    if (does === 'read') return { next: state, output: state }
-    return { next: does === 'write' ? String(input) : `${state}${String(input)}`, output: null }
+  apply(state, kind, input) {
+    if (kind === 'read') return { next: state, output: state }
+    return { next: kind === 'write' ? String(input) : `${state}${String(input)}`, output: null }
   },
 }
 
@@ -70,7 +70,7 @@ export function generateLinearizableHistory<State>(
 
   let state = workload.initialState
   for (const draft of drafts.filter(({ isDone }) => isDone).sort((a, b) => a.doneAt - b.doneAt)) {
-    const { next, output } = workload.apply(state, draft.does, draft.input)
+    const { next, output } = workload.apply(state, draft.kind, draft.input)
     state = next
     draft.output = output
   }
@@ -84,7 +84,7 @@ export function generateLinearizableHistory<State>(
   const starts: number[] = []
   const ends: number[] = []
   for (const [position, { index, isEnd }] of events.entries()) (isEnd ? ends : starts)[index] = position
-  const calls = drafts.map(({ index, process, does, input, output, startAt, endAt, isLost }): HistoryCall => {
+  const calls = drafts.map(({ index, process, kind, input, output, startAt, endAt, isLost }): HistoryCall => {
     const when: HistoryCall['when'] = {
       unit: 'us',
       start: Math.floor(startAt * 1000),
@@ -93,7 +93,7 @@ export function generateLinearizableHistory<State>(
     return {
       id: `${index}`,
       process,
-      does,
+      kind,
       key: 'x',
       input,
       output: isLost ? null : output,

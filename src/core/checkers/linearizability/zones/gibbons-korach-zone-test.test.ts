@@ -23,9 +23,9 @@ vi.setConfig({ testTimeout: 60_000 })
 const uniqueText: SyntheticHistoryWorkload<string> = {
   ...repeatedAppendsWorkload,
   nextRequest(random, index) {
-    const kind = random()
-    if (kind < 0.5) return { does: 'read', input: null }
-    return { does: kind < 0.6 ? 'write' : 'append', input: `${index};` }
+    const roll = random()
+    if (roll < 0.5) return { kind: 'read', input: null }
+    return { kind: roll < 0.6 ? 'write' : 'append', input: `${index};` }
   },
 }
 
@@ -34,9 +34,9 @@ const uniqueList: SyntheticHistoryWorkload<readonly Value[]> = {
   initial: null,
   initialState: [],
   nextRequest: (random, index) =>
-    random() < 0.5 ? { does: 'read', input: random() < 0.5 ? 'last' : null } : { does: 'append', input: index },
-  apply(list, does, input) {
-    if (does === 'append') return { next: [...list, input], output: null }
+    random() < 0.5 ? { kind: 'read', input: random() < 0.5 ? 'last' : null } : { kind: 'append', input: index },
+  apply(list, kind, input) {
+    if (kind === 'append') return { next: [...list, input], output: null }
     return { next: list, output: input === 'last' ? (list.at(-1) ?? null) : list }
   },
 }
@@ -46,14 +46,14 @@ const set: SyntheticHistoryWorkload<readonly Value[]> = {
   initial: null,
   initialState: [],
   nextRequest: (random) =>
-    random() < 0.5 ? { does: 'read', input: null } : { does: 'add', input: Math.floor(random() * 30) },
-  apply: (elements, does, input) =>
-    does === 'read' ? { next: elements, output: elements } : { next: [...new Set([...elements, input])], output: null },
+    random() < 0.5 ? { kind: 'read', input: null } : { kind: 'add', input: Math.floor(random() * 30) },
+  apply: (elements, kind, input) =>
+    kind === 'read' ? { next: elements, output: elements } : { next: [...new Set([...elements, input])], output: null },
 }
 
 function swapReads(calls: readonly HistoryCall[], seed: number): readonly HistoryCall[] {
   const random = createMulberry32(seed)
-  const reads = calls.filter(({ does, outcome }) => does === 'read' && outcome === 'ok')
+  const reads = calls.filter(({ kind, outcome }) => kind === 'read' && outcome === 'ok')
   const index = Math.floor(random() * (reads.length - 4))
   const a = reads[index]
   const b = reads[index + 1 + Math.floor(random() * 3)]

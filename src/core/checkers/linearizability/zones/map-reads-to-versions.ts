@@ -18,7 +18,7 @@ export function mapReadsToVersions(problem: LinearizabilityProblem): VersionsByR
   if (model === 'kv') return decodeText(problem)
   if (model === 'list') return decodeList(problem)
   const isRegister = model === 'register' || model === 'cas-register'
-  return isRegister && !calls.some(({ does }) => does === 'cas') ? decodeRegister(problem) : null
+  return isRegister && !calls.some(({ kind }) => kind === 'cas') ? decodeRegister(problem) : null
 }
 
 function decodeRegister(problem: LinearizabilityProblem): VersionsByRead | null {
@@ -59,8 +59,8 @@ function decodeText(problem: LinearizabilityProblem): VersionsByRead | null {
     for (let offset = version === INITIAL_VERSION ? initialValue.length : 0; offset < text.length;) {
       const writer = findWriterAt(text, offset, lengths, writers)
       if (writer === undefined) return IMPOSSIBLE_READ_VERSION
-      const { does, input } = calls[writer] as HistoryCall
-      if (does === 'append') version = versions.afterAppend(version, writer)
+      const { kind, input } = calls[writer] as HistoryCall
+      if (kind === 'append') version = versions.afterAppend(version, writer)
       else version = offset === 0 ? versions.afterWrite(writer) : IMPOSSIBLE_READ_VERSION
       if (version === IMPOSSIBLE_READ_VERSION) return version
       offset += valueAsText(input).length

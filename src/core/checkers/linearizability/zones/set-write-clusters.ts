@@ -25,8 +25,8 @@ export function buildSetWriteClusters(
   const ends = Float64Array.from(calls, ({ end }) => (end > until ? Infinity : end))
   const sets = new Map<number, ReadonlySet<number>>()
   const clusters = new Int32Array(calls.length).fill(OMITTABLE_CALL_CLUSTER)
-  for (const [read, { does, output, end }] of calls.entries()) {
-    if (does !== 'read' || end > until) continue
+  for (const [read, { kind, output, end }] of calls.entries()) {
+    if (kind !== 'read' || end > until) continue
     if (output === null && initial === 'any') clusters[read] = ANY_VALUE_READ_CLUSTER_ID
     else sets.set(read, toIds(output, values))
   }
@@ -34,7 +34,7 @@ export function buildSetWriteClusters(
   const initialIds =
     initial !== 'any' ? toIds(initial.value, values) : reads[0] === undefined ? [] : (sets.get(reads[0]) ?? [])
 
-  const addIndexes = calls.flatMap(({ does, start }, call) => (does !== 'add' || start > until ? [] : [call]))
+  const addIndexes = calls.flatMap(({ kind, start }, call) => (kind !== 'add' || start > until ? [] : [call]))
   const adds = groupBy(addIndexes, (call) => values.idOf((calls[call] as HistoryCall).input))
 
   const ranks = new Int32Array(calls.length)

@@ -11,7 +11,7 @@ export function createTestWriteCall(
   return {
     id,
     process,
-    does: 'write',
+    kind: 'write',
     key: 'x',
     input: id,
     output: null,
