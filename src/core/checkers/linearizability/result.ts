@@ -2,8 +2,7 @@ import { countWithNoun } from '../../../lib/format-text.ts'
 import type { HistoryInitialValue, HistoryModelName, HistoryCall } from '../history.ts'
 import type { LinearizabilityProblem } from './problem.ts'
 
-/** The result of a linearizability check, as plain data. `why` is a one-sentence explanation for the user. */
-/** `check --json` prints these objects, so their keys must not change. */
+/** The result of a linearizability check. `why` explains it in one sentence. `check --json` prints these keys. */
 export type LinearizabilityResult = Linearizable | LinearizabilityViolation | Inconclusive
 
 interface Linearizable {
