@@ -303,9 +303,9 @@ for (const [screen, colorScheme] of [
       const styleOf = (selector: string) => getComputedStyle(document.querySelector(selector)!)
       return [
         styleOf('body').backgroundColor,
-        styleOf('.lane-leads').fill,
+        styleOf('.lane-leader').fill,
         styleOf('.lane-up').fill,
-        styleOf('.lanes-unseen > span').backgroundColor,
+        styleOf('.lanes-unplayed > span').backgroundColor,
       ]
     })
     expect(new Set(colors).size, 'background, leader, follower and unplayed time').toBe(4)
@@ -361,7 +361,7 @@ test('long run names and a verbose locale do not overflow the toolbars @soak', a
     await openApp(page, query)
     await nextEvent(page, 2)
     await press(page, 'Home', 'Shift+ArrowRight', 'k', '1', 'r')
-    await page.getByRole('dialog').locator('.leaf-acts button').first().click()
+    await page.getByRole('dialog').locator('.run-actions button').first().click()
     const field = page.getByRole('dialog').getByRole('textbox')
     await field.fill('What happens when none of the servers can respond in time?')
     await field.press('Enter')

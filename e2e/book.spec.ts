@@ -23,8 +23,8 @@ const timeChapter = 'course/time-and-logical-clocks/read/'
 const leadersChapter = 'course/leader-based-replication/read/'
 
 const figures = (page: Page): Locator => page.getByRole('figure')
-const caption = (figure: Locator): Locator => figure.locator('.essay-said > :visible')
-const expectHydrated = (figure: Locator) => expect(figure).toHaveAttribute('data-awake')
+const caption = (figure: Locator): Locator => figure.locator('.essay-caption > :visible')
+const expectHydrated = (figure: Locator) => expect(figure).toHaveAttribute('data-hydrated')
 
 function collectConsoleOutput(page: Page): readonly string[] {
   const output: string[] = []
@@ -68,10 +68,10 @@ test.describe('without JavaScript', () => {
     for (const name of chapters) {
       const markdown = readFileSync(join(root, `src/content/essays/${name}.md`), 'utf8')
       await page.goto(getEssayPath(name))
-      await expect(page.locator('.essay-rule')).toHaveText(/^> (.*)$/m.exec(markdown)?.[1] ?? '')
+      await expect(page.locator('.essay-takeaway')).toHaveText(/^> (.*)$/m.exec(markdown)?.[1] ?? '')
       const count = markdown.match(/^```figure/gm)?.length ?? 0
       await expect(page.locator('.essay-still:visible:has(text)')).toHaveCount(count)
-      await expect(page.locator('.essay-told b:visible')).toHaveCount(count)
+      await expect(page.locator('.essay-still-caption b:visible')).toHaveCount(count)
       await expect(page.getByRole('button')).toHaveCount(0)
     }
   })

@@ -173,7 +173,7 @@ test('a three-phone lecture survives reloads, a broker crash and a forged messag
     await expect(roomDialog(ben)).toContainText('S2 and S3 are a majority')
     expect([
       ...(await findAxeViolations(ben, 'dialog')),
-      ...(await findAxeViolations(page, '.wall, .hall-bars')),
+      ...(await findAxeViolations(page, '.voting-status, .voting-results')),
     ]).toEqual([])
   })
 

@@ -134,7 +134,7 @@ test("in a presentation, the lecture position does not cover a compared run's ti
   await press(page, 'PageUp', 'x')
   await expect(comparePanes(page)).toHaveCount(2)
   const [position, title] = [
-    await page.locator('.hall-place').boundingBox(),
+    await page.locator('.lecture-position').boundingBox(),
     await page.locator('.compare-title').first().boundingBox(),
   ]
   expect(title!.y).toBeGreaterThanOrEqual(position!.y + position!.height - 1)

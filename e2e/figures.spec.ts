@@ -15,7 +15,7 @@ test.use({ ...laptop, reducedMotion: 'reduce' })
 async function scrollToFigure(page: Page, name: string): Promise<Locator> {
   const figure = page.locator(`figure[data-name="${name}"]`)
   await figure.evaluate((box) => box.scrollIntoView({ block: 'center' }))
-  await expect(figure).toHaveAttribute('data-awake')
+  await expect(figure).toHaveAttribute('data-hydrated')
   return figure
 }
 

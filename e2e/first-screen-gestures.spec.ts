@@ -24,7 +24,7 @@ const caption = (page: Page) => page.getByRole('region', { name: 'Welcome' })
 /** Opens the first screen, paused so that no message moves under the pointer, and returns the gesture helpers. */
 async function openFirstScreen(page: Page, hasTouch: boolean) {
   await openApp(page, 'index.html?welcome')
-  await expect(page.locator('#opening')).toHaveCount(0)
+  await expect(page.locator('#prerender')).toHaveCount(0)
   await press(page, 'Space', 'Home')
   const { mouse } = page
   const move = ({ x, y }: Point) => mouse.move(x, y)
@@ -118,7 +118,7 @@ const gestures: readonly (readonly [name: string, response: RegExp, perform: (sc
       missed,
       async ({ page, draw, ana, s3 }) => {
         await draw(shift(between(ana, s3), 0, 40))
-        await expect(page.locator('.where-to-draw[data-replay]')).toBeVisible()
+        await expect(page.locator('.stroke-hint[data-replay]')).toBeVisible()
       },
     ],
     [

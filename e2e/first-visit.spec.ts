@@ -103,7 +103,7 @@ test('hydrates without layout shift, and a later visit skips the intro', async (
 
   const secondTab = await page.context().newPage()
   const releaseScripts = await openWithScriptsBlocked(secondTab)
-  await expect(secondTab.locator('#opening')).toBeVisible()
+  await expect(secondTab.locator('#prerender')).toBeVisible()
   await expect(secondTab.getByRole('heading', { name: /Why distribute/ })).toBeVisible()
   await expect(welcome(secondTab)).toHaveCount(0)
   releaseScripts()
@@ -169,7 +169,7 @@ for (const chunk of ['index', 'app', 'protocol-raft']) {
 
 test('Space pressed before the scripts load starts the simulator', async ({ page }) => {
   const releaseScripts = await openWithScriptsBlocked(page, '/simulator/')
-  await expect(page.locator('#opening')).toBeVisible()
+  await expect(page.locator('#prerender')).toBeVisible()
   await expect(welcome(page)).toHaveCount(0)
   await page.keyboard.press('Space')
   releaseScripts()
@@ -196,7 +196,7 @@ test('the intro works by keyboard through to the fix @whole', async ({ page }) =
 for (const path of ['?scenario=F2', '%23ABpjBM-soWmqN']) {
   test(`${path} shows an empty shell instead of the intro while loading`, async ({ page }) => {
     const releaseScripts = await openWithScriptsBlocked(page, `/${path}`)
-    await expect(page.locator('#opening')).toBeVisible()
+    await expect(page.locator('#prerender')).toBeVisible()
     await expect(welcome(page)).toHaveCount(0)
     releaseScripts()
     await waitUntilReady(page)

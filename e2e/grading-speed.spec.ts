@@ -17,7 +17,7 @@ for (const folder of readdirSync(challengesDir).filter((name) => /^\d/.test(name
     const verdict = page.getByRole('region', { name: 'Result' })
     await openApp(page, `?workshop=${Number.parseInt(folder)}`)
     await expect(verdict).toContainText('Shortest counterexample', { timeout: 40_000 })
-    await expect(verdict.locator('.run-dot[data-is=waiting]')).toHaveCount(0, { timeout: 40_000 })
+    await expect(verdict.locator('.run-dot[data-status=waiting]')).toHaveCount(0, { timeout: 40_000 })
     await page.getByRole('textbox', { name: 'Program code' }).focus()
     await page.keyboard.press('ControlOrMeta+a')
     await page.keyboard.insertText(readFileSync(join(challengesDir, folder, 'solution.js'), 'utf8'))
@@ -27,7 +27,7 @@ for (const folder of readdirSync(challengesDir).filter((name) => /^\d/.test(name
         while (!condition()) await new Promise((resolve) => setTimeout(resolve, 10))
         return Math.round(performance.now() - startedAt)
       }
-      const gradedCount = () => region.querySelectorAll('.run-dot:not([data-is=waiting])').length
+      const gradedCount = () => region.querySelectorAll('.run-dot:not([data-status=waiting])').length
       // Wait for the old results to clear. The first new run may already be graded by then.
       await timeUntil(() => gradedCount() < 20)
       return [

@@ -101,7 +101,7 @@ const collectTexts = (page: Page): Promise<readonly string[]> =>
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
     while (walker.nextNode()) {
       const { parentElement, nodeValue } = walker.currentNode
-      if (!parentElement?.closest('script, style, noscript, cite, .small-picture')) texts.push(nodeValue ?? '')
+      if (!parentElement?.closest('script, style, noscript, cite, .thumbnail')) texts.push(nodeValue ?? '')
     }
     for (const element of document.querySelectorAll('body *')) {
       for (const name of ['aria-label', 'aria-valuetext', 'title', 'placeholder']) {

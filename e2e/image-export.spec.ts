@@ -48,7 +48,7 @@ test('exports self-contained SVGs and a high-resolution PNG', async ({ page }) =
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1440, 1440])
 
   // The offscreen stage used for the export has been removed.
-  await expect(page.locator('.off-stage')).toHaveCount(0)
+  await expect(page.locator('.offscreen-stage')).toHaveCount(0)
 })
 
 test('the exported image includes every node of a large cluster @soak', async ({ page }) => {
@@ -108,6 +108,6 @@ test('exports a loop as WebM and GIF, and canceling downloads nothing @soak', as
   await expect.poll(() => getPlayheadMs(page)).not.toBe(before)
   await panel.getByRole('button', { name: 'Cancel' }).click()
   await expect(count).toHaveCount(0)
-  await expect(page.locator('.off-stage')).toHaveCount(0)
+  await expect(page.locator('.offscreen-stage')).toHaveCount(0)
   expect(downloads).toBe(0)
 })

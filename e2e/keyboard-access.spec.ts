@@ -65,11 +65,11 @@ test('reaches the challenge editor, where capital letters are typed as usual', a
 
 test('the up and down arrows move the timeline by 10% of the run, or by 1% with Shift', async ({ page }) => {
   await openApp(page, RAFT)
-  const slider = page.locator('.timeline-time')
+  const slider = page.locator('.timeline-scrubber')
   const endMs = Number(await slider.getAttribute('aria-valuemax'))
   await press(page, 'Shift+T', 'Home', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowDown', 'Shift+ArrowUp')
   await expect(slider).toHaveAttribute('aria-valuenow', String(Math.round(endMs * 0.21)))
-  await expect(slider.locator('.timeline-keys')).toBeVisible()
+  await expect(slider.locator('.timeline-hint')).toBeVisible()
 })
 
 test('the first tab stop of a page or an essay skips to the content and keeps the URL', async ({ page }) => {

@@ -102,7 +102,7 @@ test('adds slides, and presents them with a clicker, a reload and the speaker vi
   await waitUntilReady(page)
   await expect(bullets).toHaveCount(2)
   await page.keyboard.press('PageDown')
-  await expect(page.locator('.hall-place')).toContainText(/3 of 3\s*Raft: leader election/)
+  await expect(page.locator('.lecture-position')).toContainText(/3 of 3\s*Raft: leader election/)
   await page.keyboard.press('PageUp')
   await expect(bullets).toHaveCount(2)
 })

@@ -268,7 +268,7 @@ test.describe('the prediction callout', () => {
         const [calloutBox, stage] = [boxOf('.callout .box'), boxOf('.stage')]
         const drawn = [
           ...document.querySelectorAll(
-            '.node :is(.outer, .name, .label, .crown, .badge-box), .node-words text, .cell .box',
+            '.node :is(.outer, .name, .label, .crown, .badge-box), .node-labels text, .cell .box',
           ),
         ]
         return {

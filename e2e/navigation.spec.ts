@@ -79,7 +79,7 @@ test('links work before the app has loaded', async ({ page }) => {
   await pageLink(page, chapter).press('Enter')
   await pageLink(page, raftElection).click()
   await expect(page).toHaveURL(host.url + raftElection)
-  await expect(page.locator('svg.small-picture .node').first()).toBeVisible()
+  await expect(page.locator('svg.thumbnail .node').first()).toBeVisible()
 })
 
 test('Back, Forward and reload keep the page and its scroll position @whole', async ({ page, context }) => {

@@ -179,7 +179,7 @@ test('presentation text is large enough and not clipped on a small projector @wh
     await openApp(page, `?theme=projector&scenario=${id}`)
     await nextStop(page)
     await expect(answers(page)).toBeVisible()
-    expect(await getMinFontSizePx(page, '.said-text'), id).toBeGreaterThanOrEqual(1080 / 20)
+    expect(await getMinFontSizePx(page, '.caption-text'), id).toBeGreaterThanOrEqual(1080 / 20)
     expect(await getMinFontSizePx(page, '.answer'), id).toBeGreaterThanOrEqual(1080 / 30)
     expect(await getMinFontSizePx(page, '.stage :is(.name, .cell text)'), id).toBeGreaterThanOrEqual(1080 / 40)
     expect(await findClippedText(page), id).toEqual([])

@@ -46,7 +46,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
         test.slow()
         await page.goto(path)
         // An essay is a separate document, which is ready once its first figure is interactive.
-        await page.locator('html[data-ready], figure[data-awake]').first().waitFor()
+        await page.locator('html[data-ready], figure[data-hydrated]').first().waitFor()
         await expect(heading(page)).toBeVisible()
         for (const { viewport } of [laptop, phone]) {
           await page.setViewportSize(viewport)

@@ -14,7 +14,7 @@ test('presents the latest lecture from Teach, and ends the presentation on the c
   await page.getByRole('button', { name: 'Present: Week 6' }).click()
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'projector')
 
-  await page.locator('.hall-menu button').click()
+  await page.locator('.presentation-menu button').click()
   await page.getByRole('menuitem', { name: 'Course' }).click()
   await expect(page).toHaveURL(/\/course\/$/)
   await page.keyboard.press('b')
@@ -26,7 +26,7 @@ test('presents the latest lecture from Teach, and ends the presentation on the c
 test('lists an edited challenge as in progress, and opens a new program @whole', async ({ page }) => {
   await openApp(page, 'challenges/')
   await page.locator('main li a').first().click()
-  await page.locator('.rung').nth(1).click()
+  await page.locator('.challenge-link').nth(1).click()
   await expect(page).toHaveURL(/\/challenges\/durable-store\//)
   await page.locator('.cm-content').pressSequentially(' ')
   await page.locator('.site-nav').getByRole('link', { name: 'Challenges' }).click()

@@ -94,9 +94,9 @@ test('a long press crashes a server and drops its crown, but a short press does 
   await openApp(page)
   await nodeCircle(page, 'S1').hover()
   await page.mouse.down()
-  await expect(page.locator('.strain')).toBeVisible()
+  await expect(page.locator('.press-crack')).toBeVisible()
   await page.mouse.up()
-  await expect(page.locator('.strain')).toBeHidden()
+  await expect(page.locator('.press-crack')).toBeHidden()
   await expect(node(page, 'S1')).toHaveAttribute('data-up', 'up')
 
   await page.mouse.down()

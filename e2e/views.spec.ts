@@ -198,7 +198,7 @@ test('the statechart shows the current state, the last transition and a crashed 
   await expect(inspector(page).getByRole('list', { name: 'Running timers' })).toContainText(/heartbeat\s*\d+ ms/)
   await stepUntil(page, () => currentState.filter({ hasText: 'backup' }).isVisible())
   await expect(inspectorText(/^S1 entered state backup at 8\.90 s in response to heartbeat from S2\.$/)).toBeVisible()
-  await expect(statechart.locator('.statechart-along[data-taken="true"]')).toHaveText(['heartbeat'])
+  await expect(statechart.locator('.statechart-edge-label[data-taken="true"]')).toHaveText(['heartbeat'])
   await inspectorText('All states and transitions').click()
   await expect(inspectorText('heartbeat [has higher epoch]: go to backup (just taken)')).toBeVisible()
 
@@ -258,7 +258,7 @@ test.describe('fifty nodes', () => {
     ],
   })
   const nodeLabel = (page: Page, text: string): Locator =>
-    page.locator('.stage .node-words[data-detailed="true"] text:visible', { hasText: text })
+    page.locator('.stage .node-labels[data-detailed="true"] text:visible', { hasText: text })
 
   test('labels the leader and crashed nodes, and others on hover or focus @whole', async ({ page }) => {
     await openApp(page, buildScenarioLink(gossiping, 340))

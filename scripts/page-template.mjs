@@ -58,7 +58,7 @@ export function loadPageTemplate(folder) {
     const rules = []
     // The CSP forbids style attributes, so convert each to a rule.
     const markup = html.replaceAll(/ style="([^"]*)"/g, (_, style) => ` data-rule="${rules.push(style) - 1}"`)
-    const body = `<div id="opening" class="${isRoot ? 'opening' : 'opening-page'}">${markup}</div>`
+    const body = `<div id="prerender" class="${isRoot ? 'prerender' : 'prerender-page'}">${markup}</div>`
     const styles = [
       hasEarlyStage ? removeUnusedRules(appCss, body + script) : '',
       ...rules.map((style, rule) => `[data-rule="${rule}"]{${style}}`),

@@ -27,7 +27,7 @@ async function renderScreen({ name, window, stage }) {
     .replaceAll('url(#', `url(#${name}-`)
     .replace('class="page-stage"', '$& data-stage-slot=""')
     .replace('<svg class="stage"', `$& viewBox="0 0 ${stage.join(' ')}"`)
-  return { title, markup: `<div class="opening-${name}">${markup}</div>` }
+  return { title, markup: `<div class="prerender-${name}">${markup}</div>` }
 }
 
 /** Saves the page that Vite built as the template of all pages, and adds the first screen to it. @param {string} folder */
@@ -44,6 +44,6 @@ export async function prerenderFirstScreen(folder) {
     description: /name="description" content="([^"]*)"/.exec(readFileSync(file, 'utf8'))?.[1] ?? '',
   }
   writeFileSync(join(folder, firstScreenFile), JSON.stringify(page))
-  const html = `${rendered.map(({ markup }) => markup).join('')}<div class="opening-link">${renderLinkPlaceholder()}</div>`
+  const html = `${rendered.map(({ markup }) => markup).join('')}<div class="prerender-link">${renderLinkPlaceholder()}</div>`
   writeFileSync(file, loadPageTemplate(folder)(page, html))
 }

@@ -23,7 +23,7 @@ const rules = ['ui/stage/stage.css', 'features/catalog/thumbnails/thumbnails.css
   .replaceAll(/\s+/g, ' ')
   .replaceAll(/(?<=\() | (?=\))/g, '')
   .replaceAll(
-    /(\.stage|\.small-picture) :is\(((?:[^()]|\([^()]*\))*)\) \{/g,
+    /(\.stage|\.thumbnail) :is\(((?:[^()]|\([^()]*\))*)\) \{/g,
     (_, scope, list) => `${scope} ${list.replaceAll(/, (?![^(]*\))/g, `, ${scope} `)} {`,
   )
 document.head.innerHTML = `<style>${rules.replaceAll(/var\((--[\w-]+)\)/g, (match, name) => theme[name] ?? match)}</style>`
@@ -47,7 +47,7 @@ const evaluate = (value) =>
 
 /** @param {{ markup: string, unit: string, small: string }} thumbnail */
 export function toStandaloneSvg({ markup, unit, small }) {
-  document.body.innerHTML = `<svg class="stage small-picture" data-resting="" style="--u: ${unit}; --small: ${small}">${markup}</svg>`
+  document.body.innerHTML = `<svg class="stage thumbnail" data-resting="" style="--u: ${unit}; --small: ${small}">${markup}</svg>`
   const styles = [...document.querySelectorAll('svg *')].map((element) => {
     const style = window.getComputedStyle(element)
     return {

@@ -20,15 +20,15 @@ export async function runSmokeTest(driver: BrowserDriver, url: string): Promise<
   await loadApp(driver, url)
   await driver.click(button('Show me'))
   await waitInPage(driver, () => document.querySelector('.welcome[data-step=predict]') !== null)
-  await driver.click('//*[@class="welcome-ways"]/button')
+  await driver.click('//*[@class="welcome-actions"]/button')
   await waitInPage(driver, () => document.querySelector('.welcome[data-step=splitBrain]') !== null)
   await loadApp(driver, `${url}?scenario=E3&variant=opening`)
   await waitInPage(driver, () => {
-    const term = document.querySelector('.said-band .term')
+    const term = document.querySelector('.caption-box .term')
     const { textDecorationLine: line, textDecorationStyle: style } = getComputedStyle(term ?? document.body)
     return line === 'underline' && style === 'dotted'
   })
-  await driver.click(`//*[contains(@class, "said-band")]${button('Play')}`)
+  await driver.click(`//*[contains(@class, "caption-box")]${button('Play')}`)
   await waitInPage(driver, () => Number(document.querySelector('[role=slider]')?.getAttribute('aria-valuenow')) > 200)
   await driver.type('k3')
   await waitInPage(driver, () => document.querySelector('.node[aria-label^="S3,"][data-up=down]') !== null)
@@ -133,11 +133,11 @@ async function checkPresentationFits(driver: BrowserDriver): Promise<void> {
       const [a, b] = [part.getBoundingClientRect(), (container ?? part).getBoundingClientRect()]
       return a.top >= b.top && a.bottom <= b.bottom && a.left >= b.left && a.right <= b.right
     }
-    const band = document.querySelector('.said-band')
+    const band = document.querySelector('.caption-box')
     const [stage, nodes] = [document.querySelector('.stage'), [...document.querySelectorAll('.stage .node')]]
-    const parts = [...(band?.querySelectorAll('.said-text, .said-action button') ?? [])]
+    const parts = [...(band?.querySelectorAll('.caption-text, .caption-action button') ?? [])]
     return (
-      document.querySelector('.hall-menu') !== null &&
+      document.querySelector('.presentation-menu') !== null &&
       parts.length === 2 &&
       parts.every((part) => isWithin(part, band)) &&
       nodes.length === 5 &&

@@ -79,7 +79,7 @@ export async function openRoomPanel(lecturer: Page): Promise<Locator> {
 export async function openRoom(lecturer: Page): Promise<string> {
   await (await openRoomPanel(lecturer)).getByRole('button', { name: 'Open a room' }).click()
   await expect(roomStatus(lecturer)).toContainText('0 phones connected')
-  return (await roomStatus(lecturer).locator('.wall-code > [aria-hidden]').textContent()) ?? ''
+  return (await roomStatus(lecturer).locator('.room-short-code > [aria-hidden]').textContent()) ?? ''
 }
 
 export async function joinRoom(phone: Page, code: string): Promise<void> {

@@ -21,7 +21,7 @@ export async function expectUsableLayout(page: Page, state: string): Promise<voi
     const { scrollWidth, scrollHeight } = document.documentElement
     // Exempt: chart marks (spaced by their data, and also shown in lists) and inline links.
     // The rows of a state table are denser only if the pointer is a mouse.
-    const exempt = `.cell, .chart *, .many-bars *, p a${matchMedia('(pointer: fine)').matches ? ', .state-table *' : ''}`
+    const exempt = `.cell, .chart *, .histogram-bars *, p a${matchMedia('(pointer: fine)').matches ? ', .state-table *' : ''}`
     const small = [...document.querySelectorAll('button, a, summary, select, input, textarea')]
       .filter((control) => !control.matches('[type=checkbox], [type=radio], [type=file]'))
       .filter((control) => !control.matches(exempt) && control.checkVisibility())
@@ -47,7 +47,7 @@ export const checkFocusVisibility = (page: Page): Promise<string> =>
     const maxY = bar && !bar.contains(focused) ? bar.getBoundingClientRect().top : innerHeight
     const isOnScreen = bottom > 0 && top < maxY && right > 0 && left < innerWidth
     // The timeline slider draws its outline on the playhead.
-    const ring = focused.querySelector('.lanes-now')
+    const ring = focused.querySelector('.lanes-playhead')
     const { outlineStyle, outlineWidth } = ring ? getComputedStyle(ring, '::after') : getComputedStyle(focused)
     const hasOutline = outlineStyle !== 'none' && parseFloat(outlineWidth) >= 2
     // The stage draws its own focus ring.
@@ -103,8 +103,10 @@ export const getMinFontSizePx = (page: Page, selector: string): Promise<number> 
 
 /** Returns the text of questions, answers and toolbar buttons that overflow their box. */
 export const findClippedText = (page: Page): Promise<readonly string[]> =>
-  page.locator('.said-band, .said-why, .answers, .answer, .ways, .page-tools > .tool').evaluateAll((elements) => {
-    const isClipped = (element: Element) =>
-      element.scrollHeight > element.clientHeight + 1 || element.scrollWidth > element.clientWidth + 1
-    return elements.filter(isClipped).map((element) => element.textContent)
-  })
+  page
+    .locator('.caption-box, .caption-detail, .answers, .answer, .next-steps, .page-tools > .tool')
+    .evaluateAll((elements) => {
+      const isClipped = (element: Element) =>
+        element.scrollHeight > element.clientHeight + 1 || element.scrollWidth > element.clientWidth + 1
+      return elements.filter(isClipped).map((element) => element.textContent)
+    })

@@ -5,9 +5,9 @@ export const findUnreadableLabels = (page: Page, stageSelector = 'svg.stage'): P
   page.evaluate((selector) => {
     const stage = document.querySelector(selector)
     if (!stage) return ['there is no stage']
-    const owners = '.cell, .packet, .receipt, .reply, .node, .callout, .end, .tally, .clash'
+    const owners = '.cell, .packet, .receipt, .reply, .node, .callout, .lost-marker, .request-count, .conflict-icon'
     const solids =
-      '.cell .box, .packet[data-dot="false"] .body, .paper, .outer, .badge-box, .callout .box, .end .rim, .octagon'
+      '.cell .box, .packet[data-dot="false"] .body, .paper, .outer, .badge-box, .callout .box, .lost-marker .rim, .octagon'
     const items = [...stage.querySelectorAll(`text, ${solids}`)].flatMap((part) => {
       const { left, right, top, bottom } = part.getBoundingClientRect()
       if (right - left <= 1 || !part.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return []
@@ -15,7 +15,7 @@ export const findUnreadableLabels = (page: Page, stageSelector = 'svg.stage'): P
       // The bounding box of a text is taller than its glyphs.
       const inset = isText ? (bottom - top) * 0.2 : 1
       const owner = part.closest(owners)
-      const label = `${(owner ?? part).classList.item(owner?.matches('.thing') ? 1 : 0)} ${part.textContent}`.trim()
+      const label = `${(owner ?? part).classList.item(owner?.matches('.target') ? 1 : 0)} ${part.textContent}`.trim()
       const box = { left: left + 1, right: right - 1, top: top + inset, bottom: bottom - inset }
       return [{ ...box, part, owner, isText, label }]
     })

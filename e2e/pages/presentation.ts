@@ -30,7 +30,7 @@ export const speakerButton = (speaker: Page, name: string | RegExp): Locator => 
 
 export const blackScreen = (page: Page): Locator => page.getByRole('dialog', { name: /^The screen is blacked out/ })
 export const spotlight = (page: Page): Locator => page.locator('mask circle')
-export const penLayer = (page: Page): Locator => page.locator('.pen-paper')
+export const penLayer = (page: Page): Locator => page.locator('.pen-canvas')
 export const penStrokes = (page: Page): Locator => penLayer(page).locator('path')
 
 export async function choosePresentationAction(page: Page, name: string): Promise<void> {

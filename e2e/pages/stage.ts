@@ -18,12 +18,12 @@ export const region = (page: Page, name: string): Locator =>
   page.getByRole('button', { name: `Region ${name}; open menu` })
 /** The marker where an undelivered message ended, by reason. */
 export const messageEndMark = (page: Page, reason: string): Locator =>
-  page.locator(`.stage .end[data-why="${reason}"]:visible`)
+  page.locator(`.stage .lost-marker[data-reason="${reason}"]:visible`)
 export const crack = (page: Page): Locator => page.locator('.stage .crack')
-export const partitionTime = (page: Page): Locator => page.locator('.stage .since')
+export const partitionTime = (page: Page): Locator => page.locator('.stage .partition-time')
 export const cutStroke = (page: Page): Locator => page.locator('.stage .stroke')
 /** The ⋯ menu button next to the selected element. */
-export const menuHandle = (page: Page): Locator => page.locator('.stage .handle')
+export const menuHandle = (page: Page): Locator => page.locator('.stage .menu-button')
 export const menu = (page: Page): Locator => page.getByRole('menu')
 export const menuItem = (page: Page, name: string | RegExp): Locator => page.getByRole('menuitem', { name })
 

@@ -41,7 +41,7 @@ function showReturningVisitorsPage() {
     // The policy of this document forbids the other's style element, but allows a constructed style sheet.
     const [head, css = '', body] = (await (await fetch(page)).text()).split(/<\/?style>/, 3)
     const other = new DOMParser().parseFromString(`${head}${body}`, 'text/html')
-    const markup = other.querySelector('.opening-page')
+    const markup = other.querySelector('.prerender-page')
     if (!markup) return
     const links = [...other.querySelectorAll('link[rel=stylesheet]')]
     await Promise.all(
@@ -50,7 +50,7 @@ function showReturningVisitorsPage() {
     const sheet = new CSSStyleSheet()
     sheet.replaceSync(css)
     document.adoptedStyleSheets = [sheet]
-    document.getElementById('opening')?.replaceWith(markup)
+    document.getElementById('prerender')?.replaceWith(markup)
   }
   // The app shows the page anyway.
   show().catch(() => undefined)
@@ -101,7 +101,7 @@ function recordInput() {
   const addSvg = (parent, tag) => parent.appendChild(document.createElementNS('http://www.w3.org/2000/svg', tag))
   // If the markup is stale, the user cannot see what they hit. A stage that runs handles its own pointer events.
   const isPicture = (/** @type {Element} */ target) =>
-    target.closest('html:not([data-opens]) #opening [data-stage-slot]') && !target.closest('.early-stage')
+    target.closest('html:not([data-opens]) #prerender [data-stage-slot]') && !target.closest('.early-stage')
 
   /** The line that shows the gesture that is being recorded. @type {Element | undefined} */
   let line
@@ -123,7 +123,7 @@ function recordInput() {
     if (event.button !== 0 || !event.isPrimary) return
     early.isPressed = true
     if (!isPicture(target)) return
-    const svg = document.querySelector('.recorded-strokes') ?? addSvg(target.closest('#opening') ?? target, 'svg')
+    const svg = document.querySelector('.recorded-strokes') ?? addSvg(target.closest('#prerender') ?? target, 'svg')
     svg.classList.add('recorded-strokes')
     line = addSvg(svg, 'polyline')
     extendLine(event)
@@ -132,7 +132,7 @@ function recordInput() {
   listen('pointerup', release)
   listen('pointercancel', release)
   listen('click', (event, target) => {
-    const button = target.closest('#opening button:not([aria-busy])')
+    const button = target.closest('#prerender button:not([aria-busy])')
     button?.setAttribute('aria-busy', 'true')
     if (button) early.commands.push(button)
     // A screen reader clicks without pointer events.
@@ -140,7 +140,7 @@ function recordInput() {
   })
   listen('keydown', (event, target) => {
     const { key, ctrlKey, metaKey, altKey } = event
-    const isScrollable = document.querySelector('#opening .site-page') !== null
+    const isScrollable = document.querySelector('#prerender .site-page') !== null
     // Links and buttons work without the app, and elements that React has rendered handle their own events.
     const isHandled = target.closest('#root, a[href]') ?? (/^(Enter| )$/.test(key) && target.closest('button'))
     if (isHandled || isScrollable || ctrlKey || metaKey || altKey || /^(Tab|F\d+)$/.test(key)) return

@@ -179,7 +179,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
       className="page page-lab"
       data-comparing={isComparing || undefined}
       data-welcome={onboardingStep ?? undefined}
-      data-told={isAuthored || undefined}
+      data-authored={isAuthored || undefined}
       data-table={hasTable ? tableSize : undefined}
       data-docked={isDocked || undefined}
       data-workshop={program && ''}
@@ -222,7 +222,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
               <ErrorBoundary view="CaptionBand" className="page-caption">
                 <CaptionBand />
               </ErrorBoundary>
-              <div className="page-moment">
+              <div className="page-controls">
                 <MobilePlaybackControls>
                   <RunSwitcherControls />
                 </MobilePlaybackControls>

@@ -53,13 +53,13 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
   const [showsSources, setShowsSources] = useState(false)
   const id = useId()
   return (
-    <section aria-label={strings.whatNext()} className="page-timeline ways">
+    <section aria-label={strings.whatNext()} className="page-timeline next-steps">
       {showsSources ? (
-        <div id={id} className="ways-sources">
+        <div id={id} className="next-steps-sources">
           <ScenarioCitations scenario={origin} />
         </div>
       ) : (
-        <div className="ways-list">
+        <div className="next-steps-list">
           {fix?.show && <StepButton name={strings.seeTheFix()} detail={fix.title} isFix onClick={fix.show} />}
           {baseline && (
             <StepButton
@@ -91,7 +91,7 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
           {!opener && <FullAppLink fix={fix?.title} />}
         </div>
       )}
-      <p className="ways-foot">
+      <p className="next-steps-footer">
         <Button
           variant="link"
           onClick={() => {
@@ -149,9 +149,9 @@ interface StepButtonProps {
 }
 
 const StepButton = ({ name, detail, isFix = false, onClick }: StepButtonProps) => (
-  <button type="button" className={`way ${isFix ? 'way-fix' : ''}`} onClick={onClick}>
-    <span className="way-name">{name}</span>
-    <span className="way-what" data-long={detail.length > LONG_TEXT_LENGTH || undefined}>
+  <button type="button" className={`next-step ${isFix ? 'next-step-fix' : ''}`} onClick={onClick}>
+    <span className="next-step-name">{name}</span>
+    <span className="next-step-detail" data-long={detail.length > LONG_TEXT_LENGTH || undefined}>
       {detail}
     </span>
   </button>
@@ -164,9 +164,9 @@ function NextPart({ part, onClick }: { part: LecturePart; onClick: () => void })
 /** Link from an embed to the full app, where the lesson continues. */
 function FullAppLink({ fix }: { fix: string | undefined }) {
   return (
-    <a className="way way-fix" {...useOpenInFullAppLinkProps()}>
-      <span className="way-name">{strings.openInFaultline()}</span>
-      {fix !== undefined && <span className="way-what">{strings.fixIs({ fix })}</span>}
+    <a className="next-step next-step-fix" {...useOpenInFullAppLinkProps()}>
+      <span className="next-step-name">{strings.openInFaultline()}</span>
+      {fix !== undefined && <span className="next-step-detail">{strings.fixIs({ fix })}</span>}
     </a>
   )
 }

@@ -19,7 +19,7 @@ interface SimulatorPlaceholderProps {
 /** The simulator's layout on a prerendered page. */
 export function SimulatorPlaceholder({ kind, caption, children, ...heading }: SimulatorPlaceholderProps) {
   return (
-    <div className="page page-lab placeholder" data-kind={kind} data-told>
+    <div className="page page-lab placeholder" data-kind={kind} data-authored>
       <header className="page-header">
         <SiteNav />
         <TitleBarBackLinkAndHeading subtitle={undefined} {...heading} />
@@ -28,12 +28,12 @@ export function SimulatorPlaceholder({ kind, caption, children, ...heading }: Si
         <div className="page-stage" data-stage-slot={kind === 'other' ? undefined : ''}>
           <div className="placeholder-picture">{children}</div>
         </div>
-        <section className="page-caption said-band">
-          <div className="said">
-            <p className={kind === 'scenario' ? 'said-text' : 'text-18'}>{caption}</p>
+        <section className="page-caption caption-box">
+          <div className="caption-body">
+            <p className={kind === 'scenario' ? 'caption-text' : 'text-18'}>{caption}</p>
           </div>
           {kind === 'scenario' && (
-            <div className="said-action">
+            <div className="caption-action">
               <BigPlayButtonView />
             </div>
           )}

@@ -30,7 +30,7 @@ export async function startStageBeforeReact(
   opening: Promise<Workspace | undefined>,
 ): Promise<(() => void) | undefined> {
   const input = getEarlyInput()
-  const slot = [...document.querySelectorAll('#opening [data-stage-slot]')].find(
+  const slot = [...document.querySelectorAll('#prerender [data-stage-slot]')].find(
     (element) => element.getClientRects().length > 0,
   )
   const needsApp = document.documentElement.dataset['opens'] === 'elsewhere' || loadTabAutosaveSlot() !== undefined
@@ -76,7 +76,7 @@ function showWorkspace({ player, isWelcome }: Workspace, slot: Element, input: E
   const { plan } = player.run()
   if (isWelcome) untilReplaced(startOnboarding(player))
   else {
-    page.toggleAttribute('data-told', isUneditedRun(plan))
+    page.toggleAttribute('data-authored', isUneditedRun(plan))
     page.querySelector('h1')?.replaceChildren(translate(plan.scenario.title))
     // Leave room for the state table, so that the graph stays in place when the app appears.
     const tableSize = getDefaultStateTableSize(plan, matchMedia(ROOM_FOR_TABLE_QUERY).matches)

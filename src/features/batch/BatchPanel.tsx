@@ -29,7 +29,7 @@ export function BatchPanel() {
   const batch = useBatchStore((state) => (state.batch?.workspace === workspace ? state.batch : null))
   return (
     <SideDrawer title={strings.title()} onClose={() => openDrawer(null)}>
-      <div className="many">
+      <div className="batch">
         <BatchRunForm isRunning={batch?.status === 'running'}>
           {!batch && <p className="mb-3 text-14 text-muted">{strings.about()}</p>}
         </BatchRunForm>

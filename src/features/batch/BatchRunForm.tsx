@@ -117,10 +117,10 @@ interface SizePickerProps {
 
 function SizePicker({ label, sizes, chosen, disabled, onChoose }: SizePickerProps) {
   return (
-    <fieldset className="many-sizes" disabled={disabled}>
+    <fieldset className="batch-sizes" disabled={disabled}>
       <legend className="sr-only">{label}</legend>
       {sizes.map((size) => (
-        <label key={size} className="many-size">
+        <label key={size} className="batch-size">
           <input
             type="radio"
             name="seeds"

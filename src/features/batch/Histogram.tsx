@@ -40,13 +40,13 @@ export function Histogram({
       ...pluralCountParams(seeds[bin]?.length ?? 0),
     })
   return (
-    <div className="many-chart">
-      <div className="many-plot" dir="ltr">
+    <div className="histogram">
+      <div className="histogram-plot" dir="ltr">
         {!isCensored(median) && <Marker at={axis.fractionOf(median)} name={strings.median()} />}
         {published !== undefined && <Marker at={axis.fractionOf(published)} name={strings.publishedMean()} isSecond />}
         {!isCensored(p95) && p95 !== median && <Marker at={axis.fractionOf(p95)} name={strings.p95()} isSecond />}
         {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrows move among its buttons */}
-        <ul className="many-bars" onKeyDown={moveFocus} onPointerLeave={() => setActiveBin(null)}>
+        <ul className="histogram-bars" onKeyDown={moveFocus} onPointerLeave={() => setActiveBin(null)}>
           {seeds.map((binSeeds, bin) => (
             <li key={bins[bin]?.from}>
               {binSeeds.length > 0 && (
@@ -69,11 +69,11 @@ export function Histogram({
           ))}
         </ul>
       </div>
-      <div className="many-axis" dir="ltr" aria-hidden="true">
+      <div className="histogram-axis" dir="ltr" aria-hidden="true">
         {axis.labels.map(({ at, value: label }) => (
           <span
             key={label}
-            className={at < 0.03 ? 'many-first' : at > 0.97 ? 'many-last' : ''}
+            className={at < 0.03 ? 'histogram-first' : at > 0.97 ? 'histogram-last' : ''}
             style={{ left: `${100 * at}%` }}
           >
             {formatNumber(label)}
@@ -81,7 +81,7 @@ export function Histogram({
         ))}
       </div>
       {typeof value === 'number' && currentRun && (
-        <div className="many-present" dir="ltr">
+        <div className="histogram-current" dir="ltr">
           <span className={getSideClass(axis.fractionOf(value))} style={{ left: `${100 * axis.fractionOf(value)}%` }}>
             <b aria-hidden="true">▲</b> {strings.currentValue({ run: currentRun.name, value: formatNumber(value) })}
           </span>
@@ -97,12 +97,12 @@ export function Histogram({
 }
 
 /** Returns the CSS class that moves a label to the left of its marker if it would overflow on the right. */
-const getSideClass = (fraction: number) => (fraction > 0.6 ? 'many-left' : '')
+const getSideClass = (fraction: number) => (fraction > 0.6 ? 'histogram-left' : '')
 
 function Marker({ at, name, isSecond = false }: { at: number; name: string; isSecond?: boolean }) {
   return (
     <span
-      className={`many-mark ${isSecond ? 'many-mark-second' : ''} ${getSideClass(at)}`}
+      className={`histogram-marker ${isSecond ? 'histogram-marker-second' : ''} ${getSideClass(at)}`}
       style={{ left: `${100 * at}%` }}
     >
       <span>{name}</span>

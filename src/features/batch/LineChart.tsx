@@ -79,7 +79,7 @@ function YLabels({ layout: { yAxis, hasCensored, top } }: { layout: LineChartLay
     ...(hasCensored ? [[strings.censored(), CHART_CENSORED_STRIP_PCT.middle] as const] : []),
   ]
   return (
-    <div className="curve-levels" aria-hidden="true">
+    <div className="curve-y-labels" aria-hidden="true">
       {labels.map(([text, y]) => (
         <span key={y}>
           <span style={{ top: `${y}%` }}>{text}</span>
@@ -92,8 +92,8 @@ function YLabels({ layout: { yAxis, hasCensored, top } }: { layout: LineChartLay
 function Grid({ layout: { yAxis, hasCensored, top } }: { layout: LineChartLayout }) {
   return (
     <>
-      <path className="curve-level" d={yAxis.ticks.map((value) => `M0,${top(value)}H100`).join('')} />
-      {hasCensored && <path className="curve-lane" d={`M0,${2 * CHART_CENSORED_STRIP_PCT.middle}H100`} />}
+      <path className="curve-grid" d={yAxis.ticks.map((value) => `M0,${top(value)}H100`).join('')} />
+      {hasCensored && <path className="curve-censored" d={`M0,${2 * CHART_CENSORED_STRIP_PCT.middle}H100`} />}
     </>
   )
 }
@@ -105,7 +105,7 @@ interface LineProps {
 }
 
 /** Cycles through five line styles, each with its own colour, dash pattern and marker. */
-const getLineClass = (line: number) => `curve-look-${line % 5}`
+const getLineClass = (line: number) => `curve-series-${line % 5}`
 
 function Bands({ layout: { left, top }, lines, line }: LineProps) {
   const points = lines[line]?.points ?? []
@@ -162,7 +162,7 @@ function Points({ layout: { left, top }, lines, line, marked }: LineProps & { ma
           <span key={step}>
             {published && <span className="curve-published" style={toStyle(x, top(published.value))} />}
             {isInvalid && (
-              <span className="curve-refused" style={toStyle(x, 100)}>
+              <span className="curve-error" style={toStyle(x, 100)}>
                 ×
               </span>
             )}
@@ -170,7 +170,7 @@ function Points({ layout: { left, top }, lines, line, marked }: LineProps & { ma
               <span
                 className="curve-dot"
                 style={toStyle(x, top(amount))}
-                data-open={isCensored(amount)}
+                data-censored={isCensored(amount)}
                 data-marked={marked?.line === line && marked.step === step}
               />
             )}
@@ -245,7 +245,7 @@ function XLabels({ ticks, columns }: { ticks: readonly SweepChartTick[]; columns
   )
   const stride = Math.ceil(crowding / 2)
   return (
-    <div className="curve-labels" aria-hidden="true" data-rows={Math.min(crowding, 2)}>
+    <div className="curve-x-labels" aria-hidden="true" data-rows={Math.min(crowding, 2)}>
       {ticks.map(
         ({ label }, step) =>
           step % stride === 0 && (

@@ -98,7 +98,7 @@ function PercentileButtons({ sample, summary: { min, median, p95, max }, onOpen 
     [strings.highest(), max, 100],
   ] as const
   return (
-    <ul className="many-stops">
+    <ul className="batch-runs">
       {percentiles.map(([name, amount, percent]) => {
         // A button labelled "not yet" must open a run whose value is censored.
         const censoredRun = isCensored(amount) ? sample.entries.findLast((run) => isCensored(run.amount)) : undefined

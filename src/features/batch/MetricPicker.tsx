@@ -51,7 +51,7 @@ export function MetricPicker({
   return (
     <select
       aria-label={strings.metric()}
-      className="many-select mb-2"
+      className="batch-select mb-2"
       value={getBatchMetricId(metric)}
       onChange={({ target: { value } }) =>
         useBatchStore.setState({ metric: violated.includes(value) ? { check: value } : { measure: value } })

@@ -66,7 +66,7 @@ function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps
       </label>
       <select
         id={id}
-        className="many-select"
+        className="batch-select"
         value={axis?.parameter.id ?? ''}
         onChange={({ target: { value } }) => onChoose(value === '' ? undefined : { id: value })}
       >
@@ -119,7 +119,7 @@ function RangeFields({ axis: { parameter, range }, name, maxSteps, onChange }: R
   const scale = getSweepParameterScale(parameter)
   if (!scale || !range) return null
   return (
-    <div className="many-span">
+    <div className="sweep-range">
       {(['from', 'to', 'steps'] as const).map((field) => (
         <div key={field}>
           <span aria-hidden="true">{strings[field]()}</span>

@@ -184,7 +184,7 @@ function PointDetails({ workspace, point, metric, columns }: PointDetailsProps) 
   return (
     <>
       <TitledSection title={point.title}>
-        <ul className="many-stops many-pair">
+        <ul className="batch-runs batch-pair">
           {getNotableRuns(point, metric, workspace).map(({ name, seed, amount }) => (
             <li key={name}>
               <button

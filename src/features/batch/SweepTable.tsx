@@ -25,7 +25,7 @@ export function SweepTable({ sweep, points, caption, isCheck }: SweepTableProps)
         {strings.asTable()}
       </summary>
       {sweep.lines.map(({ title, inlineTitle }, line) => (
-        <table key={title} className="many-table">
+        <table key={title} className="sweep-table">
           <caption>{sweep.lines.length > 1 ? joinWithCommas([caption, inlineTitle]) : caption}</caption>
           <thead>
             <tr>

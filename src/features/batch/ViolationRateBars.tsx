@@ -138,11 +138,11 @@ function Bar({ workspace, series, row, counts, isOnlySeries }: BarProps) {
   const content = (
     <>
       {!isOnlySeries && <span>{series.title}</span>}
-      <span className="many-bar">
-        <span className="many-broke" style={{ width: toPercent(broke) }} hidden={broke === 0} />
-        <span className="many-undecided" style={{ width: toPercent(undecided) }} hidden={undecided === 0} />
+      <span className="rate-bar">
+        <span className="rate-violated" style={{ width: toPercent(broke) }} hidden={broke === 0} />
+        <span className="rate-undecided" style={{ width: toPercent(undecided) }} hidden={undecided === 0} />
       </span>
-      <span className={`many-bar-words ${broke > 0 ? 'font-semibold' : 'text-muted'}`}>
+      <span className={`rate-label ${broke > 0 ? 'font-semibold' : 'text-muted'}`}>
         {broke > 0 ? formatVerdictCounts({ held: held + undecided, broke, undecided: 0 }) : text}
         {broke > 0 && undecided > 0 && (
           <span className="font-normal text-muted">, {strings.undecided(pluralCountParams(undecided))}</span>
@@ -150,12 +150,12 @@ function Bar({ workspace, series, row, counts, isOnlySeries }: BarProps) {
       </span>
     </>
   )
-  const className = isOnlySeries ? 'many-row' : 'many-row many-row-paired'
+  const className = isOnlySeries ? 'rate-row' : 'rate-row rate-row-paired'
   if (seed === undefined) return <div className={className}>{content}</div>
   return (
     <button
       type="button"
-      className={`${className} many-row-opens`}
+      className={`${className} rate-row-button`}
       aria-label={strings.openViolation({
         guarantee: row.title,
         series: series.inlineTitle,

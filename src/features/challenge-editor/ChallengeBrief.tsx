@@ -21,7 +21,7 @@ export function ChallengeNav({ current }: { current: CodingChallenge | undefined
             key={id}
             href={path}
             ref={id === current?.id ? scrollIntoView : undefined}
-            className="rung"
+            className="challenge-link"
             title={name}
             aria-label={name}
             aria-current={id === current?.id ? 'step' : undefined}

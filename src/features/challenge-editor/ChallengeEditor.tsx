@@ -58,7 +58,7 @@ export function ChallengeEditor({ setWorkspace }: { setWorkspace: (workspace: Wo
 function SideTabs() {
   const side = useChallengeEditorUi((ui) => ui.side)
   return (
-    <div className="page-sides" data-side={side}>
+    <div className="page-tabs" data-side={side}>
       {(['program', 'run'] as const).map((tab) => (
         <button key={tab} type="button" aria-pressed={tab === side} onClick={() => showProgramOrRunPane(tab)}>
           {tab === 'run' ? strings.runSide() : strings.programSide()}

@@ -62,7 +62,7 @@ export const ProgramDiagnosticList = ({
   diagnostics: readonly ProgramDiagnostic[]
   problem: string | undefined
 }) => (
-  <output aria-label={strings.errors()} className="program-remarks">
+  <output aria-label={strings.errors()} className="program-diagnostics">
     {problem !== undefined && <span data-severity="error">{problem}</span>}
     {diagnostics.slice(0, MAX_DIAGNOSTICS_SHOWN).map(({ line, text, severity }) => (
       <span key={line} data-severity={severity}>

@@ -100,7 +100,7 @@ interface VerdictSectionProps {
 export function GradingVerdictLayout({ status, headline, children, aside }: VerdictSectionProps) {
   const isInspectorOpen = useUiStore((ui) => ui.isInspectorOpen)
   return (
-    <section aria-label={strings.verdict()} className="page-verdict" data-is={status}>
+    <section aria-label={strings.verdict()} className="page-verdict" data-status={status}>
       <div>
         <Button
           variant="link"
@@ -155,7 +155,7 @@ function RunDots({ results, onShow }: { results: ChallengeRunResults; onShow: Sh
             key={number}
             type="button"
             className="run-dot"
-            data-is={getRunStatus(graded)}
+            data-status={getRunStatus(graded)}
             title={name}
             aria-label={name}
             aria-current={graded?.scenario === origin || undefined}
@@ -198,7 +198,7 @@ function FailureSteps({ failure, onShow }: { failure: GradingFailure; onShow: Sh
           <li key={index} className="flex items-center gap-2">
             <button
               type="button"
-              className="story-step"
+              className="failure-step"
               data-kind={kind}
               aria-current={index === currentIndex ? 'step' : undefined}
               onClick={() => onShow(scenario, at)}

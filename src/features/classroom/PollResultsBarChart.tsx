@@ -32,21 +32,21 @@ export function PollResultsBarChart({ options, counts, previous, ownAnswer }: Vo
   const max = Math.max(...fractions, ...past, Number.MIN_VALUE)
   const barLength = (fraction = 0) => `${(100 * fraction) / max}%`
   return (
-    <ol aria-label={strings.results()} className="bars">
+    <ol aria-label={strings.results()} className="poll-bars">
       {options.map(({ say, right }, index) => (
         // oxlint-disable-next-line react/no-array-index-key -- two options may have the same text
-        <li key={index} data-right={right || undefined}>
+        <li key={index} data-correct={right || undefined}>
           <span aria-hidden="true" className="bar-key">
             {right ? '✓' : index + 1}
           </span>
-          <span className="bar-say">
+          <span className="bar-label">
             {right && <span className="sr-only">{strings.correctAnswer()} </span>}
             {translate(say)}
             {index === ownAnswer && <span className="bar-own">{strings.yourAnswer()}</span>}
           </span>
           <span className="bar-track">
             <span className="bar" style={{ width: barLength(fractions[index]) }} />
-            {previous && <span className="bar-before" style={{ insetInlineStart: barLength(past[index]) }} />}
+            {previous && <span className="bar-previous" style={{ insetInlineStart: barLength(past[index]) }} />}
           </span>
           <span className="bar-count">
             <span aria-hidden="true">{counts[index] ?? 0}</span>

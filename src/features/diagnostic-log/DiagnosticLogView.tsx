@@ -49,7 +49,7 @@ export function DiagnosticLogView({ order, onSort, onClose }: DiagnosticLogViewP
           <Icon name="close" />
         </Button>
       </div>
-      <p className="logs-how" aria-live="polite">
+      <p className="logs-hint" aria-live="polite">
         {lines.length === 0
           ? strings.empty()
           : selectedId === undefined
@@ -62,10 +62,10 @@ export function DiagnosticLogView({ order, onSort, onClose }: DiagnosticLogViewP
           .map((line, position) => ({ ...line, position }))
           .toSorted((a, b) => a.id - b.id)
           .map(({ id, position, serverIndex, name, time, text, relation }) => (
-            <li key={id} data-place={position} style={{ '--server': serverIndex } as CSSProperties}>
+            <li key={id} data-position={position} style={{ '--server': serverIndex } as CSSProperties}>
               <button
                 type="button"
-                data-stands={relation}
+                data-relation={relation}
                 aria-pressed={id === selectedId}
                 onClick={() => setPickedId(id === selectedId ? undefined : id)}
               >
@@ -105,7 +105,7 @@ function getDisplayLines(player: Player, order: DiagnosticLogOrder, pickedId: nu
   })
 }
 
-/** Stacks the lines in `data-place` order, and scrolls the line at `revealIndex` into view. */
+/** Stacks the lines in `data-position` order, and scrolls the line at `revealIndex` into view. */
 function useStackedLayout(list: RefObject<HTMLElement | null>, revealIndex: number): void {
   useLayoutEffect(() => {
     const { current } = list
@@ -130,4 +130,4 @@ function stackLines(list: HTMLElement, revealIndex: number): void {
   }
 }
 
-const getPosition = ({ dataset }: HTMLElement): number => Number(dataset['place'])
+const getPosition = ({ dataset }: HTMLElement): number => Number(dataset['position'])

@@ -21,7 +21,7 @@ export function SharedLinkContentLabel({ only }: { only?: ExternalContent }) {
   const isGoal = useExerciseKind() === 'goal'
   if (external === undefined || external !== (only ?? external)) return null
   // Anyone can add a goal to a link, so its shorter label must also say that the text is not Faultline's.
-  return <p className="from-link">{isGoal ? playbackStrings.sharedExercise() : text}</p>
+  return <p className="shared-label">{isGoal ? playbackStrings.sharedExercise() : text}</p>
 }
 
 /** Returns the kind of content that came from a link and has not been saved in this browser. */

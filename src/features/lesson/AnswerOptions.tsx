@@ -26,8 +26,8 @@ export function AnswerOptions({ options, onAnswer }: AnswerOptionsProps) {
           </li>
         ))}
       </ol>
-      <p className="answers-foot">
-        <span className="answers-when">{strings.stopped({ time: formatTime(at, player.run().plan) })}</span>
+      <p className="answers-footer">
+        <span className="answers-time">{strings.stopped({ time: formatTime(at, player.run().plan) })}</span>
         <Terms options={options} />
         <Button variant="link" onClick={() => onAnswer('skip')}>
           {strings.skipQuestion()}

@@ -47,7 +47,7 @@ function StudentIdPrompt() {
   return (
     <section aria-label={strings.goal()} className="goal">
       <output>{strings.notOwnVariant()}</output>
-      <Button variant="link" className="goal-act font-semibold" onClick={() => openDrawer('handIn')}>
+      <Button variant="link" className="goal-action font-semibold" onClick={() => openDrawer('handIn')}>
         {strings.openOwnVariant()}
       </Button>
     </section>
@@ -93,35 +93,39 @@ function GoalControls() {
     <section aria-label={strings.goal()} className="goal">
       <output data-reached={isReached || undefined}>{describeStatus(status, task)}</output>
       {isInExercise && ownRun >= 0 && ownRun !== shown && (
-        <Button variant="link" className="goal-act" onClick={() => switchToRun(workspace.player, ownRun)}>
+        <Button variant="link" className="goal-action" onClick={() => switchToRun(workspace.player, ownRun)}>
           {strings.backToOwnRun()}
         </Button>
       )}
       {isInExercise && (at > 0 || isEdited) && (
-        <Button variant="link" className="goal-act laptop:hidden" onClick={() => openInspector('evidence')}>
+        <Button variant="link" className="goal-action laptop:hidden" onClick={() => openInspector('evidence')}>
           {strings.showGoal()}
         </Button>
       )}
       {hint && !isReached && !isSolution && (
-        <Button variant="link" className="goal-act" onClick={() => updateLessonState(workspace, { isHintOpen: true })}>
+        <Button
+          variant="link"
+          className="goal-action"
+          onClick={() => updateLessonState(workspace, { isHintOpen: true })}
+        >
           {strings.hint()}
         </Button>
       )}
       {/* After a reload, the student's earlier changes cannot be undone. */}
       {(status.kind !== 'attempt' || (isInExercise && isEdited && !isReached && !canUndo)) && (
-        <Button variant="link" className="goal-act" onClick={() => startGoalAttempt(workspace)}>
+        <Button variant="link" className="goal-action" onClick={() => startGoalAttempt(workspace)}>
           {isEdited ? strings.startOver() : strings.begin()}
         </Button>
       )}
       {solution && !isReached && !isSolution && (
-        <Button variant="link" className="goal-act" onClick={() => showGoalSolutionRun(workspace)}>
+        <Button variant="link" className="goal-action" onClick={() => showGoalSolutionRun(workspace)}>
           {strings.giveUp()}
         </Button>
       )}
       {narration === 'none' && (
         <Button
           variant="link"
-          className="goal-act"
+          className="goal-action"
           onClick={() => {
             updateLessonState(workspace, { wantsNarration: true })
             workspace.player.seekToStart()
@@ -131,7 +135,11 @@ function GoalControls() {
         </Button>
       )}
       {(isReached || isSolution) && !isExercise && (
-        <Button variant="link" className="goal-act" onClick={() => updateLessonState(workspace, { isGoalOpen: false })}>
+        <Button
+          variant="link"
+          className="goal-action"
+          onClick={() => updateLessonState(workspace, { isGoalOpen: false })}
+        >
           {strings.closeGoal()}
         </Button>
       )}

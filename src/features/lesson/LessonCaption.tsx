@@ -59,7 +59,7 @@ function Explanation({ stop: shown, heading }: { stop: ShownLessonStop; heading:
   return (
     <CaptionBox tone="plain" heading={heading} text={translate(stop.say)} action={<ContinueButton />}>
       {chosen && (
-        <p className="said-why">
+        <p className="caption-detail">
           {strings[chosen.right ? 'youSaidRight' : 'youSaid'](formatAnswerForSentence(chosen))}
         </p>
       )}
@@ -79,7 +79,7 @@ function Question({ question, subtitle, heading }: QuestionProps) {
   return (
     <CaptionBox label={strings.question()} tone="plain" heading={heading} text={question}>
       {subtitle && (
-        <p className="said-why">
+        <p className="caption-detail">
           <GlossaryText text={subtitle} />
         </p>
       )}
@@ -102,9 +102,9 @@ function AnswerFeedback({ stop, heading }: { stop: ShownLessonStop; heading: str
       }
       action={<ContinueButton />}
     >
-      {!correct && chosen && <p className="said-why">{strings.youSaid(formatAnswerForSentence(chosen))}</p>}
+      {!correct && chosen && <p className="caption-detail">{strings.youSaid(formatAnswerForSentence(chosen))}</p>}
       {because && (
-        <p className="said-why">
+        <p className="caption-detail">
           <GlossaryText text={translate(because)} />
         </p>
       )}
@@ -138,7 +138,7 @@ function Principle() {
 function ContinueButton() {
   const player = usePlayer()
   return (
-    <Button variant="filled" className="go-on rounded-pill" onClick={() => player.continueFromStop()}>
+    <Button variant="filled" className="continue-button rounded-pill" onClick={() => player.continueFromStop()}>
       {strings.continueLabel()}
     </Button>
   )

@@ -47,7 +47,7 @@ export function DrawPartitionHint() {
     <svg
       key={misses}
       data-replay={misses > 0 || undefined}
-      className="where-to-draw"
+      className="stroke-hint"
       viewBox="0 0 100 100"
       preserveAspectRatio="none"
       aria-hidden="true"
@@ -152,7 +152,7 @@ export function WelcomeCaption() {
           {misses === 0 && isLost && prediction && strings[prediction]()}
         </span>
       </output>
-      <div className="welcome-ways">
+      <div className="welcome-actions">
         {buttons[step] ?? (!isPlaying && renderButton(strings.resume(), 'filled', () => player.play()))}
         {step !== 'invite' &&
           renderButton(strings.startOver(), buttons[step] ? 'link' : 'outline', () => player.setSession(start, true))}

@@ -65,7 +65,7 @@ function Corner() {
     return () => document.documentElement.removeAttribute('data-part-title')
   }, [isInLecture])
   return (
-    <div ref={corner} className="hall-place flex min-h-11 items-center gap-3">
+    <div ref={corner} className="lecture-position flex min-h-11 items-center gap-3">
       <MainLectureMenu showsPartTitle />
       <ThirdPartyTextWarning />
     </div>
@@ -78,7 +78,7 @@ const endBlackout = () => presentationStore.setState({ isBlackedOut: false })
 const Blackout = () => (
   <Modal
     aria-label={strings.blackoutHint()}
-    className="black-page"
+    className="black-screen"
     onClose={endBlackout}
     onClick={endBlackout}
     onKeyDown={(event) => {

@@ -87,12 +87,12 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
       </Button>
     )
   return (
-    <div ref={wrapperRef} className="hall-menu">
+    <div ref={wrapperRef} className="presentation-menu">
       <MenuTrigger isOpen={isOpen} onOpenChange={setOpen}>
         <AriaButton aria-label={strings.menu()}>
           <Icon name="more" size={28} />
         </AriaButton>
-        <Popover placement="bottom start" className="hall-list">
+        <Popover placement="bottom start" className="stage-menu">
           <Menu aria-label={strings.menu()} className="outline-none">
             {presentationEntries.filter(isAvailable).map((entry) => (
               <Item key={entry.title()} entry={entry} onAction={choose(toFunction(entry.action))} />
@@ -109,7 +109,7 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
 }
 
 const Item = ({ entry: { title, key }, onAction }: { entry: MenuEntry; onAction: () => void }) => (
-  <MenuItem textValue={title()} onAction={onAction} className="hall-item">
+  <MenuItem textValue={title()} onAction={onAction} className="stage-menu-item">
     {title()}
     {key !== undefined && (
       <kbd aria-hidden="true" className="ms-auto font-mono text-muted">

@@ -51,7 +51,7 @@ function DrawingSurface() {
   return (
     <svg
       aria-hidden="true"
-      className="pen-paper"
+      className="pen-canvas"
       onPointerDown={startStroke}
       onPointerMove={extendStroke}
       onPointerUp={endStroke}

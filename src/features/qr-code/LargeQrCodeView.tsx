@@ -34,7 +34,7 @@ export function LargeQrCodeView({
   const code = url === '' || !isReachableFromPhones ? undefined : encodeQrCode(url)
   return (
     <>
-      <div className="qr-words">
+      <div className="qr-text">
         <p className="text-28 leading-tight font-bold">{title}</p>
         {details}
         {code && (
@@ -47,7 +47,7 @@ export function LargeQrCodeView({
       </div>
       {code && <QrCode label={strings.code()} modules={code} />}
       {code && (
-        <p className="qr-address text-16" dir="ltr">
+        <p className="qr-url text-16" dir="ltr">
           {url}
         </p>
       )}

@@ -35,7 +35,7 @@ export function QrDialog() {
       className="qr-page"
       onKeyDown={({ key, currentTarget }) => closingKeys.includes(key) && currentTarget.close()}
       onClick={({ target, currentTarget }) => {
-        const isInteractive = target instanceof Element && target.closest('button, .qr-address') !== null
+        const isInteractive = target instanceof Element && target.closest('button, .qr-url') !== null
         if (!isInteractive) currentTarget.close()
         // The clicked button may unmount, and key events would then miss the dialog.
         else currentTarget.focus()

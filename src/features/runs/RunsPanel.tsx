@@ -39,10 +39,10 @@ export function RunsPanel() {
 function RunSubtree({ node, radioGroup }: { node: RunTreeNode<RunListEntry>; radioGroup: string }) {
   const { entry, index, children } = node
   return (
-    <li className="limb">
+    <li className="run-branch">
       <RunItem entry={entry} index={index} radioGroup={radioGroup} />
       {children.length > 0 && (
-        <ul className="limbs">
+        <ul className="run-branches">
           {children.map((child) => (
             <RunSubtree key={child.entry.id} node={child} radioGroup={radioGroup} />
           ))}
@@ -107,8 +107,8 @@ function RunItem({ entry, index, radioGroup }: RunItemProps) {
   const isOnlyRun = runs.every((other, i) => other.isHidden || i === index)
   const isCompared = beside?.index === index
   return (
-    <div className="leaf">
-      <label className="leaf-choice">
+    <div className="run-row">
+      <label className="run-choice">
         <input
           type="radio"
           name={radioGroup}
@@ -117,7 +117,7 @@ function RunItem({ entry, index, radioGroup }: RunItemProps) {
           checked={isShown}
           onChange={() => player.show(index)}
         />
-        <span aria-hidden="true" className="leaf-letter">
+        <span aria-hidden="true" className="run-letter">
           {id}
         </span>
         <span className="min-w-0 py-1">
@@ -144,7 +144,7 @@ function RunItem({ entry, index, radioGroup }: RunItemProps) {
           onCancel={() => setRenaming(false)}
         />
       )}
-      <div className="leaf-acts">
+      <div className="run-actions">
         <Button
           variant="link"
           className="text-14"

@@ -39,7 +39,7 @@ export const skipLinkTargets: readonly SkipLinkTarget[] = [
   },
   { letter: 'G', title: strings.graphPanel, find: firstOf('.page-stage [tabindex="0"]', '.page-stage') },
   { letter: 'Q', title: strings.captionPanel, needs: 'singleRun', find: firstOf('.answer', '.page-caption') },
-  { letter: 'T', title: strings.timelinePanel, find: firstOf('.timeline-time', '.page-timeline') },
+  { letter: 'T', title: strings.timelinePanel, find: firstOf('.timeline-scrubber', '.page-timeline') },
   { letter: 'R', title: strings.rulesPanel, needs: 'rules', tab: 'script', find: firstOf('.page-side [data-rule]') },
   { letter: 'F', title: strings.toolsPanel, needs: 'editable', find: firstOf('.page-tools [tabindex="0"]') },
   tabPanel('C', 'evidence'),

@@ -88,7 +88,7 @@ function CurrentState({ status, chart }: { status: StatechartStatus; chart: Stat
   const { up, last, change } = status
   const lastChangedState = last !== undefined && last.at === change?.at && last.event === change.event
   return (
-    <div className="statechart-present text-14">
+    <div className="statechart-status text-14">
       <p>
         <BoldMarkup text={describeState(status, chart)} />
       </p>

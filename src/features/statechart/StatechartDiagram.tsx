@@ -69,14 +69,14 @@ const PseudoStates = memo(function PseudoStates({ layout: { initialDots, anyStat
   return (
     <>
       {initialDots.map(({ id, x, y, points }) => (
-        <g key={id} className="statechart-begin">
+        <g key={id} className="statechart-initial">
           <circle cx={x} cy={y} r={statechartPixelSizes.dot / 2} />
           <path className="statechart-line" d={toRoundedSvgPath(points)} />
-          <path className="statechart-head" d={arrowheadPath(points)} />
+          <path className="statechart-arrowhead" d={arrowheadPath(points)} />
         </g>
       ))}
       {anyStates.map(({ id, x, y, width, height }) => (
-        <g key={id} className="statechart-anywhere">
+        <g key={id} className="statechart-any-state">
           <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={height / 2} />
           <text x={x} y={y + 4}>
             {modelStrings.anyState()}
@@ -102,7 +102,7 @@ const State = memo(function State({ placed, status, innermost, taken }: StatePro
   const top = y - height / 2
   const isOuter = state.children.length > 0
   return (
-    <g className="statechart-state" data-being={status} data-innermost={innermost} data-outer={isOuter}>
+    <g className="statechart-state" data-status={status} data-innermost={innermost} data-outer={isOuter}>
       <rect x={left} y={top} width={width} height={height} rx={10} />
       {status && innermost && (
         <rect className="statechart-inner" x={left + 4} y={top + 4} width={width - 8} height={height - 8} rx={7} />
@@ -119,7 +119,7 @@ const State = memo(function State({ placed, status, innermost, taken }: StatePro
         transitions.map((transition, i) => (
           <text
             key={transition.id}
-            className="statechart-words"
+            className="statechart-label"
             data-taken={transition.id === taken}
             x={x}
             y={
@@ -146,7 +146,7 @@ const ArrowLine = memo(function ArrowLine({ placed: { points }, taken }: ArrowPr
   return (
     <g className="statechart-arrow" data-taken={taken !== undefined}>
       <path className="statechart-line" d={toRoundedSvgPath(points)} />
-      <path className="statechart-head" d={arrowheadPath(points)} />
+      <path className="statechart-arrowhead" d={arrowheadPath(points)} />
     </g>
   )
 })
@@ -159,7 +159,7 @@ const ArrowLabel = memo(function ArrowLabel({ placed, taken, maxChars }: ArrowLa
   const lines = transition ? wrapWords(getTransitionLabel(transition), maxChars) : getArrowLabelLines(arrow, maxChars)
   const top = label.y - (lines.length * statechartPixelSizes.lineHeight) / 2 + 11
   return (
-    <text className="statechart-words statechart-along" data-taken={transition !== undefined}>
+    <text className="statechart-label statechart-edge-label" data-taken={transition !== undefined}>
       {lines.map((line, i) => (
         <tspan key={line} x={label.x} y={top + i * statechartPixelSizes.lineHeight}>
           {line}

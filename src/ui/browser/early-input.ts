@@ -13,16 +13,16 @@ export interface EarlyInput {
 export const getEarlyInput = (): EarlyInput | undefined => (window as { early?: EarlyInput }).early
 
 export const isBehindPrerenderedPage = (element: Element): boolean =>
-  document.getElementById('opening')?.contains(element) === false
+  document.getElementById('prerender')?.contains(element) === false
 
 export function removePrerenderedPage(): void {
   getEarlyInput()?.controller.abort()
-  document.getElementById('opening')?.remove()
+  document.getElementById('prerender')?.remove()
 }
 
 /** Removes the prerendered page, and passes its focus and its recorded keys and clicks to the app. */
 export function replacePrerenderedPage(): void {
-  const prerender = document.getElementById('opening')
+  const prerender = document.getElementById('prerender')
   const input = getEarlyInput()
   if (!prerender || !input) return
   // Wait for a drag to end: a touch stays bound to the element on which it started.

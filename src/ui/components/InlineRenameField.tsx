@@ -23,7 +23,7 @@ export function InlineRenameField({ label, name, onSubmit, onCancel }: NameField
   return (
     <form
       ref={form}
-      className="leaf-name"
+      className="rename-field"
       onSubmit={(event) => {
         event.preventDefault()
         submit()

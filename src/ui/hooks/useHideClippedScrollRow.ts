@@ -6,7 +6,7 @@ const MAX_ROW_HEIGHT_PX = 120
 
 /**
  * Helps CSS hide a row that is cut off at the bottom of a scroll container. On the container's parent, sets the CSS
- * variable `--torn` to that row's visible height, and `data-more` while there is more content below.
+ * variable `--clipped-height` to that row's visible height, and `data-more` while there is more content below.
  */
 export function useHideClippedScrollRow(ref: RefObject<HTMLElement | null>): void {
   useEffect(() => {
@@ -21,7 +21,10 @@ export function useHideClippedScrollRow(ref: RefObject<HTMLElement | null>): voi
         .map((row) => row.getBoundingClientRect())
         .filter(({ top, bottom, height }) => top < edge && bottom > edge && height < MAX_ROW_HEIGHT_PX)
       frame.toggleAttribute('data-more', hasMore)
-      frame.style.setProperty('--torn', `${hasMore ? Math.max(0, ...clipped.map(({ top }) => edge - top)) : 0}px`)
+      frame.style.setProperty(
+        '--clipped-height',
+        `${hasMore ? Math.max(0, ...clipped.map(({ top }) => edge - top)) : 0}px`,
+      )
     }
     const observer = new ResizeObserver(update)
     for (const element of [current, ...current.children]) observer.observe(element)

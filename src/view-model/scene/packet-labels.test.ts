@@ -65,7 +65,7 @@ test("keeps an undelivered marker off stored items, even at the sender's positio
 test('places a caption below its node, wraps it before moving it, and never truncates it', () => {
   const node = { x: 400, y: 200, beside: 60, above: 60, below: 60 }
   const captionWith = (...occupied: readonly OccupiedStageArea[]) => {
-    const found = placeNodeCaption([{ kind: 'trouble', text: 'S5 has taken over' }], node, occupied, laptop, measure)
+    const found = placeNodeCaption([{ kind: 'warning', text: 'S5 has taken over' }], node, occupied, laptop, measure)
     return found && [found.slot.anchor, ...found.lines.map(({ text }) => text)]
   }
   expect(captionWith()).toEqual(['middle', 'S5 has taken over'])

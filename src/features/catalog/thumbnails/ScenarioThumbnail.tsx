@@ -62,7 +62,7 @@ export const ThumbnailSvg = memo(function ThumbnailSvg({ thumbnail }: { thumbnai
   return (
     <svg
       aria-hidden="true"
-      className="stage small-picture"
+      className="stage thumbnail"
       data-resting=""
       viewBox={`0 0 ${thumbnailSize.width} ${thumbnailSize.height}`}
       style={style}

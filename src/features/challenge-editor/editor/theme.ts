@@ -19,7 +19,7 @@ const underlined = (colour: string) => ({
 const theme = EditorView.theme({
   '&': { height: '100%', color: 'var(--ink)' },
   '&.cm-focused': { outline: '2px solid var(--ink)', outlineOffset: '-2px' },
-  '.cm-scroller': { fontFamily: 'var(--font-cells)', lineHeight: '1.55', margin: '2px' },
+  '.cm-scroller': { fontFamily: 'var(--font-code)', lineHeight: '1.55', margin: '2px' },
   '.cm-content': { caretColor: 'var(--ink)', padding: '8px 0' },
   // Hanging indent, so that a wrapped line does not look like a new one.
   '.cm-line': { paddingInlineStart: 'calc(6px + 3ch)', textIndent: '-3ch' },

@@ -48,7 +48,7 @@ export function LiveVotingStatusView() {
 
   if (asked?.isClosed && status === 'asking') {
     return (
-      <aside aria-label={strings.overlay()} className="wall">
+      <aside aria-label={strings.overlay()} className="voting-status">
         <p className="text-24 font-bold">{strings.wasClosed()}</p>
         <Button
           variant="outline"
@@ -66,8 +66,8 @@ export function LiveVotingStatusView() {
     const previous = getPreviousClassVotes(asked)
     return (
       <>
-        <aside aria-label={strings.overlay()} className="wall">
-          <output className="wall-score">{formatCorrectVoteCount(options, counts)}</output>
+        <aside aria-label={strings.overlay()} className="voting-status">
+          <output className="voting-score">{formatCorrectVoteCount(options, counts)}</output>
           {previous && (
             <p className="text-20 text-muted">
               {strings.previousResult({
@@ -77,7 +77,7 @@ export function LiveVotingStatusView() {
             </p>
           )}
         </aside>
-        <section aria-label={roomStrings.results()} className="hall-bars">
+        <section aria-label={roomStrings.results()} className="voting-results">
           <PollResultsBarChart options={options} counts={counts} previous={previous} />
         </section>
       </>
@@ -91,7 +91,7 @@ export function LiveVotingStatusView() {
   // Until playback starts, the caption already shows the goal.
   const isCaptioned = !sent && assignment?.kind === 'goal' && at === 0
   return (
-    <aside aria-label={strings.overlay()} className="wall" data-voting={openQuestion && ''}>
+    <aside aria-label={strings.overlay()} className="voting-status" data-voting={openQuestion && ''}>
       {assignment && !isCaptioned && (
         <p className="line-clamp-3 shrink-0 text-18 leading-tight font-bold">{describeAssignment(assignment)}</p>
       )}
@@ -125,7 +125,7 @@ function useEnterKey(onEnter: (() => void) | undefined): void {
   const isEnabled = onEnter !== undefined
   // Opening the room by keyboard leaves the focus on the menu, which Enter would otherwise reopen.
   useEffect(() => {
-    if (isEnabled) document.querySelector<HTMLElement>('.hall-menu :focus')?.blur()
+    if (isEnabled) document.querySelector<HTMLElement>('.presentation-menu :focus')?.blur()
   }, [isEnabled])
   useEffect(() => listenForShortcuts(findHandler), [findHandler])
 }

@@ -36,13 +36,13 @@ export function RoomInvitation({ lecturer, questionId, hasNobodyJoined }: RoomIn
       {isOwn && isReachableFromPhones && (
         <>
           {modules && <QrCode label={strings.scan()} modules={modules} />}
-          <p dir="ltr" className="wall-address">
+          <p dir="ltr" className="room-url">
             {joinUrl.replace(/^https?:\/\//, '')}
           </p>
         </>
       )}
       {isOwn && (
-        <p dir="ltr" className="wall-code">
+        <p dir="ltr" className="room-short-code">
           <span aria-hidden="true">{shortCode}</span>
           <span className="sr-only">{strings.code({ letters: shortCode.split('').join(' ') })}</span>
         </p>

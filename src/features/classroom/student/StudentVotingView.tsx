@@ -75,7 +75,7 @@ function RoomStatusBar({ phone: { session, status, broadcast } }: { phone: Stude
     return () => document.documentElement.removeAttribute('data-room')
   }, [])
   return (
-    <aside aria-label={name} className="room-line">
+    <aside aria-label={name} className="room-bar">
       <output className="min-w-0 flex-1 leading-tight">
         {status === 'joined' ? statusText : status === 'over' ? strings.roomClosed() : strings.offline()}
       </output>

@@ -21,7 +21,7 @@ export function ChapterEmbedSection({ chapter: { name, essay } }: { chapter: Par
       </p>
       <p>
         <textarea aria-label={strings.embedCode()} readOnly rows={4} />
-        <span data-reach="" hidden>
+        <span data-local-warning="" hidden>
           {strings.localUrlWarning()}
         </span>
       </p>

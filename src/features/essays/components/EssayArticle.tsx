@@ -39,14 +39,14 @@ export function EssayArticle({ essay, number, keyMoments }: ArticleProps) {
         title={title}
         question={question}
       />
-      {figures.length > 0 && <p className="essay-key">{strings.controlsHint()}</p>}
+      {figures.length > 0 && <p className="essay-hint">{strings.controlsHint()}</p>}
       {segments.map(({ heading, before, figure: name, pinned, after }, i) => {
         const figure = figures.find((candidate) => candidate.name === name)
         return (
           <section key={i} className="essay-scene">
             <EssayProse heading={heading} blocks={before} />
             {figure && (
-              <div className="essay-held">
+              <div className="essay-figure-row">
                 <StaticEssayFigure figure={figure} keyMoment={keyMoments?.[figure.name]} />
                 <EssayProse blocks={pinned} />
               </div>
@@ -57,12 +57,12 @@ export function EssayArticle({ essay, number, keyMoments }: ArticleProps) {
       })}
       <div className="essay-end">
         {takeaway && (
-          <p className="essay-rule">
+          <p className="essay-takeaway">
             <EssayRichText words={takeaway} />
           </p>
         )}
         {footerLinks.length > 0 && (
-          <nav aria-label={strings.nextSteps()} className="essay-doors">
+          <nav aria-label={strings.nextSteps()} className="essay-links">
             {footerLinks.map((link, i) => (
               <FooterLink key={i} link={link} />
             ))}

@@ -84,7 +84,7 @@ function FigureControlText({ handle, children }: { handle: FigureControlInlineNo
   const figure = use(EssayPageContext).figures.find(({ name }) => name === handle.figure)
   const control = handle.is === 'number' ? figure?.numbers[handle.number] : undefined
   const attributes = {
-    'data-of': handle.figure,
+    'data-for-figure': handle.figure,
     ...(richTextToPlainText(handle.words).length <= MAX_NOWRAP_LENGTH && { 'data-short': '' }),
     ...(handle.is === 'act' && { 'data-act': handle.act }),
     ...(handle.is === 'node' && { 'data-node': handle.node }),

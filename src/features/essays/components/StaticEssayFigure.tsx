@@ -28,27 +28,27 @@ export function StaticEssayFigure({
   const context = use(EssayPageContext)
   const { name, scenario } = figure
   return (
-    <figure id={`figure-${name}`} aria-labelledby={`said-${name}`} className="essay-figure" data-name={name}>
+    <figure id={`figure-${name}`} aria-labelledby={`caption-${name}`} className="essay-figure" data-name={name}>
       <div className="essay-stage">
         {keyMoment && <StillImage name={name} size="narrow" keyMoment={keyMoment} />}
         {keyMoment && <StillImage name={name} size="wide" keyMoment={keyMoment} />}
         {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no such tag, and its default role hides its children */}
         <svg className="stage essay-live" role="group" aria-label={strings.stage()} />
-        <span className="essay-way" />
+        <span className="essay-progress" />
       </div>
       <figcaption>
         <p
-          id={`said-${name}`}
-          className="essay-said"
+          id={`caption-${name}`}
+          className="essay-caption"
           data-longest={`${figure.runs === 'whole' ? strings.outcomePrefix() : ''} ${longestCaption(figure)}`}
         >
           {keyMoment && (
-            <span className="essay-told">
+            <span className="essay-still-caption">
               <b>{keyMoment.caption.lead}</b>
               {keyMoment.caption.rest}
             </span>
           )}
-          <span className="essay-live" data-before={strings.outcomePrefix()} />
+          <span className="essay-live" data-prefix={strings.outcomePrefix()} />
         </p>
         <div className="essay-tools">
           <button type="button" data-tool="play" hidden={figure.strip !== undefined}>
@@ -56,7 +56,7 @@ export function StaticEssayFigure({
             <Icon name="play" size={16} />
             <span>{strings.play()}</span>
           </button>
-          <button type="button" data-tool="back" aria-disabled="true" aria-keyshortcuts="U" tabIndex={-1}>
+          <button type="button" data-tool="undo" aria-disabled="true" aria-keyshortcuts="U" tabIndex={-1}>
             <Icon name="undo" size={16} />
             <span>{strings.undo()}</span>
           </button>
@@ -89,7 +89,7 @@ function StillImage({
       aria-hidden="true"
       className="stage essay-still"
       data-for={size}
-      data-figure="seen"
+      data-figure="static"
       data-resting=""
       viewBox={`0 0 ${width} ${height}`}
       style={{ '--u': unit, '--small': small } as CSSProperties}

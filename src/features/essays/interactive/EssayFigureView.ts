@@ -65,7 +65,7 @@ export class EssayFigureView {
       controller.undo()
       options.onInteract(this)
     }
-    this.getPart('button', '[data-tool="back"]').addEventListener('click', undo, { signal })
+    this.getPart('button', '[data-tool="undo"]').addEventListener('click', undo, { signal })
     // Preload before the first interaction. On failure, `updateCaption` tries again.
     element.addEventListener('pointerenter', () => void loadCaptionModule().catch(() => {}), { signal, once: true })
     attachSimulatorLink(this.getPart('a', '[data-tool="lab"]'), controller, options)
@@ -98,7 +98,7 @@ export class EssayFigureView {
     const isPlaying = current?.player.getState().status === 'playing'
     this.getPart('button', '[data-tool="play"]').toggleAttribute('data-playing', isPlaying)
     this.getPart('span', ':is([data-tool="play"] *)').textContent = isPlaying ? strings.pause() : strings.play()
-    const undoButton = this.getPart('button', '[data-tool="back"]')
+    const undoButton = this.getPart('button', '[data-tool="undo"]')
     undoButton.setAttribute('aria-disabled', String(!canUndo))
     undoButton.tabIndex = canUndo ? 0 : -1
     this.updateProgress()
@@ -127,14 +127,14 @@ export class EssayFigureView {
     if (controller.figure.runs === 'live')
       this.cleanups.push(subscribeToPlayerThrottled(player, () => this.updateCaption()))
     else this.cleanups.push(player.onFrame(() => this.updateProgress()))
-    this.element.toggleAttribute('data-awake', true)
+    this.element.toggleAttribute('data-hydrated', true)
   }
 
   /** Updates the progress bar, and dims the caption until playback reaches the moment that the caption describes. */
   private updateProgress(): void {
     const progress = this.controller.progress
-    this.element.toggleAttribute('data-on-its-way', progress !== undefined)
-    this.getPart('span', '.essay-way').style.scale = `${progress ?? 1} 1`
+    this.element.toggleAttribute('data-in-progress', progress !== undefined)
+    this.getPart('span', '.essay-progress').style.scale = `${progress ?? 1} 1`
   }
 
   private unmount(): void {

@@ -41,7 +41,7 @@ export function hydrateFigures(
       if (!isInViewport(figureElement) || isCaptionBelowFold(figureElement))
         scrollToFigure(figureElement, reducedMotion.matches)
     }
-    const controls = [...article.querySelectorAll<HTMLElement>(`[data-of="${figure.name}"]`)]
+    const controls = [...article.querySelectorAll<HTMLElement>(`[data-for-figure="${figure.name}"]`)]
     refreshers.set(
       view,
       controls.flatMap((element) => attachInlineFigureControl({ element, view, onInteract: onUse, signal }) ?? []),
@@ -104,7 +104,7 @@ function isInViewport(element: HTMLElement): boolean {
 }
 
 const isCaptionBelowFold = (element: HTMLElement): boolean =>
-  (element.querySelector('.essay-said')?.getBoundingClientRect().bottom ?? 0) >
+  (element.querySelector('.essay-caption')?.getBoundingClientRect().bottom ?? 0) >
   // The scroll padding is the part of the window that a phone's bottom bar covers.
   innerHeight - (parseFloat(getComputedStyle(document.documentElement).scrollPaddingBottom) || 0)
 

@@ -81,7 +81,7 @@ export function attachNumberSlider(
     setIndex(getIndex() + step, event.repeat)
   })
 
-  element.dataset['written'] = controller.figure.written[name]
+  element.dataset['original'] = controller.figure.written[name]
   element.role = 'slider'
   element.tabIndex = 0
   element.ariaLabel = strings.numberAfter({ words: getPrecedingWords(element) || name })
@@ -93,7 +93,7 @@ export function attachNumberSlider(
     element.ariaValueNow = String(value)
     element.ariaValueText = formatFigureControlValue(controller.figure, name, value)
     element.firstElementChild?.replaceChildren(element.ariaValueText)
-    element.style.setProperty('--share', String(getIndex() / last))
+    element.style.setProperty('--fraction', String(getIndex() / last))
   }
 }
 

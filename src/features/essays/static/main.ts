@@ -39,7 +39,7 @@ function initEmbedCode(): void {
   if (!select || !code) return
   const site = getShareLinkDeployment(document.baseURI, false, import.meta.env.FAULTLINE_URL)
   if (site.reach === 'nowhere') return
-  document.querySelector('[data-reach]')?.toggleAttribute('hidden', site.reach === 'everyone')
+  document.querySelector('[data-local-warning]')?.toggleAttribute('hidden', site.reach === 'everyone')
   const update = () => {
     const figure = select.value
     const url = new URL(`.${readPagePath()}`, site.url)
@@ -55,8 +55,8 @@ function initEmbedCode(): void {
 function applyEmbedMode(root: HTMLElement): void {
   for (const link of root.querySelectorAll('a')) link.target = '_blank'
   const name = CSS.escape(new URLSearchParams(location.search).get('figure') ?? '')
-  const selector = `[data-name="${name}"], [data-of="${name}"]:not([data-node])`
+  const selector = `[data-name="${name}"], [data-for-figure="${name}"]:not([data-node])`
   const parts = root.querySelectorAll(`:is(.essay-scene, .essay-prose > *):has(${selector})`)
-  for (const part of parts) part.toggleAttribute('data-alone', true)
+  for (const part of parts) part.toggleAttribute('data-embedded', true)
   document.documentElement.dataset['embed'] = parts.length > 0 ? 'figure' : 'chapter'
 }

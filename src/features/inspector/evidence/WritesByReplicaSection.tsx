@@ -96,7 +96,7 @@ function SpanCell({
       aria-pressed={isSelected}
       aria-label={describe(values)}
       onClick={() => select(isSelected ? null : { kind: 'op', id: op })}
-      className={`cell cell-${state} ${isBad ? 'cell-endangered' : ''} flex w-full items-center justify-start aria-pressed:outline-2 aria-pressed:outline-ink`}
+      className={`cell cell-${state} ${isBad ? 'cell-at-risk' : ''} flex w-full items-center justify-start aria-pressed:outline-2 aria-pressed:outline-ink`}
     >
       <span>{text}</span>
     </button>

@@ -34,7 +34,7 @@ export function VerdictBar({ children }: { children: ReactNode }) {
                 )}
               </span>
             </span>
-            <span className="verdict-why">{worst.why}</span>
+            <span className="verdict-detail">{worst.why}</span>
           </span>
         </button>
       )}

@@ -37,7 +37,7 @@ export function LecturePartDetails({ item, title, onCollapse }: PartDetailsProps
   const setNote = (note: string) =>
     updateLecturePart(key, ({ note: _note, ...current }) => (note === '' ? current : { ...current, note }))
   return (
-    <div data-unfolded className="mt-2 border-t border-line px-2 pt-3">
+    <div data-expanded-part className="mt-2 border-t border-line px-2 pt-3">
       {part.slide ? (
         <TextSlideForm itemKey={key} slide={part.slide} />
       ) : workspace ? (

@@ -61,7 +61,7 @@ export async function commitLessonStopEdits(): Promise<boolean> {
     useExpandedLecturePart.setState(collapsed)
     return true
   }
-  for (const form of document.querySelectorAll<HTMLFormElement>('[data-unfolded] form')) form.requestSubmit()
+  for (const form of document.querySelectorAll<HTMLFormElement>('[data-expanded-part] form')) form.requestSubmit()
   await pendingSync
   const unsavedText = document.querySelector<HTMLElement>('[data-slide-form] [aria-invalid=true]')
   unsavedText?.focus()

@@ -83,7 +83,7 @@ export function LectureMenu({
           <span className="tabular-nums laptop:shrink-0 max-laptop:truncate">{label}</span>
           {showsPartTitle && !isAside && current && !current.slide && <PartTitle part={current} />}
         </MenuButton>
-        <Popover placement="bottom" className="hall-list">
+        <Popover placement="bottom" className="stage-menu">
           <Menu aria-label={strings.parts({ lecture: title })} className="outline-none">
             {parts.map((part, index) => (
               <PartMenuItem
@@ -98,11 +98,11 @@ export function LectureMenu({
             <Separator className="my-1 border-t border-line" />
             {/* Hidden in projector mode, where it would expose notes, and in the speaker window, which has no editor. */}
             {!isPresenting && !showsMinutes && (
-              <MenuItem className="hall-item" onAction={choose(() => void importIntoEditor(lecture))}>
+              <MenuItem className="stage-menu-item" onAction={choose(() => void importIntoEditor(lecture))}>
                 {strings.change()}
               </MenuItem>
             )}
-            <MenuItem className="hall-item" onAction={choose(() => leaveLecture(workspace))}>
+            <MenuItem className="stage-menu-item" onAction={choose(() => leaveLecture(workspace))}>
               {strings.leave()}
             </MenuItem>
           </Menu>
@@ -131,7 +131,7 @@ interface PartMenuItemProps {
 function PartMenuItem({ part, isCurrent, showsMinutes, onAction }: PartMenuItemProps) {
   const title = useLecturePartTitle(part)
   return (
-    <MenuItem textValue={title} onAction={onAction} className={`hall-item ${isCurrent ? 'font-bold' : ''}`}>
+    <MenuItem textValue={title} onAction={onAction} className={`stage-menu-item ${isCurrent ? 'font-bold' : ''}`}>
       <span>
         {title}
         {part.goal && (

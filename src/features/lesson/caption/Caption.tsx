@@ -57,7 +57,7 @@ function NarrationCaption() {
       heading={heading}
       text={text}
     >
-      {detail && <p className="said-why">{detail}</p>}
+      {detail && <p className="caption-detail">{detail}</p>}
       <GoalStatus />
     </CaptionBox>
   )

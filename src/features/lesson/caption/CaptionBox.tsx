@@ -38,27 +38,27 @@ export function CaptionBox({
     <section
       ref={box}
       aria-label={label}
-      className="page-caption said-band"
-      data-tone={editIcon ? 'act' : tone}
+      className="page-caption caption-box"
+      data-tone={editIcon ? 'edit' : tone}
       data-new={isNew}
     >
       {tone === 'broken' ? (
         <ViolationIcon size={48} />
       ) : (
         editIcon && (
-          <span className="said-act">
+          <span className="caption-icon">
             <Icon name={editIcon} size={30} />
           </span>
         )
       )}
-      <div className="said">
-        {heading && <p className="said-over">{heading}</p>}
-        <p className="said-text">
+      <div className="caption-body">
+        {heading && <p className="caption-heading">{heading}</p>}
+        <p className="caption-text">
           <GlossaryText text={text} fallback={withNbspAroundOperators(text)} />
         </p>
         {children}
       </div>
-      {action && <div className="said-action">{action}</div>}
+      {action && <div className="caption-action">{action}</div>}
     </section>
   )
 }
@@ -80,7 +80,7 @@ function useShrinkToFit(box: RefObject<HTMLElement | null>): void {
 
 function tryFontScale(box: HTMLElement, scale: number): boolean {
   box.style.setProperty('--fit', String(scale))
-  const content = box.querySelector<HTMLElement>('.said')
+  const content = box.querySelector<HTMLElement>('.caption-body')
   return (content?.offsetHeight ?? 0) <= box.clientHeight - PADDING_PX && box.scrollHeight <= box.clientHeight
 }
 

@@ -29,7 +29,7 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
         </Button>
       }
     >
-      <p className="said-why">
+      <p className="caption-detail">
         {hasNoTargets && tool === 'drop'
           ? strings.noMessagesInFlight()
           : hasNoTargets && tool === 'cut'

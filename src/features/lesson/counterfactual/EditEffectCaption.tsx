@@ -113,7 +113,7 @@ export function EditEffectCaption() {
       action={<UndoButtons />}
     >
       {model.detail || offered ? (
-        <p className="said-why">
+        <p className="caption-detail">
           {offered ? [model.detail, strings.counterfactualPrompt()].filter(Boolean).join(' ') : model.detail}
           {offered && <QuestionLinks stop={offered} />}
         </p>
@@ -141,10 +141,10 @@ function PredictionPrompt() {
   const { prediction } = usePredictionStore()
   const isOpen = usePlayerSelector(canAskForPrediction)
   if (prediction?.run === player.run())
-    return <p className="said-why">{strings.yourPrediction({ answer: prediction.answer })}</p>
+    return <p className="caption-detail">{strings.yourPrediction({ answer: prediction.answer })}</p>
   return (
     isOpen && (
-      <Button variant="link" className="said-link" onClick={() => askForPrediction(player)}>
+      <Button variant="link" className="caption-link" onClick={() => askForPrediction(player)}>
         {strings.whatWillHappen()}
       </Button>
     )
@@ -190,10 +190,10 @@ function QuestionLinks({ stop }: { stop: LessonStop }) {
   return (
     <>
       {' '}
-      <Button variant="link" className="said-link" onClick={ask}>
+      <Button variant="link" className="caption-link" onClick={ask}>
         {strings.guess()}
       </Button>{' '}
-      <Button variant="link" className="said-link" onClick={() => player.answerAuthored(stop, 'skip')}>
+      <Button variant="link" className="caption-link" onClick={() => player.answerAuthored(stop, 'skip')}>
         {strings.skipQuestion()}
       </Button>
     </>

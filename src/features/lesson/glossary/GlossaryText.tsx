@@ -17,7 +17,7 @@ export function GlossaryText({ text }: { text: string }) {
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard focus shows the definition
         tabIndex={0}
         aria-description={strings[term]()}
-        data-gloss={`${part}: ${strings[term]()}`}
+        data-definition={`${part}: ${strings[term]()}`}
       >
         {part}
       </dfn>

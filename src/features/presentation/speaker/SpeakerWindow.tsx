@@ -58,7 +58,7 @@ export function SpeakerWindow({ lectureId }: { lectureId: string }) {
       </header>
       {workspace ? (
         <WorkspaceContext value={workspace}>
-          <main className="speaker-desk">
+          <main className="speaker-main">
             <SpeakerPreviewAndNotes slide={slide} />
           </main>
           <SpeakerControls onStep={step} hasRun={!slide} />

@@ -50,7 +50,7 @@ function CompareFooter({ pair: [a, b] }: { pair: readonly [RunListEntry, RunList
         <DivergenceNote isDetailed={!cost} />
       </div>
       {cost?.bars && <CostBars bars={cost.bars} />}
-      <div className="compare-ways">
+      <div className="compare-actions">
         <Button variant="filled" onClick={() => stopComparing(player)}>
           {strings.done()}
         </Button>
@@ -80,7 +80,7 @@ function CostBars({ bars }: { bars: NonNullable<FixCostSummary['bars']> }) {
   return (
     <div aria-hidden="true" className="compare-bars">
       {bars.map(({ value, text }, side) => (
-        <p key={side === 0 ? 'without' : 'with'} style={{ '--share': value / max } as CSSProperties}>
+        <p key={side === 0 ? 'without' : 'with'} style={{ '--fraction': value / max } as CSSProperties}>
           {text}
         </p>
       ))}

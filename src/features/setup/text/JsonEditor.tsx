@@ -144,7 +144,7 @@ interface ErrorHighlightProps {
 /** Highlights an error's line and underlines its range, using invisible text behind the transparent textarea. */
 function ErrorHighlight({ text, problem: { line, column, from, to }, mark }: ErrorHighlightProps) {
   return (
-    <pre aria-hidden className="scenario-text-mistake" style={{ '--line': line - 1 } as CSSProperties}>
+    <pre aria-hidden className="scenario-text-error" style={{ '--line': line - 1 } as CSSProperties}>
       <code>
         {text.slice(from - column + 1, from)}
         {/* An empty range (something is missing) underlines a space. */}

@@ -69,7 +69,7 @@ export class OffscreenStageRenderer {
     this.width = width
     this.height = height
     const { container, svg } = this
-    container.className = 'off-stage'
+    container.className = 'offscreen-stage'
     container.dataset['theme'] = theme
     container.inert = true
     container.style.width = `${width}px`

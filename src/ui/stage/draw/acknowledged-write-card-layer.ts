@@ -70,12 +70,12 @@ export class WriteReceiptLayer {
 class ReceiptCard {
   // Screen readers get the same information from the caption and the inspector.
   private readonly group = new CachedSvgElement('g', 'receipt').set('aria-hidden', 'true')
-  private readonly connector = this.group.add('path', 'tether')
+  private readonly connector = this.group.add('path', 'connector')
   private readonly tornPiece = this.group.add('path', 'paper')
   private readonly paper = this.group.add('path', 'paper')
-  private readonly requestLines = [this.group.add('text', 'what'), this.group.add('text', 'what')]
-  private readonly ackLine = this.group.add('text', 'said')
-  private readonly countBackground = this.group.addLazy('rect', 'count-ground')
+  private readonly requestLines = [this.group.add('text', 'request'), this.group.add('text', 'request')]
+  private readonly ackLine = this.group.add('text', 'ack')
+  private readonly countBackground = this.group.addLazy('rect', 'count-bg')
   private readonly count = this.group.addLazy('text', 'count')
   private readonly animator: SingleAnimationRunner
   private wasIntact = false

@@ -11,7 +11,7 @@ export function getStageElementAriaLabel({ node }: CachedSvgElement, kind: Eleme
     if (kind === 'region') return strings.region({ name })
     return kind === 'message' ? strings.message({ message: name }) : strings.nodeOrLink({ name })
   }
-  if (figure === 'seen' || kind === 'client') return name
+  if (figure === 'static' || kind === 'client') return name
   if (kind === 'server') return strings.figureServer({ name })
   return kind === 'message' ? strings.figureMessage({ name }) : strings.figureLink({ name })
 }

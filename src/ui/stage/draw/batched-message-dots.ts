@@ -93,7 +93,7 @@ class DotGroup {
 
   constructor(layer: CachedSvgElement, { model: { tone, routine, carriesItems }, isDimmed }: ScenePacket) {
     const group = layer.add('g', 'dot-group')
-    group.setAll({ 'data-tone': tone, 'data-routine': String(routine), 'data-back': String(isDimmed) })
+    group.setAll({ 'data-tone': tone, 'data-routine': String(routine), 'data-dimmed': String(isDimmed) })
     group.set('stroke-linecap', carriesItems ? 'square' : 'round')
     this.tails = group.add('path', 'tail')
     this.outline = group.add('path', 'dot-outline')

@@ -16,7 +16,7 @@ export class ClockSkewDial {
   constructor(node: CachedSvgElement, animator: SingleAnimationRunner) {
     this.group = node.addLazy('g', 'clock-face')
     this.group.add('circle', 'face').set('r', RADIUS)
-    this.group.add('line', 'right-time').setAll({ y1: -RADIUS, y2: -RADIUS * 0.6 })
+    this.group.add('line', 'true-time').setAll({ y1: -RADIUS, y2: -RADIUS * 0.6 })
     this.hand = this.group.add('line', 'hand').set('y2', -RADIUS * 0.75)
     this.animator = animator
   }

@@ -37,9 +37,9 @@ export class CollectionItemRenderer {
   private readonly box = this.group.add('rect', 'box')
   private readonly text = this.group.add('text', 'value')
   private readonly tab = this.group.addLazy('rect', 'tab')
-  private readonly version = this.group.addLazy('text', 'stamp')
+  private readonly version = this.group.addLazy('text', 'version')
   private readonly strike = this.group.addLazy('line', 'strike')
-  private readonly check = this.group.addLazy('path', 'sign').set('d', checkmarkSvgPath)
+  private readonly check = this.group.addLazy('path', 'icon').set('d', checkmarkSvgPath)
 
   constructor(parent: CachedSvgElement) {
     parent.append(this.group)

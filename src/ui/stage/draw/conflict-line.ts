@@ -134,12 +134,12 @@ class ConflictLine {
 
   constructor({ conflictLayer, calloutLayer, createAnimator }: StageRenderer) {
     // Screen readers get the same information from the caption.
-    this.line = conflictLayer.add('path', 'thread').setAll({ pathLength: 1, 'aria-hidden': 'true' })
-    this.arrowheads = conflictLayer.addLazy('path', 'thread-heads')
+    this.line = conflictLayer.add('path', 'conflict-line').setAll({ pathLength: 1, 'aria-hidden': 'true' })
+    this.arrowheads = conflictLayer.addLazy('path', 'conflict-arrows')
     this.labelLayer = calloutLayer
-    this.icon = calloutLayer.add('g', 'clash').set('aria-hidden', 'true')
+    this.icon = calloutLayer.add('g', 'conflict-icon').set('aria-hidden', 'true')
     this.setVisible(false)
-    this.octagon = this.icon.add('g', 'sign')
+    this.octagon = this.icon.add('g', 'icon')
     this.octagon.add('path', 'octagon').set('d', OCTAGON)
     this.octagon.add('path', 'exclamation').set('d', 'M0,-8 V2 M0,7.5 V7.6')
     this.animator = createAnimator()
@@ -216,7 +216,7 @@ class ConflictLine {
     this.line.set('d', curves.map(formatCurve).join(' '))
     this.arrowheads.show(true).set('d', routes.map(({ curve: [, by, to] }) => getArrowheadPath(by, to, size)).join(' '))
     for (const [i, { x, y }] of labelRects.map(getRectCenter).entries()) {
-      const label = (this.labels[i] ??= this.labelLayer.add('text', 'words waits-for').set('aria-hidden', 'true'))
+      const label = (this.labels[i] ??= this.labelLayer.add('text', 'tag waits-for').set('aria-hidden', 'true'))
       label.show(true).setTextAt(strings.waitsFor(), x, y + small * 0.35)
     }
     return labelRects

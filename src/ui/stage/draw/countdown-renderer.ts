@@ -27,10 +27,10 @@ export class CountdownRenderer {
   private placement: CountdownPlacement | undefined
 
   constructor(parent: CachedSvgElement) {
-    this.group = parent.addLazy('g', 'dial')
+    this.group = parent.addLazy('g', 'countdown')
     this.rim = this.group.add('circle', 'rim')
-    this.sector = this.group.add('path', 'part')
-    this.text = this.group.add('text', 'word')
+    this.sector = this.group.add('path', 'sector')
+    this.text = this.group.add('text', 'note')
   }
 
   /** Draws the countdown and returns the covered areas. Omits the label if another node's data has grown into it. */

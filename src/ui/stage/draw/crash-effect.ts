@@ -40,7 +40,7 @@ export class CrashAnimation {
   private readonly animator: SingleAnimationRunner
 
   constructor(parent: CachedSvgElement, animator: SingleAnimationRunner) {
-    this.group = parent.add('g', 'blow').show(false)
+    this.group = parent.add('g', 'crash').show(false)
     this.halves = [0, 1].map(() => this.group.add('path', 'half'))
     this.shards = SHARDS.map(([, , size]) =>
       this.group.add('path', 'shard').set('d', `M0,${-size}L${size},${size * 0.6}L${-size * 0.7},${size}Z`),

@@ -9,8 +9,8 @@ export class NodeDiffersBadge {
   private readonly group: CachedSvgElement<'g'>
 
   constructor(node: CachedSvgElement<'g'>) {
-    this.group = node.addLazy('g', 'differs')
-    this.group.add('circle', 'seal').set('r', DIFF_BADGE_RADIUS)
+    this.group = node.addLazy('g', 'diff-badge')
+    this.group.add('circle', 'diff-disc').set('r', DIFF_BADGE_RADIUS)
     const sign = this.group.add('text', 'unequal').setText('≠')
     sign.set('y', DIFF_BADGE_RADIUS / 2)
   }

@@ -28,7 +28,7 @@ export class LinkFaultAnimations {
   private nodes: readonly NodeViewModel[] = []
 
   constructor(layer: CachedSvgElement, animator: SingleAnimationRunner) {
-    this.shape = layer.addLazy('path', 'string')
+    this.shape = layer.addLazy('path', 'link-effect')
     this.animator = animator
   }
 

@@ -76,14 +76,14 @@ export class NetworkLinkRenderer {
 
   constructor(iconLayer: CachedSvgElement, link: NetworkLinkViewModel) {
     this.model = link
-    this.group = new CachedSvgElement('g', 'thing link').setAll({ role: 'button', tabindex: -1 })
-    this.innerLine = this.group.addLazy('line', 'core')
+    this.group = new CachedSvgElement('g', 'target link').setAll({ role: 'button', tabindex: -1 })
+    this.innerLine = this.group.addLazy('line', 'inner-line')
     this.lines = [this.group.add('line', 'hit'), this.group.add('line', 'wire'), this.innerLine]
     this.arrowheads = this.group.addLazy('path', 'arrowhead')
     this.icon = iconLayer.addLazy('g', 'scissors')
     this.icon.add('circle', 'gap').set('r', 12)
     this.icon.add('path', 'blades').set('d', scissorsGlyph)
-    this.label = iconLayer.addLazy('text', 'words')
+    this.label = iconLayer.addLazy('text', 'tag')
     setElementStageTarget(this.group.node, { kind: 'link', from: link.a, to: link.b })
   }
 
@@ -96,7 +96,7 @@ export class NetworkLinkRenderer {
   }
 
   setHighlighted(isHighlighted: boolean): void {
-    this.group.set('data-chosen', String(isHighlighted))
+    this.group.set('data-highlighted', String(isHighlighted))
   }
 
   remove(): void {
@@ -115,7 +115,7 @@ export class NetworkLinkRenderer {
       'data-client': String(link.client),
       'data-faint': String(link.isFaint),
       'data-ring': String(link.arrowsTo.length > 0),
-      'data-back': String(isDimmed),
+      'data-dimmed': String(isDimmed),
     })
     for (const line of this.lines) line.setRounded({ x1: a.x, y1: a.y, x2: b.x, y2: b.y })
     this.innerLine.show(link.lineStyle === 'narrow')

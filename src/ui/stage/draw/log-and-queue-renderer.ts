@@ -121,11 +121,11 @@ export class NodeCollectionRenderer {
   private readonly name: CachedSvgElement<'text'>
 
   constructor(parent: CachedSvgElement) {
-    this.group = parent.add('g', 'pile')
+    this.group = parent.add('g', 'collection')
     // Not lazy: the frame must come first in the DOM, to be below the items.
     this.frame = this.group.add('rect', 'frame')
     this.more = this.group.addLazy('text', 'more')
-    this.name = this.group.addLazy('text', 'pile-name')
+    this.name = this.group.addLazy('text', 'collection-name')
   }
 
   hide(): void {
@@ -137,7 +137,7 @@ export class NodeCollectionRenderer {
   draw({ key, as, items, more, frame, name }: CollectionCellsLayout, sizes: StageElementSizes): void {
     const { cellHeight, cell } = sizes
     this.key = key
-    this.group.show(true).set('data-as', as)
+    this.group.show(true).set('data-type', as)
     this.frame.show(frame !== undefined)
     if (frame) {
       this.frame.setRounded({ x: frame.x - FRAME_PADDING, y: frame.y - cellHeight / 2 - FRAME_PADDING, rx: 8 })

@@ -12,7 +12,7 @@ export class LongPressCrackAnimation {
   private readonly animator: SingleAnimationRunner
 
   constructor(layer: CachedSvgElement, animator: SingleAnimationRunner) {
-    this.crack = layer.addLazy('path', 'strain').set('pathLength', 1)
+    this.crack = layer.addLazy('path', 'press-crack').set('pathLength', 1)
     this.animator = animator
   }
 

@@ -18,11 +18,11 @@ export class LostMessageMarkerLayer {
 }
 
 class MarkerRenderer {
-  private readonly group = new CachedSvgElement('g', 'end').set('role', 'img')
-  private readonly icon = this.group.add('g', 'sign')
+  private readonly group = new CachedSvgElement('g', 'lost-marker').set('role', 'img')
+  private readonly icon = this.group.add('g', 'icon')
   private readonly outline = this.icon.add('path', 'rim')
   private readonly stroke = this.icon.add('path', 'stroke')
-  private readonly text = this.group.add('text', 'word')
+  private readonly text = this.group.add('text', 'note')
 
   constructor(layer: CachedSvgElement) {
     layer.append(this.group)
@@ -31,7 +31,7 @@ class MarkerRenderer {
   draw(marker: PlacedUndeliveredMarker | undefined, sizes: StageElementSizes): void {
     this.group.show(marker !== undefined)
     if (!marker) return
-    this.group.moveTo(marker.x, marker.y).setAll({ 'aria-label': marker.title, 'data-why': marker.reason })
+    this.group.moveTo(marker.x, marker.y).setAll({ 'aria-label': marker.title, 'data-reason': marker.reason })
     this.group.set('opacity', Math.round(marker.opacity * 20) / 20)
     const { outline, symbol } = undeliveredGlyphs[marker.reason]
     this.icon.set('transform', `scale(${roundToTenth(getUndeliveredMarkerScale(sizes))})`)

@@ -63,7 +63,7 @@ export class NodeCollectionsRenderer {
   private selectedOp: string | undefined
 
   constructor(parent: CachedSvgElement, animator: SingleAnimationRunner) {
-    this.group = parent.add('g', 'piles')
+    this.group = parent.add('g', 'collections')
     this.animator = animator
   }
 

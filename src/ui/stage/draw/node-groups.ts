@@ -22,7 +22,7 @@ class NodeGroupRenderer {
   private readonly dots: CachedSvgElement<'circle'>[] = []
 
   constructor(layer: CachedSvgElement) {
-    this.group = layer.add('g', 'tie').set('role', 'img')
+    this.group = layer.add('g', 'node-group').set('role', 'img')
     this.line = this.group.add('path', 'line')
   }
 
@@ -30,9 +30,9 @@ class NodeGroupRenderer {
     this.group.show(model !== undefined)
     if (!model) return
     const { as, d, description, dots, isMissing } = model
-    this.group.setAll({ 'data-as': as, 'data-missing': String(isMissing), 'aria-label': description })
+    this.group.setAll({ 'data-type': as, 'data-missing': String(isMissing), 'aria-label': description })
     this.line.set('d', d)
-    while (this.dots.length < dots.length) this.dots.push(this.group.add('circle', 'copy'))
+    while (this.dots.length < dots.length) this.dots.push(this.group.add('circle', 'replica'))
     for (const [i, circle] of this.dots.entries()) {
       const dot = dots[i]
       circle.show(dot !== undefined)

@@ -168,7 +168,7 @@ class NodeRenderer {
   private occupancy: readonly OccupiedStageArea[] = []
 
   constructor(labelLayer: CachedSvgElement, model: NodeViewModel, createAnimator: () => SingleAnimationRunner) {
-    this.group = new CachedSvgElement('g', 'thing node').setAll({ role: 'button', tabindex: -1 })
+    this.group = new CachedSvgElement('g', 'target node').setAll({ role: 'button', tabindex: -1 })
     this.hit = this.group.addLazy('path', 'hit')
     this.timerRing = new TimerRing(this.group, model.client)
     this.pulse = new MessageArrivalPulse(this.group, createAnimator())
@@ -224,8 +224,8 @@ class NodeRenderer {
     if (isChanged || isMoved || clock !== last.clock) this.areLabelsStale = true
     if (isMoved) for (const part of [this.group, this.store]) part.moveTo(x, y)
     if (isDimmed !== last?.isDimmed || isStoreDimmed !== last.isStoreDimmed) {
-      this.group.set('data-back', String(isDimmed))
-      for (const part of [this.store, this.labels.group]) part.set('data-back', String(isStoreDimmed))
+      this.group.set('data-dimmed', String(isDimmed))
+      for (const part of [this.store, this.labels.group]) part.set('data-dimmed', String(isStoreDimmed))
     }
     this.last = node
     const rim = model.client ? sizes.client : sizes.radius
@@ -251,7 +251,7 @@ class NodeRenderer {
         'data-up': model.up,
         'data-tint': model.isByzantine ? 'byzantine' : (model.tint ?? ''),
         'data-stale': String(model.stale),
-        'data-amiss': String(model.isBadgeError),
+        'data-badge-error': String(model.isBadgeError),
         'data-client': String(model.client),
       })
       const ringSlot = layout.ringSlots?.get(model.id)
@@ -324,7 +324,7 @@ class NodeLabels {
   private readonly lines: CachedSvgElement<'text'>[] = []
 
   constructor(layer: CachedSvgElement) {
-    this.group = layer.add('g', 'node-words')
+    this.group = layer.add('g', 'node-labels')
   }
 
   draw(model: NodeViewModel, placed: NodeCaption | undefined, { small }: StageElementSizes, isDetailed: boolean): void {
@@ -354,8 +354,8 @@ function getLabelLines(
 ): readonly NodeCaptionLine[] {
   const { small } = sizes
   const texts = isTiny
-    ? { aside: inside.name ? '' : model.name }
-    : { aside: getSideLabel(model, inside, sizes), trouble: model.faultLabel || model.storageWarning, clock }
+    ? { info: inside.name ? '' : model.name }
+    : { info: getSideLabel(model, inside, sizes), warning: model.faultLabel || model.storageWarning, clock }
   return Object.entries(texts).flatMap(([kind, text]) =>
     text === '' ? [] : { kind, text: truncateToWidth(text, small, MAX_LINE_WIDTH_EM * small) },
   )

@@ -40,7 +40,7 @@ export class ClientSvgShape implements NodeSvgShape {
     this.person = group.add('path', 'person').set('d', personGlyph)
     this.name = group.add('text', 'name')
     this.cross = group.addLazy('path', 'cross')
-    this.pauseIcon = group.addLazy('path', 'bars').set('d', pauseGlyph)
+    this.pauseIcon = group.addLazy('path', 'pause-icon').set('d', pauseGlyph)
     this.badge = new Badge(group)
   }
 
@@ -103,7 +103,7 @@ export class ServerSvgShape implements NodeSvgShape {
     this.label = group.add('text', 'label')
     this.detail = group.addLazy('text', 'detail')
     this.electionEffect = new ElectionAnimation(group, createAnimator())
-    this.pauseIcon = group.addLazy('path', 'bars').set('d', pauseGlyph)
+    this.pauseIcon = group.addLazy('path', 'pause-icon').set('d', pauseGlyph)
     this.badge = new Badge(group)
   }
 

@@ -80,12 +80,12 @@ export class PacketRenderer {
   model: PacketModel | undefined
   position = { x: 0, y: 0 }
   private dragOffset: Point = { x: 0, y: 0 }
-  private readonly group = new CachedSvgElement('g', 'thing packet').setAll({ role: 'button', tabindex: -1 })
+  private readonly group = new CachedSvgElement('g', 'target packet').setAll({ role: 'button', tabindex: -1 })
   private readonly tail = this.group.add('line', 'tail')
   private readonly hit = this.group.add('rect', 'hit')
   private readonly body = this.group.add('rect', 'body')
   private readonly text = this.group.add('text', 'pill')
-  private readonly pauseIcon = this.group.addLazy('path', 'hold')
+  private readonly pauseIcon = this.group.addLazy('path', 'hold-icon')
   private readonly number = this.group.addLazy('text', 'number')
   private sizes: StageElementSizes | undefined
   size = { width: 0, height: 0 }
@@ -120,7 +120,7 @@ export class PacketRenderer {
   draw(packet: LabeledPacket, sizes: StageElementSizes): void {
     const { model, path, x, y, text, labelOffset, numberOffset, halfSize, isDimmed, isUnderLabel = false } = packet
     this.position = { x, y }
-    this.group.moveTo(x + this.dragOffset.x, y + this.dragOffset.y).set('data-back', String(isDimmed))
+    this.group.moveTo(x + this.dragOffset.x, y + this.dragOffset.y).set('data-dimmed', String(isDimmed))
     if (model !== this.model || sizes !== this.sizes || halfSize.x * 2 !== this.size.width) this.restyle(packet, sizes)
     this.group.set('data-under', String(isUnderLabel))
     this.drawTail(path, x, y)

@@ -35,7 +35,7 @@ export class PartitionSvgLayer {
     this.sides = sides
     this.cracks = cracks
     this.hatchIds = hatchIds
-    this.label = labels.add('text', 'since')
+    this.label = labels.add('text', 'partition-time')
     this.animator = animator
     this.drawOpening(0)
   }
@@ -99,7 +99,7 @@ export class PartitionSvgLayer {
     this.elapsedMs = elapsedMs
     const spread = easedProgress(elapsedMs, 0, CRACK_MS)
     const tinted = easedProgress(elapsedMs, CRACK_MS, OPENING_MS)
-    this.cracks.show(spread > 0).set('data-scar', 'false')
+    this.cracks.show(spread > 0).set('data-healed', 'false')
     this.sides.show(tinted > 0).set('opacity', Math.round(tinted * 100) / 100)
     this.cracks.set('stroke-dasharray', spread >= 1 ? 'none' : `${Math.round(spread * 1000) / 1000} 1`)
     if (!this.isSpreading || spread < 1) return
@@ -108,7 +108,7 @@ export class PartitionSvgLayer {
   }
 
   private showScar(): void {
-    this.cracks.show(true).setAll({ 'data-scar': 'true', 'stroke-dasharray': 'none' })
+    this.cracks.show(true).setAll({ 'data-healed': 'true', 'stroke-dasharray': 'none' })
     this.animator.run(
       SCAR_MS,
       () => {},

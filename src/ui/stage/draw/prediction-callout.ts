@@ -57,8 +57,8 @@ interface BubbleShape extends CalloutSize {
 class Bubble {
   // Screen readers get the same text from the caption.
   private readonly group = new CachedSvgElement('g', 'callout').set('aria-hidden', 'true').show(false)
-  private readonly connector = this.group.add('line', 'tie')
-  private readonly end = this.group.add('circle', 'end')
+  private readonly connector = this.group.add('line', 'pointer')
+  private readonly end = this.group.add('circle', 'pointer-tip')
   private readonly box = this.group.add('rect', 'box')
   private readonly rows: { readonly icon: CachedSvgElement<'path'>; readonly text: CachedSvgElement<'text'> }[] = []
   private callout: PredictionCallout | null = null
@@ -119,7 +119,7 @@ class Bubble {
 
   private drawLines({ lines }: BubbleShape, left: number, top: number, px: number): void {
     while (this.rows.length < lines.length) {
-      this.rows.push({ icon: this.group.add('path', 'sign'), text: this.group.add('text', 'line') })
+      this.rows.push({ icon: this.group.add('path', 'icon'), text: this.group.add('text', 'line') })
     }
     for (const [i, { icon, text }] of this.rows.entries()) {
       const line = lines[i]
@@ -129,7 +129,7 @@ class Bubble {
       if (!line) continue
       text.setTextAt(line.text, left + inset(px), y + px * 0.34, px)
       if (!line.icon) continue
-      icon.setAll({ 'data-sign': line.icon, d: line.icon === 'tick' ? TICK : CROSS })
+      icon.setAll({ 'data-icon': line.icon, d: line.icon === 'tick' ? TICK : CROSS })
       icon.moveTo(left + px * 1.15, y, ` scale(${roundToTenth(px / 10)})`)
     }
   }

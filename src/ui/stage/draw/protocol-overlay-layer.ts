@@ -42,13 +42,13 @@ export class ProtocolOverlayLayer {
     const model = area && layOutProtocolOverlay(visuals, area, sizes)
     const dimmedAttr = (key: string) => String(focus !== undefined && !focus.marks?.includes(key))
     this.figure.show(model !== undefined).set('aria-label', model?.description ?? '')
-    this.figure.set('data-back', dimmedAttr(visuals.find(({ is }) => is === 'figure')?.key ?? ''))
+    this.figure.set('data-dimmed', dimmedAttr(visuals.find(({ is }) => is === 'figure')?.key ?? ''))
     this.labels.draw(model?.texts ?? [])
     for (const collection of model?.collections ?? []) {
       let renderer = this.collections.get(collection.key)
       if (!renderer) this.collections.set(collection.key, (renderer = new OverlayCollection(this.layer)))
       renderer.draw(collection, sizes)
-      renderer.group.set('data-back', dimmedAttr(collection.key))
+      renderer.group.set('data-dimmed', dimmedAttr(collection.key))
     }
     for (const [key, renderer] of this.collections)
       if (!model?.collections.some((collection) => collection.key === key)) renderer.group.show(false)
@@ -62,7 +62,7 @@ class OverlayCollection {
   private readonly labels: WrappedText
 
   constructor(layer: CachedSvgElement) {
-    this.group = layer.add('g', 'free-place').set('role', 'img')
+    this.group = layer.add('g', 'overlay-collection').set('role', 'img')
     this.labels = new WrappedText(this.group)
   }
 
@@ -107,14 +107,14 @@ class WrappedText {
       const { text, width, size } = label
       return wrapText(text, (line) => textWidth(line, size) < width, 4).map((line, i) => ({ label, line, i }))
     })
-    while (this.lines.length < lines.length) this.lines.push(this.layer.add('text', 'picture-words'))
+    while (this.lines.length < lines.length) this.lines.push(this.layer.add('text', 'overlay-text'))
     for (const [index, text] of this.lines.entries()) {
       const found = lines[index]
       text.show(found !== undefined)
       if (!found) continue
       const { as, x, y, size, anchor } = found.label
       text.setRounded({ x, y: y + size * (0.35 + LABEL_LINE_HEIGHT_EM * found.i), 'font-size': size })
-      text.set('text-anchor', anchor).set('data-as', as).setText(found.line)
+      text.set('text-anchor', anchor).set('data-type', as).setText(found.line)
     }
   }
 }

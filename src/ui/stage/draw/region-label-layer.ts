@@ -19,8 +19,8 @@ export class RegionLabelLayer {
   draw({ regionLabels, sizes: { small } }: StageLayout, focus?: CaptionHighlightTarget): void {
     this.regions = regionLabels
     while (this.labels.length < regionLabels.length) {
-      const group = this.layer.add('g', 'thing region').setAll({ role: 'button', tabindex: -1 })
-      this.labels.push({ group, hit: group.add('rect', 'hit'), text: group.add('text', 'words') })
+      const group = this.layer.add('g', 'target region').setAll({ role: 'button', tabindex: -1 })
+      this.labels.push({ group, hit: group.add('rect', 'hit'), text: group.add('text', 'tag') })
     }
     for (const [i, { group, hit, text }] of this.labels.entries()) {
       const region = regionLabels[i]
@@ -31,7 +31,7 @@ export class RegionLabelLayer {
       setElementStageTarget(group.node, { kind: 'region', name, nodes })
       group.setAll({
         'aria-label': getStageElementAriaLabel(group, 'region', name),
-        'data-back': String(isOutsideSpotlight(focus, ...nodes)),
+        'data-dimmed': String(isOutsideSpotlight(focus, ...nodes)),
       })
       hit.setRounded({ x: left, y: top, width: right - left, height: bottom - top, rx: 6 })
       text.setTextAt(truncateToWidth(name, small, right - left), (left + right) / 2, (top + bottom) / 2 + small * 0.34)

@@ -41,9 +41,9 @@ export class RequestCountLabels {
 class CounterLabel {
   count = 0
   // Screen readers get the requests from the timeline and the inspector.
-  private readonly group = new CachedSvgElement('g', 'tally').set('aria-hidden', 'true').show(false)
-  private readonly background = this.group.add('rect', 'ground')
-  private readonly text = this.group.add('text', 'times')
+  private readonly group = new CachedSvgElement('g', 'request-count').set('aria-hidden', 'true').show(false)
+  private readonly background = this.group.add('rect', 'background')
+  private readonly text = this.group.add('text', 'total')
 
   constructor(layer: CachedSvgElement) {
     layer.append(this.group)

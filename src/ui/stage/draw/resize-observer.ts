@@ -7,11 +7,11 @@ function measureStage(svg: SVGSVGElement): StageViewport | undefined {
   const style = getComputedStyle(svg)
   const stageScale = Number(style.getPropertyValue('--stage-scale')) || 1
   // Width reserved for controls that overlap the stage's edge.
-  const reserved = Number(style.getPropertyValue('--stage-taken')) || 0
+  const reserved = Number(style.getPropertyValue('--stage-reserved')) || 0
   // Follow the root font size, which is larger on a projector.
   const rootScale = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16
   // In presentation mode, text is a fraction of the screen height, so that it is legible at any resolution.
-  const fontFraction = Number(style.getPropertyValue('--stage-type-share')) || 0
+  const fontFraction = Number(style.getPropertyValue('--stage-font-fraction')) || 0
   const minScale = stageScale * rootScale
   const scale = Math.max(minScale, (innerHeight * fontFraction) / LABEL_FONT_PX)
   const coveredCorner = Number(style.getPropertyValue('--stage-corner')) || 0

@@ -125,10 +125,10 @@ function getCardShapes(
 
 class ResponseCard {
   private readonly group = new CachedSvgElement('g', 'reply').set('role', 'img')
-  private readonly connector = this.group.add('path', 'tether')
+  private readonly connector = this.group.add('path', 'connector')
   private readonly paper = this.group.add('rect', 'paper').set('rx', 6)
-  private readonly lines = Array.from({ length: MAX_LINES }, () => this.group.addLazy('text', 'reply-what'))
-  private readonly detail = this.group.addLazy('text', 'reply-by')
+  private readonly lines = Array.from({ length: MAX_LINES }, () => this.group.addLazy('text', 'reply-text'))
+  private readonly detail = this.group.addLazy('text', 'reply-detail')
 
   constructor(layer: CachedSvgElement) {
     layer.append(this.group)
@@ -140,7 +140,7 @@ class ResponseCard {
     const { response, shape, rect, owner } = placed
     const { small } = sizes
     const summary = joinWithCommas([response.text, response.detail].filter((value) => value !== ''))
-    this.group.moveTo(rect.left, rect.top).set('data-given', String(response.isOk))
+    this.group.moveTo(rect.left, rect.top).set('data-ok', String(response.isOk))
     this.group.set('aria-label', strings.lastResponse({ client: owner.model.name, answer: summary }))
     this.connector.set('d', getClientToCardPath(owner, rect, sizes))
     this.paper.setRounded({ width: shape.x, height: shape.y })

@@ -34,7 +34,7 @@ export function mountEssayStageFigure(
   callbacks: EssayFigureCallbacks,
 ): MountedEssayFigure {
   const { onIntervene, onError } = callbacks
-  svg.dataset['figure'] = onIntervene ? 'touched' : 'seen'
+  svg.dataset['figure'] = onIntervene ? 'interactive' : 'static'
   const binding = bindStageToPlayer(svg, player, onError)
   const { renderer } = binding
   renderer.faultEffects = new FaultAnimations(renderer)

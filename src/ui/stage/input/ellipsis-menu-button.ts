@@ -16,7 +16,7 @@ export class StageContextMenuButton {
   /** `glyph` is the SVG path of the button's icon. `getLabel` builds its accessible name from the target's name. */
   constructor(layer: CachedSvgElement, glyph = ellipsisGlyph, getLabel = (name: string) => strings.menuOf({ name })) {
     this.getLabel = getLabel
-    this.group = layer.add('g', 'handle').setAll({ role: 'button', tabindex: -1, 'aria-label': strings.menu() })
+    this.group = layer.add('g', 'menu-button').setAll({ role: 'button', tabindex: -1, 'aria-label': strings.menu() })
     this.group.add('circle', 'hit').set('r', 22)
     this.group.add('circle', 'disc').set('r', 13)
     this.group.add('path', 'dots').set('d', glyph)

@@ -123,7 +123,7 @@ function MenuPopover({ anchor, title, onClose, children }: MenuPopoverProps) {
       aria-label={title}
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable area must be reachable by keyboard
       tabIndex={0}
-      className="sheet fixed z-40 flex max-w-none flex-col overflow-y-auto rounded-card border border-border bg-bg py-2 text-ink"
+      className="context-menu fixed z-40 flex max-w-none flex-col overflow-y-auto rounded-card border border-border bg-bg py-2 text-ink"
     >
       <p className="px-4 pt-1 pb-2 text-14 font-semibold text-muted">{title}</p>
       {children}

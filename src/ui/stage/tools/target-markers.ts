@@ -19,7 +19,7 @@ export function highlightFaultToolTargets(svg: SVGSVGElement, renderer: StageRen
     for (const number of numbers) number.node.remove()
     for (const element of marked) element.removeAttribute('data-target')
     const { tool } = useUiStore.getState()
-    svg.toggleAttribute('data-aiming', tool !== null)
+    svg.toggleAttribute('data-tool-active', tool !== null)
     const world = player.world()
     const elements = tool ? renderer.highlighter.getFocusGroups().flat() : []
     const found = elements.flatMap((element): readonly [SVGElement, StageClickTarget][] => {
@@ -66,7 +66,7 @@ function addNumberBadge(element: SVGElement, number: number, svg: SVGSVGElement)
   const overflow = element.getBoundingClientRect().right + BADGE_OVERHANG_PX - svg.getBoundingClientRect().right
   const corner = kind === 'region' ? x + width + BADGE_OVERHANG_PX : x + width - 6 - Math.max(0, overflow)
   group.moveTo(isLink ? x + width / 2 : corner, isLink ? y + height / 2 : y + 6)
-  group.add('circle', 'ground')
+  group.add('circle', 'background')
   group.add('text', 'digit').setText(String(number))
   element.append(group.node)
   return group

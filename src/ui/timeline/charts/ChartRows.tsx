@@ -57,7 +57,7 @@ export const MessageRateChartRow = memo(function MessageRateChartRow(
   return (
     <>
       <path className="charts-delivered" d={above} />
-      <path className="charts-gone" d={below} />
+      <path className="charts-undelivered" d={below} />
     </>
   )
 })
@@ -120,10 +120,10 @@ export const LeadershipChartRow = memo(function LeadershipChartRow(props: Leader
   return (
     <>
       {withLeader.map(({ from, to }) => (
-        <rect key={from} className="charts-led" x={x(from)} y={y} width={x(to) - x(from)} height={barHeight} />
+        <rect key={from} className="charts-leader" x={x(from)} y={y} width={x(to) - x(from)} height={barHeight} />
       ))}
       {terms.slice(1).map(({ from }) => (
-        <path key={from} className="charts-turn" d={`M${x(from)} ${y}v${barHeight}`} />
+        <path key={from} className="charts-leader-change" d={`M${x(from)} ${y}v${barHeight}`} />
       ))}
       {terms.map(({ from, to, name }) =>
         fits(name, from, to) ? (
@@ -141,7 +141,7 @@ export const LeadershipChartRow = memo(function LeadershipChartRow(props: Leader
       {gaps.map(({ from, to }) => {
         const label = formatDuration(Math.min(to, frontierAt) - from)
         return fits(label, from, to) ? (
-          <text key={from} className="charts-without" x={labelX(from)} y={middle}>
+          <text key={from} className="charts-leaderless-label" x={labelX(from)} y={middle}>
             {label}
           </text>
         ) : null

@@ -118,8 +118,8 @@ export function ChartsView() {
         hasPlayhead
         selectedAt={selectedCall?.at}
         formatAt={(at, tickInterval) => formatTime(at, plan, tickInterval)}
-        className={`charts-lane ${isHovering ? 'charts-over' : ''}`}
-        style={{ '--wanted': `${preferredHeight}px` } as CSSProperties}
+        className={`charts-lane ${isHovering ? 'charts-hovered' : ''}`}
+        style={{ '--preferred-height': `${preferredHeight}px` } as CSSProperties}
         rowLabels={
           <ValueLabels
             values={getChartValuesAt(bins, leadership, now, frontierAt)}
@@ -167,10 +167,10 @@ function Legend({ total }: { total: TimeBinnedRunStats['total'] }) {
     { pattern: 'unknown', title: strings.keyUnknown(), isPresent: total.unknown > 0 },
     { pattern: 'waiting', title: strings.keyWaiting(), isPresent: total.openThrough > 0 },
     { pattern: 'delivered', title: strings.keyDelivered(), isPresent: total.delivered > 0 },
-    { pattern: 'gone', title: strings.keyUndelivered(), isPresent: countUndelivered(total) > 0 },
+    { pattern: 'undelivered', title: strings.keyUndelivered(), isPresent: countUndelivered(total) > 0 },
   ]
   return (
-    <ul className="charts-key" aria-hidden="true">
+    <ul className="charts-legend" aria-hidden="true">
       {entries
         .filter(({ isPresent }) => isPresent)
         .map(({ pattern, title }) => (
@@ -196,14 +196,14 @@ interface ValueLabelsProps {
 
 function ValueLabels({ charts, values, maxLabels, topOf, rowHeight, height }: ValueLabelsProps) {
   return (
-    <ul className="chart-names charts-readings" aria-label={strings.atPlayhead()} style={{ height }}>
+    <ul className="chart-names charts-values" aria-label={strings.atPlayhead()} style={{ height }}>
       {charts.map((id, i) => {
         const { value, isCumulative, undelivered } = values[id]
         return (
           <li key={id} style={{ top: topOf(i), height: rowHeight }}>
             <span className="charts-label">{strings[id]()}</span>
             <span className="charts-value">
-              {undelivered !== undefined && <span className="charts-value-gone">{undelivered}</span>}
+              {undelivered !== undefined && <span className="charts-value-undelivered">{undelivered}</span>}
               {value}
               {isCumulative && <small> {strings.soFar()}</small>}
             </span>
@@ -264,7 +264,7 @@ function SelectedCall({ call, plot, yOf }: { call: CompletedCall; plot: PlotArea
   return (
     <>
       <path className="charts-wait" d={`M${call.calledAt * plot.scale} ${y}H${call.at * plot.scale}`} />
-      <circle className="charts-chosen" cx={call.at * plot.scale} cy={y} r={6} />
+      <circle className="charts-selected" cx={call.at * plot.scale} cy={y} r={6} />
     </>
   )
 }
@@ -272,7 +272,7 @@ function SelectedCall({ call, plot, yOf }: { call: CompletedCall; plot: PlotArea
 const HatchPatterns = memo(function HatchPatterns() {
   return (
     <defs>
-      {['failed', 'gone'].map((kind) => (
+      {['failed', 'undelivered'].map((kind) => (
         <pattern
           key={kind}
           id={`charts-hatch-${kind}`}

@@ -45,7 +45,7 @@ export const LatencyDotButtons = memo(function LatencyDotButtons(props: Response
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the list handles arrow keys for its buttons
     <ul
       ref={containerRef}
-      className="charts-answers"
+      className="charts-dot-buttons"
       style={{ top }}
       aria-label={strings.responseList()}
       onKeyDown={onKeyDown}

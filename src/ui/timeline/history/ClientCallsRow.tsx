@@ -29,7 +29,7 @@ export function ClientCallsRow({ clientName, top, layout: { bars, clusters }, x,
   return (
     <fieldset aria-label={clientName} className="contents">
       {clusters.map((cluster) => (
-        <span key={cluster.x} className="crowd" style={{ left: cluster.x, top, width: cluster.width }} />
+        <span key={cluster.x} className="call-cluster" style={{ left: cluster.x, top, width: cluster.width }} />
       ))}
       {bars.map(({ bar: { call }, ...position }) => {
         const role = getCounterexampleStatus(call.id, result)
@@ -89,14 +89,14 @@ const CallBar = memo(function CallBar(props: CallBarProps) {
       aria-pressed={isSelected}
       tabIndex={isTabStop ? 0 : -1}
       onClick={() => onPick(call)}
-      className={`call call-${call.outcome} call-${variant} ${isSelected ? 'call-stands' : ''}`}
+      className={`call call-${call.outcome} call-${variant} ${isSelected ? 'call-selected' : ''}`}
       style={{ left: x, top, width: Math.max(width, Math.min(labelWidth, TOUCH_TARGET_PX)) }}
     >
       {(isSelected || labelWidth > MIN_LABEL_PX) && (
-        <span className="call-words" style={isSelected ? undefined : { maxWidth: labelWidth - 3 }}>
+        <span className="call-label" style={isSelected ? undefined : { maxWidth: labelWidth - 3 }}>
           {variant === 'broken' && <Icon name="octagon" size={13} />}
-          <span className="call-what">{text}</span>
-          {statusText && <span className="call-told">{statusText}</span>}
+          <span className="call-request">{text}</span>
+          {statusText && <span className="call-status">{statusText}</span>}
         </span>
       )}
       <span className="call-bar" style={{ width }} />

@@ -29,30 +29,38 @@ export function CounterfactualLanes({ plan, diff, rowOf, x, layout, sizes, width
           const y = yOf(lane.node)
           return (
             <g key={lane.node}>
-              <path className="hollow-from" d={`M${x(since)} ${y - offset}l${offset * 0.8} ${offset}H${end}`} />
+              <path className="counterfactual-line" d={`M${x(since)} ${y - offset}l${offset * 0.8} ${offset}H${end}`} />
               <NodeRoleTimelineBands
                 bands={lane.bands.filter(({ role }) => role !== 'up')}
                 x={clampedX}
-                variant="hollow"
+                variant="counterfactual"
                 {...{ y, height: bandHeight }}
               />
               <ClientResponseTickMarks
                 calls={lane.calls}
                 {...{ x, y }}
                 halfHeight={sizes.tickHalfHeight * 0.6}
-                className="hollow-ticks"
+                className="counterfactual-ticks"
               />
             </g>
           )
         })}
       </svg>
       {violations.map(({ at, node }) => (
-        <span key={`${node}${at}`} className="hollow-broken" data-at={at} style={{ left: x(at), top: yOf(node) }}>
+        <span
+          key={`${node}${at}`}
+          className="counterfactual-violation"
+          data-at={at}
+          style={{ left: x(at), top: yOf(node) }}
+        >
           <ViolationIcon size={sizes.markerRadius * 1.4} />
         </span>
       ))}
       {sizes.tickGap > 0 && (
-        <div className={`hollow-words ${width - end < LABEL_WIDTH_PX ? 'hollow-late' : ''}`} style={{ left: end }}>
+        <div
+          className={`counterfactual-labels ${width - end < LABEL_WIDTH_PX ? 'counterfactual-inside' : ''}`}
+          style={{ left: end }}
+        >
           {lanes.map(
             (lane) =>
               hasNotableRole(lane) && (
@@ -73,6 +81,6 @@ const hasNotableRole = ({ isClient, bands }: TimelineLane): boolean => !isClient
 
 function formatLastRole({ bands }: TimelineLane, plan: RunPlan): string {
   const role = bands.at(-1)?.role ?? 'up'
-  if (role === 'leads') return plan.protocol.leaderTitle ?? strings.leads()
+  if (role === 'leader') return plan.protocol.leaderTitle ?? strings.leader()
   return role === 'up' ? '' : strings[role]()
 }

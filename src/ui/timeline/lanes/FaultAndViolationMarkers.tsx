@@ -27,7 +27,7 @@ export function FaultAndViolationMarkers({ plan, model, rowOf, x, layout, sizes,
             : partitionZigzagPath(x(from), top - 4, bottom + 4)
           return (
             <g key={startedBy}>
-              <path className="lanes-crack-ground" d={path} />
+              <path className="lanes-crack-halo" d={path} />
               <path className="lanes-crack" d={path} />
             </g>
           )
@@ -36,7 +36,7 @@ export function FaultAndViolationMarkers({ plan, model, rowOf, x, layout, sizes,
       {hasLabels &&
         getPartitionLabels(model, plan.endsAt, (from, to) => x(to) - x(from) > sizes.tickGap * 0.45).map(
           ({ at, text }) => (
-            <span key={`${text}${at}`} className="lanes-word" data-at={at} style={{ right: width - x(at) + 8, top }}>
+            <span key={`${text}${at}`} className="lanes-label" data-at={at} style={{ right: width - x(at) + 8, top }}>
               {text}
             </span>
           ),
@@ -46,7 +46,7 @@ export function FaultAndViolationMarkers({ plan, model, rowOf, x, layout, sizes,
         return (
           <span
             key={`${intervention.do}${at}${nodes.join('')}`}
-            className={`lanes-disc ${isUserEdit ? 'lanes-own' : ''}`}
+            className={`lanes-fault ${isUserEdit ? 'lanes-user-edit' : ''}`}
             data-at={at}
             title={describeIntervention(intervention, plan)}
             style={{ left: x(at), top: row < 0 ? (top + bottom) / 2 : yOf(row), width: diameter, height: diameter }}
@@ -58,7 +58,7 @@ export function FaultAndViolationMarkers({ plan, model, rowOf, x, layout, sizes,
       {violations.map(({ at, node }) => (
         <span
           key={`${node}${at}`}
-          className="lanes-broken"
+          className="lanes-violation"
           data-at={at}
           style={{ left: x(at), top: yOf(Math.max(0, rowOf(node))) }}
         >

@@ -31,7 +31,7 @@ interface LanePosition {
 interface RoleBandsProps extends LanePosition {
   readonly bands: TimelineLane['bands']
   readonly height: number
-  readonly variant: 'lane' | 'hollow'
+  readonly variant: 'lane' | 'counterfactual'
 }
 
 /** Omits role bars under a pixel wide if that pixel already shows the role. Drawing all could take seconds. */
@@ -49,8 +49,8 @@ export const NodeRoleTimelineBands = ({ bands, x, y, height: barHeight, variant 
   dropHiddenBands(bands, x).map(({ from, to, role }) => {
     const width = Math.max(1, x(to) - x(from))
     // A holder's bar is a tall box, so that it differs in shape as well as in color.
-    const height = role === 'holds' ? barHeight * 1.7 : barHeight
-    const rx = role === 'holds' ? 0 : Math.min(height, width) / 2
+    const height = role === 'holder' ? barHeight * 1.7 : barHeight
+    const rx = role === 'holder' ? 0 : Math.min(height, width) / 2
     return (
       <rect key={from} className={`${variant}-${role}`} x={x(from)} y={y - height / 2} {...{ width, height, rx }} />
     )

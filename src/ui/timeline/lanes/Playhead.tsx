@@ -18,8 +18,8 @@ export function Playhead({ top, bottom }: Pick<LaneLayout, 'top' | 'bottom'>) {
   })
   return (
     <>
-      <span ref={dimmer} className="lanes-later" style={{ top: 0, height: bottom }} />
-      <span ref={line} className="lanes-now" style={{ top: top - 10, height: bottom - top + 16 }} />
+      <span ref={dimmer} className="lanes-dimmer" style={{ top: 0, height: bottom }} />
+      <span ref={line} className="lanes-playhead" style={{ top: top - 10, height: bottom - top + 16 }} />
     </>
   )
 }
@@ -41,7 +41,7 @@ export function UnplayedTimelineMask({ lanes, yOf, bandHeight }: UnplayedCoverPr
     cover.current.style.transform = `translateX(${fraction * 100}%)`
   })
   return (
-    <div ref={cover} className="lanes-unseen">
+    <div ref={cover} className="lanes-unplayed">
       {lanes.map(({ node, isClient }, i) => (
         <span
           key={node}

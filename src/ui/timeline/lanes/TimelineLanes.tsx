@@ -66,12 +66,12 @@ export function TimelineLanes() {
               </li>
             ))}
           </ul>
-          <div className="lanes-seen">
+          <div className="lanes-played">
             <svg width={width} height={height}>
               {model.partitions.map(({ startedBy, from, to }) => (
                 <rect
                   key={startedBy}
-                  className="lanes-parted"
+                  className="lanes-partition"
                   x={x(from)}
                   width={x(to) - x(from)}
                   y={layout.top}
@@ -87,7 +87,7 @@ export function TimelineLanes() {
                 return (
                   <rect
                     key={`${node}${at}`}
-                    className="lanes-feud"
+                    className="lanes-conflict"
                     x={x(at)}
                     width={Math.max(3, x(rival.to) - x(at))}
                     y={Math.min(from, to)}

@@ -97,7 +97,7 @@ test('omits events after the given moment, even if they were already simulated',
   lanesAt(run, 9000)
   const model = lanesAt(run, 3000)
   expect(model.partitions).toEqual([])
-  expect(findLane(model, 'S1')?.bands).toEqual([{ from: 0, to: Infinity, role: 'leads' }])
+  expect(findLane(model, 'S1')?.bands).toEqual([{ from: 0, to: Infinity, role: 'leader' }])
 })
 
 test('distinguishes user edits from scripted interventions', async () => {
@@ -122,7 +122,7 @@ test('the lane diff has only changed lanes, starts at the edit and stops at a qu
   edited.timeline.advanceTo(9_000_000)
   const diff = getCounterfactualLaneDiff(edited, 9_000_000, [])
   expect(diff?.lanes.map(({ name }) => name)).toEqual(['Ana', 'S1', 'S2', 'S3'])
-  expect(diff?.lanes[2]?.bands.map(({ role }) => role)).toEqual(['up', 'stands', 'leads'])
+  expect(diff?.lanes[2]?.bands.map(({ role }) => role)).toEqual(['up', 'candidate', 'leader'])
   expect(diff?.violations.map(({ node }) => node)).toEqual(['n2', 'c1'])
   expect(Math.min(...(diff?.lanes ?? []).flatMap(({ bands }) => bands.map(({ from }) => from)))).toBe(5_300_000)
 

@@ -23,7 +23,7 @@ test('merges servers with identical roles', () => {
 })
 
 test("keeps a leader's lane and merges the rest if there are still too many", () => {
-  const lanes = [server(1, 'up'), server(2, 'up', 'down'), server(3, 'up', 'paused'), server(4, 'up', 'leads')]
+  const lanes = [server(1, 'up'), server(2, 'up', 'down'), server(3, 'up', 'paused'), server(4, 'up', 'leader')]
   const grouped = mergeLanesToFit(lanes, 2)
   expect(grouped.map(({ name }) => name)).toEqual(['S4', '3 others'])
   expect(grouped[1]?.nodes).toEqual(expect.arrayContaining(['n1', 'n2', 'n3']))

@@ -21,7 +21,7 @@ export function mergeLanesToFit(lanes: readonly TimelineLane[], maxLanes: number
 }
 
 const getPriority = ({ isClient, bands }: TimelineLane): number =>
-  isClient || bands.some(({ role }) => role === 'leads' || role === 'holds') ? 2 : bands.length > 1 ? 1 : 0
+  isClient || bands.some(({ role }) => role === 'leader' || role === 'holder') ? 2 : bands.length > 1 ? 1 : 0
 
 function mergeLanes(lanes: readonly TimelineLane[], name: string): TimelineLane {
   const [first] = lanes as [TimelineLane]

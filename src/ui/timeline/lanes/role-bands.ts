@@ -2,12 +2,12 @@ import { groupBy } from '../../../lib/lists.ts'
 import type { Micros, NodeId, Protocol } from '../../../core/engine/protocol.ts'
 import { startTimesToIntervals, type RoleChange } from '../../../core/engine/role-history.ts'
 
-/** An interval of a server's lane with a single role. `leads` means leader, `holds` holder and `stands` candidate. */
+/** An interval of a server's lane with a single role. */
 export interface NodeRoleTimelineBand {
   readonly from: Micros
   /** `Infinity` if the interval has not ended. */
   readonly to: Micros
-  readonly role: 'leads' | 'holds' | 'stands' | 'byzantine' | 'up' | 'paused' | 'down'
+  readonly role: 'leader' | 'holder' | 'candidate' | 'byzantine' | 'up' | 'paused' | 'down'
 }
 
 /** Returns, for each node, the intervals in which it was leader, candidate, up, paused or down, oldest first. */
@@ -18,10 +18,9 @@ export function getNodeRoleTimelineBands(
   const roleOf = ({ up, kind, isByzantine }: RoleChange): NodeRoleTimelineBand['role'] => {
     if (up !== 'up') return up
     if (isByzantine) return 'byzantine'
-    if (kind === 'leader') return 'leads'
-    if (kind === 'holder') return 'holds'
+    if (kind === 'leader' || kind === 'holder') return kind
     // In protocols without elections, the `candidate` style has another meaning.
-    return kind === 'candidate' && leaderTitle !== null ? 'stands' : 'up'
+    return kind === 'candidate' && leaderTitle !== null ? 'candidate' : 'up'
   }
   return new Map(
     [...groupBy(changes, ({ node }) => node)].map(([node, nodeChanges]) => [

@@ -26,7 +26,7 @@ test('stage, lanes, diagram and narration agree on the leaders under random faul
           state.up === 'up' && protocol.view(state).kind === 'leader' ? [state.id] : [],
         )
         const { lanes } = buildTimelineLanes(run, moment, true)
-        expect(lanes.flatMap(({ node, bands }) => (bands.at(-1)?.role === 'leads' ? [node] : []))).toEqual(leaders)
+        expect(lanes.flatMap(({ node, bands }) => (bands.at(-1)?.role === 'leader' ? [node] : []))).toEqual(leaders)
         const model = new SpaceTimeDiagramModel(timeline)
         while (!model.advance(moment));
         const spans = getLaneRoleSpans(model.roleChanges)

@@ -47,7 +47,7 @@ function getVerdictMarks(
   const culprit = event && 'node' in event && nodes.includes(event.node) ? event.node : nodes.at(-1)
   if (culprit === undefined) return []
   const leadsUntil = (node: NodeId) =>
-    input.bands.get(node)?.find(({ from, to, role }) => role === 'leads' && from <= since && since < to)?.to
+    input.bands.get(node)?.find(({ from, to, role }) => role === 'leader' && from <= since && since < to)?.to
   const other = nodes.find((node) => node !== culprit && leadsUntil(node) !== undefined)
   const end = leadsUntil(culprit)
   if (other === undefined || end === undefined) return [{ at: since, node: culprit }]

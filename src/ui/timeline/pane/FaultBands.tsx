@@ -27,11 +27,11 @@ export function FaultBands({ faults, labelLines, lineHeight, x, width, formatAt 
         return (
           <li
             key={`${text}${from}`}
-            className={`fault ${to === Infinity ? '' : 'fault-over'}`}
+            className={`fault ${to === Infinity ? '' : 'fault-ended'}`}
             style={{ left, width: Math.max(MIN_WIDTH_PX, Math.min(x(to), width) - left) }}
           >
             <span className="fault-line" style={{ top: (labelLines[i] ?? 0) * lineHeight }}>
-              <span className="fault-words">
+              <span className="fault-label">
                 {text}
                 <span className="sr-only">, {formatTimeSpan(from, to, formatAt)}</span>
               </span>

@@ -38,7 +38,9 @@ export function ZoomableTimePane<Item>(props: TimePaneProps<Item>) {
     <div
       className="chart"
       dir="ltr"
-      style={{ '--names': `${sizes.labelWidth}px`, '--axis': `${sizes.axisHeight}px`, ...props.style } as CSSProperties}
+      style={
+        { '--names-width': `${sizes.labelWidth}px`, '--axis': `${sizes.axisHeight}px`, ...props.style } as CSSProperties
+      }
     >
       <fieldset ref={pane} aria-label={label} className="chart-pane" onScroll={time.syncScroll}>
         {rowLabels}
@@ -97,7 +99,7 @@ function Playhead({ scale, onMove }: PlayheadProps) {
   })
   return (
     <>
-      <span ref={cover} className="unseen" />
+      <span ref={cover} className="unplayed" />
       <span ref={line} className="playhead" hidden />
     </>
   )

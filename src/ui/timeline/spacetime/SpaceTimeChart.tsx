@@ -149,7 +149,7 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
         hasPlayhead
         formatAt={(at, tickInterval) => formatTime(at, plan, tickInterval)}
         className={isMain ? 'spacetime-lane spacetime-main' : 'spacetime-lane'}
-        style={{ '--wanted': `${preferredHeight}px` } as CSSProperties}
+        style={{ '--preferred-height': `${preferredHeight}px` } as CSSProperties}
         rowLabels={<LaneNames {...{ model, coords, height }} selected={selectedNode} />}
         picking={{
           player,

@@ -79,7 +79,7 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
         selectedNode={selection?.kind === 'node' ? selection.id : undefined}
         onHover={setHovered}
       >
-        <p className="spacetime-words" aria-live="polite">
+        <p className="spacetime-text" aria-live="polite">
           {order ?? (described && narrateEvent(described, { plan, trace: timeline.trace }))}{' '}
           <span className="text-muted">{getHint()}</span>
         </p>

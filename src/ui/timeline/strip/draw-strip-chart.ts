@@ -109,7 +109,7 @@ function drawOverlaps(
     for (const b of leaderBars.slice(i + 1)) {
       const [x, end] = [xOf(Math.max(a.from, b.from)), xOf(Math.min(a.to, b.to))]
       const shade = { x, y: top, width: end - x, height: lanes.length * laneHeight }
-      if (end > x) layer.add('rect', 'strip-both').setRounded(shade)
+      if (end > x) layer.add('rect', 'strip-overlap').setRounded(shade)
     }
   }
 }
@@ -141,7 +141,7 @@ function drawLane(
   // One path per kind of bar, because there can be thousands of bars.
   for (const kind of new Set(bars.map((bar) => bar.kind))) {
     const outlines = bars.filter((bar) => bar.kind === kind).map((bar) => barPath(bar, layout))
-    group.add('path', 'strip-bars').setAll({ 'data-is': kind, d: outlines.join('') })
+    group.add('path', 'strip-bars').setAll({ 'data-kind': kind, d: outlines.join('') })
   }
   for (const bar of bars) drawBarLabel(group, bar, bars, layout)
   for (const at of lane.dots.filter((time) => from <= time && time <= to))
@@ -189,7 +189,7 @@ function drawBarLabel(
   const labelWidth = textWidth(bar.text, fontSize) + 0.6 * fontSize
   const put = (x: number, where: string, y = fontSize * 0.35): void => {
     const text = lane.add('text', 'strip-text').setText(bar.text)
-    text.setAll({ x: roundToTenth(x), y: roundToTenth(y), 'data-is': bar.kind, 'data-where': where })
+    text.setAll({ x: roundToTenth(x), y: roundToTenth(y), 'data-kind': bar.kind, 'data-where': where })
   }
   if (bar.text === '') return
   if (labelWidth <= end - start && height >= fontSize * 1.1) return put((start + end) / 2, 'on')

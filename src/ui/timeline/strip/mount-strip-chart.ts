@@ -9,13 +9,13 @@ import './strip.css'
 /** Simulates the run to its end and draws it in `svg` as a Gantt-style chart. Redraws on resize. */
 export function mountStripChart(svg: SVGSVGElement, run: Run, spec: StripChartSpec): MountedEssayFigure {
   const strip = buildStripChart(run, spec)
-  svg.dataset['figure'] = 'seen'
+  svg.dataset['figure'] = 'static'
   const size = observeStageSize(svg, (box) => drawStripChart(svg, strip, spec, box))
   return {
     pointAt(id) {
       const lanes = [...svg.querySelectorAll<SVGElement>('.strip-lane')]
       const hasLane = lanes.some(({ dataset }) => dataset['node'] === id)
-      for (const { dataset } of lanes) dataset['back'] = String(hasLane && dataset['node'] !== id)
+      for (const { dataset } of lanes) dataset['dimmed'] = String(hasLane && dataset['node'] !== id)
     },
     unmount() {
       size.stop()

@@ -39,7 +39,7 @@ export function PlaybackOptionsPopover({ children }: { children?: ReactNode }) {
         <Icon name={isLooping ? 'loop' : 'chevron'} size={16} />
       </Button>
       {isOpen && (
-        <fieldset aria-label={strings.timeToolsTitle()} className="flap z-30 border-border bg-bg p-4">
+        <fieldset aria-label={strings.timeToolsTitle()} className="playback-options z-30 border-border bg-bg p-4">
           <SpeedControl />
           <EventSteppingControls />
           <div className="mt-2 flex flex-wrap items-center gap-2 border-t border-line pt-3">{children}</div>

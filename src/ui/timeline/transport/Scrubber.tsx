@@ -25,7 +25,7 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
       const { plan } = player.run()
       const groupLabelChars = plan.nodes.length < GROUPING.nodes ? 0 : GROUPING.labelChars
       const longest = Math.max(groupLabelChars, ...plan.nodes.map(({ name }) => name.length))
-      slider.style.setProperty('--letters', String(longest))
+      slider.style.setProperty('--name-length', String(longest))
       slider.setAttribute('aria-valuenow', String(Math.round(at / 1000)))
       slider.setAttribute('aria-valuetext', formatTime(at, plan))
     }
@@ -62,7 +62,7 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
       aria-valuemin={0}
       aria-valuemax={Math.round(player.run().plan.endsAt / 1000)}
       aria-valuenow={0}
-      className={`timeline-time ${isCompact ? 'timeline-bare' : ''}`}
+      className={`timeline-scrubber ${isCompact ? 'timeline-compact' : ''}`}
       aria-describedby={hintId}
       onKeyDown={seekByKey}
       onPointerDown={(event) => {
@@ -78,7 +78,7 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
       }}
     >
       {isCompact ? <PlayheadTrack /> : <TimelineLanes />}
-      <span id={hintId} className="timeline-keys">
+      <span id={hintId} className="timeline-hint">
         {strings.keyHint()}
       </span>
     </div>
