@@ -50,7 +50,7 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
       {title}
       <div className="timeline-controls">
         <div className="timeline-play">
-          <StepButton direction={-1} variant="bare" className="timeline-step" />
+          <StepButton direction={-1} variant="bare" />
           <button
             type="button"
             aria-label={isPlaying ? strings.pause() : strings.play()}
@@ -59,7 +59,7 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
           >
             <Icon name={isPlaying ? 'pause' : 'play'} size={28} />
           </button>
-          <StepButton direction={1} variant="bare" className="timeline-step" />
+          <StepButton direction={1} variant="bare" />
           <PlaybackOptionsPopover>{children}</PlaybackOptionsPopover>
         </div>
         <CurrentTime />
