@@ -6,6 +6,7 @@ import { Run } from '../runtime/run.ts'
 import { runScenarioHeadless } from '../runtime/verdicts.ts'
 import { summarizeComparedRuns } from '../view-model/narration/compare/summarize-run-outcomes.ts'
 import { getOperationTableRows } from '../view-model/narration/operation-table-rows.ts'
+import { simulateTestRunToEnd } from '../runtime/testing/finish-run.ts'
 import { loadProtocolById } from './protocol-registry.ts'
 import { clusterTestScenario, workloadWriteOp } from './protocols/testing/scenario-builders.ts'
 import { createRandomFaultScenario } from './protocols/testing/random-faults.ts'
@@ -46,8 +47,7 @@ const splitBrain = (script: readonly Intervention[], endMs = 7000): Scenario =>
   })
 
 function createFinishedRun(scenario: Scenario) {
-  const run = Run.create(scenario, primaryBackup)
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = simulateTestRunToEnd(Run.create(scenario, primaryBackup))
   return { run, moment: run.timeline.momentAt(run.plan.endsAt) }
 }
 

@@ -4,6 +4,7 @@ import { checkHistoryText } from '../core/history-formats/testing/history-helper
 import { writeJsonHistory } from '../core/history-formats/write-json.ts'
 import { Run } from '../runtime/run.ts'
 import { getHistoryForExport, verdictsAt } from '../runtime/verdicts.ts'
+import { simulateTestRunToEnd } from '../runtime/testing/finish-run.ts'
 import { loadProtocolFor } from './protocol-registry.ts'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
 
@@ -16,8 +17,7 @@ const cases = scenarios
   ])
 
 test.each(cases)('%s: exporting a history with initial data introduces no anomaly', async (_name, scenario) => {
-  const run = Run.create(scenario, await loadProtocolFor(scenario))
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = simulateTestRunToEnd(Run.create(scenario, await loadProtocolFor(scenario)))
   const verdicts = verdictsAt(run, run.timeline.frontier).filter(({ check }) => /linearizable|serializable/.test(check))
   const isCorrect = verdicts.length > 0 && verdicts.every(({ holds }) => holds === true)
   const exported = isCorrect ? checkHistoryText(writeJsonHistory(getHistoryForExport(run, []), scenario.id)) : undefined

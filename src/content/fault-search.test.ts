@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { simulateTestRunToEnd } from '../runtime/testing/finish-run.ts'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
 import { sandboxSlugs } from './sandbox-registry.ts'
 import { getApplicableSafetyRules } from '../core/engine/applicable-settings.ts'
@@ -57,8 +58,7 @@ const isRowOf = (id: string, rule: string) => (row: string) => new RegExp(`^\\| 
 
 /** Returns the checks violated at the end of a run, computed in the same way as in the UI. */
 function getViolations(scenario: Scenario, protocol: Protocol): readonly string[] {
-  const run = Run.create(scenario, protocol)
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = simulateTestRunToEnd(Run.create(scenario, protocol))
   return verdictsAt(run, run.timeline.momentAt(run.plan.endsAt)).flatMap(({ check, holds }) =>
     holds === false ? [check] : [],
   )

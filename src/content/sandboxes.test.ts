@@ -5,6 +5,7 @@ import { createRunPlan } from '../core/engine/run-plan.ts'
 import { createPlayer, type Player } from '../runtime/player/player.ts'
 import { Run } from '../runtime/run.ts'
 import { verdictsAt } from '../runtime/verdicts.ts'
+import { playForSeconds } from '../runtime/player/testing/test-player.ts'
 import { algorithmCatalog } from './algorithms.ts'
 import { loadProtocolFor } from './protocol-registry.ts'
 import { getAvailableMembershipChanges, supportsMembershipChanges } from './sandbox-membership.ts'
@@ -17,10 +18,6 @@ async function openPlayer(id: string): Promise<Player> {
   const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
   player.play()
   return player
-}
-
-function playFor(player: Player, seconds: number): void {
-  for (let second = 0; second < seconds; second++) player.tick(1000)
 }
 
 const getViolations = (player: Player) =>
@@ -67,7 +64,7 @@ describe.each(sandboxSlugs)('the sandbox %s', (slug) => {
     expect(sizes).toEqual([...new Set(sizes)].toSorted((a, b) => a - b))
     for (const id of sizes.flatMap((size) => topologies.map((shape) => getSandboxScenarioId(slug, size, shape)))) {
       const player = await openPlayer(id)
-      playFor(player, 15)
+      playForSeconds(player, 15)
       expect({ id, violations: getViolations(player) }).toEqual({ id, violations: [] })
     }
   })
@@ -77,10 +74,10 @@ describe.each(sandboxSlugs)('the sandbox %s', (slug) => {
     for (const size of new Set([sizes[0] ?? defaultSize, defaultSize])) {
       const player = await openPlayer(getSandboxScenarioId(slug, size, topologies?.[0]))
       for (const [index, { create }] of [...requests, ...requests].entries()) {
-        playFor(player, 12)
+        playForSeconds(player, 12)
         player.intervene(...create(index + 1, player.world()).map((operation) => ({ do: 'op' as const, ...operation })))
       }
-      playFor(player, 30)
+      playForSeconds(player, 30)
       const onlyRestarts = requests.every(({ restartsRun }) => restartsRun === 'withNewSeed')
       expect(onlyRestarts || player.run().plan.script.length > 0).toBe(true)
       // One request shows that the basic form of Maekawa's algorithm can deadlock.
@@ -122,11 +119,11 @@ describe.each(sandboxSlugs)('the sandbox %s', (slug) => {
     const getChanges = () => getAvailableMembershipChanges(player.run().plan, player.world())
     const kinds = supportsMembershipChanges(player.run().plan) ? ['add', 'remove'] : []
     for (const kind of kinds) {
-      playFor(player, 30)
+      playForSeconds(player, 30)
       const change = getChanges().findLast((candidate) => candidate.kind === kind)
       expect(change, `a change of the kind ${kind}`).toBeDefined()
       player.intervene(...(change?.steps ?? []))
-      playFor(player, 30)
+      playForSeconds(player, 30)
       const canRemove = getChanges().some((other) => other.kind === 'remove' && other.server === change?.server)
       expect(canRemove).toBe(kind === 'add')
     }

@@ -5,3 +5,9 @@ export const joinWithAnd = (items: readonly (string | number)[]): string =>
 /** Formats a count as `1 write` or `2 writes`. */
 export const countWithNoun = (count: number, noun: string, plural = `${noun}s`): string =>
   `${count} ${count === 1 ? noun : plural}`
+
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+
+/** Formats a value, with only commas between the items of a list: `1,2,null`. */
+export const formatFlatValue = (value: unknown): string =>
+  Array.isArray(value) ? value.map(formatFlatValue).join(',') : String(value)

@@ -23,3 +23,5 @@ export function binarySearchPartitionPoint<T>(list: readonly T[], predicate: (it
 
 export const isSameList = <T>(a: readonly T[], b: readonly T[], isSame: (x: T, y: T) => boolean = Object.is): boolean =>
   a.length === b.length && a.every((item, index) => isSame(item, b[index] as T))
+
+export const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)

@@ -5,6 +5,7 @@ import { loadProtocolById } from '../content/protocol-registry.ts'
 import { untrustedInputLimits } from '../core/engine/input-limits.ts'
 import { Run } from './run.ts'
 import { runScenarioHeadless } from './verdicts.ts'
+import { simulateTestRunToEnd } from './testing/finish-run.ts'
 
 test('a cut link to an unjoined server does not suspend the convergence check', async () => {
   const scenario = await loadScenario('D1')
@@ -21,8 +22,9 @@ test('a cut link to an unjoined server does not suspend the convergence check', 
 
 test('the recovery simulation stays within its step limit, even at a very fast pace', async () => {
   const scenario = await loadScenario('E1')
-  const run = Run.create({ ...scenario, pace: 3_600_000 }, await loadProtocolById(scenario.protocol))
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = simulateTestRunToEnd(
+    Run.create({ ...scenario, pace: 3_600_000 }, await loadProtocolById(scenario.protocol)),
+  )
   const recovered = run.checkInputAt(run.timeline.frontier).afterRecovery?.()
   expect(recovered?.at).toBeLessThan(recovered?.endsAt ?? 0)
   expect(recovered?.messagesSent).toBeLessThan(untrustedInputLimits.recoveryNodeSteps)

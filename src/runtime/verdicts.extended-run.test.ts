@@ -6,15 +6,14 @@ import { applyScenarioVariant } from '../core/engine/parse-scenario.ts'
 import { loadProtocolById } from '../content/protocol-registry.ts'
 import { Run } from './run.ts'
 import { metricAt, verdictsAt } from './verdicts.ts'
+import { simulateTestRunToEnd } from './testing/finish-run.ts'
 
 /** Extends E1, which loses five writes, and returns a function that gives its durability result at a time in ms. */
 async function extendedE1(...later: readonly Intervention[]): Promise<(ms: number) => readonly unknown[]> {
   const scenario = await loadScenario('E1')
   const script = [...scenario.script, ...later]
-  const ended = Run.create({ ...scenario, script }, await loadProtocolById(scenario.protocol))
-  ended.timeline.advanceTo(ended.plan.endsAt)
-  const run = ended.extend().extend()
-  run.timeline.advanceTo(run.plan.endsAt)
+  const ended = simulateTestRunToEnd(Run.create({ ...scenario, script }, await loadProtocolById(scenario.protocol)))
+  const run = simulateTestRunToEnd(ended.extend().extend())
   return (ms) => {
     const moment = run.timeline.momentAt(msToMicros(ms))
     const verdict = verdictsAt(run, moment).find(({ check }) => check === 'acked-writes-survive')
@@ -40,11 +39,9 @@ test('lost writes are recovered if the old primary returns after the new one cra
 test('a verdict that holds at the original end is kept while nothing happens', async () => {
   const scenario = await loadScenario('E3')
   const fixed = applyScenarioVariant(scenario, 'fixed')
-  const ended = Run.create(fixed, await loadProtocolById(scenario.protocol))
-  ended.timeline.advanceTo(ended.plan.endsAt)
+  const ended = simulateTestRunToEnd(Run.create(fixed, await loadProtocolById(scenario.protocol)))
   const { endsAt } = ended.plan
-  const run = ended.extend()
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = simulateTestRunToEnd(ended.extend())
   const resultAt = (target: Run, at: number) =>
     verdictsAt(target, target.timeline.momentAt(at)).map(({ check, holds, at: since }) => [check, holds, since])
   const atEnd = resultAt(ended, endsAt)

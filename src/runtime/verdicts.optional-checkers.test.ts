@@ -10,6 +10,7 @@ import { protocol as raft } from '../content/protocols/raft/protocol.ts'
 import { protocol as swarm } from '../content/protocols/drone-swarm/protocol.ts'
 import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '../content/protocols/testing/scenario-builders.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
+import { crashAt } from '../content/protocols/testing/intervention-builders.ts'
 import { getBatchChecksAndMetrics } from './batch/run-outcome.ts'
 import { simulateToTime } from './player/session.ts'
 import { Run } from './run.ts'
@@ -43,7 +44,6 @@ const echo = program("serve('echo', (r) => reply(r, r.value))", { workload: [req
 const tickets = program("serve('generate', (r) => reply(r, me))", {
   workload: [request(10, 'generate', 'n1'), request(100, 'generate', 'n2')],
 })
-const crash = (atMs: number, node: string): Intervention => ({ atMs, do: 'crash', node })
 const threeWrites = (more?: Partial<WorkloadOpSpec>) =>
   [1500, 2600, 3700].map((atMs) => workloadWriteOp(atMs, atMs, more))
 const isolatedPrimary = clusterTestScenario(primaryBackup, {
@@ -139,7 +139,7 @@ const cases: readonly { check: string; passing: Scenario; change: Partial<Scenar
   // Drone swarm: without elections no drone replaces the leader, and with short timeouts no leader lasts.
   {
     check: 'somebody-leads',
-    passing: clusterTestScenario(swarm, { knobs: { withoutOrders: 'elect' }, script: [crash(100, 'n1')] }),
+    passing: clusterTestScenario(swarm, { knobs: { withoutOrders: 'elect' }, script: [crashAt(100, 'n1')] }),
     change: { knobs: { withoutOrders: 'stop' } },
     why: /n2 and n3 were running and connected, but none of them was the leader\./,
   },
@@ -152,8 +152,8 @@ const cases: readonly { check: string; passing: Scenario; change: Partial<Scenar
   // Chain replication: any server may fail except the master, which stores no data.
   {
     check: 'somebody-leads',
-    passing: clusterTestScenario(chain, { nodes: 5, script: [crash(100, 'n2'), crash(100, 'n5')] }),
-    change: { script: [crash(100, 'n2'), crash(100, 'n1')] },
+    passing: clusterTestScenario(chain, { nodes: 5, script: [crashAt(100, 'n2'), crashAt(100, 'n5')] }),
+    change: { script: [crashAt(100, 'n2'), crashAt(100, 'n1')] },
     why: /n3, n4 and n5 were running and connected, but none of them was the leader/,
   },
   {
@@ -164,8 +164,12 @@ const cases: readonly { check: string; passing: Scenario; change: Partial<Scenar
   },
   {
     check: 'enough-answered',
-    passing: clusterTestScenario(chain, { nodes: 4, workload: threeWrites({ to: 'n2' }), script: [crash(100, 'n3')] }),
-    change: { script: [crash(100, 'n1')] },
+    passing: clusterTestScenario(chain, {
+      nodes: 4,
+      workload: threeWrites({ to: 'n2' }),
+      script: [crashAt(100, 'n3')],
+    }),
+    change: { script: [crashAt(100, 'n1')] },
     why: /timed out \(after 2 other unsuccessful requests\), .* since 100 ms/,
   },
   {
@@ -181,7 +185,7 @@ const cases: readonly { check: string; passing: Scenario; change: Partial<Scenar
     check: 'copies-catch-up',
     passing: clusterTestScenario(chain, {
       workload: [workloadWriteOp(100, 1)],
-      script: [crash(500, 'n2'), { atMs: 600, do: 'restart', node: 'n2' }],
+      script: [crashAt(500, 'n2'), { atMs: 600, do: 'restart', node: 'n2' }],
     }),
     change: { script: [{ atMs: 500, do: 'wipe', node: 'n2' }] },
     why: /n2 is missing c1’s write of 1 to x, which n3 has/,
@@ -192,7 +196,7 @@ const cases: readonly { check: string; passing: Scenario; change: Partial<Scenar
     passing: clusterTestScenario(chain, {
       nodes: 4,
       workload: [workloadWriteOp(100, 1), workloadWriteOp(1500, 2, { to: 'n2' })],
-      script: [crash(105, 'n3')],
+      script: [crashAt(105, 'n3')],
     }),
     change: { rulesOff: ['resend-after-repair'] },
     why: /n4 committed c1’s write of 2 to x as write number 1 .* n2 committed c1’s write of 1/,
@@ -203,7 +207,7 @@ const cases: readonly { check: string; passing: Scenario; change: Partial<Scenar
     passing: clusterTestScenario(primaryBackup, {
       knobs: { ack: 'majority' },
       workload: threeWrites({ to: 'n1' }),
-      script: [crash(100, 'n3')],
+      script: [crashAt(100, 'n3')],
     }),
     change: { knobs: { ack: 'sync' } },
     why: /timed out \(after 2 other unsuccessful requests\), although a majority of the servers had been running/,
@@ -263,7 +267,7 @@ describe('no false violation', () => {
 
   test('when a server that starts as leader leads alone, also after a restart', async () => {
     const text = "state = { role: me === 'n1' ? 'leader' : 'follower', term: 1 }; serve('read', () => {})"
-    const script: Intervention[] = [partition(0, ['n1'], ['n2', 'n3']), crash(100, 'n1')]
+    const script: Intervention[] = [partition(0, ['n1'], ['n2', 'n3']), crashAt(100, 'n1')]
     const appointed = program(text, { script: [...script, { atMs: 200, do: 'restart', node: 'n1' }] })
     expect(await verdictOf('nobody-leads-alone', appointed)).toMatchObject({ holds: true })
   })
@@ -275,7 +279,7 @@ describe('no false violation', () => {
         { atMs: 10, do: 'timeout', node: 'n1', timer: 'election' },
         { atMs: 1000, do: 'op', node: 'n1', op: 'reconfigure', value: ['n1'] },
         partition(2000, ['n1'], ['n2', 'n3']),
-        crash(2100, 'n1'),
+        crashAt(2100, 'n1'),
         { atMs: 2200, do: 'restart', node: 'n1' },
       ],
     })

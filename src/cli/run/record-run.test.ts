@@ -5,6 +5,7 @@ import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import { maelstromWorkloadNames, type MaelstromWorkloadName } from '../../core/recording/maelstrom-workloads.ts'
 import { Run } from '../../runtime/run.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
+import { simulateTestRunToEnd } from '../../runtime/testing/finish-run.ts'
 import { toVerdictJson } from '../sim-json-output.ts'
 import type { RecordedRun } from './record-run.ts'
 import { buildRunReport, describeExceededPageLimit } from './report.ts'
@@ -13,9 +14,7 @@ import { hasPython, javaScriptTestNode, pythonTestNode, recordTestRun } from './
 /** Opens the file of a run as the page does, and plays it to its end. */
 async function playFile({ scenario }: RecordedRun): Promise<Run> {
   const file = parseScenario(JSON.parse(JSON.stringify(scenario)))
-  const run = Run.create(file, await loadProtocolFor(file))
-  run.timeline.advanceTo(run.plan.endsAt)
-  return run
+  return simulateTestRunToEnd(Run.create(file, await loadProtocolFor(file)))
 }
 
 /** Returns the report of a run, after checking that its file replays to the same events and verdicts. */

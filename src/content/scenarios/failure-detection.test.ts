@@ -3,6 +3,8 @@ import type { Intervention } from '../../core/engine/interventions.ts'
 import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../core/engine/testing/test-run.ts'
+import { sum } from '../../lib/lists.ts'
+import { simulateTestRunToEnd } from '../../runtime/testing/finish-run.ts'
 import { protocol as machineFailures } from '../protocols/machine-failures/protocol.ts'
 import { getMembershipView } from '../protocols/heartbeat-leases/view.ts'
 import { protocol } from '../protocols/heartbeat-leases/protocol.ts'
@@ -34,8 +36,7 @@ describe('C1', () => {
   })
 
   test('a crashed, a partitioned and a paused worker look the same to the monitor', () => {
-    const run = Run.create(c1, protocol)
-    run.timeline.advanceTo(run.plan.endsAt)
+    const run = simulateTestRunToEnd(Run.create(c1, protocol))
     const heartbeatTimes = (worker: string, untilMs: number): readonly number[] =>
       run.timeline.trace.flatMap((event) =>
         event.kind === 'deliver' && event.node === 'monitor' && event.birth.from === worker && event.at < untilMs * 1000
@@ -126,12 +127,11 @@ describe('C6', () => {
     )
     .map(Number)
     .toSorted((a, b) => a - b)
-  const sumOf = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0)
 
   test('half of the outages last minutes; the 1 in 6 over an hour cause 90 % of downtime', () => {
     const long = hours.filter((duration) => duration > 1)
     expect(hours[hours.length / 2]).toBeLessThan(0.25)
     expect(long.length / hours.length).toBeCloseTo(1 / 6, 1)
-    expect(sumOf(long) / sumOf(hours)).toBeCloseTo(0.9, 1)
+    expect(sum(long) / sum(hours)).toBeCloseTo(0.9, 1)
   })
 })

@@ -1,4 +1,5 @@
 import { countWithNoun } from '../../lib/format-text.ts'
+import { sum } from '../../lib/lists.ts'
 import type { ScenarioExpectation } from '../engine/scenario-schema.ts'
 import type { Verdict } from './verdict.ts'
 
@@ -79,7 +80,7 @@ function checkMany(expectation: ScenarioExpectation, results: readonly RunVerdic
     return { expectation, met: fractionResult.met, why: `${name}: ${fractionResult.why}, ${wanted}${detail}` }
   }
   const values = results.map(({ measures }) => measures[name]).filter((value) => typeof value === 'number')
-  const average = values.reduce((sum, value) => sum + value, 0) / values.length
+  const average = sum(values) / values.length
   const why = `${name}: expected mean: ${rangeText(...mean)}; actual: ${average}`
   const isMetInEveryRun = values.length === results.length && fractionResult.met
   return {

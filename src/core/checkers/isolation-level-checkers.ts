@@ -1,3 +1,4 @@
+import { capitalize } from '../../lib/format-text.ts'
 import type { RunStepReducer, Protocol } from '../engine/protocol.ts'
 import type { Checker, CheckerInput, CheckerFinding } from './checker.ts'
 import type { InstalledVersionsByKey } from './reducers/version-order.ts'
@@ -7,7 +8,6 @@ import { satisfiesIsolationLevel, checkIsolation } from './isolation/check-isola
 import { isIsolationLevelRuledOut, type IsolationLevel } from './isolation/levels.ts'
 import type { IsolationResult } from './isolation/result.ts'
 import type { VerdictEvidence } from './verdict.ts'
-import { capitalize } from './strings.ts'
 
 /** The isolation levels that databases commonly offer. */
 const levelTitles = {

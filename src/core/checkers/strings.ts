@@ -42,5 +42,3 @@ export function describeWriteLossEvents(events: readonly NodeEvent[]): string {
   const { at = 0, from } = events[0] ?? {}
   return `${joinWithAnd(clauses)} at ${formatMicrosAsMs(at)}${from === undefined ? '' : `, after a message from ${from}`}`
 }
-
-export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

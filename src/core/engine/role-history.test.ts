@@ -4,6 +4,7 @@ import { loadScenario } from '../../content/scenario-registry.ts'
 import { createRandomFaultScenario } from '../../content/protocols/testing/random-faults.ts'
 import { loadProtocolById, protocolIds } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
+import { simulateTestRunToEnd } from '../../runtime/testing/finish-run.ts'
 import { chunkedListSlice } from './chunked-list.ts'
 import type { Intervention } from './interventions.ts'
 import { createRunPlan } from './run-plan.ts'
@@ -22,8 +23,9 @@ import { Simulation } from './simulation.ts'
 async function loadRoleChanges(id: string, atMs: number, script?: readonly Intervention[], variant?: string) {
   const loaded = await loadScenario(id)
   const scenario = variant === undefined ? loaded : applyScenarioVariant(loaded, variant)
-  const run = Run.create({ ...scenario, ...(script && { script }) }, await loadProtocolById(scenario.protocol))
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = simulateTestRunToEnd(
+    Run.create({ ...scenario, ...(script && { script }) }, await loadProtocolById(scenario.protocol)),
+  )
   return getRoleChanges(run.timeline, run.timeline.momentAt(atMs * 1000))
 }
 

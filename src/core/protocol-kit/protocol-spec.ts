@@ -15,6 +15,7 @@ import type {
 } from '../engine/protocol.ts'
 import type { ProtocolKnob, SwitchableSafetyRule } from '../engine/protocol-settings.ts'
 import type { ClientServerMessage, ClientRequestMessage } from './client-messages.ts'
+import { getOtherMembers, type ClusterMember } from './quorum.ts'
 
 /** The declarations of one protocol: state and message types, timers, settings, safety rules and notes. */
 interface Definitions {
@@ -46,6 +47,8 @@ export interface ProtocolSpec<T extends Definitions = Definitions> {
   readonly definitions: T
   /** Sends a message. `bytes` counts against the link's bandwidth. */
   send(this: void, to: NodeId, message: T['types']['messages'] | ClientServerMessage, bytes?: number): EngineEffect
+  /** Sends a message to every member of the cluster except `sender`. */
+  sendToOthers(this: void, sender: ClusterMember, message: T['types']['messages']): readonly EngineEffect[]
   /** Starts a timer of `ms`, or of a random duration in `[ms, maxMs]`. Replaces a running timer of that name. */
   startTimer(this: void, name: T['timers'][number], ms: number, maxMs?: number): EngineEffect
   /** Starts a timer that fires at `until` on the node's monotonic clock, or immediately if that has passed. */
@@ -68,6 +71,7 @@ export function defineProtocolSpec<const T extends Definitions>(definitions: T):
       type: 'send',
       params: bytes === undefined ? { to, message } : { to, message, bytes },
     }),
+    sendToOthers: (sender, message) => getOtherMembers(sender).map((to) => ({ type: 'send', params: { to, message } })),
     startTimer: (name, ms, maxMs = ms) => ({
       type: 'startTimer',
       params: { name, range: [msToMicros(ms), msToMicros(maxMs)] },

@@ -1,7 +1,7 @@
 import type { NodeId } from '../engine/protocol.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 
-interface ClusterMember {
+export interface ClusterMember {
   readonly self: NodeId
   readonly members: readonly NodeId[]
 }

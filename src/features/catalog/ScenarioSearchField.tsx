@@ -6,12 +6,11 @@ interface SearchFieldProps {
   readonly inputRef: RefObject<HTMLInputElement | null>
   readonly query: string
   readonly onChange: (query: string) => void
-  readonly className?: string
 }
 
-export function ScenarioSearchField({ inputRef, query, onChange, className = '' }: SearchFieldProps) {
+export function ScenarioSearchField({ inputRef, query, onChange }: SearchFieldProps) {
   return (
-    <search className={`relative min-w-0 flex-1 ${className}`}>
+    <search className="relative min-w-0 flex-1">
       <input
         ref={inputRef}
         type="search"

@@ -5,6 +5,7 @@ import { formatList, getNodeName, formatTime } from '../../view-model/scene/form
 import type { Player } from '../../runtime/player/player.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerSelector } from '../../ui/state/usePlayer.ts'
+import { groupBy } from '../../lib/lists.ts'
 import { getLineEventsToHighlight } from './sync-line-highlights.ts'
 import { GoToCodeLineButton } from './GoToCodeLineButton.tsx'
 import { getProgramMessageName, type TraceEventWithCodeLine } from './program-line-events.ts'
@@ -52,12 +53,10 @@ function summarizeStep(player: Player) {
   const lineEvents = getLineEventsToHighlight(player)
   const [first] = lineEvents
   if (!first) return undefined
-  const groups = new Map<string, TraceEventWithCodeLine[]>()
-  for (const lineEvent of lineEvents) {
-    const { line, event } = lineEvent
-    const key = `${line} ${event.kind} ${event.kind === 'send' ? event.message.type : ''}`
-    groups.set(key, [...(groups.get(key) ?? []), lineEvent])
-  }
+  const groups = groupBy(
+    lineEvents,
+    ({ line, event }) => `${line} ${event.kind} ${event.kind === 'send' ? event.message.type : ''}`,
+  )
   const parts = [...groups.values()].flatMap((group) =>
     group.slice(0, 1).map(({ line }) => ({ line, text: describeGroup(group, plan) })),
   )

@@ -2,6 +2,7 @@ import type { LessonStop } from '../../core/engine/scenario-schema.ts'
 import type { RecordedVotes } from '../../runtime/lecture/lecture-schema.ts'
 import { translate } from '../../lib/i18n.ts'
 import { formatEpochDay } from '../../ui/locale/epoch-day.ts'
+import { sum } from '../../lib/lists.ts'
 import { strings } from './strings.ts'
 import './room.css'
 
@@ -15,16 +16,14 @@ interface VoteChartProps {
   readonly ownAnswer?: number | undefined
 }
 
-export const sumVotes = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0)
-
 /** Formats the number of correct votes, or the total if no option is marked as correct. */
 export function formatCorrectVoteCount(options: Options, counts: readonly number[]): string {
-  const count = sumVotes(counts)
+  const count = sum(counts)
   if (!options.some(({ right }) => right)) return strings.votes({ count })
-  return strings.correctCount({ right: sumVotes(counts.filter((_, index) => options[index]?.right)), count })
+  return strings.correctCount({ right: sum(counts.filter((_, index) => options[index]?.right)), count })
 }
 
-const toFractions = (counts: readonly number[]) => counts.map((count) => count / Math.max(sumVotes(counts), 1))
+const toFractions = (counts: readonly number[]) => counts.map((count) => count / Math.max(sum(counts), 1))
 
 /** A bar chart of the votes per option. A line across each bar marks an earlier class's result. */
 export function PollResultsBarChart({ options, counts, previous, ownAnswer }: VoteChartProps) {

@@ -6,6 +6,7 @@ import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import type { LinearizabilityResult } from '../../core/checkers/linearizability/result.ts'
 import { toCanonicalEdn } from '../../core/checkers/edn-value-encoding.ts'
 import { translate } from '../../lib/i18n.ts'
+import { capitalize } from '../../lib/format-text.ts'
 import type { ImportedHistoryMetadata } from './history-file-checker.ts'
 import type { DisplayedHistoryCheck } from './store.ts'
 import { strings } from './strings.ts'
@@ -108,4 +109,4 @@ function formatAnomalies(anomalies: readonly IsolationAnomaly[]): string {
 
 /** Translates a checker's explanation. Capitalizes a leading "before", "it", "process" or "then". */
 export const translateCheckerExplanation = (text: string): string =>
-  translate(text.replace(/^(before|it|process|then) /, (first) => first.charAt(0).toUpperCase() + first.slice(1)))
+  translate(text.replace(/^(before|it|process|then) /, capitalize))

@@ -12,17 +12,14 @@ interface PartThumbnailProps {
   readonly part: LecturePart
   /** The lecture part's title and questions. `null` if it cannot be opened, `undefined` while it is loading. */
   readonly info: LecturePartInfo | null | undefined
-  readonly className?: string
 }
 
 /** Shows the built-in scenario's thumbnail for a lecture part, or generates one on first use for a custom run. */
-export function LecturePartThumbnail({ part, info, className = '' }: PartThumbnailProps) {
-  if (part.slide) return <TextSlideThumbnail kind={part.slide.kind} className={className} />
-  if (info?.id !== undefined) return <ScenarioThumbnail id={info.id} className={`${className} [&_text]:hidden`} />
+export function LecturePartThumbnail({ part, info }: PartThumbnailProps) {
+  if (part.slide) return <TextSlideThumbnail kind={part.slide.kind} />
+  if (info?.id !== undefined) return <ScenarioThumbnail id={info.id} className="[&_text]:hidden" />
   return (
-    <span
-      className={`block aspect-[20/11] overflow-hidden rounded-card border border-line ${className} [&_text]:hidden`}
-    >
+    <span className="block aspect-[20/11] overflow-hidden rounded-card border border-line [&_text]:hidden">
       {info && (
         <Suspense>
           <GeneratedThumbnail part={part} />

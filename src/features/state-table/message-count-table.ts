@@ -1,6 +1,7 @@
 import type { MessageComplexity, StateTable } from '../../core/engine/state-table-types.ts'
 import { getProtocolIdentifierLabel } from '../../view-model/scene/format-names-and-times.ts'
 import { getNodesWithHiddenState } from '../../view-model/scene/scenario-hidden-nodes.ts'
+import { sum } from '../../lib/lists.ts'
 import { buildStateTableModels, type StateTableModel, type StateTableSource } from './state-table-model.ts'
 import { strings } from './strings.ts'
 
@@ -14,7 +15,7 @@ export function buildMessageCountTables(source: StateTableSource): readonly Stat
       label,
       cells: cost ? [String(count), formula ?? null] : [String(count)],
     })
-    const total = [...world.sentByType.values()].reduce((sum, count) => sum + count, 0)
+    const total = sum([...world.sentByType.values()])
     return {
       title: strings.messagesSent(),
       columns: [{ label: strings.soFar() }, ...(cost ? [{ label: cost.per }] : [])],

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { LessonStop } from '../../core/engine/scenario-schema.ts'
 import { counterTestProtocol, counterTestScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../../runtime/run.ts'
+import { simulateTestRunToEnd } from '../../runtime/testing/finish-run.ts'
 import {
   swapLessonStopContents,
   listLessonStopsInTimeOrder,
@@ -77,8 +78,7 @@ describe('swapLessonStopContents', () => {
 
 /** In scenario E1, a crash happens at 2,345 ms and S2 is promoted at 2,545 ms. */
 async function runAt(atMs: number): Promise<[Run, RunMoment]> {
-  const run = (await openPresetScenario('E1')).player.run()
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = simulateTestRunToEnd((await openPresetScenario('E1')).player.run())
   const at = atMs * 1000
   return [run, { ...run.timeline.momentAt(at), at }]
 }

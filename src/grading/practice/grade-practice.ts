@@ -5,6 +5,7 @@ import type { AssignedQuestion } from '../../practice/assignments/question-sheet
 import type { QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { findShareLinks } from '../../runtime/share-link/find-links.ts'
+import { sum } from '../../lib/lists.ts'
 import { checkVariantStudentId } from '../check-variant-student-id.ts'
 import {
   createUngradedResult,
@@ -76,7 +77,7 @@ export async function gradePracticeSubmission(
   ]
   const result: SubmissionResult = {
     status: 'graded',
-    score: scores.reduce((sum, score) => sum + score, 0) / count,
+    score: sum(scores) / count,
     summary: strings.summary({
       count,
       right: scores.filter((score) => score === 1).length,

@@ -1,3 +1,4 @@
+import { capitalize } from '../../lib/format-text.ts'
 import type { FigureShape } from '../figure/figure.ts'
 import type { WorksheetAnswer, WorksheetEdit, WorksheetViewState } from './case-kind.ts'
 import { NotationError, splitNotationLines, type NotationSource } from './notation.ts'
@@ -25,7 +26,7 @@ export function toVerdictAnswer(property: string, holds: boolean | null, getReas
       verdict: 'undecided',
       reason: 'The search gave up, because the case is too large.',
     }
-  const statement = holds ? property.charAt(0).toUpperCase() + property.slice(1) : `Not ${property}`
+  const statement = holds ? capitalize(property) : `Not ${property}`
   return { statement, verdict: holds ? 'yes' : 'no', reason: getReason() }
 }
 

@@ -1,4 +1,4 @@
-import { estimateTextWidthPt, type FigurePoint, type FigureShape, type TextShape } from './figure.ts'
+import { type FigureLayout, estimateTextWidthPt, type FigurePoint, type FigureShape, type TextShape } from './figure.ts'
 
 export type FigureLabelStyle = Omit<TextShape, 'type' | 'at' | 'text'>
 
@@ -49,3 +49,14 @@ export function drawRuledTable(
   })
   return { shapes, right, bottom: top + rows.length * rowHeight }
 }
+
+type TargetStyle = Pick<TextShape, 'tone' | 'isBold' | 'target'>
+
+/** Returns a function that makes a shape selectable, and highlights it while it is selected. Print has no targets. */
+export const createTargetStyler =
+  (layout: FigureLayout, selectedId: string | undefined) =>
+  (id: string, label: string, isDraggable = true): TargetStyle => {
+    if (layout === 'print') return {}
+    const isPressed = id === selectedId
+    return { target: { id, label, isPressed, isDraggable }, ...(isPressed && { tone: 'selected', isBold: true }) }
+  }

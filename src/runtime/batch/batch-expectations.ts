@@ -1,4 +1,5 @@
 import type { ScenarioExpectation } from '../../core/engine/scenario-schema.ts'
+import { sum } from '../../lib/lists.ts'
 import {
   VERDICT_VIOLATED,
   VERDICT_HELD,
@@ -55,7 +56,7 @@ function fractionMet(expectation: ScenarioExpectation, batch: Batch): number | n
 
 function meanValue(expectation: ScenarioExpectation, batch: Batch): number | null {
   const values = 'measure' in expectation ? getValues(expectation.measure, batch) : []
-  return values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length
+  return values.length === 0 ? null : sum(values) / values.length
 }
 
 function getValues(metric: string, { measures, outcomes }: Batch): readonly number[] {

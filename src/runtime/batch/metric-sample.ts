@@ -1,5 +1,6 @@
 import { median, percentile } from '../../core/checkers/service-metrics.ts'
 import { formatAllowedValues, ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
+import { sum } from '../../lib/lists.ts'
 import { VERDICT_VIOLATED, VERDICT_UNDECIDED, type BatchChecksAndMetrics, type BatchRunOutcome } from './run-outcome.ts'
 
 /**
@@ -83,9 +84,7 @@ function computeBounded(
 }
 
 export const sampleMean = (sample: MetricSample): CensoredNumber | null =>
-  computeBounded(sample, (values) =>
-    values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length,
-  )
+  computeBounded(sample, (values) => (values.length === 0 ? null : sum(values) / values.length))
 
 export const sampleMedian = (sample: MetricSample): CensoredNumber | null => computeBounded(sample, median)
 

@@ -1,4 +1,5 @@
 import { median, percentile } from '../../core/checkers/service-metrics.ts'
+import { sum } from '../../lib/lists.ts'
 import {
   VERDICT_VIOLATED,
   VERDICT_HELD,
@@ -76,6 +77,6 @@ export function computeMetricStats(sorted: readonly number[]): MetricStats | nul
   const middle = median(sorted)
   const p95 = percentile(sorted, 95)
   if (min === undefined || max === undefined || middle === null || p95 === null) return null
-  const mean = sorted.reduce((sum, value) => sum + value, 0) / sorted.length
+  const mean = sum(sorted) / sorted.length
   return { min, mean, median: middle, p95, max }
 }

@@ -7,6 +7,7 @@ import { createShareLink, isOnlySandboxText, openShareLink } from '../share-link
 import { verdictsAt } from '../verdicts.ts'
 import { createPlayer, type Player } from './player.ts'
 import { isPlayheadAtStepLimit } from './session.ts'
+import { playForSeconds } from './testing/test-player.ts'
 
 const origin = await loadScenario('raft')
 const protocol = await loadProtocolFor(origin)
@@ -16,10 +17,6 @@ function play(change: Partial<Scenario> = {}): Player {
   const player = createPlayer({ run: Run.create({ ...origin, ...change }, protocol), at: 0 })
   player.play()
   return player
-}
-
-function playFor(player: Player, seconds: number): void {
-  for (let second = 0; second < seconds; second++) player.tick(1000)
 }
 
 /** Shares the player's run and opens the link. */
@@ -40,7 +37,7 @@ async function reopen(player: Player) {
 describe('a sandbox', () => {
   it('plays on without a pause, and has the events of a run that was long from the start', () => {
     const player = play(readEvery(250))
-    playFor(player, 300)
+    playForSeconds(player, 300)
     const { status, at, moment } = player.getState()
     expect(status).toBe('playing')
     expect(at).toBeGreaterThan(5 * origin.endMs * 1000)
@@ -52,7 +49,7 @@ describe('a sandbox', () => {
 
   it('keeps the simulated events when its timeline grows', () => {
     const player = play()
-    playFor(player, 300)
+    playForSeconds(player, 300)
     const { trace } = player.run().timeline
     expect(player.run().extend().timeline.trace[0]).toBe(trace[0])
   })
@@ -70,9 +67,9 @@ describe('a sandbox', () => {
 
   it('has a short link after an hour', async () => {
     const player = play()
-    playFor(player, 3600)
+    playForSeconds(player, 3600)
     player.intervene({ do: 'op', op: 'write', key: 'x', value: 2 }, { do: 'crash', node: 'n1' })
-    playFor(player, 10)
+    playForSeconds(player, 10)
     const { link, opened } = await reopen(player)
     expect(link.length).toBeLessThan(70)
     expect(opened.origin.id).toBe('raft-5')
@@ -88,7 +85,7 @@ describe('a sandbox', () => {
 
   it('pauses at its limit, where it can still be shared and rewound', async () => {
     const player = play(readEvery(0.1))
-    playFor(player, 60)
+    playForSeconds(player, 60)
     expect(player.getState().status).toBe('paused')
     expect(isPlayheadAtStepLimit(player.session())).toBe(true)
     await reopen(player)

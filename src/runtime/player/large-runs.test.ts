@@ -9,6 +9,7 @@ import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { omit } from '../../lib/omit.ts'
 import { Run } from '../run.ts'
+import { simulateTestRunToEnd } from '../testing/finish-run.ts'
 
 const raft = await loadProtocolById('raft')
 const unscalableRaft: Protocol = omit(raft, 'estimateStepCost')
@@ -83,9 +84,7 @@ describe('a large run', () => {
 describe('a large sandbox', () => {
   const record = (protocol: Protocol) => {
     setLimits()
-    const run = Run.create({ ...busy, sandbox: 'raft' }, protocol)
-    run.timeline.advanceTo(run.plan.endsAt)
-    return run
+    return simulateTestRunToEnd(Run.create({ ...busy, sandbox: 'raft' }, protocol))
   }
 
   test('continues past the ordinary limit, and keeps the checksum that links have stored', () => {

@@ -9,6 +9,7 @@ import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { Run } from '../run.ts'
 import { runScenarioHeadless } from '../verdicts.ts'
+import { simulateTestRunToEnd } from '../testing/finish-run.ts'
 import { createPlayer } from './player.ts'
 import { locateAllLessonStops } from './sync-between-players.ts'
 
@@ -60,8 +61,7 @@ test('playing past the end extends the budget, up to a fixed limit', () => {
 })
 
 test('time slices of any length give the same run', () => {
-  const expected = Run.create(scenario, protocol).extend()
-  expected.timeline.advanceTo(expected.plan.endsAt)
+  const expected = simulateTestRunToEnd(Run.create(scenario, protocol).extend())
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 4 }), (sliceMs) => {
       let nowMs = 0

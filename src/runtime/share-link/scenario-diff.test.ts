@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../core/engine/interventions.ts'
+import { sortInterventionsByTime } from '../../core/engine/run-plan.ts'
 import { applyScenarioEdits, diffScenarios } from './scenario-diff.ts'
 import { hashIntervention } from './intervention-codec.ts'
 import { scenario } from './testing/sample-scenario.ts'
@@ -14,7 +15,6 @@ const anyIntervention = fc.oneof(
     .tuple(fc.nat(10_000), fc.constantFrom('crash', 'pause', 'wipe'), fc.constantFrom('n1', 'n2', 'n3'))
     .map(([atMs, kind, node]): Intervention => ({ atMs, do: kind, node })),
 )
-const sortByTime = (interventions: readonly Intervention[]) => interventions.toSorted((a, b) => a.atMs - b.atMs)
 
 test('applying the diff of two scenarios to the first gives the second', () => {
   const changes = fc.record(
@@ -23,7 +23,7 @@ test('applying the diff of two scenarios to the first gives the second', () => {
       endMs: fc.integer({ min: 1, max: 99_999 }),
       knobs: fc.dictionary(fc.constantFrom('pings', 'pongs'), fc.nat(5)),
       rulesOff: fc.uniqueArray(fc.constantFrom('r1', 'r2', 'r3')),
-      script: fc.array(anyIntervention, { maxLength: 8 }).map(sortByTime),
+      script: fc.array(anyIntervention, { maxLength: 8 }).map(sortInterventionsByTime),
       stops: fc.array(fc.record({ when: fc.nat(99), say: fc.string() }), { maxLength: 2 }),
       title: fc.string(),
     },

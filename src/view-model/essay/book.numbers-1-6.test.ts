@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
 import type { RaftServerState } from '../../content/protocols/raft/definitions.ts'
-import { formatRaftCommandValue, getEntriesAfterSnapshot } from '../../content/protocols/raft/log.ts'
+import { getEntriesAfterSnapshot } from '../../content/protocols/raft/log.ts'
 import { chunkedListSlice } from '../../core/engine/chunked-list.ts'
 import { msToMicros } from '../../core/engine/protocol.ts'
+import { formatFlatValue } from '../../lib/format-text.ts'
 import {
   checkProseNumbers,
   markEssayNumbersAsCited,
@@ -193,7 +194,7 @@ function raftServerAt({ snapshot: { run } }: FigureTestDriver, id: string, atMs:
   const context = nodes.find(({ state }) => state.id === id)?.state.context
   const { log, currentTerm, commitIndex, leader } = context as RaftServerState
   const entries = chunkedListSlice(getEntriesAfterSnapshot(log)).map(
-    ({ command, term }) => `${formatRaftCommandValue(command?.value ?? '-')}@${term}`,
+    ({ command, term }) => `${formatFlatValue(command?.value ?? '-')}@${term}`,
   )
   return { log: entries.join(' '), term: currentTerm, commitIndex, leader }
 }

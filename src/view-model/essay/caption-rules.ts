@@ -1,10 +1,10 @@
 import { msToMicros } from '../../core/engine/protocol.ts'
+import { capitalize } from '../../lib/format-text.ts'
 import { formatDuration } from '../scene/format-duration.ts'
 import { spellOutSmallCount } from '../narration/counterfactual/phrases.ts'
 import { formatNumber } from '../narration/format-metrics.ts'
 import type { FigureCaptionCondition, FigureCaptionRule, FigureCaption } from './figure-types.ts'
 import type { FigureMetricValue, FigureMetricReader } from './figure-metrics.ts'
-import { capitalize } from '../scene/format-names-and-times.ts'
 
 /** Matches a caption's placeholders: `{ok}`, `{waitMs:time}` (a duration) and `{ok|One page is|# pages are}`. */
 const PLACEHOLDER = /\{([\w.-]+)(?::(time)|\|([^|{}]*)\|([^|{}]*))?\}/g

@@ -4,6 +4,7 @@ import { InputLimitExceededError, ScenarioError } from '../../core/engine/scenar
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Run } from '../../runtime/run.ts'
 import { runScenarioHeadless } from '../../runtime/verdicts.ts'
+import { sum } from '../../lib/lists.ts'
 import type { EssayFigure, FigureCaption, FigureControlValues } from './figure-types.ts'
 import { simulateInSlices } from './simulate-figure-in-slices.ts'
 import { createFigureMetricReader, type FigureMetricReader } from './figure-metrics.ts'
@@ -68,6 +69,6 @@ export function* measureFigureOverSeeds(
     const values = results.flatMap((measures) => measures[metric] ?? [])
     if (prefix === 'runs') return values.filter((value) => value > 0).length
     if (prefix !== 'mean') return readShownRun(name)
-    return values.length < results.length ? null : values.reduce((sum, value) => sum + value, 0) / values.length
+    return values.length < results.length ? null : sum(values) / values.length
   }
 }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { Run } from '../../runtime/run.ts'
+import { simulateTestRunToEnd } from '../../runtime/testing/finish-run.ts'
 import { momentAtMs, runDefaultScenarioForTest } from './testing/sample-runs.ts'
 import { getStageCaption, getRecentNarratedEvents } from './caption.ts'
 
 test('shows each authored caption cue until the next one', () => {
   const { scenario, protocol } = runDefaultScenarioForTest().plan
-  const run = Run.create({ ...scenario, beats: [{ atMs: 1100, say: 'Ana writes.' }] }, protocol)
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = simulateTestRunToEnd(Run.create({ ...scenario, beats: [{ atMs: 1100, say: 'Ana writes.' }] }, protocol))
   expect(getStageCaption(run, momentAtMs(run, 1000)).text).toBe(scenario.question)
   expect(getStageCaption(run, momentAtMs(run, 9700)).text).toBe('Ana writes.')
 })

@@ -1,6 +1,6 @@
 import { translate } from '../../lib/i18n.ts'
+import { capitalize } from '../../lib/format-text.ts'
 import { metricNames, strings } from './strings.ts'
-import { capitalize } from '../scene/format-names-and-times.ts'
 
 type MetricTitles = readonly { readonly id: string; readonly title?: string | undefined }[]
 

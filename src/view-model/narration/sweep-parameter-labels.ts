@@ -1,11 +1,11 @@
 import type { RunPlan } from '../../core/engine/run-plan.ts'
+import { capitalize } from '../../lib/format-text.ts'
 import { describeIntervention, getKnobName, formatKnobValue } from '../scene/intervention-labels.ts'
 import type { SweepParameter } from '../../runtime/batch/sweep-parameters.ts'
 import type { SweepParameterSetting } from '../../runtime/batch/sweep-grid.ts'
 import { isCensored, censoredLowerBound, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
 import { defineStrings, translate } from '../../lib/i18n.ts'
 import { formatNumber } from './format-metrics.ts'
-import { capitalize } from '../scene/format-names-and-times.ts'
 
 const strings = defineStrings('dials', {
   width: '{range}: range width',

@@ -98,5 +98,3 @@ export function getStatechartEventLabel(protocol: ProtocolLabelSource, type: str
 
 /** Returns the name of one side of a network partition: `Side 1` for index 0. */
 export const formatPartitionSideName = (index: number): string => strings.side({ number: index + 1 })
-
-export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

@@ -5,6 +5,7 @@ import { isManualDelivery } from '../../core/engine/manual-delivery-moves.ts'
 import { engineFailureNoteNames, type TraceEvent, type TraceEventOf } from '../../core/engine/trace.ts'
 import { isLifecycleIntervention } from '../../core/engine/user-script-edits.ts'
 import { translate } from '../../lib/i18n.ts'
+import { capitalize } from '../../lib/format-text.ts'
 import { replaceNodeIdsWithNames } from './protocol-view-cache.ts'
 import {
   joinWithCommas,
@@ -12,7 +13,6 @@ import {
   getNodeName,
   getProtocolIdentifierLabel,
   formatTime,
-  capitalize,
 } from './format-names-and-times.ts'
 import {
   formatResponseValue,

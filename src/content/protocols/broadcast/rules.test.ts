@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import type { BroadcastNodeState } from './definitions.ts'
 import { protocol } from './protocol.ts'
 import { stateTables } from './state-tables.ts'
@@ -21,7 +21,7 @@ function run(overrides: Partial<Scenario>) {
   const { world, measures, verdicts } = runScenarioHeadless(create(overrides), protocol)
   const nodes = world.nodes.map(({ state }) => state.context as BroadcastNodeState)
   const orders = nodes.map(({ disk }) => disk.delivered.map(({ text }) => text).join(' '))
-  const violated = verdicts.flatMap(({ check, holds }) => (holds === false ? check : []))
+  const violated = getViolatedCheckIds(verdicts)
   return { world, measures, verdicts, nodes, orders, violated }
 }
 

@@ -1,5 +1,4 @@
 import type { EngineEffect, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { omit } from '../../../lib/omit.ts'
 import {
   broadcastSpec,
@@ -16,7 +15,6 @@ import type {
   BroadcastEvent,
   BroadcastEventOf as EventOf,
   BroadcastHandlerResult as Result,
-  BroadcastMessage,
   BroadcastNodeState as State,
   HoldBackEntry,
   TotalOrderTimestamp,
@@ -29,7 +27,7 @@ import { applyDeliveredMessage } from './setup.ts'
  * reliability and order hold. A node handles its own copy of a message in the step that sends it.
  */
 
-const { note, send } = broadcastSpec
+const { note, send, sendToOthers } = broadcastSpec
 
 /** A node's updated state and its accumulated effects while it handles one event. */
 interface Step {
@@ -43,9 +41,6 @@ const update = (step: Step, change: Partial<State>, ...more: readonly EngineEffe
   patch: { ...step.patch, ...change },
   effects: [...step.effects, ...more],
 })
-
-const sendToOthers = (node: State, message: BroadcastMessage): readonly EngineEffect[] =>
-  getOtherMembers(node).map((to) => send(to, message))
 
 const createTimestamp = ({ self, members }: State, time: number, config: BroadcastConfig): TotalOrderTimestamp => ({
   time,

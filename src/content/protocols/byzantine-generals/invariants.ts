@@ -1,5 +1,6 @@
 import type { Invariant, InvariantViolation, Metric, NodeId, RunStepReducer } from '../../../core/engine/protocol.ts'
 import { getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { ONLY_ORAL_OR_SIGNED, type ByzantineGeneralState, type GeneralsOrderMessage } from './definitions.ts'
 import { countBattlePlans, type BattlePlan } from './order-tree.ts'
 import { isSingleRelayState } from './single-relay/definitions.ts'
@@ -118,44 +119,38 @@ const dissentingLieutenants: Metric<LoyalGenerals, ByzantineGeneralState> = {
     Math.min(...Object.values(countBattlePlans(lieutenants.flatMap(({ decision }) => decision ?? [])))),
 }
 
-const lieutenantsWithTwoOrders: Metric<number, ByzantineGeneralState> = {
+const lieutenantsWithTwoOrders = counterMetric<ByzantineGeneralState>({
   id: 'holdingTwoOrders',
   title: 'Loyal lieutenants that decided with two signed orders',
   unit: 'lieutenants',
   only: { algorithm: ['signed'] },
-  start: () => 0,
   step: (count, _event, before, { context, byzantine }) =>
     !byzantine && context.isSigned && context.signedOrders.length > 1 && context.decision !== before.context.decision
       ? count + 1
       : count,
-  value: (count) => count,
-}
+})
 
-const composedOrders: Metric<number, ByzantineGeneralState> = {
+const composedOrders = counterMetric<ByzantineGeneralState>({
   id: 'composedOrders',
   title: 'ORDERs sent by hand',
   unit: 'messages',
   only: ONLY_ORAL_OR_SIGNED,
-  start: () => 0,
   step: (count, { type }, _before, _after, _config, effects = []) =>
     type === 'byzantineSend' ? count + effects.length : count,
-  value: (count) => count,
-}
+})
 
-const lastRoundOrders: Metric<number, ByzantineGeneralState> = {
+const lastRoundOrders = counterMetric<ByzantineGeneralState>({
   id: 'lastRoundOrders',
   title: 'ORDERs of the last round',
   unit: 'messages',
   only: ONLY_ORAL_OR_SIGNED,
-  start: () => 0,
   step: (count, _event, _before, { context }, { m }, effects = []) =>
     isSingleRelayState(context)
       ? count
       : count +
         getStepSends<GeneralsOrderMessage>({ effects }, 'order').filter(({ message }) => message.path.length - 1 === m)
           .length,
-  value: (count) => count,
-}
+})
 
 export const generalsMetrics = [
   countLoyalDecisions('attacking', 'attack'),

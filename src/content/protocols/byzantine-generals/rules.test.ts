@@ -3,7 +3,7 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import type { ByzantineGeneralState } from './definitions.ts'
 import { protocol } from './protocol.ts'
 import { createGeneralsTestScenario, declareTraitor, sendTraitorOrder } from './testing/generals-scenario.ts'
@@ -17,7 +17,7 @@ function agree(...fields: readonly Partial<Scenario>[]) {
   return {
     decisions: letters.slice(1).join('').toUpperCase(),
     messages: measures['messagesSent'],
-    violated: verdicts.flatMap(({ check, holds }) => (holds === false ? check : [])),
+    violated: getViolatedCheckIds(verdicts),
     lastStatus: world.script.at(-1),
   }
 }

@@ -11,6 +11,7 @@ import type {
 } from '../../../core/engine/protocol.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { formatCacheValue, getOriginServerValue } from './definitions.ts'
 import type { CacheConfig, CacheMessage, CacheNodeState } from './definitions.ts'
 
@@ -169,14 +170,12 @@ const noStaleValueAtRest: Invariant<LookAsideContents, CacheNodeState> = {
 
 export const cacheInvariants = [boundedStaleness, writesComplete, boundedWriteDelay, noStaleValueAtRest]
 
-const cacheHits: Metric<number, CacheNodeState> = {
+const cacheHits = counterMetric<CacheNodeState>({
   id: 'cacheHits',
   title: 'Cache hits',
   unit: 'reads',
-  start: () => 0,
   step: (count, _event, _before, _after, _config, effects) => count + getNotes(effects, 'hit').length,
-  value: (count) => count,
-}
+})
 
 const staleHits: Metric<{ readonly origin: Node | undefined; readonly count: number }, CacheNodeState> = {
   id: 'staleHits',
@@ -191,14 +190,12 @@ const staleHits: Metric<{ readonly origin: Node | undefined; readonly count: num
   value: ({ count }) => count,
 }
 
-const serverReads: Metric<number, CacheNodeState> = {
+const serverReads = counterMetric<CacheNodeState>({
   id: 'serverReads',
   title: 'READs at the server or database',
   unit: 'reads',
-  start: () => 0,
   step: (count, { type }) => (type === 'read' ? count + 1 : count),
-  value: (count) => count,
-}
+})
 
 const writeWait: Metric<WriteWaits, CacheNodeState> = {
   id: 'writeWaitMs',

@@ -1,4 +1,5 @@
 import type { Invariant, Metric, NodeId, NodeState, HandledNodeEvent } from '../../../core/engine/protocol.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { BankNodeState, ChandyLamportEventOf, GlobalSnapshotProgress } from './definitions.ts'
 
 type Bank = NodeState<BankNodeState>
@@ -86,14 +87,12 @@ const snapshotTotal: Metric<number | null, BankNodeState> = {
   value: (total) => total,
 }
 
-const snapshotMessages: Metric<number, BankNodeState> = {
+const snapshotMessages = counterMetric<BankNodeState>({
   id: 'countMessages',
   title: 'Snapshot messages',
   unit: 'messages',
   of: 'count',
-  start: () => 0,
   step: (count, { type }) => (type === 'marker' || type === 'report' ? count + 1 : count),
-  value: (count) => count,
-}
+})
 
 export const chandyLamportMetrics = [snapshotTotal, snapshotMessages]

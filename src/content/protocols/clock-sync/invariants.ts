@@ -2,6 +2,7 @@ import { monotonicToWallTime, readMonotonicClock, readWallClock } from '../../..
 import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
 import type { HandledNodeEvent, Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { ClockOffsetSample, ClockSyncConfig, ClockSyncState } from './definitions.ts'
 import {
   CLOCK_ROUNDING_US,
@@ -200,15 +201,13 @@ const defineLatestMetric = (
   value: (latest) => (latest === null ? null : microsToMs(latest)),
 })
 
-const corrections: Metric<number, ClockSyncState> = {
+const corrections = counterMetric<ClockSyncState>({
   id: 'synchronizations',
   title: 'Synchronizations',
   unit: 'synchronizations',
-  start: () => 0,
   step: (count, _event, before, after) =>
     count + Number(Boolean(getNew('estimate', before, after) ?? getNew('result', before, after))),
-  value: (count) => count,
-}
+})
 
 /** The errors include unfinished slews: they describe the time that a clock is being corrected to. */
 export const clockSyncMetrics = [

@@ -1,6 +1,7 @@
 import type { Invariant, Metric, NodeId, NodeState, Value } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { CrdtMessage, CrdtNodeState } from './definitions.ts'
 import { pnCounterValue, countPnCounterEntries } from './types/pn-counter.ts'
 import { getAllOrSets, readCrdtValues, countCrdtStateEntries, countTombstones } from './types/crdt-state.ts'
@@ -103,17 +104,15 @@ const counterValues = ({ counters }: CrdtState): readonly number[] => Object.val
 const entryCounts = ({ counters }: CrdtState): readonly number[] => Object.values(counters).map(countPnCounterEntries)
 
 /** The total size of all received gossip messages, in entries. */
-const gossipEntries: Metric<number, CrdtNodeState> = {
+const gossipEntries = counterMetric<CrdtNodeState>({
   id: 'gossipEntries',
   title: 'Entries received by gossip',
   unit: 'entries',
-  start: () => 0,
   step(total, { message }) {
     const received = message as CrdtMessage | ClientServerMessage | undefined
     return received?.type === 'gossip' ? total + countCrdtStateEntries(received.state) : total
   },
-  value: (total) => total,
-}
+})
 
 export const crdtMetrics = [
   createReplicaMetric('leastCount', 'Lowest counter value on any replica', '', counterValues, Math.min),

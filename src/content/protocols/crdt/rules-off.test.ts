@@ -4,6 +4,7 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { crashAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import { getViolatedCheckIds } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { isolateReplicasTestFault, crdtTestClientOp, crdtTestScenario } from './testing/scenarios.ts'
 
@@ -11,7 +12,7 @@ const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(crdtTest
 
 function runWithout(overrides: Partial<Scenario>, ...rulesOff: string[]) {
   const { verdicts, measures } = runChecks({ ...overrides, rulesOff })
-  const violated = verdicts.filter(({ holds }) => holds === false).map(({ check: checkId }) => checkId)
+  const violated = getViolatedCheckIds(verdicts)
   const { ackedLost, leastCount, mostCount } = measures
   return { violated, ackedLost, counts: [leastCount, mostCount] }
 }

@@ -39,7 +39,7 @@ describe('counters', () => {
     })
     expect(run.values()).toEqual([-5, -5, -5])
     expect(run.responses().at(-1)).toBe(-5)
-    expect(run.replica('n3').disk.state.counters['x']?.minus).toMatchObject({ n1: { sum: 20 } })
+    expect(run.server('n3').disk.state.counters['x']?.minus).toMatchObject({ n1: { sum: 20 } })
   })
 
   test.each([[-1], [0.5], ['two']])('rejects the amount %s, which is not a non-negative integer', (by) => {
@@ -221,7 +221,7 @@ describe('gossip', () => {
       script: [crashAt(1000, 'n1'), { atMs: 1001, do: 'wipe', node: 'n1' }, { atMs: 2000, do: 'restart', node: 'n1' }],
       workload: [crdtTestClientOp(100, 1, 'increment', 5), crdtTestClientOp(2500, 1, 'increment', 1)],
     })
-    expect(run.replica('n1').disk.replicaId).toBe('n1@2000')
+    expect(run.server('n1').disk.replicaId).toBe('n1@2000')
     expect(run.values()).toEqual([6, 6, 6])
     const notes = run.notes('newEntry', 'tellsAll').map((note) => note.split('@')[0])
     expect(notes).toEqual(['newEntry n1', 'tellsAll n2', 'tellsAll n3'])

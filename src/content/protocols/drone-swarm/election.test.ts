@@ -16,8 +16,8 @@ describe('controller election', () => {
   test('a candidate wins with four of seven votes in one round trip and sends orders', () => {
     const run = runSwarmTestScenario({ knobs, script: [crashAt(5100, 'n1'), startElection] })
     expect(run.notes('stands', 'wins')).toEqual(['stands n2@5250', 'wins n2@5270'])
-    expect(run.member('n7', 5279).order?.term).toBe(1)
-    expect(run.member('n7', 5280).order).toMatchObject({ from: 'n2', term: 2, round: 1 })
+    expect(run.server('n7', 5279).order?.term).toBe(1)
+    expect(run.server('n7', 5280).order).toMatchObject({ from: 'n2', term: 2, round: 1 })
     expect(run.labels(5280)).toEqual(['-', 'LEADER T2', ...Array<string>(5).fill('ACTIVE')])
   })
 

@@ -2,6 +2,7 @@ import { msToMicros, microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import { omit } from '../../../lib/omit.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { isDrone, type SwarmMemberState } from './definitions.ts'
 
 const isCommanding = ({ leaf }: NodeState<SwarmMemberState>): boolean => leaf.path === 'alive.commanding'
@@ -156,14 +157,12 @@ const longestGapMs: Metric<Gaps, SwarmMemberState> = {
       : microsToMs(Object.values(lastOrderAt).reduce((max, last) => Math.max(max, at - last), longest)),
 }
 
-const candidacies: Metric<number, SwarmMemberState> = {
+const candidacies = counterMetric<SwarmMemberState>({
   id: 'candidacies',
   unit: 'times',
-  start: () => 0,
   step: (state, { type }, _before, after) =>
     type === 'silenceTimeout' && after.leaf.path === 'alive.standing' ? state + 1 : state,
-  value: (state) => state,
-}
+})
 
 const SECOND: Micros = 1_000_000
 

@@ -41,7 +41,7 @@ describe('orders as leases', () => {
       ...crashAndRestart(5600, 'n1'),
     ]
     const run = runSwarmTestScenario({ script })
-    expect(run.member('n2', 6200).order).toMatchObject({ round: 12, receivedAt: 5_510_000 })
+    expect(run.server('n2', 6200).order).toMatchObject({ round: 12, receivedAt: 5_510_000 })
     expect([7509, 7511].map((ms) => run.activeCount(ms))).toEqual([6, 0])
   })
 

@@ -10,7 +10,7 @@ import type {
   DroneOrderMessage,
 } from './definitions.ts'
 
-const { note, send, startTimer, stopTimer } = droneSwarmSpec
+const { note, send, sendToOthers, startTimer, stopTimer } = droneSwarmSpec
 
 const resetSilenceTimer = ({ electionTimeoutMs: [min, max] }: DroneSwarmConfig): EngineEffect =>
   startTimer('silence', min, max)
@@ -48,7 +48,7 @@ export function broadcastDroneOrder(member: State, { mono, config }: SwarmInputE
     effects: [
       startTimer('nextOrder', config.orderEveryMs),
       ...(obeysSelf ? [startTimer('expiry', config.orderLastsMs)] : []),
-      ...getOtherMembers(member).map((id) => send(id, message)),
+      ...sendToOthers(member, message),
     ],
   }
 }
@@ -197,7 +197,7 @@ export function startSwarmElection(member: State, { mono, config }: EventOf<'sil
     patch: { disk: { term, vote: self }, supporters: [self] },
     effects: [
       resetSilenceTimer(config),
-      ...getOtherMembers(member).map((id) => send(id, { type: 'candidacy', term })),
+      ...sendToOthers(member, { type: 'candidacy', term }),
       note('stands', {
         term,
         silentMs: Math.round(microsToMs(mono - (order?.receivedAt ?? startedAt))),

@@ -11,6 +11,7 @@ import type {
   NodeState,
 } from '../../../core/engine/protocol.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { ElectionConfig, ElectionMessage, ElectionNodeState, ElectionRingMessage } from './definitions.ts'
 import { isNodeInElection } from './view.ts'
 
@@ -216,26 +217,23 @@ export const electionInvariants = [
   nodesAgree,
 ]
 
-const countSends = (type: ElectionMessage['type'], ...algorithm: Algorithm[]): Metric<number, ElectionNodeState> => ({
-  id: `${type}Messages`,
-  title: `${type.toUpperCase()} messages`,
-  unit: 'messages',
-  only: { algorithm },
-  start: () => 0,
-  step: (count, _event, _before, _after, _config, effects = []) => count + getStepSends({ effects }, type).length,
-  value: (count) => count,
-})
+const countSends = (type: ElectionMessage['type'], ...algorithm: Algorithm[]): Metric<number, ElectionNodeState> =>
+  counterMetric({
+    id: `${type}Messages`,
+    title: `${type.toUpperCase()} messages`,
+    unit: 'messages',
+    only: { algorithm },
+    step: (count, _event, _before, _after, _config, effects = []) => count + getStepSends({ effects }, type).length,
+  })
 
-const initiators: Metric<number, ElectionNodeState> = {
+const initiators = counterMetric<ElectionNodeState>({
   id: 'initiators',
   title: 'Initiators',
   unit: 'nodes',
   only: { algorithm: ['chang-roberts'] },
-  start: () => 0,
   step: (count, _event, _before, _after, _config, effects = []) =>
     count + getStepNotes({ effects }, 'startsRing').length,
-  value: (count) => count,
-}
+})
 
 const leaders: Metric<Cluster, ElectionNodeState> = {
   id: 'leaders',

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
+import { permutations } from '../../../testing/permutations.ts'
 import { crashAndRestart, crashAt } from '../testing/intervention-builders.ts'
 import { runScenarioWithChecks } from '../testing/run-scenario-with-checks.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import type { ElectionNodeState } from './definitions.ts'
 import { protocol } from './protocol.ts'
 import { createElectionTestScenario, electCommandsAt, suspectCoordinatorAt } from './testing/election-scenario.ts'
@@ -22,14 +23,11 @@ function run(...overrides: readonly Partial<Scenario>[]) {
     sent: Object.fromEntries(world.sentByType),
     total: world.messagesSent,
     elected: world.nodes.map(({ state }) => (state.context as ElectionNodeState).elected),
-    violated: verdicts.flatMap(({ check, holds }) => (holds === false ? check : [])),
+    violated: getViolatedCheckIds(verdicts),
     undecided: verdicts.flatMap(({ check, holds, isVacuous }) => (holds === null && !isVacuous ? check : [])),
     durationMs: checkers.metrics.find(({ id }) => id === 'electionMs')?.read(input),
   }
 }
-
-const permute = (ids: readonly number[]): number[][] =>
-  ids.length === 0 ? [[]] : ids.flatMap((id, i) => permute(ids.toSpliced(i, 1)).map((rest) => [id, ...rest]))
 
 describe('Chang–Roberts', () => {
   const startAll = (n: number, knobs: NonNullable<Scenario['knobs']>) =>
@@ -45,7 +43,7 @@ describe('Chang–Roberts', () => {
     [5, 137 / 12],
   ])('the mean over all rings of %i nodes is n·Hₙ', (n, mean) => {
     // Rotations cost the same, so the highest id stays first.
-    const rings = permute([1, 2, 3, 4].slice(0, n - 1)).map((ids) => [n, ...ids].join(' '))
+    const rings = permutations([1, 2, 3, 4].slice(0, n - 1)).map((ids) => [n, ...ids].join(' '))
     const counts = rings.map((ids) => run(startAll(n, { ids })).sent['election'] ?? 0)
     expect(counts.reduce((sum, count) => sum + count) / counts.length).toBeCloseTo(mean, 10)
     expect([Math.min(...counts), Math.max(...counts)]).toEqual([2 * n - 1, (n * (n + 1)) / 2])

@@ -1,6 +1,7 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { crashDetectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { getPhiWindowIfReady, type HeartbeatConfig, type HeartbeatState, type LeasedTaskOwners } from './definitions.ts'
 import { getMembershipView } from './view.ts'
 
@@ -89,14 +90,12 @@ const lateHeartbeats: Metric<{ readonly beats: number; readonly late: number }, 
   value: ({ beats, late }) => (beats === 0 ? null : (100 * late) / beats),
 }
 
-const probeMsgs: Metric<number, HeartbeatState> = {
+const probeMsgs = counterMetric<HeartbeatState>({
   id: 'probeMsgs',
   title: 'Probe messages',
   unit: 'messages',
-  start: () => 0,
   step: (count, _event, before, after) => count + Math.max(0, after.context.probeCount - before.context.probeCount),
-  value: (count) => count,
-}
+})
 
 /** The nodes working on each task. A node counts from its first unit of work until it stops, pauses or crashes. */
 type ActiveWorkers = Readonly<Record<string, readonly NodeId[]>>

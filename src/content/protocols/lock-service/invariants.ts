@@ -1,6 +1,7 @@
 import type { Invariant, Metric, NodeId, NodeState, InvariantViolation } from '../../../core/engine/protocol.ts'
 import { serverOnlyInvariant } from '../../../core/protocol-kit/define-protocol.ts'
 import { pausedTimeMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { FencedFile, LockMessage, LockServerState } from './definitions.ts'
 import { getLockKeyHeldByClient } from './view.ts'
 
@@ -79,14 +80,13 @@ export const lockInvariants = [uniqueTokens, serverOnlyInvariant(writesInTokenOr
 const isClient = ({ role }: NodeState): boolean => role === 'client'
 
 /** Builds a metric that counts the messages of one type received by clients. */
-const countClientMessages = (id: string, title: string, type: LockMessage['type'], unit: string): Metric<number> => ({
-  id,
-  title,
-  unit,
-  start: () => 0,
-  step: (state, event, before) => (event.message?.type === type && isClient(before) ? state + 1 : state),
-  value: (state) => state,
-})
+const countClientMessages = (id: string, title: string, type: LockMessage['type'], unit: string): Metric<number> =>
+  counterMetric({
+    id,
+    title,
+    unit,
+    step: (state, event, before) => (event.message?.type === type && isClient(before) ? state + 1 : state),
+  })
 
 interface Holders {
   /** The key of the lock that each client believes it holds. */

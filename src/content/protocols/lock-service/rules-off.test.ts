@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
+import { getViolatedCheckIds } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { lockTestScenario, fileEditTestOp } from './testing/harness.ts'
 
@@ -11,7 +12,7 @@ const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(lockTest
 
 function checkRun(overrides: Partial<Scenario>, ...rulesOff: string[]) {
   const { verdicts, measures } = runChecks({ workload, ...overrides, rulesOff })
-  const violated = verdicts.filter(({ holds }) => holds === false).map(({ check }) => check)
+  const violated = getViolatedCheckIds(verdicts)
   return { violated, ackedLost: measures['ackedLost'] }
 }
 

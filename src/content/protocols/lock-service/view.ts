@@ -1,9 +1,10 @@
-import type { ReplicaEntry, MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
+import type { ReplicaEntry, MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
   createRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
+import { formatFlatValue } from '../../../lib/format-text.ts'
 import { getLockDeadline } from './rules/lock-server.ts'
 import type { LockClientState, FencedFile, LockState, LockMessage, LocksByKey, LockServerState } from './definitions.ts'
 
@@ -47,20 +48,18 @@ const findNextToExpire = (locks: LocksByKey): LockState | undefined =>
     .filter((lock) => getLockDeadline(lock) !== null)
     .toSorted((a, b) => (getLockDeadline(a) ?? 0) - (getLockDeadline(b) ?? 0))[0]
 
-const formatValue = (value: Value): string => (Array.isArray(value) ? value.map(formatValue).join(',') : String(value))
-
 const MAX_LISTED_ENTRIES = 4
 
 /** Formats a file's last entries, such as `{…, 4, 5, 6, 7}`. */
 export function formatFileEntries(entries: FencedFile['entries']): string {
-  const values = entries.slice(-MAX_LISTED_ENTRIES).map(({ value }) => formatValue(value))
+  const values = entries.slice(-MAX_LISTED_ENTRIES).map(({ value }) => formatFlatValue(value))
   return `{${entries.length > values.length ? '…, ' : ''}${values.join(', ')}}`
 }
 
 const toFileItem = ({ op, value, token }: FencedFile['entries'][number], i: number): CollectionVisualItem => ({
   at: i + 1,
-  text: `${formatValue(value)}, token ${token}`,
-  description: `${formatValue(value)}, written with token ${token}.`,
+  text: `${formatFlatValue(value)}, token ${token}`,
+  description: `${formatFlatValue(value)}, written with token ${token}.`,
   op,
 })
 

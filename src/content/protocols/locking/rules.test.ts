@@ -5,7 +5,7 @@ import { Simulation } from '../../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { runScenarioWithChecks } from '../testing/run-scenario-with-checks.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
 const MESSAGE_MS = 10
@@ -21,7 +21,7 @@ function run(knobs: Record<string, unknown>, fields: Partial<Scenario> = {}) {
     notes: (name: string, value = 'txn') =>
       trace.flatMap((event) => (event.kind === 'note' && event.note === name ? [event.values[value]] : [])),
     liveness: verdicts.find(({ check }) => check === 'every-transaction-ends'),
-    violated: verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : [])),
+    violated: getViolatedCheckIds(verdicts),
     metric: (id: string) => checkers.metrics.find((metric) => metric.id === id)?.read(input),
   }
 }

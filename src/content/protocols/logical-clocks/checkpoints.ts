@@ -1,9 +1,8 @@
-import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
+import type { NodeId } from '../../../core/engine/protocol.ts'
 import { INITIAL_CHECKPOINT, logicalClocksSpec } from './definitions.ts'
 import type {
   LogicalClocksConfig,
   LogicalClocksEventOf as EventOf,
-  LogicalClocksMessage,
   ProcessCheckpoint,
   ProcessDisk,
   ProcessHandlerResult as Result,
@@ -13,13 +12,10 @@ import type {
 
 /** Checkpointing and rollback recovery (Elnozahy, Alvisi, Wang & Johnson, 2002). */
 
-const { note, send } = logicalClocksSpec
+const { note, send, sendToOthers } = logicalClocksSpec
 
 export const getLatestCheckpoint = ({ checkpoints }: ProcessDisk): ProcessCheckpoint =>
   checkpoints.at(-1) ?? INITIAL_CHECKPOINT
-
-const sendToOthers = ({ self, members }: State, message: LogicalClocksMessage): readonly EngineEffect[] =>
-  members.flatMap((id) => (id === self ? [] : send(id, message)))
 
 const isInRanges = (ranges: readonly RolledBackEventRange[] | undefined, serial: number): boolean =>
   ranges?.some(([after, upTo]) => after < serial && serial <= upTo) ?? false

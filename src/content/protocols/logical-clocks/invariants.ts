@@ -14,6 +14,7 @@ import {
   type LatestEventByNode,
 } from '../../../core/protocol-kit/happened-before.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import {
   CHECKPOINT_NOTE_NAMES,
   PROCESS_EVENT_NOTE_NAMES,
@@ -259,15 +260,13 @@ const orphanMessages: Metric<Recovery, ClockProcessState> = {
   value: countCheckpointOrphans,
 }
 
-const markers: Metric<number, ClockProcessState> = {
+const markers = counterMetric<ClockProcessState>({
   id: 'markers',
   title: 'Markers sent',
   unit: 'messages',
   only: ONLY_WITH_CHECKPOINTING,
-  start: () => 0,
   step: (count, _event, _before, _after, _config, effects = []) => count + getStepSends({ effects }, 'marker').length,
-  value: (count) => count,
-}
+})
 
 export const logicalClocksInvariants = [clockCondition, strongClockCondition, noOrphans, noDominoEffect]
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { createRunPlan } from '../../../core/engine/run-plan.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import type { ClockProcessState } from './definitions.ts'
 import { EXAMPLE_SPACE_TIME_DIAGRAM } from './parse-diagram.ts'
 import { protocol } from './protocol.ts'
@@ -12,7 +12,7 @@ function run(knobs: Scenario['knobs'], fields: Partial<Scenario> = {}) {
   const histories = world.nodes.map(({ state }) => (state.context as ClockProcessState).disk.events)
   return {
     measures,
-    violated: verdicts.flatMap(({ check, holds }) => (holds === false ? check : [])),
+    violated: getViolatedCheckIds(verdicts),
     names: histories.map((events) => events.map(({ name }) => name).join(' ')),
     lamport: histories.flat().map(({ lamport }) => lamport),
     vectors: Object.fromEntries(histories.flat().map(({ name, vector }) => [name, vector.join('')])),

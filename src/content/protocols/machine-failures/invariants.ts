@@ -5,6 +5,7 @@ import {
   type ChunkedList,
 } from '../../../core/engine/chunked-list.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { MICROS_PER_MODEL_HOUR, HOURS_PER_YEAR, MICROS_PER_MODEL_YEAR } from './time-scale.ts'
 import { isRackServiceUp, getRackServices, type RackState, type FailoverServiceState } from './definitions.ts'
 
@@ -178,17 +179,15 @@ export const listDowntimes = ({ ended, since }: Downtimes): readonly Downtime[] 
 const countFailedMachines = (rack: RackState): number =>
   getRackServices(rack).reduce((sum, { machines }) => sum + machines.filter(({ works }) => !works).length, 0)
 
-const failures: Metric<number, RackState> = {
+const failures = counterMetric<RackState>({
   id: 'failures',
   title: 'Machine failures',
   unit: 'machines',
-  start: () => 0,
   step(state, { type }, before, after) {
     if (type !== 'nextTimeout' || before.context === after.context) return state
     return state + Math.max(0, countFailedMachines(after.context) - countFailedMachines(before.context))
   },
-  value: (state) => state,
-}
+})
 
 type RackSizes = Readonly<Record<NodeId, readonly [services: number, machines: number]>>
 

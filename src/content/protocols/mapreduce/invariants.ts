@@ -9,6 +9,7 @@ import type {
   NodeState,
 } from '../../../core/engine/protocol.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { MapReduceConfig, MapReduceMessage, MapReduceState } from './definitions.ts'
 import { formatWordCounts, getInputSplits, sumCountsByWord, type WordCountPair } from './word-count.ts'
 
@@ -231,15 +232,14 @@ const defineJobCount = (
   title: string,
   unit: string,
   count: (event: HandledNodeEvent, before: Node, after: Node, effects: Effects) => number,
-): Metric<number, MapReduceState> => ({
-  id,
-  title,
-  unit,
-  start: () => 0,
-  step: (sum, event, before, after, _config, effects = []) =>
-    hasNote(effects, 'startsJob') ? 0 : sum + count(event, before, after, effects),
-  value: (sum) => sum,
-})
+): Metric<number, MapReduceState> =>
+  counterMetric({
+    id,
+    title,
+    unit,
+    step: (sum, event, before, after, _config, effects = []) =>
+      hasNote(effects, 'startsJob') ? 0 : sum + count(event, before, after, effects),
+  })
 
 const getNewInputs = ({ context: before }: Node, { context: after }: Node) =>
   after.reduce?.inputs.filter((input) => !before.reduce?.inputs.includes(input)) ?? []

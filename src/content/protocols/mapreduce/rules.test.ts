@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { createScenarioRunners } from '../testing/scenario-runners.ts'
+import { crashAt } from '../testing/intervention-builders.ts'
 import type { MapReduceState } from './definitions.ts'
 import { protocol } from './protocol.ts'
 import { formatWordCounts } from './word-count.ts'
@@ -19,12 +20,11 @@ function runJob(overrides: Partial<Scenario> = {}) {
     output: formatWordCounts(
       disk?.writes.flatMap(({ pairs }) => pairs).toSorted(([a], [b]) => a.localeCompare(b)) ?? [],
     ),
-    violated: verdicts.flatMap((verdict) => (verdict.holds === false ? verdict.check : [])),
+    violated: getViolatedCheckIds(verdicts),
   }
 }
 
 const correct = { output: 'a:4 b:2 c:3 d:1', violated: [] }
-const crash = (atMs: number, node: string) => ({ atMs, do: 'crash', node }) as const
 
 test('shuffles 10 pairs in 8 partitions, or 8 pairs with a combiner', () => {
   expect(runJob()).toMatchObject({ ...correct, partitionsShuffled: 8, pairsShuffled: 10, mapExecutions: 4 })
@@ -49,34 +49,34 @@ test('counts the words of a given text, and rejects a text without words', () =>
 })
 
 test('reruns the two completed map tasks of a crashed worker', () => {
-  const script = [crash(235, 'n2')]
+  const script = [crashAt(235, 'n2')]
   expect(runJob({ script })).toMatchObject({ ...correct, mapExecutions: 6, reduceExecutions: 2 })
   expect(runJob({ script, rulesOff: ['rerun-completed-maps'] }).violated).toEqual(['job-finishes'])
 })
 
 test('does not rerun the completed reduce task of a crashed worker', () => {
   // The straggler n3 keeps the job running until n2 is marked as failed.
-  const result = runJob({ nodes: 4, knobs: { stragglerMs: 900 }, script: [crash(1300, 'n2')] })
+  const result = runJob({ nodes: 4, knobs: { stragglerMs: 900 }, script: [crashAt(1300, 'n2')] })
   expect(result).toMatchObject({ ...correct, workersFailed: 1, reduceExecutions: 2 })
 })
 
 test('finishes with a single surviving worker', () => {
-  expect(runJob({ script: [crash(235, 'n2'), crash(300, 'n3')] })).toMatchObject(correct)
+  expect(runJob({ script: [crashAt(235, 'n2'), crashAt(300, 'n3')] })).toMatchObject(correct)
 })
 
 test('a crash of the coordinator aborts the job', () => {
-  expect(runJob({ script: [crash(50, 'n1')] })).toMatchObject({ output: '∅', jobMs: null, violated: [] })
+  expect(runJob({ script: [crashAt(50, 'n1')] })).toMatchObject({ output: '∅', jobMs: null, violated: [] })
 })
 
 test('a job is stuck if the lost map tasks of a restarted worker do not run again', () => {
-  const script = [crash(235, 'n2'), { atMs: 260, do: 'restart', node: 'n2' }] as const
+  const script = [crashAt(235, 'n2'), { atMs: 260, do: 'restart', node: 'n2' }] as const
   expect(runJob({ script })).toMatchObject(correct)
   expect(runJob({ script, rulesOff: ['rerun-completed-maps'] }).violated).toEqual(['job-finishes'])
 })
 
 test('an earlier job does not decide whether an aborted job finishes', () => {
   const workload = [0, 1000].map((atMs) => ({ atMs, op: 'run', node: 'n1' }))
-  const scenario = clusterTestScenario(protocol, { workload, script: [crash(1100, 'n5')], endMs: 3000 })
+  const scenario = clusterTestScenario(protocol, { workload, script: [crashAt(1100, 'n5')], endMs: 3000 })
   expect(holds(scenario, 'job-finishes')).toBeNull()
 })
 
@@ -101,13 +101,13 @@ test('without waiting for all map tasks, the counts are too low', () => {
 })
 
 test('without atomic rename, a crash leaves partial output', () => {
-  const script = [crash(340, 'n3')]
+  const script = [crashAt(340, 'n3')]
   expect(runJob({ script })).toMatchObject(correct)
   expect(runJob({ script, rulesOff: ['atomic-rename'] }).output).toBe('a:4 b:2 b:2 c:3 d:1')
 })
 
 test('two reduce tasks can read different executions of a nondeterministic map task', () => {
-  const script = [{ atMs: 200, do: 'slowLink', from: 'n4', to: 'n2', delayMs: 100 }, crash(300, 'n2')] as const
+  const script = [{ atMs: 200, do: 'slowLink', from: 'n4', to: 'n2', delayMs: 100 }, crashAt(300, 'n2')] as const
   expect(runJob({ script })).toMatchObject(correct)
   expect(runJob({ script, knobs: { nondeterministic: true } }).violated).toEqual(['sequential-output'])
   expect(runJob({ knobs: { nondeterministic: true } }).violated).toEqual([])

@@ -284,9 +284,6 @@ export type DeliveryClientHandlerResult = HandlerResult<DeliveryClientState>
 export const signPaymentRequest = ({ id, account, amount, key = '' }: Omit<ChargeRequest, 'type' | 'seal'>): number =>
   hashId([id, account, amount, key].join())
 
-export const formatDeliveryPayload = (value: Value): string =>
-  Array.isArray(value) ? value.map(formatDeliveryPayload).join(',') : String(value)
-
 /** Formats sequence numbers as `number 2` or `numbers 2 and 3`. */
 export const formatSeqNumbers = (list: readonly number[]): string =>
   `number${list.length === 1 ? '' : 's'} ${joinWithAnd(list)}`

@@ -19,7 +19,9 @@ import type {
 } from '../../../core/engine/protocol.ts'
 import { serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
-import { formatSeqNumbers, formatDeliveryPayload } from './definitions.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+import { formatFlatValue } from '../../../lib/format-text.ts'
+import { formatSeqNumbers } from './definitions.ts'
 import type { DeliveryClientState, AppliedDeliveryOrCharge, DeliveryServerState } from './definitions.ts'
 
 type EffectKind = AppliedDeliveryOrCharge['kind']
@@ -74,7 +76,7 @@ const createStreamInvariant = (id: string, title: string, check: DeliveryCheck):
     for (const effect of deliveries) {
       const next = recordDelivery(current, state.positions[effect.id] ?? 0)
       const why = check(after, effect, current, next, config, state.numbers[stream] ?? emptyChunkedList())
-      if (why !== undefined) violation ??= { why, nodes: [after.id], entries: [formatDeliveryPayload(effect.value)] }
+      if (why !== undefined) violation ??= { why, nodes: [after.id], entries: [formatFlatValue(effect.value)] }
       current = next
     }
     const updated = { ...state, delivered: { ...state.delivered, [stream]: current } }
@@ -125,7 +127,7 @@ const noSilentGaps = createStreamInvariant(
       (position) => !getKnownGaps(server, from).includes(chunkedListAt(numbers, position - 1) ?? 0),
     )
     if (unnoticed.length === 0) return undefined
-    return `${server.id} delivered ${formatDeliveryPayload(value)} from ${from} without detecting that it had missed ${formatSeqNumbers(unnoticed)}.`
+    return `${server.id} delivered ${formatFlatValue(value)} from ${from} without detecting that it had missed ${formatSeqNumbers(unnoticed)}.`
   },
 )
 
@@ -135,7 +137,7 @@ const deliveredInOrder = createStreamInvariant(
   (server, { from, value }, { highest }, after, config) => {
     const jumped = after.highest > highest + 1
     if (config['early'] !== 'wait' || !jumped) return undefined
-    return `${server.id} delivered ${formatDeliveryPayload(value)} (number ${after.highest} from ${from}) before number ${highest + 1}.`
+    return `${server.id} delivered ${formatFlatValue(value)} (number ${after.highest} from ${from}) before number ${highest + 1}.`
   },
 )
 
@@ -154,14 +156,13 @@ const createCounter = <State>(
   title: string,
   unit: string,
   getIncrement: (before: State, after: State) => number,
-): Metric<number, State> => ({
-  id,
-  title,
-  unit,
-  start: () => 0,
-  step: (count, _event, before, after) => count + getIncrement(before.context, after.context),
-  value: (count) => count,
-})
+): Metric<number, State> =>
+  counterMetric({
+    id,
+    title,
+    unit,
+    step: (count, _event, before, after) => count + getIncrement(before.context, after.context),
+  })
 
 /** Returns how many deliveries or charges a server added in a step. Negative if a crash undid some. */
 function countNewEffects(kind: EffectKind, before: DeliveryServerState, after: DeliveryServerState): number {
@@ -256,14 +257,12 @@ const lastDeliveredAtMs: Metric<Micros | null, DeliveryServerState> = {
   value: (lastAt) => (lastAt === null ? null : microsToMs(lastAt)),
 }
 
-const keysKept: Metric<number, DeliveryServerState> = {
+const keysKept = counterMetric<DeliveryServerState>({
   id: 'keysKept',
   title: 'Maximum idempotency keys per server',
   unit: 'rows',
-  start: () => 0,
   step: (max, _event, _before, after) => Math.max(max, after.context.keys.length),
-  value: (max) => max,
-}
+})
 
 /** The largest difference between the in-memory count of charges and the real number. `null` if counting is off. */
 const miscounted: Metric<number | null, DeliveryServerState> = {

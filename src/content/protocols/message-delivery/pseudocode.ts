@@ -5,7 +5,7 @@ import type {
 } from '../../../core/engine/pseudocode-types.ts'
 import { chunkedListLast, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
-import { formatDeliveryPayload } from './definitions.ts'
+import { formatFlatValue } from '../../../lib/format-text.ts'
 import type {
   DeliveryClientState,
   DeliveryConfig,
@@ -90,7 +90,7 @@ const streamEvaluators = {
   numbered: ({ after }: ClientStep) => `n = ${chunkedListLast(after.disk.sent)?.n}`,
   resent: showNoteValue('resent', 'what'),
   acknowledged: showNoteValue('acknowledged', 'what'),
-  received: ({ event }: ServerStep<'data'>) => formatDeliveryPayload(event.message.value),
+  received: ({ event }: ServerStep<'data'>) => formatFlatValue(event.message.value),
   isDuplicate({ before, event: { from, message }, has }: ServerStep<'data'>): PseudocodeLineEvaluation {
     const { highest = 0, missing = [] } = before.disk.streams[from] ?? {}
     const gaps = missing.length > 0 ? `, missing: ${missing.join(', ')}` : ''
@@ -100,7 +100,7 @@ const streamEvaluators = {
   awaited: showNoteValue('heldBack', 'missing'),
   delivered: ({ before, after }: ServerStep) =>
     chunkedListSlice(after.disk.effects, before.disk.effects.length)
-      .map(({ value }) => formatDeliveryPayload(value))
+      .map(({ value }) => formatFlatValue(value))
       .join(', ') || false,
 }
 

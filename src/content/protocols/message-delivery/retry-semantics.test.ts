@@ -11,7 +11,7 @@ const diskFull = (on: boolean, atMs: number): Intervention => ({ atMs, do: 'disk
 const replyLost = [dropNthMessageTestFault(1, true)]
 
 const balance = (run: ReturnType<typeof runDeliveryTestScenario>): number =>
-  1000 - (run.server().disk.charged['ana'] ?? 0)
+  1000 - (run.server('n1').disk.charged['ana'] ?? 0)
 
 describe('at most once: a client that gives up cannot know the outcome', () => {
   test.each([

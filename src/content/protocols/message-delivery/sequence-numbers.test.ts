@@ -35,7 +35,10 @@ describe('with sequence numbers', () => {
     const run = runDeliveryTestScenario({ ...numbered, script: [dropNthMessageTestFault(2)] })
     expect(run.effects()).toEqual(['m1', 'm3'])
     expect(run.notes('gapSeen')).toEqual(['gapSeen n1@50'])
-    expect([run.server(49).disk.streams['c1']?.missing, run.server(50).disk.streams['c1']?.missing]).toEqual([[], [2]])
+    expect([
+      run.server('n1', 49).disk.streams['c1']?.missing,
+      run.server('n1', 50).disk.streams['c1']?.missing,
+    ]).toEqual([[], [2]])
   })
 
   test('the loss of the last message is never detected', () => {
@@ -49,7 +52,7 @@ describe('with sequence numbers', () => {
     const run = runDeliveryTestScenario({ ...numbered, script })
     expect(run.effects()).toEqual(['m1', 'm3', 'm2'])
     expect(run.notes('gapSeen', 'gapFilled')).toEqual(['gapSeen n1@50', 'gapFilled n1@130'])
-    expect(run.server().disk.streams['c1']).toEqual({ highest: 3, missing: [], buffered: [] })
+    expect(run.server('n1').disk.streams['c1']).toEqual({ highest: 3, missing: [], buffered: [] })
   })
 
   test('a duplicate is delivered once', () => {

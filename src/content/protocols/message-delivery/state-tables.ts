@@ -7,7 +7,7 @@ import type {
 } from '../../../core/engine/state-table-types.ts'
 import { chunkedListSlice, type ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import { formatDeliveryPayload } from './definitions.ts'
+import { formatFlatValue } from '../../../lib/format-text.ts'
 import type {
   DeliveryClientState,
   DeliveryConfig,
@@ -44,7 +44,7 @@ function getRequestTable({ servers, selected, config }: Input, clients: readonly
   ].slice(-MAX_COLUMNS)
   const getChargeCell = (id: string): StateTableCell | null => {
     const applied = charges.filter((charge) => charge.id === id)
-    const amount = applied[0] && formatDeliveryPayload(applied[0].value)
+    const amount = applied[0] && formatFlatValue(applied[0].value)
     return amount ? { text: applied.length > 1 ? `${applied.length} × ${amount}` : amount, status: 'plain' } : null
   }
   const getResponseCell = (id: string): StateTableCell | null => {
@@ -73,7 +73,7 @@ function getReceiverCell(
   from: string,
   { id, n, value }: OutgoingStreamMessage,
 ): StateTableCell | null {
-  const text = formatDeliveryPayload(value)
+  const text = formatFlatValue(value)
   const count = takeLast(disk.effects, MAX_EFFECTS).filter((effect) => effect.id === id).length
   if (count > 0) return { text, detail: count > 1 ? `${count} times` : 'delivered', status: 'sure' }
   if (disk.streams[from]?.buffered.some((effect) => effect.id === id))
@@ -92,7 +92,7 @@ function getStreamTable({ servers, selected, config }: Input, clients: readonly 
   const getSenderCell = ({ id, value }: OutgoingStreamMessage): StateTableCell => {
     const isUnacked = sender.context.disk.unacked.some((message) => message.id === id)
     return {
-      text: formatDeliveryPayload(value),
+      text: formatFlatValue(value),
       detail: isUnacked ? 'no ack' : 'sent',
       status: isUnacked ? 'open' : 'plain',
     }
@@ -120,7 +120,7 @@ function getMessageFields(message: DeliveryMessage): readonly MessageCardField[]
     case 'data':
       return [
         ['n', String(message.n ?? 'none')],
-        ['m', formatDeliveryPayload(message.value)],
+        ['m', formatFlatValue(message.value)],
       ]
     case 'charge':
       return [
@@ -131,7 +131,7 @@ function getMessageFields(message: DeliveryMessage): readonly MessageCardField[]
     case 'response':
       return [
         ['request', message.id],
-        ['balance', formatDeliveryPayload(message.value ?? null)],
+        ['balance', formatFlatValue(message.value ?? null)],
       ]
     default:
       return undefined

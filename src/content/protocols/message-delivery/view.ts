@@ -1,4 +1,4 @@
-import { countWithNoun } from '../../../lib/format-text.ts'
+import { formatFlatValue, countWithNoun } from '../../../lib/format-text.ts'
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
@@ -8,7 +8,6 @@ import {
 } from '../../../core/engine/protocol-visuals.ts'
 import { defineLogReplica } from '../../../core/protocol-kit/log-replica.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { formatDeliveryPayload } from './definitions.ts'
 import type {
   DeliveryMessage,
   ChargeRequest,
@@ -46,9 +45,9 @@ export function getDeliveryVisuals({ context }: NodeState<DeliveryServerState>):
     ...Object.values(disk.streams)
       .flatMap((stream) => stream.buffered)
       .map(({ id, from, value }): CollectionVisualItem => ({
-        text: formatDeliveryPayload(value),
+        text: formatFlatValue(value),
         state: 'open',
-        description: `${formatDeliveryPayload(value)} from ${from} is buffered until the earlier messages arrive.`,
+        description: `${formatFlatValue(value)} from ${from} is buffered until the earlier messages arrive.`,
         op: id,
       })),
     ...pendingCharges.map(({ message: { id, account, amount } }): CollectionVisualItem => ({
@@ -98,14 +97,14 @@ function getEffectItems(disk: DeliveryServerState['disk']): readonly CollectionV
 
 const toEffectItem = (effect: AppliedDeliveryOrCharge, at: number): CollectionVisualItem => ({
   at,
-  text: `${effect.kind === 'charge' ? '−' : ''}${formatDeliveryPayload(effect.value)}`,
+  text: `${effect.kind === 'charge' ? '−' : ''}${formatFlatValue(effect.value)}`,
   description: describeEffect(effect),
   op: effect.id,
 })
 
 function describeEffect({ kind, from, key, value, n }: AppliedDeliveryOrCharge): string {
-  if (kind === 'charge') return `${formatDeliveryPayload(value)} was charged to ${key} at the request of ${from}.`
-  return `${formatDeliveryPayload(value)}, from ${from}${n === undefined ? '' : `, number ${n}`}.`
+  if (kind === 'charge') return `${formatFlatValue(value)} was charged to ${key} at the request of ${from}.`
+  return `${formatFlatValue(value)}, from ${from}${n === undefined ? '' : `, number ${n}`}.`
 }
 
 /** Lists every delivery and charge separately, so that checkers can detect an operation applied twice. */
@@ -139,7 +138,7 @@ export function labelDeliveryMessage(message: DeliveryMessage | ClientServerMess
 }
 
 const dataText = ({ n, value }: StreamDataMessage): string =>
-  n === undefined ? formatDeliveryPayload(value) : `${n} · ${formatDeliveryPayload(value)}`
+  n === undefined ? formatFlatValue(value) : `${n} · ${formatFlatValue(value)}`
 
 const chargeText = ({ account, amount, key }: ChargeRequest): string =>
   `${account} − ${amount}${key === undefined ? '' : ' · key'}`

@@ -1,5 +1,6 @@
 import { chunkedListAt, emptyChunkedList, type ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
+import { sum } from '../../../lib/lists.ts'
 import { setSparseListItem } from './sparse-list.ts'
 
 /** Identifies a transaction by the client's request, so that a retry is the same transaction. */
@@ -90,8 +91,7 @@ export function parseTransferChanges(key: string, amount: unknown, groupCount: n
 export const findTransferPayer = ({ changes }: GroupTxn): string =>
   Object.entries(changes).find(([, change]) => change < 0)?.[0] ?? ''
 
-export const sumAccountAmounts = (amounts: AmountsByAccount): number =>
-  Object.values(amounts).reduce((sum, amount) => sum + amount, 0)
+export const sumAccountAmounts = (amounts: AmountsByAccount): number => sum(Object.values(amounts))
 
 export const formatAccountBalances = (balances: AmountsByAccount): string =>
   Object.entries(balances)

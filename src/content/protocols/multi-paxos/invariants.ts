@@ -4,6 +4,7 @@ import type { EngineEffect, Invariant, InvariantViolation, Metric, NodeId } from
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { ONLY_PLAIN_MULTI_PAXOS } from './definitions.ts'
 import { NO_OP_SLOT_VALUE, formatPaxosSlotValue } from './log.ts'
 import { setSparseListItem } from './sparse-list.ts'
@@ -201,17 +202,15 @@ const chosenSlotMetric = (
   value: (history) => history[count],
 })
 
-const phase1Rounds: Metric<number, MultiPaxosServer> = {
+const phase1Rounds = counterMetric<MultiPaxosServer>({
   id: 'phase1Rounds',
   title: 'Rounds of phase 1',
   unit: 'rounds',
-  start: () => 0,
   step: (count, _event, before, after, _config, effects = []) =>
     before.context.promises === after.context.promises
       ? count
       : count + getStepNotes({ effects }, 'prepares', 'preparesAgain').length,
-  value: (count) => count,
-}
+})
 
 export const multiPaxosLogMetrics = [
   chosenSlotMetric('slotsChosen', 'Slots chosen', 'chosenCount'),

@@ -1,15 +1,14 @@
 import { microsToMs, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import { omit } from '../../../lib/omit.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { getMutexPhase, classifyMutexTransition } from './request-and-phase-helpers.ts'
 
-const entries: Metric<number> = {
+const entries = counterMetric({
   id: 'entries',
   title: 'Entries into the critical section',
   unit: 'entries',
-  start: () => 0,
   step: (count, _event, before, after) => count + Number(classifyMutexTransition(before, after).enters),
-  value: (count) => count,
-}
+})
 
 const overlappingEntries: Metric<{ inside: number; count: number }> = {
   id: 'overlappingEntries',

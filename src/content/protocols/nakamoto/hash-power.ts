@@ -1,9 +1,8 @@
 import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
+import { sum } from '../../../lib/lists.ts'
 
 const parseShares = (text: string): readonly number[] =>
   text.split(/[\s,;%]+/).flatMap((word) => (word === '' ? [] : Number(word)))
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)
 
 /** Returns each miner's percentage of the hash power. The miners that `text` does not list split the rest equally. */
 export function getHashPowerPercentages(text: string, miners: number): readonly number[] {

@@ -1,5 +1,6 @@
 import { microsToMs, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { diffBlockChains, GENESIS_BLOCK_TREE, type BlockTree } from './block-tree.ts'
 import type { MinerState, NakamotoMessage } from './definitions.ts'
 
@@ -59,15 +60,13 @@ const chainMetrics: readonly Metric<LongestChain, MinerState>[] = [
   },
 ]
 
-const chainHeight: Metric<number, MinerState> = {
+const chainHeight = counterMetric<MinerState>({
   id: 'chainHeight',
   title: 'Height of the longest chain',
   unit: 'blocks',
-  start: () => 0,
   step: (height, _event, _before, { context, byzantine }) =>
     byzantine ? height : Math.max(height, context.disk.chain.length - 1),
-  value: (height) => height,
-}
+})
 
 const MAX_TRACKED = 50
 
@@ -106,17 +105,15 @@ const forkRate: Metric<Propagation, MinerState> = {
   value: ({ blocks, forked }) => (blocks > 0 ? (100 * forked) / blocks : null),
 }
 
-const reversedPayments: Metric<number, MinerState> = {
+const reversedPayments = counterMetric<MinerState>({
   id: 'reversedPayments',
   title: 'Accepted payments that were reversed',
   unit: 'payments',
-  start: () => 0,
   step: (count, _event, before, { context, byzantine }, _config, effects = []) =>
     byzantine || context.disk.accepted === before.context.disk.accepted
       ? count
       : count + getStepNotes({ effects }, 'paymentLost', 'paymentUnconfirmed').length,
-  value: (count) => count,
-}
+})
 
 interface PaymentTimes {
   readonly open: readonly { readonly coin: unknown; readonly at: Micros }[]

@@ -4,7 +4,7 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart, healAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
-import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { buildBlockTreeGraph } from './block-tree-graph.ts'
 import type { MinerState } from './definitions.ts'
 import { countToleratedFaultyMiners, getHashPowerPercentages, validateHashPower } from './hash-power.ts'
@@ -25,7 +25,7 @@ function run(...fields: Parameters<typeof createScriptedMiningScenario>) {
       .map(({ id }) => id)
       .join(' '),
   )
-  const violated = result.verdicts.flatMap(({ check, holds }) => (holds === false ? check : []))
+  const violated = getViolatedCheckIds(result.verdicts)
   return { ...result, miners, chains, violated }
 }
 

@@ -53,7 +53,7 @@ describe('when calls take time', () => {
       script: [{ atMs: 52, do: 'op', node: 'n1', op: 'report' }],
     })
     expect(run.outcomes()).toEqual(['ok@154', 'ok@254'])
-    expect([2251, 2253].map((ms) => run.host('n1', ms).queue.length)).toEqual([1, 0])
+    expect([2251, 2253].map((ms) => run.server('n1', ms).queue.length)).toEqual([1, 0])
   })
 
   test('a crash loses the queued calls', () => {

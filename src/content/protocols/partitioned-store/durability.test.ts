@@ -24,8 +24,8 @@ describe('after all hosts crash', () => {
   test('the command log is replayed exactly once on top of the snapshot', () => {
     for (const snapshotEveryMs of [0, 400, 1000]) {
       const run = afterOutage({ commandLog: 'sync', snapshotEveryMs }, { endMs: 2300 })
-      expect(run.host('n1').replicas).toEqual(run.host('n1', 1499).replicas)
-      expect(run.host('n2').replicas).toEqual(run.host('n1').replicas)
+      expect(run.server('n1').replicas).toEqual(run.server('n1', 1499).replicas)
+      expect(run.server('n2').replicas).toEqual(run.server('n1').replicas)
     }
   })
 

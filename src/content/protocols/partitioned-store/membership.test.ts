@@ -83,7 +83,7 @@ describe('a restarted host', () => {
   test('rejoins under a new, highest id', () => {
     const run = runWith(3, [...restartN2])
     expect(run.states()).toEqual(['serving 3', 'serving 3', 'serving 3'])
-    const [first, second, third = ''] = run.host('n1').cluster.hosts
+    const [first, second, third = ''] = run.server('n1').cluster.hosts
     expect([first, second, third.startsWith('n2#')]).toEqual(['n1#0', 'n3#0', true])
   })
 

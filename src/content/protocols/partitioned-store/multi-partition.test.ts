@@ -17,8 +17,8 @@ describe('a multi-partition call', () => {
     const run = runVoltTestScenario({ ...threePartitions, workload: [pricesOp, orderOp] })
     // The latency is a round trip to n3 plus 20 ms of work.
     expect(run.outcomes()).toEqual(['ok@44', 'ok@59'])
-    expect(run.host('n3', 140).queue.map(({ isBlocked }) => isBlocked)).toEqual([true, undefined])
-    expect(['n1', 'n2', 'n3'].flatMap((id) => run.host(id).queue)).toEqual([])
+    expect(run.server('n3', 140).queue.map(({ isBlocked }) => isBlocked)).toEqual([true, undefined])
+    expect(['n1', 'n2', 'n3'].flatMap((id) => run.server(id).queue)).toEqual([])
   })
 
   test('is coordinated by the leader of partition 0, one call at a time', () => {
@@ -37,7 +37,7 @@ describe('a multi-partition call', () => {
     const workload = [pricesOp, { ...orderOp, atMs: 1000 }]
     const run = runVoltTestScenario({ ...threePartitions, script, workload })
     expect(run.outcomes().map((outcome) => outcome.split('@')[0])).toEqual(['ok', 'ok'])
-    expect(['n1', 'n2', 'n3'].flatMap((id) => run.host(id).queue)).toEqual([])
+    expect(['n1', 'n2', 'n3'].flatMap((id) => run.server(id).queue)).toEqual([])
   })
 
   test('is aborted if its coordinator crashes', () => {

@@ -52,7 +52,7 @@ describe('a call', () => {
       script: [{ atMs: 50, do: 'duplicate', from: 'c1', to: 'n1', type: 'request' }],
     })
     expect(run.rows('n2', 'seat')).toBe('1·Ana')
-    expect(run.host('n2').replicas[0]?.calls).toBe(2)
+    expect(run.server('n2').replicas[0]?.calls).toBe(2)
   })
 
   test('fails if no free row is left', () => {

@@ -1,6 +1,7 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState, Value } from '../../../core/engine/protocol.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { PaxosProposal, PaxosServer } from './definitions.ts'
 
 function getNewlyAccepted(before: NodeState<PaxosServer>, after: NodeState<PaxosServer>): PaxosProposal | null {
@@ -84,15 +85,13 @@ const decidedAfterMs: Metric<{ readonly since: Micros | null; readonly until: Mi
 }
 
 /** The number of times that a proposer started phase 1. */
-const prepareRounds: Metric<number, PaxosServer> = {
+const prepareRounds = counterMetric<PaxosServer>({
   id: 'attempts',
   title: 'Prepare rounds',
   unit: 'attempts',
-  start: () => 0,
   step: (sum, _event, { context: before }, { context: after }) =>
     after.proposal && after.proposal.n !== before.proposal?.n ? sum + 1 : sum,
-  value: (sum) => sum,
-}
+})
 
 /** The position of the chosen value among the requested values: 1 for the first request, 2 for the second, etc. */
 const chosenRequestRank: Metric<{ readonly requested: readonly Value[]; readonly chosen: Value }, PaxosServer> = {

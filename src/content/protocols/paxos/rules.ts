@@ -1,5 +1,5 @@
 import type { EngineEffect, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { getOtherMembers, majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { findHighestReportedProposal, getFirstProposalNumber, paxosSpec } from './definitions.ts'
 import type {
   PaxosWaitingClient,
@@ -7,15 +7,11 @@ import type {
   PaxosHandlerResult as Result,
   PaxosInputEvent,
   PaxosEventOf as EventOf,
-  PaxosMessage,
   PaxosProposal,
   PaxosServer,
 } from './definitions.ts'
 
-const { note, send, startTimer, stopTimer } = paxosSpec
-
-const broadcast = (server: PaxosServer, message: PaxosMessage): readonly EngineEffect[] =>
-  getOtherMembers(server).map((id) => send(id, message))
+const { note, send, sendToOthers, startTimer, stopTimer } = paxosSpec
 
 // Client requests
 
@@ -72,7 +68,7 @@ export function sendPaxosPrepare(server: PaxosServer, event: PaxosInputEvent): R
     },
     effects: [
       startTimer('retry', min, max),
-      ...broadcast(server, { type: 'prepare', n }),
+      ...sendToOthers(server, { type: 'prepare', n }),
       event.type === 'retryTimeout' ? note('triesAgain', { n }) : note('prepares', { wish: String(preferredValue), n }),
     ],
   }
@@ -141,7 +137,7 @@ export function sendAccept(server: PaxosServer, { config }: PaxosInputEvent): Re
       ...(acceptsLocally && { disk: { ...disk, accepted: own } }),
     },
     effects: [
-      ...broadcast(server, { type: 'accept', proposal: own }),
+      ...sendToOthers(server, { type: 'accept', proposal: own }),
       noteProposedValue(own, accepted, preferredValue, usesOwnValue),
     ],
   }
@@ -208,7 +204,7 @@ export function announceChosenValue(server: PaxosServer): Result {
   const { n, value } = proposal
   const values = { count: acceptedBy.length, members: members.length, n, value: String(value) }
   const { patch, effects } = learnValue(server, value)
-  return { patch, effects: [...effects, ...broadcast(server, { type: 'chosen', value }), note('chosen', values)] }
+  return { patch, effects: [...effects, ...sendToOthers(server, { type: 'chosen', value }), note('chosen', values)] }
 }
 
 export function learnChosenValue(server: PaxosServer, { from, message: { value } }: EventOf<'chosen'>): Result {

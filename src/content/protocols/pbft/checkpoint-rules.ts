@@ -6,14 +6,13 @@ import {
   setPbftServiceState,
   mergePbftHandlerResults,
   getPbftQuorumSize,
-  multicastPbftMessage,
   restartPbftStatusTimer,
 } from './replica-state-helpers.ts'
 import { getPbftStateDigest } from './replicated-state-machine.ts'
 
 /** §4.3: checkpoints, garbage collection and state transfer. */
 
-const { note } = pbftSpec
+const { note, sendToOthers } = pbftSpec
 
 type Replica = PbftReplicaState
 
@@ -28,7 +27,7 @@ export function takePbftCheckpoint(replica: Replica): Result {
   const message = { type: 'checkpoint', seq: service.seq, digest: getPbftStateDigest(service), replica: self } as const
   return {
     patch: { snapshots: [...snapshots, service], checkpoints: [...checkpoints, message] },
-    effects: [note('takesCheckpoint', { seq: service.seq }), ...multicastPbftMessage(replica, message)],
+    effects: [note('takesCheckpoint', { seq: service.seq }), ...sendToOthers(replica, message)],
   }
 }
 

@@ -4,13 +4,9 @@ import { scenario as withoutCommitPhase } from '../../scenarios/q6-pbft-commit-p
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
+import { makeByzantineAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import {
-  sendByzantineMessageAt,
-  createPbftTestScenario,
-  lyingNewPrimaryScenario,
-  makeByzantineAt,
-} from './testing/pbft-runs.ts'
+import { sendByzantineMessageAt, createPbftTestScenario, lyingNewPrimaryScenario } from './testing/pbft-runs.ts'
 
 // Most runs have a traitor from the start, and it is often the first or second primary.
 defineFaultToleranceTests('PBFT stays safe with f faulty replicas, and completes all requests once the faults end', {

@@ -9,6 +9,7 @@ import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { omit } from '../../../lib/omit.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { isPbftNullRequest, isSamePbftRequest } from './messages.ts'
 import type { PbftMessage, PbftReplyMessage, PbftRequest } from './messages.ts'
 
@@ -189,17 +190,15 @@ const longestLatency: Metric<{ readonly open: OpenRequests; readonly longest: Mi
   value: ({ longest }) => (longest === null ? null : microsToMs(longest)),
 }
 
-const highestView: Metric<number> = {
+const highestView = counterMetric({
   id: 'highestView',
   title: 'Highest view that a correct replica has entered',
   unit: 'views',
-  start: () => 0,
   step: (highest, _event, _before, { byzantine }, _config, effects = []) =>
     byzantine === undefined && hasNote(effects)
       ? Math.max(highest, ...getStepNotes({ effects }, 'startsView', 'entersView').map(({ view }) => Number(view)))
       : highest,
-  value: (highest) => highest,
-}
+})
 
 const PURPOSES = {
   normalCaseMessages: 'Normal-case messages',
@@ -214,17 +213,18 @@ function getPurpose({ type, isResent }: PbftMessage): keyof typeof PURPOSES {
   return type === 'viewChange' || type === 'newView' ? 'viewChangeMessages' : 'normalCaseMessages'
 }
 
-const messageCounts = Object.entries(PURPOSES).map(([id, title]): Metric<number> => ({
-  id,
-  title,
-  unit: 'messages',
-  start: () => 0,
-  step: (count, _event, _before, _after, _config, effects = []) =>
-    effects.reduce(
-      (sum, { type, params }) => (type === 'send' && getPurpose(params.message as PbftMessage) === id ? sum + 1 : sum),
-      count,
-    ),
-  value: (count) => count,
-}))
+const messageCounts = Object.entries(PURPOSES).map(([id, title]): Metric<number> =>
+  counterMetric({
+    id,
+    title,
+    unit: 'messages',
+    step: (count, _event, _before, _after, _config, effects = []) =>
+      effects.reduce(
+        (sum, { type, params }) =>
+          type === 'send' && getPurpose(params.message as PbftMessage) === id ? sum + 1 : sum,
+        count,
+      ),
+  }),
+)
 
 export const pbftMetrics = [longestLatency, highestView, disputedNumbers, ...messageCounts]

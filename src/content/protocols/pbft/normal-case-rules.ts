@@ -11,14 +11,13 @@ import {
   getPbftQuorumSize,
   getPrimaryOfPbftView,
   isBetweenWaterMarks,
-  multicastPbftMessage,
   updatePbftLogSlot,
 } from './replica-state-helpers.ts'
 import { applyPbftRequest, isUnexecutedPbftRequest } from './replicated-state-machine.ts'
 
 /** §4.1 and §4.2: requests, the three phases, and execution. */
 
-const { note, send } = pbftSpec
+const { note, send, sendToOthers } = pbftSpec
 
 type Replica = PbftReplicaState
 type PhaseEvent = PbftEventOf<'prePrepare' | 'prepare' | 'commit'>
@@ -82,7 +81,7 @@ export function sendPrePrepare(replica: Replica, event: PbftEvent): PbftHandlerR
     patch: { log: updatePbftLogSlot(replica.log, seq, { accepted }) },
     effects: [
       note('assigns', { view, seq, request: request.operation }),
-      ...multicastPbftMessage(replica, { type: 'prePrepare', ...accepted }),
+      ...sendToOthers(replica, { type: 'prePrepare', ...accepted }),
     ],
   }
 }
@@ -145,7 +144,7 @@ export function sendPbftPrepare(replica: Replica): PbftHandlerResult {
     },
     effects: [
       note('acceptsPrePrepare', { view, seq, request: request.operation }),
-      ...multicastPbftMessage(replica, { type: 'prepare', ...vote }),
+      ...sendToOthers(replica, { type: 'prepare', ...vote }),
     ],
   }
 }
@@ -190,7 +189,7 @@ export function sendPbftCommit(replica: Replica, event: PbftEvent): PbftHandlerR
   const vote = { ...accepted, replica: replica.self }
   return {
     patch: { log: updatePbftLogSlot(replica.log, seq, { prepared, commits: addVote(slot.commits, vote) }) },
-    effects: [note('prepared', values), ...multicastPbftMessage(replica, { type: 'commit', ...vote })],
+    effects: [note('prepared', values), ...sendToOthers(replica, { type: 'commit', ...vote })],
   }
 }
 

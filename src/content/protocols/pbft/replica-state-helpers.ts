@@ -1,14 +1,13 @@
-import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
+import type { NodeId } from '../../../core/engine/protocol.ts'
 import { pbftSpec } from './definitions.ts'
 import type { PbftConfig, PbftHandlerResult, PbftLogSlot, PbftReplicaState } from './definitions.ts'
 import { isSamePbftProposal } from './messages.ts'
-import type { PbftMessage, PbftProposal, PbftServiceState, PbftVote, StableCheckpointProof } from './messages.ts'
+import type { PbftProposal, PbftServiceState, PbftVote, StableCheckpointProof } from './messages.ts'
 import { isUnexecutedPbftRequest } from './replicated-state-machine.ts'
 
 /** Queries and updates of a replica's state that several parts of the protocol share. */
 
-const { note, send, startTimer, stopTimer } = pbftSpec
+const { note, startTimer, stopTimer } = pbftSpec
 
 interface Cluster {
   readonly members: readonly NodeId[]
@@ -32,9 +31,6 @@ export const getHighWaterMark = (lowWaterMark: number, config: PbftConfig): numb
 
 export const isBetweenWaterMarks = (seq: number, { seq: low }: StableCheckpointProof, config: PbftConfig): boolean =>
   seq > low && seq <= getHighWaterMark(low, config)
-
-export const multicastPbftMessage = (replica: PbftReplicaState, message: PbftMessage): readonly EngineEffect[] =>
-  getOtherMembers(replica).map((to) => send(to, message))
 
 export const getPbftLogSlot = (log: readonly PbftLogSlot[], seq: number): PbftLogSlot =>
   log.find((slot) => slot.seq === seq) ?? {

@@ -5,7 +5,6 @@ import {
   mergePbftHandlerResults,
   getPrimaryOfPbftView,
   isPbftReplicaChangingView,
-  multicastPbftMessage,
   restartPbftStatusTimer,
 } from './replica-state-helpers.ts'
 
@@ -14,7 +13,7 @@ import {
  * STATUS message. Here a replica sends STATUS only if it may lack something, so a run without faults has none.
  */
 
-const { note, send } = pbftSpec
+const { note, send, sendToOthers } = pbftSpec
 
 type Replica = PbftReplicaState
 
@@ -39,7 +38,7 @@ export function sendPbftStatus(replica: Replica, { type, config }: PbftEvent): P
   }
   const reason = type === 'start' ? note('asksAfterRestart') : note('asksForMissing', { seq: service.seq }, 'routine')
   return mergePbftHandlerResults(
-    { patch: { isStatusTimerRunning: false }, effects: [reason, ...multicastPbftMessage(replica, status)] },
+    { patch: { isStatusTimerRunning: false }, effects: [reason, ...sendToOthers(replica, status)] },
     replica.isViewTimerRunning ? restartPbftStatusTimer(config) : {},
   )
 }

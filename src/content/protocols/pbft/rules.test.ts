@@ -2,7 +2,13 @@ import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario, type TestRun } from '../../../core/engine/testing/test-run.ts'
 import { scenario as equivocation } from '../../scenarios/q5-pbft-equivocating-primary.ts'
-import { crashAndRestart, crashAt, healAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
+import {
+  makeByzantineAt,
+  crashAndRestart,
+  crashAt,
+  healAt,
+  partitionNetworkAt,
+} from '../testing/intervention-builders.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import type { PbftConfig, PbftReplicaState } from './definitions.ts'
 import { formatPbftProposals, type PbftViewChangeMessage } from './messages.ts'
@@ -10,12 +16,7 @@ import { computeNewViewPrePrepares } from './compute-new-view.ts'
 import { protocol } from './protocol.ts'
 import { getPbftQuorumSize } from './replica-state-helpers.ts'
 import { INITIAL_STABLE_CHECKPOINT } from './replicated-state-machine.ts'
-import {
-  sendByzantineMessageAt,
-  createPbftTestScenario,
-  lyingNewPrimaryScenario,
-  makeByzantineAt,
-} from './testing/pbft-runs.ts'
+import { sendByzantineMessageAt, createPbftTestScenario, lyingNewPrimaryScenario } from './testing/pbft-runs.ts'
 
 const run = (...fields: readonly Partial<Scenario>[]) =>
   runTestScenario(clusterTestScenario(protocol, ...fields), protocol)

@@ -13,7 +13,6 @@ import {
   getPrimaryOfPbftView,
   isBetweenWaterMarks,
   isPbftReplicaChangingView,
-  multicastPbftMessage,
   restartPbftStatusTimer,
   STOP_PBFT_REPLICA_TIMERS,
   updatePbftLogSlot,
@@ -21,7 +20,7 @@ import {
 
 /** §4.4 and §4.5.2: view changes and their timer. */
 
-const { note, startTimer } = pbftSpec
+const { note, sendToOthers, startTimer } = pbftSpec
 
 type Replica = PbftReplicaState
 type NewViewEvent = PbftEventOf<'newView'>
@@ -65,7 +64,7 @@ function sendViewChange(replica: Replica, view: number, reason: EngineEffect, ev
   return mergePbftHandlerResults(
     {
       patch: { view, viewChanges: replaceViewChange(replica, message), viewChangesInARow: viewChangesInARow + 1 },
-      effects: [reason, ...multicastPbftMessage(replica, message)],
+      effects: [reason, ...sendToOthers(replica, message)],
     },
     STOP_PBFT_REPLICA_TIMERS,
     restartPbftStatusTimer(event.config),
@@ -132,7 +131,7 @@ export function sendNewView(replica: Replica, event: PbftEvent): PbftHandlerResu
   const prePrepares = computeNewViewPrePrepares(view, viewChanges)
   const message = { type: 'newView', view, viewChanges, prePrepares, replica: replica.self } as const
   const values = { view, replicas: listSigners(viewChanges), proposals: formatPbftProposals(prePrepares) }
-  const effects = [note('startsView', values), ...multicastPbftMessage(replica, message)]
+  const effects = [note('startsView', values), ...sendToOthers(replica, message)]
   return mergePbftHandlerResults({ effects }, enterView(replica, message, event))
 }
 

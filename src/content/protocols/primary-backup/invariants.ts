@@ -1,5 +1,7 @@
 import { microsToMs, type Metric, type Micros, type NodeId, type NodeState } from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+import { sum } from '../../../lib/lists.ts'
 import type { PrimaryBackupServer } from './definitions.ts'
 
 export const isPrimaryServer = ({ leaf }: NodeState): boolean => leaf.path === 'primary'
@@ -28,23 +30,21 @@ const rolledBack: Metric<Readonly<Record<NodeId, number>>> = {
     const count = (after.context as Partial<PrimaryBackupServer>).disk?.rollback?.length ?? 0
     return count === (counts[after.id] ?? 0) ? counts : { ...counts, [after.id]: count }
   },
-  value: (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0),
+  value: (counts) => sum(Object.values(counts)),
 }
 
 /** The number of times that a snapshot restored a value that had since been overwritten or lost. */
-const snapshotRestores: Metric<number> = {
+const snapshotRestores = counterMetric({
   id: 'olderGivenBack',
   title: 'Values recovered from a snapshot',
   unit: 'times',
-  start: () => 0,
   step(count, { type }, before) {
     const { primaryState, disk } = before.context as Partial<PrimaryBackupServer>
     if (type !== 'unpackTimeout' || !primaryState?.pendingRestore) return count
     const { key } = primaryState.pendingRestore
     return disk?.snapshot?.values[key] === primaryState.database.values[key] ? count : count + 1
   },
-  value: (count) => count,
-}
+})
 
 /** Tracks how long two servers appear to be primary at once, by the wall-clock times in their logs. */
 interface OverlapState {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
-import { clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'
+import { getViolatedCheckIds, clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'
 import {
   isolateOneOfThreeAt,
   cutLinkAt,
@@ -17,7 +17,7 @@ import { promoteToPrimaryAt } from './testing/harness.ts'
 
 function runWithout(scenario: Scenario, ...rulesOff: string[]) {
   const { verdicts, measures } = runScenarioHeadless({ ...scenario, rulesOff }, protocol)
-  const violated = verdicts.filter(({ holds }) => holds === false).map(({ check }) => check)
+  const violated = getViolatedCheckIds(verdicts)
   return { violated, ackedLost: measures['ackedLost'] }
 }
 

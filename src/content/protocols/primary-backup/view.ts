@@ -5,7 +5,6 @@ import type {
   ReplicaEntry,
   MessageLabel,
   NodeState,
-  Value,
   NodeRoleDisplay,
 } from '../../../core/engine/protocol.ts'
 import {
@@ -17,6 +16,7 @@ import {
 import { defineLogReplica } from '../../../core/protocol-kit/log-replica.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { formatFlatValue } from '../../../lib/format-text.ts'
 import { isRowId, type PrimaryLogEntry } from './replicated-log.ts'
 import type { PrimaryBackupDisk, PrimaryBackupServer, PrimaryBackupMessage } from './definitions.ts'
 
@@ -44,7 +44,7 @@ export function getPrimaryBackupVisuals({
   const latest = new Map<string, CollectionVisualItem>()
   log.forEach(({ epoch, write }, i) => {
     if (!write) return
-    const [text, state] = [formatCell(write.value), stateOf(i)]
+    const [text, state] = [formatFlatValue(write.value), stateOf(i)]
     const description = `${write.key} = ${text}, written by entry ${i + 1} (term ${epoch}); ${describeState(state)}.`
     latest.set(write.key, { at: write.key, text, state, description, op: write.id })
   })
@@ -63,7 +63,7 @@ const snapshotBox = ({ takenAt, values }: NonNullable<PrimaryBackupDisk['snapsho
   key: 'snapshot',
   as: 'box',
   name: `Snapshot at ${(microsToMs(takenAt) / 1000).toFixed(1)} s`,
-  items: Object.entries(values).map(([key, value]) => ({ text: `${key} = ${formatCell(value)}` })),
+  items: Object.entries(values).map(([key, value]) => ({ text: `${key} = ${formatFlatValue(value)}` })),
 })
 
 const describeState = (state: CollectionItemStatus): string => {
@@ -72,18 +72,16 @@ const describeState = (state: CollectionItemStatus): string => {
 }
 
 function logItem({ epoch, write }: PrimaryLogEntry, at: number, state: CollectionItemStatus): CollectionVisualItem {
-  const summary = write ? `${write.key} = ${formatCell(write.value)} (term ${epoch})` : `start of term ${epoch}`
+  const summary = write ? `${write.key} = ${formatFlatValue(write.value)} (term ${epoch})` : `start of term ${epoch}`
   return {
     at,
-    text: write ? `${write.key}${isRowId(write.key) ? '' : ' ='} ${formatCell(write.value)}` : '',
+    text: write ? `${write.key}${isRowId(write.key) ? '' : ' ='} ${formatFlatValue(write.value)}` : '',
     version: `term ${epoch}`,
     state,
     description: `${state === 'out' ? '' : `Entry ${at}: `}${summary}; ${describeState(state)}.`,
     ...(write && { op: write.id }),
   }
 }
-
-const formatCell = (value: Value): string => (Array.isArray(value) ? value.map(formatCell).join(',') : String(value))
 
 /**
  * Returns every write in the log or the rollback file. Log entries are keyed by position (`x[3]` is the third entry, a
@@ -138,7 +136,7 @@ export function labelPrimaryBackupMessage(
     case 'request':
       // An insert has no key until the primary assigns a row id.
       return message.op === 'insert'
-        ? { text: `insert ${formatCell(message.value ?? null)}`, routine: false, carries: [message.id] }
+        ? { text: `insert ${formatFlatValue(message.value ?? null)}`, routine: false, carries: [message.id] }
         : undefined
     default:
       return undefined
@@ -148,5 +146,5 @@ export function labelPrimaryBackupMessage(
 function describeEntries(entries: readonly PrimaryLogEntry[]): string {
   const [first] = entries
   if (entries.length > 1 || !first) return `${entries.length} entries`
-  return first.write ? `${first.write.key} = ${formatCell(first.write.value)}` : 'no-op'
+  return first.write ? `${first.write.key} = ${formatFlatValue(first.write.value)}` : 'no-op'
 }

@@ -16,6 +16,7 @@ import type {
   InvariantViolation,
 } from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { findFirstLogDifference, getEntryEvenIfCompacted } from './compacted-entry-history.ts'
 import { isSameRaftEntry, formatRaftCommand, type RaftEntry } from './log.ts'
 import type { RaftEventOf, RaftServerState } from './definitions.ts'
@@ -252,15 +253,13 @@ export const raftInvariants = [oneLeaderPerTerm, leaderAppendOnly, logMatching, 
 
 // Metrics
 
-const termsSeen: Metric<number, RaftServerState> = {
+const termsSeen = counterMetric<RaftServerState>({
   id: 'termsSeen',
   title: 'Terms',
   unit: 'terms',
   filter: changesRoleOrTerm,
-  start: () => 0,
   step: (highest, _event, _before, after) => Math.max(highest, after.context.currentTerm),
-  value: (highest) => highest,
-}
+})
 
 /** Election counters. `splits` counts terms with a candidate but no leader, once a later term has begun. */
 interface ElectionStats {
@@ -311,12 +310,11 @@ const electionRounds: Metric<ElectionStats, RaftServerState> = {
 }
 
 /** The number of AppendEntries rejections that made a leader decrement `nextIndex` (§5.3). */
-const rejections: Metric<number, RaftServerState> = {
+const rejections = counterMetric<RaftServerState>({
   id: 'rejections',
   title: 'AppendEntries rejections (log mismatch)',
   unit: 'replies',
   filter: changesLeaderProgress,
-  start: () => 0,
   step(count, { type, message }, before, after) {
     if (type !== 'appendEntriesReply' || !isLeader(before) || !isLeader(after)) return count
     const isSuccess = (message as RaftEventOf<typeof type>['message'] | undefined)?.success
@@ -324,22 +322,19 @@ const rejections: Metric<number, RaftServerState> = {
     const [old, current] = [before.context.nextIndex, after.context.nextIndex]
     return old !== current && current.some((next, member) => next < (old[member] ?? 0)) ? count + 1 : count
   },
-  value: (count) => count,
-}
+})
 
-const entriesWithoutClient: Metric<number, RaftServerState> = {
+const entriesWithoutClient = counterMetric<RaftServerState>({
   id: 'entriesWithoutClient',
   title: 'No-op and configuration entries',
   unit: 'entries',
   filter: changesLeaderProgress,
-  start: () => 0,
   step(count, _event, before, after) {
     const { log } = after.context
     if (log.length === before.context.log.length || !isLeader(after)) return count
     return getEntryEvenIfCompacted(log, log.length)?.command === null ? count + 1 : count
   },
-  value: (count) => count,
-}
+})
 
 /** Tracks how long a new leader takes to commit the entries from earlier terms in its log. */
 interface OldEntryTiming {

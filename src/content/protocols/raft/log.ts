@@ -1,6 +1,7 @@
 import { chunkedListAt, chunkedListPush, chunkedListTruncate } from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
-import type { NodeId, Value } from '../../../core/engine/protocol.ts'
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { formatFlatValue } from '../../../lib/format-text.ts'
 import { parseCasArgs, type RaftCommand, type RaftKeyValueStore } from './key-value-state-machine.ts'
 
 /** Formats a command for display, such as `append x to list`, `write x = 7` or `read x`. */
@@ -9,18 +10,15 @@ export function formatRaftCommand({ op, key, value }: Pick<RaftCommand, 'op' | '
     case 'read':
       return `read ${key}`
     case 'append':
-      return `append ${formatRaftCommandValue(value)} to ${key}`
+      return `append ${formatFlatValue(value)} to ${key}`
     case 'cas': {
       const [expected, next] = parseCasArgs(value)
-      return `set ${key} from ${formatRaftCommandValue(expected)} to ${formatRaftCommandValue(next)}`
+      return `set ${key} from ${formatFlatValue(expected)} to ${formatFlatValue(next)}`
     }
     default:
-      return `${op} ${key} = ${formatRaftCommandValue(value)}`
+      return `${op} ${key} = ${formatFlatValue(value)}`
   }
 }
-
-export const formatRaftCommandValue = (value: Value): string =>
-  Array.isArray(value) ? value.map(formatRaftCommandValue).join(',') : String(value)
 
 export interface RaftEntry {
   readonly term: number

@@ -2,6 +2,7 @@ import { chunkedListAt, chunkedListLast, chunkedListPush, emptyChunkedList } fro
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { RaftEventOf, RaftServerState } from './definitions.ts'
 import { applyRaftCommand, EMPTY_KEY_VALUE_STORE, type RaftKeyValueStore } from './key-value-state-machine.ts'
 import { changesRaftLogOrRole as filter } from './invariants.ts'
@@ -79,7 +80,7 @@ const createMetric = (
   title: string,
   unit: string,
   stepping: Pick<Metric<number, RaftServerState>, 'filter' | 'step'>,
-): Metric<number, RaftServerState> => ({ id, title, unit, only, start: () => 0, ...stepping, value: (value) => value })
+): Metric<number, RaftServerState> => counterMetric({ id, title, unit, only, ...stepping })
 
 /** A client has no log. */
 const hasSnapshot = (_event: unknown, _before: unknown, { context }: NodeState<Partial<RaftServerState>>): boolean =>

@@ -7,11 +7,11 @@ import {
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { notInClusterNodeView } from '../../../core/protocol-kit/unjoined-node.ts'
 import { countQuorumVotes, majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { formatFlatValue } from '../../../lib/format-text.ts'
 import {
   getEntriesAfterSnapshot,
   isCandidateLogUpToDate,
   formatRaftCommand,
-  formatRaftCommandValue,
   getTermAtLogIndex,
   type RaftEntry,
   type RaftLog,
@@ -77,7 +77,7 @@ export const getRaftWrittenValue = ({ op, value }: RaftCommand): Value =>
 
 /** Formats a write as `x = 7` and an append as `append 7`. */
 export const formatRaftWrite = (command: RaftCommand): string =>
-  `${command.op === 'append' ? 'append' : `${command.key} =`} ${formatRaftCommandValue(getRaftWrittenValue(command))}`
+  `${command.op === 'append' ? 'append' : `${command.key} =`} ${formatFlatValue(getRaftWrittenValue(command))}`
 
 /** Returns a display item for each key in the store, with the log entry that last wrote it. */
 function getStoreItems({ log, commitIndex, stateMachine }: RaftServerState): readonly CollectionVisualItem[] {
@@ -90,8 +90,8 @@ function getStoreItems({ log, commitIndex, stateMachine }: RaftServerState): rea
     const { id, key, op } = entry.command
     const isList = stateMachine.lists[key] !== undefined
     if (!setsValue(op, isList) || !remainingKeys.delete(key)) continue
-    const text = formatRaftCommandValue(readStateMachineKey(stateMachine, key))
-    const summary = isList ? `${key} ends with ${formatRaftCommandValue(entry.command.value)}` : `${key} = ${text}`
+    const text = formatFlatValue(readStateMachineKey(stateMachine, key))
+    const summary = isList ? `${key} ends with ${formatFlatValue(entry.command.value)}` : `${key} = ${text}`
     const description = `${summary}, written by entry ${index} (term ${entry.term}); committed.`
     items.push({ at: key, text, state: 'sure', description, op: id })
   }

@@ -10,6 +10,7 @@ import type {
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
 import { serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { GfsReadSummary } from './record-counting-client.ts'
 import type { GfsFileReplica, GfsPutRecordMessage, ChunkserverState, GfsReadResponse } from './definitions.ts'
 
@@ -161,19 +162,17 @@ const lastReadMetric = (
 })
 
 /** The highest number of occurrences of one record in one replica. */
-const maxOccurrences: Metric<number, ChunkserverState> = {
+const maxOccurrences = counterMetric<ChunkserverState>({
   id: 'mostOften',
   title: 'Maximum occurrences of a record on one replica',
   unit: 'times',
-  start: () => 0,
   step(max, _event, before, { context }) {
     const { file } = context.disk
     const last = file.at(-1)
     if (file === before.context.disk.file || !last) return max
     return Math.max(max, file.filter((entry) => entry?.id === last.id).length)
   },
-  value: (max) => max,
-}
+})
 
 export const gfsMetrics = [
   lastReadMetric('counted', 'Records counted', 'records', ({ recordCount }) => recordCount),

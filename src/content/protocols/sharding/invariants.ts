@@ -1,5 +1,6 @@
 import type { Invariant, Metric, NodeId, InvariantViolation } from '../../../core/engine/protocol.ts'
 import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { sum } from '../../../lib/lists.ts'
 import type { ShardMap } from './placement/shard-map.ts'
 import { getShardRingFractions } from './placement/consistent-hashing.ts'
 import { countShardRows, type ShardKeyRecord } from './rows.ts'
@@ -119,8 +120,6 @@ const EMPTY_STATS: MigrationStats = {
   moved: 0,
   movedToExisting: 0,
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, value) => total + value, 0)
 
 const migrationMetric = (
   id: string,

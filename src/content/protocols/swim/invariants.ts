@@ -2,6 +2,7 @@ import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { falseSuspicionMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
 import { indexOfMember } from '../../../core/protocol-kit/quorum.ts'
+import { sum } from '../../../lib/lists.ts'
 import { countLiveSwimMembers, getDeadSwimPeers, getSwimEntry, type SwimNodeState } from './definitions.ts'
 
 function getNewlyDead(before: NodeState<SwimNodeState>, after: NodeState<SwimNodeState>): readonly NodeId[] {
@@ -162,7 +163,7 @@ const groupSize: Metric<PerMember<number>, SwimNodeState> = {
     changesListOrUp(event, before, after) ? withMemberValue(state, after, countLiveSwimMembers(after.context)) : state,
   value({ values }) {
     const counts = values.filter((count) => count !== undefined)
-    return counts.length === 0 ? null : counts.reduce((sum, count) => sum + count, 0) / counts.length
+    return counts.length === 0 ? null : sum(counts) / counts.length
   },
 }
 

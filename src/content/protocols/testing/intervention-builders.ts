@@ -36,3 +36,10 @@ export const crashAndRestart = (atMs: number, node: string, restartAtMs?: number
 
 export const isolateOneOfThreeAt = (atMs: number, node: string): Intervention =>
   partitionNetworkAt(atMs, node, ['n1', 'n2', 'n3'].filter((id) => id !== node).join(' '))
+
+export const makeByzantineAt = (atMs: number, node: string, strategy = 'manual'): Intervention => ({
+  atMs,
+  do: 'byzantine',
+  node,
+  strategy,
+})

@@ -1,3 +1,4 @@
+import type { Verdict } from '../../../core/checkers/verdict.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
@@ -51,5 +52,8 @@ export const workloadReadOp = (atMs: number, fields: Partial<WorkloadOpSpec> = {
 /** Runs a scenario with the given safety rules off and returns the ids of the violated checks. */
 export function findViolatedChecks(scenario: Scenario, protocol: Protocol, ...rulesOff: readonly string[]): string[] {
   const { verdicts } = runScenarioHeadless({ ...scenario, rulesOff: [...rulesOff] }, protocol)
-  return verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : []))
+  return getViolatedCheckIds(verdicts)
 }
+
+export const getViolatedCheckIds = (verdicts: readonly Verdict[]): string[] =>
+  verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : []))

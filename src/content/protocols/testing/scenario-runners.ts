@@ -2,6 +2,7 @@ import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { getCostOfFix, runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { getViolatedCheckIds } from './scenario-builders.ts'
 
 export const seedsUpTo = (count: number): readonly number[] => Array.from({ length: count }, (_, i) => i + 1)
 
@@ -16,8 +17,7 @@ export function createScenarioRunners(protocol: Protocol) {
     simulate,
     holds: (scenario: Scenario, check: string, seed?: number) =>
       simulate(scenario, seed).verdicts.find((verdict) => verdict.check === check)?.holds,
-    violatedChecks: (scenario: Scenario, seed?: number) =>
-      simulate(scenario, seed).verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : [])),
+    violatedChecks: (scenario: Scenario, seed?: number) => getViolatedCheckIds(simulate(scenario, seed).verdicts),
     fixCost: (scenario: Scenario, variantId = 'fixed') => {
       const variant = scenario.variants?.find(({ id }) => id === variantId)
       const fixed = simulate(applyScenarioVariant(scenario, variantId))

@@ -1,5 +1,6 @@
 import { microsToMs, type Invariant, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { getCurrentTxnStep } from './rules/txn-steps.ts'
 import type { StatementResultMessage, MvccDatabaseState, DbClientSession, TxnMicroOp } from './definitions.ts'
 
@@ -55,17 +56,16 @@ const rowTotal: Metric<Readonly<Record<NodeId, number>>, MvccDatabaseState> = {
 const sumNumbers = (rows: Readonly<Record<string, unknown>>): number =>
   Object.values(rows).reduce<number>((sum, value) => (typeof value === 'number' ? sum + value : sum), 0)
 
-const outcomeMetric = (id: 'commits' | 'aborts'): Metric<number, MvccDatabaseState> => ({
-  id,
-  unit: 'transactions',
-  start: () => 0,
-  step(count, _event, before, after) {
-    const [known, finished] = [before.context.finished, after.context.finished]
-    if (known === finished) return count
-    return count + finished.filter((txn) => !known.includes(txn) && txn.committed === (id === 'commits')).length
-  },
-  value: (count) => count,
-})
+const outcomeMetric = (id: 'commits' | 'aborts'): Metric<number, MvccDatabaseState> =>
+  counterMetric({
+    id,
+    unit: 'transactions',
+    step(count, _event, before, after) {
+      const [known, finished] = [before.context.finished, after.context.finished]
+      if (known === finished) return count
+      return count + finished.filter((txn) => !known.includes(txn) && txn.committed === (id === 'commits')).length
+    },
+  })
 
 interface LockWaits {
   /** The time at which each ongoing wait for a lock began, keyed by database and transaction. */

@@ -39,5 +39,5 @@ const levels: readonly (readonly [DatabaseIsolationLevel, seen: number, versions
 test.each(levels)('H2 at %s: T1 sees a total of %i, and %i versions are kept', (level, seen, versions) => {
   const { seenTotal, total } = runScenarioHeadless(h2(level), protocol).measures
   expect([seenTotal, total]).toEqual([seen, 100])
-  expect(Object.values(runIsolationScenario(h2(level)).server(400).versions).flat()).toHaveLength(versions)
+  expect(Object.values(runIsolationScenario(h2(level)).server('n1', 400).versions).flat()).toHaveLength(versions)
 })

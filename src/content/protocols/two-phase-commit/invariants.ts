@@ -7,6 +7,8 @@ import {
   type ChunkedList,
 } from '../../../core/engine/chunked-list.ts'
 import { microsToMs, type Invariant, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+import { sum } from '../../../lib/lists.ts'
 import type { TwoPhaseCommitServer } from './definitions.ts'
 import { findAddedTxnRecords, findTxnRecord } from './txn-records.ts'
 
@@ -126,7 +128,7 @@ const totalMoney: Metric<Readonly<Record<NodeId, number>>, TwoPhaseCommitServer>
     const { balance } = after.context.disk
     return state[after.id] === balance ? state : { ...state, [after.id]: balance }
   },
-  value: (state) => Object.values(state).reduce((sum, balance) => sum + balance, 0),
+  value: (state) => sum(Object.values(state)),
 }
 
 interface LockTimes {
@@ -152,20 +154,19 @@ const longestBlockedMs: Metric<LockTimes, TwoPhaseCommitServer> = {
     microsToMs(Object.values(since).reduce((max, from) => Math.max(max, at - from), longest)),
 }
 
-const outcomeMetric = (id: 'committed' | 'aborted', title: string): Metric<number, TwoPhaseCommitServer> => ({
-  id,
-  title,
-  unit: 'transactions',
-  only: { algorithm: ['two-phase'] },
-  start: () => 0,
-  step(count, _event, before, after) {
-    const txn = before.context.voting?.txn
-    const { disk, voting } = after.context
-    if (txn === undefined || txn === voting?.txn) return count
-    return (findTxnRecord(disk.commits, txn) ? 'committed' : 'aborted') === id ? count + 1 : count
-  },
-  value: (count) => count,
-})
+const outcomeMetric = (id: 'committed' | 'aborted', title: string): Metric<number, TwoPhaseCommitServer> =>
+  counterMetric({
+    id,
+    title,
+    unit: 'transactions',
+    only: { algorithm: ['two-phase'] },
+    step(count, _event, before, after) {
+      const txn = before.context.voting?.txn
+      const { disk, voting } = after.context
+      if (txn === undefined || txn === voting?.txn) return count
+      return (findTxnRecord(disk.commits, txn) ? 'committed' : 'aborted') === id ? count + 1 : count
+    },
+  })
 
 export const twoPhaseMetrics = [
   totalMoney,

@@ -1,7 +1,8 @@
 import { chunkedListAt, chunkedListPush, emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
-import type { Invariant, InvariantViolation, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
+import type { Invariant, InvariantViolation, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { VrReplicaState } from './definitions.ts'
 import { findFirstDifferentOpNumber, formatVrLogEntry, getVrLogEntry, type VrLogEntry } from './log.ts'
 import { getVrReplicaStatus } from './view.ts'
@@ -136,13 +137,11 @@ const replicasReturnToNormal: Invariant<readonly ReplicaProgress[], VrReplicaSta
 
 export const vrInvariants = [committedOperationsSurvive, stateMachineSafety, replicasReturnToNormal]
 
-const viewChanges: Metric<number, VrReplicaState> = {
+const viewChanges = counterMetric<VrReplicaState>({
   id: 'viewChanges',
   title: 'Completed view changes',
   unit: 'views',
-  start: () => 0,
   step: (count, { type }, before, after) => (type !== 'start' && becamePrimary(before, after) ? count + 1 : count),
-  value: (count) => count,
-}
+})
 
 export const vrMetrics = [viewChanges]

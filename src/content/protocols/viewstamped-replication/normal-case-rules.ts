@@ -3,11 +3,11 @@ import { getOtherMembers, highestReachedByMajority } from '../../../core/protoco
 import { getPrimaryOfVrView, vrSpec } from './definitions.ts'
 import type { VrEvent, VrEventOf, VrHandlerResult, VrReplicaState, VrViewMessageEvent } from './definitions.ts'
 import { formatVrLogEntry, type VrLogEntry } from './log.ts'
-import { executeCommittedOperations, multicastVrMessage, waitForVrPrimary } from './shared-replica-helpers.ts'
+import { executeCommittedOperations, waitForVrPrimary } from './shared-replica-helpers.ts'
 
 /** Normal operation (§4.1). */
 
-const { note, send, startTimer, stopTimer } = vrSpec
+const { note, send, sendToOthers, startTimer, stopTimer } = vrSpec
 
 export const isPrimaryOfOwnView = (state: VrReplicaState): boolean =>
   getPrimaryOfVrView(state, state.viewNumber) === state.self
@@ -82,7 +82,7 @@ export function sendVrPrepare(state: VrReplicaState, event: VrEventOf<'request'>
     patch: { log, preparedRequests: { ...state.preparedRequests, [session]: serial } },
     effects: [
       note('prepares', { request: formatVrLogEntry(entry), opNumber: log.length }),
-      ...multicastVrMessage(state, { type: 'prepare', view, entry, opNumber: log.length, commitNumber }),
+      ...sendToOthers(state, { type: 'prepare', view, entry, opNumber: log.length, commitNumber }),
       startTimer('commit', event.config.commitIntervalMs),
     ],
   }

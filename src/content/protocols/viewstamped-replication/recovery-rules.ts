@@ -3,9 +3,9 @@ import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { getPrimaryOfVrView, vrSpec } from './definitions.ts'
 import type { VrEvent, VrEventOf, VrHandlerResult, VrReplicaState, VrViewMessageEvent } from './definitions.ts'
 import { isPrimaryOfOwnView } from './normal-case-rules.ts'
-import { installVrLog, moveToVrView, multicastVrMessage, waitForVrPrimary } from './shared-replica-helpers.ts'
+import { installVrLog, moveToVrView, waitForVrPrimary } from './shared-replica-helpers.ts'
 
-const { note, send, startTimer, stopTimer } = vrSpec
+const { note, send, sendToOthers, startTimer, stopTimer } = vrSpec
 
 // Recovery (§4.3)
 
@@ -28,7 +28,7 @@ export const noteRecoveryIncomplete = ({ recoveryResponses, members }: VrReplica
 
 export const sendRecoveryRequest = (state: VrReplicaState, { config }: VrEvent): VrHandlerResult => ({
   effects: [
-    ...multicastVrMessage(state, { type: 'recovery', nonce: state.disk.nonce }),
+    ...sendToOthers(state, { type: 'recovery', nonce: state.disk.nonce }),
     startTimer('recovery', config.viewChangeTimeoutMs),
   ],
 })

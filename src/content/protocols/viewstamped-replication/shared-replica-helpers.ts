@@ -1,7 +1,6 @@
 import type { EngineEffect } from '../../../core/engine/protocol.ts'
-import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { getPrimaryOfVrView, vrSpec } from './definitions.ts'
-import type { VrConfig, VrHandlerResult, VrMessage, VrReplicaState } from './definitions.ts'
+import type { VrConfig, VrHandlerResult, VrReplicaState } from './definitions.ts'
 import { findFirstDifferentOpNumber, formatVrLogEntry, getVrLogEntry, type VrLog } from './log.ts'
 
 /** The updates that normal operation, view changes and recovery share. */
@@ -9,9 +8,6 @@ import { findFirstDifferentOpNumber, formatVrLogEntry, getVrLogEntry, type VrLog
 const { note, send, startTimer, stopTimer } = vrSpec
 
 type Update = Required<VrHandlerResult>
-
-export const multicastVrMessage = (state: VrReplicaState, message: VrMessage): readonly EngineEffect[] =>
-  getOtherMembers(state).map((to) => send(to, message))
 
 /** Makes a replica wait for a primary. It also stops the replica from sending COMMIT, if it was the primary. */
 export const waitForVrPrimary = ({ viewChangeTimeoutMs }: VrConfig): readonly EngineEffect[] => [

@@ -1,11 +1,11 @@
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { getPrimaryOfVrView, vrSpec } from './definitions.ts'
 import type { VrDoViewChangeMessage, VrEvent, VrEventOf, VrHandlerResult, VrReplicaState } from './definitions.ts'
-import { installVrLog, moveToVrView, multicastVrMessage, waitForVrPrimary } from './shared-replica-helpers.ts'
+import { installVrLog, moveToVrView, waitForVrPrimary } from './shared-replica-helpers.ts'
 
 /** View changes (§4.2). A majority is f + 1 of 2f + 1 replicas. */
 
-const { note, send } = vrSpec
+const { note, send, sendToOthers } = vrSpec
 
 export function suspectVrPrimary(state: VrReplicaState): VrHandlerResult {
   const view = state.viewNumber + 1
@@ -31,10 +31,7 @@ export const noteViewChangeLacksQuorum = ({ startViewChangeSenders, members }: V
 })
 
 export const sendStartViewChange = (state: VrReplicaState, { config }: VrEvent): VrHandlerResult => ({
-  effects: [
-    ...multicastVrMessage(state, { type: 'startViewChange', view: state.viewNumber }),
-    ...waitForVrPrimary(config),
-  ],
+  effects: [...sendToOthers(state, { type: 'startViewChange', view: state.viewNumber }), ...waitForVrPrimary(config)],
 })
 
 export const countStartViewChange = (
@@ -86,7 +83,7 @@ export function startViewWithBestLog(state: VrReplicaState, { config }: VrEvent)
       chosen === offers[0]
         ? note('startsView', { count: offers.length, view, owner, normalView, opNumber: log.length })
         : note('startsViewWithLongest', { view, owner, normalView }, 'surprising'),
-      ...multicastVrMessage(state, { type: 'startView', view, log, commitNumber }),
+      ...sendToOthers(state, { type: 'startView', view, log, commitNumber }),
       ...effects,
     ],
   }

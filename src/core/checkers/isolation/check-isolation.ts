@@ -1,4 +1,4 @@
-import { countWithNoun } from '../../../lib/format-text.ts'
+import { capitalize, countWithNoun } from '../../../lib/format-text.ts'
 import type { Value } from '../../engine/protocol.ts'
 import type { OperationHistory } from '../history.ts'
 import { sortAnomaliesBySeverity, getViolatedIsolationLevels, type IsolationAnomaly } from './anomalies.ts'
@@ -16,7 +16,6 @@ import type { IsolationResult } from './result.ts'
 import { findAnomaliesAllowingAborts } from './find-anomalies-allowing-aborts.ts'
 import { indexTxnHistory, type TxnHistoryIndex } from './txn-history-index.ts'
 import { findUnorderedVersions } from './unordered-versions.ts'
-import { capitalize } from '../strings.ts'
 import { joinNamesAbbreviated } from './strings.ts'
 
 export interface IsolationCheckOptions {

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { permutations } from '../../../testing/permutations.ts'
 import type { Value } from '../../engine/protocol.ts'
 import { getCallSession } from '../describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
@@ -107,11 +108,6 @@ function hasVersionOrder({ calls }: OperationHistory): boolean {
     )
   })
 }
-
-const permutations = <T>(items: readonly T[]): readonly (readonly T[])[] =>
-  items.length === 0
-    ? [[]]
-    : items.flatMap((item, i) => permutations(items.toSpliced(i, 1)).map((rest) => [item, ...rest]))
 
 /** Returns true if no value was written twice or read before its write was invoked. */
 function hasUniqueValidValues({ calls }: OperationHistory): boolean {

@@ -17,7 +17,7 @@ import {
 import { unlimitedRunBudget } from '../run-budget.ts'
 
 /** A run simulated to its end, with helpers for assertions. */
-export class TestRun {
+export class TestRun<ServerState = unknown> {
   readonly timeline: Timeline
 
   constructor(timeline: Timeline) {
@@ -42,6 +42,10 @@ export class TestRun {
     const view = this.worldAt(ms).nodes.find((candidate) => candidate.state.id === id)
     if (!view) throw new RangeError(`no ${id} at ${ms} ms`)
     return view
+  }
+
+  server(id: string, ms?: number): ServerState {
+    return this.node(id, ms).state.context as ServerState
   }
 
   view(id: string, ms?: number): NodeRoleDisplay {

@@ -6,6 +6,7 @@ import { getImpactMetricAt } from '../../../view-model/narration/counterfactual/
 import { getHarmBeyondThreshold } from '../../../view-model/narration/counterfactual/user-visible-run-state.ts'
 import { runScenarioHeadless, metricAt } from '../../../runtime/verdicts.ts'
 import { hasThirdPartyTestData, readThirdPartyTestData, titleWithSkipReason } from '../../../testing/test-data.ts'
+import { simulateTestRunToEnd } from '../../../runtime/testing/finish-run.ts'
 import {
   anomalyScenarios,
   isolationLevelColumns,
@@ -116,8 +117,7 @@ describe.each(cases)('openAnomalyRun: %s', (_name, { anomaly, level, occurs }) =
 
   test('ends with a nonzero impact if and only if the anomaly occurs', async () => {
     const { origin, player } = await openAnomalyRun(anomaly, level)
-    const run = player.run()
-    run.timeline.advanceTo(run.plan.endsAt)
+    const run = simulateTestRunToEnd(player.run())
     const end = run.timeline.momentAt(run.plan.endsAt)
     // The scenario without an impact metric uses its `total` metric instead.
     const { stakes } = origin

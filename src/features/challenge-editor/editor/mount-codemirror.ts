@@ -17,7 +17,6 @@ export interface CodeEditorHandle {
   /** Scrolls a line into view without moving the cursor or the focus. */
   readonly reveal: (line: number) => void
   readonly goTo: (line: number) => void
-  readonly cursorLine: () => number
   readonly hasFocus: () => boolean
   readonly destroy: () => void
 }
@@ -97,7 +96,6 @@ export function mountCodeMirrorEditor(
       view.dispatch({ selection: { anchor: getLineRange(line).from }, effects: scrollEffect(line) })
       view.focus()
     },
-    cursorLine,
     hasFocus: () => view.hasFocus,
     destroy: () => view.destroy(),
   }

@@ -7,7 +7,8 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { PollResultsBarChart, sumVotes } from '../PollResultsBarChart.tsx'
+import { sum } from '../../../lib/lists.ts'
+import { PollResultsBarChart } from '../PollResultsBarChart.tsx'
 import { strings as roomStrings } from '../strings.ts'
 import { CreateVotingRoomForm } from './CreateVotingRoomForm.tsx'
 import { isQuestionFromLecture, saveVotesToLecture, getPreviousClassVotes } from './votes-saved-in-lecture.ts'
@@ -90,7 +91,7 @@ function VoteResults() {
   const lecture = useLecturePosition((position) => position.lecture)
   usePlayerState()
   const current = getCurrentPollQuestion(useWorkspace())
-  const answered = asked.filter((question) => sumVotes(getVoteCounts(question, inbox)) > 0)
+  const answered = asked.filter((question) => sum(getVoteCounts(question, inbox)) > 0)
   if (answered.length === 0) return null
   return (
     <TitledSection title={strings.questions()}>

@@ -2,9 +2,10 @@ import { useEffect } from 'react'
 import { listenForShortcuts } from '../../../ui/browser/keyboard-shortcuts.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 import { useWorkspaceOpener, usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { sum } from '../../../lib/lists.ts'
 import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../../lecture/playback/navigate.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
-import { PollResultsBarChart, formatCorrectVoteCount, sumVotes } from '../PollResultsBarChart.tsx'
+import { PollResultsBarChart, formatCorrectVoteCount } from '../PollResultsBarChart.tsx'
 import { formatEpochDay } from '../../../ui/locale/epoch-day.ts'
 import { strings as roomStrings } from '../strings.ts'
 import { ShowOfHandsInputs } from './ShowOfHandsInputs.tsx'
@@ -61,7 +62,7 @@ export function LiveVotingStatusView() {
     )
   }
   const counts = asked ? getVoteCounts(asked, inbox) : []
-  if (asked && !isOpen && sumVotes(counts) > 0) {
+  if (asked && !isOpen && sum(counts) > 0) {
     const { options = [] } = asked.stop
     const previous = getPreviousClassVotes(asked)
     return (

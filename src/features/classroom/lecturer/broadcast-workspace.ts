@@ -9,9 +9,9 @@ import type { Run } from '../../../runtime/run.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { getLecturePosition, getTextSlide, useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { sum } from '../../../lib/lists.ts'
 import { createLinkWithoutChecksum } from '../../share/workspace-link.ts'
 import { toShareLinkMoment } from '../../../ui/state/share-link-moment.ts'
-import { sumVotes } from '../PollResultsBarChart.tsx'
 import { isAtExerciseSlide } from '../../lecture/playback/sync-slide-with-player.ts'
 import {
   findLecturePartChallenge,
@@ -130,7 +130,7 @@ function recordAsked(workspace: Workspace): void {
   const isNew = question?.isOpen && !asked.some(({ id }) => id === question.asked.id)
   if (isNew && (lecturer || isCountingHands)) useLecturerRoomStore.setState({ asked: [...asked, question.asked] })
   const isJustClosed = question && !question.isOpen && !question.asked.isClosed
-  if (isJustClosed && sumVotes(getVoteCounts(question.asked, useLecturerRoomStore.getState().inbox)) > 0)
+  if (isJustClosed && sum(getVoteCounts(question.asked, useLecturerRoomStore.getState().inbox)) > 0)
     updateAskedQuestion(question.asked.id, { isClosed: true })
   const exercise = lecturer && getLectureExercise(workspace)
   if (exercise) recordExercise(exercise)

@@ -2,10 +2,10 @@ import { hashPollQuestion } from '../../../runtime/classroom/question-links.ts'
 import { isSameLecture, type Lecture, type RecordedVotes } from '../../../runtime/lecture/lecture-schema.ts'
 import { getRecordedVotes, withoutRecordedVotes, withRecordedVotes } from '../../../runtime/lecture/recorded-votes.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { sum } from '../../../lib/lists.ts'
 import { saveLecture, refreshLectures, useLectureStore } from '../../lecture/lecture-store.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { generateSavedRecordId } from '../../saved-work/record-schemas.ts'
-import { sumVotes } from '../PollResultsBarChart.tsx'
 import { getEpochDay } from '../../../ui/locale/epoch-day.ts'
 import type { AskedPollQuestion } from './room-storage.ts'
 import { hashLecture } from './broadcast-workspace.ts'
@@ -40,7 +40,7 @@ export async function saveVotesToLecture(presented: Lecture): Promise<void> {
         question: hashPollQuestion(question.stop),
         counts: getVoteCounts(question, inbox),
       }))
-      .filter(({ counts }) => sumVotes(counts) > 0)
+      .filter(({ counts }) => sum(counts) > 0)
   await saveLecture(id, {
     ...lecture,
     parts: lecture.parts.map((part, index) => withRecordedVotes(part, getPartVotes(index))),

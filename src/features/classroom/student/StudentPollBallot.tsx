@@ -1,6 +1,7 @@
 import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { PollResultsBarChart, formatCorrectVoteCount, sumVotes } from '../PollResultsBarChart.tsx'
+import { sum } from '../../../lib/lists.ts'
+import { PollResultsBarChart, formatCorrectVoteCount } from '../PollResultsBarChart.tsx'
 import { useStudentPhoneStore } from './phone-store.ts'
 import { strings } from './strings.ts'
 
@@ -38,7 +39,7 @@ export function StudentPollResultView({ stop, votes, choice }: BallotProps & { r
     <>
       <p role="alert" className="text-20 font-bold">
         {verdict}{' '}
-        {sumVotes(votes) > 0 && (
+        {sum(votes) > 0 && (
           <span className="inline-block font-normal text-muted">{formatCorrectVoteCount(options, votes)}</span>
         )}
       </p>

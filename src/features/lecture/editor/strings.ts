@@ -39,7 +39,6 @@ export const strings = defineStrings('lecturePage', {
     'This part is corrupted or was created with a different version of Faultline. Remove it, or save the lecture for later.',
   note: 'Speaker note for this part',
   noteHint: 'The audience cannot see this note.',
-  stops: 'Pause points',
   from: 'From pause point',
   to: 'to pause point',
   editOnStage: 'Edit in the simulator',

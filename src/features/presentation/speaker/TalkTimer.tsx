@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 import { Button } from '../../../ui/components/Button.tsx'
+import { sum } from '../../../lib/lists.ts'
 import { getLecturePartMinutes } from '../../lecture/part-info.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import {
@@ -25,7 +26,7 @@ export function TalkTimer({ lectureId }: { lectureId: string }) {
   const { lecture: current, part } = useLecturePosition()
   const partMinutes = current?.parts.map(getLecturePartMinutes)
   // A lecture's length is the sum of its parts, which overrides the timer's own target.
-  const totalMinutes = partMinutes?.reduce((sum, minutes) => sum + minutes, 0) ?? talk.targetMinutes
+  const totalMinutes = partMinutes ? sum(partMinutes) : talk.targetMinutes
   const remainingMs = getTalkRemainingMs({ ...talk, targetMinutes: totalMinutes }, nowMs)
   const isOver = remainingMs < 0
   return (

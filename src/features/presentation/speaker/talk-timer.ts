@@ -1,3 +1,4 @@
+import { sum } from '../../../lib/lists.ts'
 import { joinWindowToLecture } from '../presentation-store.ts'
 import * as v from 'valibot'
 import { integerRangeSchema } from '../../../core/engine/schema-primitives.ts'
@@ -46,7 +47,7 @@ export const getTalkRemainingMs = (talk: TalkTimerState, nowMs: number): number 
 
 /** Returns how late a talk is (negative if early) at section `part`, given each section's planned `minutes`. */
 export function getMsBehindTalkSchedule(minutes: readonly number[], part: number, elapsedMs: number): number {
-  const endOf = (count: number) => minutes.slice(0, count).reduce((sum, partMinutes) => sum + partMinutes, 0) * 60_000
+  const endOf = (count: number) => sum(minutes.slice(0, count)) * 60_000
   return Math.max(0, elapsedMs - endOf(part + 1)) + Math.min(0, elapsedMs - endOf(part))
 }
 

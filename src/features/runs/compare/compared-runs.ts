@@ -5,6 +5,7 @@ import type { ComparedRunAtMoment } from '../../../view-model/narration/compare/
 import { translate } from '../../../lib/i18n.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState } from '../../../ui/state/usePlayer.ts'
+import { capitalize } from '../../../lib/format-text.ts'
 import { strings } from './strings.ts'
 
 export function getComparedRunIndexes({ shown, beside }: PlayerState): readonly [number, number] | undefined {
@@ -34,8 +35,6 @@ export function getRunLabel({ id, name, title, run }: RunListEntry): string {
   if (title !== undefined) return capitalize(translate(title))
   return isUneditedRun(run.plan) ? strings.authored() : strings.run({ id })
 }
-
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** Picks a run to compare with: the current run's parent, else its latest fork, else the latest other run. */
 function pickRunToCompare({ runs, shown }: PlayerState): number | undefined {

@@ -1,6 +1,6 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT } from '../../figure/figure.ts'
 import type { CircleShape, Figure, FigureLayout, FigurePoint, FigureShape, LineShape } from '../../figure/figure.ts'
-import { drawFigureLabel, drawRuledTable } from '../../figure/draw-labels-and-tables.ts'
+import { createTargetStyler, drawFigureLabel, drawRuledTable } from '../../figure/draw-labels-and-tables.ts'
 import type { WorksheetDisplay } from '../case-kind.ts'
 import { CHORD_KEY_HEIGHT_PT, layOutChordRing, type ChordRingGeometry } from './geometry.ts'
 import { findSelectedChordPart, type ParsedChordCase } from './notation.ts'
@@ -131,11 +131,7 @@ export function drawChordCase(ring: ParsedChordCase, solution: ChordSolution | u
   const isEditable = layout !== 'print'
   const selected = findSelectedChordPart(ring, isEditable ? view['selected'] : undefined)
   const positions = new Map(ring.nodeOrder.map((node, index) => [node, index]))
-  const getStyle = (id: string, label: string): MarkStyle => {
-    if (!isEditable) return {}
-    const isPressed = id === view['selected']
-    return { target: { id, label, isPressed, isDraggable: true }, ...(isPressed && { tone: 'selected', isBold: true }) }
-  }
+  const getStyle = createTargetStyler(layout, view['selected'])
   const paths = (solution?.fields.lookups ?? []).filter((_, i) => !selected.lookup || i === selected.index)
   const starts = new Set(paths.length > 0 ? paths.map(({ from }) => from) : ring.nodes.slice(0, 1))
   const drawing: ChordDrawing = {

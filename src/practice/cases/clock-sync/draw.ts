@@ -1,5 +1,6 @@
 import { PAGE_WIDTH_PT, type Figure, type FigureLayout, type FigureShape } from '../../figure/figure.ts'
 import {
+  createTargetStyler,
   drawFigureLabel,
   drawRuledTable,
   measureWidestLabelPt,
@@ -76,11 +77,7 @@ export function drawClockSyncCase(
   const unit = isMeasuredInSeconds(parsed) ? ' s' : ''
   const parts: (readonly FigureShape[])[] = []
   let [width, bottom] = [MIN_WIDTH_PT, 0]
-  const getStyle = (id: string, label: string): FigureLabelStyle => {
-    if (layout === 'print') return {}
-    const isPressed = id === view['selected']
-    return { target: { id, label, isPressed, isDraggable: true }, ...(isPressed && { tone: 'selected', isBold: true }) }
-  }
+  const getStyle = createTargetStyler(layout, view['selected'])
   const addLines = (lines: readonly string[], left: number, top: number, style: FigureLabelStyle = {}) => {
     width = Math.max(width, left + measureWidestLabelPt(lines))
     parts.push(

@@ -7,7 +7,7 @@ import {
   type FigurePoint,
   type TextShape,
 } from '../../figure/figure.ts'
-import { maxAtLeast } from '../history-and-schedule-helpers.ts'
+import { measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
 import { formatHistoryCall, getHistoryOperationNames, type HistoryCase } from './notation.ts'
 
 /**
@@ -99,13 +99,8 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayout): Histo
     : [-0.3, Math.max(last + 0.3, layout === 'print' ? 1 : 2.3)]
   const span = (knots.at(-1) ?? 1) - (knots[0] ?? first)
 
-  const measure = (texts: readonly string[], size?: number) =>
-    maxAtLeast(
-      texts.map((text) => estimateTextWidthPt(text, size)),
-      0,
-    )
   const clientNames = clients.map(({ name }) => name)
-  const axisStart = isVertical ? 24 : measure(clientNames, 10) + 12
+  const axisStart = isVertical ? 24 : measureWidestLabelPt(clientNames, 10) + 12
   const isOpenEnded = operations.some(({ end }) => end === Infinity)
   const margins = 2 * AXIS_MARGIN_PT + (isOpenEnded ? 14 : 0)
   const available = PAGE_WIDTH_PT - 2 - axisStart - margins
@@ -140,7 +135,7 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayout): Histo
   }
 
   if (isVertical) {
-    const axisAcross = isTimed ? measure(shownTimes.map(String)) + 8 : 0
+    const axisAcross = isTimed ? measureWidestLabelPt(shownTimes.map(String)) + 8 : 0
     let [left, height] = [axisAcross + 6, axisEnd + 4]
     for (const [client, items] of spans.entries()) {
       const across = left + 15
@@ -158,9 +153,9 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayout): Histo
         })
       }
       height = Math.max(height, labelEnd)
-      const labels = measure(items.flatMap(({ call, name }) => [call, name]))
+      const labels = measureWidestLabelPt(items.flatMap(({ call, name }) => [call, name]))
       const share = Math.min(90, (PHONE_WIDTH_PT - axisAcross - 36) / clients.length)
-      left += Math.max(share, labels + 28, measure([clientNames[client] ?? ''], 10) + 10)
+      left += Math.max(share, labels + 28, measureWidestLabelPt([clientNames[client] ?? ''], 10) + 10)
     }
     const ticks = shownTimes.map((time) => ({
       along: toAlong(time),
@@ -169,7 +164,7 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayout): Histo
     return { ...common, width: left, height, ticks, axis: { from: axisStart, to: axisEnd, across: axisAcross } }
   }
 
-  const width = Math.max(axisEnd + 2, measure(spans.flat().flatMap(({ call, name }) => [call, name])) + 4)
+  const width = Math.max(axisEnd + 2, measureWidestLabelPt(spans.flat().flatMap(({ call, name }) => [call, name])) + 4)
   let top = 4
   for (const [client, items] of spans.entries()) {
     const stack = (field: 'call' | 'name') =>

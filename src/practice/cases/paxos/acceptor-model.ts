@@ -139,3 +139,9 @@ export function applyPaxosSteps({ acceptors: initial, steps }: Omit<PaxosCase, '
 }
 
 export type PaxosOutcome = ReturnType<typeof applyPaxosSteps>
+
+export const toAcceptorTableRow = ({ name, promised, accepted }: PaxosAcceptor): string[] => [
+  name,
+  promised ?? 'none',
+  accepted ? formatNumberedProposal(accepted) : 'none',
+]

@@ -2,8 +2,9 @@ import { groupBy } from '../../../lib/lists.ts'
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
 import type { Figure, FigureLayout, FigurePoint, FigureShape, RectShape } from '../../figure/figure.ts'
 import { drawParagraphs, type PracticeFigureNote } from '../../figure/paragraphs.ts'
+import { createTargetStyler } from '../../figure/draw-labels-and-tables.ts'
 import type { WorksheetDisplay } from '../case-kind.ts'
-import { formatNumberedProposal, type PaxosAcceptor, type PaxosCase, type PaxosRequest } from './acceptor-model.ts'
+import { toAcceptorTableRow, type PaxosCase, type PaxosRequest } from './acceptor-model.ts'
 import { formatPrepareOrAccept, summarizePaxosReplies } from './explain.ts'
 import type { PaxosSolution } from './solve.ts'
 
@@ -70,12 +71,6 @@ export function drawBoxTable(
   ]
   return { shapes, right, bottom: getTop(rows.length) }
 }
-
-export const toAcceptorTableRow = ({ name, promised, accepted }: PaxosAcceptor): string[] => [
-  name,
-  promised ?? 'none',
-  accepted ? formatNumberedProposal(accepted) : 'none',
-]
 
 function describeRequest({ phase, n, value }: PaxosRequest, position: number): string {
   const ownValue = value === null ? '' : `, own value ${value}`
@@ -164,12 +159,7 @@ export function drawPaxosCase(
   const { acceptors, steps, questions } = parsed
   const isScreen = layout !== 'print'
   const maxRight = (layout === 'narrow' ? PHONE_WIDTH_PT : PAGE_WIDTH_PT) - MARGIN
-  const toTarget: StyleTarget = (id, label, isDraggable) => {
-    const isPressed = view['selected'] === id
-    return isScreen
-      ? { target: { id, label, isPressed, isDraggable }, ...(isPressed && { tone: 'selected', isBold: true }) }
-      : {}
-  }
+  const toTarget = createTargetStyler(layout, view['selected'])
   const rows = acceptors.map(toAcceptorTableRow)
   const table = drawBoxTable(COLUMNS, rows, [MARGIN, MARGIN], layout, (row, column) => {
     const [name, text] = [rows[row]?.[0], rows[row]?.[column]]

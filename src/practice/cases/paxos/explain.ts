@@ -1,7 +1,12 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { MAX_LISTED_SOLUTIONS } from '../case-kind.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
-import { findAcceptorWithHighestProposal, formatNumberedProposal, wouldPromise } from './acceptor-model.ts'
+import {
+  toAcceptorTableRow,
+  findAcceptorWithHighestProposal,
+  formatNumberedProposal,
+  wouldPromise,
+} from './acceptor-model.ts'
 import type { PaxosAcceptor, PaxosCase, PaxosRequest, PaxosStepResult } from './acceptor-model.ts'
 import type { PaxosSolution } from './solve.ts'
 
@@ -147,14 +152,7 @@ export function explainPaxosCase(
   const { results, final } = solution.evidence
   const steps = results.map(explainStep)
   const selected = steps.filter((_, position) => view['selected'] === `request ${position}`)
-  const table = [
-    ['Acceptor', 'Promised at the end', 'Accepted at the end'],
-    ...final.map(({ name, promised, accepted }) => [
-      name,
-      promised ?? 'none',
-      accepted ? formatNumberedProposal(accepted) : 'none',
-    ]),
-  ]
+  const table = [['Acceptor', 'Promised at the end', 'Accepted at the end'], ...final.map(toAcceptorTableRow)]
   return [
     ...(selected.length > 0 ? [{ title: 'Selected step', answers: selected }] : []),
     ...(steps.length > 0 ? [{ title: 'Steps', answers: steps, table }] : []),

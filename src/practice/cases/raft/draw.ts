@@ -1,6 +1,7 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
 import type { Figure, FigureLayout, FigureShape, RectShape } from '../../figure/figure.ts'
 import { drawParagraphs, type PracticeFigureNote } from '../../figure/paragraphs.ts'
+import { createTargetStyler, measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
 import type { WorksheetDisplay } from '../case-kind.ts'
 import { hasLogPrefix, LOG_HOLE } from './compare-and-validate-logs.ts'
 import type { RaftCase, RaftCaseServer } from './parse.ts'
@@ -18,8 +19,7 @@ type BoxStyle = Pick<RectShape, 'tone' | 'isBold' | 'isDashed' | 'target'>
 
 export function layOutRaftLogGrid({ servers }: RaftCase, layout: FigureLayout) {
   const { cell: minCell, height, gap, font } = SIZES[layout]
-  const getWidest = (texts: readonly string[]) =>
-    texts.reduce((max, text) => Math.max(max, estimateTextWidthPt(text, font)), 0)
+  const getWidest = (texts: readonly string[]) => measureWidestLabelPt(texts, font)
   const nameWidth = Math.max(30, getWidest(servers.map(({ name }) => name)) + 8)
   const cell = Math.max(minCell, getWidest(servers.flatMap(({ log }) => log.map(String))) + 4)
   const columns = servers.reduce((max, { log }) => Math.max(max, log.length), 0)
@@ -151,12 +151,7 @@ export function drawRaftCase(
   const grid = layOutRaftLogGrid(parsed, layout)
   const isScreen = layout !== 'print'
   const { safe, voters, electable } = solution?.fields ?? {}
-  const toTarget = (id: string, label: string, isDraggable: boolean): BoxStyle => {
-    const isPressed = view['selected'] === id
-    return isScreen
-      ? { target: { id, label, isPressed, isDraggable }, ...(isPressed && { tone: 'selected', isBold: true }) }
-      : {}
-  }
+  const toTarget = createTargetStyler(layout, view['selected'])
   const shapes = drawRaftLogGrid(
     parsed,
     grid,

@@ -9,6 +9,7 @@ import {
   type FigureClickTarget,
   type FigureTone,
 } from '../../figure/figure.ts'
+import { measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
 import type { WorksheetDisplay } from '../case-kind.ts'
 import {
   drawVerdictLines,
@@ -41,16 +42,11 @@ export function layOutTxnSchedule(
   labels: readonly string[] = operations.map(formatScheduleOperationWithValue),
 ) {
   const txns = getScheduleTxns(operations)
-  const measure = (texts: readonly string[], size: number) =>
-    maxAtLeast(
-      texts.map((text) => estimateTextWidthPt(text, size)),
-      0,
-    )
-  const boxWidth = Math.max(36, measure(labels, 10) + 10)
+  const boxWidth = Math.max(36, measureWidestLabelPt(labels, 10) + 10)
   const left = estimateTextWidthPt(String(operations.length)) + 10
   // A row has one operation, so a box may be wider than its column.
   const room = (layout === 'narrow' ? PHONE_WIDTH_PT : PAGE_WIDTH_PT) - left - boxWidth - 4
-  const minPitch = Math.max(layout === 'narrow' ? 30 : 0, measure(txns.map(formatTxnName), 10) + 2)
+  const minPitch = Math.max(layout === 'narrow' ? 30 : 0, measureWidestLabelPt(txns.map(formatTxnName), 10) + 2)
   const pitch = Math.max(minPitch, Math.min(boxWidth + (txns.length > 3 ? 8 : 28), room / Math.max(1, txns.length - 1)))
   const rowHeight = { print: 19, wide: 22, narrow: 30 }[layout]
   const columns = new Map(txns.map((txn, i) => [txn, left + boxWidth / 2 + i * pitch]))

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { createSequentialRng } from '../../../core/engine/keyed-rng.ts'
+import { permutations } from '../../../testing/permutations.ts'
 import { splitNotationLines } from '../notation.ts'
 import { caseKind } from './kind.ts'
 import { scheduleToLockingScenario } from './scenario.ts'
@@ -35,9 +36,6 @@ function generate(seed: number) {
   const written = steps.map(({ type, txn, item }) => `${type}${txn}${item && `(${item})`}`).join(' ')
   return { steps, byAge, text: `schedule\n${written}\n${timestamps}` }
 }
-
-const permute = <T>(items: readonly T[]): T[][] =>
-  items.length === 0 ? [[]] : items.flatMap((item, i) => permute(items.toSpliced(i, 1)).map((rest) => [item, ...rest]))
 
 const hasHappened = (steps: readonly Step[], type: string, txn: number, before: Step | undefined) =>
   steps.slice(0, before && steps.indexOf(before)).some((step) => step.type === type && step.txn === txn)
@@ -122,7 +120,9 @@ function solveByDefinition(written: readonly Step[], byAge: readonly number[]) {
   const edges = txns.flatMap((from) =>
     txns.filter((to) => to !== from && hasEdge(from, to)).map((to) => [from, to] as const),
   )
-  const orders = permute(txns).filter((order) => edges.every(([from, to]) => order.indexOf(from) < order.indexOf(to)))
+  const orders = permutations(txns).filter((order) =>
+    edges.every(([from, to]) => order.indexOf(from) < order.indexOf(to)),
+  )
   const toView = (order: readonly Step[]) =>
     [
       ...kept.filter(({ type }) => type === 'r').map((read) => getSource(order, read)?.position),
@@ -138,7 +138,7 @@ function solveByDefinition(written: readonly Step[], byAge: readonly number[]) {
     edges: edges.map(toNames),
     conflictSerializable: orders.length > 0,
     serialOrders: { count: orders.length, list: orders.map(toNames) },
-    viewSerializable: permute(txns).some(
+    viewSerializable: permutations(txns).some(
       (order) => toView(order.flatMap((txn) => kept.filter((step) => step.txn === txn))) === toView(kept),
     ),
     recoverable: reads.every(({ read, writer }) =>

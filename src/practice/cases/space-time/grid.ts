@@ -1,5 +1,6 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
 import type { FigureLayout, FigurePoint } from '../../figure/figure.ts'
+import { measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
 import { formatVectorTimestamp, getEventGraph, isInsideCut, type SpaceTimeCase } from './diagram-model.ts'
 
 export const PROCESS_NAME_SIZE_PT = 10
@@ -21,8 +22,6 @@ export interface SpaceTimeFigureLayout {
 }
 
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
-const widthOfWidest = (texts: readonly string[], size?: number): number =>
-  texts.reduce((widest, text) => Math.max(widest, estimateTextWidthPt(text, size)), 0)
 
 /** An editable diagram has spare columns for new events. `boxWidth` is the width of inputs that replace the events. */
 export function createDiagramGrid(
@@ -33,11 +32,11 @@ export function createDiagramGrid(
   const { rows, events } = getEventGraph(diagram)
   const used = events.reduce((last, { column }) => Math.max(last, column), 0)
   const gaps = rows.length - 1
-  const nameWidth = widthOfWidest(
+  const nameWidth = measureWidestLabelPt(
     diagram.processes.map(({ name }) => name),
     PROCESS_NAME_SIZE_PT,
   )
-  const eventWidth = widthOfWidest(events.map(({ name, inline }) => (inline ? '' : name)))
+  const eventWidth = measureWidestLabelPt(events.map(({ name, inline }) => (inline ? '' : name)))
   const vectorWidth = estimateTextWidthPt(formatVectorTimestamp(rows.map(({ length }) => length)))
 
   if (layout === 'narrow') {

@@ -1,12 +1,13 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { iterateSubsets } from '../../cases/majority-size-and-subsets.ts'
 import {
+  toAcceptorTableRow,
   applyPaxosSteps,
   findAcceptorWithHighestProposal,
   type PaxosAcceptor,
   type PaxosRequest,
 } from '../../cases/paxos/acceptor-model.ts'
-import { drawBoxTable, toAcceptorTableRow } from '../../cases/paxos/draw.ts'
+import { drawBoxTable } from '../../cases/paxos/draw.ts'
 import { explainProposedValue } from '../../cases/paxos/explain.ts'
 import { printPaxosCase } from '../../cases/paxos/parse.ts'
 import { createPaxosProposalScenario } from '../../cases/paxos/scenario.ts'

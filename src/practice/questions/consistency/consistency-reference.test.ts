@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import { runScenarioWithChecks } from '../../../content/protocols/testing/run-scenario-with-checks.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { permutations } from '../../../testing/permutations.ts'
 import { layOutHistory } from '../../cases/history/layout.ts'
 import { getHistoryOperationNames, type HistoryCase } from '../../cases/history/notation.ts'
 import { getListAnswer } from '../read-and-grade-answers.ts'
@@ -13,15 +14,12 @@ import { questionType as sequential } from './sequential.v1.ts'
 const seeds = Array.from({ length: Number(process.env['SEEDS'] ?? 12) }, (_, seed) => seed)
 const runSeeds = seeds.slice(0, seeds.length / 4)
 
-const permute = <T>(items: readonly T[]): T[][] =>
-  items.length === 0 ? [[]] : items.flatMap((item, i) => permute(items.toSpliced(i, 1)).map((rest) => [item, ...rest]))
-
 function listOrders({ clients, operations }: HistoryCase, keepsRealTime: boolean): string[] {
   const named = operations.map((operation, i) => {
     const position = operations.slice(0, i + 1).filter(({ client }) => client === operation.client).length
     return { ...operation, name: `${clients[operation.client]?.name}.${position}` }
   })
-  return permute(named)
+  return permutations(named)
     .filter((order) =>
       order.every(
         (a, i) =>
@@ -122,7 +120,7 @@ describe('anomaly', () => {
     const committed = [1, 2].filter((txn) => text.includes(`c${txn}`))
     const getFinal = (order: typeof operations) =>
       ['x', 'y'].map((item) => order.findLast((one) => one.action === 'w' && one.item === item)?.value).join()
-    const isSerializable = permute(committed).some((txns) => {
+    const isSerializable = permutations(committed).some((txns) => {
       const serial = txns.flatMap((txn) => operations.filter((one) => one.txn === txn))
       const values = new Map(Object.entries(initial).map(([item, value]) => [item, String(value)]))
       return (

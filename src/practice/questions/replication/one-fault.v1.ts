@@ -1,5 +1,4 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
-import { capitalize } from '../../../core/checkers/strings.ts'
+import { capitalize, joinWithAnd } from '../../../lib/format-text.ts'
 import { getClientCoordinatedQuorumKnobs } from '../../cases/quorum/scenario.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { FigureLayout, FigureShape } from '../../figure/figure.ts'

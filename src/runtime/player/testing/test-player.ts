@@ -23,3 +23,7 @@ export const getTestPlayerRunIds = (player: Player) => player.getState().runs.ma
 export function playTestPlayerFor(player: Player, seconds: number): void {
   for (let frame = 0; frame < seconds * 50; frame++) player.tick(20)
 }
+
+export function playForSeconds(player: Player, seconds: number): void {
+  for (let second = 0; second < seconds; second++) player.tick(1000)
+}

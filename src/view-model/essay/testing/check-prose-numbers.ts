@@ -2,6 +2,7 @@ import { loadScenario } from '../../../content/scenario-registry.ts'
 import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { capitalize } from '../../../lib/format-text.ts'
 import { formatNumber } from '../../narration/format-metrics.ts'
 import { essayChapters } from '../chapters.ts'
 import { richTextToPlainText, getEssaySectionTexts, type Essay, type RichText } from '../essay-ast.ts'
@@ -12,7 +13,6 @@ import { parseEssay } from '../parser/parse-essay.ts'
 import { getNumberControlValues } from '../figure-control-values.ts'
 import { measureFigureOverSeeds } from '../precompute-captions.ts'
 import { FigureTestDriver } from './figure-test-driver.ts'
-import { capitalize } from '../../scene/format-names-and-times.ts'
 
 /**
  * Checks the numbers in a chapter's prose against the simulator. A test builds each phrase that contains a number from

@@ -1,6 +1,7 @@
 import { hasSameJsonText, type UserScriptEdit } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
+import { sum } from '../../../lib/lists.ts'
 import type { UserVisibleRunState } from './user-visible-run-state.ts'
 import type { ClientResponseInClaim, CounterfactualClaim, CounterfactualFinding } from './claim-types.ts'
 import { createRunComparator, type RunComparator } from './run-comparator-helpers.ts'
@@ -96,7 +97,7 @@ export function getFewerSuccessClaims(
     .filter((client) => shortfall(client) > 0)
     .toSorted((a, b) => shortfall(b) - shortfall(a))
   if (worst === undefined) return []
-  const [count = 0, others = 0] = [inRun, inOther].map((oks) => [...oks.values()].reduce((sum, n) => sum + n, 0))
+  const [count = 0, others = 0] = [inRun, inOther].map((oks) => sum([...oks.values()]))
   // If other clients make up the total, name only the worst-affected client.
   const coversAll = more.length > 0 && others > count
   const isLate = run.world.operations.some(

@@ -1,5 +1,6 @@
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import { formatTime, capitalize } from '../../scene/format-names-and-times.ts'
+import { capitalize } from '../../../lib/format-text.ts'
+import { formatTime } from '../../scene/format-names-and-times.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from './claim-types.ts'
 import { describeClaimPair, describeCounterfactualClaim } from './describe-claim.ts'
 import { formatNodeNames } from './phrases.ts'

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { getUserScriptEdits } from '../../../core/engine/user-script-edits.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { Run } from '../../../runtime/run.ts'
+import { simulateTestRunToEnd } from '../../../runtime/testing/finish-run.ts'
 import { getUserVisibleRunState, type UserVisibleRunState } from './user-visible-run-state.ts'
 import { describeLastEditEffect } from './find-difference.ts'
 import { getCurrentLeadersClaim, findLeaderChangeBetweenRuns } from './compare-leadership.ts'
@@ -70,8 +71,9 @@ test('works on a run that has not been simulated yet', async () => {
 
 test('still reports writes as out of reach after the run is extended', async () => {
   const authored = await loadLibraryRunForTest('E1')
-  const run = authored.edit([...authored.plan.script, { atMs: 1100, do: 'crash', node: 'n2' }]).extend()
-  run.timeline.advanceTo(run.plan.endsAt)
+  const run = simulateTestRunToEnd(
+    authored.edit([...authored.plan.script, { atMs: 1100, do: 'crash', node: 'n2' }]).extend(),
+  )
   const texts = [5, 5.5, 6.25].map((at) => describeLastEditEffect(run, run.timeline.momentAt(at * 1_000_000))?.now)
   expect(new Set(texts)).toEqual(new Set(['So 235 acknowledged writes are unavailable because S1 and S2 are down.']))
 })

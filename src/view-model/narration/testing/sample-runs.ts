@@ -5,6 +5,7 @@ import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import { Run } from '../../../runtime/run.ts'
 import { openShareLink } from '../../../runtime/share-link/create-and-open-link.ts'
+import { simulateTestRunToEnd } from '../../../runtime/testing/finish-run.ts'
 
 const scenario = await loadScenario('E3')
 const protocol = await loadProtocolById(scenario.protocol)
@@ -12,7 +13,7 @@ const protocol = await loadProtocolById(scenario.protocol)
 /** Simulates the default scenario without its captions. The write x = 2 is acknowledged at 4.3 s, then lost. */
 export function runDefaultScenarioForTest(script?: readonly Intervention[]): Run {
   const { beats: _, ...opening } = applyScenarioVariant(scenario, 'opening')
-  return finishRun(Run.create(script ? { ...opening, script: [...script] } : opening, protocol))
+  return simulateTestRunToEnd(Run.create(script ? { ...opening, script: [...script] } : opening, protocol))
 }
 
 export const momentAtMs = (run: Run, ms: number): RunMoment => run.timeline.momentAt(ms * 1000)
@@ -25,16 +26,11 @@ export async function loadLibraryRunForTest(id: string, variant?: string): Promi
 }
 
 export const runLibraryScenarioForTest = async (id: string, variant?: string): Promise<Run> =>
-  finishRun(await loadLibraryRunForTest(id, variant))
+  simulateTestRunToEnd(await loadLibraryRunForTest(id, variant))
 
 /** Appends interventions to a run's script and simulates the edited run to its end. */
 export const runWithInterventions = (run: Run, ...added: readonly Intervention[]): Run =>
-  finishRun(run.edit([...run.plan.script, ...added]))
-
-function finishRun(run: Run): Run {
-  run.timeline.advanceTo(run.plan.endsAt)
-  return run
-}
+  simulateTestRunToEnd(run.edit([...run.plan.script, ...added]))
 
 /** Opens a share link. Returns its run, not yet simulated, and the moment that it points to. */
 export async function openShareLinkForTest(link: string) {

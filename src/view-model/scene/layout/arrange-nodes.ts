@@ -1,3 +1,4 @@
+import { sum } from '../../../lib/lists.ts'
 import { clamp, distance, minPairDistance, type Point, type Rect } from './geometry.ts'
 import type { StageElementSizes } from './stage-sizes.ts'
 
@@ -154,7 +155,7 @@ function alongEllipse(center: Point, rx: number, ry: number, count: number): rea
     return { x: center.x + rx * Math.sin(angle), y: center.y - ry * Math.cos(angle) }
   })
   const steps = points.slice(1).map((point, i) => distance(point, points[i] ?? point))
-  const perimeter = steps.reduce((sum, step) => sum + step, 0)
+  const perimeter = sum(steps)
   const positions: Point[] = []
   let arcLength = 0
   for (const [i, step] of steps.entries()) {

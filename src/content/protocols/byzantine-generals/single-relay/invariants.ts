@@ -1,4 +1,5 @@
 import type { HandledNodeEvent, Invariant, Metric, NodeId, NodeState } from '../../../../core/engine/protocol.ts'
+import { counterMetric } from '../../../../core/protocol-kit/counter-metric.ts'
 import { getCommander, getLieutenants, getBattlePlan, isSingleRelayState, ONLY_SINGLE_RELAY } from './definitions.ts'
 import type { SingleRelayState, SingleRelayMessage } from './definitions.ts'
 import type { BattlePlan } from '../order-tree.ts'
@@ -154,14 +155,12 @@ const disagreeingLieutenants: Metric<Decisions, SingleRelayState> = {
     ordered === null ? null : Object.values(decisions).filter((plan) => plan !== ordered).length,
 }
 
-const messagesReceived: Metric<number, SingleRelayState> = {
+const messagesReceived = counterMetric<SingleRelayState>({
   id: 'wordsHeard',
   title: 'Orders and reports received',
   unit: 'messages',
   only: ONLY_SINGLE_RELAY,
-  start: () => 0,
   step: (count, { type }) => (type === 'order' || type === 'report' ? count + 1 : count),
-  value: (count) => count,
-}
+})
 
 export const singleRelayMetrics = [disagreeingLieutenants, messagesReceived]

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../../runtime/verdicts.ts'
-import { clusterTestScenario } from '../../testing/scenario-builders.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import type { BattlePlan } from '../order-tree.ts'
 
@@ -45,7 +45,7 @@ function findViolations(nodes: number, tie: string): readonly string[] {
     allTraitorScripts(nodes).flatMap((script) => {
       const { verdicts, measures } = runOrder(op, { nodes, knobs: { tie }, script })
       expect(measures['wordsHeard']).toBe((nodes - 1) ** 2)
-      return verdicts.filter(({ holds }) => holds === false).map(({ check }) => check)
+      return getViolatedCheckIds(verdicts)
     }),
   )
   return [...new Set(violated)].toSorted()

@@ -20,14 +20,10 @@ export function crdtTestClientOp(atMs: number, n: number, op: string, value?: Va
 export const isolateReplicasTestFault = (atMs: number): Scenario['script'][number] =>
   partitionNetworkAt(atMs, 'n1 c1', 'n2 c2', 'n3 c3')
 
-class CrdtRun extends TestRun {
-  replica(id: string, ms?: number): CrdtNodeState {
-    return this.node(id, ms).state.context as CrdtNodeState
-  }
-
+class CrdtRun extends TestRun<CrdtNodeState> {
   /** Returns the value of the first key on each replica. */
   values(ms?: number): readonly unknown[] {
-    return ['n1', 'n2', 'n3'].map((id) => readCrdtValues(this.replica(id, ms).disk.state)[0]?.[1])
+    return ['n1', 'n2', 'n3'].map((id) => readCrdtValues(this.server(id, ms).disk.state)[0]?.[1])
   }
 
   override responses(): readonly unknown[] {

@@ -11,11 +11,7 @@ export const swarmTestScenario = (overrides: Partial<Scenario> = {}): Scenario =
 export const runSwarmTestScenario = (overrides?: Partial<Scenario>): SwarmTestRun =>
   new SwarmTestRun(runTestScenario(swarmTestScenario(overrides), protocol).timeline)
 
-export class SwarmTestRun extends TestRun {
-  member(id: string, ms?: number): SwarmMemberState {
-    return this.node(id, ms).state.context as SwarmMemberState
-  }
-
+export class SwarmTestRun extends TestRun<SwarmMemberState> {
   /** Returns each member's label, such as `LEADER T1` or `ACTIVE`, or `-` if it is down. */
   labels(ms = this.timeline.plan.endsAt / 1000): readonly string[] {
     return this.worldAt(ms).nodes.map(({ state }) => (state.up === 'down' ? '-' : protocol.view(state).label))

@@ -1,21 +1,12 @@
 import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
+import { partitionNetworkAt } from '../../testing/intervention-builders.ts'
 
 /** A partition separates the controller and one drone from the other three drones, and then heals. */
 const partitioned = (knobs: Scenario['knobs']): Partial<Scenario> => ({
   nodes: 5,
   knobs: { withoutOrders: 'elect', orderLastsMs: 700, ...knobs },
-  script: [
-    {
-      atMs: 100,
-      do: 'partition',
-      sides: [
-        ['n1', 'n2'],
-        ['n3', 'n4', 'n5'],
-      ],
-    },
-    { atMs: 1990, do: 'heal' },
-  ],
+  script: [partitionNetworkAt(100, 'n1 n2', 'n3 n4 n5'), { atMs: 1990, do: 'heal' }],
 })
 
 export const pseudocodeRuns: PseudocodeTestRuns = {

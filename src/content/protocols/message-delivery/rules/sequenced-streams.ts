@@ -1,7 +1,7 @@
-import { joinWithAnd } from '../../../../lib/format-text.ts'
+import { formatFlatValue, joinWithAnd } from '../../../../lib/format-text.ts'
 import { chunkedListPush } from '../../../../core/engine/chunked-list.ts'
 import { msToMicros, microsToMs, type EngineEffect, type Micros } from '../../../../core/engine/protocol.ts'
-import { formatSeqNumbers, messageDeliverySpec, formatDeliveryPayload } from '../definitions.ts'
+import { formatSeqNumbers, messageDeliverySpec } from '../definitions.ts'
 import type {
   DeliveryClientState,
   DeliveryClientHandlerResult,
@@ -44,7 +44,7 @@ export function sendSequencedMessage(
     },
     effects: [
       transmit(message, config),
-      note('sent', { what: formatDeliveryPayload(message.value), to }, 'routine'),
+      note('sent', { what: formatFlatValue(message.value), to }, 'routine'),
       reply(op.id, 'unknown'),
       ...(config.acks ? [resetResendTimer(unacked, mono, config)] : []),
     ],
@@ -74,7 +74,7 @@ export function handleSequencedMessageAck(
     effects: [
       ...(unacked[0] === disk.unacked[0] ? [] : [resetResendTimer(unacked, mono, config)]),
       reply(message.id, 'ok'),
-      note('acknowledged', { from, what: formatDeliveryPayload(acked.value) }, 'routine'),
+      note('acknowledged', { from, what: formatFlatValue(acked.value) }, 'routine'),
     ],
   }
 }
@@ -92,7 +92,7 @@ export function retransmitOldestUnacked(
     patch: { disk: { ...disk, unacked }, transmissions: transmissions + 1 },
     effects: [
       transmit(oldest, config),
-      note('resent', { what: formatDeliveryPayload(oldest.value), to: oldest.to, waitedMs }),
+      note('resent', { what: formatFlatValue(oldest.value), to: oldest.to, waitedMs }),
       resetResendTimer(unacked, mono, config),
     ],
   }
@@ -118,14 +118,14 @@ export function isDuplicateMessage(server: DeliveryServerState, event: EventOf<'
 export const deliverUnsequencedMessage = (server: DeliveryServerState, event: EventOf<'data'>): Result =>
   withAck(server, event, {
     patch: { disk: append(server.disk, [toEffect(event)]) },
-    effects: [note('shown', { what: formatDeliveryPayload(event.message.value), from: event.from }, 'routine')],
+    effects: [note('shown', { what: formatFlatValue(event.message.value), from: event.from }, 'routine')],
   })
 
 /** Acknowledges a duplicate again, because the first acknowledgement may have been lost. */
 export const reackDuplicateMessage = (server: DeliveryServerState, event: EventOf<'data'>): Result =>
   withAck(server, event, {
     patch: {},
-    effects: [note('repetition', { what: formatDeliveryPayload(event.message.value), from: event.from })],
+    effects: [note('repetition', { what: formatFlatValue(event.message.value), from: event.from })],
   })
 
 export function deliverSequencedMessage(server: DeliveryServerState, event: EventOf<'data'>): Result {
@@ -200,7 +200,7 @@ function createDeliveryNotes(
   arrived: AppliedDeliveryOrCharge,
   delivered: readonly AppliedDeliveryOrCharge[],
 ): readonly EngineEffect[] {
-  const what = formatDeliveryPayload(arrived.value)
+  const what = formatFlatValue(arrived.value)
   const notes: EngineEffect[] = []
   const newGaps = after.missing.filter((n) => !before.missing.includes(n))
   if (newGaps.length > 0) notes.push(note('gapSeen', { what, missing: formatSeqNumbers(newGaps) }, 'surprising'))
@@ -208,9 +208,7 @@ function createDeliveryNotes(
     const awaited = after.missing.filter((n) => n < seqOf(arrived))
     notes.push(note('heldBack', { what, missing: formatSeqNumbers(awaited) }))
   } else if (before.missing.includes(seqOf(arrived))) {
-    notes.push(
-      note('gapFilled', { what, shown: joinWithAnd(delivered.map(({ value }) => formatDeliveryPayload(value))) }),
-    )
+    notes.push(note('gapFilled', { what, shown: joinWithAnd(delivered.map(({ value }) => formatFlatValue(value))) }))
   } else {
     notes.push(note('shown', { what, from: arrived.from }, 'routine'))
   }

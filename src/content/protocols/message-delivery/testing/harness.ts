@@ -31,14 +31,10 @@ export const dropNthMessageTestFault = (nth: number, fromServer = false): Interv
   nth,
 })
 
-export class DeliveryTestRun extends TestRun {
-  server(ms?: number): DeliveryServerState {
-    return this.node('n1', ms).state.context as DeliveryServerState
-  }
-
+export class DeliveryTestRun extends TestRun<DeliveryServerState> {
   /** Returns the delivered values and charged amounts, in order. */
   effects(ms?: number): readonly Value[] {
-    return chunkedListSlice(this.server(ms).disk.effects).map(({ value }) => value)
+    return chunkedListSlice(this.server('n1', ms).disk.effects).map(({ value }) => value)
   }
 
   /** Formats each operation as `outcome@latencyMs value`, such as `ok@20 900`. A late response follows after `+`. */

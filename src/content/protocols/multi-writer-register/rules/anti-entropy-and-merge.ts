@@ -1,5 +1,4 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
-import { getOtherMembers } from '../../../../core/protocol-kit/quorum.ts'
 import { isSameList } from '../../../../lib/lists.ts'
 import { isVersionVectorAtMost, toVersionVector } from '../causal-history.ts'
 import { compareTimestamps, maxTimestamp, type WriteTimestamp } from '../timestamps.ts'
@@ -22,7 +21,7 @@ import type { RegisterVersion } from '../versions.ts'
 
 type Versions = readonly RegisterVersion[]
 
-const { note, send, startTimer } = multiWriterRegisterSpec
+const { note, sendToOthers, startTimer } = multiWriterRegisterSpec
 
 export const startAntiEntropyTimer = (
   _: RegisterServerState,
@@ -39,7 +38,7 @@ export function sendAntiEntropySync(
   const held = Object.entries(server.disk.store).flatMap(([key, versions]) =>
     versions.map((version) => ({ key, version })),
   )
-  const syncs = held.length === 0 ? [] : getOtherMembers(server).map((id) => send(id, { type: 'sync', held }))
+  const syncs = held.length === 0 ? [] : sendToOthers(server, { type: 'sync', held })
   return { effects: [...syncs, startTimer('sync', config.syncEveryMs)] }
 }
 

@@ -23,7 +23,7 @@ import type { RegisterVersion } from '../versions.ts'
 import { formatVersionPair, formatRegisterAssignment, storeRegisterVersion } from './anti-entropy-and-merge.ts'
 import { ackWriteAfterCommitWait } from './commit-wait.ts'
 
-const { note, send } = multiWriterRegisterSpec
+const { note, send, sendToOthers } = multiWriterRegisterSpec
 
 export const isRegisterRead = (_server: State, { message }: EventOf<'request'>): boolean => message.op === 'read'
 
@@ -183,7 +183,7 @@ function acceptWrite(
   const followUp = isDropped
     ? [note('saysOkAndDrops', { ...formatVersionPair(key, version, stored), client }, 'surprising')]
     : [
-        ...getOtherMembers(server).map((id) => send(id, { type: 'replicate', key, version })),
+        ...sendToOthers(server, { type: 'replicate', key, version }),
         note('stamps', { client, what, stamp: formatVersionClock(version) }, 'routine'),
       ]
   const mergeNotes = isDropped && outcome === 'older' ? [] : notes

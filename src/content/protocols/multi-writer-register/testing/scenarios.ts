@@ -23,11 +23,7 @@ export const testRegisterWriteOp = (
 export const testRegisterReadOp = (atMs: number, to: string, overrides: Partial<WorkloadOpSpec> = {}): WorkloadOpSpec =>
   shared.workloadReadOp(atMs, { client: to === 'n1' ? 'c1' : 'c2', to, ...overrides })
 
-class RegisterRun extends TestRun {
-  server(id: string, ms?: number): RegisterServerState {
-    return this.node(id, ms).state.context as RegisterServerState
-  }
-
+class RegisterRun extends TestRun<RegisterServerState> {
   /** Returns the versions of a key on a server, formatted like `red 12 ms`. */
   versions(id: string, ms?: number, key = 'x'): readonly string[] {
     return (this.server(id, ms).disk.store[key] ?? []).map(

@@ -1,12 +1,9 @@
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import { fireTimerAt, makeByzantineAt } from '../../testing/intervention-builders.ts'
 
-export const startMinerAttackAt = (atMs: number, strategy: string, node = 'n1'): Intervention => ({
-  atMs,
-  do: 'byzantine',
-  node,
-  strategy,
-})
+export const startMinerAttackAt = (atMs: number, strategy: string): Intervention =>
+  makeByzantineAt(atMs, 'n1', strategy)
 
 export const payCoinAt = (atMs: number, node: string, key: string): Intervention => ({
   atMs,
@@ -20,12 +17,7 @@ export const publishBranchAt = (atMs: number): Intervention => ({ atMs, do: 'op'
 
 /** Makes the miners with these letters find one block each, 50 ms apart. */
 export const mineBlocksInTurn = (atMs: number, letters: string): Intervention[] =>
-  letters.split('').map((letter, i) => ({
-    atMs: atMs + 50 * i,
-    do: 'timeout',
-    node: `n${'ABCD'.indexOf(letter) + 1}`,
-    timer: 'mining',
-  }))
+  letters.split('').map((letter, i) => fireTimerAt(atMs + 50 * i, `n${'ABCD'.indexOf(letter) + 1}`, 'mining'))
 
 /** Returns the fields of a run with three miners, 10 ms apart, in which blocks are found only where the script says. */
 export const createScriptedMiningScenario = (

@@ -18,11 +18,7 @@ export function seatBookingTestOp(atMs: number, value = 'Ana', to = 'n1', client
 export const runVoltTestScenario = (overrides?: Partial<Scenario>): PartitionedStoreTestRun =>
   new PartitionedStoreTestRun(runTestScenario(voltTestScenario(overrides), protocol).timeline)
 
-class PartitionedStoreTestRun extends TestRun {
-  host(id: string, ms?: number): VoltHostState {
-    return this.node(id, ms).state.context as VoltHostState
-  }
-
+class PartitionedStoreTestRun extends TestRun<VoltHostState> {
   /** Returns each host's status, with the cluster size if it is serving: `serving 2`, `stopped`. */
   states(ms = this.timeline.plan.endsAt / 1000): readonly string[] {
     return this.worldAt(ms)
@@ -37,7 +33,7 @@ class PartitionedStoreTestRun extends TestRun {
 
   /** Formats the rows of a host's table in partition 0: `1·Ana 2·Ben`. */
   rows(id: string, key: string, ms?: number): string {
-    const replica = this.host(id, ms).replicas[0]
+    const replica = this.server(id, ms).replicas[0]
     if (!replica) return ''
     return getVoltTableRows(getVoltReplicaTable(replica, key))
       .map(({ number, value }) => `${number}·${String(value)}`)

@@ -1,7 +1,7 @@
 import type { ForgedMessageFields } from '../../../../core/engine/byzantine-types.ts'
 import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
-import { healAt, partitionNetworkAt } from '../../testing/intervention-builders.ts'
+import { makeByzantineAt, healAt, partitionNetworkAt } from '../../testing/intervention-builders.ts'
 
 /** Returns a run in which every message takes 10 ms. The client submits one request per letter, 100 ms apart. */
 export const createPbftTestScenario = (letters: string, ...script: readonly Intervention[]): Partial<Scenario> => ({
@@ -10,13 +10,6 @@ export const createPbftTestScenario = (letters: string, ...script: readonly Inte
   workload: letters.split('').map((value, i) => ({ atMs: 100 * i, client: 'c1', op: 'submit', value })),
   script,
   endMs: 100 * letters.length + 1000,
-})
-
-export const makeByzantineAt = (atMs: number, node: string, strategy = 'manual'): Intervention => ({
-  atMs,
-  do: 'byzantine',
-  node,
-  strategy,
 })
 
 export const sendByzantineMessageAt = (

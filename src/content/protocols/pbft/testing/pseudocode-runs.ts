@@ -1,11 +1,6 @@
-import { crashAndRestart } from '../../testing/intervention-builders.ts'
+import { makeByzantineAt, crashAndRestart } from '../../testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import {
-  sendByzantineMessageAt,
-  createPbftTestScenario,
-  lyingNewPrimaryScenario,
-  makeByzantineAt,
-} from './pbft-runs.ts'
+import { sendByzantineMessageAt, createPbftTestScenario, lyingNewPrimaryScenario } from './pbft-runs.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'Q5', untilMs: 142 },

@@ -16,7 +16,7 @@ import type {
 import { resetPrimaryFailureTimer, advanceEpoch, getMsSincePrimaryContact } from './backup.ts'
 import { shipsLogImmediately, shipLogToAllBackups } from './primary.ts'
 
-const { note, send, startTimer, stopTimer } = primaryBackupSpec
+const { note, send, sendToOthers, startTimer, stopTimer } = primaryBackupSpec
 
 /**
  * Primary election: each server persists one vote per epoch before sending it, and a majority decides. As in MongoDB, a
@@ -65,7 +65,7 @@ function campaign(server: PrimaryBackupServer, config: PrimaryBackupConfig, reas
 
 function requestVotes(server: PrimaryBackupServer, epoch: number, dryRun: boolean): readonly EngineEffect[] {
   const message = { type: 'requestVote', epoch, dryRun, ...getLogEnd(server.disk.log) } as const
-  return getOtherMembers(server).map((id) => send(id, message))
+  return sendToOthers(server, message)
 }
 
 export function handlePrimaryVoteRequest(server: PrimaryBackupServer, event: VoteRequest): Result {

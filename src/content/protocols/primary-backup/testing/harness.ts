@@ -16,11 +16,7 @@ export const promoteToPrimaryAt = (atMs: number, node: string): Intervention => 
   node,
 })
 
-export class PrimaryBackupTestRun extends TestRun {
-  server(id: string, ms?: number): PrimaryBackupServer {
-    return this.node(id, ms).state.context as PrimaryBackupServer
-  }
-
+export class PrimaryBackupTestRun extends TestRun<PrimaryBackupServer> {
   /** Returns a server's role and epoch, such as `primary E2`. */
   role(id: string, ms?: number): string {
     const { leaf } = this.node(id, ms).state

@@ -1,5 +1,6 @@
 import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
+import { partitionNetworkAt } from '../../testing/intervention-builders.ts'
 
 const write = (atMs: number, value: number, to = 'n1') => ({ atMs, op: 'write', key: 'x', value, to })
 
@@ -8,17 +9,7 @@ const failover: Partial<Scenario> = {
   knobs: { ack: 'majority', failover: 'automatic', clientTimeoutMs: 200 },
   endMs: 1200,
   workload: [write(10, 1), write(110, 2), write(900, 3, 'n2')],
-  script: [
-    {
-      atMs: 100,
-      do: 'partition',
-      sides: [
-        ['n1', 'c1'],
-        ['n2', 'n3'],
-      ],
-    },
-    { atMs: 850, do: 'heal' },
-  ],
+  script: [partitionNetworkAt(100, 'n1 c1', 'n2 n3'), { atMs: 850, do: 'heal' }],
 }
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
@@ -40,14 +31,7 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
         { atMs: 320, client: 'c2', op: 'read', key: 'x' },
       ],
       script: [
-        {
-          atMs: 1,
-          do: 'partition',
-          sides: [
-            ['n1', 'c1', 'c2'],
-            ['n2', 'n3'],
-          ],
-        },
+        partitionNetworkAt(1, 'n1 c1 c2', 'n2 n3'),
         { atMs: 100, do: 'heal' },
         { atMs: 500, do: 'op', op: 'reconfigure', node: 'n1', value: ['n2'] },
       ],

@@ -34,7 +34,7 @@ import {
 } from './step-builder.ts'
 import type { QuorumHandlerDraft } from './step-builder.ts'
 
-const { note, reply, send } = quorumSpec
+const { note, reply, send, sendToOthers } = quorumSpec
 
 /**
  * The coordinator: a read collects copies from R replicas, and a write stores a copy on W replicas. To get a higher
@@ -79,7 +79,7 @@ function coordinate(draft: QuorumHandlerDraft, request: QuorumClientRequest): Qu
   const { id, op, key, value } = request
   const task = newTask(request, 'gather', draft.timeAfter(event.config.quorumTimeoutMs))
   if (op === 'write' && event.config.versionsFrom === 'own-count') return write(draft, task, { value })
-  const gets = getOtherMembers(node).map((to) => send(to, { type: 'get', task: id, op, key }))
+  const gets = sendToOthers(node, { type: 'get', task: id, op, key })
   const replies = node.disk ? [{ from: node.self, stored: node.disk.copies[key] ?? null }] : []
   return checkReadQuorum(draft.addEffects(...gets), scheduleRetry(draft, { ...task, replies }))
 }
@@ -170,7 +170,7 @@ function store(
 ): QuorumHandlerDraft {
   const { node, event } = draft
   const { id, key } = task
-  const puts = getOtherMembers(node).map((to) => send(to, { type: 'put', task: id, key, stored, why }))
+  const puts = sendToOthers(node, { type: 'put', task: id, key, stored, why })
   const disk = node.disk && storeCopyIfNewer(node.disk, key, stored, event.config)
   return checkWriteQuorum(draft.patch({ disk }).addEffects(...puts), {
     ...scheduleRetry(draft, task),

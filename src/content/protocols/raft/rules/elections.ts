@@ -1,10 +1,5 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
-import {
-  countQuorumVotes,
-  getOtherMembers,
-  getMajorityVoteResult,
-  indexOfMember,
-} from '../../../../core/protocol-kit/quorum.ts'
+import { countQuorumVotes, getMajorityVoteResult, indexOfMember } from '../../../../core/protocol-kit/quorum.ts'
 import { isCandidateLogUpToDate, getTermAtLogIndex } from '../log.ts'
 import { raftSpec } from '../definitions.ts'
 import type { RaftHandlerResult, RaftInputEvent, RaftEventOf, RequestVote, RaftServerState } from '../definitions.ts'
@@ -18,7 +13,7 @@ import {
 
 /** This file implements RequestVote and the "Candidates" rules in Figure 2 of the Raft paper (§5.2). */
 
-const { note, send } = raftSpec
+const { note, send, sendToOthers } = raftSpec
 
 // RequestVote RPC: receiver implementation
 
@@ -127,7 +122,7 @@ function campaign(server: RaftServerState, event: RaftInputEvent, preVote: boole
       : note(preVote ? 'preVoteStarted' : 'electionStarted', { term, silentMs })
   const lastLogTerm = getTermAtLogIndex(log, log.length)
   const message: RequestVote = { type: 'requestVote', term, lastLogIndex: log.length, lastLogTerm, preVote }
-  return [resetElectionTimer(event.config), reason, ...getOtherMembers(server).map((member) => send(member, message))]
+  return [resetElectionTimer(event.config), reason, ...sendToOthers(server, message)]
 }
 
 export const isCurrentVoteReply = (

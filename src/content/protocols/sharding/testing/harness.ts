@@ -21,11 +21,7 @@ export const shardMapChangeAt = (atMs: number, op: 'join' | 'leave' | 'remap', k
 export const runShardingTestScenario = (overrides?: Partial<Scenario>): ShardingTestRun =>
   new ShardingTestRun(runTestScenario(shardingTestScenario(overrides), protocol).timeline)
 
-class ShardingTestRun extends TestRun {
-  server(id: string, ms?: number): ShardServerState {
-    return this.node(id, ms).state.context as ShardServerState
-  }
-
+class ShardingTestRun extends TestRun<ShardServerState> {
   /** Returns the number of keys on n2 to n5. */
   keyCounts(ms?: number): readonly number[] {
     return ['n2', 'n3', 'n4', 'n5'].map((id) => countShardRows(this.server(id, ms).disk.rows))

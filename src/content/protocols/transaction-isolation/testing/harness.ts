@@ -34,13 +34,9 @@ export const isolationTestScenario = (overrides: Partial<Scenario> = {}): Scenar
 export const runIsolationScenario = (overrides?: Partial<Scenario>): IsolationTestRun =>
   new IsolationTestRun(runTestScenario(isolationTestScenario(overrides), protocol).timeline)
 
-export class IsolationTestRun extends TestRun {
-  server(ms?: number): MvccDatabaseState {
-    return this.node('n1', ms).state.context as MvccDatabaseState
-  }
-
+export class IsolationTestRun extends TestRun<MvccDatabaseState> {
   rows(ms?: number): Readonly<Record<string, Value>> {
-    return this.server(ms).disk.rows
+    return this.server('n1', ms).disk.rows
   }
 
   /** Returns the logged explanations with the given names, as `waits T2@301` (name, transaction, time in ms). */

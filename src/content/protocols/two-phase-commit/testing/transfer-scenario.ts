@@ -25,11 +25,7 @@ export function bankTransferScenario(overrides: Partial<Scenario> = {}): Scenari
 export const runTwoPhaseTransferTest = (overrides?: Partial<Scenario>): TransferRun =>
   new TransferRun(runTestScenario(bankTransferScenario(overrides), protocol).timeline)
 
-class TransferRun extends TestRun {
-  server(id: string, ms?: number): TwoPhaseCommitServer {
-    return this.node(id, ms).state.context as TwoPhaseCommitServer
-  }
-
+class TransferRun extends TestRun<TwoPhaseCommitServer> {
   /** Returns the balances of n2 and n3. */
   balances(ms?: number): readonly number[] {
     return ['n2', 'n3'].map((id) => this.server(id, ms).disk.balance)

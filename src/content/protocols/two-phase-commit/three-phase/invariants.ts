@@ -1,6 +1,7 @@
 import type { Invariant, Metric, NodeId } from '../../../../core/engine/protocol.ts'
 import { getStepSends } from '../../../../core/protocol-kit/step-notes-and-sends.ts'
 import { omit } from '../../../../lib/omit.ts'
+import { counterMetric } from '../../../../core/protocol-kit/counter-metric.ts'
 import type { TwoPhaseCommitServer, TwoPhaseEventOf } from '../definitions.ts'
 import { ONLY_THREE_PHASE_COMMIT as only } from './definitions.ts'
 import { findTxnRecord } from '../txn-records.ts'
@@ -53,20 +54,19 @@ const participantsDecide: Invariant<TxnByBank, TwoPhaseCommitServer> = {
 export const threePhaseInvariants = [noCommitWhileUncertain, participantsDecide]
 
 /** Counts decisions at the banks, because the coordinator may never learn them. */
-const countDecisions = (id: string, title: string, isCommit: boolean): Metric<number, TwoPhaseCommitServer> => ({
-  id,
-  title,
-  unit: 'decisions',
-  only,
-  start: () => 0,
-  step(count, _event, before, after) {
-    const txn = before.context.disk.prepared?.txn
-    return txn !== undefined && findTxnRecord(after.context.disk.outcomes, txn)?.committed === isCommit
-      ? count + 1
-      : count
-  },
-  value: (count) => count,
-})
+const countDecisions = (id: string, title: string, isCommit: boolean): Metric<number, TwoPhaseCommitServer> =>
+  counterMetric({
+    id,
+    title,
+    unit: 'decisions',
+    only,
+    step(count, _event, before, after) {
+      const txn = before.context.disk.prepared?.txn
+      return txn !== undefined && findTxnRecord(after.context.disk.outcomes, txn)?.committed === isCommit
+        ? count + 1
+        : count
+    },
+  })
 
 export const threePhaseMetrics = [
   countDecisions('banksCommitted', 'Commits at banks', true),
