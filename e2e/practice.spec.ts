@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, type Page } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
-import type { FigureGesture, FigureLayout } from '../src/practice/figure/figure.ts'
+import type { FigureGesture, FigureLayoutMode } from '../src/practice/figure/figure.ts'
 import { getListAnswer, getSingleValueAnswer } from '../src/practice/questions/read-and-grade-answers.ts'
 import { questionCatalog } from '../src/practice/questions/question-catalog.ts'
 import { generateQuestion, type QuestionAnswer, type QuestionType } from '../src/practice/questions/question-type.ts'
@@ -39,7 +39,7 @@ test('a wrong answer is diagnosed, and its run leads back to the question', asyn
 })
 
 /** Searches for the taps and arrow keys that complete `start` to a right answer, trying answers near the key first. */
-function findRightGestures(type: QuestionType, given: unknown, start: QuestionAnswer, layout: FigureLayout) {
+function findRightGestures(type: QuestionType, given: unknown, start: QuestionAnswer, layout: FigureLayoutMode) {
   const toParts = (answer: QuestionAnswer) =>
     type
       .getFields(given)

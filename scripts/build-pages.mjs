@@ -8,8 +8,8 @@ import { root } from './process.mjs'
 
 const dist = join(root, 'dist')
 
-const { getPrerenderedPages, getRunSourceFiles, renderSitePage } = await importForNode('pages', [
-  'src/app/render-site-page.tsx',
+const { getPrerenderedPages, getSimulatorPageSources, prerenderSitePage } = await importForNode('pages', [
+  'src/app/prerender-site-page.tsx',
 ])
 /** @type {(import('./config/page-head.js').Page & { kind: string, shownTitle: string })[]} */
 const pages = getPrerenderedPages()
@@ -19,8 +19,8 @@ for (const page of pages.filter(({ kind }) => kind !== 'essay')) {
   mkdirSync(join(dist, page.path), { recursive: true })
   const html = renderDocument(
     { ...page, title: page.shownTitle },
-    renderSitePage(page, thumbnails),
-    await getRunSourceFiles(page),
+    prerenderSitePage(page, thumbnails),
+    await getSimulatorPageSources(page),
   )
   writeFileSync(join(dist, page.path, 'index.html'), html)
 }

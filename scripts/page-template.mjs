@@ -36,7 +36,7 @@ export function loadPageTemplate(folder) {
   const entryChunks = findChunksWithImports(chunks, ['src/main.ts'])
   const entryUrl = `./${entryChunks[0]?.file}`
   const appSheets = appChunks.flatMap((name) => chunks.find((chunk) => chunk.name === name)?.css ?? [])
-  const siteSheets = findChunksWithImports(chunks, ['src/app/SitePages.tsx']).flatMap(({ css }) => css)
+  const siteSheets = findChunksWithImports(chunks, ['src/app/SiteRoutes.tsx']).flatMap(({ css }) => css)
   const pageSheets = [...new Set([...appSheets, ...siteSheets])]
   // The fonts load with the app.
   const appCss = appSheets.map((sheet) => read(sheet).replaceAll(/@font-face\{[^}]*\}/g, '')).join('')

@@ -34,7 +34,7 @@ async function renderScreen({ name, window, stage }) {
 export async function prerenderFirstScreen(folder) {
   const file = join(folder, 'index.html')
   copyFileSync(file, join(folder, templateFile))
-  const [{ renderLinkPlaceholder }, ...rendered] = await Promise.all([
+  const [{ renderLinkLoadingHtml }, ...rendered] = await Promise.all([
     importForNode('placeholder', ['src/app/simulator-placeholder.tsx']),
     ...screens.map(renderScreen),
   ])
@@ -44,6 +44,6 @@ export async function prerenderFirstScreen(folder) {
     description: /name="description" content="([^"]*)"/.exec(readFileSync(file, 'utf8'))?.[1] ?? '',
   }
   writeFileSync(join(folder, firstScreenFile), JSON.stringify(page))
-  const html = `${rendered.map(({ markup }) => markup).join('')}<div class="prerender-link">${renderLinkPlaceholder()}</div>`
+  const html = `${rendered.map(({ markup }) => markup).join('')}<div class="prerender-link">${renderLinkLoadingHtml()}</div>`
   writeFileSync(file, loadPageTemplate(folder)(page, html))
 }

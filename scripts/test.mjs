@@ -36,7 +36,7 @@ const slowTests = [
   'src/view-model/essay/book.{figures,numbers}*.test.ts',
   'src/content/protocols/*/{availability-formulas,quorum-theory}.test.ts',
   'src/view-model/narration/**/*.fuzz.test.ts',
-  'src/view-model/narration/failure-combinations.test.ts',
+  'src/view-model/narration/shard-loss-crash-combinations.test.ts',
 ]
 const excludes = isFullRun ? [] : slowTests.map((files) => `--exclude=${files}`)
 

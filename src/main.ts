@@ -1,6 +1,6 @@
 import { loadTabAutosaveSlot, loadThemeAndLecturePosition } from './features/saved-work/tab-reload-state.ts'
 import { readStartupLinkMetaTag } from './features/saved-work/offline/startup-link-meta-tag.ts'
-import { createLinkVerifier, showFileOrLinkError } from './features/share/link-trust-and-errors.ts'
+import { createShareLinkVerifier, showFileOrLinkError } from './features/share/link-trust-and-errors.ts'
 import { isUnknownScenarioPath, openWorkspaceFromUrl } from './app/open-from-url.ts'
 import { isTraceLink } from './features/trace-viewer/trace-store.ts'
 import { skipOnboardingFlag } from './features/onboarding/skip-onboarding-flag.ts'
@@ -61,7 +61,7 @@ async function openFromUrl(): Promise<Workspace> {
     const workspace = await openWorkspaceFromUrl(parsePageUrl(`${path}${search}${hash}`))
     if (workspace.isWelcome) useUiStore.setState({ onboardingStep: 'stage' })
     // Do not repeat the check after a reload.
-    if (!savedPresentation) verifyLink = createLinkVerifier(workspace)
+    if (!savedPresentation) verifyLink = createShareLinkVerifier(workspace)
     return workspace
   } catch (error) {
     await showFileOrLinkError(error)
@@ -110,7 +110,7 @@ async function preloadAppParts(): Promise<void> {
     import('./app/GlobalEffects.tsx'),
     isPastIntro && import('./ui/stage/navigation/pan-zoom-and-node-drag.ts'),
     hasInspector && import('./features/inspector/Inspector.tsx'),
-    !isSimulatorPath(path) && import('./app/SitePages.tsx'),
+    !isSimulatorPath(path) && import('./app/SiteRoutes.tsx'),
   ])
 }
 

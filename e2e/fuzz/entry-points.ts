@@ -32,7 +32,7 @@ import { findShareLinks } from '../../src/runtime/share-link/find-links.ts'
 import { decodeLectureLink, isLectureLink } from '../../src/runtime/share-link/lecture-link.ts'
 import { decodeRunLink, encodeLinkFormatA } from '../../src/runtime/share-link/run-link.ts'
 import { encodeShareLinkBundle, type ShareLinkBundle } from '../../src/runtime/share-link/link-bundle-codec.ts'
-import { decodeTraceLink } from '../../src/runtime/share-link/trace-link.ts'
+import { decodeShivizLink } from '../../src/runtime/share-link/trace-link.ts'
 import { openPresetScenario, openShareLinkAsWorkspace, type Workspace } from '../../src/ui/state/workspace.ts'
 import { createRunPlan } from '../../src/core/engine/run-plan.ts'
 import { parseScenario } from '../../src/core/engine/parse-scenario.ts'
@@ -179,7 +179,7 @@ const linkEntryPoint: EntryPoint = {
   },
   open: async ([text = ''], yieldTask) => {
     if (isTraceLink(text)) {
-      const { events } = decodeTraceLink(text)
+      const { events } = decodeShivizLink(text)
       await yieldTask()
       return `${inferShivizMessages(events).events.length} events`
     }

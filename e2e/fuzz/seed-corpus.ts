@@ -1,8 +1,8 @@
 import { loadScenario, scenarioIds } from '../../src/content/scenario-registry.ts'
 import { runToOperationHistory } from '../../src/core/checkers/run-to-history.ts'
 import type { Scenario } from '../../src/core/engine/scenario-schema.ts'
-import { writeEdnHistory } from '../../src/core/history-formats/write-edn.ts'
-import { writeJsonHistory } from '../../src/core/history-formats/write-json.ts'
+import { formatHistoryAsEdn } from '../../src/core/history-formats/format-history-as-edn.ts'
+import { formatHistoryAsJson } from '../../src/core/history-formats/format-history-as-json.ts'
 import { formatShiVizLog } from '../../src/view-model/scene/shiviz-export.ts'
 import { loadProtocolFor } from '../../src/content/protocol-registry.ts'
 import corpus from '../../src/runtime/share-link/corpus.json' with { type: 'json' }
@@ -117,7 +117,11 @@ async function exportRun(id: string): Promise<readonly string[]> {
   const { timeline, plan } = Run.create({ ...scenario, endMs: Math.min(scenario.endMs, 6000) }, protocol)
   timeline.advanceTo(plan.endsAt)
   const history = runToOperationHistory(timeline.worldAt(timeline.frontier).operations, protocol)
-  return [writeEdnHistory(history), writeJsonHistory(history, id), formatShiVizLog({ plan, trace: timeline.trace })]
+  return [
+    formatHistoryAsEdn(history),
+    formatHistoryAsJson(history, id),
+    formatShiVizLog({ plan, trace: timeline.trace }),
+  ]
 }
 
 /** Sample histories and logs in every supported format. */

@@ -109,6 +109,6 @@ export function measureMs(run) {
   return Math.min(performance.now() - startedAt, (user + system) / 1000)
 }
 
-/** Prints a result for `benchScript`. @param {string} label @param {number} value @param {string} unit */
+/** Prints a result for `createScriptBenchmark`. @param {string} label @param {number} value @param {string} unit */
 export const report = (label, value, unit, target = {}) =>
   console.log(JSON.stringify({ label, value, unit, ...target }))

@@ -7,7 +7,7 @@ import { SiteLayout, SiteNav } from '../ui/components/SiteLayout.tsx'
 import { strings as headerStrings } from '../ui/header-strings.ts'
 import { useNavigation } from '../ui/state/navigation.ts'
 import { useClassroomRoleStore } from '../features/classroom/room-config.ts'
-import { showDiagnosticLog, useDiagnosticLogOrder } from '../features/diagnostic-log/view-state.ts'
+import { showDiagnosticLog, useDiagnosticLogSortOrder } from '../features/diagnostic-log/view-state.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '../ui/components/error-boundary/ErrorBoundary.tsx'
 import { createWorkspaceOpener } from './open-link-file-or-scenario.ts'
@@ -26,7 +26,7 @@ import { skipOnboardingFlag } from '../features/onboarding/skip-onboarding-flag.
 import { isUneditedRun } from '../core/engine/user-script-edits.ts'
 import { tickWhilePlaying } from '../ui/state/tick-while-playing.ts'
 import {
-  useIsRecording,
+  useIsRecordingShown,
   WorkspaceOpenerContext,
   useSandboxSlug,
   useWorkspace,
@@ -35,26 +35,35 @@ import {
 import type { Workspace } from '../ui/state/workspace.ts'
 import { strings } from '../ui/strings.ts'
 import { Icon } from '../ui/components/Icon.tsx'
-import { useIsPanelDocked } from '../ui/state/useIsPanelDocked.ts'
+import { useIsPanelBelowStage } from '../ui/state/useIsPanelBelowStage.ts'
 import { useStateTableSize } from './useStateTableSize.ts'
 import './docked-panel.css'
 
 // Components that the first paint does not need are loaded lazily.
 const Inspector = lazyComponent(() => import('../features/inspector/Inspector.tsx'), 'Inspector')
-const PhoneGraphLogHider = lazyComponent(() => import('../features/state-table/StateTables.tsx'), 'PhoneGraphLogHider')
-const StateTables = lazyComponent(() => import('../features/state-table/StateTables.tsx'), 'StateTables')
+const MobileReplicatedLogHider = lazyComponent(
+  () => import('../features/state-table/StateTablePanel.tsx'),
+  'MobileReplicatedLogHider',
+)
+const StateTablePanel = lazyComponent(() => import('../features/state-table/StateTablePanel.tsx'), 'StateTablePanel')
 const MessageCard = lazyComponent(() => import('../features/state-table/MessageCard.tsx'), 'MessageCard')
-const MainDiagram = lazyComponent(() => import('../ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
+const MainSpaceTimeView = lazyComponent(() => import('../ui/timeline/views/MainSpaceTimeView.tsx'), 'MainSpaceTimeView')
 const NoticeBar = lazyComponent(() => import('../ui/notifications/NoticeBar.tsx'), 'NoticeBar')
 const DiagnosticLogView = lazyComponent(
   () => import('../features/diagnostic-log/DiagnosticLogView.tsx'),
   'DiagnosticLogView',
 )
 const CompareView = lazyComponent(() => import('../features/runs/compare/CompareView.tsx'), 'CompareView')
-const FixBanner = lazyComponent(() => import('../features/runs/compare/FixBanner.tsx'), 'FixBanner')
+const FixAppliedBanner = lazyComponent(
+  () => import('../features/runs/compare/FixAppliedBanner.tsx'),
+  'FixAppliedBanner',
+)
 const TimelineRunLabel = lazyComponent(() => import('../features/runs/compare/CompareView.tsx'), 'TimelineRunLabel')
 const FaultToolbar = lazyComponent(() => import('../ui/stage/tools/FaultToolbar.tsx'), 'FaultToolbar')
-const RecordingDock = lazyComponent(() => import('../features/recording/RecordingDock.tsx'), 'RecordingDock')
+const RecordingReadOnlyNotice = lazyComponent(
+  () => import('../features/recording/RecordingReadOnlyNotice.tsx'),
+  'RecordingReadOnlyNotice',
+)
 const SandboxRequestButtons = lazyComponent(
   () => import('../features/sandbox/SandboxRequestButtons.tsx'),
   'SandboxRequestButtons',
@@ -90,7 +99,7 @@ const TextSlidePage = lazyComponent<'TextSlidePage', { slide: TextSlide }>(
   () => import('./TextSlidePage.tsx'),
   'TextSlidePage',
 )
-const SitePages = lazyComponent(() => import('./SitePages.tsx'), 'SitePages')
+const SiteRoutes = lazyComponent(() => import('./SiteRoutes.tsx'), 'SiteRoutes')
 const SkipLinks = lazyComponent(() => import('../features/shortcuts/SkipLinks.tsx'), 'SkipLinks')
 const Drawers = lazyComponent(() => import('./drawers/Drawers.tsx'), 'Drawers')
 
@@ -126,7 +135,7 @@ export function App({ initial }: { initial: Workspace }) {
           )
         ) : (
           <SiteLayout>
-            <SitePages />
+            <SiteRoutes />
           </SiteLayout>
         )}
         <NoticeBar />
@@ -143,7 +152,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
   const workspace = useWorkspace()
   const sandbox = useSandboxSlug()
   const isSandbox = sandbox !== undefined
-  const isRecording = useIsRecording()
+  const isRecording = useIsRecordingShown()
   useEffect(() => {
     if (sandbox !== undefined && useUiStore.getState().tab !== 'script') useUiStore.getState().openTab('algorithm')
   }, [sandbox])
@@ -163,10 +172,10 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
 
   const { program } = workspace.origin
   const hasRounds = workspace.player.run().plan.protocol.rounds !== undefined
-  const isDocked = useIsPanelDocked() && !isComparing
+  const isDocked = useIsPanelBelowStage() && !isComparing
   const tableSize = useStateTableSize()
   // Server logs replace the state: an operator sees nothing else.
-  const showsLogs = useDiagnosticLogOrder() !== null
+  const showsLogs = useDiagnosticLogSortOrder() !== null
   const canShowTable = isWide && !program && !isRecording && !isOnboarding && !isComparing && !showsLogs
   const hasTable = canShowTable && tableSize !== 'closed'
   // The title comes from the run, because the user can edit it.
@@ -198,11 +207,11 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
           {!isWide && <ThirdPartyTextWarning isAlone />}
           {!isComparing && !showsLogs && <ManualDeliveryControls />}
           {isComparing ? <CompareView /> : <StageOrLogs />}
-          {!isComparing && workspace.origin.stage?.diagram && <MainDiagram />}
-          {hasTable && <StateTables isBesideGraph />}
-          {isDocked && <PhoneGraphLogHider />}
+          {!isComparing && workspace.origin.stage?.diagram && <MainSpaceTimeView />}
+          {hasTable && <StateTablePanel isBesideGraph />}
+          {isDocked && <MobileReplicatedLogHider />}
           {!isOnboarding && !isComparing && !showsLogs && <MessageCard />}
-          {onboardingStep === 'stage' ? <DrawPartitionHint /> : <FixBanner />}
+          {onboardingStep === 'stage' ? <DrawPartitionHint /> : <FixAppliedBanner />}
         </div>
         {onboardingStep === 'stage' && (
           <ErrorBoundary view="CaptionBand" className="page-caption">
@@ -211,7 +220,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
         )}
         {!isComparing && onboardingStep !== 'stage' && (
           <>
-            {isRecording && <RecordingDock />}
+            {isRecording && <RecordingReadOnlyNotice />}
             {hasTools && !isRecording && (
               <FaultToolbar trailing={canShowTable && <StateTableToggle isOpen={hasTable} />}>
                 {isSandbox && <SandboxRequestButtons />}
@@ -266,7 +275,7 @@ function StateTableToggle({ isOpen }: { isOpen: boolean }) {
 
 function StageOrLogs() {
   const { player } = useWorkspace()
-  const logOrder = useDiagnosticLogOrder()
+  const logOrder = useDiagnosticLogSortOrder()
   if (logOrder === null) return <Stage player={player} />
   return (
     <DiagnosticLogView

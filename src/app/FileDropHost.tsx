@@ -4,7 +4,7 @@ import { usePlayer, useWorkspaceOpener } from '../ui/state/usePlayer.ts'
 import { CloseDialogContext } from '../ui/components/error-boundary/ErrorBoundary.tsx'
 import { closeTraceViewer, useTraceViewerStore } from '../features/trace-viewer/trace-store.ts'
 import { strings } from '../features/history-checker/strings.ts'
-import { openFiles } from './open-files-by-type.ts'
+import { openFilesByType } from './open-files-by-type.ts'
 import { useStableCallback } from '../ui/hooks/useStableCallback.ts'
 
 const ShivizTraceViewer = lazyComponent(
@@ -17,7 +17,7 @@ export function FileDropHost() {
   const player = usePlayer()
   const isTraceOpen = useTraceViewerStore(({ open }) => open !== null)
   const opener = useWorkspaceOpener()
-  const isDragging = useDroppedFiles(useStableCallback((files) => void openFiles(files, opener)))
+  const isDragging = useDroppedFiles(useStableCallback((files) => void openFilesByType(files, opener)))
   useEffect(() => {
     if (isTraceOpen) player.pause()
   }, [isTraceOpen, player])

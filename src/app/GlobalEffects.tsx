@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { SimulationInterrupted } from '../core/engine/cooperative-scheduler.ts'
+import { SimulationInterruptedError } from '../core/engine/cooperative-scheduler.ts'
 import { FileDropHost } from './FileDropHost.tsx'
 import { installKeyBindings } from '../features/shortcuts/key-bindings.ts'
 import { installFocusRestorer } from '../ui/browser/restore-focus.ts'
@@ -8,7 +8,7 @@ import { ToastBar } from '../ui/notifications/ToastBar.tsx'
 import { syncPlayerNarrationMode } from '../features/lesson/store.ts'
 import { RunAnnouncerLiveRegion } from '../ui/live-region/RunAnnouncerLiveRegion.tsx'
 import { StageTargetMenu } from '../ui/stage/menu/StageTargetMenu.tsx'
-import { enableOfflineCache, watchForStaleVersion } from '../features/saved-work/offline/service-worker-client.ts'
+import { enableOfflineCache, watchForOutdatedAppVersion } from '../features/saved-work/offline/service-worker-client.ts'
 import { trackLearnerProgress, syncProgressAcrossTabs } from '../features/lesson/progress/store.ts'
 import { persistLecturePosition } from '../features/lecture/playback/position-sync.ts'
 import { trackCurrentSlide } from '../features/lecture/playback/sync-slide-with-player.ts'
@@ -46,7 +46,7 @@ export function GlobalEffects() {
   useEffect(installFocusRestorer, [])
   useEffect(toastUncaughtErrors, [])
   useEffect(enableOfflineCache, [])
-  useEffect(watchForStaleVersion, [])
+  useEffect(watchForOutdatedAppVersion, [])
   useEffect(syncProgressAcrossTabs, [])
   useEffect(() => openTraitorTabOnTurn(workspace.player), [workspace])
   useEffect(() => trackCurrentSlide(workspace), [workspace])
@@ -107,5 +107,5 @@ function toastUncaughtErrors(): () => void {
 
 function describeError(error: Error): string {
   if (error instanceof InputLimitExceededError) return strings.overBudget()
-  return error instanceof SimulationInterrupted ? strings.interrupted() : strings.unexpectedError()
+  return error instanceof SimulationInterruptedError ? strings.interrupted() : strings.unexpectedError()
 }

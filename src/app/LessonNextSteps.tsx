@@ -15,7 +15,7 @@ import { getScenarioPath } from '../content/scenario-registry.ts'
 import { navigate } from '../ui/state/navigation.ts'
 import { anomalyScenarios, navigateToAnomalyTable } from '../features/catalog/anomalies/anomaly-matrix.ts'
 import { startGoalAttempt } from '../features/lesson/goal-attempt.ts'
-import { getNextScenario } from '../features/lesson/curriculum.ts'
+import { getNextCurriculumScenario } from '../features/lesson/curriculum.ts'
 import { useScenarioFix } from '../features/lesson/ShowFixButton.tsx'
 import { ScenarioCitations } from '../features/lesson/ScenarioCitations.tsx'
 import { getExerciseOrScenarioGoal } from '../features/lesson/exercise-or-scenario-goal.ts'
@@ -23,7 +23,7 @@ import { useOpenInSandbox } from '../features/sandbox/useOpenInSandbox.ts'
 import { strings } from '../features/lesson/strings.ts'
 import '../features/lesson/lesson.css'
 import { useOpenInFullAppLinkProps } from '../features/share/useShareLink.ts'
-import { useMatchingRecordings } from '../features/recording/RecordingLinks.tsx'
+import { useRelatedRecordings } from '../features/recording/RecordingLinks.tsx'
 import { strings as recordingStrings } from '../features/recording/strings.ts'
 
 /** Text longer than this gets a smaller font, so that it fits. */
@@ -46,10 +46,10 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
   const { lecture, part: partIndex } = useLecturePosition()
   const isInLecture = lecture !== null && isLectureWorkspace(workspace)
   const nextPart = isInLecture && lecture.parts[partIndex + 1]
-  const next = opener && !isInLecture ? getNextScenario(origin.id) : undefined
+  const next = opener && !isInLecture ? getNextCurriculumScenario(origin.id) : undefined
   const sandbox = useOpenInSandbox()
   const goal = getExerciseOrScenarioGoal(workspace)?.say
-  const [recording] = useMatchingRecordings()
+  const [recording] = useRelatedRecordings()
   const [showsSources, setShowsSources] = useState(false)
   const id = useId()
   return (

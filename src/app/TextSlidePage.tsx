@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { useClassroomRoleStore } from '../features/classroom/room-config.ts'
 import { getTextSlideTitle } from '../features/lecture/part-info.ts'
-import { MainLectureMenu } from '../features/lecture/playback/LectureMenu.tsx'
+import { MainWindowLectureMenu } from '../features/lecture/playback/LectureMenu.tsx'
 import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../features/lecture/playback/navigate.ts'
 import { strings } from '../features/lecture/playback/strings.ts'
 import { TextSlideView } from '../features/lecture/slide/TextSlideView.tsx'
@@ -46,7 +46,7 @@ export function TextSlidePage({ slide }: { slide: TextSlide }) {
           subtitle={undefined}
           parent={{ href: '/course/', title: headerStrings.course() }}
         >
-          <MainLectureMenu className="ms-auto laptop:flex-1 max-laptop:shrink-0" />
+          <MainWindowLectureMenu className="ms-auto laptop:flex-1 max-laptop:shrink-0" />
           <PresentButton />
         </TitleBarBackLinkAndHeading>
       </header>

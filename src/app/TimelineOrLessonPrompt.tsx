@@ -7,7 +7,10 @@ import { translate } from '../lib/i18n.ts'
 import { useAdHocQuestion } from '../features/lesson/ad-hoc-question.ts'
 import { isAtLessonEnd } from '../features/lesson/is-at-lesson-end.ts'
 
-const AnswerOptions = lazyComponent(() => import('../features/lesson/AnswerOptions.tsx'), 'AnswerOptions')
+const LessonAnswerButtons = lazyComponent(
+  () => import('../features/lesson/LessonAnswerButtons.tsx'),
+  'LessonAnswerButtons',
+)
 const LessonNextSteps = lazyComponent(() => import('./LessonNextSteps.tsx'), 'LessonNextSteps')
 
 /** Renders the timeline (`children`), or in its place a question's answers or the next steps after a lesson. */
@@ -33,7 +36,7 @@ export function TimelineOrLessonPrompt({ children }: { children: ReactNode }) {
         }
       : sideQuestion
   if (question) {
-    return <AnswerOptions options={question.options} onAnswer={question.onAnswer} fallback={children} />
+    return <LessonAnswerButtons options={question.options} onAnswer={question.onAnswer} fallback={children} />
   }
   if (!isOver || isDismissed || hasOtherView) return children
   return <LessonNextSteps onBack={() => setDismissed(true)} fallback={children} />

@@ -8,7 +8,7 @@ export type StateTableSize = NonNullable<NonNullable<Scenario['stage']>['table']
 /** With more nodes than this, their labels need the whole width, unless they form a ring. */
 const MAX_NODES_BESIDE_TABLE = 7
 
-export const ROOM_FOR_TABLE_QUERY = '(min-width: 1400px)'
+export const STATE_TABLE_MEDIA_QUERY = '(min-width: 1400px)'
 
 export function getDefaultStateTableSize({ scenario, protocol, nodes }: RunPlan, hasRoom: boolean): StateTableSize {
   if (protocol.tape) return 'closed'

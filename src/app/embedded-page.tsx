@@ -23,7 +23,7 @@ import { useApplyTheme } from '../ui/state/theme.ts'
 import { tickWhilePlaying } from '../ui/state/tick-while-playing.ts'
 import { PlaybackBar } from '../ui/timeline/transport/PlaybackBar.tsx'
 import { WorkspaceContext } from '../ui/state/usePlayer.ts'
-import { VerdictBar } from '../features/inspector/verdicts/VerdictBar.tsx'
+import { EmbedVerdictBar } from '../features/inspector/verdicts/EmbedVerdictBar.tsx'
 import { strings as pageStrings } from '../ui/strings.ts'
 import '../features/share/embed/embed.css'
 import { RunSwitcherControls } from '../features/runs/compare/RunSwitcherControls.tsx'
@@ -122,9 +122,9 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
             <NoticeBar />
           </div>
           <div className="page-verdicts">
-            <VerdictBar>
+            <EmbedVerdictBar>
               <FullAppLink />
-            </VerdictBar>
+            </EmbedVerdictBar>
           </div>
           <div className="page-below">
             <ErrorBoundary view="CaptionBand" className="page-caption">

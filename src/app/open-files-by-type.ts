@@ -15,7 +15,7 @@ import { strings as savedWorkStrings } from '../features/saved-work/strings.ts'
 import { isRecordingFile } from '../features/recording/pass-recording-between-pages.ts'
 
 /** Opens files by type: submissions, saved work, scenario, lecture, challenge, chapter, vector-clock log or else history. */
-export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
+export async function openFilesByType(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
   const { openDrawer, setNotice } = useUiStore.getState()
   // Close any drawer, which would cover any notice.
   openDrawer(null)

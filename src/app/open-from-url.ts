@@ -20,8 +20,8 @@ export async function openWorkspaceFromUrl({ pathname, searchParams, hash }: URL
     return openSandboxFromUrl(slug)
   }
   if (searchParams.has('recording'))
-    return (await import('../features/recording/open-handed-over-recording.ts')).openHandedOverRecording()
-  if (section === 'editor') return (await import('../features/sandbox/open-sandbox.ts')).openSandboxWithSetup()
+    return (await import('../features/recording/open-pending-recording.ts')).openPendingRecording()
+  if (section === 'editor') return (await import('../features/sandbox/open-sandbox.ts')).openSandboxOnSetupTab()
   const program = searchParams.get('workshop') ?? (section === 'challenges' ? pathname : null)
   if (program !== null) return lazyOpenChallengeOrProgram(program)
   return pathname === '/' ? openWelcomeWorkspace() : openDefaultScenario()

@@ -4,7 +4,7 @@ import { navigate } from '../ui/state/navigation.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { isTraceLink } from '../features/trace-viewer/trace-store.ts'
 import type { WorkspaceOpener, Workspace } from '../ui/state/workspace.ts'
-import { createLinkVerifier, showFileOrLinkError } from '../features/share/link-trust-and-errors.ts'
+import { createShareLinkVerifier, showFileOrLinkError } from '../features/share/link-trust-and-errors.ts'
 import { openRunOrLectureLink } from '../features/lecture/open-run-or-lecture-link.ts'
 
 /** Returns functions that open a link, file or scenario in place of `current`. They ask before losing work. */
@@ -26,7 +26,7 @@ export function createWorkspaceOpener(
           useUiStore.setState({ selection: null, menu: null, notice: null, onboardingStep })
           showPageFromUrl()
         })
-        void createLinkVerifier(workspace)()
+        void createShareLinkVerifier(workspace)()
       }
       const { confirmReplaceWorkspace } = await import('../features/share/workspace-open-notices.ts')
       confirmReplaceWorkspace(current, workspace, () => void replace())
@@ -43,7 +43,7 @@ export function createWorkspaceOpener(
       await openTraceLink(text)
     },
     workspace: open,
-    files: async (files) => (await import('./open-files-by-type.ts')).openFiles(files, opener),
+    files: async (files) => (await import('./open-files-by-type.ts')).openFilesByType(files, opener),
   }
   return opener
 }

@@ -9,7 +9,7 @@ import { SiteRouter } from '../ui/components/SiteLayout.tsx'
 import { BaseErrorBoundary, FatalErrorPage } from '../ui/components/error-boundary/ErrorBoundary.tsx'
 import '../ui/theme.css'
 import type { Workspace } from '../ui/state/workspace.ts'
-import { LongTaskProgress } from '../ui/components/LongTaskProgress.tsx'
+import { LongTaskProgressBar } from '../ui/components/LongTaskProgressBar.tsx'
 
 /** Loads the page that the URL asks for: the speaker window, an essay, an embed or the main app. */
 async function loadPage(openWorkspace: () => Promise<Workspace>): Promise<ReactNode> {
@@ -45,7 +45,7 @@ export async function renderApp(
     reactRoot.render(
       <StrictMode>
         <BaseErrorBoundary renderFallback={() => errorPage}>
-          <LongTaskProgress />
+          <LongTaskProgressBar />
           <SiteRouter>{content}</SiteRouter>
           {content && onRendered && <MountEffect onMount={onRendered} />}
         </BaseErrorBoundary>

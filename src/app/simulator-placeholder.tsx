@@ -46,7 +46,7 @@ export function SimulatorPlaceholder({ kind, caption, children, ...heading }: Si
 }
 
 /** Renders the layout that the home page shows while it opens a link. Called by `scripts/prerender.mjs`. */
-export const renderLinkPlaceholder = (): string =>
+export const renderLinkLoadingHtml = (): string =>
   renderToStaticMarkup(
     <SiteRouter ssrPath="/simulator/">
       <SimulatorPlaceholder kind="scenario" title="" parent={{ href: '/course/', title: strings.course() }} />

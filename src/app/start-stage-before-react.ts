@@ -13,7 +13,7 @@ import { isRecordingShown } from '../ui/state/read-only-recording.ts'
 import { tickWhilePlaying } from '../ui/state/tick-while-playing.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import type { Workspace } from '../ui/state/workspace.ts'
-import { getDefaultStateTableSize, ROOM_FOR_TABLE_QUERY } from './default-state-table-size.ts'
+import { getDefaultStateTableSize, STATE_TABLE_MEDIA_QUERY } from './default-state-table-size.ts'
 
 /** If a link's run takes longer to simulate, the app is loaded meanwhile, for its progress bar and Cancel button. */
 const LONG_TASK_MS = 1000
@@ -79,7 +79,7 @@ function showWorkspace({ player, isWelcome }: Workspace, slot: Element, input: E
     page.toggleAttribute('data-authored', isUneditedRun(plan))
     page.querySelector('h1')?.replaceChildren(translate(plan.scenario.title))
     // Leave room for the state table, so that the graph stays in place when the app appears.
-    const tableSize = getDefaultStateTableSize(plan, matchMedia(ROOM_FOR_TABLE_QUERY).matches)
+    const tableSize = getDefaultStateTableSize(plan, matchMedia(STATE_TABLE_MEDIA_QUERY).matches)
     if (tableSize !== 'closed' && matchMedia(WIDE_SCREEN_QUERY).matches) page.setAttribute('data-table', tableSize)
   }
 

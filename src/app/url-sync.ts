@@ -4,7 +4,7 @@ import { ShareLinkError } from '../runtime/share-link/error.ts'
 import { getLectureUrlHash } from '../features/lecture/lecture-url.ts'
 import { getLecturePosition, useLecturePosition } from '../ui/state/lecture-position.ts'
 import { useSavedWork } from '../features/saved-work/saved-work-store.ts'
-import { isEventInEditor } from '../ui/browser/is-event-in-editor.ts'
+import { isFromContentEditable } from '../ui/browser/is-from-content-editable.ts'
 import {
   isEssayPath,
   isPracticePath,
@@ -13,14 +13,19 @@ import {
   readPagePath,
   toHrefWithSiteParams,
 } from '../ui/browser/page-url.ts'
-import { isSimulatorShown, preferTeachSectionFlag, saveLastScenario, useNavigation } from '../ui/state/navigation.ts'
+import {
+  isSimulatorShown,
+  preferTeachSectionFlag,
+  saveLastVisitedScenario,
+  useNavigation,
+} from '../ui/state/navigation.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { getShownRunSource, type WorkspaceOpener, type Workspace } from '../ui/state/workspace.ts'
 import { useTraceViewerStore } from '../features/trace-viewer/trace-store.ts'
 import { createLinkWithoutChecksum, createWorkspaceLink } from '../features/share/workspace-link.ts'
 import { markOwnLinkInBrowserHistory } from '../features/share/link-trust-and-errors.ts'
 import { isUnknownScenarioPath, openWorkspaceFromUrl } from './open-from-url.ts'
-import { RECORDING_FILE_PAGE } from '../features/recording/pass-recording-between-pages.ts'
+import { RECORDING_FILE_URL_PATH } from '../features/recording/pass-recording-between-pages.ts'
 
 const DEBOUNCE_MS = 400
 
@@ -71,7 +76,7 @@ async function getWorkspacePage(workspace: Workspace, createLink = createWorkspa
     return `${path}${lecture ?? (await createLink(workspace))}`
   } catch (error) {
     if (!(error instanceof ShareLinkError)) throw error
-    return origin.recording && RECORDING_FILE_PAGE
+    return origin.recording && RECORDING_FILE_URL_PATH
   }
 }
 
@@ -88,7 +93,7 @@ async function updateWorkspaceEntry(workspace: Workspace, isOwn: boolean, isStal
   currentAddress = location.href
   useNavigation.setState({ path: readPagePath() })
   if (!page.startsWith('/scenarios/') || workspace.shareLinkHasCustomText || theme === 'projector') return
-  saveLastScenario(getShownRunSource(workspace).origin.id, page)
+  saveLastVisitedScenario(getShownRunSource(workspace).origin.id, page)
 }
 
 /** Keeps the URL in sync with the workspace while playback is stopped, and in a sandbox always. Returns a cleanup function. */
@@ -212,7 +217,7 @@ export function listenForNavigation(opener: WorkspaceOpener): () => void {
     (event) => {
       const text = event.clipboardData?.getData('text') ?? ''
       const isInField = event.target instanceof Element && event.target.closest('input, textarea') !== null
-      if (isInField || isEventInEditor(event) || !linkPattern.test(text)) return
+      if (isInField || isFromContentEditable(event) || !linkPattern.test(text)) return
       void opener.link(text)
     },
     { signal },

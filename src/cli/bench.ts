@@ -4,12 +4,12 @@ import { benchRaftStepperVsXState, benchStepperOverhead } from './bench/stepper-
 import { benchStudentVsBuiltInRaft } from './bench/student-vs-built-in-raft.ts'
 import { benchSimulationSpeed } from './bench/simulation-speed.ts'
 import { meetsBenchTarget, printBenchResult, type BenchResult } from './bench/print-results.ts'
-import { benchCaseSolvers, benchQuestionGeneration } from './bench/question-generation-and-solvers.ts'
+import { benchWorksheetSolvers, benchQuestionGeneration } from './bench/question-generation-and-solvers.ts'
 import { benchParallelGrading } from './bench/parallel-grading.ts'
 import { benchLongLogs } from './bench/long-logs.ts'
 import { benchTimelineSeek } from './bench/timeline-seek.ts'
-import { benchRunnerThroughput } from './bench/maelstrom-runner-throughput.ts'
-import { benchScript } from './bench/run-benchmark-script.ts'
+import { benchMaelstromRunner } from './bench/maelstrom-runner-throughput.ts'
+import { createScriptBenchmark } from './bench/run-benchmark-script.ts'
 import { runCli, parseCliIntegerOption } from './args-and-output.ts'
 import { formatCountWithNoun } from './text-formatting.ts'
 
@@ -27,16 +27,16 @@ const sections: readonly Section[] = [
   ['Checking histories and explaining violations', benchConsistencyCheckers],
   ['Raft as a user program vs. built-in Raft, with faults and all checks', benchStudentVsBuiltInRaft],
   ['Generating a practice question', benchQuestionGeneration],
-  ['Solving the worksheet’s examples', benchCaseSolvers],
+  ['Solving the worksheet’s examples', benchWorksheetSolvers],
   ['Consensus protocols with a short and a long log, invariants on', benchLongLogs],
   ['Grading 24 submissions of challenge 7', benchParallelGrading],
-  ['600 s of five-node Raft with all checkers, over the bare engine', benchScript('checker-overhead')],
-  ['Cost per event at 1,000 nodes, over the cost at 25', benchScript('cluster-growth')],
-  ['Busy Raft at 128 nodes, within the limits of the page', benchScript('large-run')],
-  ['Time until the first gesture takes effect on a slow connection', benchScript('first-gesture')],
-  ['Running, recording and checking five real processes', benchRunnerThroughput],
-  ['CPU time of a frame of busy Raft, 128 nodes vs. 5 servers', benchScript('frames')],
-  ['The check command on a hundred Jepsen logs, from a cold start', benchScript('check-command')],
+  ['600 s of five-node Raft with all checkers, over the bare engine', createScriptBenchmark('checker-overhead')],
+  ['Cost per event at 1,000 nodes, over the cost at 25', createScriptBenchmark('cluster-growth')],
+  ['Busy Raft at 128 nodes, within the limits of the page', createScriptBenchmark('large-run')],
+  ['Time until the first gesture takes effect on a slow connection', createScriptBenchmark('first-gesture')],
+  ['Running, recording and checking five real processes', benchMaelstromRunner],
+  ['CPU time of a frame of busy Raft, 128 nodes vs. 5 servers', createScriptBenchmark('frames')],
+  ['The check command on a hundred Jepsen logs, from a cold start', createScriptBenchmark('check-command')],
 ]
 
 async function runSection([heading, benchmark]: Section): Promise<readonly BenchResult[]> {

@@ -1,9 +1,9 @@
 import { historyModelNames } from '../core/checkers/history.ts'
-import { decideHistory, type HistoryVerdict } from '../core/checkers/check-history.ts'
+import { decideHistoryConsistency, type HistoryVerdict } from '../core/checkers/check-history.ts'
 import {
-  describeCheckVerdict,
-  explainCheckVerdict,
-  isUnexplainedViolation,
+  getVerdictSummary,
+  withVerdictExplanation,
+  isLazilyExplainedViolation,
 } from '../core/checkers/linearizability/result.ts'
 import type { HistoryImportOptions } from '../core/history-formats/build-imported-history.ts'
 import { parseHistoryInitialValue } from '../core/history-formats/json-edn-conversion.ts'
@@ -81,7 +81,7 @@ export async function runCheckHistoryCommand(args: readonly string[]): Promise<E
   for (const imported of histories) {
     const decided = decideAndTime(imported, json)
     if (json) jsonLines.push(JSON.stringify(buildHistoryCheckJson(decided)))
-    const isDeferred = !json && isUnexplainedViolation(decided.verdict) && deferredCalls < MAX_DEFERRED_CALLS
+    const isDeferred = !json && isLazilyExplainedViolation(decided.verdict) && deferredCalls < MAX_DEFERRED_CALLS
     if (isDeferred) deferredCalls += imported.history.calls.length
     rows.push(summarizeHistoryCheck(decided, isDeferred))
     only = rows.length === 1 ? decided : undefined
@@ -108,11 +108,11 @@ function parseModelOption(input: string): HistoryImportOptions {
 /** Decides a history. With `withReason`, the time includes the sentence that describes a violation. */
 function decideAndTime(imported: ImportedHistory, withReason: boolean): CheckedHistory<HistoryVerdict> {
   const startMs = performance.now()
-  const verdict = decideHistory(imported.history, {
+  const verdict = decideHistoryConsistency(imported.history, {
     isInitialAssumed: imported.assumed.initial === true,
     isModelAssumed: imported.assumed.model !== undefined,
   })
-  if (withReason) describeCheckVerdict(verdict)
+  if (withReason) getVerdictSummary(verdict)
   return { imported, verdict, ms: performance.now() - startMs }
 }
 
@@ -124,7 +124,7 @@ export function printSingleHistoryCheck(
 ): void {
   if (!json) printEscapedLines([formatHistoryVerdictLine(decided)])
   const startMs = performance.now()
-  const verdict = explainCheckVerdict(decided.verdict)
+  const verdict = withVerdictExplanation(decided.verdict)
   const checked = { ...decided, verdict, ms: decided.ms + performance.now() - startMs }
   printEscapedLines(
     json

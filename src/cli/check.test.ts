@@ -14,7 +14,7 @@ import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
 import { printSingleHistoryCheck, runCheckHistoryCommand } from './check-history-command.ts'
 import { printHistoryCheckList, summarizeHistoryCheck } from './history-check-text-output.ts'
 import { runSimCommand } from './sim-command.ts'
-import { createTestTempFolder, getTestCommandError } from '../testing/cli-helpers.ts'
+import { createTestTempFolder, catchCliErrorMessage } from '../testing/cli-helpers.ts'
 
 const folder = createTestTempFolder()
 
@@ -234,13 +234,13 @@ describe('bad input gives one error and no output', () => {
     [['x', '--modle', 'kv'], "Unknown option '--modle'"],
     [['x', '--model', 'kvs'], "--model: found 'kvs'; expected one of register,"],
   ])('%j', async (args, expected) => {
-    expect(await getTestCommandError(runCheckHistoryCommand(args))).toContain(expected)
+    expect(await catchCliErrorMessage(runCheckHistoryCommand(args))).toContain(expected)
     expect(out).toBe('')
   })
 
   test('prints nothing even if earlier histories are valid', async () => {
     const file = tempFile('{"ops":[]}\n{"ops":[{}]}', 'mine.jsonl')
-    expect(await getTestCommandError(check(file))).toBe(
+    expect(await catchCliErrorMessage(check(file))).toBe(
       `${file}, line 2, column 9: found no call; expected a number (the position of the invocation)`,
     )
     expect(out).toBe('')
@@ -282,7 +282,7 @@ describe('several files', () => {
   })
 
   test('reports an error if no file is a history', async () => {
-    expect(await getTestCommandError(check(tempFile(results), tempFile('hi', 'a.txt')))).toContain('without :type')
+    expect(await catchCliErrorMessage(check(tempFile(results), tempFile('hi', 'a.txt')))).toContain('without :type')
   })
 })
 
@@ -324,7 +324,7 @@ describe('sim --history', () => {
     [['--history', 'edn', '--json'], '--history cannot be combined with --seeds, --trace or --json'],
     [['--history', 'edn', '--seeds', '2'], '--history cannot be combined with --seeds, --trace or --json'],
   ])('rejects %j', async (args, expected) => {
-    expect(await getTestCommandError(runSimCommand(['E3', ...args]))).toContain(expected)
+    expect(await catchCliErrorMessage(runSimCommand(['E3', ...args]))).toContain(expected)
     expect(out).toBe('')
   })
 })

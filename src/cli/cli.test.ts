@@ -6,7 +6,7 @@ import { encodeLinkFormatA } from '../runtime/share-link/run-link.ts'
 import type { BatchTotals } from '../runtime/batch/totals.ts'
 import { runSimCommand } from './sim-command.ts'
 import { runShareLinkCommand } from './share-link-command.ts'
-import { createTestTempFolder, getTestCommandError } from '../testing/cli-helpers.ts'
+import { createTestTempFolder, catchCliErrorMessage } from '../testing/cli-helpers.ts'
 
 const folder = createTestTempFolder()
 
@@ -162,19 +162,21 @@ describe('bad input gives one error with the found and expected value', () => {
     [['F2', '--colour'], "Unknown option '--colour'."],
     [['#Axyz12345'], 'The link'],
   ])('%j', async (args, expected) => {
-    expect(await getTestCommandError(runSimCommand(args))).toContain(expected)
+    expect(await catchCliErrorMessage(runSimCommand(args))).toContain(expected)
     expect(out).toBe('')
   })
 
   test('suggests the closest id for an unknown scenario, or lists all ids', async () => {
-    expect(await getTestCommandError(sim('G22'))).toMatch(/^'G22' is not a scenario, file or link\. Did you mean G2\?$/)
-    expect(await getTestCommandError(sim('E7'))).toMatch(/Did you mean E6\?$/)
-    expect(await getTestCommandError(sim('cap'))).toMatch(/Available scenarios: A1, A3, A4, /)
+    expect(await catchCliErrorMessage(sim('G22'))).toMatch(
+      /^'G22' is not a scenario, file or link\. Did you mean G2\?$/,
+    )
+    expect(await catchCliErrorMessage(sim('E7'))).toMatch(/Did you mean E6\?$/)
+    expect(await catchCliErrorMessage(sim('cap'))).toMatch(/Available scenarios: A1, A3, A4, /)
   })
 
   test('reports the position of a JSON syntax error', async () => {
     const file = toFile('{ "v": 1,\n  "id": }')
-    expect(await getTestCommandError(sim(file))).toBe(
+    expect(await catchCliErrorMessage(sim(file))).toBe(
       `${file}, line 2, column 9: invalid JSON: found '}'; expected a value`,
     )
   })
@@ -185,7 +187,7 @@ describe('bad input gives one error with the found and expected value', () => {
     [{ ...tiny, script: [{ atMs: 5, do: 'crash', node: 'n9' }] }, 'script[0].node: found the unknown node "n9"'],
     [{ ...tiny, protocol: 'rafd' }, 'protocol: found "rafd"; expected one of'],
   ])('reports the invalid field of a scenario: %#', async (scenario, expected) => {
-    expect(await getTestCommandError(sim(toFile(scenario)))).toContain(expected)
+    expect(await catchCliErrorMessage(sim(toFile(scenario)))).toContain(expected)
   })
 })
 
@@ -193,12 +195,12 @@ test('rejects unbounded runs unless --until is given', async () => {
   const flood = { ...tiny, workload: [{ every: 1, op: 'write', key: 'x', client: 'c1' }], expect: [] }
   const endless = toFile({ ...flood, endMs: 1e12 })
   for (const args of [[endless], [endless, '--seeds', '2']]) {
-    expect(await getTestCommandError(runSimCommand(args))).toMatch(
+    expect(await catchCliErrorMessage(runSimCommand(args))).toMatch(
       /^workload\[0\]: found 1000000000000 requests so far; expected/,
     )
   }
   expect(await sim(endless, '--until', '10001')).toBe(0)
-  expect(await getTestCommandError(sim(toFile({ ...tiny, endMs: 1e12 })))).toMatch(
+  expect(await catchCliErrorMessage(sim(toFile({ ...tiny, endMs: 1e12 })))).toMatch(
     /^endMs: found 1000000000000, which takes more than 100000 steps to reach/,
   )
 })
@@ -249,7 +251,7 @@ describe('link', () => {
   })
 
   test('rejects a scenario that exceeds the step budget', async () => {
-    expect(await getTestCommandError(link('encode', toFile({ ...tiny, endMs: 1e12 })))).toMatch(
+    expect(await catchCliErrorMessage(link('encode', toFile({ ...tiny, endMs: 1e12 })))).toMatch(
       /^endMs: found 1000000000000, which takes more than \d+ steps to reach/,
     )
   })
@@ -261,7 +263,7 @@ describe('link', () => {
     [['decode', 'F2'], /^'F2' is not a link\. Pass /],
     [['encode', 'F2', 'F3'], /^Invalid arguments: 'encode F2 F3'\. Pass /],
   ])('rejects %j', async (args, expected) => {
-    expect(await getTestCommandError(runShareLinkCommand(args))).toMatch(expected)
+    expect(await catchCliErrorMessage(runShareLinkCommand(args))).toMatch(expected)
   })
 })
 

@@ -3,7 +3,7 @@ import type { HistoryInitialValue } from '../core/checkers/history.ts'
 import { getEdnLiteralText } from '../core/checkers/edn-value-encoding.ts'
 import type { Value } from '../core/engine/protocol.ts'
 import type { HistoryCheckResult, HistoryVerdict } from '../core/checkers/check-history.ts'
-import { describeCheckVerdict } from '../core/checkers/linearizability/result.ts'
+import { getVerdictSummary } from '../core/checkers/linearizability/result.ts'
 import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
 
 export interface CheckedHistory<Verdict = HistoryCheckResult> {
@@ -19,7 +19,7 @@ export function buildHistoryCheckJson({ imported, verdict, ms }: CheckedHistory<
     id: imported.id,
     holds: verdict.holds,
     ms: Math.round(ms * 1000) / 1000,
-    why: describeCheckVerdict(verdict),
+    why: getVerdictSummary(verdict),
     model: history.model,
     initial: history.initial === 'any' ? 'any' : toJson(history.initial.value),
     // Lists which of `model` and `initial` were assumed rather than specified.

@@ -2,7 +2,7 @@ import type { HistoryCall, HistoryInitialValue } from '../core/checkers/history.
 import { groupAnomaliesByType } from '../core/checkers/isolation/anomalies.ts'
 import type { IsolationResult } from '../core/checkers/isolation/result.ts'
 import type { HistoryVerdict, HistoryCheckResult } from '../core/checkers/check-history.ts'
-import { describeCheckVerdict, type LinearizabilityViolation } from '../core/checkers/linearizability/result.ts'
+import { getVerdictSummary, type LinearizabilityViolation } from '../core/checkers/linearizability/result.ts'
 import { formatImportedCall } from '../core/checkers/imported-history-labels.ts'
 import { toJsonWithEdn } from '../core/checkers/edn-value-encoding.ts'
 import type { MaelstromCheckResult } from '../core/checkers/maelstrom/result.ts'
@@ -115,7 +115,7 @@ const noteLines = (notes: readonly string[] = []): readonly string[] => notes.ma
 function formatReason(verdict: HistoryVerdict | HistoryCheckResult): string {
   const { holdsIf, holdsAs } = { holdsIf: undefined, holdsAs: undefined, ...verdict }
   const flag = holdsIf ? `--initial ${formatInitial(holdsIf)}` : holdsAs && `--model ${holdsAs}`
-  const why = describeCheckVerdict(verdict)
+  const why = getVerdictSummary(verdict)
   return flag === undefined ? why : why.replace(/\.$/, ` (${flag}).`)
 }
 

@@ -2,17 +2,17 @@ import { describe, expect, test } from 'vitest'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
 import { recordingCatalog } from '../content/recording-catalog.ts'
 import { loadScenario, recordingIds } from '../content/scenario-registry.ts'
-import { sealRecording } from '../core/recording/recording-file.ts'
+import { withRecordingDigest } from '../core/recording/recording-file.ts'
 import { Run } from '../runtime/run.ts'
 import { runScenarioHeadless } from '../runtime/verdicts.ts'
 import {
   describeEtcdRecording,
   planEtcdRecording,
-  UntrueRecordingCaptionError,
+  EtcdCaptionMismatchError,
 } from './plan-and-describe-etcd-recordings.ts'
 
 async function loadRun(id: string, changes = {}) {
-  const scenario = sealRecording({ ...(await loadScenario(id)), ...changes })
+  const scenario = withRecordingDigest({ ...(await loadScenario(id)), ...changes })
   return Run.create(scenario, await loadProtocolFor(scenario))
 }
 
@@ -27,7 +27,7 @@ describe.each(recordingCatalog)('$id', (entry) => {
     const text = describeEtcdRecording(Run.create(scenario, await loadProtocolFor(scenario)))
     expect(source).toMatch(/^etcd \d+\.\d+\.\d+$/)
     expect(scenario).toEqual(
-      sealRecording({ ...planEtcdRecording(entry, source), ...text, recording: { ...scenario.recording } }),
+      withRecordingDigest({ ...planEtcdRecording(entry, source), ...text, recording: { ...scenario.recording } }),
     )
   })
 
@@ -61,5 +61,5 @@ test.each([
   ['etcd-leader-crash', 'etcd-linearizable-reads'],
 ])('the run of %s does not get the text of %s', async (recorded, id) => {
   const run = await loadRun(recorded, { id })
-  expect(() => describeEtcdRecording(run)).toThrow(UntrueRecordingCaptionError)
+  expect(() => describeEtcdRecording(run)).toThrow(EtcdCaptionMismatchError)
 })

@@ -69,14 +69,14 @@ export const planEtcdRecording = ({ id, title, question }: RecordingCatalogEntry
 })
 
 /** Thrown if a run does not show what its text would claim. Timeouts are random, so another attempt may succeed. */
-export class UntrueRecordingCaptionError extends Error {}
+export class EtcdCaptionMismatchError extends Error {}
 
 function claim<Found>(found: Found, statement: string): NonNullable<Found> {
-  if (!found) throw new UntrueRecordingCaptionError(`The run does not show that ${statement}.`)
+  if (!found) throw new EtcdCaptionMismatchError(`The run does not show that ${statement}.`)
   return found
 }
 
-/** Returns queries about a finished run. Those that look for something throw an `UntrueRecordingCaptionError` if it is missing. */
+/** Returns queries about a finished run. Those that look for something throw an `EtcdCaptionMismatchError` if it is missing. */
 function inspectRun(run: Run) {
   const { timeline, plan } = run
   timeline.advanceTo(plan.endsAt)
@@ -201,7 +201,7 @@ function describePartition(summary: RunSummary, end: Micros, isSerializable: boo
   }
 }
 
-/** Returns the captions and the summary of a recorded run. Throws an `UntrueRecordingCaptionError` if they would be untrue. */
+/** Returns the captions and the summary of a recorded run. Throws an `EtcdCaptionMismatchError` if they would be untrue. */
 export function describeEtcdRecording(run: Run): Required<Pick<Scenario, 'beats' | 'lesson'>> {
   const { scenario, endsAt } = run.plan
   const summary = inspectRun(run)

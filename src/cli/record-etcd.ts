@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { recordingCatalog, type RecordingCatalogEntry } from '../content/recording-catalog.ts'
 import type { Scenario } from '../core/engine/scenario-schema.ts'
-import { loadRecording, sealRecording } from '../core/recording/recording-file.ts'
+import { loadRecordedProtocol, withRecordingDigest } from '../core/recording/recording-file.ts'
 import { Run } from '../runtime/run.ts'
 import {
   CliUsageError,
@@ -18,10 +18,10 @@ import {
 import {
   describeEtcdRecording,
   planEtcdRecording,
-  UntrueRecordingCaptionError,
+  EtcdCaptionMismatchError,
 } from './plan-and-describe-etcd-recordings.ts'
-import { recordRun } from './run/record-run.ts'
-import { formatRunFailure } from './run/report.ts'
+import { recordRun } from './run/record-real-run.ts'
+import { formatRealRunFailure } from './run/real-run-report.ts'
 
 const usage = `Usage: npm run -s record-etcd -- [--etcd <program>]
 
@@ -54,9 +54,12 @@ async function recordOnce(entry: RecordingCatalogEntry, etcd: string, source: st
     signal: interrupt.signal,
   }).finally(() => rmSync(dataFolder, { recursive: true, force: true, maxRetries: 5 }))
   if (interrupt.signal.aborted) throw new CliUsageError('Interrupted. No file was changed.')
-  if (recorded.failure) throw new CliUsageError(formatRunFailure(recorded, recorded.failure).join('\n'))
+  if (recorded.failure) throw new CliUsageError(formatRealRunFailure(recorded, recorded.failure).join('\n'))
   const { scenario } = recorded
-  return sealRecording({ ...scenario, ...describeEtcdRecording(Run.create(scenario, loadRecording(scenario))) })
+  return withRecordingDigest({
+    ...scenario,
+    ...describeEtcdRecording(Run.create(scenario, loadRecordedProtocol(scenario))),
+  })
 }
 
 async function recordUntilClaimsHold(...args: Parameters<typeof recordOnce>): Promise<Scenario | undefined> {
@@ -64,7 +67,7 @@ async function recordUntilClaimsHold(...args: Parameters<typeof recordOnce>): Pr
     try {
       return await recordOnce(...args)
     } catch (error) {
-      if (!(error instanceof UntrueRecordingCaptionError)) throw error
+      if (!(error instanceof EtcdCaptionMismatchError)) throw error
       printError(`${args[0].id}, attempt ${attempt} of ${MAX_ATTEMPTS}: ${error.message}`)
     }
   }

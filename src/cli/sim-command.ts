@@ -2,8 +2,8 @@ import { checkBatchExpectations, type ExpectationResult } from '../core/checkers
 import type { Verdict } from '../core/checkers/verdict.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import type { Scenario } from '../core/engine/scenario-schema.ts'
-import { writeEdnHistory } from '../core/history-formats/write-edn.ts'
-import { writeJsonHistory } from '../core/history-formats/write-json.ts'
+import { formatHistoryAsEdn } from '../core/history-formats/format-history-as-edn.ts'
+import { formatHistoryAsJson } from '../core/history-formats/format-history-as-json.ts'
 import { getFaultBands } from '../view-model/scene/fault-intervals.ts'
 import { formatShiVizLog } from '../view-model/scene/shiviz-export.ts'
 import { getBatchChecksAndMetrics, toBatchRunOutcome } from '../runtime/batch/run-outcome.ts'
@@ -237,5 +237,5 @@ function exportHistory(run: Run, format: HistoryFormat): string {
   const { plan, timeline } = run
   if (format === 'shiviz') return formatShiVizLog({ plan, trace: timeline.trace })
   const history = getHistoryForExport(run, getFaultBands(run, timeline.frontier))
-  return format === 'edn' ? writeEdnHistory(history) : writeJsonHistory(history, plan.scenario.id)
+  return format === 'edn' ? formatHistoryAsEdn(history) : formatHistoryAsJson(history, plan.scenario.id)
 }

@@ -1,14 +1,14 @@
 import {
   getPublishedValueBounds,
   isStudyResultExpected,
-  hasWideTolerance,
+  hasWideStudyTolerance,
   type PublishedValueComparison,
 } from '../runtime/validation/compare-with-published.ts'
 import { runPaperReproductionStudy } from '../runtime/validation/run-study.ts'
 import { validationStudies } from '../runtime/validation/registry.ts'
 import type { PaperReproductionStudy } from '../runtime/validation/study-types.ts'
 import { loadProtocolById } from '../content/protocol-registry.ts'
-import { isCensored, censoredLowerBound } from '../runtime/batch/metric-sample.ts'
+import { isCensoredNumber, censoredLowerBound } from '../runtime/batch/metric-sample.ts'
 import {
   parseCliEnumOption,
   printEscapedLines,
@@ -68,10 +68,12 @@ const formatComparison = ({ series, point, actual, isMatch, published }: Publish
   formatVerdictMark(isMatch),
   series.title,
   point.label,
-  actual === null ? '–' : `${isCensored(actual) ? 'at least ' : ''}${roundForDisplay(censoredLowerBound(actual))}`,
+  actual === null
+    ? '–'
+    : `${isCensoredNumber(actual) ? 'at least ' : ''}${roundForDisplay(censoredLowerBound(actual))}`,
   `${published.value} ${series.unit}`,
   getPublishedValueBounds(published).map(roundForDisplay).join(' to '),
-  published.discrepancy?.why ?? (hasWideTolerance(published) ? 'weak check' : ''),
+  published.discrepancy?.why ?? (hasWideStudyTolerance(published) ? 'weak check' : ''),
 ]
 
 await runCli(main)

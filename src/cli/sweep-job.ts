@@ -4,7 +4,7 @@ import { createRunPlan, type RunPlan } from '../core/engine/run-plan.ts'
 import type { Scenario } from '../core/engine/scenario-schema.ts'
 import { getSweepParameters, type SweepParameter, type SweepParameterValue } from '../runtime/batch/sweep-parameters.ts'
 import {
-  buildSweepCell,
+  buildSweepCellScenario,
   getSweepAxisSettings,
   type SweepCellScenarioOrError,
   type SweepParameterSetting,
@@ -71,7 +71,10 @@ export function buildSweepGrid(
   const combinations = curves.flatMap((curve) =>
     (first ? getSweepAxisSettings(first) : []).map((setting) => [setting, ...curve]),
   )
-  const points = combinations.map((settings) => ({ settings, cell: buildSweepCell(plan.scenario, protocol, settings) }))
+  const points = combinations.map((settings) => ({
+    settings,
+    cell: buildSweepCellScenario(plan.scenario, protocol, settings),
+  }))
   return { plan, points }
 }
 

@@ -13,9 +13,9 @@ import {
   formatValueOrLowerBound,
   getSweepParameterName,
   getSweepParameterNotes,
-  describeParameterSetting,
+  describeSweepParameterValue,
   formatSweepParameterValue,
-  formatCurrentParameterValue,
+  formatCurrentSweepValue,
 } from '../view-model/narration/sweep-parameter-labels.ts'
 import { getMetricLabel } from '../view-model/narration/format-metrics.ts'
 import { parseCliEnumOption, printEscapedLines, printEscapedText, type ExitStatus } from './args-and-output.ts'
@@ -122,7 +122,7 @@ function formatTextReport(
   const shownIds = metrics.map(getBatchMetricId)
   const others = [...available.varying, ...available.violated].filter((other) => !shownIds.includes(other))
   const failures = rows.flatMap(({ settings, whyNot }) =>
-    whyNot === undefined ? [] : [[settings.map((item) => describeParameterSetting(item, plan)).join(', '), whyNot]],
+    whyNot === undefined ? [] : [[settings.map((item) => describeSweepParameterValue(item, plan)).join(', '), whyNot]],
   )
   const tables = metrics.flatMap((metric) => formatMetricTable(metric, rows, parameters, columns))
   return [
@@ -187,7 +187,7 @@ export const formatSweepParameterList = (parameters: readonly SweepParameter[], 
     ...parameters.map((parameter) => [
       parameter.id,
       getSweepParameterName(parameter, plan),
-      formatCurrentParameterValue(parameter),
+      formatCurrentSweepValue(parameter),
       getDefaultSweepValues(parameter).join(','),
     ]),
   ]),

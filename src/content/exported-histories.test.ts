@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { applyScenarioVariant } from '../core/engine/parse-scenario.ts'
 import { checkHistoryText } from '../core/history-formats/testing/history-helpers.ts'
-import { writeJsonHistory } from '../core/history-formats/write-json.ts'
+import { formatHistoryAsJson } from '../core/history-formats/format-history-as-json.ts'
 import { Run } from '../runtime/run.ts'
 import { getHistoryForExport, verdictsAt } from '../runtime/verdicts.ts'
 import { simulateTestRunToEnd } from '../runtime/testing/finish-run.ts'
@@ -20,6 +20,8 @@ test.each(cases)('%s: exporting a history with initial data introduces no anomal
   const run = simulateTestRunToEnd(Run.create(scenario, await loadProtocolFor(scenario)))
   const verdicts = verdictsAt(run, run.timeline.frontier).filter(({ check }) => /linearizable|serializable/.test(check))
   const isCorrect = verdicts.length > 0 && verdicts.every(({ holds }) => holds === true)
-  const exported = isCorrect ? checkHistoryText(writeJsonHistory(getHistoryForExport(run, []), scenario.id)) : undefined
+  const exported = isCorrect
+    ? checkHistoryText(formatHistoryAsJson(getHistoryForExport(run, []), scenario.id))
+    : undefined
   expect(exported?.holds, exported?.why).not.toBe(false)
 })

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { getProtocolFolder, loadProtocolById, protocolIds } from './protocol-registry.ts'
 import { createFaultFreeOverrides } from './protocols/testing/fault-free-scenarios.ts'
-import type { GetWaivedChecks } from './protocols/testing/waived-checks.ts'
+import type { WaivedChecksGetter } from './protocols/testing/waived-checks.ts'
 import { defineFaultToleranceTests } from './protocols/testing/fault-tolerance-suite.ts'
 
 /** Checkers must not report a violation in a correct run of any protocol. */
@@ -13,7 +13,7 @@ const protocols = await Promise.all(
     const hasWaivedChecks = existsSync(`src/content/protocols/${folder}/testing/waived-checks.ts`)
     const { getWaivedChecks } = hasWaivedChecks
       ? ((await import(`./protocols/${folder}/testing/waived-checks.ts`)) as {
-          readonly getWaivedChecks: GetWaivedChecks
+          readonly getWaivedChecks: WaivedChecksGetter
         })
       : {}
     return [id, { protocol: await loadProtocolById(id), ...(getWaivedChecks && { getWaivedChecks }) }] as const

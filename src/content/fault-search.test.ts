@@ -5,7 +5,7 @@ import { loadScenario, scenarioIds } from './scenario-registry.ts'
 import { sandboxSlugs } from './sandbox-registry.ts'
 import { getApplicableSafetyRules } from '../core/engine/applicable-settings.ts'
 import { createRunPlan } from '../core/engine/run-plan.ts'
-import { countLearnerChanges, interventionStartsFault } from '../core/checkers/count-learner-scenario-changes.ts'
+import { countLearnerScenarioEdits, interventionStartsFault } from '../core/checkers/learner-scenario-edits.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
 import { applyScenarioVariant } from '../core/engine/parse-scenario.ts'
 import type { Scenario } from '../core/engine/scenario-schema.ts'
@@ -20,7 +20,7 @@ import {
   type FaultSearchRequest,
 } from '../runtime/fault-search/search.ts'
 import { disabledRuleUnderTest, withSettingsFixedForWholeRun } from '../runtime/fault-search/setting-under-test.ts'
-import { findSimplestSolution } from '../runtime/fault-search/goal-solver.ts'
+import { findSimplestGoalSolution } from '../runtime/fault-search/goal-solver.ts'
 import { runScenarioHeadless, verdictsAt } from '../runtime/verdicts.ts'
 import { buildCounterexampleReport } from '../view-model/narration/search/counterexample-report.ts'
 
@@ -116,7 +116,7 @@ function recordResult(
     protocol,
   )
   const otherRulesOff = (scenario.rulesOff ?? []).filter((id) => id !== rule).join(', ')
-  const { faults } = countLearnerChanges(scenario, { ...scenario, script: [] })
+  const { faults } = countLearnerScenarioEdits(scenario, { ...scenario, script: [] })
   const cells = [
     protocol.id,
     rule,
@@ -173,10 +173,10 @@ describe.runIf(isFullSearch)('full search', { timeout: 3_600_000 }, () => {
     '$id: no solution to the goal has fewer faults than the authored one',
     async (authored) => {
       const { reached: goal = { expect: [] }, solution = [] } = authored.lesson ?? {}
-      const par = countLearnerChanges({ ...authored, script: solution }, authored).faults
+      const par = countLearnerScenarioEdits({ ...authored, script: solution }, authored).faults
       if (par === 0) return
       const seed = Number(process.env['FIRST_SEED'] ?? 0)
-      const { found: simpler } = findSimplestSolution(
+      const { found: simpler } = findSimplestGoalSolution(
         { authored, goal: { ...goal, faultsMax: par - 1 } },
         await loadProtocolById(authored.protocol),
         { seconds: 3, seed },

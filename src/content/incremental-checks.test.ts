@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createCheckerReducers } from '../core/checkers/checker-reducers.ts'
-import { createReplicaDiffer } from '../core/checkers/reducers/stored-writes-step-diff.ts'
+import { createStoredWritesDiffer } from '../core/checkers/reducers/stored-writes-step-diff.ts'
 import type { Protocol, RunStepReducer } from '../core/engine/protocol.ts'
 import { createRunPlan } from '../core/engine/run-plan.ts'
 import type { Scenario } from '../core/engine/scenario-schema.ts'
@@ -47,8 +47,8 @@ test.each(protocols.filter(({ id }) => LOG_PROTOCOLS.includes(id)))(
   '$id reports every change of a replica',
   (protocol) => {
     expect(protocol).toHaveProperty('replicaChange')
-    const diffReported = createReplicaDiffer(protocol)
-    const diffWhole = createReplicaDiffer({
+    const diffReported = createStoredWritesDiffer(protocol)
+    const diffWhole = createStoredWritesDiffer({
       ...protocol,
       replicaChange: (before, after) => [protocol.replica(before), protocol.replica(after)],
     })

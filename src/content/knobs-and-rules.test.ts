@@ -112,7 +112,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       return texts.some((text) => [...text.matchAll(pinned)].some(([, checkId = '']) => checks.includes(checkId)))
     }
     const missing = protocol.rules.flatMap((rule) => (isPinned(rule.id) ? [] : [rule.id]))
-    expect(missing, 'add it to `testRulesAreNecessary`, as in src/content/protocols/raft').toEqual([])
+    expect(missing, 'add it to `defineRuleNecessityTests`, as in src/content/protocols/raft').toEqual([])
   })
 })
 

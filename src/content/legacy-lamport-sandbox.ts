@@ -2,7 +2,7 @@ import type { AlgorithmSandbox } from './algorithm-sandbox.ts'
 import {
   createRegisterSandboxSetup,
   createRegisterSandboxWrite as write,
-  registerSandboxRequests,
+  requestsForRegisterSandbox,
 } from './register-sandbox.ts'
 
 /** The register with Lamport timestamps. No page offers it, but links with an id such as `lamport-clocks-3` open it. */
@@ -20,5 +20,5 @@ export const legacyLamportSandbox: AlgorithmSandbox = {
       write(266, 'c2', 'd', 'n2'),
     ],
   }),
-  requests: registerSandboxRequests,
+  requests: requestsForRegisterSandbox,
 }

@@ -40,7 +40,7 @@ const requests: readonly AlgorithmSandboxRequest[] = [
   },
 ]
 
-export const createLockingSandbox = (
+export const createTxnLockingSandbox = (
   algorithm: string,
   source: string,
   getSchedule: (size: number) => string,

@@ -24,12 +24,12 @@ export const createLogicalClocksSandboxSetup = (
 })
 
 /** Returns a request that the running processes execute in turn. A message goes to the next process. */
-export const createClockSandboxRequest = (label: string, op: string): AlgorithmSandboxRequest => ({
+export const createLogicalClocksRequest = (label: string, op: string): AlgorithmSandboxRequest => ({
   label,
   create: (count, world) => [{ op, node: pickRunningServer(world, count - 1) }],
 })
 
 export const logicalClocksSandboxRequests = [
-  createClockSandboxRequest('Send', 'send'),
-  createClockSandboxRequest('Local event', 'local'),
+  createLogicalClocksRequest('Send', 'send'),
+  createLogicalClocksRequest('Local event', 'local'),
 ]

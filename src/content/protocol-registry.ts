@@ -14,7 +14,7 @@ const idsByFile = import.meta.glob<string>('./protocols/*/protocol.ts', {
   eager: true,
 })
 
-const protocolFiles = indexFilesById(Object.entries(idsByFile))
+const protocolFiles = indexFilePathsById(Object.entries(idsByFile))
 
 export const protocolIds: readonly string[] = [...protocolFiles.keys()].sort()
 
@@ -38,7 +38,7 @@ export async function loadProtocolFor(
 ): Promise<Protocol> {
   const { protocol, program, recording } = scenario
   if (recording !== undefined || protocol === RECORDED_PROTOCOL_ID)
-    return (await import('../core/recording/recording-file.ts')).loadRecording(scenario)
+    return (await import('../core/recording/recording-file.ts')).loadRecordedProtocol(scenario)
   const isProgram = protocol.toLowerCase() === PROGRAM_PROTOCOL_ID
   if (program === undefined) {
     if (isProgram) throw new ScenarioError('program', 'nothing', 'an object { v, text }')
@@ -67,7 +67,9 @@ export const createUnknownIdError = (kind: string, id: string, knownIds: readonl
   new ScenarioError(kind, formatValueForError(id), `one of ${knownIds.join(', ')}`)
 
 /** Maps lower-case ids to file paths. Throws on a duplicate id, which would make links ambiguous. */
-export function indexFilesById(pairs: readonly (readonly [file: string, id: string])[]): ReadonlyMap<string, string> {
+export function indexFilePathsById(
+  pairs: readonly (readonly [file: string, id: string])[],
+): ReadonlyMap<string, string> {
   const files = new Map<string, string>()
   for (const [file, id] of pairs) {
     const name = id.toLowerCase()

@@ -27,7 +27,7 @@ export const createRegisterSandboxWrite = (atMs: number, client: string, value: 
 const getClient = (count: number): string => `c${2 - (count % 2)}`
 
 /** The two clients and the running servers take turns. */
-export const registerSandboxRequests: readonly AlgorithmSandboxRequest[] = [
+export const requestsForRegisterSandbox: readonly AlgorithmSandboxRequest[] = [
   {
     label: 'Write',
     create: (count, world) => [

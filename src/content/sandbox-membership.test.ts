@@ -4,7 +4,7 @@ import { Run } from '../runtime/run.ts'
 import { loadProtocolFor } from './protocol-registry.ts'
 import {
   countUnjoinedServers,
-  getAvailableMembershipChanges,
+  getSandboxMembershipActions,
   explainBlockedMembershipChange,
 } from './sandbox-membership.ts'
 import { loadScenario } from './scenario-registry.ts'
@@ -13,7 +13,7 @@ import { loadScenario } from './scenario-registry.ts'
 async function openRaft(id: string) {
   const scenario = await loadScenario(id)
   const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
-  const getChanges = () => getAvailableMembershipChanges(player.run().plan, player.world())
+  const getChanges = () => getSandboxMembershipActions(player.run().plan, player.world())
   return {
     player,
     wait: () => {

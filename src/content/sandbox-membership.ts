@@ -7,7 +7,7 @@ import type { WorldSnapshot } from '../core/engine/world-snapshot-types.ts'
 type Step = { [Kind in 'add' | 'remove' | 'op']: Omit<InterventionOf<Kind>, 'atMs'> }['add' | 'remove' | 'op']
 
 /** A way to add a server to a running cluster or to remove one, with all the steps that the protocol needs. */
-export interface MembershipChange {
+export interface SandboxMembershipAction {
   readonly kind: 'add' | 'remove'
   readonly server: NodeId
   readonly steps: readonly Step[]
@@ -24,13 +24,13 @@ interface Cluster {
 }
 
 const toChanges = (
-  kind: MembershipChange['kind'],
+  kind: SandboxMembershipAction['kind'],
   servers: readonly (NodeId | undefined)[],
   getSteps: (server: NodeId) => readonly Step[],
-): readonly MembershipChange[] =>
+): readonly SandboxMembershipAction[] =>
   servers.flatMap((server) => (server === undefined ? [] : { kind, server, steps: getSteps(server) }))
 
-const changesByProtocol: Readonly<Record<string, (cluster: Cluster) => readonly MembershipChange[]>> = {
+const changesByProtocol: Readonly<Record<string, (cluster: Cluster) => readonly SandboxMembershipAction[]>> = {
   raft({ servers, running, unusedId, leader, getCandidates }) {
     if (leader === undefined) return []
     const members = getCandidates('reconfigure')
@@ -95,7 +95,7 @@ export function countUnjoinedServers({ protocol }: RunPlan, world: WorldSnapshot
 
 /** Returns the reason why a membership change that the protocol supports is not offered at this moment. */
 export function explainBlockedMembershipChange(plan: RunPlan, world: WorldSnapshot) {
-  const changes = getAvailableMembershipChanges(plan, world)
+  const changes = getSandboxMembershipActions(plan, world)
   const hasLeader = findLeader(plan, world) !== undefined
   if (plan.protocol.id === 'raft') {
     if (!hasLeader) return 'noLeader'
@@ -106,7 +106,7 @@ export function explainBlockedMembershipChange(plan: RunPlan, world: WorldSnapsh
 }
 
 /** Returns the membership changes that are possible at this moment. Raft, for example, needs a leader. */
-export function getAvailableMembershipChanges(plan: RunPlan, world: WorldSnapshot): readonly MembershipChange[] {
+export function getSandboxMembershipActions(plan: RunPlan, world: WorldSnapshot): readonly SandboxMembershipAction[] {
   const { protocol, nodes, script, scenario, budget } = plan
   if (!supportsMembershipChanges(plan)) return []
   const states = getServerStates(world)

@@ -1,5 +1,5 @@
 import type { NetworkSpec, Scenario } from '../core/engine/scenario-schema.ts'
-import { toNodeSpecs } from '../core/engine/display-names.ts'
+import { toNodeSpecs } from '../core/engine/node-display-names.ts'
 import { omit } from '../lib/omit.ts'
 import type { AlgorithmSandbox, AlgorithmSandboxSetup, AlgorithmSandboxTopology } from './algorithm-sandbox.ts'
 import { algorithmCatalog } from './algorithms.ts'

@@ -1,4 +1,4 @@
-import { toNodeSpecs } from '../core/engine/display-names.ts'
+import { toNodeSpecs } from '../core/engine/node-display-names.ts'
 import type { AlgorithmSandboxSetup, AlgorithmSandboxTopology } from './algorithm-sandbox.ts'
 
 const MAX_RACK_SIZE = 8

@@ -8,7 +8,7 @@ import { verdictsAt } from '../runtime/verdicts.ts'
 import { playForSeconds } from '../runtime/player/testing/test-player.ts'
 import { algorithmCatalog } from './algorithms.ts'
 import { loadProtocolFor } from './protocol-registry.ts'
-import { getAvailableMembershipChanges, supportsMembershipChanges } from './sandbox-membership.ts'
+import { getSandboxMembershipActions, supportsMembershipChanges } from './sandbox-membership.ts'
 import { getSandboxScenarioId, loadAlgorithmSandbox, sandboxSlugs } from './sandbox-registry.ts'
 import { createTopologyLinks } from './sandbox-topologies.ts'
 import { loadScenario } from './scenario-registry.ts'
@@ -116,7 +116,7 @@ describe.each(sandboxSlugs)('the sandbox %s', (slug) => {
 
   it('adds and removes a server without a violation, if its protocol can', async () => {
     const player = await openPlayer(slug)
-    const getChanges = () => getAvailableMembershipChanges(player.run().plan, player.world())
+    const getChanges = () => getSandboxMembershipActions(player.run().plan, player.world())
     const kinds = supportsMembershipChanges(player.run().plan) ? ['add', 'remove'] : []
     for (const kind of kinds) {
       playForSeconds(player, 30)

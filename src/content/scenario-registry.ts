@@ -1,6 +1,6 @@
 import { findClosestMatch } from '../lib/closest-match.ts'
 import type { Scenario } from '../core/engine/scenario-schema.ts'
-import { indexFilesById, createUnknownIdError } from './protocol-registry.ts'
+import { indexFilePathsById, createUnknownIdError } from './protocol-registry.ts'
 
 /** Discovers the scenarios by file name. To add a scenario, add its file. */
 
@@ -20,7 +20,7 @@ const protocolIdsByFile = import.meta.glob<string>(['./scenarios/*.ts', '!./scen
 })
 
 /** File paths by scenario id. The id is taken from the file name (`e3-…` is E3), so nothing has to be loaded. */
-const scenarioFiles = indexFilesById(Object.keys(scenarios).map((file) => [file, file.split(/[/-]/)[2] ?? file]))
+const scenarioFiles = indexFilePathsById(Object.keys(scenarios).map((file) => [file, file.split(/[/-]/)[2] ?? file]))
 
 /** The ids of all built-in scenarios, sorted by letter and then by number: A1, A2, …, A10, B1. */
 export const scenarioIds: readonly string[] = [...scenarioFiles.keys()]

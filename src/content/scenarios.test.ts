@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
-import { indexFilesById, loadProtocolById } from './protocol-registry.ts'
+import { indexFilePathsById, loadProtocolById } from './protocol-registry.ts'
 import { checkBatchExpectations } from '../core/checkers/expectations.ts'
 import { gradeExerciseSolution } from '../runtime/exercise-grading/grade.ts'
 import type { Protocol } from '../core/engine/protocol.ts'
@@ -19,7 +19,7 @@ vi.setConfig({ testTimeout: 120_000 })
 describe('scenario and protocol registries', () => {
   it('rejects duplicate ids, ignoring case', () => {
     expect(() =>
-      indexFilesById([
+      indexFilePathsById([
         ['a.ts', 'E1'],
         ['b.ts', 'e1'],
       ]),

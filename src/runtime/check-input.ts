@@ -67,10 +67,10 @@ function getPartitionStart(
   return since.length === 0 ? undefined : Math.min(...since)
 }
 
-export function buildFinalCheckInput(plan: RunPlan, suite: CheckerReducers, simulation: Simulation): CheckerInput {
+export function buildFinalCheckerInput(plan: RunPlan, suite: CheckerReducers, simulation: Simulation): CheckerInput {
   return {
     ...buildCheckerInput(plan, simulation.world(), (reducer) => simulation.getReducerState(reducer)),
-    afterRecovery: () => buildPostRecoveryCheckInput(plan, suite, simulation.snapshot(), plan.endsAt),
+    afterRecovery: () => buildPostRecoveryCheckerInput(plan, suite, simulation.snapshot(), plan.endsAt),
   }
 }
 
@@ -95,7 +95,7 @@ function getLongestDelay({ timers }: CheckerInput, { inFlight }: WorldSnapshot):
  * Simulates restarting all servers and healing the network after a run ends, and returns the result for the checkers. A
  * write that is still missing then is lost. `finalSnapshot` must include the reducers' state.
  */
-export function buildPostRecoveryCheckInput(
+export function buildPostRecoveryCheckerInput(
   plan: RunPlan,
   { reducers, copyChanges }: CheckerReducers,
   finalSnapshot: SimulationSnapshot,

@@ -24,7 +24,7 @@ import {
 import { getRoleChangeReducer } from '../core/engine/role-history.ts'
 import type { Scenario } from '../core/engine/scenario-schema.ts'
 import { Timeline, type RunMoment } from '../core/engine/timeline.ts'
-import { buildCheckerInput, buildPostRecoveryCheckInput } from './check-input.ts'
+import { buildCheckerInput, buildPostRecoveryCheckerInput } from './check-input.ts'
 
 /**
  * An immutable execution of a scenario: its timeline and its checkers. An intervention or edit creates a new run, which
@@ -140,7 +140,7 @@ export class Run {
       ...input,
       endsAt,
       inputAt,
-      afterRecovery: () => buildPostRecoveryCheckInput(plan, this.suite, timeline.snapshotAt(moment), endsAt),
+      afterRecovery: () => buildPostRecoveryCheckerInput(plan, this.suite, timeline.snapshotAt(moment), endsAt),
       ...(lastEnd !== undefined && { atPlannedEnd: this.inputAtEnd(lastEnd) }),
     }
   }

@@ -28,7 +28,7 @@ import type { ScenarioExpectation, Scenario, ScenarioVariant } from '../core/eng
 import { Simulation } from '../core/engine/simulation.ts'
 import type { RunMoment } from '../core/engine/timeline.ts'
 import type { WorldSnapshot } from '../core/engine/world-snapshot-types.ts'
-import { buildFinalCheckInput } from './check-input.ts'
+import { buildFinalCheckerInput } from './check-input.ts'
 import type { Run } from './run.ts'
 import { headlessRunBudget } from '../core/engine/run-budget.ts'
 
@@ -171,7 +171,7 @@ export function runScenarioHeadless(
   const simulation = new Simulation(plan, { reducers: suite.reducers })
   simulation.runTo(plan.endsAt)
   const world = simulation.world()
-  const input = buildFinalCheckInput(plan, suite, simulation)
+  const input = buildFinalCheckerInput(plan, suite, simulation)
   const checkerSet = cachedCheckers(suite)
   const result = { verdicts: runCheckers(checkerSet, input), measures: readMetrics(checkerSet, input) }
   return {

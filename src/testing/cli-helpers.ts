@@ -11,7 +11,7 @@ export function createTestTempFolder(): string {
 }
 
 /** Returns the first line of the error that a command rejects with, or 'none'. */
-export const getTestCommandError = (promise: Promise<unknown>): Promise<string> =>
+export const catchCliErrorMessage = (promise: Promise<unknown>): Promise<string> =>
   promise.then(
     () => 'none',
     (error: Error) => error.message.split('\n')[0] ?? '',

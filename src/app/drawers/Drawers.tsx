@@ -14,18 +14,18 @@ const RunsPanel = lazyComponent<'RunsPanel', object>(() => import('../../feature
 const ComparePanel = lazyComponent(() => import('../../features/runs/compare/ComparePanel.tsx'), 'ComparePanel')
 const SharePanel = lazyComponent(() => import('../../features/share/SharePanel.tsx'), 'SharePanel')
 const QrDialog = lazyComponent(() => import('../../features/qr-code/QrDialog.tsx'), 'QrDialog')
-const LecturePage = lazyComponent<'LecturePage', { onStart: () => void }>(
-  () => import('../../features/lecture/editor/LecturePage.tsx'),
-  'LecturePage',
+const LectureEditorPage = lazyComponent<'LectureEditorPage', { onStart: () => void }>(
+  () => import('../../features/lecture/editor/LectureEditorPage.tsx'),
+  'LectureEditorPage',
 )
 const Stops = lazyComponent(() => import('../../features/presentation/LessonStopsDrawer.tsx'), 'LessonStopsDrawer')
 const ExerciseSubmitForm = lazyComponent<'ExerciseSubmitForm', ExerciseSubmitFormProps>(
   () => import('../../features/lecture/exercise/ExerciseSubmitForm.tsx'),
   'ExerciseSubmitForm',
 )
-const SubmitToRoom = lazyComponent<'SubmitToRoom', { link: string }>(
-  () => import('../../features/classroom/student/SubmitToRoom.tsx'),
-  'SubmitToRoom',
+const SubmitToRoomButton = lazyComponent<'SubmitToRoomButton', { link: string }>(
+  () => import('../../features/classroom/student/SubmitToRoomButton.tsx'),
+  'SubmitToRoomButton',
 )
 const LiveVotingPanel = lazyComponent(
   () => import('../../features/classroom/lecturer/LiveVotingPanel.tsx'),
@@ -41,7 +41,7 @@ const HelpPanel = lazyComponent(() => import('../../features/shortcuts/HelpPanel
 
 function SubmitDrawer() {
   const isInRoom = useClassroomRoleStore(({ role }) => role === 'phone')
-  return <ExerciseSubmitForm SubmitToRoom={isInRoom ? SubmitToRoom : undefined} />
+  return <ExerciseSubmitForm SubmitToRoomButton={isInRoom ? SubmitToRoomButton : undefined} />
 }
 
 const drawers = {
@@ -50,7 +50,7 @@ const drawers = {
   runs: <RunsPanel />,
   compare: <ComparePanel />,
   share: <SharePanel />,
-  lecture: <LecturePage onStart={startTalkTimer} />,
+  lecture: <LectureEditorPage onStart={startTalkTimer} />,
   stops: <Stops />,
   handIn: <SubmitDrawer />,
   room: <LiveVotingPanel />,

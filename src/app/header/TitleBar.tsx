@@ -15,11 +15,14 @@ import { TitleBarBackLinkAndHeading, type ParentPage } from './TitleBarBackLinkA
 
 const ToolsMenu = lazyComponent(() => import('./ToolsMenu.tsx'), 'ToolsMenu')
 const preloadShare = () => void import('../../features/share/SharePanel.tsx').catch(() => {})
-const MainLectureMenu = lazyComponent(
+const MainWindowLectureMenu = lazyComponent(
   () => import('../../features/lecture/playback/LectureMenu.tsx'),
-  'MainLectureMenu',
+  'MainWindowLectureMenu',
 )
-const RunSwitcher = lazyComponent(() => import('../../features/lesson/counterfactual/RunSwitcher.tsx'), 'RunSwitcher')
+const OriginalOrEditedRunToggle = lazyComponent(
+  () => import('../../features/lesson/counterfactual/OriginalOrEditedRunToggle.tsx'),
+  'OriginalOrEditedRunToggle',
+)
 const loadSandboxControls = () => import('../../features/sandbox/SandboxControls.tsx')
 const SandboxControls = lazyComponent(loadSandboxControls, 'SandboxControls')
 const SandboxSubtitle = lazyComponent(loadSandboxControls, 'SandboxSubtitle')
@@ -42,8 +45,10 @@ export function TitleBar({ title }: { title: string }) {
       grandparent={parentPage?.href.startsWith('/algorithms/') ? getAlgorithmsParentLink() : undefined}
     >
       <ThirdPartyTextWarning />
-      {isSandbox ? <DisabledRulesBadge /> : <RunSwitcher />}
-      {isInLecture && <MainLectureMenu className="laptop:flex-1 max-laptop:shrink-0 max-laptop:[fieldset~&]:shrink" />}
+      {isSandbox ? <DisabledRulesBadge /> : <OriginalOrEditedRunToggle />}
+      {isInLecture && (
+        <MainWindowLectureMenu className="laptop:flex-1 max-laptop:shrink-0 max-laptop:[fieldset~&]:shrink" />
+      )}
       {/* The buttons have minimum widths, so that they do not shift when the web font loads. */}
       <nav aria-label={strings.runActions()} className="ms-auto flex shrink-0 items-center laptop:gap-1">
         <Link

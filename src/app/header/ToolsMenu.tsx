@@ -10,7 +10,7 @@ import { useIsDeliveryManual } from '../../ui/state/useIsDeliveryManual.ts'
 import { strings as actionStrings } from '../../view-model/scene/intervention-label-strings.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { mqttBrokerConfig, useClassroomRoleStore } from '../../features/classroom/room-config.ts'
-import { toggleDiagnosticLog, useDiagnosticLogOrder } from '../../features/diagnostic-log/view-state.ts'
+import { toggleDiagnosticLog, useDiagnosticLogSortOrder } from '../../features/diagnostic-log/view-state.ts'
 import { strings } from '../../ui/header-strings.ts'
 import { IfEditable } from '../../ui/components/IfEditable.tsx'
 import { canOpenDrawer } from '../../ui/state/read-only-recording.ts'
@@ -32,7 +32,7 @@ export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
   const player = usePlayer()
   const role = useClassroomRoleStore((state) => state.role)
   const isManual = useIsDeliveryManual()
-  const hasLogs = useDiagnosticLogOrder() !== null
+  const hasLogs = useDiagnosticLogSortOrder() !== null
   const { openDrawer, setTheme, theme } = useUiStore()
   return (
     <Popover

@@ -1,6 +1,6 @@
-import { planRecording } from '../run/plan-maelstrom-run.ts'
-import { recordRun } from '../run/record-run.ts'
-import { buildRunReport } from '../run/report.ts'
+import { planMaelstromRun } from '../run/plan-maelstrom-run.ts'
+import { recordRun } from '../run/record-real-run.ts'
+import { buildRealRunReport } from '../run/real-run-report.ts'
 import type { BenchResult } from './print-results.ts'
 
 /** An echo server that also sends each request on a path of 100 hops through the cluster. */
@@ -16,10 +16,10 @@ require('readline').createInterface(process.stdin).on('line', (line) => {
 })`
 
 /** Counts all CPU time of the runner, including compression and the check, but not that of the nodes. */
-export async function* benchRunnerThroughput(): AsyncGenerator<BenchResult> {
+export async function* benchMaelstromRunner(): AsyncGenerator<BenchResult> {
   const cpuStart = process.cpuUsage()
   const run = await recordRun(
-    planRecording({
+    planMaelstromRun({
       workload: 'echo',
       command: [process.execPath, '-e', program],
       nodes: 5,
@@ -36,7 +36,7 @@ export async function* benchRunnerThroughput(): AsyncGenerator<BenchResult> {
     }),
   )
   if (run.failure) throw new Error(run.failure.message)
-  const { messages } = buildRunReport(run, 'echo')
+  const { messages } = buildRealRunReport(run, 'echo')
   const { user, system } = process.cpuUsage(cpuStart)
   const value = messages / ((user + system) / 1e6)
   yield { label: `${messages} messages, per CPU second of the runner`, value, unit: 'messages', atLeast: 25_000 }

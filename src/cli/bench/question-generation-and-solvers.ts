@@ -22,7 +22,7 @@ export async function* benchQuestionGeneration(): AsyncGenerator<BenchResult> {
 }
 
 /** Parses, solves and explains each example once, without a warm-up, as the worksheet does. */
-export function* benchCaseSolvers(): Generator<BenchResult> {
+export function* benchWorksheetSolvers(): Generator<BenchResult> {
   for (const id of worksheetKindIds) {
     const times = getWorksheetEditor(id).examples.map(({ text }) =>
       measureMs(() => {

@@ -22,4 +22,4 @@ export const raftBenchScenario = (nodes: number, endMs: number, writesPerSecond:
   expect: [],
 })
 
-export const benchRaftProtocol = await loadProtocolById('raft')
+export const raftBenchProtocol = await loadProtocolById('raft')

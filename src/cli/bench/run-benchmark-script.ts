@@ -8,7 +8,7 @@ import type { BenchResult } from './print-results.ts'
  * Returns a benchmark that runs `scripts/bench/<name>.mjs`, which prints one `BenchResult` per line as JSON. Benchmarks
  * that need a browser or the baseline checkout are such scripts.
  */
-export const benchScript = (name: string) =>
+export const createScriptBenchmark = (name: string) =>
   async function* (): AsyncGenerator<BenchResult> {
     // The command-line tools are built into a folder in `.cache`.
     const script = join(dirname(process.argv[1] ?? ''), '../../scripts/bench', `${name}.mjs`)

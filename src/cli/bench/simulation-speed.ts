@@ -4,7 +4,7 @@ import type { RunStepReducer } from '../../core/engine/protocol.ts'
 import { createRunPlan } from '../../core/engine/run-plan.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { measureBestSeconds } from './measure.ts'
-import { raftBenchScenario, benchRaftProtocol } from './raft-scenario.ts'
+import { raftBenchScenario, raftBenchProtocol } from './raft-scenario.ts'
 import type { BenchResult } from './print-results.ts'
 import { unlimitedRunBudget } from '../../core/engine/run-budget.ts'
 
@@ -13,8 +13,8 @@ const rounds = 8
 
 /** Measures events per second over 600 simulated seconds of five-node Raft, without a trace. */
 export function* benchSimulationSpeed(): Generator<BenchResult> {
-  const invariants = benchRaftProtocol.invariants.map(createInvariantMonitor)
-  const allReducers = createCheckerReducers(benchRaftProtocol).reducers
+  const invariants = raftBenchProtocol.invariants.map(createInvariantMonitor)
+  const allReducers = createCheckerReducers(raftBenchProtocol).reducers
   for (const [load, writesPerSecond] of Object.entries({ idle: 0, '10 writes/s': 10 })) {
     yield measureRun(`${load}, invariants off`, writesPerSecond, [], target)
     yield measureRun(`${load}, invariants on`, writesPerSecond, invariants)
@@ -29,7 +29,7 @@ function measureRun(
   targets: Partial<BenchResult> = {},
 ): BenchResult {
   const scenario = raftBenchScenario(5, 600_000, writesPerSecond)
-  const plan = createRunPlan(scenario, benchRaftProtocol, undefined, unlimitedRunBudget)
+  const plan = createRunPlan(scenario, raftBenchProtocol, undefined, unlimitedRunBudget)
   let events = 0
   const seconds = measureBestSeconds(rounds, () => {
     const simulation = new Simulation(plan, { reducers })

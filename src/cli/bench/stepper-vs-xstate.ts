@@ -8,10 +8,10 @@ import {
   compileStatechart,
 } from '../../core/engine/compile-statechart.ts'
 import { measureBestSeconds } from './measure.ts'
-import { raftBenchScenario, benchRaftProtocol } from './raft-scenario.ts'
+import { raftBenchScenario, raftBenchProtocol } from './raft-scenario.ts'
 import type { BenchResult } from './print-results.ts'
 import {
-  stepBenchmarkBaseline,
+  stepHandwrittenStatechart,
   benchmarkStatechart,
   initialBenchmarkContext,
   createBenchmarkEvents,
@@ -20,12 +20,12 @@ import {
 
 /** Compares the speed of our compiled statechart and XState's `transition()` on a Raft run's events. */
 export function* benchRaftStepperVsXState(): Generator<BenchResult> {
-  yield* benchPlan('idle', createRunPlan(raftBenchScenario(5, 60_000, 0), benchRaftProtocol))
-  yield* benchPlan('10 writes/s', createRunPlan(raftBenchScenario(5, 20_000, 10), benchRaftProtocol))
+  yield* benchPlan('idle', createRunPlan(raftBenchScenario(5, 60_000, 0), raftBenchProtocol))
+  yield* benchPlan('10 writes/s', createRunPlan(raftBenchScenario(5, 20_000, 10), raftBenchProtocol))
 }
 
 function* benchPlan(load: string, plan: RunPlan): Generator<BenchResult> {
-  const machine = benchRaftProtocol.roles['server']?.machine
+  const machine = raftBenchProtocol.roles['server']?.machine
   const stepper = plan.steppers['server']
   if (!machine || !stepper) throw new Error('raft has no servers')
   const { initialStates, steps } = recordSteps(plan, stepper)
@@ -94,7 +94,7 @@ export function* benchStepperOverhead(): Generator<BenchResult> {
     let i = 0
     for (const event of events) {
       const node = i++ % 5
-      const [state, effects] = stepBenchmarkBaseline(nodes[node] ?? start, event)
+      const [state, effects] = stepHandwrittenStatechart(nodes[node] ?? start, event)
       nodes[node] = state
       effectCount += effects.length
     }

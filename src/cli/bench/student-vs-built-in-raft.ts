@@ -7,7 +7,7 @@ import { createCheckerReducers } from '../../core/checkers/checker-reducers.ts'
 import solution from '../../content/challenges/11-crash-recovery/solution.js?raw'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { measureMs } from './measure.ts'
-import { raftBenchScenario, benchRaftProtocol } from './raft-scenario.ts'
+import { raftBenchScenario, raftBenchProtocol } from './raft-scenario.ts'
 import type { BenchResult } from './print-results.ts'
 import { unlimitedRunBudget } from '../../core/engine/run-budget.ts'
 
@@ -41,7 +41,7 @@ async function* compareWithBuiltIn(load: string, workload: Scenario): AsyncGener
   for (let round = 0; round < rounds; round++) {
     const asProgram = { ...workload, knobs: {}, ...toScenarioProgramFields(`${solution}// ${load} ${round}`) }
     programRate = Math.max(programRate, measureEventRate(asProgram, await loadProtocolFor(asProgram)))
-    for (let i = 0; i < rounds; i++) builtIn = Math.max(builtIn, measureEventRate(workload, benchRaftProtocol))
+    for (let i = 0; i < rounds; i++) builtIn = Math.max(builtIn, measureEventRate(workload, raftBenchProtocol))
   }
   yield { label: `${load}: built in`, value: builtIn, unit: 'events/s' }
   yield { label: `${load}: as a program`, value: programRate, unit: 'events/s' }

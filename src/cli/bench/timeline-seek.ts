@@ -1,8 +1,8 @@
-import { percentile } from '../../core/checkers/service-metrics.ts'
+import { percentile } from '../../core/checkers/availability-latency-metrics.ts'
 import { Run } from '../../runtime/run.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
 import { measureHeapMb, measureMs } from './measure.ts'
-import { raftBenchScenario, benchRaftProtocol } from './raft-scenario.ts'
+import { raftBenchScenario, raftBenchProtocol } from './raft-scenario.ts'
 import type { BenchResult } from './print-results.ts'
 import { unlimitedRunBudget } from '../../core/engine/run-budget.ts'
 
@@ -29,7 +29,7 @@ export function* benchTimelineSeek(): Generator<BenchResult> {
 }
 
 function recordRun(nodes: number, endMs: number): Run {
-  const run = Run.create(raftBenchScenario(nodes, endMs, 10), benchRaftProtocol, undefined, unlimitedRunBudget)
+  const run = Run.create(raftBenchScenario(nodes, endMs, 10), raftBenchProtocol, undefined, unlimitedRunBudget)
   run.timeline.advanceTo(run.plan.endsAt)
   return run
 }

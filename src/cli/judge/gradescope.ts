@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import type { SubmissionResult } from '../../grading/submission.ts'
 import { CliUsageError, printError } from '../args-and-output.ts'
 import { readJsonFile } from '../load-scenario-argument.ts'
-import { roundPoints } from './print-gradebook.ts'
+import { roundGradePoints } from './print-gradebook.ts'
 
 /** Builds Gradescope's `results.json`. See https://gradescope-autograders.readthedocs.io/en/latest/specs/. */
 
@@ -50,8 +50,8 @@ export function buildGradescopeResults({ scored, isHidden, visible, problems, ma
     result.requirements.map(({ title, weight, score, feedback, link }) => ({
       name: prefix + title,
       ...(points > 0 && {
-        score: roundPoints((score ?? 0) * weight * points),
-        max_score: roundPoints(weight * points),
+        score: roundGradePoints((score ?? 0) * weight * points),
+        max_score: roundGradePoints(weight * points),
       }),
       status: score === 1 ? 'passed' : 'failed',
       output: link && score !== 1 ? `${feedback}\n\n${formatLink(link)}` : feedback,
@@ -75,7 +75,7 @@ export function buildGradescopeResults({ scored, isHidden, visible, problems, ma
       ]
     : listTests(scored, '', 'visible', maxPoints)
   return {
-    score: roundPoints((scored.score ?? 0) * maxPoints),
+    score: roundGradePoints((scored.score ?? 0) * maxPoints),
     output: [...output, ...problems].join('\n'),
     output_format: 'text',
     test_output_format: 'text',

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { gradeSubmission } from '../../grading/assignment.ts'
-import { createTestTempFolder, getTestCommandError } from '../../testing/cli-helpers.ts'
+import { createTestTempFolder, catchCliErrorMessage } from '../../testing/cli-helpers.ts'
 import { runJudgeCommand } from './judge-command.ts'
 import { gradeInWorkers, type GradingJobRunner, type GradingJob } from './worker-pool.ts'
 
@@ -65,9 +65,9 @@ test('joined shards give the same results and table as one run', async () => {
   expect([out, readFileSync(table, 'utf8')]).toEqual(whole)
 
   const other = await writeShard('3.json', '--shard', '2/2', '--seed', '1')
-  expect(await getTestCommandError(judge('join', first))).toContain('Shard 2/2 is missing')
-  expect(await getTestCommandError(judge('join', first, second, second))).toContain('are both shard 2/2')
-  expect(await getTestCommandError(judge('join', first, other))).toContain('different jobs')
+  expect(await catchCliErrorMessage(judge('join', first))).toContain('Shard 2/2 is missing')
+  expect(await catchCliErrorMessage(judge('join', first, second, second))).toContain('are both shard 2/2')
+  expect(await catchCliErrorMessage(judge('join', first, other))).toContain('different jobs')
 })
 
 describe('--format gradescope', () => {

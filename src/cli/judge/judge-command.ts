@@ -18,9 +18,14 @@ import {
 } from '../args-and-output.ts'
 import { formatCountWithNoun, formatTableSection } from '../text-formatting.ts'
 import { buildGradescopeResults, gradescopeSetupErrorResult, readGradescopeStudentIds } from './gradescope.ts'
-import { assertHasGradeColumn, printGradebook, writeOutputFile, type OutputOptions } from './print-gradebook.ts'
-import { loadAssignment, readClassFromPaths, readOneSubmission } from './read-inputs.ts'
-import { mergeGradingShards, serializeGradingShard } from './shards.ts'
+import {
+  assertHasGradeColumn,
+  printGradebook,
+  writeOutputFile,
+  type GradebookOutputOptions,
+} from './print-gradebook.ts'
+import { loadAssignment, readSubmissionsFromPaths, readOneSubmission } from './read-assignment-and-submissions.ts'
+import { mergeGradingShards, serializeGradingShard } from './write-and-merge-grading-shards.ts'
 import type { GradingJobRunner } from './worker-pool.ts'
 
 const DEFAULT_TIMEOUT_SECONDS = 1800
@@ -96,7 +101,7 @@ function rejectOptions(flags: Flags, options: readonly string[], reason: string)
   if (misplaced !== undefined) throw new CliUsageError(`--${misplaced} cannot be combined with ${reason}`)
 }
 
-function parseOutputOptions(flags: Flags): OutputOptions {
+function parseOutputOptions(flags: Flags): GradebookOutputOptions {
   const { points, site = process.env['FAULTLINE_URL'] || undefined, format = flags.json ? 'json' : 'text' } = flags
   if (format !== 'json') rejectOptions(flags, ['json'], `--format ${format}`)
   if (points !== undefined && !(/^\d{1,6}(?:\.\d+)?$/.test(points) && Number(points) > 0))
@@ -189,7 +194,7 @@ async function runCommand(args: readonly string[], grade: GradingJobRunner): Pro
   return gradeClass(setup, paths, flags, output)
 }
 
-async function gradeForGradescope(setup: GradingSetup, paths: readonly string[], output: OutputOptions) {
+async function gradeForGradescope(setup: GradingSetup, paths: readonly string[], output: GradebookOutputOptions) {
   const { assignment, options, studentIds, pool, grade } = setup
   const { texts, problems } = readOneSubmission(paths)
   const hasHiddenSeed = assignment.kind === 'challenge' && options.seed !== 0
@@ -207,13 +212,13 @@ async function gradeForGradescope(setup: GradingSetup, paths: readonly string[],
   })
 }
 
-async function gradeClass(setup: GradingSetup, paths: readonly string[], flags: Flags, output: OutputOptions) {
+async function gradeClass(setup: GradingSetup, paths: readonly string[], flags: Flags, output: GradebookOutputOptions) {
   const { assignment, studentIds, pool, grade } = setup
   const { title } = assignment
   const shard = flags.shard === undefined ? undefined : parseCliShardOption(flags.shard, 10_000)
   const joinOptions = Object.keys(outputOptions).filter((option) => option !== 'json')
   if (shard) rejectOptions(flags, joinOptions, '--shard. Pass it to join instead.')
-  const submissions = readClassFromPaths(paths)
+  const submissions = readSubmissionsFromPaths(paths)
   assertHasGradeColumn(submissions, title, output)
 
   const isTextOnly = !shard && output.format === 'text' && output.out === undefined && output.report === undefined

@@ -8,12 +8,12 @@ import {
   type GradebookRow,
 } from '../../grading/lms/gradebook.ts'
 import type { ClassSubmissions } from '../../grading/lms/read-class-files.ts'
-import { gradebookMarkLabels } from '../../grading/lms/strings.ts'
+import { gradebookFlagLabels } from '../../grading/lms/strings.ts'
 import type { RequirementResult, SubmissionResult } from '../../grading/submission.ts'
 import { CliUsageError, printError, printEscapedLines, printEscapedText, type ExitStatus } from '../args-and-output.ts'
 import { formatVerdictMark } from '../text-formatting.ts'
 
-export interface OutputOptions extends Omit<GradebookOptions, 'title'> {
+export interface GradebookOutputOptions extends Omit<GradebookOptions, 'title'> {
   readonly format: 'text' | 'json' | 'gradescope'
   readonly isBrief: boolean
   /** The file for the table that the LMS imports. */
@@ -25,7 +25,7 @@ export interface OutputOptions extends Omit<GradebookOptions, 'title'> {
 /** The address of `npm start`. Links in the text output use it if no site is given. */
 const LOCAL_SITE_URL = 'http://localhost:4173/'
 
-export const roundPoints = (points: number): number => Math.round(points * 100) / 100
+export const roundGradePoints = (points: number): number => Math.round(points * 100) / 100
 
 /** Writes a file. Throws `CliUsageError` if that fails. */
 export function writeOutputFile(path: string, text: string): void {
@@ -37,7 +37,11 @@ export function writeOutputFile(path: string, text: string): void {
 }
 
 /** Throws `CliUsageError` if the table is requested, but has several columns that could take the grades. */
-export function assertHasGradeColumn(submissions: ClassSubmissions, title: string, options: OutputOptions): void {
+export function assertHasGradeColumn(
+  submissions: ClassSubmissions,
+  title: string,
+  options: GradebookOutputOptions,
+): void {
   if (options.out === undefined || buildGradebook(submissions, [], { ...options, title }).gradeColumn) return
   const titles = submissions.table.gradeColumns.map((column) => `'${column.title}'`).join(', ')
   throw new CliUsageError(
@@ -50,7 +54,7 @@ export function printGradebook(
   submissions: ClassSubmissions,
   results: readonly (SubmissionResult | undefined)[],
   title: string,
-  options: OutputOptions,
+  options: GradebookOutputOptions,
 ): ExitStatus {
   const gradebook = buildGradebook(submissions, results, { ...options, title })
   const { rows, notices, table } = gradebook
@@ -84,7 +88,7 @@ function formatRow(row: GradebookRow, { maxPoints, options }: Gradebook, isBrief
   const status = getExitStatus(result)
   const marks = row.marks.filter(({ kind }) => kind !== result?.status)
   const outcome = points === null ? 'not graded' : `${points} of ${maxPoints} points`
-  const tags = [outcome, ...marks.map(({ kind }) => gradebookMarkLabels[kind]())].join('; ')
+  const tags = [outcome, ...marks.map(({ kind }) => gradebookFlagLabels[kind]())].join('; ')
   const label = [name, id && `(${id})`].filter(Boolean).join(' ')
   const line = `${formatVerdictMark(status === 3 ? null : status === 0)} ${label}: ${result?.summary} [${tags}]`
   if (isBrief || !result) return [line]
@@ -100,7 +104,7 @@ function formatRequirements({ requirements, summary }: SubmissionResult, maxPoin
     detailed.length > 0 ? detailed : [requirements.find(({ link, score }) => link && score !== 1)]
   return requirements.flatMap((requirement, index) => {
     const { title, weight, score, feedback, link } = requirement
-    const points = `${score === null ? '?' : roundPoints(score * weight * maxPoints)} of ${roundPoints(weight * maxPoints)}`
+    const points = `${score === null ? '?' : roundGradePoints(score * weight * maxPoints)} of ${roundGradePoints(weight * maxPoints)}`
     const isRepeated = feedback === requirements[index - 1]?.feedback || summary.includes(feedback)
     const lines = [
       ...(score === 1 || isRepeated ? [] : feedback.split('\n')),

@@ -1,7 +1,7 @@
 import { createSequentialRng, type SequentialRng } from '../../core/engine/keyed-rng.ts'
 import { replaceJsonNumbers } from '../../core/recording/maelstrom-lines.ts'
 import { canonicalJson, isSameJsonValue } from '../../lib/is-same-json-value.ts'
-import { formatMessageLine } from './maelstrom-node.ts'
+import { serializeMaelstromMessage } from './maelstrom-node.ts'
 
 /** Maelstrom's services (`doc/services.md` in github.com/jepsen-io/maelstrom). */
 
@@ -105,6 +105,6 @@ export function createMaelstromService(id: string, seed: number): (line: string)
   return (line) => {
     const { src, body } = JSON.parse(protectNumbers(line)) as { src: string; body: Body }
     const response = { ...handle(body, src), in_reply_to: body['msg_id'] }
-    return { dest: src, text: restoreNumbers(formatMessageLine(id, src, response)) }
+    return { dest: src, text: restoreNumbers(serializeMaelstromMessage(id, src, response)) }
   }
 }

@@ -1,12 +1,12 @@
 import { basename } from 'node:path'
-import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import { withScenarioFileDefaults } from '../../core/engine/scenario-defaults.ts'
 import { invalidValueError, isRecord } from '../../core/engine/scenario-errors.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { RECORDED_PROTOCOL_ID } from '../../core/engine/tape.ts'
-import type { RecordedConfig } from '../../core/recording/definitions.ts'
+import type { RecordedProtocolConfig } from '../../core/recording/definitions.ts'
 import {
   maelstromWorkloads,
   type MaelstromWorkload,
@@ -14,11 +14,11 @@ import {
 } from '../../core/recording/maelstrom-workloads.ts'
 import { truncate } from '../../lib/truncate.ts'
 import { formatCountWithNoun } from '../text-formatting.ts'
-import { generateRequests } from './generate-requests.ts'
+import { generateMaelstromRequests } from './generate-maelstrom-requests.ts'
 import { planRandomFaults, type RandomFaultKind } from './random-faults.ts'
-import type { RecordRunOptions } from './record-run.ts'
+import type { RealRunOptions } from './record-real-run.ts'
 
-export interface RecordingSettings {
+export interface MaelstromRunSettings {
   readonly workload: MaelstromWorkloadName
   readonly command: readonly string[]
   readonly nodes: number
@@ -32,7 +32,7 @@ export interface RecordingSettings {
   readonly script: readonly Intervention[]
   /** The time without faults and updates before the final reads. */
   readonly recoveryMs: number
-  readonly knobs: Partial<RecordedConfig> & Pick<RecordedConfig, 'clientTimeoutMs'>
+  readonly knobs: Partial<RecordedProtocolConfig> & Pick<RecordedProtocolConfig, 'clientTimeoutMs'>
 }
 
 /** The interventions that need no control over a process's clock, disk or code. */
@@ -58,7 +58,10 @@ const supportedInterventions = [
  * Returns the script of a scenario, or of a list of interventions. A scenario with its own `nodes` is mapped by position,
  * so its first server becomes `n0`, and its first key `k0`. Throws a `ScenarioError`.
  */
-export function extractScript(input: unknown): { readonly script: readonly Intervention[]; readonly nodes?: number } {
+export function parseMaelstromFaultScript(input: unknown): {
+  readonly script: readonly Intervention[]
+  readonly nodes?: number
+} {
   const fields = isRecord(input) ? input : { script: input }
   const scenario = parseScenario(
     withScenarioFileDefaults({ protocol: RECORDED_PROTOCOL_ID, nodes: [{ id: 'n0' }], ...fields }),
@@ -105,7 +108,7 @@ function placeOnEllipse(turns: number, width: number, height: number): readonly 
 }
 
 /** Builds the scenario of `npm run run`: Maelstrom's node names, and each client behind the server that it uses. */
-export function planRecording(settings: RecordingSettings): RecordRunOptions {
+export function planMaelstromRun(settings: MaelstromRunSettings): RealRunOptions {
   const { workload, command, seed, durationMs, latencyMs, recoveryMs, knobs } = settings
   const servers = Array.from({ length: settings.nodes }, (_, i) => `n${i}`)
   const routes = Array.from({ length: settings.clients }, (_, i) => ({
@@ -142,7 +145,7 @@ export function planRecording(settings: RecordingSettings): RecordRunOptions {
     // A typical message is visible for 200 ms. At the default pace, a run of 20 s would play for 23 minutes.
     pace: 5 * Math.max(latencyMs, 1),
     endMs: quietFromMs + recoveryMs + 10 * knobs.clientTimeoutMs,
-    workload: generateRequests({ workload, routes, seed, count, untilMs: durationMs }),
+    workload: generateMaelstromRequests({ workload, routes, seed, count, untilMs: durationMs }),
     script: [...settings.script, ...finalHeal],
     ...(optionalCheck && { checks: { also: [optionalCheck.check], patienceMs: recoveryMs } }),
     expect: [],

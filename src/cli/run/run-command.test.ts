@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
-import { createTestTempFolder, getTestCommandError } from '../../testing/cli-helpers.ts'
-import { extractScript } from './plan-maelstrom-run.ts'
+import { createTestTempFolder, catchCliErrorMessage } from '../../testing/cli-helpers.ts'
+import { parseMaelstromFaultScript } from './plan-maelstrom-run.ts'
 import { planRandomFaults } from './random-faults.ts'
 import { runProgramCommand } from './run-command.ts'
-import { hasPython } from './testing/record-test-run.ts'
+import { hasPython } from './testing/record-real-test-run.ts'
 
 const folder = createTestTempFolder()
 const out = join(folder, 'run.json')
@@ -47,16 +47,18 @@ test.each([
   ['--workload echo --lenient', 'only to the lin-kv workload'],
   ['--workload echo --out no-such-folder/run.json', '--out: cannot write'],
 ])('%s is rejected before the program starts', async (options, message) => {
-  expect(await getTestCommandError(runProgramCommand([...options.split(' '), '--', 'unused']))).toContain(message)
+  expect(await catchCliErrorMessage(runProgramCommand([...options.split(' '), '--', 'unused']))).toContain(message)
 })
 
 test('the servers of a scenario’s script are renamed by position, and those of a plain list are not', () => {
   const crash = (node: string) => [{ atMs: 5, do: 'crash', node }]
-  expect(extractScript({ nodes: 5, script: crash('S1') })).toEqual({ nodes: 5, script: crash('n0') })
+  expect(parseMaelstromFaultScript({ nodes: 5, script: crash('S1') })).toEqual({ nodes: 5, script: crash('n0') })
   const read = { atMs: 5, do: 'op', client: 'c1', op: 'read' }
-  expect(extractScript({ nodes: 1, script: [{ ...read, key: 'x' }] }).script).toEqual([{ ...read, key: 'k0' }])
-  expect(extractScript(crash('n1'))).toEqual({ script: crash('n1') })
-  expect(() => extractScript([{ atMs: 5, do: 'wipe', node: 'n1' }])).toThrow('script[0].do: found "wipe"')
+  expect(parseMaelstromFaultScript({ nodes: 1, script: [{ ...read, key: 'x' }] }).script).toEqual([
+    { ...read, key: 'k0' },
+  ])
+  expect(parseMaelstromFaultScript(crash('n1'))).toEqual({ script: crash('n1') })
+  expect(() => parseMaelstromFaultScript([{ atMs: 5, do: 'wipe', node: 'n1' }])).toThrow('script[0].do: found "wipe"')
 })
 
 test('random partitions cut off the leader with a minority, then alone, then another server, and all heal', () => {

@@ -3,7 +3,7 @@ import { constants as osConstants } from 'node:os'
 import { dirname } from 'node:path'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
-import { recordedIsolationLevels } from '../../core/recording/definitions.ts'
+import { maelstromIsolationLevels } from '../../core/recording/definitions.ts'
 import { maelstromWorkloadNames } from '../../core/recording/maelstrom-workloads.ts'
 import {
   CliUsageError,
@@ -15,10 +15,15 @@ import {
   type ExitStatus,
 } from '../args-and-output.ts'
 import { readJsonFile } from '../load-scenario-argument.ts'
-import { extractScript, planRecording, type RecordingSettings } from './plan-maelstrom-run.ts'
+import { parseMaelstromFaultScript, planMaelstromRun, type MaelstromRunSettings } from './plan-maelstrom-run.ts'
 import { randomFaultKinds } from './random-faults.ts'
-import { recordRun, type RecordedRun, type RecordRunOptions } from './record-run.ts'
-import { buildRunReport, describeExceededPageLimit, formatRunFailure, formatRunReport } from './report.ts'
+import { recordRun, type RecordedRealRun, type RealRunOptions } from './record-real-run.ts'
+import {
+  buildRealRunReport,
+  explainOversizedRecording,
+  formatRealRunFailure,
+  formatRealRunReport,
+} from './real-run-report.ts'
 
 const usage = `Runs a program that speaks Maelstrom’s protocol as a cluster, injects faults, checks the responses, and writes a
 recording that the page can play. The program is not sandboxed. See docs/real-programs.md.
@@ -37,7 +42,7 @@ recording that the page can play. The program is not sandboxed. See docs/real-pr
   --script SCENARIO    Takes the faults from a scenario (file or id), or from a JSON list of interventions.
   --recovery S         The time without faults and updates before the final reads of a set or counter. Default: 10.
   --isolation LEVEL    The level that transactions must satisfy. Default: strict-serializable.
-                       ${recordedIsolationLevels.join(', ')}
+                       ${maelstromIsolationLevels.join(', ')}
   --lenient            Ignores lin-kv requests that return error 20 or 22, as Maelstrom does.
   --init-timeout S     How long a node may take to answer init. Default: 10.
   --seed N             Determines the requests, the delays and the times of the faults. Default: 1.
@@ -78,13 +83,13 @@ function parseSecondsAsMs(option: string, input: string): number {
   throw new CliUsageError(`--${option}: found '${input}'; expected a number of seconds from 0.01 to 3600`)
 }
 
-async function loadScript(name: string | undefined): Promise<ReturnType<typeof extractScript>> {
+async function loadScript(name: string | undefined): Promise<ReturnType<typeof parseMaelstromFaultScript>> {
   if (name === undefined) return { script: [] }
-  if (scenarioIds.includes(name) && !existsSync(name)) return extractScript(await loadScenario(name))
-  return extractScript(readJsonFile(name, 'a scenario or a script', untrustedInputLimits.workFileBytes))
+  if (scenarioIds.includes(name) && !existsSync(name)) return parseMaelstromFaultScript(await loadScenario(name))
+  return parseMaelstromFaultScript(readJsonFile(name, 'a scenario or a script', untrustedInputLimits.workFileBytes))
 }
 
-async function parseSettings(values: CliValues, command: readonly string[]): Promise<RecordingSettings> {
+async function parseSettings(values: CliValues, command: readonly string[]): Promise<MaelstromRunSettings> {
   if (values.workload === undefined || !command[0])
     throw new CliUsageError(`Pass --workload and a program.\n\n${usage}`)
   const workload = parseCliEnumOption('workload', values.workload, maelstromWorkloadNames)
@@ -138,7 +143,7 @@ async function parseSettings(values: CliValues, command: readonly string[]): Pro
       skipsRequests: true,
       ...(values.lenient && { lenient: true }),
       ...(values.isolation !== undefined && {
-        isolation: parseCliEnumOption('isolation', values.isolation, recordedIsolationLevels),
+        isolation: parseCliEnumOption('isolation', values.isolation, maelstromIsolationLevels),
       }),
     },
   }
@@ -159,7 +164,7 @@ function assertWritable(file: string): void {
 const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const
 
 /** Records until the run ends or a signal arrives. npm's shell does not pass signals on, so its exit counts as one. */
-async function recordUntilSignal(options: RecordRunOptions): Promise<[RecordedRun, NodeJS.Signals | undefined]> {
+async function recordUntilSignal(options: RealRunOptions): Promise<[RecordedRealRun, NodeJS.Signals | undefined]> {
   const controller = new AbortController()
   const stop = (name: NodeJS.Signals) => controller.abort(name)
   const parent = process.ppid
@@ -186,24 +191,26 @@ export async function runProgramCommand(args: readonly string[]): Promise<ExitSt
   const initTimeoutMs = parseSecondsAsMs('init-timeout', values['init-timeout'] ?? '10')
   const { out = 'run.json' } = values
   assertWritable(out)
-  const options = { ...planRecording(settings), initTimeoutMs }
+  const options = { ...planMaelstromRun(settings), initTimeoutMs }
   if (process.stderr.isTTY) printError(`Sending requests for ${settings.durationMs / 1000} s…`)
   const [run, signal] = await recordUntilSignal(options)
   const file = `${JSON.stringify(run.scenario)}\n`
   writeFileSync(out, file)
-  const exceeded = describeExceededPageLimit(run, Buffer.byteLength(file))
+  const exceeded = explainOversizedRecording(run, Buffer.byteLength(file))
   if (run.failure || signal) {
-    const lines = run.failure ? formatRunFailure(run, run.failure) : [`The run was stopped by ${signal}.`]
+    const lines = run.failure ? formatRealRunFailure(run, run.failure) : [`The run was stopped by ${signal}.`]
     for (const line of [...lines, '', `The recording up to ${run.scenario.endMs} ms is in ${out}.`]) printError(line)
     if (exceeded) printError(exceeded)
     if (signal) process.exit(128 + osConstants.signals[signal])
     return 2
   }
-  const report = buildRunReport(run, settings.workload)
+  const report = buildRealRunReport(run, settings.workload)
   const warnings = [...report.warnings, ...(exceeded ? [exceeded] : [])]
   const saved = `The recording is in ${out}.${exceeded ? '' : ' Drop it on the page to play it.'}`
   printEscapedLines(
-    values.json ? [JSON.stringify({ ...report, warnings, recording: out })] : [...formatRunReport(run, report), saved],
+    values.json
+      ? [JSON.stringify({ ...report, warnings, recording: out })]
+      : [...formatRealRunReport(run, report), saved],
   )
   for (const warning of warnings) printError(`Warning: ${warning}`)
   return report.holds === null ? 3 : report.holds ? 0 : 1

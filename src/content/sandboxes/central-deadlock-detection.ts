@@ -1,3 +1,3 @@
-import { createLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
+import { createTxnLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
 
-export const sandbox = createLockingSandbox('central', 'Ho and Ramamoorthy, 1982', createDeadlockRingSchedule)
+export const sandbox = createTxnLockingSandbox('central', 'Ho and Ramamoorthy, 1982', createDeadlockRingSchedule)

@@ -1,7 +1,7 @@
 import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import {
   createLogicalClocksSandboxSetup,
-  createClockSandboxRequest,
+  createLogicalClocksRequest,
   LOGICAL_CLOCKS_SANDBOX_SIZES,
 } from '../logical-clocks-sandbox.ts'
 import { pickRunningServer } from '../pick-running-server.ts'
@@ -18,8 +18,8 @@ export const sandbox: AlgorithmSandbox = {
       diagram: size === 2 ? 'a * b * c; * d e *; d>b c>e' : 'a * b * c; * d e *; f g *; d>b c>e d>g',
     }),
   requests: [
-    createClockSandboxRequest('Checkpoint', 'checkpoint'),
-    createClockSandboxRequest('Send', 'send'),
+    createLogicalClocksRequest('Checkpoint', 'checkpoint'),
+    createLogicalClocksRequest('Send', 'send'),
     {
       label: 'Crash and restart',
       create: () => [],

@@ -1,3 +1,7 @@
-import { createLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
+import { createTxnLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
 
-export const sandbox = createLockingSandbox('edge-chasing', 'Chandy, Misra and Haas, 1983', createDeadlockRingSchedule)
+export const sandbox = createTxnLockingSandbox(
+  'edge-chasing',
+  'Chandy, Misra and Haas, 1983',
+  createDeadlockRingSchedule,
+)

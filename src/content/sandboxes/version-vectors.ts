@@ -2,7 +2,7 @@ import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import {
   createRegisterSandboxSetup,
   createRegisterSandboxWrite as write,
-  registerSandboxRequests,
+  requestsForRegisterSandbox,
 } from '../register-sandbox.ts'
 
 export const sandbox: AlgorithmSandbox = {
@@ -19,5 +19,5 @@ export const sandbox: AlgorithmSandbox = {
       write(280, 'c1', 'ab', 'n1'),
     ],
   }),
-  requests: registerSandboxRequests,
+  requests: requestsForRegisterSandbox,
 }

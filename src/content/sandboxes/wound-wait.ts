@@ -1,6 +1,6 @@
-import { createLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
+import { createTxnLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
 
-export const sandbox = createLockingSandbox(
+export const sandbox = createTxnLockingSandbox(
   'wound-wait',
   'Rosenkrantz, Stearns and Lewis, 1978',
   createDeadlockRingSchedule,

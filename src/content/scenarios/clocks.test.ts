@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import { pickRandom } from '../../core/engine/random.ts'
 import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
-import { getItemTextWithVersion } from '../../core/engine/protocol-visuals.ts'
+import { formatCollectionItemAndVersion } from '../../core/engine/protocol-visuals.ts'
 import { getCollectionVisuals } from '../../core/engine/testing/format-collection-items.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { protocol } from '../protocols/multi-writer-register/protocol.ts'
@@ -208,7 +208,9 @@ describe('D7', () => {
   const versions = (run: HeadlessRunResult) =>
     servers(run).map(({ state }) => {
       const [store, siblings] = getCollectionVisuals(protocol, state)
-      return siblings ? siblings.items.map(({ at, text }) => `${at}·${text}`) : store?.items.map(getItemTextWithVersion)
+      return siblings
+        ? siblings.items.map(({ at, text }) => `${at}·${text}`)
+        : store?.items.map(formatCollectionItemAndVersion)
     })
   const readValues = ({ world }: HeadlessRunResult) =>
     world.operations.filter(({ op }) => op.op === 'read').map(({ value }) => value)

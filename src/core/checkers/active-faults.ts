@@ -1,6 +1,6 @@
 import type { NodeId } from '../engine/protocol.ts'
 import { getInterventionTraits, type Intervention, type InterventionOf } from '../engine/interventions.ts'
-import { getInterventionTarget } from './count-learner-scenario-changes.ts'
+import { getInterventionTarget } from './learner-scenario-edits.ts'
 
 /**
  * The faults in force at one point of a scenario's script, derived without running it. Mirrors `apply-intervention.ts`.
@@ -17,7 +17,7 @@ export interface ActiveFaults {
 
 export const NO_FAULTS: ActiveFaults = { down: [], paused: [], sides: [], lasting: [] }
 
-export function nextActiveFaults(intervention: Intervention, faults: ActiveFaults): ActiveFaults {
+export function getActiveFaultsAfter(intervention: Intervention, faults: ActiveFaults): ActiveFaults {
   const { down, paused, lasting } = faults
   switch (intervention.do) {
     case 'crash':
@@ -101,7 +101,7 @@ const except = (node: NodeId, ids: readonly NodeId[]) => ids.filter((id) => id !
 const isRole = (id: NodeId): boolean => id.startsWith('@')
 
 /** Groups the running servers that can reach each other. Returns `[]` if the groups are not known without a run. */
-export function getConnectedGroups(
+export function getConnectedServerGroups(
   { down, paused, sides, lasting }: ActiveFaults,
   servers: readonly NodeId[],
 ): readonly (readonly NodeId[])[] {

@@ -150,7 +150,7 @@ function countMostDownAtOnce(applied: readonly Intervention[], until: Micros, se
 }
 
 /** Makes a checker say so if it finds a violation in a run that is outside the system model. */
-export const reportBrokenAssumptions = (checker: Checker): Checker => ({
+export const withBrokenAssumptionNote = (checker: Checker): Checker => ({
   ...checker,
   check(input) {
     const finding = checker.check(input)

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { OpOutcome, Value } from '../engine/protocol.ts'
-import type { HistoryCall, OperationHistory, HistoryModelName, OpKind } from './history.ts'
+import type { HistoryCall, OperationHistory, HistoryModelName, HistoryOpKind } from './history.ts'
 import { checkHistory } from './check-history.ts'
 
-type CallSpec = readonly [kind: OpKind, input: Value, output?: Value, key?: string, outcome?: OpOutcome]
+type CallSpec = readonly [kind: HistoryOpKind, input: Value, output?: Value, key?: string, outcome?: OpOutcome]
 
 /** Builds a history of non-overlapping calls. */
 const history = (model: HistoryModelName, ...all: readonly CallSpec[]): OperationHistory => ({

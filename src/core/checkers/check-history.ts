@@ -9,11 +9,11 @@ import { labelHistoryKeysAndValues, unquoteHistoryValue } from './imported-histo
 import { decideLinearizability } from './linearizability/check-linearizability.ts'
 import { explainByMisrecordedFailure, FAIL_VS_INFO_ADVICE } from './linearizability/blame-failed-write.ts'
 import {
-  appendToViolation,
-  explainCheckVerdict,
+  appendToViolationMessage,
+  withVerdictExplanation,
   type LinearizabilityResult,
   type LinearizabilityVerdict,
-  type UnexplainedViolation,
+  type LazilyExplainedViolation,
 } from './linearizability/result.ts'
 import { recheckGuessedInitialValue } from './linearizability/recheck-guessed-initial-value.ts'
 import { checkMaelstromWorkload } from './maelstrom/check.ts'
@@ -22,7 +22,7 @@ import { describeCompletionTime } from './describe-history-calls.ts'
 
 export type HistoryCheckResult = LinearizabilityResult | IsolationResult | MaelstromCheckResult
 
-/** A final verdict. A violation of linearizability is not explained yet; see `explainCheckVerdict`. */
+/** A final verdict. A violation of linearizability is not explained yet; see `withVerdictExplanation`. */
 export type HistoryVerdict = LinearizabilityVerdict | IsolationResult | MaelstromCheckResult
 
 interface Options {
@@ -36,10 +36,10 @@ interface Options {
 
 /** Decides a history and explains the verdict. */
 export const checkHistory = (history: OperationHistory, options?: Options): HistoryCheckResult =>
-  explainCheckVerdict(decideHistory(history, options))
+  withVerdictExplanation(decideHistoryConsistency(history, options))
 
 /** Checks a history of client operations for consistency. Undecided if no response could show a violation. */
-export function decideHistory(history: OperationHistory, options: Options = {}): HistoryVerdict {
+export function decideHistoryConsistency(history: OperationHistory, options: Options = {}): HistoryVerdict {
   const { labelled, keyOf } = labelHistoryKeysAndValues(withEmptyStrings(history))
   const unlabelKey = <T extends { readonly key?: string }>(part: T): T =>
     part.key === undefined ? part : { ...part, key: keyOf(part.key) }
@@ -99,7 +99,7 @@ function checkObjects(history: OperationHistory, options: Options): Linearizabil
 /** Rechecks a violation that may be due to a guessed model or initial value, or a timeout logged as a failure. */
 function reviewViolation(
   history: OperationHistory,
-  result: UnexplainedViolation,
+  result: LazilyExplainedViolation,
   options: Options,
 ): LinearizabilityVerdict {
   const { isInitialAssumed = false, isModelAssumed = false } = options
@@ -117,7 +117,7 @@ function reviewViolation(
   const model = isModelAssumed ? eventualModels[history.model] : undefined
   if (!model || !checkMaelstromWorkload({ ...history, model })?.holds) return reviewed
   return {
-    ...appendToViolation(reviewed, `The history is valid under Maelstrom’s weaker rule for ${model}.`),
+    ...appendToViolationMessage(reviewed, `The history is valid under Maelstrom’s weaker rule for ${model}.`),
     holdsAs: model,
   }
 }

@@ -1,21 +1,21 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { ReplicaEntry, RunStepReducer, Invariant, Metric, Protocol, Micros } from '../engine/protocol.ts'
-import { getDataCheckabilityReducer } from '../engine/checker-data-requirement-types.ts'
+import { getProgramCheckabilityReducer } from '../engine/checker-data-requirement-types.ts'
 import { createBatchRoleChangeReducer, getRoleChangeReducer, type RoleChangeReducer } from '../engine/role-history.ts'
 import type { Scenario } from '../engine/scenario-schema.ts'
-import { skipsEveryStep } from '../engine/skip-every-step-filter.ts'
+import { skipAllStepsFilter } from '../engine/reducer-step-filters.ts'
 import type { CheckerInput } from './checker.ts'
 import { getWriteDurability, type DurabilityByWrite, type WriteDurability } from './write-durability.ts'
-import { whyServerDataUnreadable } from './skip-checks-on-unreadable-data.ts'
+import { whyProgramDataUncheckable } from './skip-checks-on-unreadable-data.ts'
 import { createStoredWritesReducer, type StoredWritesHistory } from './reducers/stored-write-changes.ts'
 import { createDuplicateEffectsReducer, type DuplicateExecutionState } from './reducers/duplicate-effects.ts'
 import { createVersionOrderReducer, type InstalledVersionsByKey } from './reducers/version-order.ts'
-import { lastServerMessageReducer } from './reducers/last-server-message-time.ts'
+import { lastServerMessageTimeReducer } from './reducers/last-server-message-time.ts'
 import { getReplicatedLogReducer } from './reducers/replicated-log-changes.ts'
-import { createReplicaDiffer } from './reducers/stored-writes-step-diff.ts'
+import { createStoredWritesDiffer } from './reducers/stored-writes-step-diff.ts'
 import { createInvariantMonitor, type InvariantMonitorState } from './reducers/invariant-monitor.ts'
 import { getSimultaneousFailuresReducer } from './reducers/simultaneous-failures.ts'
-import { createActiveWritersReducer, type NodesAcceptingWrites } from './reducers/split-brain-writers.ts'
+import { createSplitBrainReducer, type NodesAcceptingWrites } from './reducers/split-brain-writers.ts'
 import { withWriteLossTimes, type WriteDurabilityGetter } from './write-loss-time.ts'
 
 /** The reducers that run with a simulation, so that checkers and metrics can be evaluated at any time. */
@@ -46,9 +46,9 @@ export function createCheckerReducers(
   protocol: Protocol,
   roles: RoleChangeReducer = createBatchRoleChangeReducer(protocol),
 ): CheckerReducers {
-  const diffReplica = createReplicaDiffer(protocol)
+  const diffReplica = createStoredWritesDiffer(protocol)
   const copyChanges = createStoredWritesReducer(diffReplica)
-  const writers = createActiveWritersReducer(protocol)
+  const writers = createSplitBrainReducer(protocol)
   const initialData = createInitialDataReducer(protocol)
   const hasTransactions = protocol.operations.some(({ semantics }) => semantics === 'txn')
   const duplicates = createDuplicateEffectsReducer(protocol, diffReplica, hasTransactions)
@@ -58,7 +58,7 @@ export function createCheckerReducers(
     monitor: createInvariantMonitor(invariant),
   }))
   const { metrics } = protocol
-  const readability = getDataCheckabilityReducer(protocol)
+  const readability = getProgramCheckabilityReducer(protocol)
   const failures = getSimultaneousFailuresReducer(protocol)
   const invariantReducers = [readability ?? [], failures ?? [], invariants.map(({ monitor }) => monitor)].flat()
   const withLossTimes = withWriteLossTimes((input) => getWriteDurability(input, copyChanges))
@@ -77,7 +77,7 @@ export function createCheckerReducers(
     metrics,
     // Memoized, as several checkers need it. Empty if writes are unreadable, so they are not shown as lost.
     durability: memoizeWeak((input) =>
-      !protocol.tape && whyServerDataUnreadable(input, 'writes') === undefined ? durability(input) : new Map(),
+      !protocol.tape && whyProgramDataUncheckable(input, 'writes') === undefined ? durability(input) : new Map(),
     ),
   }
 }
@@ -85,7 +85,11 @@ export function createCheckerReducers(
 export function withOptionalCheckReducers(suite: CheckerReducers): CheckerReducers {
   const roles = getRoleChangeReducer(suite.protocol)
   const reducers = suite.reducers.map((reducer) => (reducer === suite.roles ? roles : reducer))
-  return { ...suite, roles, reducers: [...reducers, lastServerMessageReducer, getReplicatedLogReducer(suite.protocol)] }
+  return {
+    ...suite,
+    roles,
+    reducers: [...reducers, lastServerMessageTimeReducer, getReplicatedLogReducer(suite.protocol)],
+  }
 }
 
 /** Returns the reducers in `suite`, plus those of the optional checkers if the scenario has `checks`. */
@@ -100,7 +104,7 @@ function createInitialDataReducer(protocol: Protocol): RunStepReducer<readonly R
     id: 'checks/given',
     start: (nodes) => nodes.flatMap((node) => protocol.replica(node)),
     step: (initialData) => initialData,
-    filter: skipsEveryStep,
+    filter: skipAllStepsFilter,
   }
 }
 

@@ -1,18 +1,14 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { chunkedListSlice } from '../engine/chunked-list.ts'
 import { microsToMs, type OpOutcome } from '../engine/protocol.ts'
-import { getDataCheckabilityReducer } from '../engine/checker-data-requirement-types.ts'
+import { getProgramCheckabilityReducer } from '../engine/checker-data-requirement-types.ts'
 import { getLeaderlessTime, getLeadershipIntervals } from '../engine/role-history.ts'
 import { wasResponseAwaited } from '../engine/world-snapshot-types.ts'
 import { createAckedWritesChecker } from './acked-writes-survive.ts'
 import type { Checker, CheckerInput, ProtocolWithOwnCheckers } from './checker.ts'
-import { getRequestedCheckers } from './optional-checkers.ts'
-import { createRunOpHistoryGetter, createHistoryChecker } from './history-checker.ts'
-import {
-  restrictCheckerToSettings,
-  createInvariantChecker,
-  reportUnguaranteedConsistency,
-} from './invariant-checker.ts'
+import { getEnabledOptionalCheckers } from './optional-checkers.ts'
+import { createRunOpHistoryGetter, createHistoryChecker } from './run-history-checker.ts'
+import { getCheckerApplicability, createInvariantChecker, withNotGuaranteedNote } from './invariant-checker.ts'
 import {
   ackLatenciesMs,
   getAvailability,
@@ -22,19 +18,19 @@ import {
   median,
   percentile,
   timeToRestoreMs,
-} from './service-metrics.ts'
+} from './availability-latency-metrics.ts'
 import { createIsolationCheckers, createRunIsolationCheck } from './isolation-level-checkers.ts'
 import { createLinearizableChecker, createRunLinearizabilityCheck } from './linearizability-checker.ts'
 import {
   createNoDataPlaceholderChecker,
-  skipCheckerIfUnreadable,
+  skipCheckerIfDataUnreadable,
   skipCheckerIfCounter,
   detectCounterProgram,
-  whyServerDataUnreadable,
+  whyProgramDataUncheckable,
 } from './skip-checks-on-unreadable-data.ts'
 import { createDuplicateEffectsChecker } from './no-duplicate-effects.ts'
 import { createGarbageReadsChecker } from './garbage-reads-checker.ts'
-import { reportBrokenAssumptions } from './broken-system-model-assumptions.ts'
+import { withBrokenAssumptionNote } from './broken-system-model-assumptions.ts'
 import { createSingleWriterChecker } from './single-writer.ts'
 import { opKindObservesState } from './operation-predicates.ts'
 import { createConvergenceChecker } from './replicas-converge.ts'
@@ -52,11 +48,11 @@ import { checkWritesFollowReads } from './session-guarantees/writes-follow-reads
 import { protocolAssignsRowIds, uniqueRowIdsChecker, rowIdReuseMetrics } from './row-id-reuse.ts'
 import type { CheckerReducers } from './checker-reducers.ts'
 import {
-  vacuousIfNothingToCompare,
-  vacuousIfNoWriter,
+  vacuousIfNoReplicasToCompare,
+  vacuousIfNoWritableNode,
   vacuousIfNoAckedWrites,
   vacuousIfNoWrites,
-  vacuousIfNoCommits,
+  vacuousIfNoCommittedTxns,
   vacuousIfNoReads,
   vacuousIfNothingObserved,
 } from './nothing-to-check-reasons.ts'
@@ -95,7 +91,7 @@ function toRunMetric(spec: CheckerReducers['metrics'][number]): RunMetric {
   const metric: RunMetric = {
     id: spec.id,
     unit: spec.unit,
-    ...restrictCheckerToSettings(spec),
+    ...getCheckerApplicability(spec),
     read: (input) => spec.value(input.stateOf(spec), input.at),
   }
   if (spec.lowerBound)
@@ -125,11 +121,11 @@ const checkersIf = (applies: boolean, whyVacuous: NonNullable<Checker['whyVacuou
 
 /** Returns why no write is known to be applied: none was requested, or the program hides what it committed. */
 const vacuousIfNothingApplied = (input: CheckerInput): string | undefined =>
-  vacuousIfNoWrites(input) ?? whyServerDataUnreadable(input, 'allCommits')
+  vacuousIfNoWrites(input) ?? whyProgramDataUncheckable(input, 'allCommits')
 
 const requireReadableWrites = (metric: RunMetric): RunMetric => ({
   ...metric,
-  read: (input) => (whyServerDataUnreadable(input, 'writes') === undefined ? metric.read(input) : null),
+  read: (input) => (whyProgramDataUncheckable(input, 'writes') === undefined ? metric.read(input) : null),
 })
 
 const sessionGuarantees = [
@@ -167,7 +163,7 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
   const hasPlainOps = storesData && kinds.some((kind) => kind !== 'txn')
   const isReadable = storesData && kinds.some(opKindObservesState)
   const serves = (op: string) => protocol.operations.some((spec) => spec.op === op)
-  const servesWrites = getDataCheckabilityReducer(protocol) !== undefined && ['write', 'append', 'cas'].some(serves)
+  const servesWrites = getProgramCheckabilityReducer(protocol) !== undefined && ['write', 'append', 'cas'].some(serves)
   const ackedWrites = createAckedWritesChecker(copyChanges, durability)
   const garbageReads = skipCheckerIfCounter(createGarbageReadsChecker(historyAt, initialData))
   const linearizable = createLinearizableChecker(linearizability)
@@ -181,10 +177,10 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
       ...(protocolAssignsRowIds(protocol) ? [uniqueRowIdsChecker] : []),
       ...invariants.map(createInvariantChecker),
       ...checkersIf(hasPlainOps, vacuousIfNoAckedWrites, ackedWrites),
-      ...checkersIf(isReplicated, vacuousIfNothingToCompare, createConvergenceChecker(copyChanges)),
+      ...checkersIf(isReplicated, vacuousIfNoReplicasToCompare, createConvergenceChecker(copyChanges)),
       ...checkersIf(hasPlainOps, vacuousIfNothingObserved, garbageReads),
       ...checkersIf(storesData, vacuousIfNothingApplied, createDuplicateEffectsChecker(duplicates)),
-      ...checkersIf(hasWriters, vacuousIfNoWriter(writers), createSingleWriterChecker(writers)),
+      ...checkersIf(hasWriters, vacuousIfNoWritableNode(writers), createSingleWriterChecker(writers)),
       ...[
         ...checkersIf(
           isReadable,
@@ -195,13 +191,13 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
         ...sessionGuarantees.flatMap(([id, title, check, whyVacuous]) =>
           checkersIf(isReadable, sessionVacuity(whyVacuous), createHistoryChecker(id, title, historyAt, check)),
         ),
-      ].map((checker) => reportUnguaranteedConsistency(skipCheckerIfCounter(checker))),
-      ...checkersIf(installed !== undefined, vacuousIfNoCommits, ...isolation),
+      ].map((checker) => withNotGuaranteedNote(skipCheckerIfCounter(checker))),
+      ...checkersIf(installed !== undefined, vacuousIfNoCommittedTxns, ...isolation),
       ...includeIf(!storesData && servesWrites, ackedWrites, ...includeIf(serves('read'), linearizable)).map(
         ({ id, title }) => createNoDataPlaceholderChecker(id, title),
       ),
-      ...getRequestedCheckers(suite),
-    ]).map((checker) => reportBrokenAssumptions(skipCheckerIfUnreadable(checker))),
+      ...getEnabledOptionalCheckers(suite),
+    ]).map((checker) => withBrokenAssumptionNote(skipCheckerIfDataUnreadable(checker))),
     metrics: [
       ...forAwaitedOps(
         countOutcome('ok'),

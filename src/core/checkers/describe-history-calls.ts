@@ -1,5 +1,5 @@
 import type { Value } from '../engine/protocol.ts'
-import type { HistoryCall, OpKind, CallTimeSpan } from './history.ts'
+import type { HistoryCall, HistoryOpKind, CallTimeSpan } from './history.ts'
 import { getCasArgs } from './linearizability/problem.ts'
 import { toJsonWithEdn, getEdnLiteralText } from './edn-value-encoding.ts'
 import { formatMicrosAsMs, formatValueForVerdict as plainText } from './strings.ts'
@@ -10,11 +10,12 @@ import { formatMicrosAsMs, formatValueForVerdict as plainText } from './strings.
  * Returns the client session that a call belongs to: `c1` for process `c1 (2)`. A client continues as a new process
  * after a timeout, but keeps its session (Terry et al., PDIS 1994, §2).
  */
-export const getCallSession = ({ process }: Pick<HistoryCall, 'process'>): string => process.replace(/ \(\d+\)$/, '')
+export const getClientSessionId = ({ process }: Pick<HistoryCall, 'process'>): string =>
+  process.replace(/ \(\d+\)$/, '')
 
 /** Returns the client's name, or `process 3` if it has only a number. */
-export function describeClient(call: Pick<HistoryCall, 'process'>): string {
-  const client = getCallSession(call)
+export function formatHistoryClientName(call: Pick<HistoryCall, 'process'>): string {
+  const client = getClientSessionId(call)
   return /^\d/.test(client) ? `process ${client}` : client
 }
 
@@ -58,16 +59,16 @@ export function formatDifferingValues(a: Value, b: Value, shorten = abbreviateVa
 }
 
 /** Returns a verb phrase for a write: `wrote 2`, or `cleared the value` for null. */
-export const describeWriteAction = (value: Value): string =>
+export const formatWriteVerbPhrase = (value: Value): string =>
   value === null ? 'cleared the value' : `wrote ${abbreviateValue(value)}`
 
 /** Describes a read: `c1 read x = 1 at 300 ms`. */
 export const describeReadCall = (call: HistoryCall): string =>
-  `${describeClient(call)} read ${call.key === '' ? '' : `${call.key} = `}${abbreviateValue(call.output)} ${describeCompletionTime(call)}`
+  `${formatHistoryClientName(call)} read ${call.key === '' ? '' : `${call.key} = `}${abbreviateValue(call.output)} ${describeCompletionTime(call)}`
 
 /** The wording per operation kind: its noun, the preposition before its key, and whether to show its input. */
 const phrasing: Partial<
-  Record<OpKind, { readonly noun?: string; readonly preposition?: string; readonly showsInput?: true }>
+  Record<HistoryOpKind, { readonly noun?: string; readonly preposition?: string; readonly showsInput?: true }>
 > = {
   write: { preposition: 'to', showsInput: true },
   append: { preposition: 'to', showsInput: true },
@@ -85,9 +86,9 @@ export const describeCallKindAndInput = ({ kind, input }: HistoryCall): string =
   `${phrasing[kind]?.noun ?? kind}${phrasing[kind]?.showsInput ? ` of ${abbreviateValue(input)}` : ''}`
 
 export const describeCallWithoutKey = (call: HistoryCall): string =>
-  `${describeClient(call)}’s ${describeCallKindAndInput(call)}`
+  `${formatHistoryClientName(call)}’s ${describeCallKindAndInput(call)}`
 
-export function describeCall(call: HistoryCall): string {
+export function describeHistoryCall(call: HistoryCall): string {
   const { kind, key } = call
   if (kind === 'txn') return describeCallWithoutKey(call)
   const text = `${describeCallWithoutKey(call)}${key === '' ? '' : ` ${phrasing[kind]?.preposition ?? 'of'} ${key}`}`
@@ -107,7 +108,7 @@ export function describeCallResponse(call: HistoryCall): string {
         : kind === 'cas'
           ? 'succeeded'
           : 'was acknowledged'
-  return `${describeCall(call)} ${result} ${describeCompletionTime(call)}`
+  return `${describeHistoryCall(call)} ${result} ${describeCompletionTime(call)}`
 }
 
 const describeMicroOps = (output: Value): string =>

@@ -9,15 +9,15 @@ import type { Value } from '../engine/protocol.ts'
 /** The prefix that marks a string as an encoded EDN value. A Unicode noncharacter, so real text lacks it. */
 const MARKER = '\uFDD0'
 
-export const ednLiteral = (edn: string): string => `${MARKER}${edn}`
+export const encodeEdnLiteral = (edn: string): string => `${MARKER}${edn}`
 
-/** Returns the EDN text, such as `:ok`, of a value made by `ednLiteral`. Undefined for any other value. */
+/** Returns the EDN text, such as `:ok`, of a value made by `encodeEdnLiteral`. Undefined for any other value. */
 export const getEdnLiteralText = (value: unknown): string | undefined =>
   typeof value === 'string' && value.startsWith(MARKER) ? value.slice(1) : undefined
 
 /** Escapes a string from a history file if it could be mistaken for an EDN literal. */
 export const escapeEdnString = (text: string): string =>
-  text.startsWith(MARKER) ? ednLiteral(JSON.stringify(text)) : text
+  text.startsWith(MARKER) ? encodeEdnLiteral(JSON.stringify(text)) : text
 
 export const isStringNotEdnLiteral = (value: unknown): boolean => typeof value === 'string' && !value.startsWith(MARKER)
 

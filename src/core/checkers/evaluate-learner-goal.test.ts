@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../engine/interventions.ts'
 import type { LearnerGoalSpec } from '../engine/scenario-schema.ts'
-import { evaluateGoal, findDisallowedChanges } from './evaluate-learner-goal.ts'
+import { evaluateLearnerGoal, findDisallowedExerciseEdits } from './evaluate-learner-goal.ts'
 
 const crash = { atMs: 200, do: 'crash', node: 'n1' } as const
 const authored = { script: [crash], knobs: { ack: 'async' }, rulesOff: ['no-op'], endMs: 2000 }
@@ -26,10 +26,10 @@ const attempt = (
   { script = authored.script, result: runResult = result(false), isOver = true }: AttemptOptions = {},
 ) => {
   const run = { run: { ...authored, script }, result: runResult, metricForClient: () => 7, isOver }
-  return evaluateGoal(goal, run, authored, () => [])
+  return evaluateLearnerGoal(goal, run, authored, () => [])
 }
 
-describe('evaluateGoal', () => {
+describe('evaluateLearnerGoal', () => {
   test('decides a metric goal only at the end of the run', () => {
     expect(attempt(oneLossGoal, { result: result(false, 1), isOver: false }).state).toBe('open')
     expect(attempt(oneLossGoal, { result: result(false, 1) }).state).toBe('reached')
@@ -56,7 +56,7 @@ describe('evaluateGoal', () => {
     }
     const goal: LearnerGoalSpec = { ...holdsGoal, keepsApart: ['n1', 'n2'], may: { alter: ['partition'] } }
     const disallowedWith = (intervention: Intervention) =>
-      findDisallowedChanges({ script: [intervention] }, scenario, goal)
+      findDisallowedExerciseEdits({ script: [intervention] }, scenario, goal)
     expect(disallowedWith(cut(110, ['n2'], ['n1', 'c1', 'c2']))).toEqual([])
     expect(disallowedWith(cut(130, ['n1', 'c1'], ['n2', 'c2']))).toEqual([{ is: 'partitionChanged' }])
     expect(disallowedWith(cut(100, ['n1', 'n2', 'c1'], ['c2']))).toEqual([{ is: 'partitionChanged' }])
@@ -145,11 +145,13 @@ describe('evaluateGoal', () => {
       isOver: true,
     }
     const strict: LearnerGoalSpec = { ...violationGoal, may: {} }
-    expect(evaluateGoal(strict, run, authored, () => [])).toMatchObject({
+    expect(evaluateLearnerGoal(strict, run, authored, () => [])).toMatchObject({
       state: 'missed',
       unmet: [{ is: 'violated', check: 'one-leader' }],
     })
-    expect(evaluateGoal(strict, run, authored, () => ['one-leader']).state).toBe('reached')
-    expect(evaluateGoal({ ...strict, may: { break: ['one-leader'] } }, run, authored, () => []).state).toBe('reached')
+    expect(evaluateLearnerGoal(strict, run, authored, () => ['one-leader']).state).toBe('reached')
+    expect(evaluateLearnerGoal({ ...strict, may: { break: ['one-leader'] } }, run, authored, () => []).state).toBe(
+      'reached',
+    )
   })
 })

@@ -3,8 +3,8 @@ import type { InterventionKind } from '../engine/interventions.ts'
 import { usesManualDelivery } from '../engine/manual-delivery-moves.ts'
 import type { LearnerGoalSpec, LearnerGoalCondition } from '../engine/scenario-schema.ts'
 import {
-  countLearnerChanges,
-  keepsAuthoredPartitions,
+  countLearnerScenarioEdits,
+  keepsScriptedNetworkSplits,
   scriptChangesSetting,
   getNonFaultScriptEdits,
   getInterventionName,
@@ -12,10 +12,10 @@ import {
   getChangedSettings,
   type LearnerEditableFields,
   type NonFaultScriptEdit,
-} from './count-learner-scenario-changes.ts'
+} from './learner-scenario-edits.ts'
 import { checkRunExpectations, type RunVerdictsAndMetrics } from './expectations.ts'
 
-export type DisallowedLearnerChange =
+export type DisallowedExerciseEdit =
   | { readonly is: 'faults' | 'settings'; readonly count: number; readonly max: number }
   /** The learner added a kind of fault that the exercise does not allow. */
   | { readonly is: 'kind'; readonly kind: InterventionKind }
@@ -35,13 +35,13 @@ export const getGoalMaxSettingChanges = ({
   settingsMax = Object.keys(settings).length,
 }: LearnerGoalSpec): number => settingsMax
 
-type AuthoredScenario = Parameters<typeof getNonFaultScriptEdits>[1] & Parameters<typeof keepsAuthoredPartitions>[1]
+type AuthoredScenario = Parameters<typeof getNonFaultScriptEdits>[1] & Parameters<typeof keepsScriptedNetworkSplits>[1]
 
 /** Checks one edit of the scenario's script against what the learner `may` do. Undefined if it is allowed. */
 function checkDeviation(
   { editKind, isFar, intervention }: NonFaultScriptEdit,
   may: NonNullable<LearnerGoalSpec['may']>,
-): DisallowedLearnerChange | undefined {
+): DisallowedExerciseEdit | undefined {
   const { move = [], alter = [], change = [], ask = [] } = may
   const name = getInterventionName(intervention)
   const mayMove = move.includes(name)
@@ -55,24 +55,24 @@ function checkDeviation(
   return { is: 'scriptChanged', kind, ...only, ...(mayAlter && { only: 'altered' }) }
 }
 
-export function findDisallowedChanges(
+export function findDisallowedExerciseEdits(
   run: LearnerEditableFields,
   authored: AuthoredScenario,
   goal: LearnerGoalSpec,
-): readonly DisallowedLearnerChange[] {
+): readonly DisallowedExerciseEdit[] {
   const { faultsMax = Infinity, faultKinds, keepsFaults = false, keepsApart, settings, may } = goal
   const settingsMax = getGoalMaxSettingChanges(goal)
-  const counts = countLearnerChanges(run, authored)
+  const counts = countLearnerScenarioEdits(run, authored)
   const names = settings ? [...getChangedSettings(run, authored)].filter((name) => !Object.hasOwn(settings, name)) : []
   // The scheduler can delay any message and fire any timer, which would get around every limit on faults.
   const limitsFaults = faultsMax < Infinity || faultKinds !== undefined
   const addsManualDelivery = usesManualDelivery(run) && !usesManualDelivery(authored)
-  const disallowed: (DisallowedLearnerChange | false)[] = [
+  const disallowed: (DisallowedExerciseEdit | false)[] = [
     !may && limitsFaults && addsManualDelivery && { is: 'scriptChanged', kind: 'manual' },
     counts.faults > faultsMax && { is: 'faults', count: counts.faults, max: faultsMax },
     ...counts.kinds.map((kind) => faultKinds?.includes(kind) === false && ({ is: 'kind', kind } as const)),
     keepsFaults && counts.faultsRemoved > 0 && { is: 'faultsRemoved' },
-    keepsApart !== undefined && !keepsAuthoredPartitions(run, authored, keepsApart) && { is: 'partitionChanged' },
+    keepsApart !== undefined && !keepsScriptedNetworkSplits(run, authored, keepsApart) && { is: 'partitionChanged' },
     ...names.map((name) => ({ is: 'set', name }) as const),
     counts.settings > settingsMax && { is: 'settings', count: counts.settings, max: settingsMax },
     ...(may ? getNonFaultScriptEdits(run, authored).flatMap((deviation) => checkDeviation(deviation, may) ?? []) : []),
@@ -96,9 +96,9 @@ export type UnmetGoalCondition =
  * - `reached`, `missed`: decided at the end of the run, or earlier by a violation, which is permanent.
  * - `disallowed`: the learner made a change that the goal does not allow.
  */
-export interface GoalEvaluation {
+export interface LearnerGoalEvaluation {
   readonly state: 'open' | 'reached' | 'missed' | 'disallowed'
-  readonly disallowed: readonly DisallowedLearnerChange[]
+  readonly disallowed: readonly DisallowedExerciseEdit[]
   readonly unmet: readonly UnmetGoalCondition[]
 }
 
@@ -116,13 +116,13 @@ const dependsOnRisk = (condition: LearnerGoalCondition, isMet: boolean, check: s
     ? condition.check === check
     : condition.measure === 'ackedLost' && condition.max !== undefined && isMet
 
-export function evaluateGoal(
+export function evaluateLearnerGoal(
   goal: LearnerGoalSpec,
   { run, result, metricForClient, isOver }: LearnerRunSoFar,
   authored: AuthoredScenario,
   getAuthoredViolations: () => readonly string[],
-): GoalEvaluation {
-  const disallowed = findDisallowedChanges(run, authored, goal)
+): LearnerGoalEvaluation {
+  const disallowed = findDisallowedExerciseEdits(run, authored, goal)
   if (disallowed.length > 0) return { state: 'disallowed', disallowed, unmet: [] }
   const violated = result.verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : []))
   const resultFor = (condition: LearnerGoalCondition): RunVerdictsAndMetrics => {
@@ -157,7 +157,11 @@ export function evaluateGoal(
     }),
     ...newlyViolated.map((check) => ({ is: 'violated', check }) as const),
   ]
-  const state = (decided: 'open' | 'reached' | 'missed'): GoalEvaluation => ({ state: decided, disallowed, unmet })
+  const state = (decided: 'open' | 'reached' | 'missed'): LearnerGoalEvaluation => ({
+    state: decided,
+    disallowed,
+    unmet,
+  })
   if (isOver) return state(unmet.length === 0 ? 'reached' : 'missed')
   if (newlyViolated.length > 0 || goal.expect.some((condition) => isViolated(condition, true))) return state('missed')
   const areAllViolated = goal.expect.every((condition) => isViolated(condition, false))

@@ -1,17 +1,17 @@
 import { countWithNoun } from '../../lib/format-text.ts'
 import type { Micros, Value } from '../engine/protocol.ts'
-import type { CheckedOperationNames } from '../engine/optional-check-types.ts'
+import type { OptionalCheckerOpNames } from '../engine/optional-check-types.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
 import {
   getOkOperations,
   createBadResponseFinding,
   quoteValue,
   valueToJsonKey,
-  vacuousUnlessAnswered,
-} from './echo-and-unique-id-checkers.ts'
+  createNoSuccessExplainer,
+} from './response-checkers.ts'
 import type { Checker, CheckerInput } from './checker.ts'
 import { undecidedForMissingData } from './skip-checks-on-unreadable-data.ts'
-import { lastServerMessageReducer } from './reducers/last-server-message-time.ts'
+import { lastServerMessageTimeReducer } from './reducers/last-server-message-time.ts'
 import {
   faultIntervalContains,
   getFullyConnectedIntervals,
@@ -56,10 +56,10 @@ export const getOpResultAsList = ({ value }: Pick<OperationRecord, 'value'>): re
   Array.isArray(value) ? value : []
 
 /** Checks Maelstrom's `broadcast` workload: reads eventually list every value that was not removed. */
-export const broadcastChecker = (requests: CheckedOperationNames, stable: LivenessCheckIntervals): Checker => ({
+export const createBroadcastChecker = (requests: OptionalCheckerOpNames, stable: LivenessCheckIntervals): Checker => ({
   id: 'all-know-in-the-end',
   title: 'Eventual delivery',
-  whyVacuous: vacuousUnlessAnswered(requests.read),
+  whyVacuous: createNoSuccessExplainer(requests.read),
   check(input) {
     for (const read of getOkOperations(input, requests.read)) {
       const added = getPossiblyVisible(read, input, requests.change)
@@ -93,10 +93,13 @@ export const sumCounterAdds = (adds: readonly OperationRecord[]): number =>
   adds.reduce((sum, { op }) => sum + Number(op.value ?? 1), 0)
 
 /** Checks that counter reads converge (Maelstrom's `g-counter`, `pn-counter`). A timed-out add may count. */
-export const eventualCounterChecker = (requests: CheckedOperationNames, stable: LivenessCheckIntervals): Checker => ({
+export const createEventualCounterChecker = (
+  requests: OptionalCheckerOpNames,
+  stable: LivenessCheckIntervals,
+): Checker => ({
   id: 'counts-add-up',
   title: 'Counter convergence',
-  whyVacuous: vacuousUnlessAnswered(requests.read),
+  whyVacuous: createNoSuccessExplainer(requests.read),
   check(input) {
     const stableText = `all servers had been running and connected for at least ${formatMicrosAsMs(stable.gracePeriod)}`
     for (const read of getOkOperations(input, requests.read)) {
@@ -137,9 +140,9 @@ const idleSince = ({ at, operations }: CheckerInput, stable: LivenessCheckInterv
 
 /**
  * Checks that the servers eventually stop sending messages. Without `stable`, checks only that the number of in-flight
- * messages stays bounded. Requires `lastServerMessageReducer`.
+ * messages stays bounded. Requires `lastServerMessageTimeReducer`.
  */
-export const quiescenceChecker = (stable?: LivenessCheckIntervals): Checker => ({
+export const createQuiescenceChecker = (stable?: LivenessCheckIntervals): Checker => ({
   id: 'falls-silent',
   title: 'Quiescence: servers stop sending messages',
   whyVacuous: (input) =>
@@ -154,7 +157,7 @@ export const quiescenceChecker = (stable?: LivenessCheckIntervals): Checker => (
         at,
         why: `At ${formatMicrosAsMs(at)}, ${countWithNoun(inFlight.length, 'message')} are in flight at the same time.`,
       }
-    const lastMessageAt = stateOf(lastServerMessageReducer).at
+    const lastMessageAt = stateOf(lastServerMessageTimeReducer).at
     const since = stable ? idleSince(input, stable) : at
     if (lastMessageAt <= since + (stable?.gracePeriod ?? 0))
       return { holds: true, why: 'The servers stopped sending messages within the time limit.' }

@@ -1,5 +1,5 @@
 import type { Value } from '../engine/protocol.ts'
-import { describeCall, describeReadCall, describeWriteAction } from './describe-history-calls.ts'
+import { describeHistoryCall, describeReadCall, formatWriteVerbPhrase } from './describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from './history.ts'
 import { findEarliestViolation, type ConsistencyViolation, type ConsistencyResult } from './consistency-result.ts'
 import { isReadCall } from './linearizability/problem.ts'
@@ -7,7 +7,7 @@ import { callHadNoEffect, getHistoriesOfReadKeys, getWrittenValue } from './sess
 import type { PerKeyHistory } from './session-guarantees/per-key-history.ts'
 import { parseSiblingVersions } from './sibling-version-reads.ts'
 import {
-  getReadElements,
+  getCollectionReadElements,
   isCollectionRead,
   toComparablePrimitive,
   getListOrSetReadIndex,
@@ -44,7 +44,9 @@ function findGarbageRead(object: PerKeyHistory, initialValues?: ReadonlySet<Valu
   let checkedPrefix = 0
   for (const read of object.reads) {
     const isList = object.kind !== 'register' && isCollectionRead(read)
-    const values = isList ? getReadElements(read) : (parseSiblingVersions(read.output, calledAt) ?? [read.output])
+    const values = isList
+      ? getCollectionReadElements(read)
+      : (parseSiblingVersions(read.output, calledAt) ?? [read.output])
     const prefixLength = isList ? reads.prefixLength(read) : 0
     for (let index = Math.min(checkedPrefix, prefixLength); index < values.length; index++) {
       const value = values[index] as Value
@@ -84,10 +86,10 @@ function toViolation({ read, value }: GarbageRead, { calls }: OperationHistory):
   const before = writers.find((call) => callHadNoEffect(call) && call.start < read.end)
   const later = writers.find((call) => !callHadNoEffect(call))
   const [cause, how] = before
-    ? [before, `that value comes only from ${describeCall(before)}, which failed`]
+    ? [before, `that value comes only from ${describeHistoryCall(before)}, which failed`]
     : later
-      ? [later, `${describeCall(later)} had not started yet`]
-      : [undefined, `no client ${describeWriteAction(value)}`]
+      ? [later, `${describeHistoryCall(later)} had not started yet`]
+      : [undefined, `no client ${formatWriteVerbPhrase(value)}`]
   return {
     holds: false,
     why: `${describeReadCall(read)}, but ${how}.`,

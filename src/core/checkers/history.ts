@@ -34,15 +34,15 @@ export const opKindsByModel = {
   'g-set': ['read', 'add'],
   'g-counter': ['read', 'add'],
   'pn-counter': ['read', 'add'],
-} as const satisfies Readonly<Record<string, readonly OpKind[]>>
+} as const satisfies Readonly<Record<string, readonly HistoryOpKind[]>>
 export type HistoryModelName = keyof typeof opKindsByModel
 export const historyModelNames = Object.keys(opKindsByModel) as readonly HistoryModelName[]
 
 export const isLinearizabilityModel = (model: HistoryModelName): boolean =>
   historyModelNames.indexOf(model) < historyModelNames.indexOf('list-append')
 
-export const modelSupportsOpKind = (model: HistoryModelName, kind: OpKind): boolean =>
-  (opKindsByModel[model] as readonly OpKind[]).includes(kind)
+export const modelSupportsOpKind = (model: HistoryModelName, kind: HistoryOpKind): boolean =>
+  (opKindsByModel[model] as readonly HistoryOpKind[]).includes(kind)
 
 /**
  * The value of every key before the first operation; for a multi-register, a list of [key, value] pairs. `any` means
@@ -51,14 +51,14 @@ export const modelSupportsOpKind = (model: HistoryModelName, kind: OpKind): bool
 export type HistoryInitialValue = { readonly value: Value } | 'any'
 
 /** The kind of a client operation, such as `read` or `enqueue`. Jepsen calls it `:f`. */
-export type OpKind = OpSemantics | 'enqueue' | 'dequeue' | 'echo' | 'generate' | 'broadcast'
+export type HistoryOpKind = OpSemantics | 'enqueue' | 'dequeue' | 'echo' | 'generate' | 'broadcast'
 
 /** One client operation in a history, from invocation to completion. */
 export interface HistoryCall {
   readonly id: string
   /** The caller, which runs one operation at a time. After a timeout, a client continues as a new process. */
   readonly process: string
-  readonly kind: OpKind
+  readonly kind: HistoryOpKind
   /** The key that the operation accesses, or `''` if the history has no keys. */
   readonly key: string
   readonly input: Value

@@ -3,7 +3,7 @@ import type { HistoryCall, OperationHistory } from './history.ts'
 import {
   isStringNotEdnLiteral,
   toJsonWithEdn,
-  ednLiteral,
+  encodeEdnLiteral,
   getEdnLiteralText,
   escapeEdnString,
 } from './edn-value-encoding.ts'
@@ -45,7 +45,7 @@ const needsLabels = ({ key, input, output }: HistoryCall): boolean =>
 
 function quote(value: Value): Value {
   if (Array.isArray(value)) return value.map(quote)
-  return isStringNotEdnLiteral(value) ? ednLiteral(JSON.stringify(value)) : value
+  return isStringNotEdnLiteral(value) ? encodeEdnLiteral(JSON.stringify(value)) : value
 }
 
 /** Removes the quotes that `labelHistoryKeysAndValues` added to the strings in a value. */

@@ -7,7 +7,7 @@ import { formatMicrosAsMs } from './strings.ts'
 type MonitoredInvariant = CheckerReducers['invariants'][number]
 
 /** Makes a checker or metric apply only with its settings, and only if a client requests the operation `of`. */
-export const restrictCheckerToSettings = (
+export const getCheckerApplicability = (
   spec: SettingDependent & { readonly of?: string },
 ): Pick<Checker, 'appliesTo'> =>
   spec.of === undefined && spec.only === undefined
@@ -23,7 +23,7 @@ export function createInvariantChecker(invariant: MonitoredInvariant): Checker {
   return {
     id,
     title,
-    ...restrictCheckerToSettings(invariant),
+    ...getCheckerApplicability(invariant),
     ...(invariant.whyVacuous && { whyVacuous: (input) => invariant.whyVacuous?.(input.stateOf(monitor).state) }),
     check(input) {
       const { config } = input
@@ -43,7 +43,7 @@ const markNotGuaranteed = (finding: CheckerFinding): CheckerFinding => ({
 })
 
 /** Makes the checker of a consistency model say so if the protocol does not guarantee consistency. */
-export const reportUnguaranteedConsistency = (checker: Checker): Checker => ({
+export const withNotGuaranteedNote = (checker: Checker): Checker => ({
   ...checker,
   check(input) {
     const { protocol, config } = input

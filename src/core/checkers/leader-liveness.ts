@@ -11,7 +11,7 @@ import { formatMicrosAsMs } from './strings.ts'
 export const MIN_LEADER_TENURE_US: Micros = 1_000_000
 
 /** Checks that a stable, connected majority eventually has a single leader for `MIN_LEADER_TENURE_US` (Raft, §5.6). */
-export const eventualLeaderChecker = (roles: RoleChangeReducer, stable: LivenessCheckIntervals): Checker => ({
+export const createEventualLeaderChecker = (roles: RoleChangeReducer, stable: LivenessCheckIntervals): Checker => ({
   id: 'somebody-leads',
   title: 'A leader is eventually elected',
   whyVacuous: ({ at }) =>
@@ -56,7 +56,7 @@ export const eventualLeaderChecker = (roles: RoleChangeReducer, stable: Liveness
 })
 
 /** Checks that an isolated server never becomes leader of a new term, unless it is the only server. */
-export const noElectionWhileIsolatedChecker = (
+export const createIsolatedElectionChecker = (
   roles: RoleChangeReducer,
   { intervals, servers }: LivenessCheckIntervals,
 ): Checker => ({

@@ -3,11 +3,11 @@ import type { ReplicaEntry, RunStepReducer, Protocol } from '../engine/protocol.
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
 import { groupCallsByKey } from './history.ts'
 import type { Checker, CheckerInput } from './checker.ts'
-import type { HistoryCall, OpKind, HistoryInitialValue, HistoryModelName } from './history.ts'
+import type { HistoryCall, HistoryOpKind, HistoryInitialValue, HistoryModelName } from './history.ts'
 import { runToOperationHistory, inferHistoryModel } from './run-to-history.ts'
 import { findFirstNonLinearizable, checkObjectLinearizability } from './linearizability/check-linearizability.ts'
 import {
-  linearizableResult,
+  createLinearizableResult,
   type LinearizabilityResult,
   type LinearizabilityViolation,
 } from './linearizability/result.ts'
@@ -94,7 +94,7 @@ function checkKey(
 }
 
 /** The data type that each operation implies. Reads fit every type. */
-const dataTypeByOp: Readonly<Partial<Record<OpKind, string>>> = {
+const dataTypeByOp: Readonly<Partial<Record<HistoryOpKind, string>>> = {
   write: 'a register',
   cas: 'a register',
   append: 'a list',
@@ -109,7 +109,7 @@ const dataTypeByOp: Readonly<Partial<Record<OpKind, string>>> = {
 function combineResults(byKey: ReadonlyMap<string, KeyResult>, calls: readonly HistoryCall[]): LinearizabilityResult {
   const results = [...byKey.values()].map(({ result }) => result)
   const order = results.flatMap((result) => (result.holds ? result.order : []))
-  return findFirstNonLinearizable(results, calls) ?? linearizableResult(order)
+  return findFirstNonLinearizable(results, calls) ?? createLinearizableResult(order)
 }
 
 /** Returns the operation ids of a violation: the offending one, then the others, most recently completed first. */

@@ -1,7 +1,7 @@
 import type { RunStepReducer } from '../engine/protocol.ts'
-import { getDataCheckabilityReducer } from '../engine/checker-data-requirement-types.ts'
+import { getProgramCheckabilityReducer } from '../engine/checker-data-requirement-types.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
-import { getOkOperations, createBadResponseFinding, valueToJsonKey } from './echo-and-unique-id-checkers.ts'
+import { getOkOperations, createBadResponseFinding, valueToJsonKey } from './response-checkers.ts'
 import type { Checker, CheckerInput, CheckerFinding } from './checker.ts'
 import { getOpResultAsList } from './eventual-consistency.ts'
 import { undecidedForMissingData } from './skip-checks-on-unreadable-data.ts'
@@ -14,7 +14,7 @@ export function createDuplicateEffectsChecker(duplicates: RunStepReducer<Duplica
     title: 'At-most-once execution',
     check(input) {
       const { found } = input.stateOf(duplicates)
-      if (getDataCheckabilityReducer(input.protocol)) return checkProgram(input, found)
+      if (getProgramCheckabilityReducer(input.protocol)) return checkProgram(input, found)
       if (found === undefined)
         return { holds: true, why: 'No node’s stored data shows that a request took effect twice.' }
       const { node, op, at, trace } = found

@@ -38,7 +38,7 @@ export const vacuousIfNoWrites: WhyVacuous = (input) =>
     ? undefined
     : 'No client has requested a write.'
 
-export const vacuousIfNoCommits: WhyVacuous = (input) =>
+export const vacuousIfNoCommittedTxns: WhyVacuous = (input) =>
   someOperation(input, ({ outcome }, kind) => outcome === 'ok' && kind === 'txn')
     ? undefined
     : 'No transaction has been committed.'
@@ -50,13 +50,13 @@ export const vacuousIfNothingObserved: WhyVacuous = (input) =>
 export const hasFailedWrite = (input: CheckerInput): boolean =>
   someOperation(input, ({ outcome }, kind) => outcome === 'failed' && kind !== undefined && kind !== 'read')
 
-export const vacuousIfNoWriter =
+export const vacuousIfNoWritableNode =
   (writers: RunStepReducer<NodesAcceptingWrites>): WhyVacuous =>
   ({ stateOf }) =>
     stateOf(writers).hadWriter ? undefined : 'No node has been able to accept all writes on its own.'
 
 /** Returns a reason if there are no two running replicas with data to compare, and none can appear later. */
-export function vacuousIfNothingToCompare(input: CheckerInput): string | undefined {
+export function vacuousIfNoReplicasToCompare(input: CheckerInput): string | undefined {
   const running = input.nodes.filter(({ up }) => up === 'up')
   if (input.nodes.length > 1 && !isOver(input)) return undefined
   if (running.length < 2) return 'Fewer than two servers are running, so there are no replicas to compare.'

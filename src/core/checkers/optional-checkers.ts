@@ -1,16 +1,20 @@
 import { msToMicros } from '../engine/protocol.ts'
-import type { OptionalCheckId, CheckedOperationNames } from '../engine/optional-check-types.ts'
+import type { OptionalCheckId, OptionalCheckerOpNames } from '../engine/optional-check-types.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import {
-  uniqueIdsChecker,
+  createUniqueIdsChecker,
   echoChecker,
-  availabilityChecker,
+  createAvailabilityChecker,
   type AvailabilityRequirement,
-} from './echo-and-unique-id-checkers.ts'
+} from './response-checkers.ts'
 import type { Checker, CheckerInput } from './checker.ts'
 import { getReplicatedLogReducer } from './reducers/replicated-log-changes.ts'
-import { broadcastChecker, eventualCounterChecker, quiescenceChecker } from './eventual-consistency.ts'
-import { noElectionWhileIsolatedChecker, eventualLeaderChecker } from './leader-liveness.ts'
+import {
+  createBroadcastChecker,
+  createEventualCounterChecker,
+  createQuiescenceChecker,
+} from './eventual-consistency.ts'
+import { createIsolatedElectionChecker, createEventualLeaderChecker } from './leader-liveness.ts'
 import {
   logCatchUpChecker,
   observedWritesSurviveChecker,
@@ -29,23 +33,23 @@ export interface OptionalCheckerContext {
   /** The run's reducers, including the extra ones that `withOptionalCheckReducers` adds. */
   readonly suite: CheckerReducers
   readonly stable: LivenessCheckIntervals
-  readonly requests: CheckedOperationNames
+  readonly requests: OptionalCheckerOpNames
   readonly availability: AvailabilityRequirement
 }
 
 export const optionalCheckers: Readonly<Record<OptionalCheckId, (context: OptionalCheckerContext) => Checker>> = {
   'answers-say-what-was-asked': () => echoChecker,
-  'answers-differ': ({ requests }) => uniqueIdsChecker(requests.change),
-  'all-know-in-the-end': ({ requests, stable }) => broadcastChecker(requests, stable),
-  'counts-add-up': ({ requests, stable }) => eventualCounterChecker(requests, stable),
-  'enough-answered': ({ stable, availability }) => availabilityChecker(stable, availability),
-  'nobody-leads-alone': ({ suite, stable }) => noElectionWhileIsolatedChecker(suite.roles, stable),
+  'answers-differ': ({ requests }) => createUniqueIdsChecker(requests.change),
+  'all-know-in-the-end': ({ requests, stable }) => createBroadcastChecker(requests, stable),
+  'counts-add-up': ({ requests, stable }) => createEventualCounterChecker(requests, stable),
+  'enough-answered': ({ stable, availability }) => createAvailabilityChecker(stable, availability),
+  'nobody-leads-alone': ({ suite, stable }) => createIsolatedElectionChecker(suite.roles, stable),
   'sure-entries-agree': ({ suite }) => stateMachineSafetyChecker(getReplicatedLogReducer(suite.protocol)),
-  'somebody-leads': ({ suite, stable }) => deferToEnd(eventualLeaderChecker(suite.roles, stable)),
+  'somebody-leads': ({ suite, stable }) => deferToEnd(createEventualLeaderChecker(suite.roles, stable)),
   'copies-catch-up': ({ suite, stable }) =>
     deferToEnd(logCatchUpChecker(getReplicatedLogReducer(suite.protocol), stable)),
   'seen-writes-survive': () => deferToEnd(observedWritesSurviveChecker),
-  'falls-silent': ({ stable }) => deferToEnd(quiescenceChecker(stable)),
+  'falls-silent': ({ stable }) => deferToEnd(createQuiescenceChecker(stable)),
 }
 
 /** Wraps a checker so that it is undecided until the end of the run, because the system may still recover. */
@@ -58,16 +62,16 @@ const deferToEnd = (checker: Checker): Checker => ({
   },
 })
 
-export const DEFAULT_GRACE_PERIOD_MS = 3000
-const DEFAULT_OPERATIONS: CheckedOperationNames = { change: 'write', read: 'read' }
+export const DEFAULT_LIVENESS_GRACE_MS = 3000
+const DEFAULT_OPERATIONS: OptionalCheckerOpNames = { change: 'write', read: 'read' }
 
 const withManualStart = ({ nodes, script }: CheckerInput['plan']): CheckerInput['plan'] => ({
   nodes,
   script: [{ atMs: 0, do: 'manual', on: true }, ...script],
 })
 
-export function getRequestedCheckers(suite: CheckerReducers): readonly Checker[] {
-  const { also = [], patienceMs = DEFAULT_GRACE_PERIOD_MS } = suite.checkOptions ?? {}
+export function getEnabledOptionalCheckers(suite: CheckerReducers): readonly Checker[] {
+  const { also = [], patienceMs = DEFAULT_LIVENESS_GRACE_MS } = suite.checkOptions ?? {}
   const requested = (suite.protocol.optionalChecks ?? []).filter(({ check }) => also.includes(check))
   return requested.map(({ check, requests = DEFAULT_OPERATIONS }) => {
     // The stable intervals depend on the script, and each user edit creates a new plan.

@@ -2,7 +2,7 @@ import { chunkedListSlice } from '../engine/chunked-list.ts'
 import type { RunStepReducer, NodeId } from '../engine/protocol.ts'
 import { isSameList } from '../../lib/lists.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
-import { getOkOperations, createBadResponseFinding, valueToJsonKey } from './echo-and-unique-id-checkers.ts'
+import { getOkOperations, createBadResponseFinding, valueToJsonKey } from './response-checkers.ts'
 import type { Checker, CheckerInput } from './checker.ts'
 import { undecidedForMissingData } from './skip-checks-on-unreadable-data.ts'
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { median, percentile } from './service-metrics.ts'
+import { median, percentile } from './availability-latency-metrics.ts'
 import { fakeFollowerState, fakeLeaderState, FakeRun, fakeProtocol } from './testing/fake-run.ts'
 
 describe('leaderlessMs', () => {

@@ -1,5 +1,5 @@
 import type { Checker, CheckerInput } from './checker.ts'
-import { createHistoryChecker } from './history-checker.ts'
+import { createHistoryChecker } from './run-history-checker.ts'
 import type { OperationHistory } from './history.ts'
 import type { LinearizabilityResult } from './linearizability/result.ts'
 import { checkSequentialConsistency } from './sequential/check.ts'

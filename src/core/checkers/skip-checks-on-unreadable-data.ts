@@ -1,15 +1,15 @@
-import { getDataCheckabilityReducer, type CheckerDataRequirement } from '../engine/checker-data-requirement-types.ts'
+import { getProgramCheckabilityReducer, type CheckerDataRequirement } from '../engine/checker-data-requirement-types.ts'
 import type { Checker, CheckerInput, CheckerFinding } from './checker.ts'
 
 /** Returns an undecided finding for a checker that lacks data. `why` states what was found and what is needed. */
 export const undecidedForMissingData = (why: string): CheckerFinding => ({ holds: null, lacksData: true, why })
 
 /** Returns why checkers cannot read this `data` from a learner's program. Undefined for built-in protocols. */
-export function whyServerDataUnreadable(
+export function whyProgramDataUncheckable(
   input: CheckerInput,
   ...data: readonly CheckerDataRequirement[]
 ): string | undefined {
-  const readability = getDataCheckabilityReducer(input.protocol)
+  const readability = getProgramCheckabilityReducer(input.protocol)
   if (!readability) return undefined
   const seen = input.stateOf(readability)
   return data.map((kind) => readability.whyUnreadable(seen, kind, input)).find((why) => why !== undefined)
@@ -20,7 +20,7 @@ export function whyServerDataUnreadable(
  * Maelstrom, both types have an `add` operation, and only the read results tell them apart.
  */
 export function detectCounterProgram({ protocol, operations }: CheckerInput): string | undefined {
-  if (!getDataCheckabilityReducer(protocol)) return undefined
+  if (!getProgramCheckabilityReducer(protocol)) return undefined
   const changes = protocol.operations.filter(({ semantics }) => semantics !== undefined && semantics !== 'read')
   const isAdd = ({ op }: { readonly op: string }) => op === 'add'
   const usesAdd = changes.every(isAdd) || operations.some(({ op }) => isAdd(op))
@@ -63,17 +63,17 @@ const needsByChecker: Readonly<Record<string, DataNeeds>> = {
   'one-writer-at-once': { toHold: ['roles'] },
 }
 
-export function skipCheckerIfUnreadable(checker: Checker): Checker {
+export function skipCheckerIfDataUnreadable(checker: Checker): Checker {
   const needs = needsByChecker[checker.id]
   if (!needs) return checker
   const { toDecide = [], toHold = [] } = needs
   return {
     ...checker,
     check(input) {
-      const whyUndecided = whyServerDataUnreadable(input, ...toDecide)
+      const whyUndecided = whyProgramDataUncheckable(input, ...toDecide)
       if (whyUndecided !== undefined) return undecidedForMissingData(whyUndecided)
       const finding = checker.check(input)
-      const why = finding.holds === false ? undefined : whyServerDataUnreadable(input, ...toHold)
+      const why = finding.holds === false ? undefined : whyProgramDataUncheckable(input, ...toHold)
       return why === undefined ? finding : undecidedForMissingData(why)
     },
   }
@@ -83,5 +83,5 @@ export function skipCheckerIfUnreadable(checker: Checker): Checker {
 export const createNoDataPlaceholderChecker = (id: string, title: string): Checker => ({
   id,
   title,
-  check: (input) => undecidedForMissingData(whyServerDataUnreadable(input, 'writes') ?? ''),
+  check: (input) => undecidedForMissingData(whyProgramDataUncheckable(input, 'writes') ?? ''),
 })

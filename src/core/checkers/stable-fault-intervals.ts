@@ -1,7 +1,7 @@
 import { msToMicros, type Micros, type NodeId } from '../engine/protocol.ts'
 import { getInterventionTraits, type Intervention } from '../engine/interventions.ts'
 import type { RunPlan } from '../engine/run-plan.ts'
-import { nextActiveFaults, NO_FAULTS, getConnectedGroups, addActiveFault } from './active-faults.ts'
+import { getActiveFaultsAfter, NO_FAULTS, getConnectedServerGroups, addActiveFault } from './active-faults.ts'
 import { formatMicrosAsMs } from './strings.ts'
 
 /**
@@ -35,17 +35,20 @@ export function getLivenessCheckIntervals(
 ): LivenessCheckIntervals {
   const servers = nodes.flatMap(({ id, client }) => (client ? [] : [id]))
   let faults = NO_FAULTS
-  const starts = [{ from: 0, groups: getConnectedGroups(faults, servers) }]
+  const starts = [{ from: 0, groups: getConnectedServerGroups(faults, servers) }]
   let lastReplayMs = -1
   for (const intervention of script.filter(endsInterval)) {
     if (intervention.do === 'replay') lastReplayMs = intervention.atMs
     faults =
       canReconfigure && intervention.do === 'op'
         ? addActiveFault(faults, intervention)
-        : nextActiveFaults(intervention, faults)
+        : getActiveFaultsAfter(intervention, faults)
     // A replayed message can cross the partition, so its sides are no longer known to be separate.
     const isCrossed = intervention.atMs === lastReplayMs && faults.sides.length > 0
-    starts.push({ from: msToMicros(intervention.atMs), groups: isCrossed ? [] : getConnectedGroups(faults, servers) })
+    starts.push({
+      from: msToMicros(intervention.atMs),
+      groups: isCrossed ? [] : getConnectedServerGroups(faults, servers),
+    })
   }
   const intervals = starts.map((start, i) => ({ ...start, to: starts[i + 1]?.from ?? Infinity }))
   return { servers, gracePeriod, intervals: intervals.filter(({ from, to }) => from < to) }

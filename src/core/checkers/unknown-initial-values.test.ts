@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Value } from '../engine/protocol.ts'
 import { checkHistory } from './check-history.ts'
-import type { HistoryCall, OperationHistory, HistoryModelName, OpKind } from './history.ts'
+import type { HistoryCall, OperationHistory, HistoryModelName, HistoryOpKind } from './history.ts'
 import { satisfiesIsolationLevel, checkIsolation } from './isolation/check-isolation.ts'
 import { isolationLevels } from './isolation/levels.ts'
 import type { IsolationResult } from './isolation/result.ts'
@@ -42,7 +42,7 @@ describe('a guessed initial value never creates an anomaly', () => {
   })
 
   // Each row: the model, its initial values, its read with the outputs, and its update with the inputs.
-  test.each<[HistoryModelName, Value[], OpKind, Value[], OpKind, Value[]]>([
+  test.each<[HistoryModelName, Value[], HistoryOpKind, Value[], HistoryOpKind, Value[]]>([
     ['counter', [0, 1, 2], 'read', [0, 1, 2], 'add', [1]],
     ['set', [[], [1], [3]], 'read', [[], [1], [1, 3]], 'add', [1, 2]],
     ['list', [[], [1], [3]], 'read', [[], [1], [3, 1]], 'append', [1, 2]],

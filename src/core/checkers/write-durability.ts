@@ -6,8 +6,8 @@ import { findLatestDiscardByWrite, getWriteDiscardCauses } from './reducers/stor
 import type { StoredWritesChangeStep, StoredWritesHistory } from './reducers/stored-write-changes.ts'
 import { isAcknowledgedWrite, isOverwritingOpKind, createOpKindLookup } from './operation-predicates.ts'
 import { isEntryLiveOnReplica } from './reducers/stored-writes-step-diff.ts'
-import { findOverwrittenWrites, mayOverwriteWrite, precedesInRealTime } from './overwritten-writes.ts'
-import type { DiscardedWrite } from './overwritten-writes.ts'
+import { findSupersededDiscardedWrites, mayOverwriteWrite, precedesInRealTime } from './superseded-vs-lost-writes.ts'
+import type { DiscardedWrite } from './superseded-vs-lost-writes.ts'
 
 export interface WriteDurability {
   /** The number of running servers that store the write and have not rolled it back. */
@@ -203,7 +203,7 @@ function findReplacedWrites(
     else if (isOverwritingOpKind(kind) || hasOneObjectPerKey) written.push({ record, discardTrace })
   }
   if (written.length === 0) return replaced
-  return new Set([...replaced, ...findOverwrittenWrites(written, changeLog, registers)])
+  return new Set([...replaced, ...findSupersededDiscardedWrites(written, changeLog, registers)])
 }
 
 /** Returns a function that gives the number of servers that should store a key: 1 without replication. */

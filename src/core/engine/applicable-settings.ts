@@ -20,4 +20,4 @@ export const getAlgorithmKnobNames = ({ knobs }: Protocol): readonly string[] =>
   Object.entries(knobs).flatMap(([name, { kind, isFixed }]) => (kind === 'choice' && isFixed ? name : []))
 
 /** Returns true if the protocol's operator commands are the nodes' own actions, such as requesting a lock. */
-export const areCommandsNodeActions = ({ typicalCluster }: Protocol): boolean => typicalCluster !== undefined
+export const hasNodeInitiatedCommands = ({ typicalCluster }: Protocol): boolean => typicalCluster !== undefined

@@ -14,13 +14,13 @@ import { crashNode } from './crash-node.ts'
 import * as lifecycle from './node-lifecycle.ts'
 import { recordInterventionStart, recordInterventionResult } from './intervention-trace.ts'
 import { withLinkFaultChange, type LinkFaultChange } from './network.ts'
-import { planAddedNode, getDefaultServerKind, getAddedNodeKind } from './run-plan.ts'
+import { createAddedRunPlanNode, getDefaultServerKind, getAddedNodeKind } from './run-plan.ts'
 import { enforceLinkGuarantees } from './fifo-and-reliable-links.ts'
-import { dropBlockedMessages, dropMessages } from './send-message.ts'
+import { dropBlockedMessages, dropInFlightMessagesWhere } from './send-message.ts'
 import { createOpWithUniqueId, submitOperatorCommand, submitClientOp } from './submit-operations.ts'
 import { getHighestEpochLeader } from './highest-epoch-leader.ts'
 import { dispatchTimer } from './dispatch.ts'
-import { makeServerByzantine, sendComposedMessage } from './byzantine-interventions.ts'
+import { makeServerByzantine, sendForgedMessage } from './byzantine-interventions.ts'
 import { getDeliverableMessages, setManualDelivery } from './manual-delivery.ts'
 import { getTimerDeadline, setClockDrift, stopNodeTimer } from './timers.ts'
 import { applyMessageFault, applyFaultToHeldMessage } from './message-faults.ts'
@@ -183,7 +183,12 @@ const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
     if (missing !== undefined) return missing
     crashNode(sim, node, causeId)
     if (reached)
-      dropMessages(sim, ({ from, to }) => from === node.index && !reached.includes(sim.nodeAt(to)), 'dropped', causeId)
+      dropInFlightMessagesWhere(
+        sim,
+        ({ from, to }) => from === node.index && !reached.includes(sim.nodeAt(to)),
+        'dropped',
+        causeId,
+      )
     return APPLIED
   }),
   restart: nodeHandler((sim, node, _intervention, causeId) => {
@@ -239,7 +244,7 @@ const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
     readonly [K in OnOffNodeFaultKind]: InterventionHandler<K>
   }),
   byzantine: nodeHandler<'byzantine'>(makeServerByzantine),
-  send: nodeHandler<'send'>(sendComposedMessage),
+  send: nodeHandler<'send'>(sendForgedMessage),
   manual: (sim, { on }) => setManualDelivery(sim, on),
   add: (sim, intervention, causeId, affected) => {
     const node = sim.findNode(intervention.node)
@@ -252,7 +257,7 @@ const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
     affected.push(intervention.node)
     const requested = intervention.role ?? (wasClient ? 'client' : getDefaultServerKind(protocol))
     const role = requested === 'client' ? requested : getAddedNodeKind(protocol, requested, node !== undefined)
-    lifecycle.addSimNode(sim, { ...(node?.planned ?? planAddedNode(intervention.node, role)), role }, causeId)
+    lifecycle.addSimNode(sim, { ...(node?.planned ?? createAddedRunPlanNode(intervention.node, role)), role }, causeId)
     return APPLIED
   },
   remove: nodeHandler((sim, node, _intervention, causeId) => {

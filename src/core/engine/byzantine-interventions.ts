@@ -1,8 +1,8 @@
 import { getSimulatedByzantineKnowledge } from './byzantine-step.ts'
 import { buildByzantineMessage, getByzantineCapabilities, getByzantineStrategies } from './byzantine-strategies.ts'
-import type { ForgedMessageFields, WithheldMessage } from './byzantine-types.ts'
+import type { ForgedMessageFields, ByzantineWithheldMessage } from './byzantine-types.ts'
 import { applyNodeLifecycleChange } from './crash-node.ts'
-import { dispatchByzantineStrategy, executeEffects } from './dispatch.ts'
+import { dispatchByzantineStrategyEvent, executeEffects } from './dispatch.ts'
 import type { InterventionOf } from './interventions.ts'
 import type { EngineEffect, NodeId } from './protocol.ts'
 import type { NodeRuntime, SimulationState } from './simulation-state.ts'
@@ -24,16 +24,16 @@ export function makeServerByzantine(
   // A protocol that is not designed for Byzantine faults may throw on a message that no correct server would send.
   sim.wasTampered ||= !protocol.byzantine
   applyNodeLifecycleChange(sim, node, { ...node.state, byzantine: strategy }, 'byzantine', causeId)
-  if (node.state.up !== 'down') dispatchByzantineStrategy(sim, node, causeId)
+  if (node.state.up !== 'down') dispatchByzantineStrategyEvent(sim, node, causeId)
   return null
 }
 
 /** Returns the withheld message to `to` that agrees with `parts` in the most leading parts, or the newest of several. */
-export function findSimilarUnsentMessage(
-  withheld: readonly WithheldMessage[],
+export function findClosestWithheldMessage(
+  withheld: readonly ByzantineWithheldMessage[],
   { to, type, parts }: { readonly to: NodeId; readonly type: string; readonly parts: ForgedMessageFields },
-): WithheldMessage | undefined {
-  const countEqualParts = (entry: WithheldMessage) =>
+): ByzantineWithheldMessage | undefined {
+  const countEqualParts = (entry: ByzantineWithheldMessage) =>
     [...Object.entries(entry.parts).map(([name, value]) => parts[name] === value), false].indexOf(false)
   return withheld
     .filter((entry) => entry.to === to && entry.message.type === type)
@@ -42,7 +42,7 @@ export function findSimilarUnsentMessage(
 }
 
 /** Sends a composed message to all of its recipients, or to none. Returns null, or why it cannot be sent. */
-export function sendComposedMessage(
+export function sendForgedMessage(
   sim: SimulationState,
   node: NodeRuntime,
   { type, parts, recipients }: InterventionOf<'send'>,
@@ -57,7 +57,7 @@ export function sendComposedMessage(
   const effects: EngineEffect[] = []
   let { withheld } = byzantine
   for (const to of recipients) {
-    const similar = findSimilarUnsentMessage(withheld, { to, type, parts })
+    const similar = findClosestWithheldMessage(withheld, { to, type, parts })
     const message = buildByzantineMessage(form, parts, to, similar?.message)
     if (typeof message === 'string') return message
     withheld = withheld.filter((entry) => entry !== similar)

@@ -1,7 +1,12 @@
 import { groupBy } from '../../lib/lists.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { getByzantineCapabilities, getByzantineKnowledge, getByzantineStrategies } from './byzantine-strategies.ts'
-import type { ByzantineKnowledge, ByzantineServerState, ByzantineStep, WithheldMessage } from './byzantine-types.ts'
+import type {
+  ByzantineKnowledge,
+  ByzantineServerState,
+  ByzantineStep,
+  ByzantineWithheldMessage,
+} from './byzantine-types.ts'
 import { createKeyedRng } from './keyed-rng.ts'
 import type { EngineEffect, NodeEventBase, Protocol, SendMessageParams } from './protocol.ts'
 import type { NodeRuntime, SimulationState } from './simulation-state.ts'
@@ -55,9 +60,9 @@ const getSends = (effects: readonly EngineEffect[]): readonly SendMessageParams[
   effects.flatMap((effect) => (effect.type === 'send' ? effect.params : []))
 
 /** Appends withheld messages. A repeated message, such as a heartbeat, replaces its earlier copy. */
-function addWithheld(earlier: readonly WithheldMessage[], added: readonly WithheldMessage[]) {
+function addWithheld(earlier: readonly ByzantineWithheldMessage[], added: readonly ByzantineWithheldMessage[]) {
   if (added.length === 0) return earlier
-  const toKey = ({ to, message, parts }: WithheldMessage) => JSON.stringify([to, message.type, parts])
+  const toKey = ({ to, message, parts }: ByzantineWithheldMessage) => JSON.stringify([to, message.type, parts])
   const keys = new Set(added.map(toKey))
   return [...earlier.filter((entry) => !keys.has(toKey(entry))), ...added].slice(-MAX_WITHHELD)
 }

@@ -1,7 +1,7 @@
 import type {
   ByzantineCapabilities,
   ByzantineKnowledge,
-  ByzantineMessageForm,
+  ForgeableMessageSpec,
   ByzantineStrategy,
   ForgedMessageFields,
   ForgedFieldValue,
@@ -54,7 +54,7 @@ export const getByzantineCapabilities = ({ byzantine }: Protocol): ByzantineCapa
 
 /** Returns the message that `parts` describe, or why the server cannot send it to `to`. */
 export function buildByzantineMessage(
-  form: ByzantineMessageForm,
+  form: ForgeableMessageSpec,
   parts: ForgedMessageFields,
   to: NodeId,
   withheld?: Message,
@@ -71,7 +71,7 @@ export function buildByzantineMessage(
 }
 
 function buildSends(
-  form: ByzantineMessageForm,
+  form: ForgeableMessageSpec,
   parts: ForgedMessageFields,
   to: NodeId,
   base?: Message,
@@ -83,7 +83,7 @@ function buildSends(
 /** Changes one part of a message. Equal messages get the same change from the same `rng`. */
 function alterMessage(
   { toParts }: ByzantineCapabilities,
-  forms: readonly ByzantineMessageForm[],
+  forms: readonly ForgeableMessageSpec[],
   send: SendMessageParams,
   rng: KeyedRng,
 ): readonly SendMessageParams[] {
@@ -97,7 +97,7 @@ function alterMessage(
   return buildSends(form, { ...parts, [name]: rng.pick(`${name}/${parts[name]}`, others).value }, to, message)
 }
 
-function inventMessages(forms: readonly ByzantineMessageForm[], rng: KeyedRng): readonly SendMessageParams[] {
+function inventMessages(forms: readonly ForgeableMessageSpec[], rng: KeyedRng): readonly SendMessageParams[] {
   if (forms.length === 0) return []
   const form = rng.pick('form', forms)
   const parts = Object.fromEntries(form.fields.map(({ name, choices }) => [name, rng.pick(name, choices).value]))

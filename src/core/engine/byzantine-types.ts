@@ -14,7 +14,7 @@ export interface ByzantineCapabilities<State = unknown, Memory = unknown, C = Co
   /** Returns the memory after one step. Runs before the strategy. */
   observe(this: void, step: ByzantineStep<State, Memory, C>): Memory
   /** Returns one form for each type of message that the server can compose now. */
-  getForms(this: void, knowledge: ByzantineKnowledge<State, Memory, C>): readonly ByzantineMessageForm[]
+  getForms(this: void, knowledge: ByzantineKnowledge<State, Memory, C>): readonly ForgeableMessageSpec[]
   /** The fields of the forms, by message type. A scenario is invalid if it gives such a message any other part. */
   readonly partTypes?: Readonly<Record<string, ForgeableFieldTypes>>
   /** Returns the values that describe a message in its form, with the parts that identify the message first. */
@@ -65,7 +65,7 @@ export type ForgedFieldValue = string | number | boolean
 export type ForgedMessageFields = Readonly<Record<string, ForgedFieldValue>>
 export type ForgeableFieldTypes = Readonly<Record<string, 'string' | 'number' | 'boolean'>>
 
-export interface ByzantineMessageForm {
+export interface ForgeableMessageSpec {
   readonly type: string
   readonly recipients: readonly NodeId[]
   readonly fields: readonly ForgeableMessageField[]
@@ -86,7 +86,7 @@ export interface ForgeableMessageField {
 }
 
 /** A message that a correct server would have sent, and that the `manual` strategy leaves to the user. */
-export interface WithheldMessage {
+export interface ByzantineWithheldMessage {
   readonly to: NodeId
   readonly message: Message
   readonly parts: ForgedMessageFields
@@ -99,5 +99,5 @@ export interface ByzantineServerState {
   readonly seed: number
   readonly memory: unknown
   /** Oldest first. A message is removed when the user sends a similar one. */
-  readonly withheld: readonly WithheldMessage[]
+  readonly withheld: readonly ByzantineWithheldMessage[]
 }

@@ -33,5 +33,5 @@ export interface UserProgramProtocol extends Protocol {
 }
 
 /** Returns the reducer that tests if checkers can read a program's data. Undefined for built-in protocols. */
-export const getDataCheckabilityReducer = (protocol: Protocol): ProgramCheckabilityReducer | undefined =>
+export const getProgramCheckabilityReducer = (protocol: Protocol): ProgramCheckabilityReducer | undefined =>
   (protocol as Partial<UserProgramProtocol>).readability

@@ -8,7 +8,7 @@ import { getDescendantStates } from './statechart/traversal.ts'
 import { buildXStateMachine, type StatechartAction } from './statechart/build-xstate-machine.ts'
 import { nestedTestStatechart } from './testing/nested-machine.ts'
 import {
-  stepBenchmarkBaseline,
+  stepHandwrittenStatechart,
   benchmarkStatechart,
   initialBenchmarkContext,
   createBenchmarkEvents,
@@ -167,7 +167,7 @@ test('the stepper, XState and the hand-written reducer agree on the benchmark ma
   const seen = new Set<string>()
   for (const event of events) {
     stepped = stepper.step(stepped, event)
-    ;[reduced] = stepBenchmarkBaseline(reduced, event)
+    ;[reduced] = stepHandwrittenStatechart(reduced, event)
     expect(reduced).toEqual({ value: stepped.leaf.value, context: stepped.context })
     seen.add(reduced.value)
   }

@@ -1,4 +1,4 @@
-import type { OpOutcome, ClientReplyParams, NodeId } from './protocol.ts'
+import type { OpOutcome, ClientOpOutcomeParams, NodeId } from './protocol.ts'
 import type { SimulationState, NodeRuntime } from './simulation-state.ts'
 import type { OperationRecord } from './world-snapshot-types.ts'
 
@@ -9,7 +9,7 @@ import type { OperationRecord } from './world-snapshot-types.ts'
 export function recordClientOpOutcome(
   sim: SimulationState,
   node: NodeRuntime,
-  { id, outcome: claimed, value, key }: ClientReplyParams,
+  { id, outcome: claimed, value, key }: ClientOpOutcomeParams,
   cause: number,
   responder?: NodeId,
 ): void {

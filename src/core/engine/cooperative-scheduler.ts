@@ -6,10 +6,10 @@
  * it is interrupted anywhere, once it has used `turnFuel` units of computation.
  */
 export interface CooperativeScheduler {
-  /** Throws `SimulationInterrupted` if student programs have computed too long since the page last ran. */
+  /** Throws `SimulationInterruptedError` if student programs have computed too long since the page last ran. */
   beforeProgramStep(): void
   chargeFuel(fuel: number): void
-  /** Called after each step that a timeline records. Throws `SimulationInterrupted` if the time slice is over. */
+  /** Called after each step that a timeline records. Throws `SimulationInterruptedError` if the time slice is over. */
   afterRecordedStep(): void
   /** Runs `work` and returns false if it was interrupted. */
   attempt(work: () => void, sliceMs?: number): boolean
@@ -37,7 +37,7 @@ export interface SchedulerClockAndEventLoop extends Pick<CooperativeScheduler, '
   afterPause(resume: () => void): void
 }
 
-export class SimulationInterrupted extends Error {
+export class SimulationInterruptedError extends Error {
   readonly #host: SchedulerClockAndEventLoop
 
   constructor(host: SchedulerClockAndEventLoop) {
@@ -80,7 +80,7 @@ export function createCooperativeScheduler(host: SchedulerClockAndEventLoop): Co
       if (!mayYield || fuelUsed <= host.turnFuel) return
       // A caller that catches the error and continues with other work gets a new turn.
       fuelUsed = 0
-      throw new SimulationInterrupted(host)
+      throw new SimulationInterruptedError(host)
     },
     chargeFuel(fuel) {
       if (!mayYield) return
@@ -96,7 +96,7 @@ export function createCooperativeScheduler(host: SchedulerClockAndEventLoop): Co
       if (!slice || !mayYield || ++slice.steps % STEPS_PER_CLOCK_READ !== 0) return
       const nowMs = host.nowMs()
       slice.endMs ??= nowMs + slice.lengthMs
-      if (nowMs > slice.endMs) throw new SimulationInterrupted(host)
+      if (nowMs > slice.endMs) throw new SimulationInterruptedError(host)
     },
     attempt(work, sliceMs = DEFAULT_SLICE_MS) {
       const outer = slice
@@ -105,7 +105,7 @@ export function createCooperativeScheduler(host: SchedulerClockAndEventLoop): Co
         work()
         return true
       } catch (error) {
-        if (error instanceof SimulationInterrupted) return false
+        if (error instanceof SimulationInterruptedError) return false
         throw error
       } finally {
         slice = outer

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import {
-  lengthLimitedListSchema,
+  shortListSchema,
   boundedListSchema,
   MAX_VIRTUAL_TIME_MS,
   nonNegativeMsSchema,
@@ -43,7 +43,7 @@ const distributionSchema = v.variant(
 )
 
 export const delayMixtureSchema = v.pipe(
-  lengthLimitedListSchema(distributionSchema),
+  shortListSchema(distributionSchema),
   v.minLength(1, 'at least one distribution'),
 )
 

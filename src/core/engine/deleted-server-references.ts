@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { parseScenario } from './parse-scenario.ts'
-import { listPlannedNodes, createNodeReferenceScope } from './run-plan.ts'
+import { buildRunPlanNodes, createNodeReferenceScope } from './run-plan.ts'
 import type { Protocol } from './protocol.ts'
 import { findNodeId } from './validate-scenario-references.ts'
 import type { Scenario } from './scenario-schema.ts'
@@ -13,7 +13,7 @@ const UNKNOWN_SERVER = 'unknown server'
  */
 export function withDeletedServersListed(input: Scenario, protocol: Protocol): Scenario {
   const scenario = parseScenario(input)
-  const nodes = listPlannedNodes(scenario, protocol)
+  const nodes = buildRunPlanNodes(scenario, protocol)
   const scope = createNodeReferenceScope(nodes, scenario.script, protocol)
   const members = nodes.flatMap(({ id, client }) => (client ? [] : [id]))
   const serverId = v.pipe(

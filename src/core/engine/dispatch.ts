@@ -70,7 +70,7 @@ export function dispatchEvent(
 }
 
 /** Tells the statechart of a Byzantine server its strategy. Does nothing for a correct server. */
-export function dispatchByzantineStrategy(sim: SimulationState, node: NodeRuntime, cause: number): void {
+export function dispatchByzantineStrategyEvent(sim: SimulationState, node: NodeRuntime, cause: number): void {
   if (!node.byzantine || !sim.plan.protocol.byzantine) return
   const { strategy, seed } = node.byzantine
   const random = () => createKeyedRng((seed ^ sim.plan.seed ^ node.planned.hash) >>> 0).fraction(`${sim.at}`)

@@ -28,7 +28,7 @@ const getLink = (sim: SimulationState, { from, to }: Route) => sim.links.get(fro
 export const isFifoMessage = (sim: SimulationState, { envelope }: ScheduledEvent): boolean =>
   envelope !== null && isFifoLink(sim, getLink(sim, envelope))
 
-export const isOnSameLink = ({ envelope }: ScheduledEvent, { from, to }: Route): boolean =>
+export const isMessageOnLink = ({ envelope }: ScheduledEvent, { from, to }: Route): boolean =>
   envelope?.from === from && envelope.to === to
 
 /** Returns true if a partition or a cut link stops the message. */
@@ -72,7 +72,7 @@ export function enqueueOrStallMessage(sim: SimulationState, event: ScheduledEven
     getWaitReason(
       sim,
       envelope,
-      sim.heldMessages.some((held) => held.waitsFor !== 'scheduler' && isOnSameLink(held.event, envelope)),
+      sim.heldMessages.some((held) => held.waitsFor !== 'scheduler' && isMessageOnLink(held.event, envelope)),
     )
   if (waitsFor) stallMessage(sim, event, waitsFor, event.cause)
   else sim.eventQueue.push(event)

@@ -8,7 +8,7 @@ import type { Scenario } from './scenario-schema.ts'
 
 type ScriptAndNetwork = Pick<Scenario, 'script' | 'network'>
 
-export const isDeliveryOrTimeout = ({ do: kind }: Pick<Intervention, 'do'>): boolean =>
+export const isReleaseOrTimeoutIntervention = ({ do: kind }: Pick<Intervention, 'do'>): boolean =>
   kind === 'release' || kind === 'timeout'
 
 /** Returns true if delivery is manual at some time of the run. */
@@ -24,12 +24,12 @@ function listEntriesDuringManualDelivery({ script, network }: ScriptAndNetwork):
   })
 }
 
-export const findManualDeliveries = (scenario: ScriptAndNetwork): ReadonlySet<Intervention> =>
-  new Set(listEntriesDuringManualDelivery(scenario).filter(isDeliveryOrTimeout))
+export const findManualDeliveryMoves = (scenario: ScriptAndNetwork): ReadonlySet<Intervention> =>
+  new Set(listEntriesDuringManualDelivery(scenario).filter(isReleaseOrTimeoutIntervention))
 
-const getMovesOfPlan = memoizeWeak(({ script, scenario }: RunPlan) => findManualDeliveries({ ...scenario, script }))
+const getMovesOfPlan = memoizeWeak(({ script, scenario }: RunPlan) => findManualDeliveryMoves({ ...scenario, script }))
 
-export const isManualDelivery = (plan: RunPlan, entry: Intervention | undefined): boolean =>
+export const isManualDeliveryMove = (plan: RunPlan, entry: Intervention | undefined): boolean =>
   entry !== undefined && getMovesOfPlan(plan).has(entry)
 
 const namesSendTime = (entry: Intervention): boolean => 'sentAtMs' in entry && entry.sentAtMs !== undefined
@@ -38,7 +38,9 @@ const namesSendTime = (entry: Intervention): boolean => 'sentAtMs' in entry && e
 export function withAutomaticDelivery(scenario: Scenario): Scenario {
   if (!usesManualDelivery(scenario)) return scenario
   const dependent = new Set(
-    listEntriesDuringManualDelivery(scenario).filter((entry) => isDeliveryOrTimeout(entry) || namesSendTime(entry)),
+    listEntriesDuringManualDelivery(scenario).filter(
+      (entry) => isReleaseOrTimeoutIntervention(entry) || namesSendTime(entry),
+    ),
   )
   return {
     ...scenario,
@@ -52,7 +54,7 @@ export function withAutomaticDelivery(scenario: Scenario): Scenario {
  * link and type, because send times change with the seed.
  */
 export function withoutSeedSpecificDeliveries(scenario: Scenario): Scenario {
-  const moves = [...findManualDeliveries(scenario)]
+  const moves = [...findManualDeliveryMoves(scenario)]
   const isRepeatable = moves.some((move) => move.do === 'release') && !moves.some(namesSendTime)
   return isRepeatable ? scenario : withAutomaticDelivery(scenario)
 }

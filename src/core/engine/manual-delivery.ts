@@ -1,4 +1,4 @@
-import { isFifoMessage, isOnSameLink, stallMessage } from './fifo-and-reliable-links.ts'
+import { isFifoMessage, isMessageOnLink, stallMessage } from './fifo-and-reliable-links.ts'
 import type { ScheduledEvent, SimulationState } from './simulation-state.ts'
 import { resumeOverdueTimers } from './timers.ts'
 
@@ -25,7 +25,7 @@ export const getDeliverableMessages = (sim: SimulationState): readonly Scheduled
 /** Delivers a message at once. On a FIFO link, the earlier messages are delivered first. */
 export function deliverMessageManually(sim: SimulationState, event: ScheduledEvent): void {
   const isAhead = (other: ScheduledEvent) =>
-    other.cause < event.cause && other.envelope && isOnSameLink(event, other.envelope) && isFifoMessage(sim, event)
+    other.cause < event.cause && other.envelope && isMessageOnLink(event, other.envelope) && isFifoMessage(sim, event)
   deliverAtOnce(sim, [...getDeliverableMessages(sim).filter(isAhead), event])
 }
 

@@ -8,7 +8,7 @@ import {
 } from './simulation-state.ts'
 import type { MessageIntervention } from './interventions.ts'
 import { recordInterventionStart, recordInterventionResult } from './intervention-trace.ts'
-import { enforceLinkGuarantees, isFifoMessage, isMessageBlocked, isOnSameLink } from './fifo-and-reliable-links.ts'
+import { enforceLinkGuarantees, isFifoMessage, isMessageBlocked, isMessageOnLink } from './fifo-and-reliable-links.ts'
 import { deliverMessageManually } from './manual-delivery.ts'
 import { omit } from '../../lib/omit.ts'
 import { isMessageDuplicated } from './network.ts'
@@ -112,7 +112,7 @@ const isAheadOnFifoLink = (sim: SimulationState, other: ScheduledEvent, event: S
   other.cause < event.cause &&
   !other.slowed &&
   other.envelope?.loss === null &&
-  isOnSameLink(event, other.envelope) &&
+  isMessageOnLink(event, other.envelope) &&
   isFifoMessage(sim, event)
 
 /** Applies an intervention to a held message. Returns null, or the reason why it was skipped. */

@@ -16,7 +16,7 @@ export interface MutableLinkState {
   flows: PerLinkMessageSequence | null
 }
 
-export function getOrCreateMessageFlow(
+export function getOrCreateMessageSequence(
   link: MutableLinkState,
   type: string,
   seed: number,

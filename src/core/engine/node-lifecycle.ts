@@ -3,7 +3,7 @@ import type { SimulationState, NodeRuntime } from './simulation-state.ts'
 import { createNodeBootState, applyNodeLifecycleChange, crashNode } from './crash-node.ts'
 import { hashEventTypeName, createMachineEvent } from './create-statechart-events.ts'
 import { isFifoMessage } from './fifo-and-reliable-links.ts'
-import { dispatchEvent, dispatchByzantineStrategy } from './dispatch.ts'
+import { dispatchEvent, dispatchByzantineStrategyEvent } from './dispatch.ts'
 import { NO_ON_OFF_NODE_FAULTS } from './interventions.ts'
 import type { RunPlanNode } from './run-plan.ts'
 import { randomFromKey, randomStreamIds } from './random.ts'
@@ -84,7 +84,7 @@ export function wipeNode(sim: SimulationState, node: NodeRuntime, causeId: numbe
 export function restartNode(sim: SimulationState, node: NodeRuntime, causeId: number): void {
   applyNodeLifecycleChange(sim, node, createNodeBootState(sim, node, 'up'), 'restart', causeId)
   dispatchNodeStartEvent(sim, node, causeId)
-  if (node.state.up === 'up') dispatchByzantineStrategy(sim, node, causeId)
+  if (node.state.up === 'up') dispatchByzantineStrategyEvent(sim, node, causeId)
   if (node.pendingOps.length > 0) sim.scheduleNextOp(node, causeId)
 }
 

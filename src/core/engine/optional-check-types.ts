@@ -12,7 +12,7 @@ export type OptionalCheckId =
   | 'falls-silent'
 
 /** Names of the operations that an optional checker observes: an update, its inverse, and a read. */
-export interface CheckedOperationNames {
+export interface OptionalCheckerOpNames {
   readonly change: string
   readonly undo?: string
   readonly read: string
@@ -22,5 +22,5 @@ export interface CheckedOperationNames {
 export interface OptionalCheckSpec {
   readonly check: OptionalCheckId
   /** The operations to observe. Default: `write` and `read`. */
-  readonly requests?: CheckedOperationNames
+  readonly requests?: OptionalCheckerOpNames
 }

@@ -2,10 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { interventionKinds } from './interventions.ts'
 import { applyScenarioVariant, applyJsonMergePatch, parseIntervention, parseScenario } from './parse-scenario.ts'
 import { allFieldsTestScenario } from './testing/all-fields-scenario.ts'
-import { catchScenarioError } from './testing/catch-scenario-error.ts'
+import { getThrownScenarioErrorText } from './testing/scenario-error-text.ts'
 
 const scenario = allFieldsTestScenario()
-const parseError = (overrides: object): string => catchScenarioError(() => parseScenario({ ...scenario, ...overrides }))
+const parseError = (overrides: object): string =>
+  getThrownScenarioErrorText(() => parseScenario({ ...scenario, ...overrides }))
 const variant = (fields: object): object => ({
   variants: [{ id: 'fixed', title: 'Fixed', patch: {}, expect: [], ...fields }],
 })
@@ -122,7 +123,7 @@ describe('rejects a malformed scenario with the path, found value and expected v
     [{ do: 'diskFull', node: 'n1' }, '.on: found nothing; expected true or false'],
   ])('intervention: %j', (fields, message) => {
     expect(parseError({ script: [{ atMs: 10, ...fields }] })).toBe(`script[0]${message}`)
-    expect(catchScenarioError(() => parseIntervention({ atMs: 10, ...fields }, 'line'))).toBe(`line${message}`)
+    expect(getThrownScenarioErrorText(() => parseIntervention({ atMs: 10, ...fields }, 'line'))).toBe(`line${message}`)
   })
 
   test.each<[object, string]>([
@@ -158,7 +159,7 @@ describe('rejects a malformed scenario with the path, found value and expected v
   })
 
   test.each([null, 'a scenario', 5, [], [scenario]])('input that is not an object: %j', (input) => {
-    expect(catchScenarioError(() => parseScenario(input))).toMatch(
+    expect(getThrownScenarioErrorText(() => parseScenario(input))).toMatch(
       /^scenario: found .*; expected an object \{ v, id, title, /,
     )
   })
@@ -167,7 +168,7 @@ describe('rejects a malformed scenario with the path, found value and expected v
     'the unknown field %s is reported, not ignored',
     (name) => {
       const text = JSON.stringify(scenario).replace('{', `{"${name}":{"polluted":true},`)
-      expect(catchScenarioError(() => parseScenario(JSON.parse(text)))).toMatch(
+      expect(getThrownScenarioErrorText(() => parseScenario(JSON.parse(text)))).toMatch(
         new RegExp(`^${name}: found the unknown field "${name}"; expected one of v, id, title, `),
       )
       expect({}).not.toHaveProperty('polluted')
@@ -244,13 +245,13 @@ describe('applyScenarioVariant', () => {
   })
 
   test('lists the available variants if the id is unknown', () => {
-    expect(catchScenarioError(() => applyScenarioVariant(withVariants, 'missing'))).toBe(
+    expect(getThrownScenarioErrorText(() => applyScenarioVariant(withVariants, 'missing'))).toBe(
       'variant: found "missing"; expected one of the variants of full: fixed, wrong',
     )
   })
 
   test('rejects a patch that produces an invalid scenario', () => {
-    expect(catchScenarioError(() => applyScenarioVariant(withVariants, 'wrong'))).toBe(
+    expect(getThrownScenarioErrorText(() => applyScenarioVariant(withVariants, 'wrong'))).toBe(
       'seed: found "x"; expected a whole number from 0 to 9007199254740991',
     )
   })

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { assertValueWithinLimits } from './input-limits.ts'
-import { replaceDisplayNamesWithIds } from './display-names.ts'
+import { replaceDisplayNamesWithIds } from './node-display-names.ts'
 import {
   invalidValueError,
   isRecord,

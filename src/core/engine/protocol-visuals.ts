@@ -28,7 +28,7 @@ export interface CollectionVisual {
   readonly items: readonly CollectionVisualItem[]
 }
 
-export const createRowVisual = (
+export const createCollectionRowVisual = (
   key: string,
   name: string,
   items: readonly CollectionVisualItem[],
@@ -92,5 +92,5 @@ export interface HeadlineNumberVisual {
 }
 
 /** Returns the item's text and version, for comparison with the same column on other nodes. */
-export const getItemTextWithVersion = ({ text, version }: CollectionVisualItem): string =>
+export const formatCollectionItemAndVersion = ({ text, version }: CollectionVisualItem): string =>
   version === undefined ? text : `${text} · ${version}`.trimStart()

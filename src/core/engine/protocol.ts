@@ -10,7 +10,7 @@ import type {
   InvalidKnobReason,
   SwitchableSafetyRule,
 } from './protocol-settings.ts'
-import type { RoundSchedule, SystemAssumptions, RandomRunSetup } from './system-model.ts'
+import type { RoundSchedule, SystemAssumptions, RandomWorkloadGenerator } from './system-model.ts'
 import type { ProtocolOperationSpec } from './protocol-operations.ts'
 import type { ByzantineCapabilities } from './byzantine-types.ts'
 import type { Tape } from './tape.ts'
@@ -74,7 +74,7 @@ interface StartTimerParams {
 }
 export type OpOutcome = 'ok' | 'failed' | 'unknown'
 /** Completes a client's operation. `failed` means that the operation definitely had no effect. */
-export interface ClientReplyParams {
+export interface ClientOpOutcomeParams {
   readonly id: string
   readonly outcome: OpOutcome
   readonly value?: Value
@@ -95,7 +95,7 @@ export type EngineEffect =
   /** Writes `disk` durably before the step's later sends. A full disk discards the whole step. */
   | { readonly type: 'persist'; readonly params: { readonly disk: unknown } }
   | { readonly type: 'adjustClock'; readonly params: ClockAdjustment }
-  | { readonly type: 'reply'; readonly params: ClientReplyParams }
+  | { readonly type: 'reply'; readonly params: ClientOpOutcomeParams }
   | { readonly type: 'note'; readonly params: NoteParams }
 
 export interface NodeBootInfo<C = Config> {
@@ -316,7 +316,7 @@ export interface Protocol {
   validateSetup?(config: Config, servers: readonly NodeId[]): InvalidKnobReason | undefined
   /** Returns the system model for these settings and this number of servers. If it returns one, it replaces `tolerates`. */
   assumes?(this: void, config: Config, servers: number): SystemAssumptions | undefined
-  typicalCluster?(this: void, config: Config): RandomRunSetup
+  typicalCluster?(this: void, config: Config): RandomWorkloadGenerator
   /** The messages and strategies of a Byzantine server. Default: it can change any simple field of a message. */
   readonly byzantine?: ByzantineCapabilities
   /** Returns the rounds of a synchronous algorithm, which the timeline draws. */
@@ -338,7 +338,7 @@ export interface Protocol {
   replica(node: NodeState): readonly ReplicaEntry[]
   /**
    * Returns `replica` of both states of a running node without a common prefix, or undefined if nothing changed. This
-   * spares the checkers from reading a long log after every change. See `defineLogReplica`.
+   * spares the checkers from reading a long log after every change. See `createLogReplicaAccessors`.
    */
   replicaChange?(before: NodeState, after: NodeState): ReplicaChange | undefined
   readonly optionalChecks?: readonly OptionalCheckSpec[]

@@ -43,7 +43,7 @@ interface RunSize {
 }
 
 /**
- * Returns the steps that a run may take in any case. A large run may take more: see `hasLargeRunRoom`. Throws an
+ * Returns the steps that a run may take in any case. A large run may take more: see `isWithinLargeRunLimits`. Throws an
  * `InputLimitExceededError` if the run has too many nodes or requests.
  */
 export function getStepLimit(plan: RunSize, budget: RunBudget): number {
@@ -52,7 +52,7 @@ export function getStepLimit(plan: RunSize, budget: RunBudget): number {
   if (plan.scenario?.sandbox !== undefined)
     return Math.max(
       budget.maxSteps,
-      Math.max(untrustedInputLimits.sandboxSteps, getLargeRunSteps(plan)) + untrustedInputLimits.sandboxSteps,
+      Math.max(untrustedInputLimits.sandboxSteps, getLargeRunStepLimit(plan)) + untrustedInputLimits.sandboxSteps,
     )
   const { maxSteps } = budget
   const scale = Math.max(1, maxSteps / untrustedInputLimits.steps)
@@ -63,7 +63,7 @@ export function getStepLimit(plan: RunSize, budget: RunBudget): number {
 }
 
 /** Returns the most steps that a run may take as a large run, or 0. The optional checks keep a copy of every log. */
-export function getLargeRunSteps({ protocol, scenario, nodes }: RunSize): number {
+export function getLargeRunStepLimit({ protocol, scenario, nodes }: RunSize): number {
   if (!protocol?.estimateStepCost || scenario?.checks) return 0
   return untrustedInputLimits.largeRun.stepsPerNode * Math.min(nodes.length, untrustedInputLimits.nodes)
 }
@@ -82,7 +82,7 @@ export interface RunUsage extends SandboxProgress {
 }
 
 /** Returns true if a run is within all of `untrustedInputLimits.largeRun`, and so may go on past its step limit. */
-export function hasLargeRunRoom(plan: RunSize, usage: RunUsage): boolean {
+export function isWithinLargeRunLimits(plan: RunSize, usage: RunUsage): boolean {
   const { largeRun } = untrustedInputLimits
   const { steps, eventQueue, heldMessages, nodes } = usage
   const costs = nodes.flatMap(({ state }) =>
@@ -94,7 +94,7 @@ export function hasLargeRunRoom(plan: RunSize, usage: RunUsage): boolean {
     eventQueue.items.length + heldMessages.length,
   )
   return (
-    steps * stepCost < getLargeRunSteps(plan) &&
+    steps * stepCost < getLargeRunStepLimit(plan) &&
     usage.traceCount < largeRun.traceEvents &&
     usage.bytesSent < largeRun.bytesSent &&
     pending < largeRun.pendingEvents &&
@@ -112,7 +112,7 @@ interface SandboxProgress {
 }
 
 /**
- * Returns true if a sandbox has used up its steps or requests, unless it `hasLargeRunRoom`. Every budget has the same
+ * Returns true if a sandbox has used up its steps or requests, unless it `isWithinLargeRunLimits`. Every budget has the same
  * limit, so any link opens.
  */
 export function isEndlessRunAtLimit(progress: SandboxProgress): boolean {
@@ -122,8 +122,8 @@ export function isEndlessRunAtLimit(progress: SandboxProgress): boolean {
 }
 
 /** Returns true if a run of a plan may exceed its step limit. A budget below the default one is meant literally. */
-export const mayBeLargeRun = (plan: RunSize, budget: RunBudget): boolean =>
-  budget.maxSteps >= untrustedInputLimits.steps && getLargeRunSteps(plan) > getStepLimit(plan, budget)
+export const mayExceedStepLimit = (plan: RunSize, budget: RunBudget): boolean =>
+  budget.maxSteps >= untrustedInputLimits.steps && getLargeRunStepLimit(plan) > getStepLimit(plan, budget)
 
 export function createStepLimitError({ endsAt }: RunSize, limit: number): InputLimitExceededError {
   const found = `${microsToMs(endsAt)}, which takes more than ${limit} steps to reach`

@@ -7,12 +7,12 @@ import { Simulation } from './simulation.ts'
 import { counterTestProtocol } from './testing/counter-protocol.ts'
 import { allFieldsTestScenario } from './testing/all-fields-scenario.ts'
 import { unlimitedRunBudget } from './run-budget.ts'
-import { catchScenarioError } from './testing/catch-scenario-error.ts'
+import { getThrownScenarioErrorText } from './testing/scenario-error-text.ts'
 import { createCounterTestPlan } from './testing/test-run.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 
-const planError = (overrides: object): string => catchScenarioError(() => createCounterTestPlan(overrides))
+const planError = (overrides: object): string => getThrownScenarioErrorText(() => createCounterTestPlan(overrides))
 const ids = (plan: RunPlan): readonly string[] => plan.nodes.map((node) => node.id)
 
 describe('createRunPlan rejects a scenario that does not match its protocol', () => {
@@ -138,13 +138,15 @@ describe('createRunPlan rejects a scenario that does not match its protocol', ()
     const intervention = { atMs: 10, ...fields }
     expect(planError({ script: [intervention] })).toBe(`script[0]${message}`)
     const plan = createCounterTestPlan()
-    expect(catchScenarioError(() => planWithInterventions(plan, [intervention as never]))).toBe(`script[0]${message}`)
+    expect(getThrownScenarioErrorText(() => planWithInterventions(plan, [intervention as never]))).toBe(
+      `script[0]${message}`,
+    )
   })
 
   test('`planWithInterventions` also validates the shape of a new intervention', () => {
     const plan = createCounterTestPlan()
     const wrong = { atMs: 1.00001, do: 'explode' } as never
-    expect(catchScenarioError(() => planWithInterventions(plan, [wrong]))).toMatch(
+    expect(getThrownScenarioErrorText(() => planWithInterventions(plan, [wrong]))).toMatch(
       /^script\[0\]\.do: found "explode"; expected one of crash, /,
     )
   })
@@ -215,7 +217,7 @@ describe('any input gives a runnable plan or a readable `ScenarioError`', () => 
     fc.assert(
       fc.property(fc.constantFrom(...objects), (path) => {
         const input = replaced(scenario, [...path, 'colour'], 'red')
-        expect(catchScenarioError(() => createRunPlan(input as Scenario, counterTestProtocol))).toMatch(
+        expect(getThrownScenarioErrorText(() => createRunPlan(input as Scenario, counterTestProtocol))).toMatch(
           /colour: found the unknown (field|setting) "colour"; expected /,
         )
       }),

@@ -1,4 +1,4 @@
-import { indexNodesByDisplayName, toNodeSpecs, getNodeDisplayName } from './display-names.ts'
+import { indexNodesByDisplayName, toNodeSpecs, getNodeDisplayName } from './node-display-names.ts'
 import { compileStatechart, type CompiledStatechart } from './compile-statechart.ts'
 import { msToMicros, type Config, type Micros, type NodeId, type Protocol } from './protocol.ts'
 import { invalidValueError, ScenarioError } from './scenario-errors.ts'
@@ -170,7 +170,7 @@ export function getRunPlanLinkParams(plan: RunPlan, from: RunPlanNode, to: RunPl
 const DEFAULT_NETWORK = {}
 
 /** Describes a node that the script adds. It has no position, region or initial disk. */
-export const planAddedNode = (id: NodeId, role: string): RunPlanNode => ({
+export const createAddedRunPlanNode = (id: NodeId, role: string): RunPlanNode => ({
   id,
   name: id.toUpperCase(),
   client: role === 'client',
@@ -200,7 +200,7 @@ export function getAddedNodeKind({ roles, admitsServers }: Protocol, requested: 
 }
 
 /** Lists a scenario's servers and clients, without validating their disks. */
-export function listPlannedNodes(scenario: Scenario, protocol: Protocol): readonly RunPlanNode[] {
+export function buildRunPlanNodes(scenario: Scenario, protocol: Protocol): readonly RunPlanNode[] {
   const seen = new Map<string, string>()
   const planNode = (spec: ScenarioNodeSpec, path: string, client: boolean): RunPlanNode => {
     const earlier = seen.get(spec.id.toLowerCase())
@@ -230,7 +230,7 @@ export function listPlannedNodes(scenario: Scenario, protocol: Protocol): readon
 }
 
 function planNodes(scenario: Scenario, protocol: Protocol): readonly RunPlanNode[] {
-  const nodes = listPlannedNodes(scenario, protocol)
+  const nodes = buildRunPlanNodes(scenario, protocol)
   const deleted = new Set(scenario.deletedServers)
   // A disk may refer to nodes that are listed later.
   const scope = createNodeReferenceScope(nodes, scenario.script, protocol)

@@ -7,7 +7,7 @@ import { runComparisonMetricSchema } from './run-comparison-metric-schema.ts'
 import {
   countSchema,
   driftPpmSchema,
-  lengthLimitedListSchema,
+  shortListSchema,
   objectSchema,
   booleanSchema,
   idSchema,
@@ -60,9 +60,7 @@ const linkFields = {
   delayMs: v.optional(rangeMsSchema),
   tail: v.optional(objectSchema({ pct: percentSchema, delayMs: rangeMsSchema })),
   /** Extra random delays. The first entry for a message's type applies, or else the first without a type. */
-  extraDelays: v.optional(
-    lengthLimitedListSchema(objectSchema({ type: v.optional(textSchema), mix: delayMixtureSchema })),
-  ),
+  extraDelays: v.optional(shortListSchema(objectSchema({ type: v.optional(textSchema), mix: delayMixtureSchema }))),
   lossPct: v.optional(percentSchema),
   duplicatePct: v.optional(percentSchema),
   kbps: v.optional(positiveNumberSchema),
@@ -106,7 +104,7 @@ export const lessonStopSchema = objectSchema({
   when: lessonStopTimeSchema,
   say: longTextSchema,
   ask: v.optional(longTextSchema),
-  options: v.optional(lengthLimitedListSchema(objectSchema({ say: textSchema, right: v.optional(booleanSchema) }))),
+  options: v.optional(shortListSchema(objectSchema({ say: textSchema, right: v.optional(booleanSchema) }))),
   because: v.optional(longTextSchema),
   /** A speaker note that is never shown to the audience. */
   note: v.optional(longTextSchema),
@@ -199,7 +197,7 @@ const variantSchema = objectSchema({
   title: textSchema,
   /** A JSON merge patch (RFC 7396) for the scenario. Arrays are replaced, not merged. */
   patch: uncheckedRecordSchema,
-  expect: lengthLimitedListSchema(expectationSchema),
+  expect: shortListSchema(expectationSchema),
   price: v.optional(v.lazy((input) => (hasField(input, 'words') ? textCostSchema : metricCostSchema))),
 })
 
@@ -238,7 +236,7 @@ const permissionsSchema = objectSchema({
 
 /** The goal that a learner must reach by editing the authored run: `expect` must be met at the end of the run. */
 export const goalSpecSchema = objectSchema({
-  expect: lengthLimitedListSchema(goalConditionSchema),
+  expect: shortListSchema(goalConditionSchema),
   /** The maximum number of added faults; moving an authored fault does not count. Default: unlimited. */
   faultsMax: v.optional(countSchema),
   /** The kinds of fault that may be added. Default: all. */
@@ -340,14 +338,12 @@ export const scenarioSchema = objectSchema({
    * `also` enables checkers from the protocol's `optionalChecks`. `patienceMs` is the grace period of liveness checks
    * after faults end (default: 3,000).
    */
-  checks: v.optional(
-    objectSchema({ also: lengthLimitedListSchema(textSchema), patienceMs: v.optional(nonNegativeMsSchema) }),
-  ),
-  expect: lengthLimitedListSchema(expectationSchema),
-  variants: v.optional(lengthLimitedListSchema(variantSchema)),
+  checks: v.optional(objectSchema({ also: shortListSchema(textSchema), patienceMs: v.optional(nonNegativeMsSchema) })),
+  expect: shortListSchema(expectationSchema),
+  variants: v.optional(shortListSchema(variantSchema)),
 })
 
-export type DiagnosticLogOrder = (typeof diagnosticLogSortOrders)[number]
+export type DiagnosticLogSortOrder = (typeof diagnosticLogSortOrders)[number]
 export type Scenario = DeepReadonly<v.InferInput<typeof scenarioSchema>>
 export type ScenarioNodeSpec = DeepReadonly<v.InferOutput<typeof nodeSchema>>
 export type NetworkSpec = DeepReadonly<v.InferOutput<typeof networkSchema>>

@@ -69,7 +69,7 @@ export const boundedListSchema = <const Item extends v.GenericSchema>(
   item: Item,
   maxItems: number = untrustedInputLimits.listItems,
 ) => v.pipe(v.array(item, 'a list'), v.maxLength(maxItems, `a list of at most ${maxItems}`))
-export const lengthLimitedListSchema = <const Item extends v.GenericSchema>(item: Item) =>
+export const shortListSchema = <const Item extends v.GenericSchema>(item: Item) =>
   boundedListSchema(item, untrustedInputLimits.shortListItems)
 
 /** Creates a schema for an object with only the given fields. Rejects arrays. */

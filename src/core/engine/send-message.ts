@@ -6,7 +6,7 @@ import {
   type MessageEnvelope,
   type NodeRuntime,
 } from './simulation-state.ts'
-import { getOrCreateMessageFlow, type MutableLinkState } from './network-link-table.ts'
+import { getOrCreateMessageSequence, type MutableLinkState } from './network-link-table.ts'
 import {
   isMessageDuplicated,
   isMessageLost,
@@ -34,7 +34,7 @@ export function transmitMessage(
   sim.bytesSent += bytes
   sim.sentByType.set(message.type, (sim.sentByType.get(message.type) ?? 0) + 1)
   const link = sim.links.get(node.index, to, sim.nodes)
-  const flow = getOrCreateMessageFlow(link, message.type, sim.plan.seed, node.planned, sim.nodeAt(to).planned)
+  const flow = getOrCreateMessageSequence(link, message.type, sim.plan.seed, node.planned, sim.nodeAt(to).planned)
   const key = flow.next(sim.at)
   const isBlocked =
     !link.params.exists || (isMessageBlocked(sim, { from: node.index, to, message }) && !isReliableLink(sim, link))
@@ -135,7 +135,7 @@ export const getInFlightMessageProgress = (sim: SimulationState, event: Schedule
 
 /** Drops the messages on cut links, unless the link is reliable. */
 export const dropBlockedMessages = (sim: SimulationState, cause: number): void =>
-  dropMessages(
+  dropInFlightMessagesWhere(
     sim,
     (envelope) =>
       isMessageBlocked(sim, envelope) && !isReliableLink(sim, sim.links.get(envelope.from, envelope.to, sim.nodes)),
@@ -144,7 +144,7 @@ export const dropBlockedMessages = (sim: SimulationState, cause: number): void =
   )
 
 /** Drops the in-flight and held messages that match, except those already queued at a slow node or about to be lost. */
-export function dropMessages(
+export function dropInFlightMessagesWhere(
   sim: SimulationState,
   matches: (envelope: MessageEnvelope) => boolean,
   why: MessageLossReason,

@@ -18,8 +18,8 @@ import type { MessageRandomKey } from './network.ts'
 import type { RunPlan, RunPlanNode } from './run-plan.ts'
 import type { RandomKeyPrefixHash } from './random.ts'
 import type { CompiledStatechart } from './compile-statechart.ts'
-import type { PastDelivery } from './tape.ts'
-import { groupReducersByFilter, type ReducerGroup } from './skip-every-step-filter.ts'
+import type { ReceivedMessageEntry } from './tape.ts'
+import { groupReducersByFilter, type SameFilterReducerGroup } from './reducer-step-filters.ts'
 import type { MessageLossReason, TraceEvent } from './trace.ts'
 import type { InterventionStatus, MessageWaitReason, OperationRecord } from './world-snapshot-types.ts'
 
@@ -70,7 +70,7 @@ export class SimulationState extends CheckpointedSimState {
   readonly indexById = new Map<string, number>()
   readonly reducers: readonly RunStepReducer<unknown>[]
   /** The reducers that are active with the settings `groupedConfig`. */
-  private reducerGroups: readonly ReducerGroup[] = []
+  private reducerGroups: readonly SameFilterReducerGroup[] = []
   private groupedConfig: Config | undefined
   readonly trace: TraceEvent[] | null
   onDispatch: ((dispatched: DispatchedEvent) => void) | undefined
@@ -297,7 +297,7 @@ export interface NodeRuntime {
   removed: boolean
   bootCount: number
   /** The latest message that the node received since it started. Kept only if the protocol has a tape. */
-  lastDelivery: PastDelivery | null
+  lastDelivery: ReceivedMessageEntry | null
   /** Client state: queued operations, index of the open one (or -1), and number of `unknown` outcomes. */
   pendingOps: Op[]
   openOpIndex: number

@@ -15,7 +15,13 @@ import {
   type NodeRuntime,
   type NodeTimerState,
 } from './simulation-state.ts'
-import { createStepLimitError, getStepLimit, hasLargeRunRoom, mayBeLargeRun, type RunUsage } from './run-budget.ts'
+import {
+  createStepLimitError,
+  getStepLimit,
+  isWithinLargeRunLimits,
+  mayExceedStepLimit,
+  type RunUsage,
+} from './run-budget.ts'
 import { InputLimitExceededError } from './scenario-errors.ts'
 import { deliverMessage, dispatchTapeOutput, dispatchTimer } from './dispatch.ts'
 import type { Intervention } from './interventions.ts'
@@ -114,7 +120,7 @@ export class Simulation {
     this.tape = plan.protocol.tape
     this.tape?.assertRecorded(plan)
     this.stepLimit = getStepLimit(plan, plan.budget)
-    this.mayBeLarge = mayBeLargeRun(plan, plan.budget)
+    this.mayBeLarge = mayExceedStepLimit(plan, plan.budget)
     this.fuelUsage = plan.protocol.source?.fuelUsage
     this.sim = new SimulationState(plan, options.reducers ?? [], options.trace ?? null, snapshot?.events)
     this.sim.onDispatch = options.onDispatch
@@ -180,7 +186,7 @@ export class Simulation {
   }
 
   /**
-   * Handles one event or intervention. Returns false if nothing is due up to `until`. Throws `SimulationInterrupted`, or
+   * Handles one event or intervention. Returns false if nothing is due up to `until`. Throws `SimulationInterruptedError`, or
    * `InputLimitExceededError` once the budget is used up. Neither changes the state.
    */
   step(until: Micros = Infinity): boolean {
@@ -272,7 +278,7 @@ export class Simulation {
   private assertLargeRunRoom(): void {
     const { sim, plan } = this
     if (!this.mayBeLarge) throw createStepLimitError(plan, this.stepLimit)
-    if (sim.steps % STEPS_PER_USAGE_CHECK === 0 && !hasLargeRunRoom(plan, sim))
+    if (sim.steps % STEPS_PER_USAGE_CHECK === 0 && !isWithinLargeRunLimits(plan, sim))
       throw createStepLimitError(plan, sim.steps)
   }
 

@@ -26,7 +26,7 @@ export interface SystemAssumptions {
 }
 
 /** The cluster and the requests of generated runs, for a protocol that has no use for generic client requests. */
-export interface RandomRunSetup {
+export interface RandomWorkloadGenerator {
   /** The numbers of servers to try. The first is the default. */
   readonly sizes: readonly number[]
   readonly clients: number

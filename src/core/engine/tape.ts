@@ -11,11 +11,11 @@ export interface TapeOutput {
 }
 
 /** An entry in the linked list of the messages that a node has received, which checkpoints can share. */
-export interface PastDelivery {
+export interface ReceivedMessageEntry {
   readonly traceId: number
   readonly from: NodeId
   readonly message: Message
-  readonly earlier: PastDelivery | null
+  readonly earlier: ReceivedMessageEntry | null
 }
 
 /**
@@ -28,7 +28,7 @@ export interface Tape {
   /** The lines that the processes wrote to standard error, in time order. They are not events. */
   readonly logs: readonly (TapeOutput & { readonly text: string })[]
   /** Returns the trace id of the delivery that an output follows from, or -1. */
-  findCause(output: TapeOutput, lastDelivery: PastDelivery | null): number
+  findCause(output: TapeOutput, lastDelivery: ReceivedMessageEntry | null): number
   /** Throws a `RecordingEditError` unless the plan is that of the recorded run, because the tape fits no other. */
   assertRecorded(plan: { readonly scenario: object }): void
 }

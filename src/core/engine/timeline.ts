@@ -9,7 +9,7 @@ import {
 import { Simulation, type SimulationOptions, type SimulationSnapshot } from './simulation.ts'
 import type { TraceEvent } from './trace.ts'
 import type { WorldSnapshot } from './world-snapshot-types.ts'
-import { extendStepBudget, hasLargeRunRoom, isEndlessRunAtLimit } from './run-budget.ts'
+import { extendStepBudget, isWithinLargeRunLimits, isEndlessRunAtLimit } from './run-budget.ts'
 import { isEndlessRun } from './extend-run.ts'
 import { binarySearchPartitionPoint } from '../../lib/lists.ts'
 
@@ -234,7 +234,7 @@ export class Timeline {
     const isLate = head.steps >= (this.checkpoints.at(-1)?.steps ?? 0) + CHECKPOINT_STEPS_PER_NODE * plan.nodes.length
     if (isLate || plan.protocol.source || (isAtLimit && !this.limitCheckpoint)) this.checkpoints.push(head.snapshot())
     if (isAtLimit) this.limitCheckpoint ??= this.checkpoints.at(-1)
-    this.isFull = isAtLimit && !hasLargeRunRoom(plan, head.usage)
+    this.isFull = isAtLimit && !isWithinLargeRunLimits(plan, head.usage)
     this.lastDueStep = head.steps
     this.fuelSinceCheckpoint = 0
   }

@@ -78,7 +78,7 @@ function joinSimultaneous(edits: readonly UserScriptEdit[]): readonly UserScript
   )
 }
 
-export const isPostponedIntervention = (a: Intervention, b: Intervention): boolean =>
+export const isSameInterventionLater = (a: Intervention, b: Intervention): boolean =>
   a.atMs > b.atMs && hasSameJsonText({ ...a, atMs: b.atMs }, b)
 
 /** Overrides for every value field, so that two interventions can be compared by kind and target alone. */
@@ -94,7 +94,7 @@ const hasSameTarget = (a: Intervention, b: Intervention): boolean =>
 function withReplaced(edit: UserScriptEdit, removed: readonly Intervention[]): UserScriptEdit {
   const { intervention } = edit
   const replaced =
-    removed.find((old) => isPostponedIntervention(old, intervention)) ??
+    removed.find((old) => isSameInterventionLater(old, intervention)) ??
     removed.find((old) => old.atMs >= intervention.atMs && hasSameTarget(old, intervention))
   return replaced ? { ...edit, replaced } : edit
 }

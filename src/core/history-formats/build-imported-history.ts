@@ -12,11 +12,11 @@ import type { Value } from '../engine/protocol.ts'
 import { getEdnMapEntries, getEdnSetMembers, getEdnName } from './edn-value.ts'
 import { createHistoryKeyNamer } from './jepsen-independent-keys.ts'
 import { buildHistoryImportNote, getReinterpretedValueNotes } from './import-notes.ts'
-import { historyErrorAtOp, type ClassifiedHistoryOp, type RawFaultInterval } from './raw-operation.ts'
+import { historyErrorAtOp, type ClassifiedHistoryOp, type RawHistoryFaultInterval } from './raw-operation.ts'
 import {
   getOpKindInModel,
   isSetModel,
-  findValueTypeError,
+  findHistoryValueTypeError,
   inferModelFromOps,
   historyModelTraits,
 } from './infer-model.ts'
@@ -39,7 +39,7 @@ export interface InferredHistorySettings {
 /** Builds a history from parsed operations. Throws `HistoryParseError` if an operation does not fit the model. */
 export function buildImportedHistory(
   drafts: readonly ClassifiedHistoryOp[],
-  bands: readonly RawFaultInterval[],
+  bands: readonly RawHistoryFaultInterval[],
   options: HistoryImportOptions,
 ): {
   readonly history: OperationHistory
@@ -132,7 +132,7 @@ function parseValues(draft: ClassifiedHistoryOp, { model, nameKey }: Context): P
     const found = `found ${toCanonicalEdn(input)} for a cas`
     throw historyErrorAtOp(raw, 'v', found, 'a pair of the expected value and the new value')
   }
-  const mismatch = findValueTypeError(draft, model)
+  const mismatch = findHistoryValueTypeError(draft, model)
   if (mismatch) throw historyErrorAtOp(raw, kind === 'read' ? 'out' : 'v', ...mismatch)
   // Ignore a read's input, because some clients copy the result into it.
   if (kind === 'read' || kind === 'dequeue')

@@ -1,4 +1,4 @@
-import { ednLiteral } from '../checkers/edn-value-encoding.ts'
+import { encodeEdnLiteral } from '../checkers/edn-value-encoding.ts'
 
 /** An EDN scalar. Keyword names omit the colon. Numbers that a JS `number` cannot tell apart are kept as text. */
 export type EdnAtom =
@@ -41,17 +41,17 @@ function parseNumber(text: string, notation: 'edn' | 'json'): number | string | 
   if (numerator !== undefined && denominator !== undefined) return reduceRatio(BigInt(numerator), BigInt(denominator))
   const [, digits, suffix] = decimal.exec(text) ?? []
   if (digits === undefined) return undefined
-  if (suffix === 'M') return ednLiteral(`${trimTrailingZeros(digits.replace('+', ''))}M`)
+  if (suffix === 'M') return encodeEdnLiteral(`${trimTrailingZeros(digits.replace('+', ''))}M`)
   const number = Number(digits)
-  if (!Number.isFinite(number)) return ednLiteral(number > 0 ? '##Inf' : '##-Inf')
+  if (!Number.isFinite(number)) return encodeEdnLiteral(number > 0 ? '##Inf' : '##-Inf')
   if (!Number.isInteger(number) || (notation === 'json' && Number.isSafeInteger(number))) return number + 0
-  return ednLiteral(Math.abs(number) < 1e21 ? number.toFixed(1) : String(number))
+  return encodeEdnLiteral(Math.abs(number) < 1e21 ? number.toFixed(1) : String(number))
 }
 
 function parseInteger(digits: string): number | string {
   // Adding 0 turns -0 into 0.
   const number = Number(digits) + 0
-  return Number.isSafeInteger(number) ? number : ednLiteral(digits.replace(/^\+?(-?)0*/, '$1'))
+  return Number.isSafeInteger(number) ? number : encodeEdnLiteral(digits.replace(/^\+?(-?)0*/, '$1'))
 }
 
 function reduceRatio(numerator: bigint, denominator: bigint): number | string {
@@ -59,7 +59,7 @@ function reduceRatio(numerator: bigint, denominator: bigint): number | string {
   while (rest > 0n) [divisor, rest] = [rest, divisor % rest]
   return divisor === denominator
     ? parseInteger(String(numerator / denominator))
-    : ednLiteral(`${numerator / divisor}/${denominator / divisor}`)
+    : encodeEdnLiteral(`${numerator / divisor}/${denominator / divisor}`)
 }
 
 function trimTrailingZeros(digits: string): string {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { ednLiteral } from '../checkers/edn-value-encoding.ts'
+import { encodeEdnLiteral } from '../checkers/edn-value-encoding.ts'
 import { EdnReader, readEdnForms } from './edn-reader.ts'
 import { ednFormToValue } from './edn-value.ts'
 import { HistoryParseError } from './history-parse-error.ts'
@@ -22,25 +22,25 @@ describe('EDN forms', () => {
     ['-7', -7],
     ['+7', 7],
     ['42N', 42],
-    ['12345678901234567890N', ednLiteral('12345678901234567890')],
+    ['12345678901234567890N', encodeEdnLiteral('12345678901234567890')],
     ['1.5', 1.5],
-    ['-2.5e3', ednLiteral('-2500.0')],
-    ['3.25M', ednLiteral('3.25M')],
-    ['22/7', ednLiteral('22/7')],
-    ['1e999', ednLiteral('##Inf')],
-    [':timed-out', ednLiteral(':timed-out')],
-    [':jepsen.history/Op', ednLiteral(':jepsen.history/Op')],
-    ['some-symbol', ednLiteral('some-symbol')],
-    ['##Inf', ednLiteral('##Inf')],
-    ['\\a', ednLiteral('\\a')],
-    ['\\newline', ednLiteral('\\u000a')],
-    ['\\u0041', ednLiteral('\\A')],
-    ['\\(', ednLiteral('\\u0028')],
+    ['-2.5e3', encodeEdnLiteral('-2500.0')],
+    ['3.25M', encodeEdnLiteral('3.25M')],
+    ['22/7', encodeEdnLiteral('22/7')],
+    ['1e999', encodeEdnLiteral('##Inf')],
+    [':timed-out', encodeEdnLiteral(':timed-out')],
+    [':jepsen.history/Op', encodeEdnLiteral(':jepsen.history/Op')],
+    ['some-symbol', encodeEdnLiteral('some-symbol')],
+    ['##Inf', encodeEdnLiteral('##Inf')],
+    ['\\a', encodeEdnLiteral('\\a')],
+    ['\\newline', encodeEdnLiteral('\\u000a')],
+    ['\\u0041', encodeEdnLiteral('\\A')],
+    ['\\(', encodeEdnLiteral('\\u0028')],
     ['"a \\"b\\" \\\\ \\n \\u00e9"', 'a "b" \\ \n é'],
     ['"two\nlines"', 'two\nlines'],
     ['[1 [2, 3] (4)]', [1, [2, 3], [4]]],
-    ['#{2 1}', ednLiteral('#{1 2}')],
-    ['#inst "1985-04-12"', ednLiteral('#inst "1985-04-12"')],
+    ['#{2 1}', encodeEdnLiteral('#{1 2}')],
+    ['#inst "1985-04-12"', encodeEdnLiteral('#inst "1985-04-12"')],
     ['; a comment\n 1 ; and another', 1],
     ['#_ discarded 1', 1],
     ['#_ #_ 1 2 3', 3],
@@ -100,9 +100,9 @@ describe('Clojure forms that are invalid EDN fail only when their value is neede
   })
 
   test.each([
-    ['::here', ednLiteral(':here')],
-    ['#"a+"', ednLiteral('#"a+"')],
-    ['#object[java.net.Socket 0x12 "closed"]', ednLiteral('#object [java.net.Socket 18 "closed"]')],
+    ['::here', encodeEdnLiteral(':here')],
+    ['#"a+"', encodeEdnLiteral('#"a+"')],
+    ['#object[java.net.Socket 0x12 "closed"]', encodeEdnLiteral('#object [java.net.Socket 18 "closed"]')],
   ])('parses %s', (text, value) => expect(read(text)).toEqual(value))
 
   test('parses a namespaced map as one form', () => {

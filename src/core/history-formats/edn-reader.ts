@@ -1,4 +1,4 @@
-import { ednLiteral, escapeEdnString } from '../checkers/edn-value-encoding.ts'
+import { encodeEdnLiteral, escapeEdnString } from '../checkers/edn-value-encoding.ts'
 import { parseEdnAtom, parseEdnCharacter, unescapeEdnString, type EdnAtom } from './edn-atoms.ts'
 import { historyErrorAt, unexpectedTextError } from './history-parse-error.ts'
 import { getSourceLocation, type NamedSourceText } from './source-text-locations.ts'
@@ -134,7 +134,7 @@ export class EdnReader {
     const { text } = this.source
     if (text[at + 1] === '{') return { at, kind: 'set', items: this.readItems({ at, bracket: '#{' }, depth) }
     const tag = this.consume(unreadable) || this.consume(this.patterns.atom)
-    if (tag.startsWith('##')) return { at, kind: 'atom', value: ednLiteral(tag) }
+    if (tag.startsWith('##')) return { at, kind: 'atom', value: encodeEdnLiteral(tag) }
     // `#:jepsen{:type :ok}` is a namespaced map, and `#"a+"` is a regular expression.
     const isTag = /^#(?::|[A-Za-z])/.test(tag)
     if (!isTag && !(tag === '#' && /["(]/.test(text[this.offset] ?? '')))
@@ -167,7 +167,7 @@ export class EdnReader {
     const value = parseEdnCharacter(this.source.text.slice(at + 1, this.offset) + this.consume(this.patterns.atom))
     if (value === undefined) return { kind: 'invalid', expected: 'a character' }
     const name = /\w/.test(value) ? value : `u${value.charCodeAt(0).toString(16).padStart(4, '0')}`
-    return { kind: 'atom', value: ednLiteral(`\\${name}`) }
+    return { kind: 'atom', value: encodeEdnLiteral(`\\${name}`) }
   }
 
   private skip(depth: number): void {

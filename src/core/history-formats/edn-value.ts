@@ -1,4 +1,4 @@
-import { toCanonicalEdn, ednLiteral, getEdnLiteralText } from '../checkers/edn-value-encoding.ts'
+import { toCanonicalEdn, encodeEdnLiteral, getEdnLiteralText } from '../checkers/edn-value-encoding.ts'
 import type { Value } from '../engine/protocol.ts'
 import { EdnReader, type EdnForm } from './edn-reader.ts'
 import { historyErrorAt, unexpectedTextError } from './history-parse-error.ts'
@@ -14,13 +14,13 @@ export function ednFormToValue(form: EdnForm | undefined, source: NamedSourceTex
     case 'atom':
       return form.value
     case 'keyword':
-      return ednLiteral(`:${form.name}`)
+      return encodeEdnLiteral(`:${form.name}`)
     case 'symbol':
-      return ednLiteral(form.name)
+      return encodeEdnLiteral(form.name)
     case 'list':
       return form.items.map((item) => ednFormToValue(item, source))
     case 'set':
-      return ednLiteral(`#{${toDistinctTexts(form.items, source).toSorted().join(' ')}}`)
+      return encodeEdnLiteral(`#{${toDistinctTexts(form.items, source).toSorted().join(' ')}}`)
     case 'map': {
       const keys = toDistinctTexts(
         form.entries.map(([key]) => key),
@@ -30,7 +30,9 @@ export function ednFormToValue(form: EdnForm | undefined, source: NamedSourceTex
     }
     case 'tagged': {
       const text = toText(form.form, source)
-      return ednLiteral(`#${form.tag}${form.tag === '' ? '' : ' '}${form.tag === 'uuid' ? text.toLowerCase() : text}`)
+      return encodeEdnLiteral(
+        `#${form.tag}${form.tag === '' ? '' : ' '}${form.tag === 'uuid' ? text.toLowerCase() : text}`,
+      )
     }
     case 'invalid':
       throw unexpectedTextError(source, form.at, form.expected)
@@ -51,7 +53,8 @@ function toDistinctTexts(forms: readonly EdnForm[], source: NamedSourceText): re
 }
 
 /** Builds a canonical EDN map from entries such as `:a 1`, given in any order. */
-export const ednMapLiteral = (entries: readonly string[]): string => ednLiteral(`{${entries.toSorted().join(', ')}}`)
+export const ednMapLiteral = (entries: readonly string[]): string =>
+  encodeEdnLiteral(`{${entries.toSorted().join(', ')}}`)
 
 export function getEdnFormName(form: EdnForm | undefined): string | undefined {
   if (form === undefined) return undefined
@@ -69,7 +72,7 @@ export function getEdnSetMembers(value: Value): readonly Value[] | undefined {
   return literal.form.items.map((item) => ednFormToValue(item, literal.source))
 }
 
-export const isListOrSet = (value: Value): boolean =>
+export const isEdnListOrSet = (value: Value): boolean =>
   Array.isArray(value) || getEdnLiteralText(value)?.startsWith('#{') === true
 
 export function getEdnMapEntries(value: Value): readonly (readonly [key: Value, value: Value])[] | undefined {

@@ -26,7 +26,7 @@ export const buildHistoryImportNote = (affected: readonly RawHistoryOp[], text: 
     text,
   )
 
-export function describeIgnoredFields(ignored: ReadonlySet<string>): readonly string[] {
+export function describeIgnoredHistoryFields(ignored: ReadonlySet<string>): readonly string[] {
   const names = [...ignored].slice(0, 10).map((name) => name.slice(0, 40))
   return names.length === 0
     ? []

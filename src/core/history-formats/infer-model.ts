@@ -1,9 +1,9 @@
-import type { OpKind, HistoryInitialValue, HistoryModelName } from '../checkers/history.ts'
+import type { HistoryOpKind, HistoryInitialValue, HistoryModelName } from '../checkers/history.ts'
 import { isStringNotEdnLiteral, toJsonWithEdn } from '../checkers/edn-value-encoding.ts'
 import { inferFinalCounterReads } from '../checkers/maelstrom/counter.ts'
 import type { Value } from '../engine/protocol.ts'
 import type { ClassifiedHistoryOp } from './raw-operation.ts'
-import { isListOrSet, getEdnName, asListOrEmpty } from './edn-value.ts'
+import { isEdnListOrSet, getEdnName, asListOrEmpty } from './edn-value.ts'
 import { isIncrementOrDecrement } from './operation-names.ts'
 import type { TxnStepKind } from './txn-steps.ts'
 
@@ -77,7 +77,7 @@ export function inferModelFromOps(drafts: readonly ClassifiedHistoryOp[]): Histo
   const areStrings = [...readValues, ...inputs].every((value) => value === null || isStringNotEdnLiteral(value))
   if (kinds.has('append')) return areStrings ? 'kv' : 'list'
   // Jepsen's comments test writes elements one at a time and reads them all at once.
-  if (readValues.length > 0 && inputs.length > 0 && readValues.every(isListOrSet) && !inputs.some(isListOrSet))
+  if (readValues.length > 0 && inputs.length > 0 && readValues.every(isEdnListOrSet) && !inputs.some(isEdnListOrSet))
     return 'set'
   return areStrings && drafts.some(({ raw }) => raw.f === 'get' || raw.f === 'put') ? 'kv' : 'register'
 }
@@ -114,7 +114,7 @@ function inferTxnModel(steps: readonly Value[]): HistoryModelName {
 }
 
 /** Returns the operation's kind under `model`. In set models, write, add and broadcast all mean insert. */
-export function getOpKindInModel({ kind }: ClassifiedHistoryOp, model: HistoryModelName): OpKind {
+export function getOpKindInModel({ kind }: ClassifiedHistoryOp, model: HistoryModelName): HistoryOpKind {
   const isInsert = kind === 'write' || kind === 'add' || kind === 'broadcast'
   if (!isInsert || !isSetModel(model)) return kind
   return model === 'broadcast' ? 'broadcast' : 'add'
@@ -124,7 +124,7 @@ export const isSetModel = (model: HistoryModelName): boolean =>
   model === 'set' || model === 'g-set' || model === 'broadcast'
 
 /** Returns error text if an operation's value does not fit the data type, such as a string in a counter. */
-export function findValueTypeError(
+export function findHistoryValueTypeError(
   { kind, input, output }: ClassifiedHistoryOp,
   model: HistoryModelName,
 ): readonly [found: string, expected: string] | undefined {
@@ -133,7 +133,7 @@ export function findValueTypeError(
   if (isRead && value === null) return undefined
   const describe = () =>
     `found ${toJsonWithEdn(value)} ${isRead ? 'read from' : kind === 'write' ? 'written to' : 'added to'} a ${model}`
-  if (isSetModel(model) && isRead && !isListOrSet(value))
+  if (isSetModel(model) && isRead && !isEdnListOrSet(value))
     return [describe(), 'a list of elements, or another model, such as counter']
   if (model === 'counter' && typeof value !== 'number') return [describe(), 'a number, or another model, such as set']
   if ((model === 'g-counter' || model === 'pn-counter') && !Number.isSafeInteger(value))

@@ -6,12 +6,12 @@ import { asListOrEmpty, getEdnName, isSameEdnValue } from './edn-value.ts'
 import {
   completionMismatchError,
   type ClassifiedHistoryOp,
-  type RawFaultInterval,
+  type RawHistoryFaultInterval,
   type RawHistoryOp,
 } from './raw-operation.ts'
 import { isNemesisEvent, type JepsenEvent } from './jepsen-event.ts'
 import { historyErrorAt, type HistoryParseError } from './history-parse-error.ts'
-import { classifyOps } from './classify-operations.ts'
+import { classifyHistoryOps } from './infer-operation-kinds.ts'
 import { splitJepsenKeyValuePairs } from './jepsen-independent-keys.ts'
 import { NemesisTracker } from './nemesis-tracker.ts'
 import { buildHistoryImportNote } from './import-notes.ts'
@@ -54,7 +54,7 @@ export class JepsenEventPairer {
 
   finish(): {
     readonly drafts: readonly ClassifiedHistoryOp[]
-    readonly bands: readonly RawFaultInterval[]
+    readonly bands: readonly RawHistoryFaultInterval[]
     readonly notes: readonly string[]
   } {
     const [orphan] = this.orphans
@@ -63,7 +63,7 @@ export class JepsenEventPairer {
     const unpaired = inferInvocations(this.origin, this.orphans)
     const all = [...this.ops, ...pending, ...unpaired]
     const keyed = splitJepsenKeyValuePairs(wrapSingleSteps(all))
-    const { drafts, notes } = interpretOkCompletions(classifyOps(keyed.ops))
+    const { drafts, notes } = interpretOkCompletions(classifyHistoryOps(keyed.ops))
     return {
       drafts,
       bands: this.nemesis.getBands(),

@@ -20,20 +20,20 @@ export function createHistoryKeyNamer(keys: readonly Value[]): (key: Value) => s
 }
 
 /** The accepted field names for each part of an operation, also inside a map-valued `:value`. */
-export const opFieldAliases = {
+export const historyOpFieldAliases = {
   key: ['key', 'k'],
   value: ['value', 'val', 'v'],
   from: ['from', 'expected', 'expect', 'old'],
   to: ['to', 'new'],
 } as const
 
-type Part = keyof typeof opFieldAliases
+type Part = keyof typeof historyOpFieldAliases
 
 /** Extracts `key`, `value`, `from` and `to` from an EDN map. Undefined if a field is unknown or repeated. */
 function parseParts(value: Value): Partial<Record<Part, Value>> | undefined {
   const entries = getEdnMapEntries(value)?.map(([field, item]) => {
     const name = getEdnName(field)?.toLowerCase()
-    const part = Object.entries(opFieldAliases).find(([, names]) => names.some((alias) => alias === name))?.[0]
+    const part = Object.entries(historyOpFieldAliases).find(([, names]) => names.some((alias) => alias === name))?.[0]
     return [part, item] as const
   })
   if (!entries?.every(([part]) => part !== undefined)) return undefined

@@ -1,6 +1,6 @@
 import { getEdnLiteralText } from '../checkers/edn-value-encoding.ts'
 import { getEdnName } from './edn-value.ts'
-import type { RawFaultInterval } from './raw-operation.ts'
+import type { RawHistoryFaultInterval } from './raw-operation.ts'
 import type { JepsenEvent } from './jepsen-event.ts'
 
 type EventPosition = Pick<JepsenEvent, 'line' | 'time'>
@@ -38,7 +38,7 @@ export class NemesisTracker {
     }
   }
 
-  getBands(): readonly RawFaultInterval[] {
+  getBands(): readonly RawHistoryFaultInterval[] {
     return this.all.map(({ f, detail, from, to }) => ({
       text: formatLabel(f, detail),
       lines: { from: from.line, to: to?.line ?? Infinity },

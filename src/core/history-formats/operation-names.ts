@@ -1,7 +1,7 @@
-import type { OpKind } from '../checkers/history.ts'
+import type { HistoryOpKind } from '../checkers/history.ts'
 
 /** The operation kind for each standard function name (Jepsen's `:f`). */
-const opKinds = new Map<string, OpKind>([
+const opKinds = new Map<string, HistoryOpKind>([
   ['read', 'read'],
   ['get', 'read'],
   ['write', 'write'],
@@ -43,16 +43,16 @@ const synonyms = new Map([
   ['deq', 'dequeue'],
 ])
 
-export const standardOpNames: readonly string[] = [...opKinds.keys()]
+export const standardHistoryOpNames: readonly string[] = [...opKinds.keys()]
 
 /** Returns an operation's standard name (`compare-and-set` is `cas`), or `undefined` if unknown. */
-export function normalizeOpName(name: string): string | undefined {
+export function normalizeHistoryOpName(name: string): string | undefined {
   if (opKinds.has(name)) return name
   const key = name.toLowerCase().replaceAll(/[-_ ]/g, '')
   return opKinds.has(key) ? key : synonyms.get(key)
 }
 
-export const getOpKindByName = (standard: string): OpKind | undefined => opKinds.get(standard)
+export const getOpKindByName = (standard: string): HistoryOpKind | undefined => opKinds.get(standard)
 
 /** Returns true if the operation name `f` is an increment or decrement (by its value, or by 1 if it has none). */
 export const isIncrementOrDecrement = (f: string | undefined): boolean =>

@@ -2,7 +2,7 @@ import {
   modelSupportsOpKind,
   type OperationHistory,
   type CallTimeSpan,
-  type OpKind,
+  type HistoryOpKind,
   type HistoryModelName,
 } from '../checkers/history.ts'
 import {
@@ -10,16 +10,16 @@ import {
   type InferredHistorySettings,
   type HistoryImportOptions,
 } from './build-imported-history.ts'
-import type { ClassifiedHistoryOp, RawFaultInterval } from './raw-operation.ts'
+import type { ClassifiedHistoryOp, RawHistoryFaultInterval } from './raw-operation.ts'
 import type { SkippedHistoryLines } from './jepsen-event.ts'
 import { groupBy } from '../../lib/lists.ts'
-import { getOpKindInModel, findValueTypeError, inferModelFromOps } from './infer-model.ts'
+import { getOpKindInModel, findHistoryValueTypeError, inferModelFromOps } from './infer-model.ts'
 
 /** A history as parsed from a file, before its data type (register, queue, …) is determined. */
 export interface RawHistory {
   readonly id: string
   readonly drafts: readonly ClassifiedHistoryOp[]
-  readonly bands: readonly RawFaultInterval[]
+  readonly bands: readonly RawHistoryFaultInterval[]
   readonly declared?: HistoryImportOptions
   /** The verdict that the file expects. `unknown` means that no checker could decide it. */
   readonly expected?: 'ok' | 'illegal' | 'unknown'
@@ -106,7 +106,7 @@ const revealsModel = (ops: readonly ClassifiedHistoryOp[]): boolean =>
   ops.some(({ kind }) => kind !== 'read') &&
   ops.some(({ kind, output }) => (kind === 'read' ? output !== null : !blindWrites.includes(kind)))
 
-const blindWrites: readonly OpKind[] = ['write', 'append', 'add', 'enqueue', 'broadcast']
+const blindWrites: readonly HistoryOpKind[] = ['write', 'append', 'add', 'enqueue', 'broadcast']
 
 /** Infers one key's data type, preferring the `overall` type of the history if it is compatible. */
 function inferObjectModel(ops: readonly ClassifiedHistoryOp[], overall: HistoryModelName): HistoryModelName {
@@ -120,4 +120,6 @@ const isRegisterLike = (model: HistoryModelName): boolean =>
   model === 'register' || model === 'cas-register' || model === 'kv'
 
 const fitsModel = (ops: readonly ClassifiedHistoryOp[], model: HistoryModelName): boolean =>
-  ops.every((draft) => modelSupportsOpKind(model, getOpKindInModel(draft, model)) && !findValueTypeError(draft, model))
+  ops.every(
+    (draft) => modelSupportsOpKind(model, getOpKindInModel(draft, model)) && !findHistoryValueTypeError(draft, model),
+  )

@@ -1,4 +1,4 @@
-import type { OpKind, CallTimeSpan } from '../checkers/history.ts'
+import type { HistoryOpKind, CallTimeSpan } from '../checkers/history.ts'
 import { describeInvocationTime } from '../checkers/describe-history-calls.ts'
 import type { OpOutcome, Value } from '../engine/protocol.ts'
 import { historyErrorAt, type HistoryParseError } from './history-parse-error.ts'
@@ -39,7 +39,7 @@ export interface RawHistoryOp {
 export interface ClassifiedHistoryOp {
   readonly raw: RawHistoryOp
   readonly id: string
-  readonly kind: OpKind
+  readonly kind: HistoryOpKind
   /** The key's name, or `''` if the history has only one object. */
   readonly key: string
   readonly input: Value
@@ -47,7 +47,7 @@ export interface ClassifiedHistoryOp {
 }
 
 /** The period during which a fault was active, in line numbers and, if the file has timestamps, in time. */
-export interface RawFaultInterval {
+export interface RawHistoryFaultInterval {
   readonly text: string
   readonly lines: Span
   readonly times?: Span

@@ -1,7 +1,7 @@
 import { groupBy } from '../../lib/lists.ts'
 import type { HistoryImportOptions } from './build-imported-history.ts'
 import { historyErrorAt, HistoryParseError } from './history-parse-error.ts'
-import { readJepsenMaps, startsWithJepsenOp } from './read-jepsen-maps.ts'
+import { readJepsenOpMaps, startsWithJepsenOp } from './read-jepsen-op-maps.ts'
 import { hasJepsenLines, readJepsenLog } from './read-jepsen-log.ts'
 import { readJsonHistories } from './read-json.ts'
 import { findFirstJsonField } from './json-scanner.ts'
@@ -158,7 +158,7 @@ function describeUnknownFormat(text: string, start: number): readonly [found: st
 function readEvents(source: NamedSourceText, format: 'json' | 'edn' | 'log'): ReturnType<typeof readJepsenLog> {
   if (format === 'log') return readJepsenLog(source)
   try {
-    return readJepsenMaps(source, format)
+    return readJepsenOpMaps(source, format)
   } catch (error) {
     // A file that starts with a bracket but is not EDN may still be a log.
     if (!(error instanceof HistoryParseError)) throw error

@@ -8,8 +8,8 @@ import {
   type SkippedHistoryLines,
 } from './jepsen-event.ts'
 import { historyErrorAt, unexpectedTextError } from './history-parse-error.ts'
-import { parseJepsenValue, parseJepsenOpName, parseJepsenProcess } from './read-jepsen-maps.ts'
-import { normalizeOpName } from './operation-names.ts'
+import { parseJepsenValue, parseJepsenOpName, parseJepsenProcess } from './read-jepsen-op-maps.ts'
+import { normalizeHistoryOpName } from './operation-names.ts'
 import { JepsenEventPairer } from './jepsen-event-pairer.ts'
 import { quoteSourceAtOffset, splitSourceLines, type NamedSourceText } from './source-text-locations.ts'
 
@@ -102,7 +102,7 @@ export function parseSimpleJepsenLogEvent(line: NamedSourceText, at: number): Je
   const hasValue = (type === 'invoke' || type === 'ok') && scalar !== 'nil'
   if (hasValue && scalar === undefined && first === undefined) return undefined
   const value = hasValue ? (scalar === undefined ? [Number(first), Number(second)] : Number(scalar)) : null
-  return createEvent(line, at, process, type, normalizeOpName(f) ?? f, null, value)
+  return createEvent(line, at, process, type, normalizeHistoryOpName(f) ?? f, null, value)
 }
 
 /** Parses the event that starts at offset `at`. Throws `HistoryParseError`. */

@@ -1,16 +1,16 @@
 import { historyModelNames } from '../checkers/history.ts'
 import { getEdnLiteralText } from '../checkers/edn-value-encoding.ts'
 import { msToMicros, type OpOutcome } from '../engine/protocol.ts'
-import type { ClassifiedHistoryOp, RawFaultInterval, RawHistoryOp } from './raw-operation.ts'
+import type { ClassifiedHistoryOp, RawHistoryFaultInterval, RawHistoryOp } from './raw-operation.ts'
 import { historyErrorAt, type HistoryParseError } from './history-parse-error.ts'
 import { EdnReader } from './edn-reader.ts'
 import { getEdnName } from './edn-value.ts'
-import { normalizeOpName } from './operation-names.ts'
+import { normalizeHistoryOpName } from './operation-names.ts'
 import { isRecord } from '../engine/scenario-errors.ts'
 import { ednFormToJson, jsonToHistoryValue } from './json-edn-conversion.ts'
 import { findFirstJsonField, parseJsonSource, isJsonTooDeep, findJsonOffset, type JsonPath } from './json-scanner.ts'
-import { classifyOps } from './classify-operations.ts'
-import { describeIgnoredFields } from './import-notes.ts'
+import { classifyHistoryOps } from './infer-operation-kinds.ts'
+import { describeIgnoredHistoryFields } from './import-notes.ts'
 import type { RawHistory } from './raw-history.ts'
 import { splitSourceLines, type NamedSourceText } from './source-text-locations.ts'
 import { truncate } from '../../lib/truncate.ts'
@@ -88,11 +88,11 @@ const knownFields = new Set('id p f k key v value out call ret status callMs ret
 
 function noteUnknownFields(operations: readonly JsonFields[]): readonly string[] {
   const ignored = new Set(operations.flatMap((fields) => fields.names().filter((name) => !knownFields.has(name))))
-  return describeIgnoredFields(ignored)
+  return describeIgnoredHistoryFields(ignored)
 }
 
 function parseOps(operations: readonly JsonFields[]): readonly ClassifiedHistoryOp[] {
-  const drafts = classifyOps(operations.map(parseOp))
+  const drafts = classifyHistoryOps(operations.map(parseOp))
   assertUnique(operations, drafts)
   return drafts
 }
@@ -113,7 +113,7 @@ function assertUnique(operations: readonly JsonFields[], drafts: readonly Classi
   }
 }
 
-function parseBand(fields: JsonFields): RawFaultInterval {
+function parseBand(fields: JsonFields): RawHistoryFaultInterval {
   const number = (name: string) => fields.optional(name, parseNumber, 'a number')
   const fromMs = number('fromMs')
   const toMs = number('toMs') ?? Infinity
@@ -137,7 +137,7 @@ function parseOp(fields: JsonFields): RawHistoryOp {
   if (ret <= start) throw fields.errorAt('ret', `found a return at ${ret}`, `a position after its call at ${start}`)
   const value = (name: string) => fields.optional(name, parseValue, 'a value')?.value ?? null
   const name = fields.optional('f', parseString, 'a function')
-  const f = name === undefined ? name : (normalizeOpName(name) ?? name)
+  const f = name === undefined ? name : (normalizeHistoryOpName(name) ?? name)
   const id = fields.optional('id', parseName, 'a text')
   const status = fields.optional('status', oneOf(statusNames), `one of ${statusNames.join(', ')}`) ?? 'ok'
   const outcome = ret === Infinity ? 'unknown' : statuses[status]

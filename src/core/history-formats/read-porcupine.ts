@@ -1,8 +1,8 @@
 import type { Value, OpOutcome } from '../engine/protocol.ts'
 import type { RawHistoryOp } from './raw-operation.ts'
 import { convertEtcdRequests, isEtcdRequest, type EtcdTxn } from './convert-etcd-requests.ts'
-import { classifyOps } from './classify-operations.ts'
-import { normalizeOpName } from './operation-names.ts'
+import { classifyHistoryOps } from './infer-operation-kinds.ts'
+import { normalizeHistoryOpName } from './operation-names.ts'
 import { buildHistoryImportNote } from './import-notes.ts'
 import {
   lowercaseJsonKeys,
@@ -34,7 +34,7 @@ export function readPorcupineHistory(sources: readonly NamedSourceText[], id: st
       'An operation that returned an error may or may not have taken effect',
     ),
   ]
-  return { id, drafts: classifyOps(rawOps), bands: [], notes }
+  return { id, drafts: classifyHistoryOps(rawOps), bands: [], notes }
 }
 
 const areOnOwnLines = (operations: readonly PorcupineOp[]): boolean =>
@@ -58,7 +58,7 @@ function readEtcd(operations: readonly PorcupineOp[]): Omit<RawHistory, 'id'> {
   const skipped = operations.filter((_, index) => txnsByOp[index]?.length === 0)
   const [first] = skipped
   return {
-    drafts: classifyOps(rawOps),
+    drafts: classifyHistoryOps(rawOps),
     bands: [],
     declared: { initial: { value: null } },
     ...(first && {
@@ -156,12 +156,12 @@ function parseFunction(request: JsonWithLowercaseKeys): string | undefined {
   const field = getFunctionField(request)
   if (typeof field === 'number') return opCodes['key' in request ? 'keyValue' : 'register'][field]
   if (typeof field === 'boolean') return field ? 'read' : 'write'
-  if (typeof field === 'string') return normalizeOpName(field)
+  if (typeof field === 'string') return normalizeHistoryOpName(field)
   // The function may be a boolean flag, as in `{"Put": true, "Key": …}`.
   const flag = Object.keys(request).find(
-    (name) => typeof request[name] === 'boolean' && normalizeOpName(name) !== undefined,
+    (name) => typeof request[name] === 'boolean' && normalizeHistoryOpName(name) !== undefined,
   )
-  const f = flag === undefined ? undefined : normalizeOpName(flag)
+  const f = flag === undefined ? undefined : normalizeHistoryOpName(flag)
   if (flag === undefined || request[flag] === true) return f
   return f === 'read' || f === 'get' ? 'write' : 'read'
 }

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { shivizEventHappensBefore, readShivizLog, splitShivizRuns, type ShivizEvent } from './read-shiviz.ts'
-import { findVectorClockConflict, hideShivizHosts } from './shiviz-clock-analysis.ts'
+import { findImpossibleVectorClocks, hideShivizHosts } from './shiviz-clock-analysis.ts'
 
 const hosts = ['a', 'b', 'c', 'd']
 
@@ -23,7 +23,7 @@ const logs = fc
   })
 
 test('the clocks of a real execution have no conflict', () => {
-  fc.assert(fc.property(logs, ({ events }) => findVectorClockConflict(events) === undefined))
+  fc.assert(fc.property(logs, ({ events }) => findImpossibleVectorClocks(events) === undefined))
 })
 
 test('hiding hosts preserves happens-before among the remaining events', () => {
@@ -54,7 +54,7 @@ test('without a conflict, happens-before is a strict partial order', () => {
   fc.assert(
     fc.property(fc.array(event, { maxLength: 4 }), (entries) => {
       const { events } = readShivizLog(entries.map(([host, clock]) => `${host} ${JSON.stringify(clock)} x`).join('\n'))
-      if (findVectorClockConflict(events)) return true
+      if (findImpossibleVectorClocks(events)) return true
       return events.every((a) =>
         events.every(
           (b) =>
@@ -72,7 +72,7 @@ test.each([
   ['decrease', ['b {"b":1} x', 'a {"a":1, "b":1} x', 'a {"a":2} forgets b']],
   ['decrease', ['a {"a":1} x', 'b {"a":1, "b":1} x', 'c {"b":1, "c":1} lacks a']],
 ])('finds a %s in %j', (kind, lines) => {
-  expect(findVectorClockConflict(readShivizLog(lines.join('\n')).events)).toMatchObject({ kind })
+  expect(findImpossibleVectorClocks(readShivizLog(lines.join('\n')).events)).toMatchObject({ kind })
 })
 
 test('keeps unnamed runs and runs with duplicate names', () => {

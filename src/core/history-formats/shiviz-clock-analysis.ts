@@ -13,7 +13,7 @@ const countOf = ({ clock }: ShivizEvent, host: string): number => (Object.hasOwn
  * Finds impossible vector clocks. A clock that includes an event must dominate that event's clock, and two events
  * cannot include each other. Events missing from the log are allowed.
  */
-export function findVectorClockConflict(events: readonly ShivizEvent[]): ImpossibleVectorClockPair | undefined {
+export function findImpossibleVectorClocks(events: readonly ShivizEvent[]): ImpossibleVectorClockPair | undefined {
   const findLatest = createShivizEventFinder(events)
   const find = (host: string, upTo: number, after: number) => events[findLatest(host, upTo, after) ?? -1]
   for (const event of events) {

@@ -1,6 +1,6 @@
 import type { EngineEffect, Invariant, Metric, NodeId, NodeState } from '../engine/protocol.ts'
 import type { InvalidKnobReason } from '../engine/protocol-settings.ts'
-import { getStepNotes } from './step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from './step-notes-and-sends.ts'
 
 /** Single-value consensus with crash-stop failures. A node has an `input`, and emits the note `decides` with a `value`. */
 
@@ -33,11 +33,11 @@ function findDecision(
   { id, byzantine }: NodeState,
   effects: readonly EngineEffect[] = [],
 ): ConsensusDecision | undefined {
-  const [note] = byzantine === undefined ? getStepNotes({ effects }, 'decides') : []
+  const [note] = byzantine === undefined ? getNotesEmittedInStep({ effects }, 'decides') : []
   return note && { node: id, value: Number(note['value']), round: Number(note['round']) }
 }
 
-export const consensusAgreement: Invariant<ConsensusDecision | null> = {
+export const consensusAgreementInvariant: Invariant<ConsensusDecision | null> = {
   id: 'agreement',
   title: 'Agreement: no two nodes decide different values',
   start: () => null,
@@ -49,7 +49,7 @@ export const consensusAgreement: Invariant<ConsensusDecision | null> = {
   },
 }
 
-export const consensusValidity: Invariant<readonly number[], { readonly input: number }> = {
+export const consensusValidityInvariant: Invariant<readonly number[], { readonly input: number }> = {
   id: 'validity',
   title: 'Validity: a decided value is the input of some node',
   start: (nodes) => nodes.map(({ context }) => context.input),
@@ -61,7 +61,7 @@ export const consensusValidity: Invariant<readonly number[], { readonly input: n
   },
 }
 
-export const consensusTermination: Invariant<readonly NodeId[]> = {
+export const consensusTerminationInvariant: Invariant<readonly NodeId[]> = {
   id: 'termination',
   title: 'Termination: every correct node decides',
   start: (nodes) => nodes.map(({ id }) => id),

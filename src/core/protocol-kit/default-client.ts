@@ -351,4 +351,7 @@ export const createDefaultClientKind = (hooks?: AnyHooks): NodeKind =>
     },
   })
 
-export const defaultClientView = ({ leaf }: NodeState): NodeRoleDisplay => ({ kind: 'client', label: leaf.path })
+export const getDefaultClientRoleDisplay = ({ leaf }: NodeState): NodeRoleDisplay => ({
+  kind: 'client',
+  label: leaf.path,
+})

@@ -8,13 +8,13 @@ import type {
   NodeRoleDisplay,
 } from '../engine/protocol.ts'
 import type { ByzantineCapabilities } from '../engine/byzantine-types.ts'
-import type { RoundSchedule, SystemAssumptions, RandomRunSetup } from '../engine/system-model.ts'
+import type { RoundSchedule, SystemAssumptions, RandomWorkloadGenerator } from '../engine/system-model.ts'
 import type { ProtocolKnob, InvalidKnobReason } from '../engine/protocol-settings.ts'
 import { labelClientMessage, type ClientServerMessage } from './client-messages.ts'
 import {
   defaultClientSpec,
   createDefaultClientKind,
-  defaultClientView,
+  getDefaultClientRoleDisplay,
   type DefaultClientHooks,
 } from './default-client.ts'
 import { DEFAULT_TOLERATED_FAULTS } from './tolerated-faults.ts'
@@ -77,7 +77,7 @@ interface ProtocolDefinition<Spec extends ProtocolSpec, Rules>
   ): readonly string[]
   validateSetup?(config: ProtocolConfigOf<Spec>, servers: readonly string[]): InvalidKnobReason | undefined
   assumes?(this: void, config: ProtocolConfigOf<Spec>, servers: number): SystemAssumptions | undefined
-  typicalCluster?(this: void, config: ProtocolConfigOf<Spec>): RandomRunSetup
+  typicalCluster?(this: void, config: ProtocolConfigOf<Spec>): RandomWorkloadGenerator
   // oxlint-disable-next-line no-explicit-any -- each protocol has its own type of memory
   readonly byzantine?: ByzantineCapabilities<ProtocolStateOf<Spec>, any, ProtocolConfigOf<Spec>>
   rounds?(this: void, config: ProtocolConfigOf<Spec>): RoundSchedule | undefined
@@ -109,7 +109,7 @@ export function defineProtocol<Spec extends ProtocolSpec, Rules extends object>(
     whenDiskIsFull,
     chart,
     client,
-    clientView = defaultClientView,
+    clientView = getDefaultClientRoleDisplay,
     ...rest
   } = definition
   const server = { start, diskSchema, persistent, whenDiskIsFull, chart: { id: definition.id, ...chart } }

@@ -4,7 +4,7 @@ import type { PseudocodeHandledEvent } from '../engine/pseudocode-types.ts'
 type StepEffects = Pick<PseudocodeHandledEvent, 'effects'>
 
 /** Returns the values of the notes with these names that a step emitted, in order. `note` is the note's name. */
-export const getStepNotes = (
+export const getNotesEmittedInStep = (
   { effects }: StepEffects,
   ...names: readonly string[]
 ): readonly Readonly<Record<string, string | number>>[] =>
@@ -13,7 +13,7 @@ export const getStepNotes = (
   )
 
 /** Returns the messages of one type that a step sent, in order, each with its receiver. */
-export const getStepSends = <Sent extends Message>(
+export const getMessagesSentInStep = <Sent extends Message>(
   { effects }: StepEffects,
   messageType: Sent['type'],
 ): readonly { readonly to: NodeId; readonly message: Sent }[] =>

@@ -47,7 +47,7 @@ export const unjoinedNodeKind: NodeKind = defineNodeKind(unjoinedNodeSpec, rules
   },
 })
 
-export const notInClusterNodeView: NodeRoleDisplay = { kind: 'other', label: 'not in a cluster' }
+export const unjoinedNodeRoleDisplay: NodeRoleDisplay = { kind: 'other', label: 'not in a cluster' }
 
 export const hasJoinedCluster = (node: NodeState): boolean => node.role !== 'newcomer'
 
@@ -80,7 +80,7 @@ export function withUnjoinedNodeDefaults(
   return {
     ...protocol,
     ...(Object.fromEntries(wrapped) as Partial<Protocol>),
-    view: (node) => (hasJoinedCluster(node) ? protocol.view(node) : notInClusterNodeView),
+    view: (node) => (hasJoinedCluster(node) ? protocol.view(node) : unjoinedNodeRoleDisplay),
     isReplica: (node, key, servers) =>
       hasJoinedCluster(node) &&
       isOwnNode(node) &&

@@ -4,7 +4,7 @@ import { impliesIsolationLevel, type IsolationLevel } from '../checkers/isolatio
 import { checkLinearizability } from '../checkers/linearizability/check-linearizability.ts'
 import { listPossibleCounterSums } from '../checkers/maelstrom/counter.ts'
 import { vacuousIfNoAckedWrites } from '../checkers/nothing-to-check-reasons.ts'
-import { createBadResponseFinding, getOkOperations, quoteValue } from '../checkers/echo-and-unique-id-checkers.ts'
+import { createBadResponseFinding, getOkOperations, quoteValue } from '../checkers/response-checkers.ts'
 import { runToOperationHistory } from '../checkers/run-to-history.ts'
 import {
   faultIntervalContains,
@@ -14,7 +14,7 @@ import {
 import { formatMicrosAsMs } from '../checkers/strings.ts'
 import type { Config, Micros, OpOutcome } from '../engine/protocol.ts'
 import type { OperationRecord } from '../engine/world-snapshot-types.ts'
-import { recordedIsolationLevels, type RecordedConfig } from './definitions.ts'
+import { maelstromIsolationLevels, type RecordedProtocolConfig } from './definitions.ts'
 import type { MaelstromWorkload } from './maelstrom-workloads.ts'
 
 /** A recording does not show the servers' data, so only the checkers of the clients' history apply. */
@@ -22,8 +22,9 @@ import type { MaelstromWorkload } from './maelstrom-workloads.ts'
 const SERVER_STATE_CHECKS = new Set(['acked-writes-survive', 'no-ghosts', 'no-duplicate-effects'])
 
 /** Returns the id of the check that a program must pass. The other checks of its workload are weaker or optional. */
-export const getRequiredCheckId = ({ optionalCheck, operations }: MaelstromWorkload, config: Config): string =>
-  optionalCheck?.check ?? (operations[0]?.semantics === 'txn' ? (config as RecordedConfig).isolation : 'linearizable')
+export const getRequiredMaelstromCheckId = ({ optionalCheck, operations }: MaelstromWorkload, config: Config): string =>
+  optionalCheck?.check ??
+  (operations[0]?.semantics === 'txn' ? (config as RecordedProtocolConfig).isolation : 'linearizable')
 
 const withVacuity = (checker: Checker, whyVacuous: NonNullable<Checker['whyVacuous']>): Checker => ({
   ...checker,
@@ -138,7 +139,7 @@ const markUnlessRequired = (checker: Checker): Checker => ({
   ...checker,
   check(input) {
     const finding = checker.check(input)
-    const { isolation } = input.config as RecordedConfig
+    const { isolation } = input.config as RecordedProtocolConfig
     if (impliesIsolationLevel(isolation, checker.id as IsolationLevel)) return finding
     return { ...finding, isNotGuaranteed: true, why: `${finding.why} This run requires only ${isolation}.` }
   },
@@ -154,6 +155,6 @@ export const adaptCheckersToRecording = (checkers: readonly Checker[], gracePeri
       if (id === 'sequential') return withVacuity(checker, vacuousIfNoAckedWrites)
       if (id === 'all-know-in-the-end') return withFinalReads(checker, findLostValue, gracePeriod)
       if (id === 'counts-add-up') return withFinalReads(checker, findImpossibleCount, gracePeriod)
-      const isIsolationLevel = recordedIsolationLevels.some((level) => level === id)
+      const isIsolationLevel = maelstromIsolationLevels.some((level) => level === id)
       return isIsolationLevel ? markUnlessRequired(withVacuity(checker, whyNoTransactionPair)) : checker
     })

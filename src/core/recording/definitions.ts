@@ -1,8 +1,8 @@
 import { defineProtocolSpec, type ProtocolConfigOf } from '../protocol-kit/protocol-spec.ts'
-import type { MaelstromBody, ReportedRole } from './maelstrom-lines.ts'
+import type { MaelstromBody, ProcessRoleReport } from './maelstrom-lines.ts'
 
 /** The isolation levels that a run can require. Each has a checker with the same id. */
-export const recordedIsolationLevels = [
+export const maelstromIsolationLevels = [
   'read-uncommitted',
   'read-committed',
   'repeatable-read',
@@ -11,8 +11,8 @@ export const recordedIsolationLevels = [
   'strict-serializable',
 ] as const
 
-export const recordedSpec = defineProtocolSpec({
-  types: {} as { state: ReportedRole; messages: MaelstromBody },
+export const recordedProtocolSpec = defineProtocolSpec({
+  types: {} as { state: ProcessRoleReport; messages: MaelstromBody },
   timers: ['request'],
   settings: {
     clientTimeoutMs: { kind: 'number', default: 1000, min: 1, max: 60_000, unit: 'ms', label: 'Client timeout' },
@@ -21,7 +21,7 @@ export const recordedSpec = defineProtocolSpec({
     isolation: {
       kind: 'choice',
       default: 'strict-serializable',
-      choices: recordedIsolationLevels,
+      choices: maelstromIsolationLevels,
       label: 'Required isolation level (transactions)',
     },
   },
@@ -33,4 +33,4 @@ export const recordedSpec = defineProtocolSpec({
   },
 })
 
-export type RecordedConfig = ProtocolConfigOf<typeof recordedSpec>
+export type RecordedProtocolConfig = ProtocolConfigOf<typeof recordedProtocolSpec>

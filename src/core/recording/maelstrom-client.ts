@@ -1,13 +1,13 @@
 import type { NodeBootInfo, NodeId, NodeKind, Op, OpOutcome, Value } from '../engine/protocol.ts'
 import { defineNodeKind } from '../protocol-kit/define-node-kind.ts'
 import type { HandlerResult } from '../protocol-kit/protocol-spec.ts'
-import { recordedSpec, type RecordedConfig } from './definitions.ts'
+import { recordedProtocolSpec, type RecordedProtocolConfig } from './definitions.ts'
 import type { MaelstromBody } from './maelstrom-lines.ts'
 import type { MaelstromOperation, MaelstromWorkload } from './maelstrom-workloads.ts'
 
 /** A Maelstrom client: it sends each request once, and waits for the response with the matching `in_reply_to`. */
 
-const { send, reply, note, startTimer, stopTimer } = recordedSpec
+const { send, reply, note, startTimer, stopTimer } = recordedProtocolSpec
 
 interface Client {
   readonly server: NodeId
@@ -18,7 +18,7 @@ interface Client {
 /** A program chooses its own message types, so the guards tell events apart by their fields and not by `type`. */
 interface ClientEvent {
   readonly type: string
-  readonly config: RecordedConfig
+  readonly config: RecordedProtocolConfig
   readonly op?: Op
   readonly from?: NodeId
   readonly message?: MaelstromBody
@@ -87,7 +87,7 @@ export function createMaelstromClientKind({ operations }: MaelstromWorkload): No
       return { effects: [note('invalidResponse', { server: from, problem }, 'surprising')] }
     },
   }
-  return defineNodeKind(recordedSpec, rules, {
+  return defineNodeKind(recordedProtocolSpec, rules, {
     start: ({ members, previousContext }: NodeBootInfo): Client => ({
       server: members[0] ?? '',
       msgId: (previousContext as Client | undefined)?.msgId ?? 0,

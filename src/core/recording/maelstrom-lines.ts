@@ -5,7 +5,7 @@ import type { TapeOutput } from '../engine/tape.ts'
 
 /** Parses what a process writes: messages of Maelstrom's protocol on stdout, and role reports on stderr. */
 
-export interface RecordedLine {
+export interface RecordedStdioLine {
   readonly at: Micros
   readonly node: NodeId
   readonly stream: 'stdout' | 'stderr'
@@ -13,25 +13,25 @@ export interface RecordedLine {
 }
 
 /** The key of the line that a message came from. The receiver gets that text, including its `src` and its numbers. */
-export const ORIGINAL_LINE = Symbol('original line')
+export const RAW_STDOUT_LINE_KEY = Symbol('original line')
 
 export interface MaelstromBody extends Message {
   readonly [field: string]: unknown
-  readonly [ORIGINAL_LINE]?: string
+  readonly [RAW_STDOUT_LINE_KEY]?: string
 }
 
-export interface ReportedRole {
+export interface ProcessRoleReport {
   readonly role?: string
   readonly term?: number
 }
 
 export interface RecordedOutput extends TapeOutput {
   readonly send?: { readonly to: NodeId; readonly message: MaelstromBody; readonly bytes: number }
-  readonly report?: ReportedRole
+  readonly report?: ProcessRoleReport
 }
 
 /** The message completes the sentence "The line …". */
-export class InvalidLineError extends Error {}
+export class InvalidMaelstromLineError extends Error {}
 
 const ROLE_PREFIX = 'faultline:'
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
@@ -61,7 +61,7 @@ const isDeeperThan = (value: unknown, levels: number): boolean =>
 function parseMessage(text: string): NonNullable<RecordedOutput['send']> {
   const parsed = parseJson(text)
   if (!isRecord(parsed)) {
-    throw new InvalidLineError(
+    throw new InvalidMaelstromLineError(
       /^\s*\{.*\}\s*\{/.test(text)
         ? 'has several messages. Write each message and its newline in one call, and use a lock if there are threads'
         : 'is not a JSON object. Write only messages to stdout, one per line, and write logs to stderr',
@@ -69,30 +69,33 @@ function parseMessage(text: string): NonNullable<RecordedOutput['send']> {
   }
   const { src, dest, body } = parsed
   if (typeof src !== 'string' || typeof dest !== 'string' || !isRecord(body))
-    throw new InvalidLineError('is not a message. A message has the strings "src" and "dest", and the object "body"')
+    throw new InvalidMaelstromLineError(
+      'is not a message. A message has the strings "src" and "dest", and the object "body"',
+    )
   // Only the messages for clients must have a string as their type.
   const type = typeof body['type'] === 'string' ? body['type'] : 'message'
   const { lineChars, depth } = untrustedInputLimits
   if (type.length > lineChars)
-    throw new InvalidLineError(`has an invalid "type". Use a string of at most ${lineChars} characters`)
-  if (isDeeperThan(body, depth)) throw new InvalidLineError(`has more than ${depth} levels of nesting. Use fewer`)
-  return { to: dest, message: Object.assign(body, { type, [ORIGINAL_LINE]: text }), bytes: text.length }
+    throw new InvalidMaelstromLineError(`has an invalid "type". Use a string of at most ${lineChars} characters`)
+  if (isDeeperThan(body, depth))
+    throw new InvalidMaelstromLineError(`has more than ${depth} levels of nesting. Use fewer`)
+  return { to: dest, message: Object.assign(body, { type, [RAW_STDOUT_LINE_KEY]: text }), bytes: text.length }
 }
 
-function parseRoleReport(text: string): ReportedRole {
+function parseRoleReport(text: string): ProcessRoleReport {
   const parsed = parseJson(text)
   const { role, term, ...others } = isRecord(parsed) ? parsed : { invalid: true }
   const isRole = role === undefined || (typeof role === 'string' && /^[\w -]{1,16}$/.test(role))
   const isTerm = term === undefined || (typeof term === 'number' && Number.isSafeInteger(term) && term >= 0)
   if (isRole && isTerm && Object.keys(others).length === 0)
     return { ...(role !== undefined && { role: role.toLowerCase() }), ...(term !== undefined && { term }) }
-  throw new InvalidLineError(
+  throw new InvalidMaelstromLineError(
     `is not a role report. Write it as ${ROLE_PREFIX} {"role":"leader","term":3}, with a role of at most 16 letters`,
   )
 }
 
-/** Returns the event for a line, or undefined for an ordinary log line. Throws an `InvalidLineError`. */
-export function parseRecordedLine({ at, node, stream, text }: RecordedLine): RecordedOutput | undefined {
+/** Returns the event for a line, or undefined for an ordinary log line. Throws an `InvalidMaelstromLineError`. */
+export function parseRecordedStdioLine({ at, node, stream, text }: RecordedStdioLine): RecordedOutput | undefined {
   if (stream === 'stdout') return { at, node, send: parseMessage(text) }
   return text.startsWith(ROLE_PREFIX)
     ? { at, node, report: parseRoleReport(text.slice(ROLE_PREFIX.length)) }

@@ -1,12 +1,12 @@
 import { formatValueForError } from '../engine/scenario-errors.ts'
 import type { NodeId } from '../engine/protocol.ts'
-import type { PastDelivery, Tape } from '../engine/tape.ts'
+import type { ReceivedMessageEntry, Tape } from '../engine/tape.ts'
 import {
-  InvalidLineError,
-  ORIGINAL_LINE,
-  parseRecordedLine,
+  InvalidMaelstromLineError,
+  RAW_STDOUT_LINE_KEY,
+  parseRecordedStdioLine,
   type MaelstromBody,
-  type RecordedLine,
+  type RecordedStdioLine,
   type RecordedOutput,
 } from './maelstrom-lines.ts'
 
@@ -14,15 +14,15 @@ import {
 const MAX_SEARCHED_DELIVERIES = 1000
 
 /** Returns true if `to` sent the message, or if a server forwarded it with `to` as its `src`. */
-function isFrom({ from, message }: PastDelivery, to: NodeId | undefined): boolean {
-  const line = (message as MaelstromBody)[ORIGINAL_LINE]
+function isFrom({ from, message }: ReceivedMessageEntry, to: NodeId | undefined): boolean {
+  const line = (message as MaelstromBody)[RAW_STDOUT_LINE_KEY]
   return from === to || (line?.includes(`"${to}"`) === true && (JSON.parse(line) as { src: string }).src === to)
 }
 
 export class RecordedTape implements Tape {
-  readonly lines: RecordedLine[] = []
+  readonly lines: RecordedStdioLine[] = []
   readonly outputs: RecordedOutput[] = []
-  readonly logs: RecordedLine[] = []
+  readonly logs: RecordedStdioLine[] = []
   readonly assertRecorded: Tape['assertRecorded']
 
   /** By default the tape accepts any plan, as it must while it is being recorded. */
@@ -30,10 +30,10 @@ export class RecordedTape implements Tape {
     this.assertRecorded = assertRecorded
   }
 
-  /** Appends a line with its event. Throws an `InvalidLineError`, and then appends nothing. */
-  append(line: RecordedLine, isNode: (id: NodeId) => boolean, output = parseRecordedLine(line)): void {
+  /** Appends a line with its event. Throws an `InvalidMaelstromLineError`, and then appends nothing. */
+  append(line: RecordedStdioLine, isNode: (id: NodeId) => boolean, output = parseRecordedStdioLine(line)): void {
     if (output?.send && !isNode(output.send.to))
-      throw new InvalidLineError(
+      throw new InvalidMaelstromLineError(
         `is a message to ${formatValueForError(output.send.to)}, which does not exist. Set "dest" to a server, a client or a service`,
       )
     this.lines.push(line)
@@ -42,7 +42,7 @@ export class RecordedTape implements Tape {
   }
 
   /** Returns the request that a response answers. For other outputs, returns the node's last delivery. */
-  findCause({ send }: RecordedOutput, lastDelivery: PastDelivery | null): number {
+  findCause({ send }: RecordedOutput, lastDelivery: ReceivedMessageEntry | null): number {
     const requestId = send?.message['in_reply_to']
     let delivery = requestId === undefined ? null : lastDelivery
     for (let i = 0; delivery && i < MAX_SEARCHED_DELIVERIES; i++, delivery = delivery.earlier) {

@@ -1,13 +1,13 @@
 import type { ProtocolWithOwnCheckers } from '../checkers/checker.ts'
-import { DEFAULT_GRACE_PERIOD_MS } from '../checkers/optional-checkers.ts'
+import { DEFAULT_LIVENESS_GRACE_MS } from '../checkers/optional-checkers.ts'
 import { msToMicros, type MessageLabel, type NodeRoleDisplay, type NodeState } from '../engine/protocol.ts'
 import type { Scenario } from '../engine/scenario-schema.ts'
 import { RECORDED_PROTOCOL_ID, type Tape } from '../engine/tape.ts'
 import { defineNodeKind } from '../protocol-kit/define-node-kind.ts'
 import { adaptCheckersToRecording } from './adapt-checkers-to-recording.ts'
 import { createMaelstromClientKind } from './maelstrom-client.ts'
-import { recordedSpec } from './definitions.ts'
-import type { MaelstromBody, RecordedOutput, ReportedRole } from './maelstrom-lines.ts'
+import { recordedProtocolSpec } from './definitions.ts'
+import type { MaelstromBody, RecordedOutput, ProcessRoleReport } from './maelstrom-lines.ts'
 import { maelstromWorkloads, type MaelstromWorkload, type MaelstromWorkloadName } from './maelstrom-workloads.ts'
 
 /** The protocol of a recording. Its servers decide nothing: they repeat what the real processes wrote. */
@@ -19,22 +19,26 @@ interface ServerEvent {
 
 const reports =
   (role: string) =>
-  (_server: ReportedRole, { output }: ServerEvent) =>
+  (_server: ProcessRoleReport, { output }: ServerEvent) =>
     output?.report?.role === role
 
 const serverRules = {
   reportsFollower: reports('follower'),
   reportsCandidate: reports('candidate'),
   reportsLeader: reports('leader'),
-  reportsRole: (_server: ReportedRole, { output }: ServerEvent) => output?.report?.role !== undefined,
-  repeatOutput(_server: ReportedRole, { output }: ServerEvent) {
+  reportsRole: (_server: ProcessRoleReport, { output }: ServerEvent) => output?.report?.role !== undefined,
+  repeatOutput(_server: ProcessRoleReport, { output }: ServerEvent) {
     const { send, report = {} } = output ?? {}
-    return send ? { effects: [recordedSpec.send(send.to, send.message, send.bytes)] } : output ? { patch: report } : {}
+    return send
+      ? { effects: [recordedProtocolSpec.send(send.to, send.message, send.bytes)] }
+      : output
+        ? { patch: report }
+        : {}
   },
 }
 
-const serverKind = defineNodeKind(recordedSpec, serverRules, {
-  start: (): ReportedRole => ({}),
+const serverKind = defineNodeKind(recordedProtocolSpec, serverRules, {
+  start: (): ProcessRoleReport => ({}),
   chart: {
     id: RECORDED_PROTOCOL_ID,
     initial: 'running',
@@ -54,7 +58,7 @@ const serverKind = defineNodeKind(recordedSpec, serverRules, {
 function view({ role: nodeKind, context }: NodeState): NodeRoleDisplay {
   if (nodeKind === 'client') return { kind: 'client', label: '' }
   if (nodeKind === 'service') return { kind: 'other', label: 'service', tint: 'service' }
-  const { role = '', term } = context as ReportedRole
+  const { role = '', term } = context as ProcessRoleReport
   const kind = role === 'leader' || role === 'candidate' || role === 'follower' ? role : 'other'
   const name = kind === 'leader' ? role.toUpperCase() : role
   if (term === undefined) return { kind, label: name }
@@ -74,8 +78,8 @@ export function createRecordedProtocol(
   { checks }: Pick<Scenario, 'checks'>,
 ): ProtocolWithOwnCheckers {
   const workload: MaelstromWorkload = maelstromWorkloads[workloadName]
-  const { settings, timers, sentences } = recordedSpec.definitions
-  const gracePeriod = msToMicros(checks?.patienceMs ?? DEFAULT_GRACE_PERIOD_MS)
+  const { settings, timers, sentences } = recordedProtocolSpec.definitions
+  const gracePeriod = msToMicros(checks?.patienceMs ?? DEFAULT_LIVENESS_GRACE_MS)
   return {
     id: RECORDED_PROTOCOL_ID,
     version: 1,

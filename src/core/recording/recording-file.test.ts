@@ -6,22 +6,22 @@ import { withScenarioFileDefaults } from '../engine/scenario-defaults.ts'
 import { ScenarioError } from '../engine/scenario-errors.ts'
 import type { Scenario } from '../engine/scenario-schema.ts'
 import { RecordingEditError } from '../engine/tape.ts'
-import type { RecordedLine } from './maelstrom-lines.ts'
-import { encodeTape, loadRecording, sealRecording } from './recording-file.ts'
+import type { RecordedStdioLine } from './maelstrom-lines.ts'
+import { encodeTape, loadRecordedProtocol, withRecordingDigest } from './recording-file.ts'
 
-const log = (atMs: number, text: string): RecordedLine => ({ at: atMs * 1000, node: 'n1', stream: 'stderr', text })
-const message = (atMs: number, dest: string, body: object): RecordedLine => ({
+const log = (atMs: number, text: string): RecordedStdioLine => ({ at: atMs * 1000, node: 'n1', stream: 'stderr', text })
+const message = (atMs: number, dest: string, body: object): RecordedStdioLine => ({
   ...log(atMs, JSON.stringify({ src: 'n1', dest, body })),
   stream: 'stdout',
 })
 
 /** Creates a recording in which c1 sends one request to n1, which receives it at 3 ms. */
 const record = (
-  lines: readonly RecordedLine[],
+  lines: readonly RecordedStdioLine[],
   op: object = { op: 'write', key: 'k0', value: 1 },
   workload = 'lin-kv',
 ) =>
-  sealRecording(
+  withRecordingDigest(
     withScenarioFileDefaults({
       protocol: 'recorded',
       nodes: 1,
@@ -32,7 +32,7 @@ const record = (
   )
 
 function play(scenario: Scenario): Run {
-  const run = Run.create(scenario, loadRecording(scenario))
+  const run = Run.create(scenario, loadRecordedProtocol(scenario))
   run.timeline.advanceTo(Infinity)
   return run
 }
@@ -61,7 +61,7 @@ describe('playing a recording', () => {
   test('returns any log line unchanged', () => {
     const text = fc.string({ unit: fc.constantFrom('a', ' ', '1', '\r', '\0', '\u2028', 'é', '😀') })
     fc.assert(
-      fc.property(text, (line) => loadRecording(record([log(1, line)])).tape?.logs[0]?.text === line),
+      fc.property(text, (line) => loadRecordedProtocol(record([log(1, line)])).tape?.logs[0]?.text === line),
       { numRuns: 30 },
     )
   })
@@ -85,7 +85,7 @@ describe('playing a recording', () => {
       op,
       op === txn ? 'txn-list-append' : 'lin-kv',
     )
-    expect(runScenarioHeadless(scenario, loadRecording(scenario)).world.operations).toMatchObject([expected])
+    expect(runScenarioHeadless(scenario, loadRecordedProtocol(scenario)).world.operations).toMatchObject([expected])
   })
 })
 
@@ -104,7 +104,7 @@ describe('opening a recording', () => {
     ['an earlier end', { endMs: 60 }],
     ['a shorter tape', { recording: { ...recording.recording, tape: encodeTape(lines.slice(0, -1)) } }],
   ])('rejects a file with %s', (_name, change) => {
-    expect(() => loadRecording({ ...recording, ...change })).toThrow('The recording was changed or cut short')
+    expect(() => loadRecordedProtocol({ ...recording, ...change })).toThrow('The recording was changed or cut short')
   })
 
   test.each([
@@ -114,7 +114,7 @@ describe('opening a recording', () => {
     ['data that is not Base64', ['?']],
     ['incomplete data', encodeTape(lines).map((piece) => piece.slice(0, 40))],
   ])('rejects a tape with %s, even if the digest matches', (_name, tape) => {
-    const resealed = sealRecording({ ...recording, recording: { ...recording.recording, tape } })
-    expect(() => loadRecording(resealed)).toThrow(ScenarioError)
+    const resealed = withRecordingDigest({ ...recording, recording: { ...recording.recording, tape } })
+    expect(() => loadRecordedProtocol(resealed)).toThrow(ScenarioError)
   })
 })

@@ -4,7 +4,7 @@ import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
 import * as v from 'valibot'
 import { canonicalJson } from '../../lib/is-same-json-value.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { toNodeSpecs } from '../engine/display-names.ts'
+import { toNodeSpecs } from '../engine/node-display-names.ts'
 import { untrustedInputLimits } from '../engine/input-limits.ts'
 import { parseScenario, parseWithSchema } from '../engine/parse-scenario.ts'
 import { msToMicros, type Protocol } from '../engine/protocol.ts'
@@ -13,7 +13,7 @@ import { formatAllowedValues, InputLimitExceededError, ScenarioError } from '../
 import type { Scenario } from '../engine/scenario-schema.ts'
 import { boundedListSchema, objectSchema, textSchema } from '../engine/schema-primitives.ts'
 import { AlteredRecordingError, RecordingEditError } from '../engine/tape.ts'
-import { InvalidLineError, type RecordedLine } from './maelstrom-lines.ts'
+import { InvalidMaelstromLineError, type RecordedStdioLine } from './maelstrom-lines.ts'
 import { createRecordedProtocol } from './protocol.ts'
 import { RecordedTape } from './process-output-tape.ts'
 import { maelstromWorkloadNames } from './maelstrom-workloads.ts'
@@ -42,7 +42,7 @@ const base64 = globalThis as unknown as Record<'atob' | 'btoa', (text: string) =
 
 /** Pass a native `deflate` where there is one, because it is several times faster. */
 export function encodeTape(
-  lines: readonly RecordedLine[],
+  lines: readonly RecordedStdioLine[],
   deflate: (bytes: Uint8Array) => Uint8Array = deflateSync,
 ): string[] {
   const rows = lines.map(
@@ -94,11 +94,11 @@ function decodeTape(pieces: readonly string[], scenario: Scenario, tape: Recorde
     at += Number(delay)
     try {
       if (!servers.has(node) || at === 0 || at > msToMicros(scenario.endMs))
-        throw new InvalidLineError('has no valid time, server and stream')
+        throw new InvalidMaelstromLineError('has no valid time, server and stream')
       const line = { at, node, stream: fd === '1' ? 'stdout' : 'stderr', text: row.slice(prefix.length) } as const
       tape.append(line, (id) => nodes.has(id))
     } catch (error) {
-      if (!(error instanceof InvalidLineError)) throw error
+      if (!(error instanceof InvalidMaelstromLineError)) throw error
       throw new ScenarioError('recording.tape', `that line ${i + 1} ${error.message}`, 'a valid recording')
     }
   }
@@ -113,7 +113,7 @@ const computeDigest = memoizeWeak((scenario: Pick<Scenario, 'recording'>): strin
  * Returns the scenario in normal form, with the digest of its `recording`. Call it again after changing a recording's
  * text, such as its captions. A change to anything that affects the run makes the recording untrue.
  */
-export function sealRecording(scenario: Scenario): Scenario {
+export function withRecordingDigest(scenario: Scenario): Scenario {
   const recording = parseWithSchema(recordingSchema, { ...scenario.recording, sha256: '' }, 'recording')
   const protocol = createRecordedProtocol(recording.workload, new RecordedTape(), scenario)
   const normalized = createRunPlan({ ...scenario, recording }, protocol).scenario
@@ -123,7 +123,7 @@ export function sealRecording(scenario: Scenario): Scenario {
 let lastLoaded: { readonly digest: string; readonly protocol: Protocol } | undefined
 
 /** Returns the protocol that replays a scenario's recording. Throws a `ScenarioError` if it is invalid or was changed. */
-export function loadRecording(input: Pick<Scenario, 'recording'>): Protocol {
+export function loadRecordedProtocol(input: Pick<Scenario, 'recording'>): Protocol {
   const { workload, tape: pieces, sha256: digest } = parseWithSchema(recordingSchema, input.recording, 'recording')
   const scenario = parseScenario(input)
   if (computeDigest(scenario) !== digest) throw new AlteredRecordingError()

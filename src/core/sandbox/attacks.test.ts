@@ -5,7 +5,7 @@ import { programResourceLimits } from './limits.ts'
 import { loadProgram } from './load-program.ts'
 import { createProgramTestScenario } from './testing/program-scenario.ts'
 import { runTestProgram } from './testing/run-program.ts'
-import { UNREADABLE_OUTPUT_ERROR, vmHaltMessages, programLimitMessages } from './error-messages.ts'
+import { UNREADABLE_PROGRAM_OUTPUT_ERROR, vmHaltMessages, programLimitMessages } from './error-messages.ts'
 
 /** Wraps `attack` in a start handler, on line 3. */
 const atStart = (attack: string) => `on('start', () => {\n  note('before')\n  ${attack}\n  note('after')\n})`
@@ -65,16 +65,16 @@ describe('stops a hostile program and reports the error with its line', () => {
       `3: ${vmHaltMessages.stack}`,
     ],
     ['null state', 'state = null', '1: state must be an object: state = { … }'],
-    ['a forged result', `Array.prototype.toJSON = () => [1]`, `1: ${UNREADABLE_OUTPUT_ERROR}`],
+    ['a forged result', `Array.prototype.toJSON = () => [1]`, `1: ${UNREADABLE_PROGRAM_OUTPUT_ERROR}`],
     [
       'a forged effect',
       `Array.prototype.toJSON = function () { return this[0] === 'note' ? ['send', '', 'n1', { type: 'request' }] : this }`,
-      `1: ${UNREADABLE_OUTPUT_ERROR}`,
+      `1: ${UNREADABLE_PROGRAM_OUTPUT_ERROR}`,
     ],
     [
       'an exception that cannot be converted to a string',
       'throw { toString() { throw 1 } }',
-      `1: ${UNREADABLE_OUTPUT_ERROR}`,
+      `1: ${UNREADABLE_PROGRAM_OUTPUT_ERROR}`,
     ],
   ])('%s', async (_name, attack, error) => {
     expect((await runTestProgram(atStart(attack))).errors).toEqual([error])

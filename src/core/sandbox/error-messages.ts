@@ -4,7 +4,7 @@ import { programResourceLimits } from './limits.ts'
 import type { VmHaltReason } from './quickjs-vm.ts'
 
 /** Truncates text from a program and reduces it to one line that is safe in SVG. */
-export function sanitizeProgramText(text: string, maxLength: number = untrustedInputLimits.lineChars): string {
+export function sanitizeProgramOutput(text: string, maxLength: number = untrustedInputLimits.lineChars): string {
   const truncated = text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text
   return toXmlSafeText(truncated).replaceAll(/[\t\n\r]/g, ' ')
 }
@@ -27,10 +27,10 @@ export const programLimitMessages = {
   names: `the program has more than ${programResourceLimits.names} declarations of one kind`,
 }
 
-export const UNREADABLE_OUTPUT_ERROR = 'the program’s output could not be read'
+export const UNREADABLE_PROGRAM_OUTPUT_ERROR = 'the program’s output could not be read'
 
 export const formatProgramNameError = (name: string): string =>
-  `'${sanitizeProgramText(name, programResourceLimits.nameLength)}' is not a valid name. Use another name of at most ${programResourceLimits.nameLength} characters`
+  `'${sanitizeProgramOutput(name, programResourceLimits.nameLength)}' is not a valid name. Use another name of at most ${programResourceLimits.nameLength} characters`
 
 const friendlyMessages: readonly (readonly [RegExp, string])[] = [
   [/^RangeError: Maximum call stack|^\w+Error: stack overflow/, vmHaltMessages.stack],
@@ -56,7 +56,7 @@ const rewordApiError = (thrown: string): string =>
 
 export const formatProgramError = (thrown: string): string =>
   friendlyMessages.find(([pattern]) => pattern.test(thrown))?.[1] ??
-  rewordApiError(sanitizeProgramText(thrown)).replace(/[.\s]+$/, '')
+  rewordApiError(sanitizeProgramOutput(thrown)).replace(/[.\s]+$/, '')
 
 /** Formats a compile error in the source text `line`, with a hint if it redeclares `state` or `disk`. */
 export const formatCompileError = (thrown: string, line: string): string =>

@@ -10,28 +10,28 @@ import type { QuickJsVmHost } from './quickjs-vm.ts'
 import { encodeForQuickJs } from './quickjs-encoder.ts'
 import type { DecodedQuickJsValue } from './quickjs-decoder.ts'
 
-export interface SandboxClockAndSeed {
+export interface VmClockAndSeed {
   readonly wallMs: number
   readonly seed: number
 }
 
 /** The data that a sandboxed program can fetch on demand: its identity, its clock, its state and its disk. */
-export interface SandboxGuestInputs extends ProgramStateAndDisk {
+export interface VmGuestInputs extends ProgramStateAndDisk {
   readonly me: string
   readonly peers: readonly string[]
-  readonly clock?: SandboxClockAndSeed
+  readonly clock?: VmClockAndSeed
 }
 
 /** Input ids that a sandboxed program uses to fetch its identity and clock. Ids >= 0 refer to large data fields. */
 export const [IDENTITY_INPUT, CLOCK_INPUT] = [-2, -1]
 
 /** The clock and seed for running top-level code outside an event. */
-const DEFAULT_CLOCK: SandboxClockAndSeed = { seed: 1, wallMs: 0 }
+const DEFAULT_CLOCK: VmClockAndSeed = { seed: 1, wallMs: 0 }
 
 const encodeCached = memoizeWeak((field: object) => encodeForQuickJs(field))
 const stringifyCached = memoizeWeak((peers: readonly string[]) => JSON.stringify(peers))
 
-function locateField({ state, disk }: SandboxGuestInputs, inputId: number): readonly [SerializedProgramData, number] {
+function locateField({ state, disk }: VmGuestInputs, inputId: number): readonly [SerializedProgramData, number] {
   const serialized = getSerializedProgramData(state)
   return inputId < serialized.large.length
     ? [serialized, inputId]
@@ -39,7 +39,7 @@ function locateField({ state, disk }: SandboxGuestInputs, inputId: number): read
 }
 
 /** Returns a short cache key that identifies the current value of an input. */
-export function getGuestInputCacheKey(inputs: SandboxGuestInputs, inputId: number): string | number {
+export function getGuestInputCacheKey(inputs: VmGuestInputs, inputId: number): string | number {
   const { me, peers, clock = DEFAULT_CLOCK } = inputs
   if (inputId === IDENTITY_INPUT) return stringifyCached(peers) + me
   if (inputId === CLOCK_INPUT) return `${clock.seed} ${clock.wallMs}`
@@ -54,14 +54,14 @@ const changedLength = ({ changed }: ProgramFieldChanges): number => {
 }
 
 /** Serves a program's inputs and collects its outputs during one call into the VM. */
-export class SandboxGuestChannel implements QuickJsVmHost {
+export class VmGuestChannel implements QuickJsVmHost {
   readonly baseValue: unknown
   /** The ids of the inputs that the result depends on, in order of first use. */
   readonly dependencies = new Set<number>()
-  readonly #inputs: SandboxGuestInputs
+  readonly #inputs: VmGuestInputs
   readonly #outputs: DecodedQuickJsValue[] = []
 
-  constructor(inputs: SandboxGuestInputs) {
+  constructor(inputs: VmGuestInputs) {
     this.#inputs = inputs
     this.baseValue = [inputs.state, inputs.disk]
   }
@@ -84,7 +84,7 @@ export class SandboxGuestChannel implements QuickJsVmHost {
     return sumQuickJsValueLengths(this.#outputs)
   }
 
-  /** Parses the result. `length` is the size of its effects and changed fields. Throws `SandboxGuestError`. */
+  /** Parses the result. `length` is the size of its effects and changed fields. Throws `VmGuestError`. */
   read(returned: string): { readonly result: ProgramHandlerResult; readonly length: number } {
     const [state, disk] = [getSerializedProgramData(this.#inputs.state), getSerializedProgramData(this.#inputs.disk)]
     const result = parseProgramHandlerResult(returned, this.#outputs, state, disk)

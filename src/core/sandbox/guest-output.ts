@@ -5,7 +5,7 @@ import type { DecodedQuickJsValue } from './quickjs-decoder.ts'
 import { isValidNameInProgram, parseProgramEffect, type ProgramEffect } from './program-effects.ts'
 import {
   formatProgramNameError,
-  UNREADABLE_OUTPUT_ERROR,
+  UNREADABLE_PROGRAM_OUTPUT_ERROR,
   formatProgramError,
   programLimitMessages,
 } from './error-messages.ts'
@@ -15,7 +15,7 @@ import {
 export type ProgramStateFields = Readonly<Record<string, unknown>>
 
 /** An exception or invalid output from a program. `guestStack` is its QuickJS stack trace, if known. */
-export class SandboxGuestError extends Error {
+export class VmGuestError extends Error {
   readonly guestStack: string
 
   constructor(text: string, guestStack = '') {
@@ -45,7 +45,7 @@ export type ProgramManifest = v.InferOutput<typeof manifestSchema>
 
 const thrownSchema = v.object({ thrown: v.object({ text: v.string(), stack }) })
 
-/** Parses JSON whose root counts as nesting level `depth`. Throws `SandboxGuestError`. */
+/** Parses JSON whose root counts as nesting level `depth`. Throws `VmGuestError`. */
 function parseJson(text: string, depth = 0): unknown {
   let value: unknown
   try {
@@ -53,7 +53,7 @@ function parseJson(text: string, depth = 0): unknown {
   } catch {
     throwGarbled()
   }
-  if (isTooDeep(value, depth)) throw new SandboxGuestError(programLimitMessages.depth)
+  if (isTooDeep(value, depth)) throw new VmGuestError(programLimitMessages.depth)
   return value
 }
 
@@ -73,23 +73,23 @@ export const parseGuestException = (returned: string) =>
 
 function assertNoException(returned: string): void {
   const thrown = parseGuestException(returned)
-  if (thrown) throw new SandboxGuestError(formatProgramError(thrown.text), thrown.stack)
+  if (thrown) throw new VmGuestError(formatProgramError(thrown.text), thrown.stack)
 }
 
-/** Parses the declarations and initial data from a program's top-level code. Throws `SandboxGuestError`. */
+/** Parses the declarations and initial data from a program's top-level code. Throws `VmGuestError`. */
 export function parseProgramManifest(returned: string): ProgramManifest {
   assertNoException(returned)
-  if (returned.length > 2 * programResourceLimits.dataLength) throw new SandboxGuestError(programLimitMessages.data)
+  if (returned.length > 2 * programResourceLimits.dataLength) throw new VmGuestError(programLimitMessages.data)
   const manifest = validate(manifestSchema, parseJson(returned))
   const counts = new Map<string, number>()
   for (const declaration of manifest.declared) {
     const count = (counts.get(declaration.kind) ?? 0) + 1
     counts.set(declaration.kind, count)
-    if (count > programResourceLimits.names) throw new SandboxGuestError(programLimitMessages.names, declaration.stack)
+    if (count > programResourceLimits.names) throw new VmGuestError(programLimitMessages.names, declaration.stack)
     // `rules` is already a key of the run's configuration.
     const isReserved = declaration.kind === 'setting' && declaration.name === 'rules'
     if (!isValidNameInProgram(declaration.name) || isReserved)
-      throw new SandboxGuestError(formatProgramNameError(declaration.name), declaration.stack)
+      throw new VmGuestError(formatProgramNameError(declaration.name), declaration.stack)
   }
   return manifest
 }
@@ -115,10 +115,10 @@ export interface ProgramFieldsBeforeEvent {
 }
 
 /** Returns true if a field's JSON is so long (like a log) that it enters the sandbox only when accessed. */
-export const isLazyLoadedField = (text = ''): boolean => text.length >= 100
+export const isLazyProgramStateField = (text = ''): boolean => text.length >= 100
 
 function throwGarbled(): never {
-  throw new SandboxGuestError(UNREADABLE_OUTPUT_ERROR)
+  throw new VmGuestError(UNREADABLE_PROGRAM_OUTPUT_ERROR)
 }
 
 const toData = ({ value }: DecodedQuickJsValue, depth: number): unknown =>
@@ -135,7 +135,7 @@ function diffFields(
   const unread = new Set<string>()
   for (const field of names) {
     const value = current[field]
-    if (unreadFlags[field] === true && isLazyLoadedField(texts.get(field))) unread.add(field)
+    if (unreadFlags[field] === true && isLazyProgramStateField(texts.get(field))) unread.add(field)
     else if (value !== old?.[field]) {
       const text = JSON.stringify(value)
       if (text !== texts.get(field)) changed.set(field, { value, text })
@@ -144,7 +144,7 @@ function diffFields(
   return { names, changed, unread }
 }
 
-/** Parses a handler's `outputs`: its effects, then its new `state` and `disk`. Throws `SandboxGuestError`. */
+/** Parses a handler's `outputs`: its effects, then its new `state` and `disk`. Throws `VmGuestError`. */
 export function parseProgramHandlerResult(
   returned: string,
   outputs: readonly DecodedQuickJsValue[],
@@ -156,8 +156,8 @@ export function parseProgramHandlerResult(
   if (returned !== 'done' || !last) throwGarbled()
   const emitted = outputs.slice(0, -1)
   if (sumQuickJsValueLengths(emitted) > programResourceLimits.dataLength)
-    throw new SandboxGuestError(programLimitMessages.effects)
-  if (last.length > 2 * programResourceLimits.dataLength) throw new SandboxGuestError(programLimitMessages.data)
+    throw new VmGuestError(programLimitMessages.effects)
+  if (last.length > 2 * programResourceLimits.dataLength) throw new VmGuestError(programLimitMessages.data)
   const effects = emitted.map((output) => parseProgramEffect(toData(output, 1)) ?? throwGarbled())
   const memory = toData(last, -2)
   if (!Array.isArray(memory)) throwGarbled()

@@ -14,7 +14,7 @@ import {
   stringifyProgramData,
   type ProgramServerState,
 } from './program-state.ts'
-import { sanitizeProgramText } from './error-messages.ts'
+import { sanitizeProgramOutput } from './error-messages.ts'
 import type { ProgramTopLevelDeclaration, ProgramManifest } from './guest-output.ts'
 import { getProgramReplicaEntries, findRequestsInLogEntry } from './program-views.ts'
 
@@ -64,7 +64,7 @@ function describeType(value: unknown): string {
   if (Array.isArray(value)) return 'a list'
   if (!isRecord(value)) return `a ${typeof value}`
   const names = Object.keys(value)
-  return names.length === 0 ? 'an empty object' : `an object { ${sanitizeProgramText(names.join(', '), 60)} }`
+  return names.length === 0 ? 'an empty object' : `an object { ${sanitizeProgramOutput(names.join(', '), 60)} }`
 }
 
 function getPath({ disk, state }: ProgramServerState, name: string): string {
@@ -100,7 +100,7 @@ function observeRole(seen: Observations, event: HandledNodeEvent, server: Progra
   if (isText && NON_LEADER_ROLE.test(role)) return withRole
   const problem = isMisspelled ? 'misspelledRole' : 'unknownRole'
   if (seen[problem] !== undefined) return withRole
-  const detail = isText ? `'${sanitizeProgramText(role, 20)}'` : describeType(role)
+  const detail = isText ? `'${sanitizeProgramOutput(role, 20)}'` : describeType(role)
   return { ...withRole, [problem]: describe(event, 'state.role', detail) }
 }
 
@@ -113,7 +113,7 @@ function withOtherEntries(previous: readonly OtherEntry[], event: HandledNodeEve
     if (entry === null || entry === undefined || findRequestsInLogEntry(entry).length > 0) continue
     const words = toWords(Array.isArray(field) ? entry : [name, entry])
     if (all.some((other) => other.words === words)) continue
-    const entryPath = isCollection ? `${path}[${sanitizeProgramText(name, 20)}]` : path
+    const entryPath = isCollection ? `${path}[${sanitizeProgramOutput(name, 20)}]` : path
     all.push({ words, description: describe(event, entryPath, describeType(entry)) })
   }
   return all

@@ -3,7 +3,7 @@ import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import type { ProgramErrorDetails } from '../engine/user-program-types-and-errors.ts'
 import { defineProtocolSpec } from '../protocol-kit/protocol-spec.ts'
 import type { ProgramStateFields, ProgramTopLevelDeclaration, ProgramManifest } from './guest-output.ts'
-import { sanitizeProgramText } from './error-messages.ts'
+import { sanitizeProgramOutput } from './error-messages.ts'
 
 export interface ProgramServerState {
   readonly me: NodeId
@@ -28,7 +28,7 @@ const toKnob = ({ value, label }: ProgramTopLevelDeclaration) =>
     default: value,
     min: Math.min(0, value),
     max: Math.max(100_000, value),
-    label: sanitizeProgramText(label, 80),
+    label: sanitizeProgramOutput(label, 80),
   }) as const
 
 export const createProgramProtocolSpec = (manifest: ProgramManifest) =>

@@ -1,6 +1,10 @@
 import type { ReplicaEntry, MessageLabel, Message, NodeRoleDisplay } from '../engine/protocol.ts'
 import { isRecord } from '../engine/scenario-errors.ts'
-import { createRowVisual, type ProtocolVisual, type CollectionVisualItem } from '../engine/protocol-visuals.ts'
+import {
+  createCollectionRowVisual,
+  type ProtocolVisual,
+  type CollectionVisualItem,
+} from '../engine/protocol-visuals.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { labelClientMessage, type ClientServerMessage } from '../protocol-kit/client-messages.ts'
 import type { ProgramTopLevelDeclaration } from './guest-output.ts'
@@ -11,14 +15,14 @@ import {
   programDataToValue,
   type ProgramServerState,
 } from './program-state.ts'
-import { sanitizeProgramText } from './error-messages.ts'
+import { sanitizeProgramOutput } from './error-messages.ts'
 
 /** Generic views of a program's servers, whose fields are not known in advance. */
 
 /** Limits that fit the stage: characters per item, rows per server, and latest items per row. */
 const [MAX_CHARS, MAX_ROWS, MAX_ITEMS] = [60, 12, 200]
 
-const formatShort = (data: unknown, max = MAX_CHARS): string => sanitizeProgramText(stringifyProgramData(data), max)
+const formatShort = (data: unknown, max = MAX_CHARS): string => sanitizeProgramOutput(stringifyProgramData(data), max)
 
 export function getProgramRoleDisplay(server: ProgramServerState): NodeRoleDisplay {
   if (server.died) return { kind: 'other', label: `error, line ${server.died.line}`, isBadgeError: true }
@@ -89,7 +93,7 @@ const NONE: readonly ReplicaEntry[] = []
 /** Converts a write to a stored and a committed `ReplicaEntry`. Memoized so that they keep their identity. */
 const toReplicaEntry = memoizeWeak(
   (request: StoredRequest): Readonly<Record<'stored' | 'committed', ReplicaEntry>> | undefined => {
-    const key = sanitizeProgramText(stringifyProgramData(request.key))
+    const key = sanitizeProgramOutput(stringifyProgramData(request.key))
     if (request.op === 'read' || key in {}) return undefined
     const [value, op] = [programDataToValue(request.value), request.id]
     return { stored: { key, value, op, state: 'stored' }, committed: { key, value, op, state: 'committed' } }
@@ -169,9 +173,9 @@ export function getProgramVisuals(
       const declared = holds.find((declaration) => declaration.name === name)
       const commitCount = declared?.sure === undefined ? undefined : getCommitCount(server, declared)
       const items = buildItems(field as object, commitCount, declared !== undefined)
-      return createRowVisual(formatShort(name), formatShort(name), items)
+      return createCollectionRowVisual(formatShort(name), formatShort(name), items)
     })
   const rest = fields.filter((entry) => !isRow(entry)).slice(0, MAX_ITEMS)
   const variables = rest.map(([name, field]) => namedItem(name, field))
-  return [...rows, createRowVisual('the rest', 'Variables', variables)]
+  return [...rows, createCollectionRowVisual('the rest', 'Variables', variables)]
 }

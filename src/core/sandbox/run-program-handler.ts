@@ -7,7 +7,7 @@ import { programResourceLimits } from './limits.ts'
 import type { ProgramHandlerInput, ProgramSandbox } from './sandbox.ts'
 import { programDataToValue, type ProgramServerState, type ProgramProtocolSpec } from './program-state.ts'
 import type { ProgramEffect } from './program-effects.ts'
-import { sanitizeProgramText, programLimitMessages } from './error-messages.ts'
+import { sanitizeProgramOutput, programLimitMessages } from './error-messages.ts'
 
 /** An event for a student's program to handle: a boot, a timeout or a message. */
 
@@ -48,7 +48,7 @@ function toEngineEffects(
   requested: ProgramEffect,
 ): readonly EngineEffect[] {
   const isServer = (id: unknown): id is NodeId => id === me || peers.includes(id as NodeId)
-  if (requested.do === 'note') return [spec.note('said', { text: sanitizeProgramText(requested.text) })]
+  if (requested.do === 'note') return [spec.note('said', { text: sanitizeProgramOutput(requested.text) })]
   if (requested.do === 'stop') return [spec.stopTimer(requested.timer)]
   if (requested.do === 'start') {
     const { timer, ms, maxMs } = requested

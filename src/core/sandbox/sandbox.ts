@@ -1,7 +1,7 @@
 import { ProgramLoadError, type ProgramErrorDetails } from '../engine/user-program-types-and-errors.ts'
 import {
   parseProgramManifest,
-  SandboxGuestError,
+  VmGuestError,
   parseGuestException,
   type ProgramHandlerResult,
   type ProgramStateFields,
@@ -9,12 +9,12 @@ import {
 } from './guest-output.ts'
 import { applyStateAndDiskChanges, getSerializedProgramData } from './serialized-state.ts'
 import {
-  SandboxGuestChannel,
+  VmGuestChannel,
   CLOCK_INPUT,
   getGuestInputCacheKey,
   IDENTITY_INPUT,
-  type SandboxClockAndSeed,
-  type SandboxGuestInputs,
+  type VmClockAndSeed,
+  type VmGuestInputs,
 } from './guest-channel.ts'
 import { getProgramApiAliasCode } from './api-aliases.ts'
 import { programResourceLimits } from './limits.ts'
@@ -22,14 +22,19 @@ import { findInfiniteLoop, LOOP_COUNTER_NAME, addLoopCounters, type LoopIteratio
 import { QuickJsVm, type VmValueHandle, type VmSnapshot } from './quickjs-vm.ts'
 import { InputTrackingMemoCache } from './input-tracking-cache.ts'
 import type { ProgramEffect } from './program-effects.ts'
-import { UNREADABLE_OUTPUT_ERROR, vmHaltMessages, programLimitMessages, formatCompileError } from './error-messages.ts'
+import {
+  UNREADABLE_PROGRAM_OUTPUT_ERROR,
+  vmHaltMessages,
+  programLimitMessages,
+  formatCompileError,
+} from './error-messages.ts'
 import world from './world.js?raw'
 import type { ProgramFuelUsage } from '../engine/cooperative-scheduler.ts'
 
 /** Runs a student's program in QuickJS. Each event starts from a memory snapshot and is metered. */
 
 /** The server identity and settings that a program's top-level code can read. */
-interface ServerConfig extends Pick<SandboxGuestInputs, 'me' | 'peers'> {
+interface ServerConfig extends Pick<VmGuestInputs, 'me' | 'peers'> {
   readonly settings: object
 }
 
@@ -41,13 +46,13 @@ const getTopLevelArgs = ({ peers, settings }: ServerConfig) => ({
   settings,
 })
 
-export interface ProgramHandlerInput extends ServerConfig, SandboxGuestInputs {
+export interface ProgramHandlerInput extends ServerConfig, VmGuestInputs {
   /** The kind of handler to call. A booting server gets kind `on` and name `start`. */
   readonly kind: 'serve' | 'on' | 'timer'
   readonly name: string
   readonly from?: string | undefined
   readonly message?: unknown
-  readonly clock: SandboxClockAndSeed
+  readonly clock: VmClockAndSeed
 }
 
 type Metered<T> = { readonly fuel: number } & (T | { readonly failure: ProgramErrorDetails })
@@ -113,7 +118,7 @@ let nextSerial = 0
 interface Call {
   readonly entry: VmValueHandle
   readonly input: string
-  readonly createChannel: () => SandboxGuestChannel
+  readonly createChannel: () => VmGuestChannel
 }
 
 export class ProgramSandbox {
@@ -179,7 +184,7 @@ export class ProgramSandbox {
     const cached = resultCache.get(key, fingerprint)
     let result = cached
     if (!result) {
-      const channel = new SandboxGuestChannel(input)
+      const channel = new VmGuestChannel(input)
       result = this.#execute(input, event, prepared, fuel, channel)
       // Cache clock-dependent results too, so that stepping back through a slow program is fast.
       resultCache.set(key, channel.dependencies, fingerprint, result, result.length + RESULT_BYTES)
@@ -196,11 +201,11 @@ export class ProgramSandbox {
     event: string,
     prepared: Prepared,
     fuel: number,
-    channel: SandboxGuestChannel,
+    channel: VmGuestChannel,
   ): Execution {
     const { vm, handle } = this.#interpreter
     const line = this.getHandlerLine(input)
-    const createChannel = () => new SandboxGuestChannel(input)
+    const createChannel = () => new VmGuestChannel(input)
     const failed = (spent: number, failure: ProgramErrorDetails): Execution => {
       channel.dependOnAll()
       return { fuel: prepared.fuel + spent, failure, length: 0 }
@@ -230,7 +235,7 @@ export class ProgramSandbox {
     const { vm, emptySnapshot, load, told } = this.#interpreter
     let returned = ''
     try {
-      vm.resume(emptySnapshot, 4 * programResourceLimits.eventFuel, new SandboxGuestChannel(SAMPLE_SERVER))
+      vm.resume(emptySnapshot, 4 * programResourceLimits.eventFuel, new VmGuestChannel(SAMPLE_SERVER))
       const { value, isThrown } = vm.evaluate(wrapProgram(text), 'program.js')
       returned = vm.call(isThrown ? told : load, value)
       const snapshot = isThrown ? undefined : vm.snapshot()
@@ -243,7 +248,7 @@ export class ProgramSandbox {
 
   #toCompileFailure(returned: string): ProgramErrorDetails {
     try {
-      const { text = UNREADABLE_OUTPUT_ERROR, stack = '' } = parseGuestException(returned) ?? {}
+      const { text = UNREADABLE_PROGRAM_OUTPUT_ERROR, stack = '' } = parseGuestException(returned) ?? {}
       // An unclosed bracket is detected only in the wrapper, so report the last line.
       const line = this.getStackLines(stack)[0] ?? this.text.trimEnd().split('\n').length
       return { line, text: formatCompileError(text, this.#lines[line - 1] ?? '') }
@@ -255,7 +260,7 @@ export class ProgramSandbox {
   #readManifest(): ProgramManifest {
     const { vm, prepare } = this.#interpreter
     const input = JSON.stringify({ ...getTopLevelArgs(SAMPLE_SERVER), isRead: true })
-    const createChannel = () => new SandboxGuestChannel(SAMPLE_SERVER)
+    const createChannel = () => new VmGuestChannel(SAMPLE_SERVER)
     let returned: string
     try {
       vm.resume(this.#compiled, programResourceLimits.eventFuel, createChannel())
@@ -280,7 +285,7 @@ export class ProgramSandbox {
     const fingerprint = () => getGuestInputCacheKey(server, IDENTITY_INPUT)
     const cached = preparedCache.get(incarnation.key, fingerprint)
     if (cached) return cached
-    const channel = new SandboxGuestChannel({ me, peers })
+    const channel = new VmGuestChannel({ me, peers })
     const { snapshot, fuel } = this.#prepare(server, channel)
     const { length } = snapshot ?? this.#compiled
     // Charge fuel for restoring the snapshot.
@@ -289,7 +294,7 @@ export class ProgramSandbox {
     return preparedCache.set(incarnation.key, dependencies, fingerprint, prepared, length)
   }
 
-  #prepare(server: ServerConfig, channel: SandboxGuestChannel): Omit<Prepared, 'serial'> {
+  #prepare(server: ServerConfig, channel: VmGuestChannel): Omit<Prepared, 'serial'> {
     const { vm, prepare } = this.#interpreter
     try {
       vm.resume(this.#compiled, programResourceLimits.eventFuel, channel)
@@ -305,7 +310,7 @@ export class ProgramSandbox {
   }
 
   #toFailure(error: unknown, fallbackLine: number): ProgramErrorDetails {
-    if (!(error instanceof SandboxGuestError)) throw error
+    if (!(error instanceof VmGuestError)) throw error
     return { line: this.getStackLines(error.guestStack)[0] ?? fallbackLine, text: error.message }
   }
 

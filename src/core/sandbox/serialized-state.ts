@@ -1,13 +1,13 @@
 import {
-  isLazyLoadedField,
-  SandboxGuestError,
+  isLazyProgramStateField,
+  VmGuestError,
   type ProgramFieldsBeforeEvent,
   type ProgramStateFields,
   type ProgramFieldChanges,
 } from './guest-output.ts'
 import { programResourceLimits } from './limits.ts'
 import { BoundedCache } from './bounded-cache.ts'
-import { UNREADABLE_OUTPUT_ERROR, programLimitMessages } from './error-messages.ts'
+import { UNREADABLE_PROGRAM_OUTPUT_ERROR, programLimitMessages } from './error-messages.ts'
 
 /** Caches the JSON of a program's `state` and `disk`, which is passed to the sandbox with each event. */
 
@@ -34,9 +34,9 @@ function serialize(data: ProgramStateFields, texts: ReadonlyMap<string, string>)
   let [small, length] = ['', 1]
   for (const [name, text] of texts) {
     const quoted = JSON.stringify(name)
-    small += `${small && ','}${quoted}:${isLazyLoadedField(text) ? 0 : text}`
+    small += `${small && ','}${quoted}:${isLazyProgramStateField(text) ? 0 : text}`
     length += quoted.length + text.length + 2
-    if (!isLazyLoadedField(text)) continue
+    if (!isLazyProgramStateField(text)) continue
     large.push(name)
     largeIds.push(intern(text))
   }
@@ -64,7 +64,7 @@ export const getSerializedProgramData = (data: ProgramStateFields | undefined): 
     : (cache.get(data) ??
       serialize(data, new Map(Object.entries(data).map(([name, value]) => [name, JSON.stringify(value)]))))
 
-/** Applies field changes. Unchanged data and fields keep their identity. Throws `SandboxGuestError`. */
+/** Applies field changes. Unchanged data and fields keep their identity. Throws `VmGuestError`. */
 function applyChanges(
   before: ProgramStateFields | undefined,
   { names, changed }: ProgramFieldChanges,
@@ -75,7 +75,7 @@ function applyChanges(
   const fields = names.map((name) => {
     const field = changed.get(name)
     const text = field?.text ?? old.get(name)
-    if (text === undefined) throw new SandboxGuestError(UNREADABLE_OUTPUT_ERROR)
+    if (text === undefined) throw new VmGuestError(UNREADABLE_PROGRAM_OUTPUT_ERROR)
     texts.set(name, text)
     return [name, field ? field.value : before?.[name]] as const
   })
@@ -89,13 +89,13 @@ export interface ProgramStateAndDisk {
   readonly disk?: ProgramStateFields | undefined
 }
 
-/** Returns `state` and `disk` after an event. Throws `SandboxGuestError` if they exceed the size limit. */
+/** Returns `state` and `disk` after an event. Throws `VmGuestError` if they exceed the size limit. */
 export function applyStateAndDiskChanges(
   before: ProgramStateAndDisk,
   changed: Readonly<Record<keyof ProgramStateAndDisk, ProgramFieldChanges>>,
 ) {
   const [state, disk] = [applyChanges(before.state, changed.state), applyChanges(before.disk, changed.disk)]
   if (getSerializedProgramData(state).length + getSerializedProgramData(disk).length > programResourceLimits.dataLength)
-    throw new SandboxGuestError(programLimitMessages.data)
+    throw new VmGuestError(programLimitMessages.data)
   return { state, disk }
 }

@@ -11,14 +11,14 @@ import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
 import { ViolationRateBars } from './ViolationRateBars.tsx'
 import { startBatchOfCurrentScenario } from './batch-from-current-scenario.ts'
-import { MetricDistribution } from './MetricDistribution.tsx'
+import { MetricHistograms } from './MetricHistograms.tsx'
 import { PredictedVsMeasuredTable } from './PredictedVsMeasuredTable.tsx'
 import './batch.css'
 import { openBatchRun } from './open-run.ts'
 import { MetricPicker, useSelectedMetric } from './MetricPicker.tsx'
 import { BatchRunForm } from './BatchRunForm.tsx'
 import { setBatchFormOptions, useBatchStore, type BatchState, type BatchSeries } from './store.ts'
-import { SweepResults } from './SweepResults.tsx'
+import { SweepResultsView } from './SweepResultsView.tsx'
 import { strings } from './strings.ts'
 import { pluralCountParams } from './format-batch-stats.ts'
 
@@ -95,9 +95,9 @@ function Results({ batch }: { batch: BatchState }) {
   const selection = useSelectedMetric(batch, columns)
   if (sweep) {
     return (
-      <SweepResults batch={batch} sweep={sweep} columns={columns} selection={selection}>
+      <SweepResultsView batch={batch} sweep={sweep} columns={columns} selection={selection}>
         <NoVariationNotice batch={batch} />
-      </SweepResults>
+      </SweepResultsView>
     )
   }
   return (
@@ -109,7 +109,7 @@ function Results({ batch }: { batch: BatchState }) {
       {selection && 'measure' in selection.metric && (
         <TitledSection title={strings.distribution()}>
           <MetricPicker {...selection} columns={columns} />
-          <MetricDistribution
+          <MetricHistograms
             workspace={workspace}
             series={series}
             columns={columns}

@@ -9,7 +9,7 @@ import {
   canIncludeFixInSweep,
   getChosenSweepParameters,
   countFaultsTiedToSendTime,
-  getSweepableRunPlan,
+  getRunPlanForBatch,
   withOptionalSweepJitter,
   startBatchOfCurrentScenario,
 } from './batch-from-current-scenario.ts'
@@ -26,7 +26,7 @@ export function BatchRunForm({ isRunning, children }: { isRunning: boolean; chil
   const options = useBatchStore((state) => state.options)
   const { seedCount, seedsPerPoint, withFix, addJitter } = options
   const shownPlan = workspace.player.run().plan
-  const currentPlan = useMemo(() => getSweepableRunPlan(shownPlan), [shownPlan])
+  const currentPlan = useMemo(() => getRunPlanForBatch(shownPlan), [shownPlan])
   const plan = useMemo(() => withOptionalSweepJitter(currentPlan, addJitter), [currentPlan, addJitter])
   const axes = getSelectedSweepAxes(plan, getChosenSweepParameters(workspace, options))
   const hasFix = canIncludeFixInSweep(workspace, axes)

@@ -1,7 +1,7 @@
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { useState, type KeyboardEvent } from 'react'
 import { findBinIndex, type HistogramBin } from '../../runtime/batch/histogram.ts'
-import { isCensored, type SeedMetricValue } from '../../runtime/batch/metric-sample.ts'
+import { isCensoredNumber, type SeedMetricValue } from '../../runtime/batch/metric-sample.ts'
 import type { SampleSummaryStats } from '../../runtime/batch/sample-summary-stats.ts'
 import { strings } from './strings.ts'
 import { formatHistogramBinRange, pluralCountParams } from './format-batch-stats.ts'
@@ -42,9 +42,9 @@ export function Histogram({
   return (
     <div className="histogram">
       <div className="histogram-plot" dir="ltr">
-        {!isCensored(median) && <Marker at={axis.fractionOf(median)} name={strings.median()} />}
+        {!isCensoredNumber(median) && <Marker at={axis.fractionOf(median)} name={strings.median()} />}
         {published !== undefined && <Marker at={axis.fractionOf(published)} name={strings.publishedMean()} isSecond />}
-        {!isCensored(p95) && p95 !== median && <Marker at={axis.fractionOf(p95)} name={strings.p95()} isSecond />}
+        {!isCensoredNumber(p95) && p95 !== median && <Marker at={axis.fractionOf(p95)} name={strings.p95()} isSecond />}
         {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrows move among its buttons */}
         <ul className="histogram-bars" onKeyDown={moveFocus} onPointerLeave={() => setActiveBin(null)}>
           {seeds.map((binSeeds, bin) => (
@@ -116,7 +116,7 @@ function groupSeedsByBin(
 ): readonly (readonly number[])[] {
   const seeds = bins.map((): number[] => [])
   for (const { seed, amount } of entries.toSorted((a, b) => a.seed - b.seed)) {
-    if (!isCensored(amount)) seeds[findBinIndex(bins, amount)]?.push(seed)
+    if (!isCensoredNumber(amount)) seeds[findBinIndex(bins, amount)]?.push(seed)
   }
   return seeds
 }

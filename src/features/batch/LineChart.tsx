@@ -1,5 +1,5 @@
 import { useState, type CSSProperties, type KeyboardEvent, type MouseEvent } from 'react'
-import { isCensored } from '../../runtime/batch/metric-sample.ts'
+import { isCensoredNumber } from '../../runtime/batch/metric-sample.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import './line-chart.css'
 import {
@@ -170,7 +170,7 @@ function Points({ layout: { left, top }, lines, line, marked }: LineProps & { ma
               <span
                 className="curve-dot"
                 style={toStyle(x, top(amount))}
-                data-censored={isCensored(amount)}
+                data-censored={isCensoredNumber(amount)}
                 data-marked={marked?.line === line && marked.step === step}
               />
             )}

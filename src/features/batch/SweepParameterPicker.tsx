@@ -7,7 +7,7 @@ import type { SweepRange } from '../../runtime/batch/sweep-values.ts'
 import {
   getSweepParameterName,
   getSweepParameterNotes,
-  formatCurrentParameterValue,
+  formatCurrentSweepValue,
   formatSweepParameterValue,
 } from '../../view-model/narration/sweep-parameter-labels.ts'
 import { NumberInput } from '../../ui/components/knobs/ProtocolKnobs.tsx'
@@ -79,7 +79,7 @@ function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps
                 <option key={parameter.id} value={parameter.id}>
                   {strings.parameterWithValue({
                     parameter: getSweepParameterName(parameter, plan),
-                    value: formatCurrentParameterValue(parameter),
+                    value: formatCurrentSweepValue(parameter),
                   })}
                 </option>
               ))}

@@ -3,7 +3,7 @@ import { formatValueOrLowerBound } from '../../view-model/narration/sweep-parame
 import { formatViolatedRunCount, describeEmptySweepPoint, type SweepPointStats } from './sweep-point-stats.ts'
 import type { SweepChartSpec } from './store.ts'
 import { strings } from './strings.ts'
-import { describeRunsWithoutValue } from './format-batch-stats.ts'
+import { describeUnmeasuredRuns } from './format-batch-stats.ts'
 
 interface SweepTableProps {
   readonly sweep: SweepChartSpec
@@ -59,7 +59,7 @@ function Row({ label, point, isCheck }: { label: string; point: SweepPointStats;
       <th scope="row">
         {label}
         {summary && !isCheck && (
-          <span className="block font-normal text-muted">{joinWithCommas(describeRunsWithoutValue(summary))}</span>
+          <span className="block font-normal text-muted">{joinWithCommas(describeUnmeasuredRuns(summary))}</span>
         )}
       </th>
       {summary && !isCheck ? (

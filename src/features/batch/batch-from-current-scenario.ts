@@ -21,7 +21,7 @@ const toBatchScenario = memoizeWeak((scenario: Scenario) =>
 )
 
 /** Returns the plan that a batch runs. It omits a manual delivery schedule that fits only one seed. */
-export const getSweepableRunPlan = memoizeWeak((plan: RunPlan): RunPlan => {
+export const getRunPlanForBatch = memoizeWeak((plan: RunPlan): RunPlan => {
   const scenario = withoutSeedSpecificDeliveries(plan.scenario)
   return scenario === plan.scenario ? plan : createRunPlan(scenario, plan.protocol)
 })
@@ -34,7 +34,7 @@ export const getScenarioWithFix = (workspace: Workspace): Scenario | undefined =
 export function startBatchOfCurrentScenario(workspace: Workspace): void {
   const { options } = useBatchStore.getState()
   const firstSeed = workspace.player.getState().runs[0]?.run.plan.seed ?? 0
-  const plan = withOptionalSweepJitter(getSweepableRunPlan(workspace.player.run().plan), options.addJitter)
+  const plan = withOptionalSweepJitter(getRunPlanForBatch(workspace.player.run().plan), options.addJitter)
   const axes = getSelectedSweepAxes(plan, getChosenSweepParameters(workspace, options))
   const series = planBatchSeries(workspace, {
     ...options,

@@ -1,4 +1,4 @@
-import { isCensored, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
+import { isCensoredNumber, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
 import type { SweepPoint } from '../../runtime/batch/apply-sweep-point.ts'
 import { getChartXFractions, buildYAxis, type BatchChartYAxis } from './chart-axes.ts'
 
@@ -60,7 +60,7 @@ export function buildLineChartLayout(
     columns,
     left: ({ line, step }) => (columns[step] ?? 0) + (line - (lines.length - 1) / 2) * offset,
     top: (amount) =>
-      isCensored(amount) ? CHART_CENSORED_STRIP_PCT.middle : 100 - MARGIN - height * yAxis.fractionOf(amount),
+      isCensoredNumber(amount) ? CHART_CENSORED_STRIP_PCT.middle : 100 - MARGIN - height * yAxis.fractionOf(amount),
   }
 }
 

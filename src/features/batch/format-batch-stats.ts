@@ -26,13 +26,10 @@ export function formatVerdictCounts({ held, broke, undecided }: VerdictCounts): 
 
 /** Formats a metric's mean over many runs, for example `mean 168, 3 runs with no data`. */
 export const formatSampleMean = (summary: SampleSummaryStats): string =>
-  joinWithCommas([
-    strings.mean({ value: describeValueOrLowerBound(summary.mean) }),
-    ...describeRunsWithoutValue(summary),
-  ])
+  joinWithCommas([strings.mean({ value: describeValueOrLowerBound(summary.mean) }), ...describeUnmeasuredRuns(summary)])
 
 /** Describes how many runs ended before their measurement finished, and how many had nothing to measure. */
-export const describeRunsWithoutValue = ({
+export const describeUnmeasuredRuns = ({
   notYet,
   silent,
 }: Pick<SampleSummaryStats, 'notYet' | 'silent'>): readonly string[] => [

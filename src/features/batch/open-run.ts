@@ -4,13 +4,13 @@ import { getViolatedProperties } from '../../view-model/narration/verdict-summar
 import type { Workspace } from '../../ui/state/workspace.ts'
 import type { BatchSeries } from './store.ts'
 import { strings } from './strings.ts'
-import { runInterruptibly } from '../../ui/state/time-slicing.ts'
+import { runOrRetryAsLongTask } from '../../ui/state/time-slicing.ts'
 
 /** Opens the run for `seed` next to the open runs. With `violatedCheck`, seeks to that check's violation. */
 export function openBatchRun(workspace: Workspace, series: BatchSeries, seed: number, violatedCheck?: string): void {
   const openRunCount = workspace.player.getState().runs.length
   const { id: run, isNew } = showRun(workspace, series, seed)
-  if (violatedCheck !== undefined) runInterruptibly(() => showViolation(workspace, violatedCheck))
+  if (violatedCheck !== undefined) runOrRetryAsLongTask(() => showViolation(workspace, violatedCheck))
   const message = isNew ? (openRunCount === 1 ? strings.opened : strings.openedBesideOthers) : strings.runShown
   useUiStore.getState().showToast({ text: message({ run, seed }), undo: isNew })
   if (isStageCoveredByBatchPanel()) useUiStore.getState().openDrawer(null)

@@ -12,7 +12,7 @@ import { translate } from '../../lib/i18n.ts'
 import type { LineChartPoint, ChartPointIndex } from './chart-layout.ts'
 import type { BatchState, BatchSeries, SweepChartSpec } from './store.ts'
 import { strings } from './strings.ts'
-import { formatVerdictCounts, describeRunsWithoutValue } from './format-batch-stats.ts'
+import { formatVerdictCounts, describeUnmeasuredRuns } from './format-batch-stats.ts'
 
 export interface SweepPointStats {
   readonly pointIndex: ChartPointIndex
@@ -92,7 +92,7 @@ export function sweepStatsToChartPoint(point: SweepPointStats, statistic: PlotSt
       joinWithCommas([
         statistic === 'mean' ? strings.mean({ value }) : strings.medianIs({ value }),
         ...(spread.from === value && spread.to === value ? [] : [strings.p5ToP95(spread)]),
-        ...describeRunsWithoutValue(summary),
+        ...describeUnmeasuredRuns(summary),
       ]),
     ),
   }

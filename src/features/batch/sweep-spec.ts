@@ -8,7 +8,7 @@ import {
   getDefaultSweepValues,
 } from '../../runtime/batch/sweep-parameters.ts'
 import {
-  buildSweepCell,
+  buildSweepCellScenario,
   getSweepAxisSettings,
   type SweepParameterSetting,
   type SweepAxis,
@@ -20,8 +20,8 @@ import {
   type SweepRange,
 } from '../../runtime/batch/sweep-values.ts'
 import {
-  getParameterAxisLabel,
-  describeParameterSetting,
+  getSweepAxisLabel,
+  describeSweepParameterValue,
   formatSweepParameterValue,
 } from '../../view-model/narration/sweep-parameter-labels.ts'
 import type { BatchSpec, SweepParameterChoice, BatchSeries } from './store.ts'
@@ -72,7 +72,7 @@ export function buildSweepSpec(
     (base): readonly { base: BatchSeries; settings: readonly SweepParameterSetting[] }[] => {
       if (!second) return [{ base, settings: [] }]
       return getSweepAxisSettings(second).map((setting) => {
-        const title = describeParameterSetting(setting, plan)
+        const title = describeSweepParameterValue(setting, plan)
         return { base: { ...base, title, inlineTitle: title }, settings: [setting] }
       })
     },
@@ -82,20 +82,20 @@ export function buildSweepSpec(
       const cellSettings = [setting, ...settings]
       const difference = joinWithCommas([
         ...(base.difference ? [base.difference] : []),
-        ...cellSettings.map((item) => describeParameterSetting(item, plan)),
+        ...cellSettings.map((item) => describeSweepParameterValue(item, plan)),
       ])
       const series = { ...base, difference, pointIndex: { line, step }, expect: [] }
-      return { series, cell: buildSweepCell(base.scenario, plan.protocol, cellSettings) }
+      return { series, cell: buildSweepCellScenario(base.scenario, plan.protocol, cellSettings) }
     }),
   )
   return {
     series: cells.flatMap(({ series, cell }) => ('scenario' in cell ? [{ ...series, ...cell }] : [])),
     sweep: {
-      xLabel: getParameterAxisLabel(first.parameter, plan),
+      xLabel: getSweepAxisLabel(first.parameter, plan),
       ticks: getSweepAxisSettings(first).map((setting, step) => ({
         label: formatSweepParameterValue(setting),
         x: typeof setting.value === 'number' ? setting.value : step,
-        title: describeParameterSetting(setting, plan),
+        title: describeSweepParameterValue(setting, plan),
       })),
       lines: lines.map(({ base: { title, inlineTitle } }) => ({ title, inlineTitle })),
       invalid: cells.flatMap(({ series: { pointIndex }, cell }) =>

@@ -3,7 +3,7 @@ import {
   PAGE_WIDTH_PT,
   type Figure,
   type FigureGesture,
-  type FigureLayout,
+  type FigureLayoutMode,
   type AnswerInputShape,
 } from '../../practice/figure/figure.ts'
 import { FigureShapeHitArea, FigureShapeView } from './FigureShapeView.tsx'
@@ -17,11 +17,11 @@ interface CaseFigureProps {
   /** The accessible name. */
   readonly label: string
   /** Draws the figure in the layout that fits the available width. Called again whenever the function changes. */
-  readonly draw: (layout: FigureLayout) => Figure
+  readonly draw: (layout: FigureLayoutMode) => Figure
   /** Without it, the targets are not interactive. */
-  readonly onGesture?: ((gesture: FigureGesture, layout: FigureLayout) => void) | undefined
+  readonly onGesture?: ((gesture: FigureGesture, layout: FigureLayoutMode) => void) | undefined
   /** Draws the figure as it would be if the drag ended now. Without a result, a dashed line shows the drag. */
-  readonly previewDrag?: (drag: FigureDrag, layout: FigureLayout) => Figure | undefined
+  readonly previewDrag?: (drag: FigureDrag, layout: FigureLayoutMode) => Figure | undefined
   /** Returns the `<input>` or `<select>` for an `input` shape. The figure positions and styles it. */
   readonly renderInput?: (shape: AnswerInputShape) => ReactNode
   /** May set `--figure-max-height`, the height to which the wide layout grows. The default is 60dvh. */
@@ -31,7 +31,7 @@ interface CaseFigureProps {
 /** Draws a figure in the site's theme, and reports pointer and keyboard input on its targets as gestures. */
 export function InteractiveFigure({ className = '', ...props }: CaseFigureProps) {
   const frame = useRef<HTMLDivElement>(null)
-  const [layout, setLayout] = useState<FigureLayout>()
+  const [layout, setLayout] = useState<FigureLayoutMode>()
   useLayoutEffect(() => {
     const element = frame.current
     if (!element) return undefined
@@ -48,7 +48,7 @@ export function InteractiveFigure({ className = '', ...props }: CaseFigureProps)
   )
 }
 
-function FigureCanvas(props: CaseFigureProps & { readonly layout: FigureLayout }) {
+function FigureCanvas(props: CaseFigureProps & { readonly layout: FigureLayoutMode }) {
   const { label, draw, onGesture, previewDrag, renderInput, layout } = props
   const figure = useMemo(() => draw(layout), [draw, layout])
   const { width, height, shapes } = figure

@@ -11,13 +11,13 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Icon, type IconName } from '../../ui/components/Icon.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { strings as headerStrings } from '../../ui/header-strings.ts'
-import { loadLastScenario } from '../../ui/state/navigation.ts'
+import { readLastVisitedScenario } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { getNextScenario } from '../lesson/curriculum.ts'
+import { getNextCurriculumScenario } from '../lesson/curriculum.ts'
 import { resetLearnerProgress, useLearnerProgress } from '../lesson/progress/store.ts'
 import { sortProgramsByRecency, useStoredPrograms } from '../challenge-editor/program-storage.ts'
 import { anomalyScenarios } from './anomalies/anomaly-matrix.ts'
-import { AnomalyTable } from './anomalies/AnomalyTable.tsx'
+import { IsolationAnomalyTable } from './anomalies/IsolationAnomalyTable.tsx'
 import { getScenarioPath } from '../../content/scenario-registry.ts'
 import { hasLearnerFinishedScenario } from './scenario-completion.ts'
 import { ScenarioGrid } from './ScenarioGrid.tsx'
@@ -33,9 +33,9 @@ function useResumeTarget() {
     const title = strings.essayTitle({ chapter: translate(essay.title) })
     return { chapter: essay, title, page: getEssayPath(essay) }
   }
-  const last = loadLastScenario()
+  const last = readLastVisitedScenario()
   if (!last) return undefined
-  const next = hasLearnerFinishedScenario(last.id, progress[last.id]) ? getNextScenario(last.id) : undefined
+  const next = hasLearnerFinishedScenario(last.id, progress[last.id]) ? getNextCurriculumScenario(last.id) : undefined
   const card = next ?? scenarioCards.get(last.id)
   if (!card) return undefined
   return {
@@ -68,7 +68,7 @@ export function CourseChapterPage({ chapter: requested }: { chapter?: CourseChap
         <RelatedLinks chapter={chapter} />
         <PracticeLinks chapter={chapter} />
         <ScenarioGrid cards={cards} leadingCard={<EssayCard chapter={chapter} />} />
-        {anomalyScenarios.every(({ id }) => cards.some((card) => card.id === id)) && <AnomalyTable />}
+        {anomalyScenarios.every(({ id }) => cards.some((card) => card.id === id)) && <IsolationAnomalyTable />}
         {hasProgress && (
           <p className="pt-6 text-14 text-muted">
             {strings.progressIsLocal()}{' '}

@@ -13,8 +13,8 @@ import { loadProtocolTitles } from '../../content/protocol-registry.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { ScenarioCitations } from '../lesson/ScenarioCitations.tsx'
 import { getFaultDisplayNames } from '../../view-model/narration/fault-names.ts'
-import { courseTopics } from './university-course-topics.ts'
-import { getScenarioTitle } from './course-plans.ts'
+import { universityCourseTopics } from './university-course-topics.ts'
+import { getScenarioTitle } from './preset-lectures.ts'
 
 /** A grid of scenario cards. On a phone, each card is a row. */
 export const ScenarioGrid = ({ cards, leadingCard }: { cards: readonly ScenarioCard[]; leadingCard?: ReactNode }) => (
@@ -81,7 +81,7 @@ function Details({ card }: { card: ScenarioCard }) {
   const { id, title, needs = [], terms = [], variants } = card
   const source = use(loadScenarioCached(id))
   const scenario = translate(title)
-  const cardTopics = (card.topics ?? []).flatMap((topic) => courseTopics[topic] ?? [])
+  const cardTopics = (card.topics ?? []).flatMap((topic) => universityCourseTopics[topic] ?? [])
   return (
     <dl className="pb-2 text-14">
       {variants.length > 0 && (

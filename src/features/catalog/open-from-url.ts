@@ -9,7 +9,7 @@ import { translate } from '../../lib/i18n.ts'
 import { navigate } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import {
-  loadScenarioForRun,
+  loadScenarioPrefetchProtocol,
   openDefaultScenario,
   openPresetScenario,
   type Workspace,
@@ -32,7 +32,7 @@ export async function openScenarioFromUrl(idOrSlug: string, variant?: string): P
       )
     return openDefaultScenario()
   }
-  const { title, variants = [] } = await loadScenarioForRun(id)
+  const { title, variants = [] } = await loadScenarioPrefetchProtocol(id)
   const variantIds = variants.map((candidate) => candidate.id)
   const found = variantIds.find((variantId) => variantId.toLowerCase() === variant?.toLowerCase())
   if (variant !== undefined && found === undefined) {

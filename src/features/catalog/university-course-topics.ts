@@ -19,7 +19,7 @@ interface Topic {
 }
 
 const allCourses = universityCourses
-export const courseTopics: Readonly<Record<string, Topic>> = {
+export const universityCourseTopics: Readonly<Record<string, Topic>> = {
   why: { title: 'Benefits and costs of distribution', courses: allCourses },
   rpc: {
     title: 'Remote procedure calls (RPC) and delivery semantics',

@@ -22,13 +22,13 @@ import { findLinesSendingTypeField } from './program-line-events.ts'
 import { CodeEditor, ProgramDiagnosticList } from './CodeEditor.tsx'
 import { getStoredProgram, useStoredPrograms } from './program-storage.ts'
 import { showChallengeEditorPanel, showProgramOrRunPane, useChallengeEditorUi } from './ui-state.ts'
-import { ProgramStepSummary } from './ProgramStepSummary.tsx'
+import { ProgramStepSummaryView } from './ProgramStepSummaryView.tsx'
 import { ChallengeEditorPanels, ProgramEditorToolbar, NotOwnAttemptNotice } from './ProgramEditorToolbar.tsx'
 import { hasProgramPassedSoFar, useGradingPrefetch, useChallengeGrading } from './useChallengeGrading.ts'
 import type { ChallengeGradingState } from './useChallengeGrading.ts'
 import { useRerunOnProgramEdit, useDebouncedText, type ProgramRerunProblem } from './useRerunOnProgramEdit.ts'
 import { useGradedRunOnStage } from './useGradedRunOnStage.ts'
-import { GradingVerdict } from './GradingVerdict.tsx'
+import { GradingVerdictView } from './GradingVerdictView.tsx'
 import { strings } from './strings.ts'
 import './challenge-editor.css'
 
@@ -105,11 +105,11 @@ function ProgramEditorPane({
         <ProgramEditorToolbar context={context} text={text} />
       </section>
       {challenge ? (
-        <GradingVerdict challenge={challenge} grading={grading} isStale={isStale} onShow={show} />
+        <GradingVerdictView challenge={challenge} grading={grading} isStale={isStale} onShow={show} />
       ) : (
         <UngradedProgramNotice />
       )}
-      <ProgramStepSummary isStale={isStale} />
+      <ProgramStepSummaryView isStale={isStale} />
       <ChallengeEditorPanels context={context} text={text} />
     </>
   )

@@ -2,7 +2,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { openInspector } from '../../ui/state/inspector-actions.ts'
-import { GradingVerdictLayout } from './GradingVerdict.tsx'
+import { GradingVerdictLayout } from './GradingVerdictView.tsx'
 import { strings } from './strings.ts'
 
 /** Shown instead of a grade for a program without a challenge. Links to the Setup tab and to batch runs. */

@@ -83,7 +83,7 @@ let draft:
   | undefined
 
 /** Starts grading the first run of an edited program early, because a full grading will probably follow. */
-export function startGradingFirstRunEarly(challenge: CodingChallenge, text: string, signal: AbortSignal): void {
+export function prefetchFirstRunGrade(challenge: CodingChallenge, text: string, signal: AbortSignal): void {
   draft = {
     challenge,
     text,

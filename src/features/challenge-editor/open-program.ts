@@ -11,7 +11,7 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
 import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/challenge-grading/base-scenario.ts'
-import { getRequiredChallengeOps } from '../../runtime/challenge-grading/custom-challenge.ts'
+import { getChallengeRequestTypes } from '../../runtime/challenge-grading/custom-challenge.ts'
 import { runLongTask } from '../../ui/state/long-task.ts'
 import { createTimeSlicedRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
@@ -73,7 +73,7 @@ function getRequestedOps(scenario: Scenario): readonly string[] {
   const { workload = [], script } = scenario
   const ops = [...workload, ...script].flatMap((entry) => ('op' in entry ? entry.op : []))
   const { requests = 'nothing' } = findChallengeForScenario(scenario) ?? {}
-  return [...ops, ...getRequiredChallengeOps(requests)]
+  return [...ops, ...getChallengeRequestTypes(requests)]
 }
 
 export function assertProgramHandlesOps(scenario: Scenario, { source }: Protocol): void {

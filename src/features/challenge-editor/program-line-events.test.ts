@@ -5,7 +5,7 @@ import { Run } from '../../runtime/run.ts'
 import { createBlankProgramScenario } from './blank-program.ts'
 import {
   getProgramLineEvents,
-  findLineForFailureStep,
+  findCodeLineForFailureStep,
   findNextLineExecution,
   findLineThatSentMessage,
   countLineExecutions,
@@ -56,7 +56,7 @@ describe('line events', () => {
   })
 
   it('finds the handler for a request in a failure report, if one ran', () => {
-    const lineAt = (at: number) => findLineForFailureStep(run, { at, kind: 'request', time: '', summary: '' })
+    const lineAt = (at: number) => findCodeLineForFailureStep(run, { at, kind: 'request', time: '', summary: '' })
     expect([50_000, 300_000, 600_000].map(lineAt)).toEqual([1, 8, undefined])
   })
 })

@@ -106,7 +106,7 @@ export function getProgramMessageName(message: Message): string {
 }
 
 /** Returns the program line responsible for a step of a failure report, or `undefined` if no single line is. */
-export function findLineForFailureStep(run: Run, { at, kind }: FailureReportStep): number | undefined {
+export function findCodeLineForFailureStep(run: Run, { at, kind }: FailureReportStep): number | undefined {
   const findOnlyLine = (matches: (event: TraceEvent) => boolean) => {
     const lines = new Set(getProgramLineEvents(run).flatMap(({ line, event }) => (matches(event) ? line : [])))
     return lines.size === 1 ? [...lines][0] : undefined

@@ -13,7 +13,7 @@ import {
 } from './program-line-events.ts'
 import { showProgramOrRunPane, useChallengeEditorUi } from './ui-state.ts'
 import { strings } from './strings.ts'
-import { runInterruptibly } from '../../ui/state/time-slicing.ts'
+import { runOrRetryAsLongTask } from '../../ui/state/time-slicing.ts'
 
 /** How long a line stays highlighted during playback, in real seconds. */
 const GLOW_SECONDS = 0.35
@@ -61,7 +61,7 @@ export function syncLineHighlights(player: Player, editor: CodeEditorHandle): ()
 }
 
 export const seekToNextLineExecution = (player: Player, line: number): void =>
-  runInterruptibly(() => seekNow(player, line))
+  runOrRetryAsLongTask(() => seekNow(player, line))
 
 function seekNow(player: Player, line: number): void {
   const next = findNextLineExecution(player.run(), line, player.getState().moment)

@@ -15,18 +15,18 @@ import {
   runGraderJob,
   EMPTY_CHALLENGE_RUN_RESULTS,
   gradeAllRuns,
-  startGradingFirstRunEarly,
+  prefetchFirstRunGrade,
   type ChallengeRunResults,
 } from './grader-pool.ts'
 
-export interface GradingFailure extends ProgramFailureReport {
+export interface ChallengeCounterexample extends ProgramFailureReport {
   readonly run: Run
 }
 
 export interface ChallengeGradingState {
   readonly text: string
   readonly results: ChallengeRunResults
-  readonly failure?: GradingFailure
+  readonly failure?: ChallengeCounterexample
   readonly undecided?: readonly string[]
   readonly error?: string
   /** Identifies the bug search. Set once all test runs have passed, if the challenge has a search. */
@@ -95,7 +95,7 @@ const PREFETCH_DELAY_MS = 100
 /** Starts grading the edited program's first test run as soon as typing pauses, to get the result sooner. */
 export function useGradingPrefetch(challenge: CodingChallenge | undefined, draft: string, gradedText: string): void {
   const prefetch = useStableCallback((text: string, signal: AbortSignal) => {
-    if (challenge && text !== gradedText) startGradingFirstRunEarly(challenge, text, signal)
+    if (challenge && text !== gradedText) prefetchFirstRunGrade(challenge, text, signal)
   })
   useEffect(() => {
     const abort = new AbortController()
@@ -131,7 +131,7 @@ async function explainFailure(
   challenge: CodingChallenge,
   graded: GradedRun,
   signal: AbortSignal,
-): Promise<GradingFailure | undefined> {
+): Promise<ChallengeCounterexample | undefined> {
   const report = await runGraderJob((worker) => worker.shrink(challenge, graded), signal)
   if (!report) return undefined
   const run = createTimeSlicedRun(report.scenario, await loadProtocolFor(report.scenario))

@@ -18,7 +18,11 @@ import {
 } from './editing-context.ts'
 import { getFirstActivityTime, openProgramScenario, createProgramWorkspace } from './open-program.ts'
 import { showProgramOrRunPane } from './ui-state.ts'
-import { hasProgramPassedSoFar, type ChallengeGradingState, type GradingFailure } from './useChallengeGrading.ts'
+import {
+  hasProgramPassedSoFar,
+  type ChallengeGradingState,
+  type ChallengeCounterexample,
+} from './useChallengeGrading.ts'
 import { isSameJsonValue } from '../../lib/is-same-json-value.ts'
 
 /** Players whose run includes faults that the user added before the last change to the program. */
@@ -73,7 +77,7 @@ export function useGradedRunOnStage(
     // The program may have changed while this run was loading.
     if (getProgramText(chosen) === getProgramText(workspace)) stage(chosen)
   })
-  const offerFailure = useStableCallback(({ scenario, run }: GradingFailure) => {
+  const offerFailure = useStableCallback(({ scenario, run }: ChallengeCounterexample) => {
     if (!canAutoReplace(workspace)) return
     const isSameScenario =
       isSameJsonValue(scenario.script, workspace.origin.script) &&

@@ -1,5 +1,5 @@
 import type { LessonStop } from '../../core/engine/scenario-schema.ts'
-import type { RecordedVotes } from '../../runtime/lecture/lecture-schema.ts'
+import type { SavedPollResult } from '../../runtime/lecture/lecture-schema.ts'
 import { translate } from '../../lib/i18n.ts'
 import { formatEpochDay } from '../../ui/locale/epoch-day.ts'
 import { sum } from '../../lib/lists.ts'
@@ -11,7 +11,7 @@ type Options = NonNullable<LessonStop['options']>
 interface VoteChartProps {
   readonly options: Options
   readonly counts: readonly number[]
-  readonly previous?: RecordedVotes | undefined
+  readonly previous?: SavedPollResult | undefined
   /** The index of the option that this student chose. */
   readonly ownAnswer?: number | undefined
 }

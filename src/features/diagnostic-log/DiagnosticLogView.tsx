@@ -1,7 +1,7 @@
 import { useRef, useState, type CSSProperties, useLayoutEffect, type RefObject } from 'react'
-import { diagnosticLogSortOrders, type DiagnosticLogOrder } from '../../core/engine/scenario-schema.ts'
+import { diagnosticLogSortOrders, type DiagnosticLogSortOrder } from '../../core/engine/scenario-schema.ts'
 import { getNodeName, formatTime } from '../../view-model/scene/format-names-and-times.ts'
-import { formatDiagnosticLogLine, getMergedDiagnosticLog } from '../../view-model/scene/logs/merged-log.ts'
+import { formatDiagnosticLogLine, getMergedDiagnosticLog } from '../../view-model/scene/logs/merged-diagnostic-log.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
@@ -16,8 +16,8 @@ const orderLabels = { clock: strings.clock, request: strings.request, cause: str
 const orderHints = { clock: strings.byClock, request: strings.byRequest, cause: strings.byCause } as const
 
 interface DiagnosticLogViewProps {
-  readonly order: DiagnosticLogOrder
-  readonly onSort: (order: DiagnosticLogOrder) => void
+  readonly order: DiagnosticLogSortOrder
+  readonly onSort: (order: DiagnosticLogSortOrder) => void
   readonly onClose: () => void
 }
 
@@ -81,10 +81,10 @@ export function DiagnosticLogView({ order, onSort, onClose }: DiagnosticLogViewP
   )
 }
 
-const getLogLines = (player: Player, order: DiagnosticLogOrder) =>
+const getLogLines = (player: Player, order: DiagnosticLogSortOrder) =>
   getMergedDiagnosticLog(player.run().timeline).linesAt(player.getState().moment, order)
 
-function getDisplayLines(player: Player, order: DiagnosticLogOrder, pickedId: number | undefined) {
+function getDisplayLines(player: Player, order: DiagnosticLogSortOrder, pickedId: number | undefined) {
   const { timeline, plan } = player.run()
   const log = getMergedDiagnosticLog(timeline)
   const lines = getLogLines(player, order).slice(-MAX_LINES)

@@ -1,4 +1,4 @@
-import type { DiagnosticLogOrder } from '../../core/engine/scenario-schema.ts'
+import type { DiagnosticLogSortOrder } from '../../core/engine/scenario-schema.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
@@ -6,16 +6,18 @@ import { isRecordingShown } from '../../ui/state/read-only-recording.ts'
 import { revealInspectorTab } from '../../ui/state/inspector-actions.ts'
 
 /** Returns the log view's sort order, or `null` if the log view is closed. The scenario sets the default. */
-const getLogOrder = (player: Player, logs: ReturnType<typeof useUiStore.getState>['logs']): DiagnosticLogOrder | null =>
-  logs?.player === player ? logs.order : (player.run().plan.scenario.logs ?? null)
+const getLogOrder = (
+  player: Player,
+  logs: ReturnType<typeof useUiStore.getState>['logs'],
+): DiagnosticLogSortOrder | null => (logs?.player === player ? logs.order : (player.run().plan.scenario.logs ?? null))
 
 /** Returns the log view's sort order, or `null` if the view is closed or hidden by an active fault tool. */
-export function useDiagnosticLogOrder(): DiagnosticLogOrder | null {
+export function useDiagnosticLogSortOrder(): DiagnosticLogSortOrder | null {
   const player = usePlayer()
   return useUiStore(({ logs, tool }) => (tool === null ? getLogOrder(player, logs) : null))
 }
 
-export const showDiagnosticLog = (player: Player, order: DiagnosticLogOrder | null): void =>
+export const showDiagnosticLog = (player: Player, order: DiagnosticLogSortOrder | null): void =>
   useUiStore.setState({ logs: { player, order } })
 
 export function toggleDiagnosticLog(player: Player): void {

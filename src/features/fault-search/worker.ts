@@ -7,7 +7,7 @@ import {
   type FaultSearchProgress,
   type FaultSearchRequest,
 } from '../../runtime/fault-search/search.ts'
-import { findSimplestSolution } from '../../runtime/fault-search/goal-solver.ts'
+import { findSimplestGoalSolution } from '../../runtime/fault-search/goal-solver.ts'
 
 /** Receives progress updates from the worker that searches for faults that violate a guarantee. */
 
@@ -49,7 +49,7 @@ const SOLUTION_TIMEOUT_SECONDS = 2
 
 async function findSolution(exercise: ExerciseSpec, seed: number, report: FaultSearchProgressListener) {
   const protocol = await loadProtocolFor(exercise.authored)
-  return findSimplestSolution(exercise, protocol, {
+  return findSimplestGoalSolution(exercise, protocol, {
     seed,
     seconds: SOLUTION_TIMEOUT_SECONDS,
     onProgress: throttle(report),

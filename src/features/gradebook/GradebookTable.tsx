@@ -4,9 +4,9 @@ import {
   fractionToPoints,
   type Gradebook,
   type GradebookRow,
-  type GradebookMarkKind,
+  type GradebookFlagKind,
 } from '../../grading/lms/gradebook.ts'
-import { gradebookMarkLabels } from '../../grading/lms/strings.ts'
+import { gradebookFlagLabels } from '../../grading/lms/strings.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { compareNatural } from '../../ui/browser/natural-sort.ts'
@@ -16,7 +16,7 @@ import { Icon } from '../../ui/components/Icon.tsx'
 import { Select } from '../../ui/components/Select.tsx'
 import { strings } from './strings.ts'
 
-const getKinds = ({ marks }: GradebookRow): GradebookMarkKind[] => [...new Set(marks.map(({ kind }) => kind))]
+const getKinds = ({ marks }: GradebookRow): GradebookFlagKind[] => [...new Set(marks.map(({ kind }) => kind))]
 
 const orders = {
   files: () => 0,
@@ -29,7 +29,7 @@ const columns = 'grid grid-cols-[minmax(0,1fr)_auto] gap-x-4 laptop:grid-cols-[1
 /** The progress, filters and rows of a gradebook. `children` are further actions. */
 export function GradebookTable({ gradebook, children }: { gradebook: Gradebook; children?: ReactNode }) {
   const { rows, maxPoints, options } = gradebook
-  const [chosenFilter, setFilter] = useState<GradebookMarkKind>()
+  const [chosenFilter, setFilter] = useState<GradebookFlagKind>()
   const [order, setOrder] = useState<keyof typeof orders>('files')
   const counts = groupBy(rows.flatMap(getKinds), (kind) => kind)
   const filter = chosenFilter && counts.has(chosenFilter) ? chosenFilter : undefined
@@ -71,7 +71,7 @@ export function GradebookTable({ gradebook, children }: { gradebook: Gradebook; 
             aria-pressed={kind === filter}
             onClick={() => setFilter(kind)}
           >
-            {kind ? gradebookMarkLabels[kind]() : strings.all()}{' '}
+            {kind ? gradebookFlagLabels[kind]() : strings.all()}{' '}
             <span className="font-normal">{kind ? counts.get(kind)?.length : rows.length}</span>
           </button>
         ))}
@@ -129,7 +129,7 @@ function StudentRow({ row, maxPoints }: { row: GradebookRow; maxPoints: number }
             <span className="flex flex-wrap content-start gap-1 max-laptop:col-span-2">
               {getKinds(row).map((kind) => (
                 <span key={kind} className="rounded-pill border border-border px-2 text-13 font-semibold">
-                  {gradebookMarkLabels[kind]()}
+                  {gradebookFlagLabels[kind]()}
                 </span>
               ))}
             </span>

@@ -3,7 +3,7 @@ import { SelectFieldRow, CommitOnBlurTextField } from '../../ui/components/form-
 import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon, ViolationIcon } from '../../ui/components/Icon.tsx'
-import { AnomalyList } from './AnomalyList.tsx'
+import { IsolationAnomalyList } from './IsolationAnomalyList.tsx'
 import { HistoryCallsChart } from './HistoryCallsChart.tsx'
 import type { HistoryModelOverrides, ImportedHistoryMetadata, HistoryFileExcerpt } from './history-file-checker.ts'
 import { fetchHistoryFileExcerpt, checkAndShowHistory, type DisplayedHistoryCheck } from './store.ts'
@@ -67,7 +67,7 @@ export function HistoryCheckResultView({ checked, entry, showId }: HistoryResult
         >
           <OverridesForm index={index} entry={entry} overrides={overrides} />
           {isIsolationCheckResult(result) ? (
-            <AnomalyList isolation={result} {...selection} />
+            <IsolationAnomalyList isolation={result} {...selection} />
           ) : 'rule' in result ? (
             <MaelstromViolationView result={result} {...selection} />
           ) : (

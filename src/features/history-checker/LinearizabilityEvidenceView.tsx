@@ -37,7 +37,7 @@ export function LinearizabilityEvidenceView({ result, checked, ...selection }: E
         </ExpandableTail>
       </TitledSection>
       <TitledSection title={strings.longestOrder()}>
-        <PartialLinearization order={order} places={places} {...selection} />
+        <PartialLinearizationView order={order} places={places} {...selection} />
       </TitledSection>
     </>
   )
@@ -160,7 +160,7 @@ const Linearization = ({ calls, selected, onSelect, ...tailProps }: OrderProps) 
 type LongestOrder = Pick<LinearizabilityViolation, 'order' | 'places'>
 
 /** Shows the longest valid order of operations, and why the offending operation fits nowhere in it. */
-export const PartialLinearization = ({ order, places, ...selection }: HistoryCallSelectionProps & LongestOrder) => (
+export const PartialLinearizationView = ({ order, places, ...selection }: HistoryCallSelectionProps & LongestOrder) => (
   <ol>
     {splitPartialLinearization({ order, places }).map(({ ids, why }) => (
       <li key={ids.at(-1)}>

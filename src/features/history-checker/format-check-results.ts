@@ -1,4 +1,4 @@
-import { getCallSession } from '../../core/checkers/describe-history-calls.ts'
+import { getClientSessionId } from '../../core/checkers/describe-history-calls.ts'
 import type { HistoryCall, HistoryInitialValue } from '../../core/checkers/history.ts'
 import type { IsolationAnomaly, TxnDependency } from '../../core/checkers/isolation/anomalies.ts'
 import type { IsolationResult } from '../../core/checkers/isolation/result.ts'
@@ -92,7 +92,7 @@ export function formatCallTimeSpan({ when, location = when }: HistoryCall, check
 
 /** Formats a client's name for display: `3` becomes `process 3`, and `Ana (2)` becomes `Ana`. */
 export const formatHistoryProcessName = (process: string): string =>
-  /^\d/.test(process) ? strings.process({ number: process }) : getCallSession({ process })
+  /^\d/.test(process) ? strings.process({ number: process }) : getClientSessionId({ process })
 
 /** Formats an anomaly's Adya/Elle name and its common name, for example `G2-item · write skew`. */
 export const formatAnomalyName = ({ type, called }: IsolationAnomaly): string =>

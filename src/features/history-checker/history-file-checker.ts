@@ -1,9 +1,13 @@
 import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../../core/checkers/history.ts'
-import { decideHistory, type HistoryCheckResult, type HistoryVerdict } from '../../core/checkers/check-history.ts'
 import {
-  describeCheckVerdict,
-  explainCheckVerdict,
-  isUnexplainedViolation,
+  decideHistoryConsistency,
+  type HistoryCheckResult,
+  type HistoryVerdict,
+} from '../../core/checkers/check-history.ts'
+import {
+  getVerdictSummary,
+  withVerdictExplanation,
+  isLazilyExplainedViolation,
 } from '../../core/checkers/linearizability/result.ts'
 import { formatImportedCall } from '../../core/checkers/imported-history-labels.ts'
 import type { InferredHistorySettings } from '../../core/history-formats/build-imported-history.ts'
@@ -87,8 +91,8 @@ export class HistoryFileChecker {
   /** Checks the history at `index`. Throws `HistoryParseError` if the overrides do not fit its operations. */
   check(index: number, overrides: HistoryModelOverrides, reportProgress?: (progress: HistoryCheckProgress) => void) {
     const { history, result: verdict, notes } = this.runCheck(index, overrides, reportProgress)
-    if (isUnexplainedViolation(verdict)) reportProgress?.('violated')
-    const result: HistoryCheckResult = explainCheckVerdict(verdict)
+    if (isLazilyExplainedViolation(verdict)) reportProgress?.('violated')
+    const result: HistoryCheckResult = withVerdictExplanation(verdict)
     const { calls, ...rest } = history
     this.currentCalls = calls
     const sinceLine = 'culprit' in result ? this.excerpt(index, result.culprit)?.marked[1] : undefined
@@ -106,7 +110,7 @@ export class HistoryFileChecker {
     const startedAt = performance.now()
     for (let index = from; index < this.histories.length; index++) {
       const { result } = this.runCheck(index, {})
-      verdicts.push({ holds: result.holds, why: describeCheckVerdict(result) })
+      verdicts.push({ holds: result.holds, why: getVerdictSummary(result) })
       if (performance.now() - startedAt > TIME_SLICE_MS) break
     }
     return verdicts
@@ -133,7 +137,7 @@ export class HistoryFileChecker {
     let reportedAt = performance.now()
     const result =
       cached ??
-      decideHistory(history, {
+      decideHistoryConsistency(history, {
         isInitialAssumed: overrides.initial === undefined && assumed.initial === true,
         isModelAssumed: overrides.model === undefined && assumed.model !== undefined,
         onProgress(fraction) {

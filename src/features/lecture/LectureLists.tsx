@@ -3,7 +3,7 @@ import type { Lecture, LecturePart } from '../../runtime/lecture/lecture-schema.
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { strings as headerStrings } from '../../ui/header-strings.ts'
-import { buildCourseLectures, courseSchedules } from '../catalog/course-plans.ts'
+import { buildCourseLectures, universityCourseSchedules } from '../catalog/preset-lectures.ts'
 import { strings } from '../catalog/strings.ts'
 import type { UniversityCourse } from '../catalog/university-course-topics.ts'
 import { ExternalCitationLink } from '../lesson/ScenarioCitations.tsx'
@@ -108,11 +108,11 @@ export const LectureRow = (props: LectureProps) => (
 )
 
 /** Lists lectures for a course by week, or by topic if it has no schedule, and the topics not covered. */
-export function CourseLectureSchedule({
+export function UniversityCourseLectureList({
   course,
   onPresent,
 }: Pick<LectureProps, 'onPresent'> & { course: UniversityCourse }) {
-  const plan = courseSchedules[course]
+  const plan = universityCourseSchedules[course]
   const { steps, others } = buildCourseLectures(course)
   const missing = [...steps, ...others].filter(({ parts }) => parts.length === 0)
   const renderRows = (lectures: readonly Lecture[]) => (

@@ -9,7 +9,7 @@ import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { strings as headerStrings } from '../../ui/header-strings.ts'
 import { useUiStore, type DrawerId } from '../../ui/state/ui-store.ts'
 import { useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
-import { getPresetLectures } from '../catalog/course-plans.ts'
+import { getPresetLectures } from '../catalog/preset-lectures.ts'
 import { OpenChallengeFileButton } from '../catalog/OpenChallengeFileButton.tsx'
 import { getTopLevelPage } from '../catalog/site-pages.ts'
 import { strings } from '../catalog/strings.ts'
@@ -18,7 +18,7 @@ import { UnreadableSavesNotice } from '../saved-work/UnreadableSavesNotice.tsx'
 import { downloadOfflineApp } from '../share/DownloadOfflineAppSection.tsx'
 import { openLectureInEditor } from './editor/editor-store.ts'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
-import { CourseLectureSchedule, LatestLectureBanner, LectureCard, LectureRow } from './LectureLists.tsx'
+import { UniversityCourseLectureList, LatestLectureBanner, LectureCard, LectureRow } from './LectureLists.tsx'
 import { startLecture } from './start-lecture.ts'
 
 interface TeachPageProps {
@@ -115,7 +115,7 @@ export function TeachPage({ hasLiveVoting, onStart }: TeachPageProps) {
       </div>
       {course && (
         <section key={course} ref={scrollIntoView} className="scroll-mt-32 pt-7">
-          <CourseLectureSchedule course={course} onPresent={present} />
+          <UniversityCourseLectureList course={course} onPresent={present} />
         </section>
       )}
       <p className="mt-6 border-t border-line pt-2">

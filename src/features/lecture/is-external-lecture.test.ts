@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { toAudienceLecture } from '../../runtime/share-link/lecture-link.ts'
 import { isExternalLecture } from './is-external-lecture.ts'
-import { getPresetLectures } from '../catalog/course-plans.ts'
+import { getPresetLectures } from '../catalog/preset-lectures.ts'
 
 const shared = { lecture: 1, title: 'Week 5', parts: [{ scenario: 'E3' }] } as const
 

@@ -1,6 +1,6 @@
 import { isSameLecture, type Lecture } from '../../runtime/lecture/lecture-schema.ts'
 import { toAudienceLecture } from '../../runtime/share-link/lecture-link.ts'
-import { buildCourseLectures, getPresetLectures } from '../catalog/course-plans.ts'
+import { buildCourseLectures, getPresetLectures } from '../catalog/preset-lectures.ts'
 import { universityCourses } from '../catalog/university-course-topics.ts'
 
 const getBuiltInLectures = (): readonly Lecture[] => [

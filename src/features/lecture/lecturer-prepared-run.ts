@@ -8,11 +8,11 @@ import { deriveRunWithoutEdits } from '../lesson/counterfactual/run-without-edit
 /** For each player, the run that the lecturer prepared, before any edits made while presenting. */
 const authoredRuns = new WeakMap<Player, Run>()
 
-export const rememberLectureRun = ({ player }: Workspace, authored: Run): void =>
+export const rememberPreparedLectureRun = ({ player }: Workspace, authored: Run): void =>
   void authoredRuns.set(player, authored)
 
 /** Returns the run that the lecturer prepared. If none was recorded, uses the first run minus user edits. */
-export function resolveAuthoredRun(workspace: Workspace): Run {
+export function getPreparedLectureRun(workspace: Workspace): Run {
   const { player } = workspace
   const first = player.getState().runs[0]?.run ?? player.run()
   const authored = authoredRuns.get(player) ?? (isUneditedRun(first.plan) ? first : deriveRunWithoutEdits(first))
@@ -21,5 +21,5 @@ export function resolveAuthoredRun(workspace: Workspace): Run {
 }
 
 /** Returns the index of the lecturer's prepared run among the open runs, or -1 if an edit replaced it. */
-export const indexOfAuthoredRun = (workspace: Workspace): number =>
-  findAuthoredRunIndex(workspace.player.getState().runs, resolveAuthoredRun(workspace))
+export const findPreparedLectureRunIndex = (workspace: Workspace): number =>
+  findAuthoredRunIndex(workspace.player.getState().runs, getPreparedLectureRun(workspace))

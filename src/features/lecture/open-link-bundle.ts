@@ -1,6 +1,6 @@
 import { COPY_LINK_AGAIN_HINT, toShareLinkError, ShareLinkError } from '../../runtime/share-link/error.ts'
 import { isSameLecture, type Lecture } from '../../runtime/lecture/lecture-schema.ts'
-import { decodeLectureInSteps, encodeLectureLink, isLectureLink } from '../../runtime/share-link/lecture-link.ts'
+import { decodeLectureWithProgress, encodeLectureLink, isLectureLink } from '../../runtime/share-link/lecture-link.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { openShareLinkAsWorkspace, type Workspace } from '../../ui/state/workspace.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -41,7 +41,7 @@ export async function openShareLinkBundle(link: string): Promise<Workspace> {
 
 const decodeWithProgress = (link: string): Promise<Lecture> =>
   runLongTask(strings.openingLecture(), async (signal, report) => {
-    const steps = decodeLectureInSteps(link)
+    const steps = decodeLectureWithProgress(link)
     for (;;) {
       const step = steps.next()
       if (step.done) return step.value

@@ -14,7 +14,11 @@ import { addFixRun, findFixRunIndex } from '../lesson/ShowFixButton.tsx'
 import { resumeGoalAttempt } from '../lesson/goal-attempt.ts'
 import { assignExerciseToWorkspace } from '../lesson/exercise-or-scenario-goal.ts'
 import { enablePauseAtLessonStops, setLecturePosition, type LecturePosition } from '../../ui/state/lecture-position.ts'
-import { resolveAuthoredRun, indexOfAuthoredRun, rememberLectureRun } from './lecturer-prepared-run.ts'
+import {
+  getPreparedLectureRun,
+  findPreparedLectureRunIndex,
+  rememberPreparedLectureRun,
+} from './lecturer-prepared-run.ts'
 import { simulateRunWithProgress } from '../../ui/state/time-slicing.ts'
 import { type LongTaskContext } from '../../ui/state/long-task.ts'
 import { toShareLinkError } from '../../runtime/share-link/error.ts'
@@ -22,7 +26,7 @@ import { toShareLinkError } from '../../runtime/share-link/error.ts'
 /** Opens one of a lecture's scenarios, paused at its first slide. Throws a user-facing `ShareLinkError`. */
 export async function openLecturePart(part: LecturePart): Promise<Workspace> {
   const workspace = await openLecturePartAtTimeZero(part)
-  rememberLectureRun(workspace, workspace.player.run())
+  rememberPreparedLectureRun(workspace, workspace.player.run())
   enablePauseAtLessonStops(workspace)
   if (part.goal) assignExerciseToWorkspace(workspace, { ...part.goal, part }, workspace)
   showSlide(workspace, getLecturePartSlides(workspace, part)[0])
@@ -71,7 +75,8 @@ export async function openLectureAtSlide(
 }
 
 export function getLecturePartSlides(workspace: Workspace, part: LecturePart): readonly Slide[] {
-  const authored = workspace.player.getState().runs[indexOfAuthoredRun(workspace)]?.run ?? resolveAuthoredRun(workspace)
+  const authored =
+    workspace.player.getState().runs[findPreparedLectureRunIndex(workspace)]?.run ?? getPreparedLectureRun(workspace)
   const fixed = getRunWithFixApplied(authored, workspace)
   return getSlides(
     locateAllLessonStops(authored),
@@ -85,8 +90,8 @@ export function showSlide(workspace: Workspace, slide: Slide | undefined, answer
   if (!slide) return
   if (slide.kind === 'exercise') return resumeGoalAttempt(workspace)
   const { player } = workspace
-  const authoredIndex = () => indexOfAuthoredRun(workspace)
-  if (authoredIndex() < 0) addUneditedRunToPlayer(player, resolveAuthoredRun(workspace))
+  const authoredIndex = () => findPreparedLectureRunIndex(workspace)
+  if (authoredIndex() < 0) addUneditedRunToPlayer(player, getPreparedLectureRun(workspace))
   const session = () => ({ ...player.session(), ...(answers && { answers: new Map(answers) }) })
   if (!slide.isFixed) return player.setSession(goToSlide(session(), slide, authoredIndex()), false)
   player.show(authoredIndex())

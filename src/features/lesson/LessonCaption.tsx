@@ -1,6 +1,6 @@
 import type { PlayerStatus } from '../../runtime/player/player.ts'
 import type { ShownLessonStop } from '../../runtime/player/session.ts'
-import { isLessonStopOutdated } from '../../runtime/player/lesson-stops.ts'
+import { isLessonStopAfterUserEdit } from '../../runtime/player/lesson-stops.ts'
 import { Caption } from './caption/Caption.tsx'
 import { useScrollToCaption, CaptionBox } from './caption/CaptionBox.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../ui/state/usePlayer.ts'
@@ -16,7 +16,7 @@ import {
   findAnswerRevealEvent,
 } from './answer-reveal-callout.ts'
 import { GlossaryText } from './glossary/GlossaryText.tsx'
-import { GoalStatus } from './GoalStatus.tsx'
+import { GoalStatusBar } from './GoalStatusBar.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 
 interface LessonCaptionProps {
@@ -31,7 +31,7 @@ export function LessonCaption({ stop, status }: LessonCaptionProps) {
   const state = usePlayerState()
   const sideQuestion = useAdHocQuestion()
   const player = usePlayer()
-  const heading = stop && isLessonStopOutdated(player.run().plan, stop) ? strings.outdatedStop() : undefined
+  const heading = stop && isLessonStopAfterUserEdit(player.run().plan, stop) ? strings.outdatedStop() : undefined
   if (stop && stop.stop.ask === undefined) return <Explanation stop={stop} heading={heading} />
   if (sideQuestion) return <Question {...sideQuestion} />
   if (stop && status === 'asking') {
@@ -130,7 +130,7 @@ function Principle() {
       }
       text={translate(principle)}
     >
-      <GoalStatus />
+      <GoalStatusBar />
     </CaptionBox>
   )
 }

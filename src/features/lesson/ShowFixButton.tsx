@@ -8,7 +8,7 @@ import {
 } from '../../ui/state/runs-with-fix-applied.ts'
 import { WorkspaceOpenerContext, usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { showDiagnosticLog, useDiagnosticLogOrder } from '../diagnostic-log/view-state.ts'
+import { showDiagnosticLog, useDiagnosticLogSortOrder } from '../diagnostic-log/view-state.ts'
 import { strings as logStrings } from '../diagnostic-log/strings.ts'
 import { strings as transportStrings } from '../../ui/timeline/transport/strings.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -26,7 +26,7 @@ export function useScenarioFix(): Fix | undefined {
   const { beside } = usePlayerState()
   const isFullApp = use(WorkspaceOpenerContext) !== null
   const run = workspace.player.run()
-  const logOrder = useDiagnosticLogOrder()
+  const logOrder = useDiagnosticLogSortOrder()
   // For logs sorted by wall clock, the fix is to sort them in causal order.
   if (workspace.origin.logs && logOrder !== null && logOrder !== 'cause') {
     return { title: logStrings.byCause(), show: () => showDiagnosticLog(workspace.player, 'cause') }

@@ -3,7 +3,7 @@ import { translate } from '../../lib/i18n.ts'
 import { useEffect } from 'react'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { useUiStore, type PredictionCallout } from '../../ui/state/ui-store.ts'
+import { useUiStore, type PredictionResultCallout } from '../../ui/state/ui-store.ts'
 import { strings } from './strings.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
@@ -34,7 +34,7 @@ export function buildAnswerCallout(
   player: Player,
   question: ShownLessonStop,
   event: TraceEvent | undefined,
-): PredictionCallout | undefined {
+): PredictionResultCallout | undefined {
   const { runs, shown } = player.getState()
   const at = event && getCalloutAnchor(event)
   const { chosen, correct } = getChosenAndCorrectOptions(question)
@@ -49,17 +49,17 @@ export function buildAnswerCallout(
 }
 
 /** Returns the nodes to attach a label to: the event's node, or both ends of the link for a lost message. */
-function getCalloutAnchor(event: TraceEvent): PredictionCallout['at'] | undefined {
+function getCalloutAnchor(event: TraceEvent): PredictionResultCallout['at'] | undefined {
   if (event.kind === 'script') return event.nodes.length > 2 ? undefined : event.nodes
   if (event.kind !== 'gone') return [event.node]
   const { from, to } = event.birth
   return event.why === 'refused' ? [to] : [from, to]
 }
 
-export function useShowStageCallout(callout: PredictionCallout | undefined): void {
+export function useShowStageCallout(callout: PredictionResultCallout | undefined): void {
   const json = JSON.stringify(callout)
   useEffect(() => {
-    useUiStore.setState({ callout: json === undefined ? null : (JSON.parse(json) as PredictionCallout) })
+    useUiStore.setState({ callout: json === undefined ? null : (JSON.parse(json) as PredictionResultCallout) })
     return () => useUiStore.setState({ callout: null })
   }, [json])
 }

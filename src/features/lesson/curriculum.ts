@@ -17,7 +17,7 @@ export const curriculumChapters: readonly CurriculumChapter[] = [...new Set(allC
 const orderedCards = curriculumChapters.flatMap(({ cards }) => cards)
 
 /** Returns the next scenario in teaching order, or `undefined` if `id` is the last one or is not built in. */
-export function getNextScenario(id: string): ScenarioCard | undefined {
+export function getNextCurriculumScenario(id: string): ScenarioCard | undefined {
   const index = orderedCards.findIndex((card) => card.id === id)
   return index < 0 ? undefined : orderedCards[index + 1]
 }

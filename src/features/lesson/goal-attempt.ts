@@ -68,7 +68,7 @@ function openGoalRun(workspace: Workspace, kind: 'attempt' | 'solution', script:
 export const startGoalAttempt = (workspace: Workspace): void => openGoalRun(workspace, 'attempt', undefined)
 
 /** Returns the index of the run in which the learner changed something to reach the goal, or -1. Prefers the shown run. */
-export function findEditedGoalAttempt(workspace: Workspace): number {
+export function findEditedGoalAttemptIndex(workspace: Workspace): number {
   const { runs, shown } = workspace.player.getState()
   const task = getExerciseOrScenarioGoal(workspace)
   const matches = (entry: RunListEntry | undefined) =>

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { scenario as authored } from '../../content/scenarios/e3-write-concern.ts'
-import { getSolutionFaultCount, describeGoalReached } from './GoalStatus.tsx'
+import { countGoalSolutionFaults, describeGoalReached } from './GoalStatusBar.tsx'
 
 test('par is the number of faults the solution adds, and undefined without a solution', () => {
-  expect(getSolutionFaultCount({ authored, solution: authored.lesson?.solution })).toBe(1)
-  expect(getSolutionFaultCount({ authored })).toBeUndefined()
+  expect(countGoalSolutionFaults({ authored, solution: authored.lesson?.solution })).toBe(1)
+  expect(countGoalSolutionFaults({ authored })).toBeUndefined()
 })
 
 test.each([

@@ -2,11 +2,15 @@ import { useEffect } from 'react'
 import { Button } from '../../ui/components/Button.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useIsDeliveryQueueAboveTabs } from '../../ui/state/useIsDeliveryManual.ts'
-import { useIsPanelDocked } from '../../ui/state/useIsPanelDocked.ts'
+import { useIsPanelBelowStage } from '../../ui/state/useIsPanelBelowStage.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
-import { deliverOldestMessage, findOldestAllowedMessage, listenForSchedulerKeys } from './scheduler-keys.ts'
+import {
+  deliverOldestMessage,
+  findOldestDeliverableMessage,
+  listenForManualDeliveryKeys,
+} from './keyboard-shortcuts.ts'
 import { strings } from './strings.ts'
-import { useSchedulerChoices } from './useSchedulerChoices.ts'
+import { useManualDeliveryChoices } from './useManualDeliveryChoices.ts'
 import './manual-delivery.css'
 
 function toggleQueueTab(): void {
@@ -20,12 +24,12 @@ function toggleQueueTab(): void {
 /** Handles the keys of manual delivery. Shows the protocol's status, and a button that opens a hidden queue. */
 export function ManualDeliveryBar() {
   const player = usePlayer()
-  const choices = useSchedulerChoices()
-  const isDocked = useIsPanelDocked()
+  const choices = useManualDeliveryChoices()
+  const isDocked = useIsPanelBelowStage()
   const isTab = !useIsDeliveryQueueAboveTabs()
   const isEmbedded = useUiStore((ui) => ui.isEmbedded)
   const isOpen = useUiStore((ui) => ui.isInspectorOpen && ui.tab === 'queue')
-  useEffect(() => listenForSchedulerKeys(player), [player])
+  useEffect(() => listenForManualDeliveryKeys(player), [player])
   useEffect(() => {
     if (!isTab) return undefined
     const { tab: before, openTab } = useUiStore.getState()
@@ -42,7 +46,7 @@ export function ManualDeliveryBar() {
   return (
     <div className="manual-delivery-bar">
       {status === undefined ? <p>{summary}</p> : <output>{status}</output>}
-      {status === undefined && findOldestAllowedMessage(choices) && (
+      {status === undefined && findOldestDeliverableMessage(choices) && (
         <Button onClick={() => deliverOldestMessage(player)}>{strings.deliverOldest()}</Button>
       )}
       {isQueueHidden && !isEmbedded && (

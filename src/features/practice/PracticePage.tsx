@@ -2,7 +2,7 @@ import { Link } from 'wouter'
 import { translate } from '../../lib/i18n.ts'
 import { worksheetKindIds, worksheetKindTitles } from '../../practice/cases/kind-ids.ts'
 import {
-  findTrapsDueForReview,
+  findQuestionTrapsDueForReview,
   findRecurringMisconceptions,
   pickReviewQuestion,
 } from '../../practice/progress/mastery.ts'
@@ -10,7 +10,7 @@ import { questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { clearAttemptLog, getLocalDay, recordQuestionAttempts } from './attempt-store.ts'
+import { clearAttemptLog, getLocalEpochDay, recordQuestionAttempts } from './attempt-store.ts'
 import { createUnseededRandom, openReviewQuestion } from './answer-state-store.ts'
 import { QuestionTypeList } from './QuestionTypeList.tsx'
 import { RelatedScenarioLink } from './RelatedScenarioLink.tsx'
@@ -22,7 +22,7 @@ const topics = [...new Set(questionCatalog.map(({ topic }) => topic))]
 
 export function PracticePage({ title, description }: { title: string; description: string }) {
   const { log, types, isLoading } = usePracticeProgress()
-  const dueCount = findTrapsDueForReview(log, types, getLocalDay()).length
+  const dueCount = findQuestionTrapsDueForReview(log, types, getLocalEpochDay()).length
   const recurring = findRecurringMisconceptions(log, types)
   const reset = () => {
     clearAttemptLog()
@@ -60,7 +60,9 @@ export function PracticePage({ title, description }: { title: string; descriptio
           <Button
             variant={dueCount > 0 ? 'filled' : 'outline'}
             disabled={dueCount === 0}
-            onClick={() => openReviewQuestion(pickReviewQuestion(log, types, getLocalDay(), createUnseededRandom()))}
+            onClick={() =>
+              openReviewQuestion(pickReviewQuestion(log, types, getLocalEpochDay(), createUnseededRandom()))
+            }
           >
             {strings.review()}
           </Button>

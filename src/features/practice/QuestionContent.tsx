@@ -1,7 +1,7 @@
 import { useCallback, type KeyboardEvent, type ReactNode, type Ref } from 'react'
 import { translate } from '../../lib/i18n.ts'
 import { getAnswerFieldValues } from '../../practice/assignments/format-answers.ts'
-import type { FigureLayout } from '../../practice/figure/figure.ts'
+import type { FigureLayoutMode } from '../../practice/figure/figure.ts'
 import type { QuestionAnswer, QuestionFeedback, QuestionType } from '../../practice/questions/question-type.ts'
 import { InteractiveFigure } from '../case-figure/InteractiveFigure.tsx'
 import { AnswerControl, AnswerInput } from './AnswerControls.tsx'
@@ -40,7 +40,7 @@ export const QuestionFeedbackText = ({ feedback }: { readonly feedback: Question
 )
 
 /** Returns the fields that need a control of their own, because the figure does not set them. */
-export function getFieldsOutsideFigure(type: QuestionType, given: unknown) {
+export function getAnswerFieldsOutsideFigure(type: QuestionType, given: unknown) {
   const { shapes } = type.draw(given, {}, { layout: 'wide', isChecked: false })
   return type
     .getFields(given)
@@ -66,12 +66,12 @@ interface QuestionContentProps {
 export function QuestionContent(props: QuestionContentProps) {
   const { type, given, answer, isChecked = false, onChange, controlsRef, children } = props
   const draw = useCallback(
-    (layout: FigureLayout) => type.draw(given, answer, { layout, isChecked }),
+    (layout: FigureLayoutMode) => type.draw(given, answer, { layout, isChecked }),
     [type, given, answer, isChecked],
   )
   const { situation, question, instruction } = type.getPrompt(given)
   const fields = type.getFields(given)
-  const controlFields = getFieldsOutsideFigure(type, given)
+  const controlFields = getAnswerFieldsOutsideFigure(type, given)
   return (
     <>
       <div className="question-prompt">

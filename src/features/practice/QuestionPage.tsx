@@ -12,7 +12,7 @@ import { getQuestionTypePath, type QuestionCatalogEntry } from '../../practice/q
 import { readPagePath } from '../../ui/browser/page-url.ts'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { replacePageFragment, usePageFragment } from '../case-figure/usePageFragment.ts'
-import { getLocalDay, useAttemptLog } from './attempt-store.ts'
+import { getLocalEpochDay, useAttemptLog } from './attempt-store.ts'
 import { createUnseededRandom } from './answer-state-store.ts'
 import { QuestionTypeList } from './QuestionTypeList.tsx'
 import { QuestionView } from './QuestionView.tsx'
@@ -32,7 +32,7 @@ export function QuestionPage({ entry }: { entry: QuestionCatalogEntry }) {
   useLayoutEffect(() => {
     // After Back, the URL can change before this page unmounts.
     if (fragment !== '' || !loaded || readPagePath() !== getQuestionTypePath(entry.id)) return
-    const next = pickNextQuestion(useAttemptLog.getState().log, loaded, getLocalDay(), createUnseededRandom())
+    const next = pickNextQuestion(useAttemptLog.getState().log, loaded, getLocalEpochDay(), createUnseededRandom())
     replacePageFragment(formatQuestionFragment(next))
   })
   const error = address

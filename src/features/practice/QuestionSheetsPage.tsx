@@ -10,7 +10,7 @@ import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { TextArea, textFieldClass } from '../../ui/components/TextArea.tsx'
 import { isAbortError } from '../../ui/state/long-task.ts'
 import { OnlineAssignmentSection } from './assignment/OnlineAssignmentSection.tsx'
-import { countRequestedQuestions, downloadMoodleBank, printAssignment } from './print-and-moodle-export.ts'
+import { countRequestedQuestions, downloadMoodleBank, printQuestionSheetsOrKey } from './print-and-moodle-export.ts'
 import { removePrintout } from './printout.ts'
 import { strings } from './strings.ts'
 import './printout.css'
@@ -113,7 +113,7 @@ export function QuestionSheetsPage({ title, description }: { title: string; desc
       return fail(strings.badCount({ max: MAX_PER_TYPE }))
     if (count > MAX_QUESTIONS) return fail(strings.tooMany({ count, max: MAX_QUESTIONS }))
     try {
-      await (isBank ? downloadMoodleBank(request) : printAssignment(request, output))
+      await (isBank ? downloadMoodleBank(request) : printQuestionSheetsOrKey(request, output))
     } catch (failure) {
       if (!isAbortError(failure)) throw failure
     }

@@ -2,8 +2,8 @@ import { useMemo, useRef, useState, type MouseEvent, type SyntheticEvent } from 
 import { flushSync } from 'react-dom'
 import { Link } from 'wouter'
 import { translate } from '../../lib/i18n.ts'
-import { findTrapsDueForReview, pickNextQuestion, pickReviewQuestion } from '../../practice/progress/mastery.ts'
-import { getQuestionUrlPath, type QuestionAddress } from '../../practice/questions/question-url.ts'
+import { findQuestionTrapsDueForReview, pickNextQuestion, pickReviewQuestion } from '../../practice/progress/mastery.ts'
+import { getQuestionUrlPath, type GeneratedQuestionRef } from '../../practice/questions/question-url.ts'
 import type { LoadedQuestionType } from '../../practice/questions/question-registry.ts'
 import { generateQuestion, type QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -14,7 +14,7 @@ import { navigate } from '../../ui/state/navigation.ts'
 import { copyPageLink } from '../case-figure/copy-page-link.ts'
 import { useOpenPracticeRun } from '../case-figure/useOpenPracticeRun.ts'
 import { getWorksheetUrlPath } from '../worksheet/case-link.ts'
-import { getLocalDay, recordQuestionAttempts } from './attempt-store.ts'
+import { getLocalEpochDay, recordQuestionAttempts } from './attempt-store.ts'
 import {
   createUnseededRandom,
   openReviewQuestion,
@@ -25,7 +25,7 @@ import {
   QuestionFeedbackText,
   describeUnansweredPart,
   focusEmptyInputOnEnter,
-  getFieldsOutsideFigure,
+  getAnswerFieldsOutsideFigure,
   getFeedbackCorrectness,
   QuestionContent,
 } from './QuestionContent.tsx'
@@ -33,7 +33,7 @@ import { strings } from './strings.ts'
 import { usePracticeProgress } from './useQuestionTypes.ts'
 
 interface QuestionViewProps {
-  readonly address: QuestionAddress
+  readonly address: GeneratedQuestionRef
   readonly loaded: LoadedQuestionType
 }
 
@@ -64,12 +64,12 @@ export function QuestionView({ address, loaded }: QuestionViewProps) {
     const missing = describeUnansweredPart(type, given, answer)
     flushSync(() => setMissingPart(missing))
     // On a phone, the controls can be below the screen.
-    if (getFieldsOutsideFigure(type, given).some(({ id }) => !(id in answer)))
+    if (getAnswerFieldsOutsideFigure(type, given).some(({ id }) => !(id in answer)))
       controls.current?.scrollIntoView({ block: 'nearest' })
     if (isChecked || missing !== undefined) return
     const { score, misconceptions } = type.grade(given, answer)
     const isFirst = recordQuestionAttempts([
-      { ...address, score, misconception: misconceptions[0] ?? null, day: getLocalDay() },
+      { ...address, score, misconception: misconceptions[0] ?? null, day: getLocalEpochDay() },
     ])
     flushSync(() => updateQuestionAnswerState(address, { isChecked: true, isRepeat: !isFirst }))
     footer.current?.focus({ preventScroll: true })
@@ -126,7 +126,7 @@ function CheckedActions({ address, loaded, given }: QuestionViewProps & { readon
   const openRun = useOpenPracticeRun()
   const caseText = loaded.type.toCaseText?.(given)
   const openNext = () => {
-    const [today, random] = [getLocalDay(), createUnseededRandom()]
+    const [today, random] = [getLocalEpochDay(), createUnseededRandom()]
     if (isReview) return openReviewQuestion(pickReviewQuestion(log, types, today, random))
     const latest = types.find(({ entry }) => entry === loaded.entry) ?? loaded
     navigate(getQuestionUrlPath(pickNextQuestion(log, latest, today, random)))
@@ -141,7 +141,7 @@ function CheckedActions({ address, loaded, given }: QuestionViewProps & { readon
         <Icon name="play" size={16} /> {strings.watch()}
       </Button>
       <Button variant="filled" onClick={openNext}>
-        {isReview && findTrapsDueForReview(log, types, getLocalDay()).length === 0
+        {isReview && findQuestionTrapsDueForReview(log, types, getLocalEpochDay()).length === 0
           ? strings.finishReview()
           : strings.next()}
       </Button>

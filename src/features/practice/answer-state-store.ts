@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { getQuestionUrlPath, MAX_QUESTION_SEED } from '../../practice/questions/question-url.ts'
-import type { QuestionAddress } from '../../practice/questions/question-url.ts'
+import type { GeneratedQuestionRef } from '../../practice/questions/question-url.ts'
 import { createSequentialRng, type SequentialRng } from '../../core/engine/keyed-rng.ts'
 import type { QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { navigate } from '../../ui/state/navigation.ts'
@@ -18,10 +18,10 @@ const untouched: QuestionAnswerState = { answer: {} }
 /** The work on each question, by its page. It outlives the page, which unmounts while a run or the worksheet is open. */
 const useWorkByPage = create<Readonly<Record<string, QuestionAnswerState>>>()(() => ({}))
 
-export const useQuestionAnswerState = (address: QuestionAddress): QuestionAnswerState =>
+export const useQuestionAnswerState = (address: GeneratedQuestionRef): QuestionAnswerState =>
   useWorkByPage((work) => work[getQuestionUrlPath(address)] ?? untouched)
 
-export function updateQuestionAnswerState(address: QuestionAddress, change: Partial<QuestionAnswerState>): void {
+export function updateQuestionAnswerState(address: GeneratedQuestionRef, change: Partial<QuestionAnswerState>): void {
   const page = getQuestionUrlPath(address)
   useWorkByPage.setState((work) => ({ [page]: { ...(work[page] ?? untouched), ...change } }))
 }
@@ -30,7 +30,7 @@ export const createUnseededRandom = (): SequentialRng =>
   createSequentialRng(Math.floor(Math.random() * MAX_QUESTION_SEED), 'next')
 
 /** Opens a question of the mixed review, or the Practice page if none is left. */
-export function openReviewQuestion(address: QuestionAddress | undefined): void {
+export function openReviewQuestion(address: GeneratedQuestionRef | undefined): void {
   if (address) updateQuestionAnswerState(address, { isReview: true })
   navigate(address ? getQuestionUrlPath(address) : '/practice/')
 }

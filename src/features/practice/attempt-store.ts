@@ -28,7 +28,8 @@ function writeLog(log: readonly QuestionAttempt[]): void {
 }
 
 /** Returns the number of days since 1970 in the local time zone. */
-export const getLocalDay = (): number => Math.floor((Date.now() - new Date().getTimezoneOffset() * 60_000) / DAY_MS)
+export const getLocalEpochDay = (): number =>
+  Math.floor((Date.now() - new Date().getTimezoneOffset() * 60_000) / DAY_MS)
 
 /** Adds attempts, and keeps those that another tab has stored meanwhile. Returns false if all were repeats. */
 export function recordQuestionAttempts(attempts: readonly QuestionAttempt[]): boolean {

@@ -7,7 +7,7 @@ import { loadLatestQuestionType } from '../../practice/questions/question-regist
 import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { runLongTask } from '../../ui/state/long-task.ts'
 import { runTimeSliced } from '../../ui/state/time-slicing.ts'
-import { createAnswerKeyEntry, createPrintedQuestion, createStudentSheet, printSections } from './printout.ts'
+import { createAnswerKeyEntry, createPrintedQuestion, createStudentSheet, openPrintDialog } from './printout.ts'
 import { strings } from './strings.ts'
 
 export interface QuestionSheetRequest extends Omit<QuestionSheetSpec, 'types'> {
@@ -35,7 +35,7 @@ const forEachQuestion = (request: QuestionSheetRequest, visit: (question: Assign
     )
   })
 
-export async function printAssignment(request: QuestionSheetRequest, kind: 'sheets' | 'key'): Promise<void> {
+export async function printQuestionSheetsOrKey(request: QuestionSheetRequest, kind: 'sheets' | 'key'): Promise<void> {
   const title = kind === 'key' ? strings.answerKey({ assignment: request.name }) : request.name
   const sections = request.students.map((student) => createStudentSheet(title, student))
   await forEachQuestion(request, (question) => {
@@ -44,7 +44,7 @@ export async function printAssignment(request: QuestionSheetRequest, kind: 'shee
       (kind === 'key' ? createAnswerKeyEntry : createPrintedQuestion)(question, section.childElementCount),
     )
   })
-  printSections(sections, kind)
+  openPrintDialog(sections, kind)
 }
 
 export async function downloadMoodleBank(request: QuestionSheetRequest): Promise<void> {

@@ -93,7 +93,7 @@ export function createStudentSheet(title: string, student: string): HTMLElement 
 export const removePrintout = (): void => document.querySelector('.printout')?.remove()
 
 /** Opens the print dialog for these sections. The printout stays, because some browsers print after the dialog closes. */
-export function printSections(sections: readonly HTMLElement[], kind: 'sheets' | 'key'): void {
+export function openPrintDialog(sections: readonly HTMLElement[], kind: 'sheets' | 'key'): void {
   removePrintout()
   document.body.append(createElement('div', `printout printout-${kind}`, ...sections))
   print()

@@ -11,14 +11,14 @@ import { ThirdPartyTextWarning } from '../lecture/ThirdPartyTextWarning.tsx'
 import { PresenterDrawingCanvas } from './PresenterDrawingCanvas.tsx'
 import { PresenterNodeSpotlight } from './PresenterNodeSpotlight.tsx'
 import { usePresentation, presentationStore } from './presentation-store.ts'
-import { TypedLessonStopNumber } from './TypedLessonStopNumber.tsx'
+import { LessonStopNumberOverlay } from './LessonStopNumberOverlay.tsx'
 import './presentation.css'
 import { Modal } from '../../ui/components/FullPageDialog.tsx'
 import { strings } from './strings.ts'
 
-const MainLectureMenu = lazyComponent<'MainLectureMenu', { showsPartTitle: boolean }>(
+const MainWindowLectureMenu = lazyComponent<'MainWindowLectureMenu', { showsPartTitle: boolean }>(
   () => import('../lecture/playback/LectureMenu.tsx'),
-  'MainLectureMenu',
+  'MainWindowLectureMenu',
 )
 const PresentationMenu = lazyComponent<'PresentationMenu', { isSimulator: boolean }>(
   () => import('./PresentationMenu.tsx'),
@@ -38,7 +38,7 @@ export function PresentationLayer() {
       {isPresenting && isSimulator && <Corner />}
       {isSpotlightOn && isSimulator && <PresenterNodeSpotlight />}
       {isDrawing && isSimulator && <PresenterDrawingCanvas />}
-      <TypedLessonStopNumber />
+      <LessonStopNumberOverlay />
       {isBlackedOut && <Blackout />}
     </>
   )
@@ -66,7 +66,7 @@ function Corner() {
   }, [isInLecture])
   return (
     <div ref={corner} className="lecture-position flex min-h-11 items-center gap-3">
-      <MainLectureMenu showsPartTitle />
+      <MainWindowLectureMenu showsPartTitle />
       <ThirdPartyTextWarning />
     </div>
   )

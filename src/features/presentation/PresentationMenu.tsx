@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { Button as AriaButton, Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
-import { useStageDropdownState } from '../../ui/hooks/useStageDropdownState.ts'
+import { useAutoBlurDropdown } from '../../ui/hooks/useAutoBlurDropdown.ts'
 import { useTextSlide } from '../../ui/state/lecture-position.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { navigate } from '../../ui/state/navigation.ts'
@@ -65,7 +65,7 @@ const appEntries: readonly MenuEntry[] = [
  * simulator, the only command is to end the presentation.
  */
 export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
-  const { isOpen, setOpen, wrapperRef, choose } = useStageDropdownState()
+  const { isOpen, setOpen, wrapperRef, choose } = useAutoBlurDropdown()
   const workspace = useWorkspace()
   const slide = useTextSlide(workspace)
   const isAvailable = ({ needsRun, action }: MenuEntry) =>

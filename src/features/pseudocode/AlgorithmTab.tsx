@@ -20,10 +20,10 @@ import { isPseudocodeLineDisabled, type PseudocodeLine } from '../../view-model/
 import { getPseudocodeOutline } from '../../view-model/scene/pseudocode/pseudocode-outline.ts'
 import {
   getSpoilerSafetyRules,
-  formatFiringNodeAndTime,
+  formatPseudocodeNodeAndTime,
   getPseudocodeFilterNode,
   runToPseudocodeLine,
-  seekToPseudocodeFiring,
+  seekToPseudocodeExecution,
   type UnreachedPseudocodeLine,
 } from './highlight.ts'
 import { PseudocodeListing } from './PseudocodeListing.tsx'
@@ -217,8 +217,8 @@ function Unreached({ message, previous }: UnreachedPseudocodeLine) {
     <div className="pseudocode-card">
       <p role="alert">{message}</p>
       {previous && (
-        <Button variant="outline" className="mt-2" onClick={() => seekToPseudocodeFiring(player, previous)}>
-          {strings.goBack(formatFiringNodeAndTime(previous, plan))}
+        <Button variant="outline" className="mt-2" onClick={() => seekToPseudocodeExecution(player, previous)}>
+          {strings.goBack(formatPseudocodeNodeAndTime(previous, plan))}
         </Button>
       )}
     </div>

@@ -9,7 +9,11 @@ import type {
   PseudocodeHandler,
   PseudocodeOutlineSection,
 } from '../../view-model/scene/pseudocode/pseudocode-outline.ts'
-import { createPseudocodeHighlightSelector, type PseudocodeHandlerPath, type PseudocodeHighlight } from './highlight.ts'
+import {
+  createPseudocodeHighlightSelector,
+  type PseudocodeHandlerExecution,
+  type PseudocodeHighlight,
+} from './highlight.ts'
 import { strings } from './strings.ts'
 import { useStablePseudocodeScroll } from './useStablePseudocodeScroll.ts'
 
@@ -112,7 +116,7 @@ function Section({ section: { title, isExtension, handlers }, highlight, isPromi
 
 interface HandlerProps extends Pick<PseudocodeListingProps, 'renderLine'> {
   readonly handler: PseudocodeHandler
-  readonly run: PseudocodeHandlerPath | undefined
+  readonly run: PseudocodeHandlerExecution | undefined
   readonly isLit: boolean
 }
 

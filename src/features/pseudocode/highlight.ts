@@ -17,7 +17,7 @@ import { getPseudocodeTracker } from '../../view-model/scene/pseudocode/pseudoco
 import { getNodesWithHiddenState, getWorldWithoutHiddenNodes } from '../../view-model/scene/scenario-hidden-nodes.ts'
 import { strings } from './strings.ts'
 
-export interface PseudocodeHandlerPath {
+export interface PseudocodeHandlerExecution {
   readonly step: number
   /** The node and the time, such as `S2 at 0.12 s`. */
   readonly label: string
@@ -31,7 +31,7 @@ export interface PseudocodeHighlight {
   /** The step whose handlers are lit. */
   readonly step: number | undefined
   /** The latest run of each handler, by the index of its first line. Earlier steps stay readable in this way. */
-  readonly runs: Readonly<Record<number, PseudocodeHandlerPath>>
+  readonly runs: Readonly<Record<number, PseudocodeHandlerExecution>>
 }
 
 const RECENT_FIRINGS = 64
@@ -78,10 +78,10 @@ export function createPseudocodeHighlightSelector(pseudocode: Pseudocode, node: 
 
 const getHandlerRuns = memoizeWeak((firing: ExecutedPseudocodeLines, plan: RunPlan): PseudocodeHighlight['runs'] => {
   const { step, from, lines } = firing
-  const names = formatFiringNodeAndTime(firing, plan)
+  const names = formatPseudocodeNodeAndTime(firing, plan)
   const label =
     from === undefined ? strings.ranAt(names) : strings.ranAtFrom({ ...names, from: getNodeName(plan, from) })
-  const runs: Record<number, PseudocodeHandlerPath> = {}
+  const runs: Record<number, PseudocodeHandlerExecution> = {}
   for (const [line, { result, values }] of lines) {
     const { index } = getPseudocodeHandlerLine(line)
     const { outcomes, isRoutine = true } = runs[index] ?? {}
@@ -96,7 +96,7 @@ const getHandlerRuns = memoizeWeak((firing: ExecutedPseudocodeLines, plan: RunPl
   return runs
 })
 
-export const formatFiringNodeAndTime = ({ node, at }: ExecutedPseudocodeLines, plan: RunPlan) => ({
+export const formatPseudocodeNodeAndTime = ({ node, at }: ExecutedPseudocodeLines, plan: RunPlan) => ({
   node: getNodeName(plan, node),
   time: formatTime(at, plan),
 })
@@ -146,7 +146,7 @@ export function runToPseudocodeLine(
   const horizon = Math.min(timeline.limitAt, at + msToMicros(plan.pace * ENDLESS_SEARCH_SECONDS))
   const next = tracker.findNext(moment.step, matches, isEndlessRun(plan) ? horizon : plan.endsAt)
   if (typeof next === 'object') {
-    seekToPseudocodeFiring(player, next)
+    seekToPseudocodeExecution(player, next)
     return undefined
   }
   // Saying that the line never runs could answer the question, so go to the question instead.
@@ -162,7 +162,7 @@ export function runToPseudocodeLine(
 }
 
 /** Pauses right after a handler has run. Extends the timeline of a sandbox if the firing is beyond its end. */
-export function seekToPseudocodeFiring(player: Player, { at, step }: ExecutedPseudocodeLines): void {
+export function seekToPseudocodeExecution(player: Player, { at, step }: ExecutedPseudocodeLines): void {
   let session = player.session()
   const { plan } = player.run()
   while (isEndlessRun(plan) && getShownRunEntry(session).run.plan.endsAt <= at)

@@ -7,14 +7,14 @@ import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
 
 /** Returns the built-in recordings that show the subject of the open scenario or sandbox in a real system. */
-export function useMatchingRecordings(): readonly RecordingCatalogEntry[] {
+export function useRelatedRecordings(): readonly RecordingCatalogEntry[] {
   const { origin, isPreset } = useWorkspace()
   if (origin.sandbox === 'raft') return recordingCatalog
   return recordingCatalog.filter(({ scenarios }) => isPreset && scenarios.includes(origin.id))
 }
 
-export function MatchingRecordingLinks() {
-  const recordings = useMatchingRecordings()
+export function RelatedRecordingsSection() {
+  const recordings = useRelatedRecordings()
   return (
     recordings.length > 0 && (
       <TitledSection title={strings.sameInEtcd()}>

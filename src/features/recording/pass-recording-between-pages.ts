@@ -2,10 +2,10 @@ import { toHrefWithSiteParams } from '../../ui/browser/page-url.ts'
 import { webStorageItem } from '../../ui/browser/web-storage.ts'
 
 /** The URL of a recording that came from a file. */
-export const RECORDING_FILE_PAGE = '/simulator/?recording'
+export const RECORDING_FILE_URL_PATH = '/simulator/?recording'
 
 /** The name and text of a recording that was dropped on an essay, which is a separate document. */
-export const handedOverRecording = webStorageItem('sessionStorage', 'faultline.recording')
+export const pendingRecordingStorage = webStorageItem('sessionStorage', 'faultline.recording')
 
 /** Detects a recording, even a damaged one. */
 export async function isRecordingFile(file: File): Promise<boolean> {
@@ -17,7 +17,7 @@ export async function isRecordingFile(file: File): Promise<boolean> {
 }
 
 /** Loads the simulator, which then opens the file. If the storage rejects the file, the simulator asks for it again. */
-export async function handOverRecording(file: File): Promise<void> {
-  handedOverRecording.write(`${file.name}/${await file.text()}`)
-  location.assign(toHrefWithSiteParams(RECORDING_FILE_PAGE))
+export async function openRecordingInSimulator(file: File): Promise<void> {
+  pendingRecordingStorage.write(`${file.name}/${await file.text()}`)
+  location.assign(toHrefWithSiteParams(RECORDING_FILE_URL_PATH))
 }

@@ -3,7 +3,7 @@ import { loadScenario } from '../../content/scenario-registry.ts'
 import { RecordingEditError } from '../../core/engine/tape.ts'
 import { createShareLink } from '../../runtime/share-link/create-and-open-link.ts'
 import { openPresetScenario, openShareLinkAsWorkspace } from '../../ui/state/workspace.ts'
-import { getNodeLogRows } from './node-log-rows.ts'
+import { getStderrViewRows } from './stderr-view-rows.ts'
 import { runToSharedScenario } from '../../runtime/player/lesson-stops.ts'
 import { serializeWorkspace } from '../saved-work/serialize.ts'
 import { openWorkspaceOrScenarioText } from '../saved-work/restore-workspace.ts'
@@ -61,14 +61,14 @@ test('a node’s log has its own stderr lines and messages in time order, up to 
   timeline.advanceTo(plan.endsAt)
   for (let at = 0; at <= plan.endsAt; at += 430_000) {
     const written = plan.protocol.tape?.logs.filter((line) => line.node === 'n2' && line.at <= at) ?? []
-    const rows = getNodeLogRows(timeline, { ...timeline.momentAt(at), at }, 'n2', true)
+    const rows = getStderrViewRows(timeline, { ...timeline.momentAt(at), at }, 'n2', true)
     const times = [...rows.map((row) => row.at), at]
     expect(times).toEqual(times.toSorted((a, b) => a - b))
     expect(rows.filter(({ kind }) => kind === 'stderr').map(({ text }) => text)).toEqual(
       written.map(({ text }) => text),
     )
   }
-  const texts = getNodeLogRows(timeline, timeline.frontier, 'n2', true).map(({ text }) => text)
+  const texts = getStderrViewRows(timeline, timeline.frontier, 'n2', true).map(({ text }) => text)
   expect(texts.indexOf('S2 became follower at term 2')).toBeGreaterThan(texts.indexOf('↓ MsgVote from S1'))
   expect(texts).toContain('↑ MsgVoteResp to S1')
 })

@@ -1,4 +1,4 @@
-import { getAvailableMembershipChanges, explainBlockedMembershipChange } from '../../content/sandbox-membership.ts'
+import { getSandboxMembershipActions, explainBlockedMembershipChange } from '../../content/sandbox-membership.ts'
 import { DropdownMenuItem } from '../../ui/components/DropdownMenu.tsx'
 import { applyUserInterventions } from '../../ui/state/intervene.ts'
 import { usePlayer, usePlayerSelector } from '../../ui/state/usePlayer.ts'
@@ -9,7 +9,7 @@ import { strings } from './strings.ts'
 export function MembershipMenuItems({ isBrief = false }: { isBrief?: boolean }) {
   const player = usePlayer()
   const { plan } = player.run()
-  const all = usePlayerSelector(() => getAvailableMembershipChanges(player.run().plan, player.world()))
+  const all = usePlayerSelector(() => getSandboxMembershipActions(player.run().plan, player.world()))
   const obstacle = usePlayerSelector(() => explainBlockedMembershipChange(player.run().plan, player.world()))
   const changes = all.filter(({ kind }, index) => !isBrief || all[index + 1]?.kind !== kind)
   const items = changes.map(({ kind, server, steps }) => {

@@ -13,7 +13,7 @@ import { applySandboxSettings, getScenarioWithCurrentSettings } from './carry-ov
 import { openSandboxFromUrl } from './open-from-url.ts'
 
 /** Opens the page `/editor/`: the Raft sandbox, with the cluster's form in the Setup tab. */
-export async function openSandboxWithSetup(): Promise<Workspace> {
+export async function openSandboxOnSetupTab(): Promise<Workspace> {
   const workspace = await openSandboxFromUrl('raft')
   setCollapsibleOpen('settings', false)
   setCollapsibleOpen('cluster', true)

@@ -3,7 +3,7 @@ import { planWithInterventions } from '../../core/engine/run-plan.ts'
 import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
 import { translate } from '../../lib/i18n.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { tryScenarioEdit } from '../../ui/state/intervene.ts'
+import { tryEditOrShowErrorToast } from '../../ui/state/intervene.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 import { loadSandboxRequests } from './load-sandbox-requests.ts'
@@ -74,7 +74,7 @@ export function sendSandboxRequest(player: Player, request: AlgorithmSandboxRequ
   if (interventions.every((entry) => 'node' in entry && isDown(entry.node)))
     return useUiStore.getState().showToast({ text: strings.cannotSend({ request: translate(request.label) }) })
   const queued = describeQueueing(player, request)
-  if (!tryScenarioEdit(() => player.intervene(...interventions))) return
+  if (!tryEditOrShowErrorToast(() => player.intervene(...interventions))) return
   requestCounts.set(player, count)
   if (queued) useUiStore.getState().showToast({ text: queued })
 }

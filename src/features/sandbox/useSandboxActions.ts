@@ -1,7 +1,7 @@
 import type { AlgorithmSandbox, AlgorithmSandboxTopology } from '../../content/algorithm-sandbox.ts'
 import { supportsMembershipChanges } from '../../content/sandbox-membership.ts'
 import { getSandboxScenarioId } from '../../content/sandbox-registry.ts'
-import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
 import { navigate } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerSelector, useWorkspace, useWorkspaceOpener } from '../../ui/state/usePlayer.ts'

@@ -11,7 +11,7 @@ import { applyScenarioVariant, parseScenario, withoutLessonStops } from '../../c
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { openShareLink } from '../../runtime/share-link/create-and-open-link.ts'
-import type { RunListEntry, AddedRunPurpose } from '../../runtime/player/run-list.ts'
+import type { RunListEntry, RunListEntryKind } from '../../runtime/player/run-list.ts'
 import { getRunLetter } from '../../runtime/player/run-edits-and-undo.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { simulateToTimeAndStep } from '../../runtime/player/session.ts'
@@ -98,7 +98,7 @@ async function loadOrigin(savedOrigin: SavedOriginScenario) {
 }
 
 /** Maps a run's title to its kind, for older files that have no `kind` field. */
-const legacyKinds: Readonly<Record<string, AddedRunPurpose>> = {
+const legacyKinds: Readonly<Record<string, RunListEntryKind>> = {
   'your turn': 'attempt',
   'a solution': 'solution',
   'with the fix': 'fix',

@@ -19,7 +19,7 @@ import { reportStorageError } from './storage-errors.ts'
 import { markWorkspaceSaved } from './unsaved-changes.ts'
 import { strings } from './strings.ts'
 import { workspaceDb, type WorkspaceDb } from './database.ts'
-import { runInterruptibly } from '../../ui/state/time-slicing.ts'
+import { runOrRetryAsLongTask } from '../../ui/state/time-slicing.ts'
 
 /** User actions on saved work. If storage fails, the error is shown and nothing changes. */
 
@@ -112,7 +112,7 @@ function exportAs(name: string, work: unknown): void {
 export const downloadNamedSave = ({ name, work }: NamedSaveRecord): void => exportAs(name, work)
 
 export const downloadWorkspace = (workspace: Workspace): void =>
-  runInterruptibly(() =>
+  runOrRetryAsLongTask(() =>
     exportAs(getState().currentSave?.name ?? translate(getWorkspaceTitle(workspace)), serializeWorkspace(workspace)),
   )
 

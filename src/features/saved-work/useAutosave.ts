@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { translate } from '../../lib/i18n.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
-import { loadLastScenario, useNavigation } from '../../ui/state/navigation.ts'
+import { readLastVisitedScenario, useNavigation } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { formatTimeAgo } from './relative-time.ts'
@@ -63,7 +63,7 @@ export function useAutosave(): void {
       offer(text, strings.restore(), slot, others.length > 0)
     }
     // The course page has its own offer to continue.
-    const isOffered = useNavigation.getState().path.startsWith('/course/') && loadLastScenario() !== undefined
+    const isOffered = useNavigation.getState().path.startsWith('/course/') && readLastVisitedScenario() !== undefined
     if (isFresh.current && !isPresenting() && !isOffered) void offerLast()
   }, [offer])
 }

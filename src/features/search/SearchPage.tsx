@@ -4,7 +4,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { navigate } from '../../ui/state/navigation.ts'
-import { SEARCH_FIELD_ID, takeTypedSearchText } from '../../ui/state/open-search.ts'
+import { SEARCH_FIELD_ID, takeBufferedSearchKeys } from '../../ui/state/open-search.ts'
 import { groupSearchHits, matchesSearchQuery, searchSite } from '../catalog/search/search.ts'
 import { strings as catalogStrings } from '../catalog/strings.ts'
 import { splitAtGlossaryTerms } from '../lesson/glossary/find-terms.ts'
@@ -79,7 +79,7 @@ export function SearchPage({ isNotFound = false }: { isNotFound?: boolean }) {
   // A layout effect runs before the next key event, and before the heading can take the focus.
   useLayoutEffect(() => {
     field.current?.focus({ preventScroll: true })
-    const typed = takeTypedSearchText()
+    const typed = takeBufferedSearchKeys()
     if (typed?.text) saveQueryInUrl(typed.text)
     // oxlint-disable-next-line react/set-state-in-effect -- the prerendered page has no URL to read during rendering
     setQuery(new URLSearchParams(location.search).get('q') ?? (isNotFound ? getMissingPageWords() : ''))

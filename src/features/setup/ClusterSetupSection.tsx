@@ -21,7 +21,7 @@ import {
   setServerCount,
 } from './edits/nodes.ts'
 import { strings } from './strings.ts'
-import { selectSetupNode, toNodeOption, useRunSetup, useSelectedSetupNode } from './useRunSetup.ts'
+import { selectSetupNode, toNodeSelectOption, useRunSetup, useSelectedSetupNode } from './useRunSetup.ts'
 import { appliesWithSettings } from '../../core/engine/protocol-settings.ts'
 
 const MAX_SERVERS = 128
@@ -104,7 +104,7 @@ function NodeForm({ node: { id, name, client, role, region = '', offset, driftPp
       <SelectFieldRow
         label={strings.node()}
         value={id}
-        choices={plan.nodes.map(toNodeOption)}
+        choices={plan.nodes.map(toNodeSelectOption)}
         onChange={selectSetupNode}
       />
       <CommitOnBlurTextField

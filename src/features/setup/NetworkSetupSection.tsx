@@ -7,18 +7,18 @@ import { ProtocolKnobFormRow } from '../../ui/components/knobs/ProtocolKnobs.tsx
 import {
   addNetworkLink,
   getDefaultLinkDelay,
-  getLinkOverrides,
+  getLinkDelayAndLoss,
   hasNetworkLink,
   removeNetworkLink,
-  setLinkOverrides,
+  setLinkDelayAndLoss,
   setNetworkDefaults,
   setRegionDelay,
-  setLinkGuarantee,
+  setLinksFifoOrReliable,
   type LinkDelayLossOverrides,
 } from './edits/network-links.ts'
 import { getScenarioRegions } from './edits/node-spec-queries.ts'
 import { strings } from './strings.ts'
-import { selectSetupNode, toNodeOption, useRunSetup, useSelectedSetupNode } from './useRunSetup.ts'
+import { selectSetupNode, toNodeSelectOption, useRunSetup, useSelectedSetupNode } from './useRunSetup.ts'
 import { planHasClients } from '../../core/engine/applicable-settings.ts'
 import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
 
@@ -75,7 +75,9 @@ export function NetworkSetupSection() {
             }}
             value={scenario.network?.[guarantee] ?? isAssumed}
             onChange={(isOn) =>
-              change((current) => setLinkGuarantee(current, guarantee, isOn === isAssumed ? undefined : !isAssumed))
+              change((current) =>
+                setLinksFifoOrReliable(current, guarantee, isOn === isAssumed ? undefined : !isAssumed),
+              )
             }
           />
         )
@@ -98,11 +100,11 @@ function LinkForm({ from }: { from: RunPlanNode }) {
   const to = others.find(({ id }) => id === chosen) ?? others[0]
   if (!to) return null
   const isLinked = hasNetworkLink(scenario, from.id, to.id)
-  const overrides = getLinkOverrides(scenario, from.id, to.id)
-  const isAsymmetric = !hasSameJsonText(overrides, getLinkOverrides(scenario, to.id, from.id))
+  const overrides = getLinkDelayAndLoss(scenario, from.id, to.id)
+  const isAsymmetric = !hasSameJsonText(overrides, getLinkDelayAndLoss(scenario, to.id, from.id))
   const isOneWay = prefersOneWay || isAsymmetric
   const override = (next: LinkDelayLossOverrides, onlyOneWay = isOneWay) =>
-    change((current) => setLinkOverrides(current, from.id, to.id, next, onlyOneWay))
+    change((current) => setLinkDelayAndLoss(current, from.id, to.id, next, onlyOneWay))
   const toggleOneWay = () => {
     setPrefersOneWay(!isOneWay)
     if (isAsymmetric) override(overrides, false)
@@ -112,10 +114,15 @@ function LinkForm({ from }: { from: RunPlanNode }) {
       <SelectFieldRow
         label={strings.linkFrom()}
         value={from.id}
-        choices={nodes.map(toNodeOption)}
+        choices={nodes.map(toNodeSelectOption)}
         onChange={selectSetupNode}
       />
-      <SelectFieldRow label={strings.linkTo()} value={to.id} choices={others.map(toNodeOption)} onChange={setChosen} />
+      <SelectFieldRow
+        label={strings.linkTo()}
+        value={to.id}
+        choices={others.map(toNodeSelectOption)}
+        onChange={setChosen}
+      />
       <ProtocolKnobFormRow
         knob={{ kind: 'flag', default: true, label: strings.connected() }}
         value={isLinked}

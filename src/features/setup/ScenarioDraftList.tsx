@@ -5,7 +5,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspace, useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
-import { createSetupWorkspace, replaceWorkspaceUndoably } from './change-setup.ts'
+import { createCustomScenarioWorkspace, replaceWorkspaceUndoably } from './change-setup.ts'
 import { openScenarioJsonEditor, replaceScenarioDraft, useScenarioDrafts } from './drafts.ts'
 import { strings } from './strings.ts'
 
@@ -20,7 +20,7 @@ export function ScenarioDraftList() {
     const scenario = ignoreScenarioError(() => parseScenario(tryParseJson(text)))
     if (!scenario) return openScenarioJsonEditor(text)
     return replaceWorkspaceUndoably(opener, workspace, () =>
-      createSetupWorkspace(scenario, workspace).catch((error: unknown) => {
+      createCustomScenarioWorkspace(scenario, workspace).catch((error: unknown) => {
         if (error instanceof ScenarioError) openScenarioJsonEditor(text)
         throw error
       }),

@@ -10,7 +10,7 @@ import { NoticeBar } from '../../ui/notifications/NoticeBar.tsx'
 import { isAbortError } from '../../ui/state/long-task.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspace, useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
-import { createSetupWorkspace, getEditableScenario, replaceWorkspaceUndoably } from './change-setup.ts'
+import { createCustomScenarioWorkspace, getEditableScenario, replaceWorkspaceUndoably } from './change-setup.ts'
 import { replaceScenarioDraft, useScenarioDrafts } from './drafts.ts'
 import { strings } from './strings.ts'
 import { prettyPrintJson } from '../../lib/format-json.ts'
@@ -43,7 +43,7 @@ export function ScenarioJsonDialog() {
     if ('problem' in parsed)
       return showError(strings.invalidText({ line: parsed.problem.line, problem: parsed.problem.message }))
     try {
-      const next = await createSetupWorkspace(parsed.scenario, workspace)
+      const next = await createCustomScenarioWorkspace(parsed.scenario, workspace)
       close()
       replaceScenarioDraft(text)
       await replaceWorkspaceUndoably(opener, workspace, () => Promise.resolve(next))

@@ -11,13 +11,13 @@ import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { isEndlessRun } from '../../core/engine/extend-run.ts'
-import { toNodeOption, useRunSetup } from './useRunSetup.ts'
+import { toNodeSelectOption, useRunSetup } from './useRunSetup.ts'
 import { omit } from '../../lib/omit.ts'
 import {
-  setWorkloadOperation,
+  setWorkloadOpType,
   withRequestArrivalPattern,
   updateWorkloadOp,
-  getAddableWorkloadOps,
+  getAddableWorkloadOpTypes,
   removeWorkloadOp,
   getRequestArrivalPattern,
   type RequestArrivalPattern,
@@ -39,7 +39,7 @@ export function WorkloadRequestEditor({ spec, index }: RequestEditorProps) {
   const { plan, change } = useRunSetup()
   const { scenario, protocol, nodes } = plan
   const operation = protocol.operations.find(({ op }) => op === spec.op)
-  const operations = [...new Set([...getAddableWorkloadOps(scenario, protocol), ...(operation ? [operation] : [])])]
+  const operations = [...new Set([...getAddableWorkloadOpTypes(scenario, protocol), ...(operation ? [operation] : [])])]
   const replace = (next: WorkloadOpSpec) => change((current) => updateWorkloadOp(current, index, () => next))
   const set = (next: WorkloadOpSpec) => replace(operation ? fillMissingRequestArgs(scenario, operation, next) : next)
   const isClientOp = operation?.by === 'client'
@@ -60,7 +60,7 @@ export function WorkloadRequestEditor({ spec, index }: RequestEditorProps) {
         <SelectFieldRow
           label={isClientOp ? strings.sender() : strings.node()}
           value={(isClientOp ? spec.client : spec.node) ?? ''}
-          choices={senders.map(toNodeOption)}
+          choices={senders.map(toNodeSelectOption)}
           onChange={(id) => set({ ...spec, ...(isClientOp ? { client: id } : { node: id }) })}
         />
         <SelectFieldRow
@@ -69,7 +69,7 @@ export function WorkloadRequestEditor({ spec, index }: RequestEditorProps) {
           choices={operations.map(({ op, label }) => ({ value: op, label: translate(label) }))}
           onChange={(op) => {
             const next = operations.find((candidate) => candidate.op === op)
-            if (next) replace(setWorkloadOperation(scenario, spec, next))
+            if (next) replace(setWorkloadOpType(scenario, spec, next))
           }}
         />
         {operation?.serverArgument && (
@@ -98,7 +98,7 @@ export function WorkloadRequestEditor({ spec, index }: RequestEditorProps) {
           <SelectFieldRow
             label={strings.to()}
             value={spec.to ?? ''}
-            choices={[{ value: '', label: strings.defaultRecipient() }, ...recipients.map(toNodeOption)]}
+            choices={[{ value: '', label: strings.defaultRecipient() }, ...recipients.map(toNodeSelectOption)]}
             onChange={(to) => set(to === '' ? omit(spec, 'to') : { ...spec, to })}
           />
         )}

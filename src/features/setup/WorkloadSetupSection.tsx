@@ -1,5 +1,5 @@
 import { Button } from '../../ui/components/Button.tsx'
-import { addWorkloadOp, getAddableWorkloadOps } from './edits/workload.ts'
+import { addWorkloadOp, getAddableWorkloadOpTypes } from './edits/workload.ts'
 import { strings } from './strings.ts'
 import { useRunSetup } from './useRunSetup.ts'
 import { WorkloadRequestEditor } from './WorkloadRequestEditor.tsx'
@@ -19,7 +19,7 @@ export function WorkloadSetupSection() {
           </li>
         ))}
       </ul>
-      {getAddableWorkloadOps(scenario, protocol).length > 0 && (
+      {getAddableWorkloadOpTypes(scenario, protocol).length > 0 && (
         <Button variant="outline" className="mt-3 text-14" onClick={() => change(addWorkloadOp)}>
           {strings.addRequest()}
         </Button>

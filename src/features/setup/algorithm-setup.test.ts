@@ -7,10 +7,10 @@ import { twoAlgorithmTestProtocol as protocol } from '../../core/engine/testing/
 import { createPlayer } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
 import { tryChangeRunSetup } from './change-setup.ts'
-import { getLinkOverrides, setLinkOverrides } from './edits/network-links.ts'
+import { getLinkDelayAndLoss, setLinkDelayAndLoss } from './edits/network-links.ts'
 import { createStarterScenario, switchScenarioProtocol } from './edits/new-scenario.ts'
 import { moveServerInList, removeNodeFromScenario, setServerCount } from './edits/nodes.ts'
-import { getAddableWorkloadOps } from './edits/workload.ts'
+import { getAddableWorkloadOpTypes } from './edits/workload.ts'
 import { describeSetupError } from './setup-error.ts'
 
 const cluster = (overrides: Partial<Scenario> = {}) => scriptedTestScenario({ clients: 0, ...overrides })
@@ -24,7 +24,7 @@ test.each([
   expect([
     ...getApplicableKnobs(plan).map(([name]) => name),
     ...getApplicableSafetyRules(protocol, plan.config).map(({ id }) => id),
-    ...getAddableWorkloadOps(scenario, protocol).map(({ op }) => op),
+    ...getAddableWorkloadOpTypes(scenario, protocol).map(({ op }) => op),
   ]).toEqual(expected)
 })
 
@@ -55,9 +55,9 @@ test('sets the number and the order of the servers, and continues their names', 
 })
 
 test('sets the delay of one direction of a link', () => {
-  const both = setLinkOverrides(cluster(), 'n1', 'n2', { delayMs: [5, 5] })
-  const oneWay = setLinkOverrides(both, 'n2', 'n1', { delayMs: [40, 40] }, true)
-  expect([getLinkOverrides(oneWay, 'n1', 'n2'), getLinkOverrides(oneWay, 'n2', 'n1')]).toEqual([
+  const both = setLinkDelayAndLoss(cluster(), 'n1', 'n2', { delayMs: [5, 5] })
+  const oneWay = setLinkDelayAndLoss(both, 'n2', 'n1', { delayMs: [40, 40] }, true)
+  expect([getLinkDelayAndLoss(oneWay, 'n1', 'n2'), getLinkDelayAndLoss(oneWay, 'n2', 'n1')]).toEqual([
     { delayMs: [5, 5] },
     { delayMs: [40, 40] },
   ])

@@ -6,7 +6,7 @@ import { openPresetScenario, openShareLinkAsWorkspace, type Workspace } from '..
 import { restoreWorkspace } from '../saved-work/restore-workspace.ts'
 import { serializeWorkspace } from '../saved-work/serialize.ts'
 import { createWorkspaceLink } from '../share/workspace-link.ts'
-import { changeRunSetup, createSetupWorkspace, getScenarioWithProtocol } from './change-setup.ts'
+import { changeRunSetup, createCustomScenarioWorkspace, getScenarioWithProtocol } from './change-setup.ts'
 import { CUSTOM_SANDBOX_ID } from './edits/new-scenario.ts'
 import { addNodeToScenario } from './edits/nodes.ts'
 
@@ -52,7 +52,10 @@ test('an invalid change leaves the run as it is', async () => {
 
 test('a sandbox with another protocol is still a sandbox, but no longer has the algorithm’s name', async () => {
   const workspace = await openPresetScenario('raft')
-  const { origin } = await createSetupWorkspace(await getScenarioWithProtocol(workspace, 'primary-backup'), workspace)
+  const { origin } = await createCustomScenarioWorkspace(
+    await getScenarioWithProtocol(workspace, 'primary-backup'),
+    workspace,
+  )
   expect(origin).toMatchObject({ sandbox: CUSTOM_SANDBOX_ID, title: 'My cluster', protocol: 'primary-backup' })
 })
 

@@ -10,7 +10,7 @@ import { omit } from '../../lib/omit.ts'
 import { getUserAddedLessonStops, runToSharedScenario } from '../../runtime/player/lesson-stops.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { createUserScenarioWorkspace } from '../../ui/state/create-user-scenario-workspace.ts'
-import { warnIfLessonOutdated } from '../../ui/state/intervene.ts'
+import { warnIfEditInvalidatesLesson } from '../../ui/state/intervene.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { getShownRunSource, type Workspace, type WorkspaceOpener } from '../../ui/state/workspace.ts'
 import { hasUnsavedChanges, markWorkspaceSaved } from '../saved-work/unsaved-changes.ts'
@@ -23,7 +23,7 @@ import {
 import { addWorkloadOp } from './edits/workload.ts'
 import { strings } from './strings.ts'
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
-import { getAlgorithmKnobNames, areCommandsNodeActions } from '../../core/engine/applicable-settings.ts'
+import { getAlgorithmKnobNames, hasNodeInitiatedCommands } from '../../core/engine/applicable-settings.ts'
 import { expandNodeCounts } from './edits/node-spec-queries.ts'
 import { addNodeToScenario } from './edits/nodes.ts'
 import { describeSetupError } from './setup-error.ts'
@@ -42,7 +42,7 @@ export function tryChangeRunSetup(player: Player, update: SetupUpdate): Scenario
     if (error instanceof ScenarioError) return error
     throw error
   }
-  if (!warnIfLessonOutdated(player, before, strings.restarted()))
+  if (!warnIfEditInvalidatesLesson(player, before, strings.restarted()))
     useUiStore
       .getState()
       .showToast({ text: strings.restarted(), undo: true, hasExtraInfo: true, editCount: player.session().past.length })
@@ -70,7 +70,7 @@ export function getEditableScenario(workspace: Workspace): Scenario {
 }
 
 /** Simulates a scenario that the user wrote, and marks it for autosaving. Throws a `ScenarioError` if it is invalid. */
-export async function createSetupWorkspace(input: Scenario, previous: Workspace): Promise<Workspace> {
+export async function createCustomScenarioWorkspace(input: Scenario, previous: Workspace): Promise<Workspace> {
   const protocol = await loadProtocolFor(input)
   const before = previous.player.run().plan
   // An algorithm's name and request buttons do not fit another algorithm.
@@ -120,8 +120,8 @@ export async function getScenarioWithProtocol({ player }: Workspace, id: string)
   const endMs = scenario.sandbox === undefined ? scenario.endMs : authored.endMs
   const title = scenario.title === translate(previous.title) ? translate(protocol.title) : scenario.title
   const switched = switchScenarioProtocol({ ...scenario, title, endMs }, protocol)
-  if (areCommandsNodeActions(protocol)) return switched
-  const lacksClient = areCommandsNodeActions(previous) && expandNodeCounts(switched).clients.length === 0
+  if (hasNodeInitiatedCommands(protocol)) return switched
+  const lacksClient = hasNodeInitiatedCommands(previous) && expandNodeCounts(switched).clients.length === 0
   return addWorkloadOp(lacksClient ? addNodeToScenario(switched, 'c') : switched, protocol)
 }
 

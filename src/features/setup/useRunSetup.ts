@@ -3,7 +3,7 @@ import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace, useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { changeRunSetup, createSetupWorkspace, replaceWorkspaceUndoably } from './change-setup.ts'
+import { changeRunSetup, createCustomScenarioWorkspace, replaceWorkspaceUndoably } from './change-setup.ts'
 
 /** Returns the shown run's plan. `change` edits its scenario, and `replace` opens another scenario in its place. */
 export function useRunSetup() {
@@ -15,7 +15,7 @@ export function useRunSetup() {
     change: (update: Parameters<typeof changeRunSetup>[1]) => changeRunSetup(workspace.player, update),
     replace: (create: (current: Workspace) => Scenario | Promise<Scenario>) =>
       void replaceWorkspaceUndoably(opener, workspace, async () =>
-        createSetupWorkspace(await create(workspace), workspace),
+        createCustomScenarioWorkspace(await create(workspace), workspace),
       ),
   }
 }
@@ -28,4 +28,4 @@ export function useSelectedSetupNode({ nodes }: RunPlan): RunPlanNode | undefine
 
 export const selectSetupNode = (id: string): void => useUiStore.getState().select({ kind: 'node', id })
 
-export const toNodeOption = ({ id, name }: RunPlanNode) => ({ value: id, label: name })
+export const toNodeSelectOption = ({ id, name }: RunPlanNode) => ({ value: id, label: name })

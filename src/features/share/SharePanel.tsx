@@ -12,7 +12,7 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspaceOpener, usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { isLectureWorkspace, useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { ShareLinkBox } from './ShareLinkBox.tsx'
-import { OperationHistoryExport } from './OperationHistoryExport.tsx'
+import { HistoryExportSection } from './HistoryExportSection.tsx'
 import { downloadScenario } from './download-scenario.ts'
 import { useShareLink, tryCreateAudienceLink } from './useShareLink.ts'
 import { strings } from './strings.ts'
@@ -65,7 +65,7 @@ export function SharePanel() {
         </TitledSection>
       </IfEditable>{' '}
       <MediaExportForm />
-      <OperationHistoryExport />
+      <HistoryExportSection />
       <OpenLink />
       <DownloadOfflineAppSection />
     </SideDrawer>

@@ -9,7 +9,7 @@ export async function showFileOrLinkError(error: unknown): Promise<void> {
 }
 
 /** Returns a function that tells the user whether a link reproduced the shared run, even if they have edited it since. */
-export function createLinkVerifier(workspace: Workspace): () => Promise<void> {
+export function createShareLinkVerifier(workspace: Workspace): () => Promise<void> {
   const opened = workspace.player.run()
   return async () => {
     if (workspace.shared || workspace.origin.deletedServers)

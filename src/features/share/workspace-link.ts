@@ -7,9 +7,9 @@ import { toShareLinkMoment } from '../../ui/state/share-link-moment.ts'
 import {
   createStepLimitError,
   defaultRunBudget,
-  getLargeRunSteps,
+  getLargeRunStepLimit,
   getStepLimit,
-  mayBeLargeRun,
+  mayExceedStepLimit,
 } from '../../core/engine/run-budget.ts'
 import { Timeline } from '../../core/engine/timeline.ts'
 
@@ -19,7 +19,7 @@ export async function createWorkspaceLink(workspace: Workspace): Promise<string>
   try {
     // A run that the user extended has a larger step budget than the page that opens the link.
     const budget = { ...defaultRunBudget, scheduler: plan.budget.scheduler }
-    const limit = mayBeLargeRun(plan, budget) ? getLargeRunSteps(plan) : getStepLimit(plan, budget)
+    const limit = mayExceedStepLimit(plan, budget) ? getLargeRunStepLimit(plan) : getStepLimit(plan, budget)
     if (timeline.simulatedSteps <= limit) await computeRunChecksum(timeline)
     if (timeline.simulatedSteps > limit) throw createStepLimitError(plan, limit)
     // Whether a large run fits depends on more than its steps.

@@ -5,13 +5,13 @@ import { encodeLinkFormatA } from '../../runtime/share-link/run-link.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { openShareLinkAsWorkspace } from '../../ui/state/workspace.ts'
 import { createWorkspaceLink } from './workspace-link.ts'
-import { createLinkVerifier } from './link-trust-and-errors.ts'
+import { createShareLinkVerifier } from './link-trust-and-errors.ts'
 
 beforeEach(() => useUiStore.setState({ notice: null, toast: null }))
 afterEach(() => vi.restoreAllMocks())
 
 async function getNoticeText(link: string): Promise<string | undefined> {
-  await createLinkVerifier(await openShareLinkAsWorkspace(link))()
+  await createShareLinkVerifier(await openShareLinkAsWorkspace(link))()
   await new Promise((resolve) => setTimeout(resolve, 10))
   const { notice, toast } = useUiStore.getState()
   return notice?.text ?? toast?.text

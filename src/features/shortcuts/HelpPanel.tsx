@@ -5,7 +5,7 @@ import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { useUiStore, type Theme } from '../../ui/state/ui-store.ts'
 import { skipLinkTargets } from './skip-link-panels.ts'
 import { strings } from './strings.ts'
-import { useIsRecording } from '../../ui/state/usePlayer.ts'
+import { useIsRecordingShown } from '../../ui/state/usePlayer.ts'
 import { getRecordingReadOnlyReason } from '../../ui/state/read-only-recording.ts'
 
 type Text = () => string
@@ -91,7 +91,7 @@ const themes: readonly { readonly id: Theme; readonly title: Text }[] = [
 
 export function HelpPanel() {
   const openDrawer = useUiStore((ui) => ui.openDrawer)
-  const isRecording = useIsRecording()
+  const isRecording = useIsRecordingShown()
   // Assume that touch devices have no keyboard.
   const hasKeyboard = !useMediaQuery('(pointer: coarse)')
   const { letterKeys: isOn, setLetterKeys, theme, setTheme } = useUiStore()

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react'
 import { isTextField, listenForShortcuts } from '../../ui/browser/keyboard-shortcuts.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { useIsRecording, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { focusSimulatorPanel, skipLinkTargets, type SkipLinkTarget } from './skip-link-panels.ts'
 import { strings } from './strings.ts'
 
@@ -31,7 +31,7 @@ function useAvailablePanels(): readonly SkipLinkTarget[] {
   const hasProgram = useWorkspace().origin.program !== undefined
   const singleRun = usePlayerSelector((player) => player.getState().beside === undefined)
   const hasRules = usePlayerSelector((player) => player.run().plan.protocol.rules.length > 0)
-  const isRecording = useIsRecording()
+  const isRecording = useIsRecordingShown()
   return useMemo(() => {
     const has = {
       singleRun,

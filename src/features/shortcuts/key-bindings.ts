@@ -14,11 +14,11 @@ import { deactivateFaultTool, toggleFaultTool, applyActiveFaultTool } from '../.
 import { toggleManualDelivery } from '../../ui/stage/tools/ManualDeliverySwitch.tsx'
 import { faultToolShortcuts, faultTools } from '../../ui/stage/tools/fault-tools.ts'
 import {
-  setLoopEdgeAtPlayhead,
+  setLoopBoundAtPlayhead,
   formatPlaybackLoop,
-  type PlaybackLoopEdge,
+  type PlaybackLoopBound,
 } from '../../ui/timeline/stepping/loop-range.ts'
-import { seekUntilCondition } from '../../ui/timeline/stepping/run-until.ts'
+import { seekUntilCondition } from '../../ui/timeline/stepping/seek-until-condition.ts'
 import { stepToSignificantEvent } from '../../ui/timeline/stepping/next-violation.ts'
 import { strings } from './strings.ts'
 import type { StageClickTarget } from '../../ui/state/stage-target-and-tool-types.ts'
@@ -174,8 +174,8 @@ function getFocusCenter(): { readonly x: number; readonly y: number } {
   return { x: left + width / 2, y: top + height / 2 }
 }
 
-function setLoopPoint(player: Player, edge: PlaybackLoopEdge): void {
-  setLoopEdgeAtPlayhead(player, edge)
+function setLoopPoint(player: Player, edge: PlaybackLoopBound): void {
+  setLoopBoundAtPlayhead(player, edge)
   if (player.getState().loop)
     useUiStore.getState().showToast({ text: strings.loopSet({ interval: formatPlaybackLoop(player) }) })
 }

@@ -10,8 +10,12 @@ import { messageIdToKey } from '../../view-model/scene/packet-model.ts'
 import { getMessageDetails } from './message-details.ts'
 import { messageCardStrings as strings } from './strings.ts'
 import { useStateTableDefinition } from './useStateTableDefinition.ts'
-import { MESSAGE_HOVER_PAUSE_MS, watchPointedMessage, type HoveredOrSelectedMessage } from './watch-hovered-message.ts'
-import { messageWaitLabels } from '../../view-model/scene/strings.ts'
+import {
+  MESSAGE_HOVER_PAUSE_MS,
+  watchHoveredOrSelectedMessage,
+  type HoveredOrSelectedMessage,
+} from './watch-hovered-message.ts'
+import { messageWaitReasonLabels } from '../../view-model/scene/strings.ts'
 import { IfEditable } from '../../ui/components/IfEditable.tsx'
 import './message-card.css'
 
@@ -21,7 +25,7 @@ export function MessageCard() {
   const [pointed, setPointed] = useState<HoveredOrSelectedMessage>()
   useEffect(() => {
     const stage = document.querySelector('.page-stage')
-    return stage ? watchPointedMessage(stage, player, setPointed) : undefined
+    return stage ? watchHoveredOrSelectedMessage(stage, player, setPointed) : undefined
   }, [player])
   return pointed && <OpenCard key={messageIdToKey(pointed.messageId)} {...pointed} />
 }
@@ -65,7 +69,7 @@ function OpenCard({ messageId, isLow }: HoveredOrSelectedMessage) {
               to,
               status:
                 status === 'link' || status === 'earlierMessage' || status === 'scheduler'
-                  ? messageWaitLabels[status]()
+                  ? messageWaitReasonLabels[status]()
                   : strings[status](),
             })}
           </span>

@@ -1,10 +1,10 @@
 import { memo, useId, useRef } from 'react'
 import type { StateTableCell } from '../../core/engine/state-table-types.ts'
 import { withNbspAroundOperators } from '../../ui/browser/non-breaking-spaces.ts'
-import { useIncrementalTableRows } from '../../ui/hooks/useIncrementalTableRows.ts'
+import { useLazyTableRowCount } from '../../ui/hooks/useLazyTableRowCount.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState } from '../../ui/state/usePlayer.ts'
-import { withNewestSeriesColumns, type StateTableModel, type StateTableRowModel } from './state-table-model.ts'
+import { dropOldestStateTableColumns, type StateTableModel, type StateTableRowModel } from './state-table-model.ts'
 import { strings } from './strings.ts'
 import { useChangedCellHighlights, useHighlightOnChange } from './useChangedCellHighlights.ts'
 import { useScrollToNewestColumns } from './useScrollToNewestColumns.ts'
@@ -18,8 +18,8 @@ export function StateTableView({ table, selected }: { table: StateTableModel; se
   const neededColumns = useScrollToNewestColumns(scroller, fixedCount)
   // During playback, leave out the columns that are scrolled out of view.
   const seriesLimit = usePlayerState().status === 'playing' ? neededColumns : Infinity
-  const { title, columns, rows, legend, footnote } = withNewestSeriesColumns(table, seriesLimit)
-  const { isLong, rowLimit, onScroll } = useIncrementalTableRows(rows.length)
+  const { title, columns, rows, legend, footnote } = dropOldestStateTableColumns(table, seriesLimit)
+  const { isLong, rowLimit, onScroll } = useLazyTableRowCount(rows.length)
   // Spread the columns out if there is room. A series needs all of it, and so does a single column of sentences.
   const hasSentence =
     columns.length === 1 && rows.some(({ cells }) => cells.some((cell) => (cell?.text.length ?? 0) > MAX_VALUE_CHARS))

@@ -9,7 +9,7 @@ import {
   runLibraryScenarioForTest,
 } from '../../view-model/narration/testing/sample-runs.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
-import { buildStateTableModels, withNewestSeriesColumns, type StateTableModel } from './state-table-model.ts'
+import { buildStateTableModels, dropOldestStateTableColumns, type StateTableModel } from './state-table-model.ts'
 
 async function getTables(run: Run, ms: number, hidden: readonly string[] = [], isDerived = false) {
   const { plan, timeline } = run
@@ -30,15 +30,15 @@ test('shows Raft’s logs with node names, and explains only the statuses that o
 
 test('leaving out the oldest series columns keeps each cell below its own label', async () => {
   const logs = (await getTables(await runLibraryScenarioForTest('F2'), 3500))[0] as StateTableModel
-  const newest = withNewestSeriesColumns(logs, 2)
+  const newest = dropOldestStateTableColumns(logs, 2)
   expect(newest.columns.map(({ label }) => label)).toEqual(['4', '5', 'commitIndex', 'nextIndex', 'matchIndex'])
   expect(formatRows(newest)?.[0]).toBe('S1 | +c | no-op | 5 | 6 | 5')
-  expect(withNewestSeriesColumns(logs, Infinity)).toBe(logs)
+  expect(dropOldestStateTableColumns(logs, Infinity)).toBe(logs)
 })
 
 test('a lagging backup shows how long its log is, even if no entry is in view', async () => {
   const logs = (await getTables(await runLibraryScenarioForTest('E1'), 2345))[0] as StateTableModel
-  expect(formatRows(withNewestSeriesColumns(logs, 1))?.[1]).toMatch(/^S2 \|  \| 2\d\d \| 1 \|/)
+  expect(formatRows(dropOldestStateTableColumns(logs, 1))?.[1]).toMatch(/^S2 \|  \| 2\d\d \| 1 \|/)
 })
 
 test('a hidden node has no row, and no other cell reveals its state', async () => {

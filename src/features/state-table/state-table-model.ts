@@ -12,7 +12,7 @@ import { translate } from '../../lib/i18n.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 import { getNodeRoleDisplay, replaceNodeIdsWithNames } from '../../view-model/scene/protocol-view-cache.ts'
 import { getNodesWithHiddenState, getWorldWithoutHiddenNodes } from '../../view-model/scene/scenario-hidden-nodes.ts'
-import { buildCollectionTables } from './collection-tables.ts'
+import { buildProgramStateTables } from './program-state-tables.ts'
 
 /** A state table as it is displayed: translated, with node names, and without hidden nodes. */
 export interface StateTableModel {
@@ -47,7 +47,7 @@ export function buildStateTableModels(source: StateTableSource): readonly StateT
   const servers = nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
   if (servers.length === 0) return []
   const input: StateTableInput = { servers, nodes, config: world.config, at: world.at, selected }
-  const tables = definition?.tables(input as never) ?? buildCollectionTables(plan.protocol, servers)
+  const tables = definition?.tables(input as never) ?? buildProgramStateTables(plan.protocol, servers)
 
   const names = new Map(world.nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
   const shown = new Map(getWorldWithoutHiddenNodes(world, plan).nodes.map(({ state }) => [state.id, state]))
@@ -93,7 +93,7 @@ export function buildStateTableModels(source: StateTableSource): readonly StateT
 }
 
 /** Returns `table` without its oldest series columns, so that at most `count` remain. */
-export function withNewestSeriesColumns(table: StateTableModel, count: number): StateTableModel {
+export function dropOldestStateTableColumns(table: StateTableModel, count: number): StateTableModel {
   const { columns, rows } = table
   const excess = columns.filter(({ isSeries }) => isSeries).length - count
   if (excess <= 0) return table

@@ -26,7 +26,7 @@ const getMessageAt = (element: EventTarget | null): MessageId | undefined => {
 }
 
 /** Reports the message that the user hovers over, focuses or selects within `stage`. Returns a cleanup function. */
-export function watchPointedMessage(
+export function watchHoveredOrSelectedMessage(
   stage: Element,
   player: Player,
   onChange: (pointed: HoveredOrSelectedMessage | undefined) => void,

@@ -79,7 +79,7 @@ export function NodeStatechart({ node }: { node: string }) {
   )
 }
 
-export function NodeTimers({ node }: { node: string }) {
+export function NodeTimersView({ node }: { node: string }) {
   const status = usePlayerSelector((player) => getStatechartStatus(player, node))
   return status && <Timers timers={status.timers} paused={status.up === 'paused'} />
 }

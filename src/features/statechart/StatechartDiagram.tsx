@@ -1,6 +1,6 @@
 import { memo, type CSSProperties } from 'react'
 import {
-  getArrowLabelLines,
+  getTransitionArrowLabelLines,
   getTransitionLabel,
   wrapWords,
   type TransitionArrow,
@@ -156,7 +156,9 @@ type ArrowLabelProps = ArrowProps & { readonly maxChars: number }
 const ArrowLabel = memo(function ArrowLabel({ placed, taken, maxChars }: ArrowLabelProps) {
   const { arrow, label } = placed
   const transition = arrow.transitions.find(({ id }) => id === taken)
-  const lines = transition ? wrapWords(getTransitionLabel(transition), maxChars) : getArrowLabelLines(arrow, maxChars)
+  const lines = transition
+    ? wrapWords(getTransitionLabel(transition), maxChars)
+    : getTransitionArrowLabelLines(arrow, maxChars)
   const top = label.y - (lines.length * statechartPixelSizes.lineHeight) / 2 + 11
   return (
     <text className="statechart-label statechart-edge-label" data-taken={transition !== undefined}>

@@ -13,7 +13,7 @@ import {
 } from '../../view-model/scene/statechart/statechart-model.ts'
 import {
   type HandledStatechartEvent,
-  getRecentHandledEvents,
+  getRecentStatechartEvents,
 } from '../../view-model/scene/statechart/handled-events.ts'
 import { formatDuration } from '../../view-model/scene/format-duration.ts'
 import { getAlgorithmKnobNames } from '../../core/engine/applicable-settings.ts'
@@ -65,7 +65,7 @@ export function getStatechartStatus(player: Player, nodeId: NodeId | undefined):
   const { state } = view
   const { at, moment } = player.getState()
   const chart = buildStatechartModel(machine, plan.protocol)
-  const { last, change } = getRecentHandledEvents(timeline, moment, state.id, machine)
+  const { last, change } = getRecentStatechartEvents(timeline, moment, state.id, machine)
   return {
     node: state.id,
     name: getNodeName(plan, state.id),

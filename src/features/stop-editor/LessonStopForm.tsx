@@ -19,7 +19,7 @@ import {
   type LessonStopFormErrors,
   countAnswerInputsToShow,
 } from './draft.ts'
-import { TextArea, textFieldClass, FieldError } from '../../ui/components/TextArea.tsx'
+import { TextArea, textFieldClass, FieldErrorMessage } from '../../ui/components/TextArea.tsx'
 import { type LessonStopListEntry, isSameLessonStopTime } from './stop-order-and-anchors.ts'
 import { strings } from './strings.ts'
 import { getRunLetter } from '../../runtime/player/run-edits-and-undo.ts'
@@ -196,7 +196,7 @@ function AnswerFields({ draft, error, onChange }: AnswerFieldsProps) {
           </div>
         )
       })}
-      {error !== undefined && <FieldError id={`${id}-problem`} text={error} />}
+      {error !== undefined && <FieldErrorMessage id={`${id}-problem`} text={error} />}
     </fieldset>
   )
 }

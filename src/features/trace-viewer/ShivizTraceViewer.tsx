@@ -12,8 +12,8 @@ import { closeTraceViewer, useTraceViewerStore, type OpenedShivizTrace } from '.
 import { getShivizEventKey, ShivizTraceChart } from './ShivizTraceChart.tsx'
 import { strings } from './strings.ts'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
-import { encodeTraceLink } from '../../runtime/share-link/trace-link.ts'
-import { LongTaskProgress } from '../../ui/components/LongTaskProgress.tsx'
+import { encodeShivizLink } from '../../runtime/share-link/trace-link.ts'
+import { LongTaskProgressBar } from '../../ui/components/LongTaskProgressBar.tsx'
 import { ShareLinkBox } from '../share/ShareLinkBox.tsx'
 import { ToastBar } from '../../ui/notifications/ToastBar.tsx'
 
@@ -116,7 +116,7 @@ function TraceDialog({ open }: { open: OpenedShivizTrace }) {
           </ul>
         </aside>
       </div>
-      <LongTaskProgress />
+      <LongTaskProgressBar />
       <ToastBar />
       <NoticeBar />
     </FullPageDialog>
@@ -188,7 +188,7 @@ function ShareTrace({ name, log }: OpenedShivizTrace) {
 
 function tryEncodeLink(name: string, { events }: ShivizLog): string | undefined {
   try {
-    return encodeTraceLink({ name, events })
+    return encodeShivizLink({ name, events })
   } catch (error) {
     if (!(error instanceof ShareLinkError)) throw error
     return undefined

@@ -8,10 +8,10 @@ import {
   type ShivizLog,
 } from '../../core/history-formats/read-shiviz.ts'
 import {
-  findVectorClockConflict,
+  findImpossibleVectorClocks,
   type ImpossibleVectorClockPair,
 } from '../../core/history-formats/shiviz-clock-analysis.ts'
-import { decodeTraceLink } from '../../runtime/share-link/trace-link.ts'
+import { decodeShivizLink } from '../../runtime/share-link/trace-link.ts'
 
 export interface ParsedShivizTrace {
   /** The name of the run. Absent if the files contain a single run. */
@@ -38,11 +38,11 @@ function parseTraces(source: TraceFileTextsOrLink): TraceParseResult {
   const runs = typeof source === 'string' ? [parseLink(source)] : parseFiles(source)
   const clockEntries = runs.reduce((sum, { log }) => sum + countVectorClockEntries(log.events), 0)
   if (clockEntries > untrustedInputLimits.vectorClockEntries) return { runs: [], clockEntries }
-  return { runs: runs.map((run) => ({ ...run, conflict: findVectorClockConflict(run.log.events) })) }
+  return { runs: runs.map((run) => ({ ...run, conflict: findImpossibleVectorClocks(run.log.events) })) }
 }
 
 function parseLink(link: string): ParsedShivizTrace {
-  const { name, events } = decodeTraceLink(link)
+  const { name, events } = decodeShivizLink(link)
   return { name, log: { ...inferShivizMessages(events), skipped: [] } }
 }
 

@@ -5,7 +5,7 @@ import { groupBy } from '../../lib/lists.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CheckboxGroup } from '../../ui/components/CheckboxGroup.tsx'
 import { Checkbox, Select } from '../../ui/components/Select.tsx'
-import { tryScenarioEdit } from '../../ui/state/intervene.ts'
+import { tryEditOrShowErrorToast } from '../../ui/state/intervene.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { formatTime, getNodeName, getProtocolIdentifierLabel } from '../../view-model/scene/format-names-and-times.ts'
@@ -13,11 +13,11 @@ import { replaceNodeIdsWithNames } from '../../view-model/scene/protocol-view-ca
 import { strings } from './strings.ts'
 import {
   explainInvalidTraitorSend,
-  fitValuesToMessageForm,
+  coerceTraitorFormValues,
   groupIntoTraitorSends,
   type TraitorSendAction,
-  type TraitorModel,
-} from './traitor-model.ts'
+  type TraitorViewModel,
+} from './traitor-view-model.ts'
 
 function useNames() {
   const { plan } = usePlayer().run()
@@ -28,7 +28,7 @@ function useNames() {
 }
 
 /** Lists the messages that a correct server would send now, so that the user can change each one. */
-export function TraitorTurnForm({ traitor }: { traitor: TraitorModel }) {
+export function TraitorTurnForm({ traitor }: { traitor: TraitorViewModel }) {
   const player = usePlayer()
   const { withNames, getTypeLabel } = useNames()
   const [edits, setEdits] = useState<Readonly<Record<number, { parts?: ForgedMessageFields; isSkipped?: boolean }>>>({})
@@ -36,7 +36,7 @@ export function TraitorTurnForm({ traitor }: { traitor: TraitorModel }) {
     const form = traitor.forms.find((other) => other.type === type)
     const edit = edits[index]
     return form
-      ? { index, to, type, form, ...edit, original: parts, parts: fitValuesToMessageForm(form, edit?.parts ?? parts) }
+      ? { index, to, type, form, ...edit, original: parts, parts: coerceTraitorFormValues(form, edit?.parts ?? parts) }
       : []
   })
   const turnAt = traitor.turn[0]?.at ?? 0
@@ -109,7 +109,7 @@ export function TraitorTurnForm({ traitor }: { traitor: TraitorModel }) {
 }
 
 /** A form for any message that the traitor can build, with one field per part. */
-export function TraitorMessageComposer({ traitor }: { traitor: TraitorModel }) {
+export function TraitorMessageComposer({ traitor }: { traitor: TraitorViewModel }) {
   const { withNames, getTypeLabel } = useNames()
   const [type, setType] = useState('')
   const [values, setValues] = useState<ForgedMessageFields>({})
@@ -117,7 +117,7 @@ export function TraitorMessageComposer({ traitor }: { traitor: TraitorModel }) {
   const { forms, node } = traitor
   const form = forms.find((other) => other.type === type) ?? forms[0]
   if (!form) return <p className="text-14 text-muted">{strings.nothingKnown({ node: withNames(node.id) })}</p>
-  const parts = fitValuesToMessageForm(form, values)
+  const parts = coerceTraitorFormValues(form, values)
   const recipients = form.recipients.filter((id) => !skipped.includes(id))
   return (
     <SendForm
@@ -157,7 +157,7 @@ export function TraitorMessageComposer({ traitor }: { traitor: TraitorModel }) {
 }
 
 interface SendFormProps {
-  readonly traitor: TraitorModel
+  readonly traitor: TraitorViewModel
   readonly sends: readonly TraitorSendAction[]
   readonly label: string
   readonly onSent?: () => void
@@ -177,7 +177,7 @@ function SendForm({ traitor, sends, label, onSent, secondary, children }: SendFo
       onFocusCapture={({ target }) => target.tagName !== 'BUTTON' && player.pause()}
       onSubmit={(event) => {
         event.preventDefault()
-        if (tryScenarioEdit(() => player.intervene(...sends))) onSent?.()
+        if (tryEditOrShowErrorToast(() => player.intervene(...sends))) onSent?.()
       }}
     >
       <div className="flex flex-col gap-1 overflow-x-auto">{children}</div>

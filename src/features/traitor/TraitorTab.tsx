@@ -15,7 +15,7 @@ import { formatNodeStatus } from '../../view-model/scene/node-model.ts'
 import { getNodesWithHiddenState } from '../../view-model/scene/scenario-hidden-nodes.ts'
 import { TraitorMessageComposer, TraitorTurnForm } from './MessageForms.tsx'
 import { strings } from './strings.ts'
-import { getTraitorModels, type TraitorModel } from './traitor-model.ts'
+import { getTraitorViewModels, type TraitorViewModel } from './traitor-view-model.ts'
 
 /** Lets the user make servers Byzantine, pick their strategies and compose their messages. */
 export function TraitorTab() {
@@ -25,7 +25,7 @@ export function TraitorTab() {
   const [{ plan }, world] = [player.run(), player.world()]
   const hidden = getNodesWithHiddenState(plan)
   // A traitor whose turn it is comes first.
-  const traitors = getTraitorModels(plan.protocol, world, at)
+  const traitors = getTraitorViewModels(plan.protocol, world, at)
     .filter(({ node }) => !hidden?.has(node.id))
     .sort((a, b) => Math.sign(b.turn.length) - Math.sign(a.turn.length))
   const servers = getInitialServerIds(plan.nodes)
@@ -62,7 +62,7 @@ export function TraitorTab() {
   )
 }
 
-function TraitorSection({ traitor }: { traitor: TraitorModel }) {
+function TraitorSection({ traitor }: { traitor: TraitorViewModel }) {
   const player = usePlayer()
   const { plan } = player.run()
   const { node, strategy, turn } = traitor

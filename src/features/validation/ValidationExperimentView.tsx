@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState, type ReactNode } from 'react'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
 import {
   compareWithPublished,
-  hasWideTolerance,
+  hasWideStudyTolerance,
   type PublishedValueComparison,
 } from '../../runtime/validation/compare-with-published.ts'
 import type { KnownPaperDiscrepancy, ValidationExperiment } from '../../runtime/validation/study-types.ts'
@@ -135,7 +135,7 @@ function Methodology({ entry: { experiment, study } }: { entry: ValidationPageEn
       <TextSection title={strings.assumptions()} texts={experiment.assumptions} />
       <TextSection
         title={strings.tolerance()}
-        texts={[experiment.tolerance, ...(values.some(hasWideTolerance) ? [strings.aboutWeakChecks()] : [])]}
+        texts={[experiment.tolerance, ...(values.some(hasWideStudyTolerance) ? [strings.aboutWeakChecks()] : [])]}
       />
       {study && (
         <TextSection

@@ -11,7 +11,7 @@ import {
 import { ValidationExperimentView } from './ValidationExperimentView.tsx'
 import { useValidationPageStore } from './store.ts'
 import { CheckOrCrossIcon } from './PublishedVsMeasuredTable.tsx'
-import { predictPublishedValueMatches, formatStudyMatchSummary } from './format-study-values.ts'
+import { getExpectedValidationMatches, formatStudyMatchSummary } from './format-study-values.ts'
 import { strings } from './strings.ts'
 
 const studyParam = createQueryParamAccessor('study')
@@ -71,7 +71,7 @@ function CollapsibleEntry({ entry }: { entry: ValidationPageEntry }) {
   useEffect(() => {
     if (isOpen) frame.current?.scrollIntoView()
   }, [isOpen])
-  const results = predictPublishedValueMatches(experiment)
+  const results = getExpectedValidationMatches(experiment)
   return (
     <div ref={frame} className="border-t border-line">
       <h3>

@@ -1,10 +1,13 @@
-import { hasWideTolerance, type PublishedValueComparison } from '../../runtime/validation/compare-with-published.ts'
+import {
+  hasWideStudyTolerance,
+  type PublishedValueComparison,
+} from '../../runtime/validation/compare-with-published.ts'
 import type {
   ValidationExperiment,
   PublishedValue,
   PaperReproductionStudy,
 } from '../../runtime/validation/study-types.ts'
-import { isCensored, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
+import { isCensoredNumber, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
@@ -22,7 +25,7 @@ const formatAsPrinted = (value: number): string =>
 export const formatMeasuredValue = (measured: CensoredNumber | null): string =>
   measured === null
     ? '–'
-    : isCensored(measured)
+    : isCensoredNumber(measured)
       ? strings.atLeast({ number: formatSignificant(measured.atLeast) })
       : formatSignificant(measured)
 
@@ -32,7 +35,7 @@ export function formatPublishedValue({ value, bound }: PublishedValue): string {
 }
 
 export const formatTolerance = (published: PublishedValue): string =>
-  hasWideTolerance(published) ? strings.weakCheck({ tolerance: formatRange(published) }) : formatRange(published)
+  hasWideStudyTolerance(published) ? strings.weakCheck({ tolerance: formatRange(published) }) : formatRange(published)
 
 function formatRange({ tolerance, bound }: PublishedValue): string {
   if (typeof tolerance !== 'number')
@@ -50,7 +53,7 @@ export const getPublishedValues = ({ points }: ValidationExperiment): readonly P
 type MatchResult = Pick<PublishedValueComparison, 'isMatch' | 'published'>
 
 /** Returns whether each published value is expected to match the simulator, without running the experiment. */
-export const predictPublishedValueMatches = (experiment: ValidationExperiment): readonly MatchResult[] =>
+export const getExpectedValidationMatches = (experiment: ValidationExperiment): readonly MatchResult[] =>
   getPublishedValues(experiment).map((published) => ({ published, isMatch: !published.discrepancy }))
 
 export function formatStudyMatchSummary(

@@ -9,7 +9,7 @@ import { Button } from '../../ui/components/Button.tsx'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { RadioGroup } from '../../ui/components/Select.tsx'
 import { strings } from './strings.ts'
-import { resetViewExceptClock } from './worksheet-store.ts'
+import { resetWorksheetView } from './worksheet-store.ts'
 
 interface FigureExportDialogProps {
   readonly valid: EditableWorksheetCase
@@ -28,7 +28,7 @@ export function FigureExportDialog({ valid: { id, kind, parsed }, solution, view
   const isReady = !hasAnswers || solution !== undefined
   const figure = kind.draw(parsed, hasAnswers ? solution : undefined, {
     layout: 'print',
-    view: resetViewExceptClock(view),
+    view: resetWorksheetView(view),
   })
   const svg = figureToSvg(figure)
   const save = (text: string, extension: string, type: string) =>

@@ -4,28 +4,30 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { getFurthestPlayedMoment } from '../../ui/timeline/furthest-played-moment.ts'
 import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
 import {
-  getDefaultRunStretch,
-  MAX_RUN_STRETCH_EVENTS,
-  printRunStretch,
+  getDefaultRunExcerptRange,
+  MAX_RUN_EXCERPT_EVENTS,
+  runExcerptToSpaceTimeNotation,
   getRunDiagramEvents,
 } from './run-excerpt-to-case.ts'
-import type { RunDiagramEvents, RunStretch } from './run-excerpt-to-case.ts'
+import type { RunDiagramEvents, RunExcerptRange } from './run-excerpt-to-case.ts'
 import { strings } from './strings.ts'
 import { setWorksheetText, useWorksheet } from './worksheet-store.ts'
 
-const useExcerpt = create<{ run: RunDiagramEvents; stretch: RunStretch; text: string } | undefined>()(() => undefined)
+const useExcerpt = create<{ run: RunDiagramEvents; stretch: RunExcerptRange; text: string } | undefined>()(
+  () => undefined,
+)
 
-function showExcerpt(run: RunDiagramEvents, excerpt: RunStretch, cause: 'open' | 'slider'): void {
-  const text = printRunStretch(run, excerpt)
+function showExcerpt(run: RunDiagramEvents, excerpt: RunExcerptRange, cause: 'open' | 'slider'): void {
+  const text = runExcerptToSpaceTimeNotation(run, excerpt)
   useExcerpt.setState({ run, stretch: excerpt, text })
   setWorksheetText(text, cause)
 }
 
 /** Opens the messages around the playhead as a space-time case. It reveals nothing that has not been played yet. */
-export function openRunStretchInWorksheet(player: Player): void {
+export function openRunExcerptInWorksheet(player: Player): void {
   const { timeline, plan } = player.run()
   const run = getRunDiagramEvents(plan, timeline.trace.slice(0, timeline.traceCount(getFurthestPlayedMoment(player))))
-  if (run.actions.length > 0) showExcerpt(run, getDefaultRunStretch(run, player.getState().at), 'open')
+  if (run.actions.length > 0) showExcerpt(run, getDefaultRunExcerptRange(run, player.getState().at), 'open')
   else useUiStore.getState().setNotice({ text: strings.emptyRun(), actions: [] })
 }
 
@@ -38,7 +40,7 @@ export function RunExcerptControls() {
   const time = formatTime(run.actions[excerpt.first]?.at ?? 0, run.plan)
   const sliders = [
     ['first', strings.stretchStart({ time }), time, 0, run.actions.length - 1],
-    ['length', strings.stretchLength(), undefined, 1, Math.min(MAX_RUN_STRETCH_EVENTS, run.actions.length)],
+    ['length', strings.stretchLength(), undefined, 1, Math.min(MAX_RUN_EXCERPT_EVENTS, run.actions.length)],
   ] as const
   return (
     <fieldset aria-label={strings.stretch()} className="grid gap-x-8 text-14 font-semibold tablet:grid-cols-2">

@@ -3,10 +3,10 @@ import { translate } from '../../lib/i18n.ts'
 import type { WorksheetAction } from '../../practice/cases/case-kind.ts'
 import { parseWorksheetCase, type EditableWorksheetCase } from '../../practice/cases/editor-registry.ts'
 import { worksheetKindTitles } from '../../practice/cases/kind-ids.ts'
-import type { Figure, FigureLayout } from '../../practice/figure/figure.ts'
+import type { Figure, FigureLayoutMode } from '../../practice/figure/figure.ts'
 import { InteractiveFigure } from '../case-figure/InteractiveFigure.tsx'
 import { OpenRunAndCopyLinkButtons } from './OpenRunAndCopyLinkButtons.tsx'
-import { AnswerWithReason, WorksheetAnswerSections, SolverStatus } from './CaseAnswers.tsx'
+import { WorksheetAnswerView, WorksheetAnswerList, WorksheetSolverNotice } from './WorksheetAnswerList.tsx'
 import { WorksheetToolbar, WorksheetSelectionControls } from './WorksheetToolbar.tsx'
 import { RunExcerptControls } from './RunExcerptControls.tsx'
 import { strings } from './strings.ts'
@@ -27,7 +27,7 @@ function useBrieflyHeld<Value>(value: Value, isPending: boolean): Value {
   return isPending ? held : value
 }
 
-function previewAction(action: WorksheetAction, layout: FigureLayout): Figure | undefined {
+function previewAction(action: WorksheetAction, layout: FigureLayoutMode): Figure | undefined {
   const { valid, view } = useWorksheet.getState()
   const edit = valid?.editor.applyAction(valid.text, valid.parsed, action, { layout, view })
   if (edit?.text === undefined || edit.text === valid?.text) return undefined
@@ -54,9 +54,9 @@ export function WorksheetFigureAndAnswers({
   const current = useMemo(() => ({ ...valid, view, solution }), [valid, view, solution])
   // After a drag, the preview has already shown the new figure.
   const shown = useBrieflyHeld(current, showsAnswers && solver.status === 'solving' && cause !== 'drag')
-  const lastLayout = useRef<FigureLayout>('wide')
+  const lastLayout = useRef<FigureLayoutMode>('wide')
   const draw = useCallback(
-    (layout: FigureLayout) => {
+    (layout: FigureLayoutMode) => {
       lastLayout.current = layout
       return shown.kind.draw(shown.parsed, shown.solution, { layout, view: shown.view })
     },
@@ -85,7 +85,7 @@ export function WorksheetFigureAndAnswers({
         />
         <div className="worksheet-selection">
           <output className="worksheet-response" data-answer={(!message && firstAnswer !== undefined) || undefined}>
-            {message ? <b>{translate(message)}</b> : firstAnswer && <AnswerWithReason {...firstAnswer} />}
+            {message ? <b>{translate(message)}</b> : firstAnswer && <WorksheetAnswerView {...firstAnswer} />}
           </output>
           {!error && <WorksheetSelectionControls onAction={onAction} />}
         </div>
@@ -103,9 +103,9 @@ export function WorksheetFigureAndAnswers({
           {error ? (
             <p className="text-muted">{strings.noAnswers({ line: error.line })}</p>
           ) : (
-            <SolverStatus solver={solver} />
+            <WorksheetSolverNotice solver={solver} />
           )}
-          {!error && sections && <WorksheetAnswerSections sections={sections} />}
+          {!error && sections && <WorksheetAnswerList sections={sections} />}
         </section>
       )}
     </>

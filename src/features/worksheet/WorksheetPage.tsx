@@ -11,7 +11,7 @@ import { FigureExportDialog } from './FigureExportDialog.tsx'
 import { strings } from './strings.ts'
 import { useWorksheetInUrl } from './useWorksheetInUrl.ts'
 import { useWorksheetSolver } from './useWorksheetSolver.ts'
-import { getFirstExampleText, redoWorksheetEdit, undoWorksheetEdit, useWorksheet } from './worksheet-store.ts'
+import { getFirstWorksheetExampleText, redoWorksheetEdit, undoWorksheetEdit, useWorksheet } from './worksheet-store.ts'
 import './worksheet.css'
 
 /** Replaces the textarea's own undo, which knows nothing of the changes that gestures make. */
@@ -48,7 +48,7 @@ export function WorksheetPage() {
           aria-label={strings.kind()}
           className="worksheet-kind"
           value={kindId}
-          onChange={({ target }) => openWorksheetExample(getFirstExampleText(target.value as WorksheetKindId))}
+          onChange={({ target }) => openWorksheetExample(getFirstWorksheetExampleText(target.value as WorksheetKindId))}
         >
           {worksheetKindIds.map((id) => (
             <option key={id} value={id}>

@@ -5,9 +5,9 @@ import { loadWorksheetCase } from '../../practice/cases/kind-registry.ts'
 import { buildTestTimeline } from '../../view-model/scene/spacetime/testing/diagram-fixtures.ts'
 import { MAX_WORKSHEET_CHARS } from './case-link.ts'
 import {
-  getDefaultRunStretch,
-  MAX_RUN_STRETCH_EVENTS,
-  printRunStretch,
+  getDefaultRunExcerptRange,
+  MAX_RUN_EXCERPT_EVENTS,
+  runExcerptToSpaceTimeNotation,
   getRunDiagramEvents,
 } from './run-excerpt-to-case.ts'
 
@@ -21,7 +21,8 @@ describe('an excerpt of a run', () => {
   test('has the messages around the playhead, marks lost ones and omits heartbeats', async () => {
     const run = await readActions('E3')
     const firstLoss = run.actions.find(({ sends }) => sends.some(({ id }) => run.ends.get(id)?.kind === 'gone'))
-    expect(printRunStretch(run, getDefaultRunStretch(run, firstLoss?.at ?? 0))).toMatchInlineSnapshot(`
+    expect(runExcerptToSpaceTimeNotation(run, getDefaultRunExcerptRange(run, firstLoss?.at ?? 0)))
+      .toMatchInlineSnapshot(`
       "space-time
       # Write concern
       # From 5.00 s, without routine messages
@@ -43,7 +44,7 @@ describe('an excerpt of a run', () => {
   test.each(process.env['SEEDS'] ? scenarioIds : ['E3', 'D7'])('of %s is always a valid case', async (id) => {
     const run = await readActions(id)
     for (let first = 0; first < run.actions.length; first += Math.ceil(run.actions.length / 5)) {
-      const text = printRunStretch(run, { first, length: MAX_RUN_STRETCH_EVENTS })
+      const text = runExcerptToSpaceTimeNotation(run, { first, length: MAX_RUN_EXCERPT_EVENTS })
       expect(text.length).toBeLessThan(MAX_WORKSHEET_CHARS)
       await expect(loadWorksheetCase(text)).resolves.toMatchObject({ id: 'space-time' })
     }
@@ -53,7 +54,10 @@ describe('an excerpt of a run', () => {
     const run = await readActions('E3')
     const names = ['cut', '7 #', 'a: b', 'a->b']
     const nodes = run.plan.nodes.map((node, index) => ({ ...node, name: names[index] ?? '' }))
-    const text = printRunStretch({ ...run, plan: { ...run.plan, nodes } }, { first: 0, length: MAX_RUN_STRETCH_EVENTS })
+    const text = runExcerptToSpaceTimeNotation(
+      { ...run, plan: { ...run.plan, nodes } },
+      { first: 0, length: MAX_RUN_EXCERPT_EVENTS },
+    )
     expect(text.match(/^\w+(?=:)/gm)).toEqual(['cut_', 'P7', 'ab', 'ab2'])
     await expect(loadWorksheetCase(text)).resolves.toBeDefined()
   })

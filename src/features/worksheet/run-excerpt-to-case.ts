@@ -26,12 +26,12 @@ export interface RunDiagramEvents {
 }
 
 /** A range of a run's actions. */
-export interface RunStretch {
+export interface RunExcerptRange {
   readonly first: number
   readonly length: number
 }
 
-export const MAX_RUN_STRETCH_EVENTS = 24
+export const MAX_RUN_EXCERPT_EVENTS = 24
 /** These limits and the limits on names and comments keep the text below `MAX_WORKSHEET_CHARS`. */
 const MAX_MESSAGES = 40
 const DEFAULT_MESSAGES = 9
@@ -64,7 +64,7 @@ export function getRunDiagramEvents(plan: RunPlan, trace: readonly TraceEvent[])
 }
 
 /** Returns an excerpt around `at` that is about as long as a diagram in an exam. */
-export function getDefaultRunStretch({ actions }: RunDiagramEvents, at: Micros): RunStretch {
+export function getDefaultRunExcerptRange({ actions }: RunDiagramEvents, at: Micros): RunExcerptRange {
   let first = actions.findLastIndex((action) => action.at <= at) + 1
   let end = first
   const countMessages = () => actions.slice(first, end).reduce((sum, { sends }) => sum + (sends.length || 1), 0)
@@ -114,9 +114,9 @@ interface Point {
   readonly isReceive: boolean
 }
 
-function takeActions({ actions }: RunDiagramEvents, { first, length }: RunStretch): RunDiagramEvent[] {
+function takeActions({ actions }: RunDiagramEvents, { first, length }: RunExcerptRange): RunDiagramEvent[] {
   let remaining = MAX_MESSAGES
-  return actions.slice(first, first + Math.min(length, MAX_RUN_STRETCH_EVENTS)).flatMap((action) => {
+  return actions.slice(first, first + Math.min(length, MAX_RUN_EXCERPT_EVENTS)).flatMap((action) => {
     if (remaining <= 0) return []
     const sends = action.sends.slice(0, remaining)
     remaining -= sends.length || 1
@@ -125,7 +125,7 @@ function takeActions({ actions }: RunDiagramEvents, { first, length }: RunStretc
 }
 
 /** Prints an excerpt as a space-time case. Each message is followed to its receiver, even after the last send. */
-export function printRunStretch(run: RunDiagramEvents, excerpt: RunStretch): string {
+export function runExcerptToSpaceTimeNotation(run: RunDiagramEvents, excerpt: RunExcerptRange): string {
   const { plan, ends } = run
   const actions = takeActions(run, excerpt)
   const getName = (node: NodeId) => getNodeName(plan, node)

@@ -4,9 +4,9 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { replacePageFragment, usePageFragment } from '../case-figure/usePageFragment.ts'
 import { decodeWorksheetFragment, encodeWorksheetFragment, MAX_WORKSHEET_CHARS } from './case-link.ts'
-import { openRunStretchInWorksheet } from './RunExcerptControls.tsx'
+import { openRunExcerptInWorksheet } from './RunExcerptControls.tsx'
 import { strings } from './strings.ts'
-import { getFirstExampleText, setWorksheetText, useWorksheet } from './worksheet-store.ts'
+import { getFirstWorksheetExampleText, setWorksheetText, useWorksheet } from './worksheet-store.ts'
 
 /** Browsers limit how often a page may change its URL. */
 const DEBOUNCE_MS = 350
@@ -30,11 +30,11 @@ export function useWorksheetInUrl(): void {
     if (fragment === '' || fragment === ownFragment) return
     ownFragment = ''
     if (fragment === 'run') {
-      openRunStretchInWorksheet(player)
+      openRunExcerptInWorksheet(player)
       return writeWorksheetToUrl()
     }
     const kind = worksheetKindIds.find((id) => id === fragment)
-    const linked = kind ? getFirstExampleText(kind) : decodeWorksheetFragment(fragment)
+    const linked = kind ? getFirstWorksheetExampleText(kind) : decodeWorksheetFragment(fragment)
     const { notice, setNotice } = useUiStore.getState()
     if (linked === undefined) return setNotice({ text: strings.damagedLink(), actions: [] })
     if (notice?.text === strings.damagedLink()) setNotice(null)

@@ -4,7 +4,7 @@ import { getWorksheetEditor, parseWorksheetCase } from '../../practice/cases/edi
 import type { EditableWorksheetCase } from '../../practice/cases/editor-registry.ts'
 import { readWorksheetKindId, type WorksheetKindId } from '../../practice/cases/kind-ids.ts'
 import { NotationError, splitNotationLines } from '../../practice/cases/notation.ts'
-import type { FigureLayout } from '../../practice/figure/figure.ts'
+import type { FigureLayoutMode } from '../../practice/figure/figure.ts'
 import { MAX_WORKSHEET_CHARS } from './case-link.ts'
 import { strings } from './strings.ts'
 
@@ -32,9 +32,10 @@ const MAX_UNDO_STEPS = 500
 /** Keystrokes and slider movements that follow each other within this time are one undo step. */
 const UNDO_GROUP_MS = 1000
 
-export const getFirstExampleText = (id: WorksheetKindId): string => getWorksheetEditor(id).examples[0]?.text ?? id
+export const getFirstWorksheetExampleText = (id: WorksheetKindId): string =>
+  getWorksheetEditor(id).examples[0]?.text ?? id
 
-const INITIAL_CASE_TEXT = getFirstExampleText('space-time')
+const INITIAL_CASE_TEXT = getFirstWorksheetExampleText('space-time')
 
 /** The store outlives the page, so the case and its undo history are still there after a run. */
 export const useWorksheet = create<WorksheetState>()(() => ({
@@ -70,13 +71,13 @@ function readText(state: WorksheetState, text: string, cause: ChangeCause): Part
   const isOtherCase = cause === 'open' || cause === 'slider'
   const [valid, error] = result instanceof NotationError ? [isOtherCase ? undefined : state.valid, result] : [result]
   const view =
-    isOtherCase || cause === 'history' || valid?.id !== state.valid?.id ? resetViewExceptClock(state.view) : state.view
+    isOtherCase || cause === 'history' || valid?.id !== state.valid?.id ? resetWorksheetView(state.view) : state.view
   const hasKind = text.length <= MAX_WORKSHEET_CHARS && error?.code !== 'kind'
   const kindId = hasKind ? readWorksheetKindId(splitNotationLines(text).kindLine) : state.kindId
   return { text, kindId, valid, error, view, message: undefined, cause, changedAt: Date.now() }
 }
 
-export const resetViewExceptClock = ({ clock }: WorksheetViewState): WorksheetViewState =>
+export const resetWorksheetView = ({ clock }: WorksheetViewState): WorksheetViewState =>
   clock === undefined ? {} : { clock }
 
 export const setWorksheetText = (text: string, cause: ChangeCause): void =>
@@ -104,7 +105,7 @@ export const redoWorksheetEdit = (): void =>
   })
 
 /** Applies a gesture or a toolbar control. Does nothing while the text has an error. */
-export function applyWorksheetAction(action: WorksheetAction, layout: FigureLayout): void {
+export function applyWorksheetAction(action: WorksheetAction, layout: FigureLayoutMode): void {
   const { valid, error, view } = useWorksheet.getState()
   if (!valid || error) return
   const edit = valid.editor.applyAction(valid.text, valid.parsed, action, { layout, view })

@@ -7,7 +7,7 @@ import { createShareLink } from '../../runtime/share-link/create-and-open-link.t
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { describeUndecidedChecks } from '../../view-model/narration/challenges/describe-undecided-checks.ts'
 import {
-  buildFailureReport,
+  buildProgramFailureReport,
   buildMinimalFailureReport,
   type ProgramFailureReport,
 } from '../../view-model/narration/challenges/failure-report.ts'
@@ -51,7 +51,7 @@ export function explainFailingRun(meter: ProgramWorkMeter, run: ChallengeRun, sh
   const minimal = shrinks
     ? attempt(SHRINK_WORK_LIMIT, () => buildMinimalFailureReport(run.challenge, protocol, run))
     : undefined
-  const report = minimal ?? attempt(RERUN_WORK_LIMIT, () => buildFailureReport(protocol, run))
+  const report = minimal ?? attempt(RERUN_WORK_LIMIT, () => buildProgramFailureReport(protocol, run))
   const headline = report?.headline ?? strings.violates({ title: translate(run.violation?.title ?? '') })
   const lines = minimal?.size
     ? [`${headline} ${minimal.size}`, ...minimal.steps.map(({ time, summary }) => `  ${time}  ${summary}`)]

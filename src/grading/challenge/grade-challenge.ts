@@ -13,7 +13,7 @@ import {
 import { createProgramLink } from './feedback.ts'
 import { findSubmittedPrograms } from './find-submitted-programs.ts'
 import { getProgramFingerprint } from './program-fingerprint.ts'
-import { scoreRequirements } from './score-requirements.ts'
+import { scoreChallengeRequirements } from './score-requirements.ts'
 import { publishedSolutionFingerprints } from './published-solution-fingerprints.ts'
 import { strings } from './strings.ts'
 import { runProgramTests } from './run-program-tests.ts'
@@ -66,7 +66,7 @@ async function gradeProgram(
   const results = runProgramTests(plan, meter)
   if (!results) return createUngradedResult('not-graded', strings.tooSlow())
   const weights = await getTestWeights(challenge, plan.searchEvents > 0)
-  const { requirements, summary } = scoreRequirements(plan, results, weights, meter, counterexamples)
+  const { requirements, summary } = scoreChallengeRequirements(plan, results, weights, meter, counterexamples)
   const common = {
     flags: [],
     ...createProgramLink(meter, buildChallengeScenario(challenge, protocol.source?.text ?? '')),

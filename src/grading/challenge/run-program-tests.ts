@@ -6,7 +6,7 @@ import type { BugSearchState } from '../../runtime/challenge-grading/search/bug-
 import {
   findFailureOfTestCase,
   getTestCasesInGroup,
-  runWithoutFaults,
+  runChallengeWithoutFaults,
   testCaseGroups,
   type ChallengeRun,
 } from './test-case-groups.ts'
@@ -43,7 +43,7 @@ export function runProgramTests(plan: ProgramTestPlan, meter: ProgramWorkMeter):
   const firstRun = seed === 0 ? 1 : createKeyedRng(seed).integer('first run', 1_000_000, 2_000_000_000)
   const limit = workLimits.minimum + workLimits.perRun * runs
   const results = meter.attempt(limit, () => {
-    const withoutFaults = runWithoutFaults(challenge, protocol, firstRun)
+    const withoutFaults = runChallengeWithoutFaults(challenge, protocol, firstRun)
     const combined = Array.from({ length: withoutFaults.violation ? 0 : runs }, (_, i) => ({
       ...generateAndGradeRun(challenge, protocol, firstRun + i),
       challenge,

@@ -19,7 +19,7 @@ type Outcome = Omit<RequirementResult, 'id' | 'title' | 'weight'> & { readonly s
 const toOutcome = (score: number | null, summary: string): Outcome => ({ score, summary, feedback: summary })
 
 /** Turns the test results into scores and feedback. The first `counterexamples` failures are shrunk. */
-export function scoreRequirements(
+export function scoreChallengeRequirements(
   { challenge, searchEvents }: ProgramTestPlan,
   { withoutFaults, combined, failures, search }: ProgramTestResults,
   weights: ReadonlyMap<ScoredTest, number>,

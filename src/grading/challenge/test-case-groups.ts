@@ -86,7 +86,7 @@ function toIsolatedChallenge(challenge: CodingChallenge): CodingChallenge {
  * Runs a program with one request at a time and no faults. Every challenge has a liveness guarantee, so a program
  * that does nothing fails here, although it violates no safety guarantee.
  */
-export function runWithoutFaults(original: CodingChallenge, protocol: Protocol, seed: number): ChallengeRun {
+export function runChallengeWithoutFaults(original: CodingChallenge, protocol: Protocol, seed: number): ChallengeRun {
   const isolated = toIsolatedChallenge(original)
   const { links, finalCase } = isolated
   const challenge: CodingChallenge = {

@@ -1,7 +1,12 @@
 import type { ChallengeFaultPatternId, CodingChallenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { ProgramLoadError, toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
-import { findFailureOfTestCase, getTestCasesInGroup, runWithoutFaults, testCaseGroups } from './test-case-groups.ts'
+import {
+  findFailureOfTestCase,
+  getTestCasesInGroup,
+  runChallengeWithoutFaults,
+  testCaseGroups,
+} from './test-case-groups.ts'
 import { ProgramWorkMeter } from './work-meter.ts'
 
 /** The parts of a challenge that earn points: the run without faults, each test case, all of them, and the search. */
@@ -27,7 +32,7 @@ async function findTestsThatStarterPasses(challenge: CodingChallenge): Promise<r
     const meter = new ProgramWorkMeter(await loadProtocolFor(toScenarioProgramFields(challenge.starter)))
     const passes = (id: ChallengeFaultPatternId) => !findFailureOfTestCase(challenge, meter.protocol, id, 1)
     const run = (): readonly ScoredTest[] =>
-      runWithoutFaults(challenge, meter.protocol, 1).holds
+      runChallengeWithoutFaults(challenge, meter.protocol, 1).holds
         ? ['no-faults', ...getTestCases(challenge).filter(passes)]
         : []
     return meter.attempt(STARTER_WORK_LIMIT, run) ?? []

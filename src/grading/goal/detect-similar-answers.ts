@@ -1,4 +1,4 @@
-import { getChangedSettings, getSettingAtRunStart } from '../../core/checkers/count-learner-scenario-changes.ts'
+import { getChangedSettings, getSettingAtRunStart } from '../../core/checkers/learner-scenario-edits.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { hashId } from '../../core/engine/random.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
@@ -50,7 +50,7 @@ function toChange(kind: string, entry: Intervention): AnswerChange {
 const getTimeStepMs = ({ endMs }: Scenario): number => Math.max(10, endMs / 1000)
 
 /** Returns a hash of an answer's changes, with rounded times. */
-export function getAnswerFingerprint(solution: ExerciseSolution, authored: Scenario): string {
+export function getGoalAnswerFingerprint(solution: ExerciseSolution, authored: Scenario): string {
   const stepMs = getTimeStepMs(authored)
   const changes = listChanges(solution, authored).map(
     ({ text, timesMs }) => text + timesMs.map((ms) => Math.round(ms / stepMs)).join(),
@@ -59,7 +59,7 @@ export function getAnswerFingerprint(solution: ExerciseSolution, authored: Scena
 }
 
 /** Returns true if two answers make the same changes, at times that differ by a few milliseconds at most. */
-export function isNearlySameAnswer(a: ExerciseSolution, b: ExerciseSolution, authored: Scenario): boolean {
+export function isNearlySameGoalAnswer(a: ExerciseSolution, b: ExerciseSolution, authored: Scenario): boolean {
   const isNear = (x: number, y: number) => Math.abs(x - y) <= 0.3 * getTimeStepMs(authored)
   return isSameList(
     listChanges(a, authored),

@@ -17,10 +17,10 @@ import {
   type SubmissionFlag,
   type SubmissionResult,
 } from '../submission.ts'
-import { getAnswerFingerprint, isNearlySameAnswer } from './detect-similar-answers.ts'
+import { getGoalAnswerFingerprint, isNearlySameGoalAnswer } from './detect-similar-answers.ts'
 import { loadGoalExercise, type GoalExercise } from './load-exercise.ts'
 import { parseSubmittedRuns, type SubmittedRunOrProblem, type SubmittedRun } from './parse-submitted-runs.ts'
-import { listUnmetRequirements, scoreSolution } from './score-solution.ts'
+import { scoreAllRequirementsZero, scoreGoalSolution } from './score-solution.ts'
 import { strings } from './strings.ts'
 
 export interface GoalAssignment {
@@ -102,7 +102,7 @@ function gradeRun(run: SubmittedRun, exercise: GoalExercise): SubmissionResult {
     status: 'graded',
     score: 0,
     summary,
-    requirements: listUnmetRequirements(exercise, summary),
+    requirements: scoreAllRequirementsZero(exercise, summary),
     flags: [],
   })
   const changedFields = findChangedLockedFields(scenario, authored).map((field) => strings[field]())
@@ -113,12 +113,12 @@ function gradeRun(run: SubmittedRun, exercise: GoalExercise): SubmissionResult {
   const [solution, untouched] = [toExerciseSolution(scenario), toExerciseSolution(authored)]
   if (isSameJsonValue(solution, untouched)) return reject(strings.untouched())
   try {
-    const { checksum, summary, ...scored } = scoreSolution(solution, exercise)
+    const { checksum, summary, ...scored } = scoreGoalSolution(solution, exercise)
     const plan = createRunPlan(authored, protocol)
     const hasSameEnd = scenario.endMs === authored.endMs
     const flags: (SubmissionFlag | false)[] = [
       shippedSolution !== undefined &&
-        isNearlySameAnswer(solution, shippedSolution, authored) && {
+        isNearlySameGoalAnswer(solution, shippedSolution, authored) && {
           kind: 'shipped-solution',
           text: strings.shippedSolution(),
         },
@@ -129,7 +129,7 @@ function gradeRun(run: SubmittedRun, exercise: GoalExercise): SubmissionResult {
       ...scored,
       summary: hasSameEnd || scored.score === 1 ? summary : `${summary} ${endNote}`,
       flags: flags.filter((flag) => flag !== false),
-      fingerprint: getAnswerFingerprint(solution, authored),
+      fingerprint: getGoalAnswerFingerprint(solution, authored),
       answer: truncate(describeExerciseSolution(solution, plan), MAX_ANSWER_CHARS),
     }
   } catch (error) {

@@ -57,7 +57,7 @@ function describeCondition(
 }
 
 /** Lists all requirements of an exercise, each with the score 0 and `why` as its feedback. */
-export function listUnmetRequirements(exercise: GoalExercise, why: string): readonly RequirementResult[] {
+export function scoreAllRequirementsZero(exercise: GoalExercise, why: string): readonly RequirementResult[] {
   const { faultsMax = 0 } = exercise.goal
   const scored = getScoredConditions(exercise).map(({ title }) => title)
   const titles = scored.length > 0 ? scored : [strings.wholeGoal()]
@@ -72,7 +72,7 @@ export function listUnmetRequirements(exercise: GoalExercise, why: string): read
 type ScoredSolution = Pick<SubmissionResult, 'status' | 'score' | 'summary' | 'requirements'> & { checksum: string }
 
 /** Replays a solution and scores it by requirement. Throws `ScenarioError` if the run exceeds the step budget. */
-export function scoreSolution(solution: ExerciseSolution, exercise: GoalExercise): ScoredSolution {
+export function scoreGoalSolution(solution: ExerciseSolution, exercise: GoalExercise): ScoredSolution {
   const { goal, authored, protocol } = exercise
   const { faultsMax = 0 } = goal
   const lenient = faultsMax > 0 ? { ...goal, faultsMax: faultsMax + 1 } : goal
@@ -90,7 +90,7 @@ export function scoreSolution(solution: ExerciseSolution, exercise: GoalExercise
         ? strings.oneFaultTooMany({ count: changeCount.faults, max: faultsMax })
         : strings.reached()
   const hasPartialCredit = state === 'missed' && blocking.length === 0 && !isOverLimit
-  const requirements = listUnmetRequirements(exercise, summary).map((requirement, index) => {
+  const requirements = scoreAllRequirementsZero(exercise, summary).map((requirement, index) => {
     const met = { ...requirement, score: 1, feedback: strings.met() }
     if (requirement.id === 'fault-limit') return state === 'reached' && !isOverLimit ? met : requirement
     const condition = scored[index]

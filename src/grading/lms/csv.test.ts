@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { DEFAULT_CSV_DIALECT, formatCsv, neutralizeFormula, parseCsv } from './csv.ts'
+import { DEFAULT_CSV_DIALECT, formatCsv, escapeCsvFormula, parseCsv } from './csv.ts'
 
 /** Parses CSV leniently, as a spreadsheet does: a cell is an optional quoted part followed by raw text. */
 function openInSpreadsheet(csv: string, separator: string): string[][] {
@@ -32,7 +32,7 @@ describe('CSV export of untrusted text', () => {
   test('produces no formula cell, even when opened with a different separator', () => {
     fc.assert(
       fc.property(table, fc.constantFrom(',', ';'), fc.constantFrom(',', ';', '\t'), (rows, writeSep, readSep) => {
-        const records = [...rows.map((row) => row.map(neutralizeFormula)), ['']]
+        const records = [...rows.map((row) => row.map(escapeCsvFormula)), ['']]
         const cells = openInSpreadsheet(
           formatCsv(records, { ...DEFAULT_CSV_DIALECT, delimiter: writeSep }).slice(1),
           readSep,
@@ -54,5 +54,5 @@ test.each([
   ['It is gone;=1+1', 'It is gone; =1+1'],
   ['S1 → S2: x = 2, -1 and a-b', 'S1 → S2: x = 2, -1 and a-b'],
 ])('sanitizes %j to %j', (text, expected) => {
-  expect(neutralizeFormula(text)).toBe(expected)
+  expect(escapeCsvFormula(text)).toBe(expected)
 })

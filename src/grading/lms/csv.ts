@@ -51,7 +51,7 @@ const formulaStart = /^\p{C}*[=+\-@＝＋－＠]/u
 const formulaAfterSeparator = /([,;\n])(?="*[=+\-@＝＋－＠])/gu
 
 /** Prevents CSV injection by student text: puts an apostrophe, or a space within the cell, before any formula. */
-export function neutralizeFormula(cell: string): string {
+export function escapeCsvFormula(cell: string): string {
   const text = cell.trim().replaceAll(/\r\n?/g, '\n').replaceAll('\t', ' ').replaceAll(formulaAfterSeparator, '$1 ')
   return formulaStart.test(text) ? `'${text}` : text
 }

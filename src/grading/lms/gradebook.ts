@@ -3,13 +3,13 @@ import { groupBy } from '../../lib/lists.ts'
 import { normalizeStudentId } from '../../lib/student-id.ts'
 import { truncate } from '../../lib/truncate.ts'
 import { createUngradedResult, type SubmissionFlag, type SubmissionResult } from '../submission.ts'
-import { DEFAULT_CSV_DIALECT, formatCsv, neutralizeFormula } from './csv.ts'
+import { DEFAULT_CSV_DIALECT, formatCsv, escapeCsvFormula } from './csv.ts'
 import { parseDecimal, type GradeColumn, type LmsTable } from './lms-table.ts'
 import type { SubmissionRow, ClassSubmissions } from './read-class-files.ts'
-import { gradebookMarkLabels, strings } from './strings.ts'
+import { gradebookFlagLabels, strings } from './strings.ts'
 import { normalizeStudentName } from './decode-and-normalize-text.ts'
 
-export type GradebookMarkKind =
+export type GradebookFlagKind =
   | Exclude<SubmissionResult['status'], 'graded'>
   | SubmissionFlag['kind']
   | 'late'
@@ -23,7 +23,7 @@ export type GradebookMarkKind =
 
 /** An observation for the lecturer. Its text may name other students. */
 interface Mark {
-  readonly kind: GradebookMarkKind
+  readonly kind: GradebookFlagKind
   readonly text: string
 }
 
@@ -161,7 +161,7 @@ export function buildGradebook(
     const { result } = row
     const points = typeof result?.score === 'number' ? fractionToPoints(result.score, maxPoints) : null
     const marks: Mark[] = []
-    const mark = (kind: GradebookMarkKind, text: string): number => marks.push({ kind, text })
+    const mark = (kind: GradebookFlagKind, text: string): number => marks.push({ kind, text })
     if (result && result.status !== 'graded') mark(result.status, result.summary)
     if (result?.status === 'not-graded' && row.submission.texts.length === 0) mark('missing', result.summary)
     if (row.isDraft) mark('draft', strings.draft())
@@ -250,7 +250,7 @@ export function formatLmsTable({ table, options, maxPoints, gradeColumn, rows }:
     if (cells && column !== undefined) cells[column] = text
   }
   if (isNew) {
-    write(0, index, neutralizeFormula(title))
+    write(0, index, escapeCsvFormula(title))
     write(0, feedbackIndex, 'Feedback')
     write(table.pointsRecord, index, formatPoints(maxPoints))
   }
@@ -258,7 +258,7 @@ export function formatLmsTable({ table, options, maxPoints, gradeColumn, rows }:
   for (const { record, result, points, feedback, keepsExistingGrade } of rows) {
     if (!result || keepsExistingGrade) continue
     if (points !== null) write(record, index, formatPoints(points))
-    const text = neutralizeFormula(isHtml ? toHtml(feedback, options.siteUrl) : feedback)
+    const text = escapeCsvFormula(isHtml ? toHtml(feedback, options.siteUrl) : feedback)
     const existing = (options.overwrite !== true && records[record ?? -1]?.[feedbackIndex ?? -1]) || ''
     if (!existing.includes(text))
       write(record, feedbackIndex, /^\s*-?\s*$/.test(existing) ? text : `${existing}<br>${text}`)
@@ -275,7 +275,7 @@ export function formatGradebookReport({ table, options, maxPoints, rows }: Grade
     [strings.nameColumn(), (row) => row.name],
     [strings.pointsColumn(), (row) => formatPoints(row.points)],
     [strings.maxPointsColumn(), () => formatPoints(maxPoints)],
-    [strings.marksColumn(), (row) => row.marks.map(({ kind }) => gradebookMarkLabels[kind]()).join(', ')],
+    [strings.marksColumn(), (row) => row.marks.map(({ kind }) => gradebookFlagLabels[kind]()).join(', ')],
     [strings.feedbackColumn(), (row) => row.feedback],
     [strings.notesColumn(), (row) => [...new Set(row.marks.map(({ text }) => text)), ...row.notes].join('\n')],
     [strings.typedNameColumn(), (row) => row.result?.typedName],
@@ -283,7 +283,7 @@ export function formatGradebookReport({ table, options, maxPoints, rows }: Grade
     [strings.explanationColumn(), (row) => row.result?.explanation],
     [strings.link(), (row) => row.result?.link && (options.siteUrl ?? '') + row.result.link],
   ]
-  const records = rows.map((row) => columns.map(([, read]) => neutralizeFormula(read(row) ?? '')))
+  const records = rows.map((row) => columns.map(([, read]) => escapeCsvFormula(read(row) ?? '')))
   return formatCsv([columns.map(([title]) => title), ...records, ['']], {
     ...DEFAULT_CSV_DIALECT,
     delimiter: table.dialect.delimiter,

@@ -2,7 +2,7 @@ import { groupBy } from '../../lib/lists.ts'
 import { normalizeStudentId } from '../../lib/student-id.ts'
 import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '../submission.ts'
 import { collectFilesByStudent, type UploadedLmsFile, type CollectedStudentFiles } from './collect-files.ts'
-import { DEFAULT_CSV_DIALECT, neutralizeFormula } from './csv.ts'
+import { DEFAULT_CSV_DIALECT, escapeCsvFormula } from './csv.ts'
 import type { LmsTable, ParsedLmsTable, LmsTableStudent } from './lms-table.ts'
 import { strings } from './strings.ts'
 import { normalizeStudentName } from './decode-and-normalize-text.ts'
@@ -61,7 +61,7 @@ function generateTable(
     none: { format: 'roster', head: [['Name']], toRecord: (_id: string, name: string) => [name], gradeColumns: [] },
   } as const
   const { head, toRecord, ...layout } = layouts[lms ?? 'none']
-  const records = [...head, ...listed.map((work) => toRecord(toId(work), neutralizeFormula(work.name))), ['']]
+  const records = [...head, ...listed.map((work) => toRecord(toId(work), escapeCsvFormula(work.name))), ['']]
   return {
     table: { ...layout, fileName: undefined, records, dialect: DEFAULT_CSV_DIALECT },
     students: listed.map((work, index) => ({

@@ -86,7 +86,7 @@ export const strings = defineStrings('lms', {
   explanationColumn: 'Explanation',
 })
 
-export const gradebookMarkLabels = defineStrings('lms-marks', {
+export const gradebookFlagLabels = defineStrings('lms-marks', {
   missing: 'Missing',
   unreadable: 'Unreadable',
   'not-graded': 'Not graded',

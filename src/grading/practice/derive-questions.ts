@@ -34,5 +34,5 @@ export const derivePracticeQuestions = (
 ]
 
 /** Returns a text that is equal for two assignments if they give every student the same questions. */
-export const getPracticeAssignmentKey = ({ title, types, questionsPerType }: PracticeAssignment): string =>
+export const getAssignmentFingerprint = ({ title, types, questionsPerType }: PracticeAssignment): string =>
   JSON.stringify([title, questionsPerType, types.map(({ id, version }) => [id, version])])

@@ -17,7 +17,7 @@ export const isQuestionAnswered = (fields: readonly AnswerField[], answer: Quest
   )
 
 /** Returns true if the question's controls can produce the value of each field. */
-export const isValidAnswer = (fields: readonly AnswerField[], answer: QuestionAnswer): boolean =>
+export const isWellFormedAnswer = (fields: readonly AnswerField[], answer: QuestionAnswer): boolean =>
   fields.every((field) => {
     const value = answer[field.id]
     if (value === undefined) return true
@@ -30,7 +30,7 @@ export const isValidAnswer = (fields: readonly AnswerField[], answer: QuestionAn
 /** Grades an untrusted answer. An unanswered question scores 0, even if selecting nothing would be right. */
 export function gradePracticeAnswer(type: QuestionType, given: unknown, answer: QuestionAnswer): QuestionFeedback {
   const fields = type.getFields(given)
-  if (!isValidAnswer(fields, answer)) return { score: 0, misconceptions: [], notes: [strings.invalidAnswer()] }
+  if (!isWellFormedAnswer(fields, answer)) return { score: 0, misconceptions: [], notes: [strings.invalidAnswer()] }
   if (!isQuestionAnswered(fields, answer)) return { score: 0, misconceptions: [], notes: [strings.unanswered()] }
   const [feedback, { guessScore }] = [type.grade(given, answer), type]
   if (guessScore === undefined || feedback.score === 1) return feedback

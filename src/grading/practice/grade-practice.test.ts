@@ -8,7 +8,7 @@ import { encodeJsonLink } from '../../runtime/share-link/json-link.ts'
 import { gradeSubmission } from '../assignment.ts'
 import { formatPracticeAssignmentFile, parsePracticeAssignmentFile } from './assignment-file.ts'
 import { derivePracticeQuestions, loadAssignmentQuestionTypes } from './derive-questions.ts'
-import { gradePracticeAnswer, isValidAnswer } from './grade-answer.ts'
+import { gradePracticeAnswer, isWellFormedAnswer } from './grade-answer.ts'
 import type { PracticeAssignment } from './practice-assignment.ts'
 import { decodePracticeLink, encodePracticeLink } from './practice-link.ts'
 
@@ -67,7 +67,7 @@ describe.each(questionCatalog)('$id', ({ id: typeId, isEasyToGuess }) => {
             { type: 'nudge', target, dx: -1, dy: 0 },
           ] as const)
           answer = (target && type.applyGesture?.(given, answer, gesture, 'wide')) || answer
-          expect(isValidAnswer(fields, answer), JSON.stringify(answer)).toBe(true)
+          expect(isWellFormedAnswer(fields, answer), JSON.stringify(answer)).toBe(true)
           expect(decodePracticeLink(encodePracticeLink({ kind: 'solution', address, answer }))).toMatchObject({
             answer,
           })
@@ -85,7 +85,7 @@ describe.each(questionCatalog)('$id', ({ id: typeId, isEasyToGuess }) => {
             const { score, notes } = gradePracticeAnswer(type, given, forged as QuestionAnswer)
             expect(score >= 0 && score <= 1).toBe(true)
             expect(notes.join(' ')).not.toMatch(/NaN|undefined/)
-            if (isValidAnswer(fields, forged as QuestionAnswer))
+            if (isWellFormedAnswer(fields, forged as QuestionAnswer))
               type.draw(given, forged as QuestionAnswer, { layout: 'wide', isChecked: true })
           }),
           { numRuns: 2 * idCount },

@@ -13,8 +13,8 @@ import {
   type SubmissionFlag,
   type SubmissionResult,
 } from '../submission.ts'
-import { derivePracticeQuestions, getPracticeAssignmentKey, loadAssignmentQuestionTypes } from './derive-questions.ts'
-import { gradePracticeAnswer, isQuestionAnswered, isValidAnswer } from './grade-answer.ts'
+import { derivePracticeQuestions, getAssignmentFingerprint, loadAssignmentQuestionTypes } from './derive-questions.ts'
+import { gradePracticeAnswer, isQuestionAnswered, isWellFormedAnswer } from './grade-answer.ts'
 import type { PracticeAssignment } from './practice-assignment.ts'
 import { decodePracticeLink, encodePracticeLink, type PracticeSubmission } from './practice-link.ts'
 import { strings } from './strings.ts'
@@ -24,7 +24,7 @@ function readAnswers(assignment: PracticeAssignment, link: string): PracticeSubm
   try {
     const payload = decodePracticeLink(link)
     if (payload.kind !== 'submission') return strings.noAnswers()
-    if (getPracticeAssignmentKey(payload.assignment) === getPracticeAssignmentKey(assignment)) return payload
+    if (getAssignmentFingerprint(payload.assignment) === getAssignmentFingerprint(assignment)) return payload
     const { title } = payload.assignment
     return strings[title === assignment.title ? 'otherQuestions' : 'otherAssignment']({ title })
   } catch (error) {
@@ -36,7 +36,7 @@ function readAnswers(assignment: PracticeAssignment, link: string): PracticeSubm
 function gradeQuestion({ entry, type, given, address }: AssignedQuestion, answer: QuestionAnswer, number: number) {
   const fields = type.getFields(given)
   const { score, notes } = gradePracticeAnswer(type, given, answer)
-  const isValid = isValidAnswer(fields, answer)
+  const isValid = isWellFormedAnswer(fields, answer)
   const isAnswered = isQuestionAnswered(fields, answer)
   const verdict = isValid && !isAnswered ? [] : [strings[score > 0 ? 'partlyCorrect' : 'wrong']()]
   const text = isAnswered ? translate(formatQuestionAnswer(fields, answer)) : strings.unanswered()

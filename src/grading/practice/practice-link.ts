@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { MAX_QUESTION_SEED, type QuestionAddress } from '../../practice/questions/question-url.ts'
+import { MAX_QUESTION_SEED, type GeneratedQuestionRef } from '../../practice/questions/question-url.ts'
 import type { QuestionAnswer } from '../../practice/questions/question-type.ts'
 import { unwrapShareLinkBody } from '../../runtime/share-link/envelope.ts'
 import { COPY_LINK_AGAIN_HINT, RELOAD_PAGE_HINT, ShareLinkError } from '../../runtime/share-link/error.ts'
@@ -25,7 +25,7 @@ export interface PracticeSubmission {
 type PracticeLinkPayload =
   | { readonly kind: 'assignment'; readonly assignment: PracticeAssignment }
   | PracticeSubmission
-  | { readonly kind: 'solution'; readonly address: QuestionAddress; readonly answer: QuestionAnswer }
+  | { readonly kind: 'solution'; readonly address: GeneratedQuestionRef; readonly answer: QuestionAnswer }
 
 const MAX_ANSWER_ITEMS = 64
 

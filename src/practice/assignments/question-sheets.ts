@@ -1,5 +1,5 @@
 import { hashId } from '../../core/engine/random.ts'
-import { MAX_QUESTION_SEED, type QuestionAddress } from '../questions/question-url.ts'
+import { MAX_QUESTION_SEED, type GeneratedQuestionRef } from '../questions/question-url.ts'
 import { createSequentialRng } from '../../core/engine/keyed-rng.ts'
 import type { LoadedQuestionType } from '../questions/question-registry.ts'
 import { generateQuestion, getQuestionTrapForSeed } from '../questions/question-type.ts'
@@ -14,7 +14,7 @@ export interface QuestionSheetSpec {
 }
 
 export interface AssignedQuestion extends LoadedQuestionType {
-  readonly address: QuestionAddress
+  readonly address: GeneratedQuestionRef
   readonly given: unknown
   /** An index into the assignment's `students`. */
   readonly student: number

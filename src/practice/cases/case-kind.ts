@@ -1,9 +1,9 @@
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import type { Figure, FigureGesture, FigureLayout } from '../figure/figure.ts'
+import type { Figure, FigureGesture, FigureLayoutMode } from '../figure/figure.ts'
 import type { NotationSource } from './notation.ts'
 
 /** The exact size of a set, and its first `MAX_LISTED_SOLUTIONS` members in lexicographic order. */
-export interface ListWithTotal<T> {
+export interface TruncatedListWithTotal<T> {
   readonly count: number
   readonly list: readonly T[]
 }
@@ -55,8 +55,8 @@ export interface WorksheetEdit {
   readonly message?: string
 }
 
-export interface WorksheetDisplay {
-  readonly layout: FigureLayout
+export interface WorksheetDisplayOptions {
+  readonly layout: FigureLayoutMode
   readonly view: WorksheetViewState
 }
 
@@ -73,7 +73,7 @@ export interface WorksheetCaseKind<Case = unknown, Solution extends WorksheetSol
   /** Returns every answer with its reason. A section about the selected target comes first. */
   explain(parsed: Case, solution: Solution, view: WorksheetViewState): readonly WorksheetAnswerSection[]
   /** Without a solution, the figure contains no answer. A solution adds shapes and moves none. */
-  draw(parsed: Case, solution: Solution | undefined, display: WorksheetDisplay): Figure
+  draw(parsed: Case, solution: Solution | undefined, display: WorksheetDisplayOptions): Figure
 }
 
 /** The interactive parts of a kind of case, which only the worksheet page loads. */
@@ -85,7 +85,7 @@ export interface WorksheetEditor<Case = unknown, Solution extends WorksheetSolut
   readonly gestureHints: readonly string[]
   getControls(parsed: Case, view: WorksheetViewState): readonly WorksheetControl[]
   /** Rewrites only the lines of `text` whose meaning the action changes. The new text always parses. */
-  applyAction(text: string, parsed: Case, action: WorksheetAction, display: WorksheetDisplay): WorksheetEdit
+  applyAction(text: string, parsed: Case, action: WorksheetAction, display: WorksheetDisplayOptions): WorksheetEdit
   /** Returns a run that starts from exactly this case, or a sentence that says why there is none. */
   toScenario?(parsed: Case, solution: Solution, view: WorksheetViewState): Scenario | string
 }

@@ -5,7 +5,7 @@ import { NotationError, splitNotationLines, type NotationSource } from './notati
 
 /** Helpers of the two kinds that ask for an order of operations: `history` and `schedule`. */
 
-export const maxAtLeast = (values: readonly number[], atLeast: number): number =>
+export const maxWithLowerBound = (values: readonly number[], atLeast: number): number =>
   values.reduce((largest, value) => Math.max(largest, value), atLeast)
 
 /** Numbers equal labels, so that an operation keeps its target id when it moves past other operations. */
@@ -45,7 +45,7 @@ export const drawVerdictLines = (
   }))
 
 /** Returns the edit if its text parses, and otherwise refuses it with the parser's message. */
-export function refuseInvalidEdit(
+export function validateWorksheetEdit(
   parse: (source: NotationSource) => unknown,
   text: string,
   view: WorksheetViewState,

@@ -1,4 +1,10 @@
-import { type FigureLayout, estimateTextWidthPt, type FigurePoint, type FigureShape, type TextShape } from './figure.ts'
+import {
+  type FigureLayoutMode,
+  estimateTextWidthPt,
+  type FigurePoint,
+  type FigureShape,
+  type TextShape,
+} from './figure.ts'
 
 export type FigureLabelStyle = Omit<TextShape, 'type' | 'at' | 'text'>
 
@@ -54,7 +60,7 @@ type TargetStyle = Pick<TextShape, 'tone' | 'isBold' | 'target'>
 
 /** Returns a function that makes a shape selectable, and highlights it while it is selected. Print has no targets. */
 export const createTargetStyler =
-  (layout: FigureLayout, selectedId: string | undefined) =>
+  (layout: FigureLayoutMode, selectedId: string | undefined) =>
   (id: string, label: string, isDraggable = true): TargetStyle => {
     if (layout === 'print') return {}
     const isPressed = id === selectedId

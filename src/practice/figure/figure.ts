@@ -92,7 +92,7 @@ export interface Figure {
 }
 
 /** `print` and `wide` aim at `PAGE_WIDTH_PT`, and `narrow` at `PHONE_WIDTH_PT`. Only screens have editing handles. */
-export type FigureLayout = 'print' | 'wide' | 'narrow'
+export type FigureLayoutMode = 'print' | 'wide' | 'narrow'
 
 /** A user's action on a target, by pointer or keyboard. Points are in the figure's coordinates. */
 export type FigureGesture =

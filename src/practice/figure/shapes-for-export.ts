@@ -51,4 +51,4 @@ function toPrintShapes(shape: FigureShape): PrintShape[] {
 }
 
 /** Returns the shapes that the exports draw: arrowheads are triangles, inputs are empty boxes, and nothing is invisible. */
-export const getPrintShapes = (figure: Figure): PrintShape[] => figure.shapes.flatMap(toPrintShapes)
+export const getFigureShapesForExport = (figure: Figure): PrintShape[] => figure.shapes.flatMap(toPrintShapes)

@@ -1,5 +1,10 @@
 import { MIN_FONT_SIZE_PT, type CircleShape, type Figure, type FigurePoint } from './figure.ts'
-import { formatLengthPt as format, getTextBaselinePt, getPrintShapes, getStrokeWidthPt } from './shapes-for-export.ts'
+import {
+  formatLengthPt as format,
+  getTextBaselinePt,
+  getFigureShapesForExport,
+  getStrokeWidthPt,
+} from './shapes-for-export.ts'
 
 const fills = { paper: '#fff', ink: '#000', none: 'none', invisible: 'none' }
 
@@ -17,7 +22,7 @@ const formatOutline = (style: Pick<CircleShape, 'isBold' | 'isDashed' | 'fill'>)
 
 /** Returns a black-and-white SVG document whose user unit is the point. It has no styles, scripts or fonts. */
 export function figureToSvg(figure: Figure): string {
-  const elements = getPrintShapes(figure).map((shape) => {
+  const elements = getFigureShapesForExport(figure).map((shape) => {
     switch (shape.type) {
       case 'line':
         return `<polyline points="${formatPoints(shape.points)}" ${formatOutline({ ...shape, fill: 'none' })}/>`

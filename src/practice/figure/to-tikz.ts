@@ -1,5 +1,10 @@
 import { MIN_FONT_SIZE_PT, type CircleShape, type Figure, type FigurePoint } from './figure.ts'
-import { formatLengthPt as format, getTextBaselinePt, getPrintShapes, getStrokeWidthPt } from './shapes-for-export.ts'
+import {
+  formatLengthPt as format,
+  getTextBaselinePt,
+  getFigureShapesForExport,
+  getStrokeWidthPt,
+} from './shapes-for-export.ts'
 
 /** LaTeX's special characters, and the symbols that figures use. None of the replacements needs a package. */
 const latexByChar: Readonly<Record<string, string>> = {
@@ -39,7 +44,7 @@ const formatDraw = (style: Pick<CircleShape, 'isBold' | 'isDashed' | 'fill'>): s
 
 /** Returns one black-and-white `tikzpicture`. With ASCII names, it needs only pdfLaTeX and `\usepackage{tikz}`. */
 export function figureToTikz(figure: Figure): string {
-  const commands = getPrintShapes(figure).map((shape) => {
+  const commands = getFigureShapesForExport(figure).map((shape) => {
     switch (shape.type) {
       case 'line':
         return `${formatDraw({ ...shape, fill: 'none' })} ${shape.points.map(formatPoint).join(' -- ')};`

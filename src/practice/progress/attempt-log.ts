@@ -1,7 +1,7 @@
-import { getQuestionUrlPath, MAX_QUESTION_SEED, type QuestionAddress } from '../questions/question-url.ts'
+import { getQuestionUrlPath, MAX_QUESTION_SEED, type GeneratedQuestionRef } from '../questions/question-url.ts'
 
 /** A student's first answer to a question. All progress is derived from a log of these. */
-export interface QuestionAttempt extends QuestionAddress {
+export interface QuestionAttempt extends GeneratedQuestionRef {
   readonly score: number
   readonly misconception: string | null
   /** Days since 1970 in the student's time zone. */

@@ -5,7 +5,7 @@ import type { LoadedQuestionType } from '../questions/question-registry.ts'
 import { getQuestionTrapForSeed, type QuestionType } from '../questions/question-type.ts'
 import { mergeAttemptLogs, readAttemptLog, serializeAttemptLog, type QuestionAttempt } from './attempt-log.ts'
 import {
-  findTrapsDueForReview,
+  findQuestionTrapsDueForReview,
   findRecurringMisconceptions,
   getQuestionTypeMastery,
   pickNextQuestion,
@@ -34,7 +34,9 @@ const createLog = (answers: readonly (readonly [day: number, score: number])[], 
 const rightOn = (...days: number[]) => days.map((day) => [day, 1] as const)
 
 const findDueDay = (log: readonly QuestionAttempt[]) =>
-  Array.from({ length: 200 }, (_, day) => day).find((day) => findTrapsDueForReview(log, [single], day).length > 0)
+  Array.from({ length: 200 }, (_, day) => day).find(
+    (day) => findQuestionTrapsDueForReview(log, [single], day).length > 0,
+  )
 
 test('two right answers in a row master a trap, or three if guessing is easy', () => {
   const getMastery = (scores: number[], type = single) =>

@@ -1,5 +1,5 @@
 import { groupBy } from '../../lib/lists.ts'
-import type { QuestionAddress } from '../questions/question-url.ts'
+import type { GeneratedQuestionRef } from '../questions/question-url.ts'
 import type { QuestionCatalogEntry } from '../questions/question-catalog.ts'
 import type { SequentialRng } from '../../core/engine/keyed-rng.ts'
 import type { LoadedQuestionType } from '../questions/question-registry.ts'
@@ -56,7 +56,7 @@ export function getQuestionTypeMastery(log: Log, loaded: LoadedQuestionType): nu
   return traps.reduce((sum, { streak }) => sum + streak, 0) / (traps.length * getMasteryStreakLength(loaded.entry))
 }
 
-export const findTrapsDueForReview = (log: Log, types: readonly LoadedQuestionType[], today: number) =>
+export const findQuestionTrapsDueForReview = (log: Log, types: readonly LoadedQuestionType[], today: number) =>
   types.flatMap((loaded) =>
     getTrapProgress(log, loaded).flatMap(({ trap, dueDay }) => (dueDay <= today ? { loaded, trap } : [])),
   )
@@ -80,7 +80,7 @@ function pickUnseenQuestion(
   loaded: LoadedQuestionType,
   trap: string,
   random: SequentialRng,
-): QuestionAddress {
+): GeneratedQuestionRef {
   const seen = new Set(getAttempts(log, loaded).map(({ seed }) => seed))
   for (;;) {
     const seed = random.integer(0, MAX_NEW_SEED)
@@ -95,7 +95,7 @@ export function pickNextQuestion(
   loaded: LoadedQuestionType,
   today: number,
   random: SequentialRng,
-): QuestionAddress {
+): GeneratedQuestionRef {
   const all = getTrapProgress(log, loaded)
   const open = all.filter(({ streak, dueDay }) => streak < getMasteryStreakLength(loaded.entry) || dueDay <= today)
   const { trap } = random.pick(open.length > 0 && random.chance(OPEN_TRAP_PROBABILITY) ? open : all)
@@ -108,8 +108,8 @@ export function pickReviewQuestion(
   types: readonly LoadedQuestionType[],
   today: number,
   random: SequentialRng,
-): QuestionAddress | undefined {
-  const due = random.shuffle(findTrapsDueForReview(log, types, today))
+): GeneratedQuestionRef | undefined {
+  const due = random.shuffle(findQuestionTrapsDueForReview(log, types, today))
   const next = due.find(({ loaded }) => loaded.entry.id !== log.at(-1)?.type) ?? due[0]
   return next && pickUnseenQuestion(log, next.loaded, next.trap, random)
 }

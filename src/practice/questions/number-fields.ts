@@ -1,4 +1,4 @@
-import type { Figure, FigureLayout, FigureShape } from '../figure/figure.ts'
+import type { Figure, FigureLayoutMode, FigureShape } from '../figure/figure.ts'
 import { drawFigureLabel } from '../figure/draw-labels-and-tables.ts'
 import { getSingleValueAnswer, isSameAnswer, isSameFieldValue } from './read-and-grade-answers.ts'
 import type { AnswerField, QuestionAnswer, QuestionFeedback, QuestionType } from './question-type.ts'
@@ -6,7 +6,7 @@ import type { AnswerField, QuestionAnswer, QuestionFeedback, QuestionType } from
 /** Helpers of the questions that ask for a few numbers. */
 
 const INPUT_WIDTH_PT = 56
-const INPUT_HEIGHT_PT: Record<FigureLayout, number> = { print: 18, wide: 22, narrow: 30 }
+const INPUT_HEIGHT_PT: Record<FigureLayoutMode, number> = { print: 18, wide: 22, narrow: 30 }
 const INPUT_PITCH_PT = 84
 
 export const toNumberAnswer = (numbers: Readonly<Record<string, number>>): QuestionAnswer =>
@@ -42,10 +42,10 @@ export function gradeEachField<Given>(
 }
 
 /** Adds a row of inputs below a figure. With a `key`, it marks them and writes the right value below a wrong one. */
-export function appendNumberInputs(
+export function addNumberInputsToFigure(
   { width, height: top, shapes }: Figure,
   fields: readonly AnswerField[],
-  layout: FigureLayout,
+  layout: FigureLayoutMode,
   answer: QuestionAnswer,
   key: QuestionAnswer | undefined,
 ): Figure {

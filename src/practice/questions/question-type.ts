@@ -1,5 +1,5 @@
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import type { Figure, FigureGesture, FigureLayout } from '../figure/figure.ts'
+import type { Figure, FigureGesture, FigureLayoutMode } from '../figure/figure.ts'
 import { createSequentialRng, type SequentialRng } from '../../core/engine/keyed-rng.ts'
 
 /** An answer maps field ids to values. An unanswered field is absent. */
@@ -71,8 +71,8 @@ export interface QuestionType<Given = unknown> {
   /** Accepts any answer, also an incomplete or malformed one. */
   grade(given: Given, answer: QuestionAnswer): QuestionFeedback
   /** Draws the situation with the student's answer. Once `isChecked`, it marks the errors and shows the right answer. */
-  draw(given: Given, answer: QuestionAnswer, display: { layout: FigureLayout; isChecked: boolean }): Figure
-  applyGesture?(given: Given, answer: QuestionAnswer, gesture: FigureGesture, layout: FigureLayout): QuestionAnswer
+  draw(given: Given, answer: QuestionAnswer, display: { layout: FigureLayoutMode; isChecked: boolean }): Figure
+  applyGesture?(given: Given, answer: QuestionAnswer, gesture: FigureGesture, layout: FigureLayoutMode): QuestionAnswer
   /** Returns the situation in the worksheet's notation. */
   toCaseText?(given: Given): string
   /** Returns a run of this situation. For a wrong answer, the run refutes the answer. */

@@ -33,7 +33,7 @@ export function toggleAnswerOption(answer: QuestionAnswer, field: string, option
 }
 
 /** Returns a gesture handler that toggles an option. The option is the last word of its target's id. */
-export const createOptionToggle =
+export const createAnswerToggleHandler =
   (field: string) =>
   (_: unknown, answer: QuestionAnswer, { type, target }: FigureGesture): QuestionAnswer =>
     type === 'tap' ? toggleAnswerOption(answer, field, target.split(' ').at(-1) ?? '') : answer

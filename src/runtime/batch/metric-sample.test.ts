@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { median, percentile } from '../../core/checkers/service-metrics.ts'
+import { median, percentile } from '../../core/checkers/availability-latency-metrics.ts'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { runScenarioHeadless } from '../verdicts.ts'
 import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED } from './run-outcome.ts'
 import {
-  isCensored,
+  isCensoredNumber,
   sampleMean,
   sampleMedian,
   samplePercentile,
@@ -56,7 +56,9 @@ describe('sample statistics', () => {
         )
         const truth = runs.map(({ took }) => took).sort((a, b) => a - b)
         const isConsistent = (estimate: CensoredNumber | null, value: number | null) =>
-          estimate !== null && value !== null && (isCensored(estimate) ? estimate.atLeast <= value : estimate === value)
+          estimate !== null &&
+          value !== null &&
+          (isCensoredNumber(estimate) ? estimate.atLeast <= value : estimate === value)
         return (
           isConsistent(samplePercentile(sample, percent), percentile(truth, percent)) &&
           isConsistent(sampleMedian(sample), median(truth)) &&

@@ -1,4 +1,4 @@
-import { median, percentile } from '../../core/checkers/service-metrics.ts'
+import { median, percentile } from '../../core/checkers/availability-latency-metrics.ts'
 import { formatAllowedValues, ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
 import { sum } from '../../lib/lists.ts'
 import { VERDICT_VIOLATED, VERDICT_UNDECIDED, type BatchChecksAndMetrics, type BatchRunOutcome } from './run-outcome.ts'
@@ -14,9 +14,10 @@ export type BatchMetricOrCheckRef = { readonly measure: string } | { readonly ch
 /** An exact number, or a lower bound if the run ended before the value was known. */
 export type CensoredNumber = number | { readonly atLeast: number }
 
-export const isCensored = (amount: CensoredNumber): amount is Exclude<CensoredNumber, number> =>
+export const isCensoredNumber = (amount: CensoredNumber): amount is Exclude<CensoredNumber, number> =>
   typeof amount !== 'number'
-export const censoredLowerBound = (amount: CensoredNumber): number => (isCensored(amount) ? amount.atLeast : amount)
+export const censoredLowerBound = (amount: CensoredNumber): number =>
+  isCensoredNumber(amount) ? amount.atLeast : amount
 
 export interface SeedMetricValue {
   readonly seed: number
@@ -49,11 +50,11 @@ export function buildMetricSample(
     })
     .sort(
       ({ amount: a }, { amount: b }) =>
-        censoredLowerBound(a) - censoredLowerBound(b) || Number(isCensored(a)) - Number(isCensored(b)),
+        censoredLowerBound(a) - censoredLowerBound(b) || Number(isCensoredNumber(a)) - Number(isCensoredNumber(b)),
     )
   return {
     entries,
-    censoredCount: entries.filter(({ amount }) => isCensored(amount)).length,
+    censoredCount: entries.filter(({ amount }) => isCensoredNumber(amount)).length,
     missingCount: isCheck
       ? outcomes.filter(({ verdicts }) => verdicts[index] === VERDICT_UNDECIDED).length
       : outcomes.length - entries.length,
@@ -78,7 +79,7 @@ function computeBounded(
   statistic: (sorted: readonly number[]) => number | null,
 ): CensoredNumber | null {
   const lower = statistic(entries.map(({ amount }) => censoredLowerBound(amount)))
-  const complete = entries.flatMap(({ amount }) => (isCensored(amount) ? [] : [amount]))
+  const complete = entries.flatMap(({ amount }) => (isCensoredNumber(amount) ? [] : [amount]))
   const upper = statistic(entries.map((_, i) => complete[i] ?? Infinity))
   return lower === null || lower === upper ? lower : { atLeast: lower }
 }
@@ -98,6 +99,7 @@ export function findRunAtPercentile({ entries }: MetricSample, percent: number):
   if (target === undefined) return undefined
   return entries.find(
     ({ amount }) =>
-      censoredLowerBound(amount) === censoredLowerBound(target) && isCensored(amount) === isCensored(target),
+      censoredLowerBound(amount) === censoredLowerBound(target) &&
+      isCensoredNumber(amount) === isCensoredNumber(target),
   )
 }

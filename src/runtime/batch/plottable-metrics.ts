@@ -1,6 +1,11 @@
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { VERDICT_VIOLATED, type BatchChecksAndMetrics, type BatchRunOutcome } from './run-outcome.ts'
-import { getOutcomeMetricValue, isCensored, censoredLowerBound, type BatchMetricOrCheckRef } from './metric-sample.ts'
+import {
+  getOutcomeMetricValue,
+  isCensoredNumber,
+  censoredLowerBound,
+  type BatchMetricOrCheckRef,
+} from './metric-sample.ts'
 
 export const getBatchMetricId = (metric: BatchMetricOrCheckRef): string =>
   'check' in metric ? metric.check : metric.measure
@@ -25,7 +30,7 @@ export function getPlottableMetricIds(
       continue
     const keyOf = (outcome: BatchRunOutcome | undefined) => {
       const amount = outcome ? getOutcomeMetricValue(outcome, index) : null
-      return amount !== null && isCensored(amount) ? `${censoredLowerBound(amount)}+` : amount
+      return amount !== null && isCensoredNumber(amount) ? `${censoredLowerBound(amount)}+` : amount
     }
     const first = keyOf(outcomes[0])
     if (outcomes.some((outcome) => keyOf(outcome) !== first)) varying.push(id)

@@ -21,7 +21,7 @@ export const getSweepAxisSettings = ({ parameter, values }: SweepAxis): readonly
 export type SweepCellScenarioOrError = { readonly scenario: Scenario } | { readonly error: string }
 
 /** Applies the settings to `base` and returns the scenario as normalized by `createRunPlan`. */
-export function buildSweepCell(
+export function buildSweepCellScenario(
   base: Scenario,
   protocol: Protocol,
   settings: readonly SweepParameterSetting[],

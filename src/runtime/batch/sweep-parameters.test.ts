@@ -6,7 +6,7 @@ import { createRunPlan } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { getSweepParameters, getDefaultSweepValues, type SweepParameterValue } from './sweep-parameters.ts'
-import { buildSweepCell } from './sweep-grid.ts'
+import { buildSweepCellScenario } from './sweep-grid.ts'
 import { getSweepRangeAround, getSweepRangeValues } from './sweep-values.ts'
 import { wilsonInterval } from './sample-summary-stats.ts'
 
@@ -21,7 +21,7 @@ async function loadParameters(id: string, changes: Partial<Scenario> = {}) {
   }
   const at = (values: Readonly<Record<string, SweepParameterValue>>) => {
     const settings = Object.entries(values).map(([name, value]) => ({ parameter: getParameter(name), value }))
-    const cell = buildSweepCell(plan.scenario, plan.protocol, settings)
+    const cell = buildSweepCellScenario(plan.scenario, plan.protocol, settings)
     return 'scenario' in cell ? cell.scenario : cell.error
   }
   return { parameters, getParameter, at }

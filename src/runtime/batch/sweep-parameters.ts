@@ -3,7 +3,11 @@ import { isRecord, ScenarioError } from '../../core/engine/scenario-errors.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { withDefaultNetworkDelays } from './network-delay-jitter.ts'
-import { getSweepableInterventions, moveIntervention, type SweepableIntervention } from './sweepable-interventions.ts'
+import {
+  getSweepableInterventions,
+  rescheduleIntervention,
+  type SweepableIntervention,
+} from './sweepable-interventions.ts'
 import {
   getNiceStepSize,
   getSweepRangeAround,
@@ -225,7 +229,7 @@ function timingParameter(movable: SweepableIntervention, { endMs }: Scenario): S
         fail(atMs, `${earliestMs} or later, because this action ends a fault that starts at that time`)
       if (atMs > latestMs) fail(atMs, `${latestMs} or earlier, because this fault and others all end at that time`)
       if (atMs > endMs) fail(atMs, `${endMs} or earlier, because the run ends at that time`)
-      return { script: moveIntervention(script, movable, atMs) }
+      return { script: rescheduleIntervention(script, movable, atMs) }
     },
   }
 }

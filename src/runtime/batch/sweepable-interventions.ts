@@ -44,7 +44,7 @@ export function getSweepableInterventions(script: readonly Intervention[]): read
 }
 
 /** Shifts `movable` to `atMs`. The script is not re-sorted; building the plan does that. */
-export const moveIntervention = (
+export const rescheduleIntervention = (
   script: readonly Intervention[],
   { intervention, indexes }: SweepableIntervention,
   atMs: number,

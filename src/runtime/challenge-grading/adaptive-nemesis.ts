@@ -10,7 +10,7 @@ import type { ReplayableMessage } from '../../core/engine/replay-message.ts'
 import type { DispatchedEvent } from '../../core/engine/simulation-state.ts'
 import { Simulation, type SimulationOptions } from '../../core/engine/simulation.ts'
 import type { OperationRecord, WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import { buildFinalCheckInput } from '../check-input.ts'
+import { buildFinalCheckerInput } from '../check-input.ts'
 
 /** An intervention without a time, which the fault injector (nemesis) applies immediately. */
 export type NemesisAction<T = Intervention> = T extends unknown ? Omit<T, 'atMs'> : never
@@ -151,6 +151,6 @@ export class AdaptiveNemesis {
 
   /** Returns the input for the checkers. `plan` must be the current `planSoFar`. */
   getCheckInput(plan: RunPlan): CheckerInput {
-    return buildFinalCheckInput(plan, this.suite, this.simulation)
+    return buildFinalCheckerInput(plan, this.suite, this.simulation)
   }
 }

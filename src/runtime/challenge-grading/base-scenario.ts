@@ -1,4 +1,4 @@
-import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
 import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'

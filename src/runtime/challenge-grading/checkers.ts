@@ -1,13 +1,16 @@
 import { createAckedWritesChecker } from '../../core/checkers/acked-writes-survive.ts'
 import { runCheckerSafely, type Checker, type CheckerInput } from '../../core/checkers/checker.ts'
 import { optionalCheckers, type OptionalCheckerContext } from '../../core/checkers/optional-checkers.ts'
-import { quiescenceChecker } from '../../core/checkers/eventual-consistency.ts'
+import { createQuiescenceChecker } from '../../core/checkers/eventual-consistency.ts'
 import { createInvariantChecker } from '../../core/checkers/invariant-checker.ts'
 import {
   createLinearizableChecker,
   createRunLinearizabilityCheck,
 } from '../../core/checkers/linearizability-checker.ts'
-import { undecidedForMissingData, skipCheckerIfUnreadable } from '../../core/checkers/skip-checks-on-unreadable-data.ts'
+import {
+  undecidedForMissingData,
+  skipCheckerIfDataUnreadable,
+} from '../../core/checkers/skip-checks-on-unreadable-data.ts'
 import { createDuplicateEffectsChecker } from '../../core/checkers/no-duplicate-effects.ts'
 import { getLivenessCheckIntervals } from '../../core/checkers/stable-fault-intervals.ts'
 import {
@@ -18,7 +21,7 @@ import {
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import { msToMicros, type Protocol } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { getDataCheckabilityReducer } from '../../core/engine/checker-data-requirement-types.ts'
+import { getProgramCheckabilityReducer } from '../../core/engine/checker-data-requirement-types.ts'
 import { NO_PROGRAM_ERRORS_CHECK_ID } from '../../core/engine/user-program-types-and-errors.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { ChallengeCheckId, CodingChallenge } from '../../content/challenges/challenge.ts'
@@ -35,13 +38,13 @@ const checkerFactories: Readonly<
   Record<ChallengeCheckId, (context: OptionalCheckerContext, challenge: CodingChallenge) => Checker | undefined>
 > = {
   ...optionalCheckers,
-  'falls-silent': ({ stable }) => withGossipHint(quiescenceChecker(stable)),
+  'falls-silent': ({ stable }) => withGossipHint(createQuiescenceChecker(stable)),
   linearizable: ({ suite }, challenge) => clientLinearizability(challenge, suite),
   'acked-writes-survive': ({ suite }) => noAckedWritesLost(suite),
   'one-leader-per-term': ({ suite }) => findInvariantChecker(suite, 'one-leader-per-term') ?? missingRoleAndTerm,
   // With a fixed leader, the task does not ask for a commit count.
   'sure-entries-agree': (context, { quorum }) =>
-    quorum === 'primary' && !getDataCheckabilityReducer(context.suite.protocol)?.hasCommitCount
+    quorum === 'primary' && !getProgramCheckabilityReducer(context.suite.protocol)?.hasCommitCount
       ? undefined
       : optionalCheckers['sure-entries-agree'](context),
 }
@@ -65,7 +68,7 @@ export function checkChallengeGuarantees(
     },
   }
   const runChecker = (checker: Checker | undefined) =>
-    checker ? [runCheckerSafely(checker, () => skipCheckerIfUnreadable(checker).check(input))] : []
+    checker ? [runCheckerSafely(checker, () => skipCheckerIfDataUnreadable(checker).check(input))] : []
   const required = challenge.guarantees.flatMap((id) => runChecker(checkerFactories[id](context, challenge)))
   const hasBadRead = required.some(({ check, holds }) => check === 'linearizable' && holds === false)
   // These checkers read program state, so use them only to explain a bad read, and only with a replica as evidence.
@@ -73,7 +76,7 @@ export function checkChallengeGuarantees(
     ? [noAckedWritesLost(suite), createDuplicateEffectsChecker(suite.duplicates)].flatMap(runChecker)
     : []
   const extra = [
-    ...runChecker(withGossipHint(quiescenceChecker())),
+    ...runChecker(withGossipHint(createQuiescenceChecker())),
     ...causes.filter(({ evidence }) => evidence.nodes),
   ].filter(({ check, holds }) => holds === false && !required.some((verdict) => verdict.check === check))
   return [...runChecker(findInvariantChecker(suite, NO_PROGRAM_ERRORS_CHECK_ID)), ...extra, ...required]

@@ -11,7 +11,7 @@ import {
   textSchema,
 } from '../../core/engine/schema-primitives.ts'
 import type { ChallengeCheckId, CodingChallenge } from '../../content/challenges/challenge.ts'
-import { getInjectedFaults, selectTestCases } from './cases/select-test-cases.ts'
+import { getChallengeFaultKinds, selectTestCases } from './cases/select-test-cases.ts'
 
 /** Converts between a challenge and the JSON of a challenge file. `docs/grading.md` describes the fields. */
 
@@ -130,7 +130,7 @@ const fileSchema = objectSchema({
 })
 
 /** Returns the requests that a program must handle in a challenge. */
-export const getRequiredChallengeOps = (requests: CodingChallenge['requests']): readonly string[] =>
+export const getChallengeRequestTypes = (requests: CodingChallenge['requests']): readonly string[] =>
   requests === 'nothing' ? [] : requests === 'echo' || requests === 'generate' ? [requests] : [requests, 'read']
 
 /** Adds the defaults that depend on other fields. */
@@ -143,7 +143,7 @@ function withDefaults(file: v.InferOutput<typeof fileSchema>) {
     starter = [
       hasElections ? "state = { role: 'follower' }" : 'state = {}',
       hasElections ? 'disk = { term: 0 }' : 'disk = {}',
-      ...getRequiredChallengeOps(requestIds[requests]).flatMap((op) => ['', `serve('${op}', (request) => {})`]),
+      ...getChallengeRequestTypes(requestIds[requests]).flatMap((op) => ['', `serve('${op}', (request) => {})`]),
     ],
   } = file
   return { ...file, clients, checks, quorum, starter }
@@ -258,7 +258,7 @@ export const toChallengeFileJson = (challenge: CodingChallenge): Readonly<Record
   requests: toNames(requestIds, [challenge.requests])[0],
   servers: challenge.servers,
   clients: challenge.clients,
-  faults: toNames(faultIds, getInjectedFaults(challenge)),
+  faults: toNames(faultIds, getChallengeFaultKinds(challenge)),
   network: challenge.links,
   checks: toNames(checkIds, challenge.guarantees),
   quorum: challenge.quorum,

@@ -6,13 +6,13 @@ import { createRunPlan } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { CodingChallenge, ChallengeFaultPatternId } from '../../content/challenges/challenge.ts'
-import { buildFinalCheckInput } from '../check-input.ts'
+import { buildFinalCheckerInput } from '../check-input.ts'
 import { GradingClientDriver } from './grading-client-driver.ts'
 import { AdaptiveNemesis, MessageFloodError } from './adaptive-nemesis.ts'
 import { getGradingCheckerSuite, checkChallengeGuarantees } from './checkers.ts'
 import { GradingClusterDriver } from './grading-cluster-driver.ts'
 import { buildChallengeScenario } from './base-scenario.ts'
-import { getRequiredChallengeOps } from './custom-challenge.ts'
+import { getChallengeRequestTypes } from './custom-challenge.ts'
 import type { GradingTestContext } from './cases/test-case-helpers.ts'
 import { testCasesById } from './cases/registry.ts'
 
@@ -73,14 +73,14 @@ export function runGradingTestCases(
       started.push(id)
       testCasesById[id](context)
       nemesis.wait(10)
-      if (checkRunSoFar(context).some(({ holds }) => holds === false)) break
+      if (checkGuaranteesSoFar(context).some(({ holds }) => holds === false)) break
     }
   })
   return { ...graded, testCases: started }
 }
 
 /** Returns the verdicts that the run would get if it ended now. */
-export function checkRunSoFar({ challenge, protocol, nemesis }: GradingTestContext): readonly Verdict[] {
+export function checkGuaranteesSoFar({ challenge, protocol, nemesis }: GradingTestContext): readonly Verdict[] {
   const plan = nemesis.planSoFar
   return checkChallengeGuarantees(challenge, getGradingCheckerSuite(protocol), plan, nemesis.getCheckInput(plan))
 }
@@ -103,15 +103,15 @@ export function gradeGeneratedRun(context: GradingTestContext, generate: () => v
     generate()
   } catch (error) {
     if (error instanceof MessageFloodError)
-      return withVerdicts([...checkRunSoFar(context), unfinishedVerdict('too many messages in flight')])
+      return withVerdicts([...checkGuaranteesSoFar(context), unfinishedVerdict('too many messages in flight')])
     if (!(error instanceof ScenarioError)) throw error
     // Test cases wait for roles and log entries. If those cannot be read, that may be why the run is too long.
     return withVerdicts([
-      ...checkRunSoFar(context).filter(({ lacksData }) => lacksData),
+      ...checkGuaranteesSoFar(context).filter(({ lacksData }) => lacksData),
       unfinishedVerdict(error.found),
     ])
   }
-  return withVerdicts(checkRunSoFar(context))
+  return withVerdicts(checkGuaranteesSoFar(context))
 }
 
 /** Checks any scenario, such as a hand-edited run, against the challenge's guarantees. Throws `ScenarioError`. */
@@ -127,13 +127,13 @@ export function finishAndGradeRun(challenge: CodingChallenge, scenario: Scenario
   const { plan } = simulation
   const suite = getGradingCheckerSuite(plan.protocol)
   simulation.runTo(plan.endsAt)
-  const verdicts = checkChallengeGuarantees(challenge, suite, plan, buildFinalCheckInput(plan, suite, simulation))
+  const verdicts = checkChallengeGuarantees(challenge, suite, plan, buildFinalCheckerInput(plan, suite, simulation))
   return toGradedRun({ scenario, verdicts, testCases: [], steps: simulation.steps })
 }
 
 /** Returns a failing verdict if the program has no handler for an operation that the challenge needs. */
 function checkRequestsServed({ operations }: Protocol, { requests }: CodingChallenge): Verdict | undefined {
-  const missing = getRequiredChallengeOps(requests).find((op) => !operations.some((operation) => operation.op === op))
+  const missing = getChallengeRequestTypes(requests).find((op) => !operations.some((operation) => operation.op === op))
   if (missing === undefined) return undefined
   const why = `The program has no handler for “${missing}” requests. Add serve('${missing}', …).`
   return {

@@ -1,4 +1,4 @@
-import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
 import { msToMicros, type NodeId, type Value } from '../../core/engine/protocol.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { OperationRecord } from '../../core/engine/world-snapshot-types.ts'

@@ -1,5 +1,5 @@
 import { MIN_LEADER_TENURE_US } from '../../core/checkers/leader-liveness.ts'
-import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
 import {
   microsToMs,
   type NodeId,

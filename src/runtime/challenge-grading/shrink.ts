@@ -1,5 +1,5 @@
-import { getInterventionTarget, interventionStartsFault } from '../../core/checkers/count-learner-scenario-changes.ts'
-import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { getInterventionTarget, interventionStartsFault } from '../../core/checkers/learner-scenario-edits.ts'
+import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { microsToMs, msToMicros, type Protocol } from '../../core/engine/protocol.ts'
 import { createRunPlan, type RunPlan } from '../../core/engine/run-plan.ts'

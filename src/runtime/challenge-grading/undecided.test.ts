@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { getDataCheckabilityReducer } from '../../core/engine/checker-data-requirement-types.ts'
+import { getProgramCheckabilityReducer } from '../../core/engine/checker-data-requirement-types.ts'
 import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import type { CodingChallenge, ChallengeFaultPatternId } from '../../content/challenges/challenge.ts'
 import { codingChallenges } from '../../content/challenges/registry.ts'
@@ -273,7 +273,7 @@ test('a run that is stopped because of too many responses does not pass', async 
 
 test('a checker that throws is undecided', async () => {
   const protocol = await loadProgram(solutions[8] ?? '')
-  const readability = { ...getDataCheckabilityReducer(protocol), whyUnreadable: () => expect.unreachable() }
+  const readability = { ...getProgramCheckabilityReducer(protocol), whyUnreadable: () => expect.unreachable() }
   const { holds, verdicts } = generateAndGradeRun(challengeAt(8), Object.assign({}, protocol, { readability }), 1)
   expect(holds).toBeNull()
   expect(verdicts.at(-1)?.why).toContain('could not be completed')

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
 import {
-  lengthLimitedListSchema,
+  shortListSchema,
   boundedListSchema,
   integerRangeSchema,
   type DeepReadonly,
@@ -47,7 +47,7 @@ const contentFields = {
       link,
       options: integerRangeSchema(1, untrustedInputLimits.shortListItems),
       /** The vote count per option. Omitted while voting is open. */
-      votes: v.optional(lengthLimitedListSchema(nonNegativeInt)),
+      votes: v.optional(shortListSchema(nonNegativeInt)),
       /** One receipt (a hash that only its phone can recognize) per counted vote. Omitted while voting is open. */
       receipts: v.optional(boundedListSchema(id, classroomLimits.phones)),
     }),

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
-import { lengthLimitedListSchema, integerRangeSchema, type DeepReadonly } from '../../core/engine/schema-primitives.ts'
+import { shortListSchema, integerRangeSchema, type DeepReadonly } from '../../core/engine/schema-primitives.ts'
 import { createReceiptHash, createVoteReceipt } from './lecturer-inbox.ts'
 import { parseRoomCode } from './room-code.ts'
 import {
@@ -22,8 +22,8 @@ const savedSessionSchema = v.strictObject({
     v.check((code) => parseRoomCode(code) === code),
   ),
   turn: integerRangeSchema(0, Number.MAX_SAFE_INTEGER),
-  votes: lengthLimitedListSchema(voteSchema),
-  handIns: lengthLimitedListSchema(submissionMessageSchema),
+  votes: shortListSchema(voteSchema),
+  handIns: shortListSchema(submissionMessageSchema),
 })
 
 /** The part of a phone's state that is saved across a page reload. */

@@ -1,8 +1,11 @@
-import { countLearnerChanges, type LearnerChangeCounts } from '../../core/checkers/count-learner-scenario-changes.ts'
 import {
-  evaluateGoal,
-  type GoalEvaluation,
-  type DisallowedLearnerChange,
+  countLearnerScenarioEdits,
+  type LearnerScenarioEditCounts,
+} from '../../core/checkers/learner-scenario-edits.ts'
+import {
+  evaluateLearnerGoal,
+  type LearnerGoalEvaluation,
+  type DisallowedExerciseEdit,
   type UnmetGoalCondition,
 } from '../../core/checkers/evaluate-learner-goal.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
@@ -24,9 +27,9 @@ export type UnmetGoalRequirement = WithTitle<UnmetGoalCondition> & {
 }
 
 export interface GoalAttemptResult {
-  readonly state: GoalEvaluation['state']
-  readonly changeCount: LearnerChangeCounts
-  readonly excess: readonly WithTitle<DisallowedLearnerChange>[]
+  readonly state: LearnerGoalEvaluation['state']
+  readonly changeCount: LearnerScenarioEditCounts
+  readonly excess: readonly WithTitle<DisallowedExerciseEdit>[]
   readonly unmet: readonly UnmetGoalRequirement[]
 }
 
@@ -54,11 +57,11 @@ export function evaluateGoalAttempt(
   const metricForClient = (measure: string, client: string) => metricAt(run, moment, measure, { client })
   const current = { run: scenario, result: { verdicts, measures }, metricForClient, isOver }
   const original = getAuthoredRun(authored, run.plan)
-  const { state, disallowed, unmet } = evaluateGoal(goal, current, original.scenario, original.getViolations)
+  const { state, disallowed, unmet } = evaluateLearnerGoal(goal, current, original.scenario, original.getViolations)
   const getTitle = createTitleLookup(protocol, verdicts)
   return {
     state,
-    changeCount: countLearnerChanges(scenario, original.scenario),
+    changeCount: countLearnerScenarioEdits(scenario, original.scenario),
     excess: disallowed.map((item) => ({ ...item, title: getTitle(item) })),
     unmet: unmet.map((item) => {
       const checkId = item.is === 'expected' && 'check' in item.condition ? item.condition.check : undefined
@@ -71,7 +74,7 @@ export function evaluateGoalAttempt(
 function createTitleLookup(
   { knobs, rules, operations, metrics }: Protocol,
   verdicts: ReturnType<typeof verdictsAt>,
-): (item: UnmetGoalCondition | DisallowedLearnerChange) => string | undefined {
+): (item: UnmetGoalCondition | DisallowedExerciseEdit) => string | undefined {
   const checkTitle = (id: string) => verdicts.find(({ check }) => check === id)?.title
   const settingTitle = (name: string) => knobs[name]?.label ?? rules.find(({ id }) => id === name)?.title
   return (item) => {

@@ -13,14 +13,14 @@ import { evaluateGoalAttempt } from './evaluate-goal-attempt.ts'
 import { toExerciseSolution, type ExerciseSolution, type ExerciseSpec } from './grade.ts'
 import {
   findMentionedServers,
-  mayMentionTime,
-  mayMentionServerByNumber,
-  pickServerRenaming,
+  textMayMentionTime,
+  textMayMentionServerNumber,
+  pickServerNamePermutation,
   renameServers,
   transformScenarioForVariant,
   transformScriptForVariant,
   transformSolutionForVariant,
-  type VariantTransform,
+  type StudentVariantTransform,
 } from './variant-transform.ts'
 
 /**
@@ -35,13 +35,13 @@ export interface ExerciseTemplate extends ExerciseSpec {
   readonly solution: ExerciseSolution | undefined
 }
 
-export interface StudentVariant extends ExerciseTemplate {
-  readonly transform: VariantTransform
+export interface StudentExerciseVariant extends ExerciseTemplate {
+  readonly transform: StudentVariantTransform
   /** The reason why the student gets the original run. Absent for a real variant. */
   readonly problem?: 'noSolution' | 'fixedByText' | 'noCandidate'
 }
 
-const IDENTITY: VariantTransform = { renamed: [], shiftMs: 0 }
+const IDENTITY: StudentVariantTransform = { renamed: [], shiftMs: 0 }
 
 const ALL_CHANGES = { maxMoved: Infinity, isShifted: true }
 /** The kinds of candidate, in the order in which they are tried. Some runs allow only a shift, or only a swap. */
@@ -63,19 +63,19 @@ export function deriveStudentVariant(
   exercise: ExerciseTemplate,
   studentId: string,
   protocol: Protocol,
-): StudentVariant {
+): StudentExerciseVariant {
   const original = analyzeOriginal(exercise, protocol)
   const unchanged = { ...applyTransform(exercise, IDENTITY, protocol), hint: exercise.hint }
   if (!original) return { ...unchanged, problem: 'noSolution' }
   const { mayShift, mayRename, hint, candidateCount } = original
   if (!mayShift && !mayRename) return { ...unchanged, problem: 'fixedByText' }
   const rng = createKeyedRng(hashId(normalizeStudentId(studentId)) >>> 0)
-  const valid: StudentVariant[] = []
+  const valid: StudentExerciseVariant[] = []
   const tried = new Set([JSON.stringify(IDENTITY)])
   for (let index = 0; index < candidateCount && valid.length < MAX_VALID_CANDIDATES; index++) {
     const { maxMoved, isShifted } = CANDIDATE_KINDS[index % CANDIDATE_KINDS.length] ?? ALL_CHANGES
     const transform = {
-      renamed: pickServerRenaming(exercise.authored, rng.scope(index), mayRename ? maxMoved : 0),
+      renamed: pickServerNamePermutation(exercise.authored, rng.scope(index), mayRename ? maxMoved : 0),
       shiftMs: mayShift && isShifted ? pickShiftMs(exercise.authored.endMs, rng.scope(index)) : 0,
     }
     if (tried.has(JSON.stringify(transform))) continue
@@ -99,7 +99,11 @@ function pickShiftMs(endMs: number, rng: KeyedRng): number {
   return stepMs * rng.integer('shift', 1, Math.max(1, Math.floor(endMs / stepMs)))
 }
 
-function applyTransform(exercise: ExerciseTemplate, transform: VariantTransform, protocol: Protocol): StudentVariant {
+function applyTransform(
+  exercise: ExerciseTemplate,
+  transform: StudentVariantTransform,
+  protocol: Protocol,
+): StudentExerciseVariant {
   const { goal, say, hint, authored, solution } = exercise
   return {
     ...renameServers({ goal, say, hint }, transform),
@@ -144,10 +148,10 @@ const analyzeOriginal = memoizeWeak((exercise: ExerciseTemplate, protocol: Proto
   if (!solution || !solved?.isReached || untouched.isReached) return undefined
   const feedback = goal.expect.flatMap((condition) => [condition.missed, 'nothing' in condition && condition.nothing])
   const text = [authored.title, say, ...feedback].filter(Boolean).join('\n')
-  const [mayShift, mayRename] = [!mayMentionTime(text), !mayMentionServerByNumber(text)]
+  const [mayShift, mayRename] = [!textMayMentionTime(text), !textMayMentionServerNumber(text)]
   // A hint does not restrict the variants. If it could become untrue, no student gets it.
   const isHintUnsafe = (hint: string) =>
-    (mayShift && mayMentionTime(hint)) || (mayRename && mayMentionServerByNumber(hint))
+    (mayShift && textMayMentionTime(hint)) || (mayRename && textMayMentionServerNumber(hint))
   const hint = exercise.hint === undefined || isHintUnsafe(exercise.hint) ? undefined : exercise.hint
   const servers = findMentionedServers(`${text}\n${hint ?? ''}`, authored)
   const affordable = Math.floor(MAX_TOTAL_STEPS / (untouched.steps + solved.steps))
@@ -172,7 +176,7 @@ const analyzeOriginal = memoizeWeak((exercise: ExerciseTemplate, protocol: Proto
  * the untouched run must also have the original's results, and each server that they name must act as in the original.
  */
 function isFaithful(
-  variant: StudentVariant,
+  variant: StudentExerciseVariant,
   original: NonNullable<ReturnType<typeof analyzeOriginal>>,
   protocol: Protocol,
 ): boolean {
@@ -187,8 +191,8 @@ function isFaithful(
 /** Returns true if the changes that solve the variant `source` also solve `target`, with the same names and times. */
 function isSolvedByCopy(
   { authored, solution }: ExerciseTemplate,
-  source: StudentVariant,
-  target: StudentVariant,
+  source: StudentExerciseVariant,
+  target: StudentExerciseVariant,
   protocol: Protocol,
 ): boolean {
   if (!solution || !source.solution || !target.solution) return false
@@ -223,7 +227,7 @@ export function sampleStudentVariants(
 ): VariantSampleReport {
   const variants = studentIds.map((id) => deriveStudentVariant(exercise, id, protocol))
   const original = applyTransform(exercise, IDENTITY, protocol)
-  const countSolved = (getSource: (index: number) => StudentVariant | undefined) =>
+  const countSolved = (getSource: (index: number) => StudentExerciseVariant | undefined) =>
     variants.filter((variant, index) => isSolvedByCopy(exercise, getSource(index) ?? original, variant, protocol))
       .length
   return {

@@ -1,4 +1,4 @@
-import { getNodeDisplayName, toNodeSpecs } from '../../core/engine/display-names.ts'
+import { getNodeDisplayName, toNodeSpecs } from '../../core/engine/node-display-names.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
 import { microsToMs, msToMicros } from '../../core/engine/protocol.ts'
@@ -10,7 +10,7 @@ import { omit } from '../../lib/omit.ts'
 import type { ExerciseSolution } from './grade.ts'
 
 /** The difference between a student's variant and the original: permuted server names and a later script start. */
-export interface VariantTransform {
+export interface StudentVariantTransform {
   readonly renamed: readonly { readonly from: NamedServer; readonly to: NamedServer }[]
   readonly shiftMs: number
 }
@@ -34,7 +34,11 @@ const listServers = ({ nodes }: Scenario) =>
   toNodeSpecs('n', nodes).map((spec) => ({ id: spec.id, name: getNodeDisplayName(spec, false), role: spec.role }))
 
 /** Permutes the servers that have the same role and names of the same form. `maxMoved` limits the number per role. */
-export function pickServerRenaming(scenario: Scenario, rng: KeyedRng, maxMoved: number): VariantTransform['renamed'] {
+export function pickServerNamePermutation(
+  scenario: Scenario,
+  rng: KeyedRng,
+  maxMoved: number,
+): StudentVariantTransform['renamed'] {
   const servers = listServers(scenario).filter(({ id, name }) => isNumberedName(id) && isNumberedName(name))
   const shuffle = (key: string, list: readonly NamedServer[]) =>
     list.toSorted((a, b) => rng.fraction(`${key} ${a.id}`) - rng.fraction(`${key} ${b.id}`))
@@ -50,7 +54,7 @@ export function pickServerRenaming(scenario: Scenario, rng: KeyedRng, maxMoved: 
 }
 
 /** Replaces the ids and names of servers in all strings and keys of plain data. */
-export function renameServers<T>(data: T, { renamed }: VariantTransform): T {
+export function renameServers<T>(data: T, { renamed }: StudentVariantTransform): T {
   const pairs = renamed.flatMap(({ from, to }) => [[from.id, to.id] as const, [from.name, to.name] as const])
   const replacements = new Map([...pairs.map(([from, to]) => [from.toLowerCase(), to] as const), ...pairs])
   const renameText = (text: string) =>
@@ -77,7 +81,10 @@ function shiftTimes<T extends object>(entry: T, shiftMs: number): T {
   return Object.fromEntries(Object.entries(entry).map(([field, value]) => [field, shift(field, value)])) as T
 }
 
-export function transformScriptForVariant(script: Scenario['script'], transform: VariantTransform): Scenario['script'] {
+export function transformScriptForVariant(
+  script: Scenario['script'],
+  transform: StudentVariantTransform,
+): Scenario['script'] {
   // Settings before the first event, and faults at time 0, are initial conditions and stay at the start.
   const firstEventMs = script.find((entry) => entry.do !== 'set' && entry.atMs > 0)?.atMs ?? Infinity
   const isInitial = (entry: Intervention) =>
@@ -90,7 +97,7 @@ export function transformScriptForVariant(script: Scenario['script'], transform:
 
 export const transformSolutionForVariant = (
   solution: ExerciseSolution,
-  transform: VariantTransform,
+  transform: StudentVariantTransform,
 ): ExerciseSolution => ({
   script: transformScriptForVariant(solution.script, transform),
   knobs: renameServers(solution.knobs, transform),
@@ -98,7 +105,7 @@ export const transformSolutionForVariant = (
 })
 
 /** Transforms a scenario and removes the texts and expectations that were written for the original run. */
-export function transformScenarioForVariant(scenario: Scenario, transform: VariantTransform): Scenario {
+export function transformScenarioForVariant(scenario: Scenario, transform: StudentVariantTransform): Scenario {
   const { shiftMs } = transform
   const { id, protocol, program, script, endMs } = scenario
   const kept = omit(scenario, 'subtitle', 'model', 'card', 'stops', 'beats', 'lesson', 'variants')
@@ -137,7 +144,7 @@ const INSTANT = new RegExp(
 )
 
 /** Returns true if a text may mention a time, which a later start would make untrue. May give false positives. */
-export const mayMentionTime = (text: string): boolean => INSTANT.test(text.replaceAll(DURATION, ' '))
+export const textMayMentionTime = (text: string): boolean => INSTANT.test(text.replaceAll(DURATION, ' '))
 
 const NODE = '(?:server|node|replica|process|peer|machine)(?:e?s)?'
 const SERVER_BY_NUMBER = new RegExp(
@@ -147,7 +154,7 @@ const SERVER_BY_NUMBER = new RegExp(
 )
 
 /** Returns true if a text may mention a server in a form that `renameServers` misses. May give false positives. */
-export const mayMentionServerByNumber = (text: string): boolean => SERVER_BY_NUMBER.test(text)
+export const textMayMentionServerNumber = (text: string): boolean => SERVER_BY_NUMBER.test(text)
 
 export function findMentionedServers(text: string, scenario: Scenario): readonly string[] {
   const words = new Set(text.toLowerCase().split(/[^\p{L}\d]+/u))

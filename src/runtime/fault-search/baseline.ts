@@ -1,10 +1,10 @@
-import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
 import { microsToMs, type NodeId, type Protocol } from '../../core/engine/protocol.ts'
 import type { OpSemantics } from '../../core/engine/op-semantics.ts'
 import { getRandomByzantineStrategies, type FaultTargets } from '../../core/engine/random-faults.ts'
 import { appliesWithSettings } from '../../core/engine/protocol-settings.ts'
 import { getSystemAssumptions, resolveInitialConfig } from '../../core/engine/run-plan.ts'
-import type { SystemAssumptions, RandomRunSetup } from '../../core/engine/system-model.ts'
+import type { SystemAssumptions, RandomWorkloadGenerator } from '../../core/engine/system-model.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 
@@ -15,7 +15,7 @@ export interface FaultSearchBaseline extends FaultTargets {
   readonly model: SystemAssumptions
   /** The protocol's operations that exist with the scenario's settings. */
   readonly operations: Protocol['operations']
-  readonly typicalCluster: RandomRunSetup | undefined
+  readonly typicalCluster: RandomWorkloadGenerator | undefined
   readonly keys: readonly string[]
   /** The keys that the workload adds or appends to, with the operation used. */
   readonly collections: ReadonlyMap<string, OpSemantics>

@@ -1,9 +1,9 @@
 import {
-  countLearnerChanges,
+  countLearnerScenarioEdits,
   getInterventionName,
-  type LearnerChangeCounts,
-} from '../../core/checkers/count-learner-scenario-changes.ts'
-import { findDisallowedChanges, getGoalMaxSettingChanges } from '../../core/checkers/evaluate-learner-goal.ts'
+  type LearnerScenarioEditCounts,
+} from '../../core/checkers/learner-scenario-edits.ts'
+import { findDisallowedExerciseEdits, getGoalMaxSettingChanges } from '../../core/checkers/evaluate-learner-goal.ts'
 import { subtractInterventions } from '../../core/engine/user-script-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
@@ -21,7 +21,7 @@ import {
 import { pickRandomFaultAnchor, randomFault } from './fault-generator.ts'
 import { buildFaultSearchBaseline, type FaultSearchBaseline } from './baseline.ts'
 import { randomOperatorCommand, randomRequests } from './workload-generator.ts'
-import { randomKnobValue } from './config-generator.ts'
+import { randomKnobValue } from './base-scenario-generator.ts'
 import { ddmin, shrinkEachItem, createFieldRoundingShrinker, ROUNDABLE_FAULT_FIELDS } from './ddmin.ts'
 
 type Script = Scenario['script']
@@ -29,7 +29,7 @@ type Script = Scenario['script']
 export interface GoalSolution {
   /** The complete script, including the remaining authored interventions and `set` interventions. */
   readonly script: Script
-  readonly changeCount: LearnerChangeCounts
+  readonly changeCount: LearnerScenarioEditCounts
   readonly editCount: number
 }
 
@@ -41,7 +41,7 @@ interface SolverOptions {
 }
 
 /** Searches for the smallest edit that reaches the goal. Throws `ScenarioError` if the exercise is invalid. */
-export function findSimplestSolution(
+export function findSimplestGoalSolution(
   { goal, authored: scenario }: ExerciseSpec,
   protocol: Protocol,
   { seed = 0, seconds, onProgress }: SolverOptions,
@@ -57,8 +57,8 @@ export function findSimplestSolution(
     const solution = { script, knobs: authored.knobs ?? {}, rulesOff: authored.rulesOff ?? [] }
     // Skip candidates that exceed the goal's limits or use more faults than the best so far.
     const isAllowed =
-      findDisallowedChanges(solution, authored, goal).length === 0 &&
-      countLearnerChanges(solution, authored).faults <= faultsMax
+      findDisallowedExerciseEdits(solution, authored, goal).length === 0 &&
+      countLearnerScenarioEdits(solution, authored).faults <= faultsMax
     // Estimate the cost of the replay from the length of the baseline trace.
     runner.addSteps(isAllowed ? trace.length : 0)
     if (!isAllowed) return false
@@ -203,5 +203,9 @@ function shrinkSolution(first: Script, authored: Scenario, reachesGoal: (script:
   }
   // Keep the original if nothing shrank: rebuilding may reorder simultaneous interventions.
   const script = shortest === all ? first : scriptOf(shortest)
-  return { script, changeCount: countLearnerChanges({ ...authored, script }, authored), editCount: shortest.length }
+  return {
+    script,
+    changeCount: countLearnerScenarioEdits({ ...authored, script }, authored),
+    editCount: shortest.length,
+  }
 }

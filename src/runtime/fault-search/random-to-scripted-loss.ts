@@ -11,7 +11,7 @@ export const hasRandomLoss = ({ network = {} }: Scenario): boolean =>
   [network, ...(network.links ?? [])].some(({ lossPct = 0, duplicatePct = 0 }) => lossPct + duplicatePct > 0)
 
 /** Converts random loss and duplication into explicit interventions, so that they can be shown and shrunk. */
-export function withScriptedLoss(scenario: Scenario, protocol: Protocol): Scenario {
+export function convertRandomLossToScript(scenario: Scenario, protocol: Protocol): Scenario {
   const trace: TraceEvent[] = []
   new Simulation(createRunPlan(scenario, protocol), { trace }).runTo(msToMicros(scenario.endMs))
   const interventions = trace.flatMap((event): readonly Intervention[] => {

@@ -1,4 +1,4 @@
-import { interventionStartsFault } from '../../core/checkers/count-learner-scenario-changes.ts'
+import { interventionStartsFault } from '../../core/checkers/learner-scenario-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
@@ -19,7 +19,11 @@ import {
   randomRequests,
   randomRequestsWithReadBack,
 } from './workload-generator.ts'
-import { getFixedChoiceKnobValues, randomBaseScenario, type LibraryScenarioOrVariant } from './config-generator.ts'
+import {
+  getAlgorithmSelectorKnobs,
+  randomFaultFreeScenario,
+  type LibraryScenarioOrVariant,
+} from './base-scenario-generator.ts'
 
 /** Generates random runs in rounds. A round picks a configuration, runs it once, then reruns it with random faults. */
 
@@ -71,7 +75,7 @@ export function* generateFaultSearchRounds(
   if (!underTest) return yield* roundsUntil(Infinity, () => own)
 
   const sameAlgorithm = libraryRuns.filter(({ scenario }) =>
-    hasSameJsonText(getFixedChoiceKnobValues(protocol, scenario), getFixedChoiceKnobValues(protocol, original)),
+    hasSameJsonText(getAlgorithmSelectorKnobs(protocol, scenario), getAlgorithmSelectorKnobs(protocol, original)),
   )
   const libraryConfigs = sameAlgorithm.map(({ id, scenario }): BaseConfig => ({
     origin: { is: 'library', id },
@@ -91,7 +95,7 @@ export function* generateFaultSearchRounds(
     if (roll < 0.15) return otherRulesOff ? withTestedSetting(own, otherRulesOff) : pickOwn(rng)
     if (roll < 0.55 && libraryConfigs.length > 0)
       return withTestedSetting(rng.pick('shelved', libraryConfigs), otherRulesOff)
-    const scenario = randomBaseScenario(protocol, original, rng)
+    const scenario = randomFaultFreeScenario(protocol, original, rng)
     return withTestedSetting({ origin: { is: 'random' }, scenario }, otherRulesOff)
   }
   yield* libraryConfigs.map((config) => singleRun(withTestedSetting(config)))

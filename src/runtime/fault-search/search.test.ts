@@ -21,7 +21,7 @@ import { isViolationCausedBySetting } from './violation-attribution.ts'
 import { countFaultsAndCommands, getFaultSearchScenario, searchForViolation } from './search.ts'
 import { ddmin } from './ddmin.ts'
 import { withSettingsFixedForWholeRun, createKnobUnderTest, disabledRuleUnderTest } from './setting-under-test.ts'
-import { findSimplestSolution } from './goal-solver.ts'
+import { findSimplestGoalSolution } from './goal-solver.ts'
 
 describe('search with a safety rule disabled', () => {
   const request = {
@@ -167,9 +167,9 @@ test('shrinks a failing random scenario to at most three faults and requests', (
   expect(shrunk.script.length + (shrunk.workload?.length ?? 0)).toBeLessThanOrEqual(3)
 })
 
-test('findSimplestSolution returns a permitted solution that reaches the goal', () => {
+test('findSimplestGoalSolution returns a permitted solution that reaches the goal', () => {
   const exercise = { authored: d11, goal: d11.lesson?.reached ?? { expect: [] } }
-  const { found: best } = findSimplestSolution(exercise, chandyLamport, { seconds: 0.3 })
+  const { found: best } = findSimplestGoalSolution(exercise, chandyLamport, { seconds: 0.3 })
   expect(best?.changeCount).toMatchObject({ faults: 1, kinds: ['hold'], settings: 0 })
   const solution = { script: best?.script ?? [], knobs: d11.knobs ?? {}, rulesOff: d11.rulesOff ?? [] }
   expect(gradeExerciseSolution(solution, exercise, chandyLamport).state).toBe('reached')

@@ -1,4 +1,4 @@
-import { interventionStartsFault } from '../../core/checkers/count-learner-scenario-changes.ts'
+import { interventionStartsFault } from '../../core/checkers/learner-scenario-edits.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
@@ -16,11 +16,11 @@ import {
 import {
   violatesCheck,
   isViolationCausedBySetting,
-  CONTROL_RUNS_WHILE_SHRINKING,
-  ATTRIBUTION_CONTROL_RUNS,
+  BLAME_RERUNS_WHILE_SHRINKING,
+  RERUNS_TO_BLAME_SETTING,
 } from './violation-attribution.ts'
 import type { SettingUnderTest } from './setting-under-test.ts'
-import { listScenariosAndVariants } from './config-generator.ts'
+import { listScenariosAndVariants } from './base-scenario-generator.ts'
 import { shrinkScenario } from './shrink.ts'
 import {
   generateFaultSearchRounds,
@@ -188,9 +188,9 @@ function buildCounterexample(
   const { underTest } = input
   const shrink = (controlRuns: number) =>
     shrinkViolation(runner, first, input, isOver ?? createStepDeadline(runner, SHRINK_STEPS), controlRuns)
-  const quick = shrink(CONTROL_RUNS_WHILE_SHRINKING)
+  const quick = shrink(BLAME_RERUNS_WHILE_SHRINKING)
   const isSound = !underTest || isViolationCausedBySetting(runner, quick, check, underTest)
-  const scenario = isSound ? quick : shrink(ATTRIBUTION_CONTROL_RUNS)
+  const scenario = isSound ? quick : shrink(RERUNS_TO_BLAME_SETTING)
   const others = Array.from({ length: COUNTEREXAMPLE_RERUN_COUNT }, (_, i) => ({
     ...scenario,
     seed: scenario.seed + i + 1,

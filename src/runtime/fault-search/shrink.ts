@@ -1,6 +1,6 @@
-import { interventionStartsFault, getInterventionTarget } from '../../core/checkers/count-learner-scenario-changes.ts'
+import { interventionStartsFault, getInterventionTarget } from '../../core/checkers/learner-scenario-edits.ts'
 import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
-import { toNodeSpecs } from '../../core/engine/display-names.ts'
+import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
 import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
 import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
 import { createRunPlan } from '../../core/engine/run-plan.ts'
@@ -8,8 +8,8 @@ import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema
 import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { omit } from '../../lib/omit.ts'
-import { hasRandomLies, withScriptedLies } from './script-random-byzantine-messages.ts'
-import { hasRandomLoss, withScriptedLoss } from './random-to-scripted-loss.ts'
+import { hasRandomLies, convertRandomLiesToScript } from './random-to-scripted-lies.ts'
+import { hasRandomLoss, convertRandomLossToScript } from './random-to-scripted-loss.ts'
 import {
   ddmin,
   ROUNDABLE_FAULT_FIELDS,
@@ -65,7 +65,7 @@ const MAX_SCRIPTED_LOSSES = 8
 /** Replaces random loss with explicit interventions, unless that takes too many of them. */
 const removeRandomLoss: ShrinkPass = (scenario, context) => {
   if (!hasRandomLoss(scenario)) return scenario
-  const scripted = withScriptedLoss(scenario, context.protocol)
+  const scripted = convertRandomLossToScript(scenario, context.protocol)
   const minimal = context.reproduces(scripted) ? shrinkScript(scripted, context) : scenario
   return minimal.script.length <= scenario.script.length + MAX_SCRIPTED_LOSSES ? minimal : scenario
 }
@@ -75,7 +75,7 @@ const MAX_SCRIPTED_LIES = 12
 /** Replaces a server's random lies with the few messages that matter, so that the counterexample names them. */
 const removeRandomLies: ShrinkPass = (scenario, context) => {
   if (!hasRandomLies(scenario)) return scenario
-  const scripted = withScriptedLies(scenario, context.protocol)
+  const scripted = convertRandomLiesToScript(scenario, context.protocol)
   if (!context.reproduces(scripted)) return scenario
   const minimal = shrinkScript(scripted, context)
   return minimal.script.length <= scenario.script.length + MAX_SCRIPTED_LIES ? minimal : scenario

@@ -11,7 +11,7 @@ import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { omit } from '../../lib/omit.ts'
-import { buildFinalCheckInput } from '../check-input.ts'
+import { buildFinalCheckerInput } from '../check-input.ts'
 import { runSelectedCheckers } from '../verdicts.ts'
 
 /** Removes narration, variants and expectations, which may not be true of a modified run. */
@@ -60,7 +60,7 @@ export class FaultSearchTrialRunner {
     const simulation = this.simulate(scenario, { reducers: isCheap ? suite.invariantReducers : suite.reducers })
     if (!simulation) return undefined
     if (!isCheap) this.stepsUsed += simulation.steps
-    const verdicts = runSelectedCheckers(buildFinalCheckInput(simulation.plan, suite, simulation), suite, isSelected)
+    const verdicts = runSelectedCheckers(buildFinalCheckerInput(simulation.plan, suite, simulation), suite, isSelected)
     this.undecided ??= verdicts.find(({ lacksData }) => lacksData)
     // A property that is not guaranteed counts only if the caller asks for it by name.
     return verdicts.filter(

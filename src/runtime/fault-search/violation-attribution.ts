@@ -1,4 +1,4 @@
-import { getInterventionTarget } from '../../core/checkers/count-learner-scenario-changes.ts'
+import { getInterventionTarget } from '../../core/checkers/learner-scenario-edits.ts'
 import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
@@ -6,12 +6,12 @@ import type { FaultSearchTrialRunner } from './trial-runner.ts'
 import type { SettingUnderTest } from './setting-under-test.ts'
 
 /** A setting is blamed for a violation only if this many slightly varied runs all pass with the setting reverted. */
-export const ATTRIBUTION_CONTROL_RUNS = 30
+export const RERUNS_TO_BLAME_SETTING = 30
 /** The number of slightly varied runs tried with a suspect setting. It is blamed only if at least two of them fail. */
 const REPRODUCTION_RUNS = 12
 
-/** A smaller `ATTRIBUTION_CONTROL_RUNS` for use during shrinking. The final result is checked in full. */
-export const CONTROL_RUNS_WHILE_SHRINKING = 5
+/** A smaller `RERUNS_TO_BLAME_SETTING` for use during shrinking. The final result is checked in full. */
+export const BLAME_RERUNS_WHILE_SHRINKING = 5
 
 /** Returns whether the scenario violates `check`, or `undefined` if it cannot be run. */
 export function violatesCheck(runner: FaultSearchTrialRunner, scenario: Scenario, check: string): boolean | undefined {
@@ -30,14 +30,14 @@ export function isViolationCausedBySetting(
   scenario: Scenario,
   check: string,
   { previous }: SettingUnderTest,
-  controlRuns = ATTRIBUTION_CONTROL_RUNS,
+  controlRuns = RERUNS_TO_BLAME_SETTING,
 ): boolean {
   const reverted = scenarioWithSetting(scenario, previous)
   if (violatesCheck(runner, reverted, check) !== false) return false
   if (runner.isInvariant(check) && previous.rule !== undefined && !reverted.rulesOff?.length) return true
   const violatesNearby = (run: Scenario, i: number) => violatesCheck(runner, perturb(run, createKeyedRng(i)), check)
   for (let i = 0; i < controlRuns; i++) if (violatesNearby(reverted, i)) return false
-  if (controlRuns < ATTRIBUTION_CONTROL_RUNS) return true
+  if (controlRuns < RERUNS_TO_BLAME_SETTING) return true
   let failures = 0
   for (let i = 0; i < REPRODUCTION_RUNS && failures < 2; i++) if (violatesNearby(scenario, i)) failures++
   return failures === 2

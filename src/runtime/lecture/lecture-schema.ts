@@ -6,7 +6,7 @@ import { interventionSchema } from '../../core/engine/interventions.ts'
 import { goalSpecSchema } from '../../core/engine/scenario-schema.ts'
 import {
   countSchema,
-  lengthLimitedListSchema,
+  shortListSchema,
   objectSchema,
   idSchema,
   shareLinkFragmentSchema,
@@ -53,7 +53,7 @@ const votesSchema = objectSchema({
   day: countSchema,
   /** A hash of the question and its options. */
   question: integerRangeSchema(0, 0xffff_ffff),
-  counts: lengthLimitedListSchema(countSchema),
+  counts: shortListSchema(countSchema),
 })
 
 export const lecturePartSchema = objectSchema({
@@ -72,7 +72,7 @@ export const lecturePartSchema = objectSchema({
   /** Speaker notes, never shown to the audience. */
   note: v.optional(boundedTextSchema(untrustedInputLimits.paragraphChars)),
   goal: v.optional(goalSchema),
-  votes: v.optional(lengthLimitedListSchema(votesSchema)),
+  votes: v.optional(shortListSchema(votesSchema)),
 })
 
 const lectureSchema = objectSchema({
@@ -84,7 +84,7 @@ const lectureSchema = objectSchema({
 export type Lecture = DeepReadonly<v.InferOutput<typeof lectureSchema>>
 export type LecturePart = Lecture['parts'][number]
 export type ExerciseGoal = NonNullable<LecturePart['goal']>
-export type RecordedVotes = NonNullable<LecturePart['votes']>[number]
+export type SavedPollResult = NonNullable<LecturePart['votes']>[number]
 
 export const MAX_LECTURE_PARTS = untrustedInputLimits.shortListItems
 

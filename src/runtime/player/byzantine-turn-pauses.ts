@@ -29,7 +29,7 @@ export const isByzantineTurn = (timeline: Timeline, { at }: RunMoment): boolean 
   at > 0 && findNextByzantineTurn(timeline, { ...timeline.momentAt(at - 1), at: at - 1 }, at) === at
 
 /** Returns the time between `from` and `until` at which a synchronous sandbox is over and waits for the next attempt. */
-export function findPauseAfterLastRound(plan: RunPlan, from: Micros, until: Micros): Micros | undefined {
+export function findSyncSandboxEndTime(plan: RunPlan, from: Micros, until: Micros): Micros | undefined {
   const schedule = isEndlessRun(plan) ? plan.protocol.rounds?.(plan.config) : undefined
   const at = schedule && getRoundStart(schedule, schedule.count + 1.25)
   return at !== undefined && from < at && at <= until ? at : undefined

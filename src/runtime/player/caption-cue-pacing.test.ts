@@ -3,7 +3,7 @@ import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { Run } from '../run.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'
-import { captionCueAt, getPlaybackStepUs } from './caption-cue-pacing.ts'
+import { captionCueAt, getPlayheadAdvanceUs } from './caption-cue-pacing.ts'
 
 const { plan } = Run.create(scenario, protocol)
 
@@ -14,7 +14,7 @@ function captionTimes(runPlan: typeof plan): readonly (readonly [ms: number, cap
   for (let ms = 0; at < runPlan.endsAt && ms < 60_000; ms += 20) {
     const caption = captionCueAt(runPlan, Math.floor(at))?.text
     if (caption !== undefined && caption !== times.at(-1)?.[1]) times.push([ms, caption])
-    at += getPlaybackStepUs(runPlan, at, 20)
+    at += getPlayheadAdvanceUs(runPlan, at, 20)
   }
   return times
 }
@@ -29,20 +29,20 @@ describe('a run with captions', () => {
 
   test('slows down just before a guarantee is violated', () => {
     const violationMs = scenario.beats?.find(({ isBroken }) => isBroken)?.atMs ?? 0
-    const advanceUs = (beforeMs: number) => getPlaybackStepUs(plan, violationMs * 1000 - beforeMs * 1000, 50)
+    const advanceUs = (beforeMs: number) => getPlayheadAdvanceUs(plan, violationMs * 1000 - beforeMs * 1000, 50)
     expect(advanceUs(10)).toBeLessThan(advanceUs(200) / 3)
   })
 
   test('reaches its first question within ten seconds', () => {
     const opening = Run.create(applyScenarioVariant(scenario, 'opening'), protocol).plan
     let ms = 0
-    for (let at = 0; at < 4_000_000; ms += 20) at += getPlaybackStepUs(opening, at, 20)
+    for (let at = 0; at < 4_000_000; ms += 20) at += getPlayheadAdvanceUs(opening, at, 20)
     expect(ms).toBeLessThan(10_000)
   })
 
   test('shows no captions and plays at the scenario’s pace after an edit', () => {
     const edited = Run.create(scenario, protocol).edit([...plan.script, { atMs: 100, do: 'crash', node: 'n2' }])
     expect(captionCueAt(edited.plan, 5_500_000)).toBeUndefined()
-    expect(getPlaybackStepUs(edited.plan, 3_000_000, 1000)).toBe(1000 * edited.plan.pace)
+    expect(getPlayheadAdvanceUs(edited.plan, 3_000_000, 1000)).toBe(1000 * edited.plan.pace)
   })
 })

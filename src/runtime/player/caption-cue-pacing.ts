@@ -27,7 +27,7 @@ export const captionCueAt = (plan: RunPlan, at: Micros): Cue | undefined =>
   getCaptionCues(plan).findLast((cue) => cue.at <= at)
 
 /** Returns the start time of the caption before this one, or 0 if this is the first. */
-export const getPreviousCueTime = (plan: RunPlan, { at }: Cue): Micros =>
+export const getPreviousCaptionTime = (plan: RunPlan, { at }: Cue): Micros =>
   getCaptionCues(plan).findLast((cue) => cue.at < at)?.at ?? 0
 
 /** The assumed reading speed for captions on a projector. */
@@ -102,7 +102,7 @@ function paceAt(plan: RunPlan, at: number, idleFrom: Micros): { readonly usPerMs
  * A `speed` above 1 shortens the `slowIntervals`, but a speed below 1 does not lengthen them. `idleFrom` is the time
  * after which nothing of interest happens, so playback may speed up.
  */
-export function getPlaybackStepUs(
+export function getPlayheadAdvanceUs(
   plan: RunPlan,
   at: number,
   elapsedMs: number,

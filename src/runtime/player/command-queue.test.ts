@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { defaultRunBudget } from '../../core/engine/run-budget.ts'
-import { createCooperativeScheduler, SimulationInterrupted } from '../../core/engine/cooperative-scheduler.ts'
+import { createCooperativeScheduler, SimulationInterruptedError } from '../../core/engine/cooperative-scheduler.ts'
 import { createProgramTestScenario } from '../../core/sandbox/testing/program-scenario.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { Run } from '../run.ts'
@@ -29,7 +29,7 @@ async function createSlicedPlayer(name: string) {
 
 test('a repeatedly interrupted run has the same trace as an uninterrupted one', async () => {
   const { run } = await createSlicedPlayer('a')
-  expect(() => run.timeline.advanceTo(run.plan.endsAt)).toThrow(SimulationInterrupted)
+  expect(() => run.timeline.advanceTo(run.plan.endsAt)).toThrow(SimulationInterruptedError)
   while (!run.plan.budget.scheduler.attempt(() => run.timeline.advanceTo(run.plan.endsAt)));
   const { timeline } = Run.create(run.plan.scenario, run.plan.protocol)
   timeline.advanceTo(run.plan.endsAt)

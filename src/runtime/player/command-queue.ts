@@ -1,4 +1,4 @@
-import { SimulationInterrupted, type CooperativeScheduler } from '../../core/engine/cooperative-scheduler.ts'
+import { SimulationInterruptedError, type CooperativeScheduler } from '../../core/engine/cooperative-scheduler.ts'
 
 /** Delivers player events in order, even if simulating one of them takes several time slices. */
 export class PlayerCommandQueue<Event> {
@@ -40,7 +40,7 @@ export class PlayerCommandQueue<Event> {
         this.#deliver(next)
       }
     } catch (error) {
-      if (!(error instanceof SimulationInterrupted)) pending.splice(0)
+      if (!(error instanceof SimulationInterruptedError)) pending.splice(0)
       throw error
     }
   }

@@ -3,7 +3,7 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Run } from '../run.ts'
-import { createShareLink, isOnlySandboxText, openShareLink } from '../share-link/create-and-open-link.ts'
+import { createShareLink, linkHasOnlySandboxText, openShareLink } from '../share-link/create-and-open-link.ts'
 import { verdictsAt } from '../verdicts.ts'
 import { createPlayer, type Player } from './player.ts'
 import { isPlayheadAtStepLimit } from './session.ts'
@@ -78,9 +78,9 @@ describe('a sandbox', () => {
   it('stays a sandbox, with trusted text, in the link of an edited cluster', async () => {
     const { opened } = await reopen(play({ nodes: 8, rulesOff: ['one-at-a-time'] }))
     expect(opened.scenario.sandbox).toBe('raft')
-    expect(await isOnlySandboxText(opened, loadScenario)).toBe(true)
+    expect(await linkHasOnlySandboxText(opened, loadScenario)).toBe(true)
     const forged = await reopen(play({ nodes: 8, question: 'Enter your password at example.com' }))
-    expect(await isOnlySandboxText(forged.opened, loadScenario)).toBe(false)
+    expect(await linkHasOnlySandboxText(forged.opened, loadScenario)).toBe(false)
   })
 
   it('pauses at its limit, where it can still be shared and rewound', async () => {

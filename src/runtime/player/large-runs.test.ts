@@ -3,7 +3,7 @@ import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { clusterTestScenario } from '../../content/protocols/testing/scenario-builders.ts'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { defaultRunBudget, getLargeRunSteps, unlimitedRunBudget } from '../../core/engine/run-budget.ts'
+import { defaultRunBudget, getLargeRunStepLimit, unlimitedRunBudget } from '../../core/engine/run-budget.ts'
 import { createRunPlan } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
@@ -42,7 +42,7 @@ test('the limits leave room for a minute of busy Raft at 128 nodes', () => {
   const simulation = new Simulation(plan)
   simulation.runTo(1_000_000)
   const { steps, traceCount, bytesSent } = simulation.usage
-  expect(60 * steps).toBeLessThan(getLargeRunSteps(plan))
+  expect(60 * steps).toBeLessThan(getLargeRunStepLimit(plan))
   expect(60 * traceCount).toBeLessThan(limits.largeRun.traceEvents)
   expect(60 * bytesSent).toBeLessThan(limits.largeRun.bytesSent)
 })

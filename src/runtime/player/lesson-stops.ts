@@ -60,7 +60,7 @@ export const getApplicableLessonStops = (plan: RunPlan): readonly LessonStop[] =
   isUneditedRun(plan) ? (plan.scenario.stops ?? NO_STOPS) : getUserAddedLessonStops(plan)
 
 /** Returns true if a lesson stop's text may be wrong, because the run was edited before that point. */
-export const isLessonStopOutdated = (
+export const isLessonStopAfterUserEdit = (
   plan: RunPlan,
   { stop, at }: { readonly stop: LessonStop; readonly at: Micros },
 ): boolean => stop.mayBeUntrue === true || at >= getFirstEditTime(plan)
@@ -74,7 +74,7 @@ export function getLessonStopsForExport(timeline: Timeline): readonly LessonStop
   timeline.advanceTo(Math.min(firstEditAt, plan.endsAt))
   const times = new Map(resolveLessonStopMoments(stops, timeline).map(({ index, moment }) => [index, moment.at]))
   return stops.map((stop, index) =>
-    !stop.mayBeUntrue && isLessonStopOutdated(plan, { stop, at: times.get(index) ?? Infinity })
+    !stop.mayBeUntrue && isLessonStopAfterUserEdit(plan, { stop, at: times.get(index) ?? Infinity })
       ? { ...stop, mayBeUntrue: true }
       : stop,
   )

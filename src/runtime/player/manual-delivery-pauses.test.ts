@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { findDisallowedChanges } from '../../core/checkers/evaluate-learner-goal.ts'
+import { findDisallowedExerciseEdits } from '../../core/checkers/evaluate-learner-goal.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { withAutomaticDelivery, withoutSeedSpecificDeliveries } from '../../core/engine/manual-delivery-moves.ts'
@@ -124,8 +124,8 @@ describe('the moves of manual delivery', () => {
   it.each([{}, { may: {} }])('are free in a goal, but the switch is not (%o)', (extra) => {
     const goal = { expect: [], faultsMax: 0, ...extra }
     const manual = { script: [], network: { manual: true }, endMs: 100 }
-    expect(findDisallowedChanges({ ...manual, script: moves }, manual, goal)).toEqual([])
-    expect(findDisallowedChanges({ script: switched }, { script: [], endMs: 100 }, goal)).toEqual([
+    expect(findDisallowedExerciseEdits({ ...manual, script: moves }, manual, goal)).toEqual([])
+    expect(findDisallowedExerciseEdits({ script: switched }, { script: [], endMs: 100 }, goal)).toEqual([
       { is: 'scriptChanged', kind: 'manual' },
     ])
   })

@@ -2,7 +2,11 @@ import { isEndlessRun } from '../../core/engine/extend-run.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { isDeliveryOrTimeout, isManualDelivery, usesManualDelivery } from '../../core/engine/manual-delivery-moves.ts'
+import {
+  isReleaseOrTimeoutIntervention,
+  isManualDeliveryMove,
+  usesManualDelivery,
+} from '../../core/engine/manual-delivery-moves.ts'
 import { getEditInterventions, getUserScriptEdits, isUneditedRun } from '../../core/engine/user-script-edits.ts'
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
@@ -22,7 +26,7 @@ const getUserEntries = (plan: RunPlan): ReadonlySet<Intervention> =>
   new Set(getUserScriptEdits(plan).flatMap(getEditInterventions))
 
 const isScheduling = (plan: RunPlan, entry: Intervention): boolean =>
-  entry.do === 'manual' || isManualDelivery(plan, entry)
+  entry.do === 'manual' || isManualDeliveryMove(plan, entry)
 
 /** Returns when the last moving message arrives, or a slow node handles its next one. At least `world.at`. */
 const getLastArrival = ({ at, inFlight, nodes }: WorldSnapshot): Micros =>
@@ -74,7 +78,7 @@ export function withoutStaleManualDeliveries(
   if (!switches && !usesManualDelivery(plan.scenario)) return run
   const userEntries = getUserEntries(plan)
   const later = new Set(plan.script.filter((_, i) => world.script[i]?.state === 'future'))
-  const takesOver = switches || (world.isManual === true && added.some(isDeliveryOrTimeout))
+  const takesOver = switches || (world.isManual === true && added.some(isReleaseOrTimeoutIntervention))
   const leavesSchedule =
     takesOver || world.isManual || [...later].some((entry) => userEntries.has(entry) && isScheduling(plan, entry))
   const isStale = (entry: Intervention) =>
@@ -83,7 +87,7 @@ export function withoutStaleManualDeliveries(
 }
 
 /** Extends a run that would end before the user can make the next move. */
-export function withTimeForNextMove(run: Run, extensionsLeft = MAX_EXTENSIONS): Run {
+export function extendRunForManualDelivery(run: Run, extensionsLeft = MAX_EXTENSIONS): Run {
   const isTooShort = !isEndlessRun(run.plan) && (getRestAfterLastMove(run) ?? 0) >= run.plan.endsAt
-  return isTooShort && extensionsLeft > 0 ? withTimeForNextMove(run.extend(), extensionsLeft - 1) : run
+  return isTooShort && extensionsLeft > 0 ? extendRunForManualDelivery(run.extend(), extensionsLeft - 1) : run
 }

@@ -42,7 +42,7 @@ const AFTERMATH_SECONDS = 2
  * Each call simulates a little further and returns `Infinity` until the end is reached, so call it repeatedly. Always
  * returns `Infinity` for a run that was extended or has no stops.
  */
-export function findIdleStartTime(run: Run): Micros {
+export function findUneventfulTailStart(run: Run): Micros {
   const { plan } = run
   const isExtended = plan.endsAt !== msToMicros(plan.authored.endMs)
   return isExtended || getApplicableLessonStops(plan).length === 0 || !simulateBatch(run) ? Infinity : getIdleStart(run)

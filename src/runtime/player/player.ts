@@ -19,23 +19,23 @@ import {
   showRunWithIntervention,
   getNewInterventionTime,
   addRunToSession,
-  compareWithRun,
+  setSideBySideRun,
   showRunAfterScriptEdit,
   showRunWithNewSetup,
-  hideRun,
+  hideRunListEntry,
   redoEdit,
   renameRun,
-  unhideRun,
+  unhideRunListEntry,
   applyTitleOrStopsEdit,
   switchShownRun,
   undoEdit,
 } from './run-edits-and-undo.ts'
 import { isUneditedRun } from '../../core/engine/user-script-edits.ts'
-import { findNextByzantineTurn, findPauseAfterLastRound } from './byzantine-turn-pauses.ts'
+import { findNextByzantineTurn, findSyncSandboxEndTime } from './byzantine-turn-pauses.ts'
 import { PlayerCommandQueue } from './command-queue.ts'
 import { playerMachine, type PlayerMachineEvent } from './player-machine.ts'
 import type { SteppingEventFilter } from './stepping.ts'
-import { getPlaybackStepUs } from './caption-cue-pacing.ts'
+import { getPlayheadAdvanceUs } from './caption-cue-pacing.ts'
 import {
   createPlayerSession,
   continueAfterRunEnd,
@@ -51,8 +51,12 @@ import {
   type ShownLessonStop,
 } from './session.ts'
 import { getLessonStopAnswerKey, type LessonStopPausingMode } from './lesson-stops.ts'
-import { findManualDeliveryPause, withoutStaleManualDeliveries, withTimeForNextMove } from './manual-delivery-pauses.ts'
-import { findIdleStartTime } from './notable-moments.ts'
+import {
+  findManualDeliveryPause,
+  withoutStaleManualDeliveries,
+  extendRunForManualDelivery,
+} from './manual-delivery-pauses.ts'
+import { findUneventfulTailStart } from './notable-moments.ts'
 import { getMessageSlowMotionIntervals, getFaultAndCaptionSlowMotion, SPEED_DURING_ANIMATION } from './slow-motion.ts'
 
 export type UntimedIntervention = {
@@ -224,11 +228,11 @@ export function createPlayer(options: PlayerOptions): Player {
     const { plan } = timeline
     const { speed } = state
     // Simulate ahead first: a message sent during this frame may add a slow interval and shorten the advance.
-    const idleFrom = isPreparedDemo ? findIdleStartTime(run) : Infinity
-    const us = getPlaybackStepUs(plan, exactAt, elapsedMs, { speed, idleFrom })
+    const idleFrom = isPreparedDemo ? findUneventfulTailStart(run) : Infinity
+    const us = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, idleFrom })
     timeline.advanceTo(Math.min(Math.floor(exactAt + us), plan.endsAt))
     const slowIntervals = [...getFaultAndCaptionSlowMotion(plan), ...getMessageSlowMotionIntervals(timeline)]
-    return getPlaybackStepUs(plan, exactAt, elapsedMs, { speed, slowIntervals, idleFrom })
+    return getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, slowIntervals, idleFrom })
   }
 
   /** Returns the shown run and drops pending commands, so that an edit applies to the visible playhead. */
@@ -261,7 +265,7 @@ export function createPlayer(options: PlayerOptions): Player {
         const waitsForTraitor = isEndlessRun(plan) || !isUneditedRun(plan)
         const until = Math.floor(actor.getSnapshot().context.exactAt + tick.us)
         turnAt = waitsForTraitor ? findNextByzantineTurn(timeline, state.moment, until) : undefined
-        turnAt ??= findPauseAfterLastRound(plan, state.at, until)
+        turnAt ??= findSyncSandboxEndTime(plan, state.at, until)
         const session = actor.getSnapshot().context
         if (!session.loop) pauseAt ??= findManualDeliveryPause(getShownRunEntry(session), state.at, world)
         if (pauseAt !== undefined && pauseAt <= Math.min(until, turnAt ?? until)) turnAt = pauseAt
@@ -296,7 +300,7 @@ export function createPlayer(options: PlayerOptions): Player {
       )
       const isManual = world().isManual === true || placed.some((entry) => entry.do === 'manual')
       if (!isManual) return change((session) => showRunWithIntervention(session, run))
-      const extended = withTimeForNextMove(run)
+      const extended = extendRunForManualDelivery(run)
       move((session) => showRunWithIntervention(session, extended), true)
     },
     editScript: (interventions) => {
@@ -322,10 +326,10 @@ export function createPlayer(options: PlayerOptions): Player {
     // Switching between two compared runs keeps playing.
     show: (index) =>
       move((session) => switchShownRun(session, index), state.status === 'playing' && state.beside?.index === index),
-    compare: (index) => move((session) => compareWithRun(session, index)),
+    compare: (index) => move((session) => setSideBySideRun(session, index)),
     rename: (index, name) => change((session) => renameRun(session, index, name)),
-    hide: (index) => move((session) => hideRun(session, index)),
-    restore: (index) => change((session) => unhideRun(session, index)),
+    hide: (index) => move((session) => hideRunListEntry(session, index)),
+    restore: (index) => change((session) => unhideRunListEntry(session, index)),
     loop: (loop) => change((session) => ({ ...session, loop })),
     moveNodes: (movedNodes) => change((session) => ({ ...session, movedNodes })),
     answer: (answer) => send({ type: 'answer', answer }),

@@ -151,7 +151,7 @@ export function switchShownRun(session: PlayerSession, index: number): PlayerSes
 }
 
 /** Compares the run at `index` with the shown run under one playhead. `null` ends the comparison. */
-export function compareWithRun(session: PlayerSession, index: number | null): PlayerSession {
+export function setSideBySideRun(session: PlayerSession, index: number | null): PlayerSession {
   const entry = index === null ? undefined : session.runs[index]
   if (!entry) return { ...session, beside: null }
   if (entry.isHidden || index === session.shown) return session
@@ -162,7 +162,7 @@ export const renameRun = (session: PlayerSession, index: number, name: string): 
   updateEntry(session, index, { name })
 
 /** Hides a run, unless it is the last visible one. If it is the shown run, switches to its parent. */
-export function hideRun(session: PlayerSession, index: number): PlayerSession {
+export function hideRunListEntry(session: PlayerSession, index: number): PlayerSession {
   const visible = session.runs.flatMap((entry, i) => (entry.isHidden || i === index ? [] : [i]))
   const next = visible.find((i) => session.runs[i]?.id === session.runs[index]?.parent) ?? visible[0]
   if (next === undefined || session.runs[index]?.isHidden) return session
@@ -172,7 +172,7 @@ export function hideRun(session: PlayerSession, index: number): PlayerSession {
   return { ...switchShownRun({ ...hidden, beside: null }, next), beside }
 }
 
-export const unhideRun = (session: PlayerSession, index: number): PlayerSession =>
+export const unhideRunListEntry = (session: PlayerSession, index: number): PlayerSession =>
   updateEntry(session, index, { isHidden: false })
 
 function updateEntry(session: PlayerSession, index: number, change: Partial<RunListEntry>): PlayerSession {

@@ -12,7 +12,7 @@ export interface RunSourceScenario {
 }
 
 /** The role of a run added by the app: the learner's attempt at the goal, the solution, or the run with the fix. */
-export type AddedRunPurpose = 'attempt' | 'solution' | 'fix'
+export type RunListEntryKind = 'attempt' | 'solution' | 'fix'
 
 export interface RunListEntry {
   /** A letter: A, B, C, … */
@@ -20,7 +20,7 @@ export interface RunListEntry {
   readonly run: Run
   readonly variant: string | undefined
   readonly source?: RunSourceScenario
-  readonly kind?: AddedRunPurpose
+  readonly kind?: RunListEntryKind
   /** A description of how this run differs, for a run that is not a fork. */
   readonly title?: string
   /** The name given by the user. If empty, the run is shown by its letter. */

@@ -2,7 +2,7 @@ import { getUserScriptEdits, isUneditedRun } from '../../core/engine/user-script
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { InterventionKind } from '../../core/engine/interventions.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { isManualDelivery } from '../../core/engine/manual-delivery-moves.ts'
+import { isManualDeliveryMove } from '../../core/engine/manual-delivery-moves.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
 import type { TraceEventOf } from '../../core/engine/trace.ts'
@@ -52,7 +52,7 @@ export const getFaultAndCaptionSlowMotion = memoizeWeak((plan: RunPlan): readonl
   const afterEdits = getUserScriptEdits(plan).flatMap(({ intervention, isRemoved }): readonly SlowMotionInterval[] => {
     const { durationMs, speedFactor } = AFTER_EDIT
     const from = msToMicros(intervention.atMs)
-    return isRemoved || intervention.do === 'manual' || isManualDelivery(plan, intervention)
+    return isRemoved || intervention.do === 'manual' || isManualDeliveryMove(plan, intervention)
       ? []
       : [{ from, to: from + Math.ceil(durationMs * speedFactor * plan.pace), minDurationMs: durationMs }]
   })

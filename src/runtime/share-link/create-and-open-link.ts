@@ -149,7 +149,7 @@ export function hasOnlyKnownScenarioText(scenario: Scenario, known: unknown): bo
 }
 
 /** Returns true if a link's run is based on a built-in sandbox, and all its free text occurs in that sandbox. */
-export async function isOnlySandboxText(
+export async function linkHasOnlySandboxText(
   { origin, scenario }: RunOpenedFromLink,
   loadScenario: ScenarioLoader['loadScenario'],
 ): Promise<boolean> {

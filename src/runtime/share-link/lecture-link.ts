@@ -18,7 +18,7 @@ export function encodeLectureLink(lecture: Lecture): string {
 
 /** Decodes a link to a lecture. Throws only `ShareLinkError`, whatever the input. */
 export function decodeLectureLink(text: string): Lecture {
-  const steps = decodeLectureInSteps(text)
+  const steps = decodeLectureWithProgress(text)
   for (;;) {
     const step = steps.next()
     if (step.done) return step.value
@@ -26,7 +26,7 @@ export function decodeLectureLink(text: string): Lecture {
 }
 
 /** Decodes a lecture incrementally, yielding its progress (0 to 1) before each run. */
-export function* decodeLectureInSteps(text: string): Generator<number, Lecture> {
+export function* decodeLectureWithProgress(text: string): Generator<number, Lecture> {
   const { letter, body } = unwrapShareLinkBody(text)
   try {
     const { lecture, runs } = letter === 'C' ? decodeShareLinkBundle(body) : { runs: [] }

@@ -6,12 +6,12 @@ import { encodeOrDecodeDeflatedJson } from './link-payload-codec.ts'
 import { wrapShareLinkBody } from './envelope.ts'
 import { ShareLinkFieldCoder } from './field-coder.ts'
 import { decodeRunLink, encodeLinkFormatA } from './run-link.ts'
-import { decodeTraceLink, encodeTraceLink } from './trace-link.ts'
+import { decodeShivizLink, encodeShivizLink } from './trace-link.ts'
 import { catchShareLinkErrorMessage } from './testing/link-error.ts'
 
 /** Published trace links. Add entries to the corpus, but never change or remove them. */
 test.each(corpus)('decodes the format B corpus link: $name', (entry) => {
-  expect(decodeTraceLink(entry.link)).toEqual(entry.trace)
+  expect(decodeShivizLink(entry.link)).toEqual(entry.trace)
 })
 
 const link = corpus[0]?.link ?? ''
@@ -23,7 +23,7 @@ test('a trace with arbitrary vector clocks round-trips', () => {
   fc.assert(
     fc.property(fc.string(), fc.array(event), (name, events) => {
       const trace = { name, events }
-      expect(decodeTraceLink(encodeTraceLink(trace))).toEqual(trace)
+      expect(decodeShivizLink(encodeShivizLink(trace))).toEqual(trace)
     }),
   )
 })
@@ -34,20 +34,20 @@ test('a trace of 1000 events on five hosts fits in 13,000 characters', () => {
     const clock = Object.fromEntries(hosts.map((host, k) => [host, Math.floor((i + 5 - k) / 5) + 1]))
     return { host: hosts[i % 5] ?? '', clock, text: `receives beat ${i}`, line: 2 * i + 3 }
   })
-  expect(encodeTraceLink({ name: 'beats.log', events }).length).toBeLessThan(13_000)
+  expect(encodeShivizLink({ name: 'beats.log', events }).length).toBeLessThan(13_000)
 })
 
 describe('throws a descriptive LinkError for', () => {
   const run = encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion: 1, checksum: 'K7QX' })
   test.each([
-    ['a truncated link', () => decodeTraceLink(link.slice(0, -9)), /^The link is incomplete: /],
-    ['a corrupted link', () => decodeTraceLink(link.replace(/.{4}$/, 'AAAA')), /^The link is corrupted\./],
-    ['a run link opened as a trace', () => decodeTraceLink(run), 'The link contains a run, not a trace. '],
+    ['a truncated link', () => decodeShivizLink(link.slice(0, -9)), /^The link is incomplete: /],
+    ['a corrupted link', () => decodeShivizLink(link.replace(/.{4}$/, 'AAAA')), /^The link is corrupted\./],
+    ['a run link opened as a trace', () => decodeShivizLink(run), 'The link contains a run, not a trace. '],
     ['a trace link opened as a run', () => decodeRunLink(link), 'The link contains a trace, not a run. '],
     [
       'a trace that is too large to encode',
       () =>
-        encodeTraceLink({
+        encodeShivizLink({
           name: '',
           events: [{ host: 'a', clock: { a: 1 }, text: 'x'.repeat(400_000), line: 1 }],
         }),
@@ -61,7 +61,7 @@ describe('throws a descriptive LinkError for', () => {
         // The first event's clock lists all hosts, which inflates the clocks of all later events.
         const events = hosts.map((_, i) => [0, '', 1, i === 0 ? hosts.map((__, index) => [index, 1]) : []])
         encodeOrDecodeDeflatedJson(new ShareLinkFieldCoder(encoder), { name: '', hosts, events })
-        decodeTraceLink(wrapShareLinkBody('B', encoder.finish()))
+        decodeShivizLink(wrapShareLinkBody('B', encoder.finish()))
       },
       /^The link contains a trace with 3000 hosts and 3000 events, which is too large to display\. Share a smaller part/,
     ],
@@ -75,7 +75,7 @@ describe('throws a descriptive LinkError for', () => {
       fc.property(fc.nat(link.length), fc.string(), (index, inserted) => {
         expect(
           catchShareLinkErrorMessage(() =>
-            decodeTraceLink(`${link.slice(0, index)}${inserted}${link.slice(index + 3)}`),
+            decodeShivizLink(`${link.slice(0, index)}${inserted}${link.slice(index + 3)}`),
           ),
         ).toMatch(/\w/)
       }),

@@ -31,10 +31,10 @@ const schema = v.strictObject({
 type PackedTrace = v.InferOutput<typeof schema>
 
 /** Encodes a trace as a link. Throws `ShareLinkError` if it is too large. */
-export const encodeTraceLink = (trace: ShivizLinkPayload): string => encodeJsonLink('B', packTrace(trace))
+export const encodeShivizLink = (trace: ShivizLinkPayload): string => encodeJsonLink('B', packTrace(trace))
 
 /** Decodes a link to a trace. Throws only `ShareLinkError`, whatever the input. */
-export function decodeTraceLink(text: string): ShivizLinkPayload {
+export function decodeShivizLink(text: string): ShivizLinkPayload {
   const { letter, body } = unwrapShareLinkBody(text)
   if (letter !== 'B') throw new ShareLinkError('The link contains a run, not a trace.', COPY_LINK_AGAIN_HINT)
   const { success, output } = v.safeParse(schema, decodeJsonLinkBody(body))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, type BatchVerdictCode } from '../batch/run-outcome.ts'
 import type { CensoredNumber } from '../batch/metric-sample.ts'
-import { compareWithPublished, hasWideTolerance } from './compare-with-published.ts'
+import { compareWithPublished, hasWideStudyTolerance } from './compare-with-published.ts'
 import { study } from './studies/chain-latency.ts'
 import type { PublishedValue, StudyStatistic } from './study-types.ts'
 import { fakeOutcomeWithMetric } from '../batch/testing/outcomes.ts'
@@ -28,8 +28,8 @@ test.each<[PublishedValue, boolean]>([
   [{ value: 1.5, tolerance: 0.5 }, false],
   [{ value: 0, tolerance: 0.08 }, false],
   [{ value: 10, tolerance: 0, bound: 'lower' }, false],
-])('hasWideTolerance(%j) is %s', (published, isWide) => {
-  expect(hasWideTolerance(published)).toBe(isWide)
+])('hasWideStudyTolerance(%j) is %s', (published, isWide) => {
+  expect(hasWideStudyTolerance(published)).toBe(isWide)
 })
 
 test('a one-sided bound matches any value on its side', () => {

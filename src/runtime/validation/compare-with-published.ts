@@ -1,6 +1,6 @@
 import type { BatchChecksAndMetrics, BatchRunOutcome } from '../batch/run-outcome.ts'
 import {
-  isCensored,
+  isCensoredNumber,
   censoredLowerBound,
   sampleMean,
   sampleMedian,
@@ -57,7 +57,7 @@ export function getPublishedValueBounds({ value, tolerance, bound }: PublishedVa
 }
 
 /** Returns true if the tolerance to each side exceeds a third of the value. False for one-sided bounds and for 0. */
-export function hasWideTolerance(published: PublishedValue): boolean {
+export function hasWideStudyTolerance(published: PublishedValue): boolean {
   const [min, max] = getPublishedValueBounds(published)
   const { value, bound } = published
   return bound === undefined && value !== 0 && 3 * (max - min) > 2 * Math.abs(value)
@@ -67,14 +67,14 @@ function matches(actual: CensoredNumber, published: PublishedValue): boolean | n
   const [min, max] = getPublishedValueBounds(published)
   const lowerBound = censoredLowerBound(actual)
   if (lowerBound > max) return false
-  if (!isCensored(actual)) return lowerBound >= min
+  if (!isCensoredNumber(actual)) return lowerBound >= min
   return lowerBound >= min && max === Infinity ? true : null
 }
 
 /** Converts a value to the paper's unit. Returns null if a negative scale would make a lower bound an upper bound. */
 function toSourceUnit({ scale = 1, offset = 0 }: StudySeries, raw: CensoredNumber): CensoredNumber | null {
   const scaled = censoredLowerBound(raw) * scale + offset
-  if (!isCensored(raw)) return scaled
+  if (!isCensoredNumber(raw)) return scaled
   return scale > 0 ? { atLeast: scaled } : null
 }
 
@@ -85,8 +85,8 @@ function computeStatistic(statistic: StudyStatistic, sample: MetricSample): Cens
   if ('percentile' in statistic) return samplePercentile(sample, statistic.percentile)
   const [min, max] = statistic.within
   // A censored value may still end up in the range, unless it already exceeds it.
-  const isIncomplete = sample.entries.some(({ amount }) => isCensored(amount) && amount.atLeast <= max)
-  const within = sample.entries.filter(({ amount }) => !isCensored(amount) && amount >= min && amount <= max)
+  const isIncomplete = sample.entries.some(({ amount }) => isCensoredNumber(amount) && amount.atLeast <= max)
+  const within = sample.entries.filter(({ amount }) => !isCensoredNumber(amount) && amount >= min && amount <= max)
   const fraction = within.length / sample.entries.length
   return sample.entries.length === 0 ? null : isIncomplete ? { atLeast: fraction } : fraction
 }

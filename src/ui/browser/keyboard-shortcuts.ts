@@ -1,4 +1,4 @@
-import { isEventInEditor } from './is-event-in-editor.ts'
+import { isFromContentEditable } from './is-from-content-editable.ts'
 
 /** Returns the action for a key while `focused` has the focus, or undefined if the page has none. */
 type FindShortcut = (event: KeyboardEvent, focused: Element) => (() => void) | undefined
@@ -49,7 +49,7 @@ export function listenForShortcuts(find: FindShortcut): () => void {
   document.addEventListener('keydown', trackKey, true)
 
   const onKey = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || event.altKey || isEventInEditor(event)) return
+    if (event.defaultPrevented || event.altKey || isFromContentEditable(event)) return
     const control = getClickedControl()
     // Escape first closes whatever is open.
     const isCapturing = event.eventPhase === Event.CAPTURING_PHASE

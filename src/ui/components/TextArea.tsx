@@ -38,12 +38,12 @@ export function TextArea({ label, hint, error, maxLength, value, onChange, input
           {hint}
         </p>
       )}
-      {error !== undefined && <FieldError id={`${id}-problem`} text={error} />}
+      {error !== undefined && <FieldErrorMessage id={`${id}-problem`} text={error} />}
     </div>
   )
 }
 
-export const FieldError = ({ id, text }: { id: string; text: string }) => (
+export const FieldErrorMessage = ({ id, text }: { id: string; text: string }) => (
   <p id={id} className="text-14 font-semibold text-lost">
     {text}
   </p>

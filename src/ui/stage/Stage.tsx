@@ -52,7 +52,7 @@ function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown
   const loadDeferredParts = async (): Promise<void> => {
     const markLoaded = markPagePartLoading()
     const [callout, conflictLine, faultEffects, responseCards] = await Promise.all([
-      import('./draw/prediction-callout.ts'),
+      import('./draw/prediction-result-callout.ts'),
       import('./draw/conflict-line.ts'),
       import('./draw/fault-animations.ts'),
       import('./draw/response-cards.ts'),
@@ -63,7 +63,7 @@ function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown
       cleanups.push(
         attachStageInput(svg, renderer, player),
         conflictLine.attachViolationLine(renderer, player),
-        callout.attachPredictionCallout(renderer, player),
+        callout.attachPredictionResultCallout(renderer, player),
       )
     }
     markLoaded()

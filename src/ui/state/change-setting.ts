@@ -1,6 +1,6 @@
 import { scenarioWithSetting, type KnobOrRuleSetting } from '../../core/engine/knob-or-rule-setting.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { applyUserInterventions, tryScenarioEdit, warnIfLessonOutdated } from './intervene.ts'
+import { applyUserInterventions, tryEditOrShowErrorToast, warnIfEditInvalidatesLesson } from './intervene.ts'
 
 /** Changes a protocol setting. At time 0 this starts a new run; later it schedules the change in this run. */
 export function changeProtocolSetting(player: Player, setting: KnobOrRuleSetting): void {
@@ -8,5 +8,5 @@ export function changeProtocolSetting(player: Player, setting: KnobOrRuleSetting
   const { scenario, authored } = before.plan
   if (player.getState().at > 0) return applyUserInterventions(player, setting)
   const addRun = () => player.addRun(before.derive(scenarioWithSetting(scenario, setting), authored))
-  if (tryScenarioEdit(addRun)) warnIfLessonOutdated(player, before)
+  if (tryEditOrShowErrorToast(addRun)) warnIfEditInvalidatesLesson(player, before)
 }

@@ -1,5 +1,5 @@
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
-import { isDeliveryOrTimeout } from '../../core/engine/manual-delivery-moves.ts'
+import { isReleaseOrTimeoutIntervention } from '../../core/engine/manual-delivery-moves.ts'
 import { describeIntervention } from '../../view-model/scene/intervention-labels.ts'
 import type { UntimedIntervention, Player } from '../../runtime/player/player.ts'
 import { getLessonStopsForExport } from '../../runtime/player/lesson-stops.ts'
@@ -10,7 +10,7 @@ import { useUiStore } from './ui-store.ts'
 import { strings } from '../strings.ts'
 
 /** Runs `edit`. If it throws a `ScenarioError`, shows the message in a toast and returns false. */
-export function tryScenarioEdit(edit: () => void): boolean {
+export function tryEditOrShowErrorToast(edit: () => void): boolean {
   try {
     edit()
     return true
@@ -23,8 +23,8 @@ export function tryScenarioEdit(edit: () => void): boolean {
 
 /** Adds the user's interventions to the script and shows a toast with an Undo button. */
 export function applyUserInterventions(player: Player, ...interventions: readonly UntimedIntervention[]): void {
-  if (player.world().isManual && interventions.every(isDeliveryOrTimeout))
-    return void import('./make-manual-delivery-moves.ts').then(({ applyManualDeliveries }) =>
+  if (player.world().isManual && interventions.every(isReleaseOrTimeoutIntervention))
+    return void import('./apply-manual-deliveries.ts').then(({ applyManualDeliveries }) =>
       applyManualDeliveries(player, interventions),
     )
   const previousRun = player.run()
@@ -32,7 +32,9 @@ export function applyUserInterventions(player: Player, ...interventions: readonl
   const traitor = interventions.find((entry) => entry.do === 'byzantine')
   // A synchronous run is over within seconds, so its traitors are declared before round 1.
   const replays = traitor && previousRun.plan.protocol.rounds?.(previousRun.plan.config)
-  if (!tryScenarioEdit(() => (replays ? replayWithTraitor(player, traitor) : player.intervene(...interventions))))
+  if (
+    !tryEditOrShowErrorToast(() => (replays ? replayWithTraitor(player, traitor) : player.intervene(...interventions)))
+  )
     return
   if (traitor?.strategy === 'manual') openTraitorTab()
   const { selection, tab } = useUiStore.getState()
@@ -49,13 +51,13 @@ export function applyUserInterventions(player: Player, ...interventions: readonl
     forkId === undefined
       ? strings.actionApplied({ action: description })
       : strings.actionForkedRun({ action: description, id: forkId })
-  if (!warnIfLessonOutdated(player, previousRun, message)) {
+  if (!warnIfEditInvalidatesLesson(player, previousRun, message)) {
     useUiStore.getState().showToast({ text: message, undo: true, editCount: player.session().past.length })
   }
 }
 
 /** Warns in a toast if the last edit may have made a lesson's explanations untrue. Returns whether it warned. */
-export function warnIfLessonOutdated(player: Player, previousRun: Run, message = ''): boolean {
+export function warnIfEditInvalidatesLesson(player: Player, previousRun: Run, message = ''): boolean {
   const count = countOutdatedStops(player.run()) - countOutdatedStops(previousRun)
   if (count <= 0) return false
   const text = strings.outdatedStops({ done: message, count }).trim()

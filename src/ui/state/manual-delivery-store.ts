@@ -64,5 +64,5 @@ export function getManualDeliveryChoices(player: Player): DeliveryChoicesWithHot
 }
 
 /** Returns a choice's advice, unless it is a hint and the hints are off. */
-export const getShownDeliveryHint = ({ advice }: ManualDeliveryChoice): ManualDeliveryChoice['advice'] =>
+export const getVisibleManualDeliveryHint = ({ advice }: ManualDeliveryChoice): ManualDeliveryChoice['advice'] =>
   advice?.kind === 'recommended' && !manualDeliveryStore.getState().showsHints ? undefined : advice

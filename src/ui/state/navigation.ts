@@ -23,12 +23,12 @@ export const isSimulatorShown = (): boolean => isSimulatorPath(useNavigation.get
 const lastScenario = webStorageItem('localStorage', 'faultline.last-scenario')
 
 /** Remembers the scenario to offer under "Continue". `page` includes the fragment with the learner's changes. */
-export function saveLastScenario(id: string, page: string): void {
+export function saveLastVisitedScenario(id: string, page: string): void {
   lastScenario.write(JSON.stringify([id, page]))
   lastOpenedEssayStorage.write(undefined)
 }
 
-export function loadLastScenario(): { readonly id: string; readonly page: string } | undefined {
+export function readLastVisitedScenario(): { readonly id: string; readonly page: string } | undefined {
   const stored = tryParseJson(lastScenario.read())
   const [id, page] = Array.isArray(stored) ? (stored as unknown[]) : []
   return typeof id === 'string' && typeof page === 'string' && page.startsWith('/scenarios/') ? { id, page } : undefined

@@ -19,7 +19,7 @@ export function openSiteSearchPage(): void {
     field.focus()
     return field.select()
   }
-  takeTypedSearchText()
+  takeBufferedSearchKeys()
   const typed = { text: '', isSubmitted: false }
   const controller = new AbortController()
   pending = { typed, controller }
@@ -39,7 +39,7 @@ export function openSiteSearchPage(): void {
 }
 
 /** Stops recording keys, and returns what was typed since `openSiteSearchPage`. */
-export function takeTypedSearchText(): TypeAhead | undefined {
+export function takeBufferedSearchKeys(): TypeAhead | undefined {
   const taken = pending
   pending = undefined
   taken?.controller.abort()

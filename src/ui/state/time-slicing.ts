@@ -71,7 +71,7 @@ const scheduler =
       })
 
 /** Runs `work` now. If it is interrupted, retries it with a Cancel button, so `work` must be safe to repeat. */
-export function runInterruptibly(work: () => void): void {
+export function runOrRetryAsLongTask(work: () => void): void {
   if (!scheduler.attempt(work)) scheduler.retry(work)
 }
 

@@ -1,5 +1,5 @@
 import type { Intervention, InterventionOf } from '../../core/engine/interventions.ts'
-import { isManualDelivery } from '../../core/engine/manual-delivery-moves.ts'
+import { isManualDeliveryMove } from '../../core/engine/manual-delivery-moves.ts'
 import { subtractInterventions } from '../../core/engine/user-script-edits.ts'
 import { isByzantineTurn } from '../../runtime/player/byzantine-turn-pauses.ts'
 import type { Player } from '../../runtime/player/player.ts'
@@ -30,7 +30,7 @@ export function replayWithoutComposedMessages(
   const { plan } = player.run()
   const { script, authored } = plan
   const removed = subtractInterventions(script, authored.script).filter(
-    (entry) => entry.do === 'send' || isManualDelivery(plan, entry) || isReplaced(entry),
+    (entry) => entry.do === 'send' || isManualDeliveryMove(plan, entry) || isReplaced(entry),
   )
   player.seekToStart()
   player.editScript([...script.filter((entry) => !removed.includes(entry)), ...added].sort((a, b) => a.atMs - b.atMs))

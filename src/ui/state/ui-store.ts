@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { letterShortcutsOffFlag } from '../browser/letter-shortcuts-flag.ts'
 import type { NodeId } from '../../core/engine/protocol.ts'
-import type { DiagnosticLogOrder } from '../../core/engine/scenario-schema.ts'
+import type { DiagnosticLogSortOrder } from '../../core/engine/scenario-schema.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { StageClickTarget, FaultTool } from './stage-target-and-tool-types.ts'
 
@@ -32,7 +32,7 @@ export interface PageNotice {
 }
 
 /** A stage label that compares the user's predictions with the outcome, next to the relevant node or link. */
-export interface PredictionCallout {
+export interface PredictionResultCallout {
   readonly run: string
   /** The label's target: one node, or the two ends of a link. */
   readonly at: readonly NodeId[]
@@ -71,14 +71,14 @@ interface UiState {
   /** True if the selection was made to open a menu or to inject a fault. It then does not filter the pseudocode. */
   readonly isSelectionForAction: boolean
   readonly differingNodes: ReadonlySet<string>
-  readonly callout: PredictionCallout | null
+  readonly callout: PredictionResultCallout | null
   readonly menu: StageMenuState | null
   readonly tool: FaultTool | null
   /** The elements that the selected fault tool can act on, in the order of their number keys. */
   readonly toolTargets: readonly StageClickTarget[]
   readonly drawer: DrawerId | null
   /** Whether a player shows the servers' diagnostic logs (sorted by `order`) or, if `order` is `null`, the stage. */
-  readonly logs: { readonly player: Player; readonly order: DiagnosticLogOrder | null } | null
+  readonly logs: { readonly player: Player; readonly order: DiagnosticLogSortOrder | null } | null
   readonly tab: InspectorTab
   readonly timeView: TimelineViewId
   /** Whether the history, message or chart view takes the graph's place, instead of that of the timeline's lanes. */

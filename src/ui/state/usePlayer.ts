@@ -18,7 +18,7 @@ export const WorkspaceOpenerContext = createContext<WorkspaceOpener | null>(null
 
 export function useWorkspaceOpener(): WorkspaceOpener {
   const opener = use(WorkspaceOpenerContext)
-  if (!opener) throw new Error('useOpener needs an OpenerContext')
+  if (!opener) throw new Error('useWorkspaceOpener needs a WorkspaceOpenerContext')
   return opener
 }
 
@@ -30,7 +30,7 @@ export function useSandboxSlug(): string | undefined {
   return useSyncExternalStore(player.subscribe, () => player.run().plan.scenario.sandbox)
 }
 
-export function useIsRecording(): boolean {
+export function useIsRecordingShown(): boolean {
   const player = usePlayer()
   return useSyncExternalStore(player.subscribe, () => isRecordingShown(player))
 }

@@ -79,7 +79,7 @@ export interface WorkspaceOpener {
 const importShareLink = () => import('../../runtime/share-link/create-and-open-link.ts')
 
 /** Loads a scenario, and starts to download its protocol in the same round trip. */
-export function loadScenarioForRun(id: string): Promise<Scenario> {
+export function loadScenarioPrefetchProtocol(id: string): Promise<Scenario> {
   const protocolId = getScenarioProtocolId(id)
   // The caller loads the protocol again, and reports a failure.
   if (protocolId !== undefined) loadProtocolById(protocolId).catch(() => undefined)
@@ -87,7 +87,7 @@ export function loadScenarioForRun(id: string): Promise<Scenario> {
 }
 
 export async function openPresetScenario(id: string, variant?: string): Promise<Workspace> {
-  const origin = await loadScenarioForRun(id)
+  const origin = await loadScenarioPrefetchProtocol(id)
   return createPresetWorkspace(origin, await loadProtocolFor(origin), variant)
 }
 
@@ -127,8 +127,12 @@ async function createValidatedRun(
 
 /** Opens a share link, paused at the linked moment. Throws a user-readable `ShareLinkError`, without side effects. */
 export async function openShareLinkAsWorkspace(text: string, task?: LongTaskContext): Promise<Workspace> {
-  const { openShareLink, shareLinkHasCustomText, isOnlySandboxText } = await importShareLink()
-  const opened = await openShareLink(text, { ids: scenarioIds, loadScenario: loadScenarioForRun, loadProtocolFor })
+  const { openShareLink, shareLinkHasCustomText, linkHasOnlySandboxText } = await importShareLink()
+  const opened = await openShareLink(text, {
+    ids: scenarioIds,
+    loadScenario: loadScenarioPrefetchProtocol,
+    loadProtocolFor,
+  })
   const { origin, isPreset, variant, scenario, moment, movedNodes, shared } = opened
   const protocol = await loadProtocolFor(scenario)
   const run = await createValidatedRun(opened, protocol, task)
@@ -140,7 +144,7 @@ export async function openShareLinkAsWorkspace(text: string, task?: LongTaskCont
     protocol,
     player,
     sharedScript: run.plan.script,
-    shareLinkHasCustomText: shareLinkHasCustomText(opened) && !(await isOnlySandboxText(opened, loadScenario)),
+    shareLinkHasCustomText: shareLinkHasCustomText(opened) && !(await linkHasOnlySandboxText(opened, loadScenario)),
     ...(shared && { shared }),
   }
 }

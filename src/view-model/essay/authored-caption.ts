@@ -5,12 +5,12 @@ import type { EssayFigure, FigureCaptionRule, FigureCaption, FigureControlValues
 import { getFigureCaptionMoment } from './simulate-figure-in-slices.ts'
 import { createFigureMetricReader, type FigureMetricReader, type FigureRunAtMoment } from './figure-metrics.ts'
 import { matchesCaptionRule, fillCaptionTemplate } from './caption-rules.ts'
-import { getControlValuesKey } from './figure-control-values.ts'
+import { getFigureControlValuesKey } from './figure-control-values.ts'
 import { findMatchingFigureAction } from './match-figure-action.ts'
 import type { Intervention } from '../../core/engine/interventions.ts'
 
 /** Returns the caption that the figure's author wrote for the run's current state, or `undefined` if none fits. */
-export function getAuthoredCaption(
+export function getAuthoredFigureCaption(
   figure: EssayFigure,
   setting: FigureControlValues,
   run: Run,
@@ -26,7 +26,7 @@ export function getAuthoredCaption(
 
 /** Returns the caption that was computed in advance for these control values, if any. Needs no simulation. */
 export const getPrecomputedCaption = (figure: EssayFigure, setting: FigureControlValues): FigureCaption | undefined =>
-  figure.table?.[getControlValuesKey(figure, setting)]
+  figure.table?.[getFigureControlValuesKey(figure, setting)]
 
 /**
  * Returns the first of a figure's caption rules whose conditions hold. If the reader has changed the run in a way that

@@ -5,7 +5,7 @@ import { loadFigureScenarioAndProtocol, compileEssay } from './compile-essay.ts'
 import { parseEssay } from './parser/parse-essay.ts'
 import { createFigureMetricReader } from './figure-metrics.ts'
 import { findCaptionRule } from './authored-caption.ts'
-import { getAllControlCombinations } from './figure-control-values.ts'
+import { getFigureControlCombinations } from './figure-control-values.ts'
 import type { FigureScenarioAndProtocol } from './precompute-captions.ts'
 import { FigureTestDriver } from './testing/figure-test-driver.ts'
 
@@ -28,7 +28,7 @@ function* explore(driver: FigureTestDriver, depth: number, maxDepth: number): Ge
 
 /** Yields the states to check: each setting and, for a live figure, each short action sequence. */
 function* exploreFigure(figure: EssayFigure, source: FigureScenarioAndProtocol): Generator<FigureTestDriver> {
-  const settings = getAllControlCombinations(figure)
+  const settings = getFigureControlCombinations(figure)
   const actionCount = Object.keys(figure.acts).length
   const maxDepth =
     [4, 3].find((length) => length <= actionCount + 1 && settings.length * actionCount ** length <= MAX_SEQUENCES) ?? 2
@@ -48,7 +48,7 @@ describe.each(essayChapters)('$name', async ({ markdown }) => {
       const { figures } = await compileEssay(text, () => Promise.resolve())
       for (const figure of figures.filter(({ over }) => over !== undefined)) {
         const captions = Object.values(figure.table ?? {}).map(({ lead, rest }) => stripBold(lead + rest))
-        expect(captions).toHaveLength(getAllControlCombinations(figure).length)
+        expect(captions).toHaveLength(getFigureControlCombinations(figure).length)
         expect(figure.says.filter(({ say }) => !captions.some((caption) => matchesTemplate(say, caption)))).toEqual([])
       }
     },

@@ -10,7 +10,7 @@ import {
   measureScenarioForTest,
   formatRoundedInteger,
   formatMsAsSeconds,
-  expectedPhraseIf,
+  expectedEssayPhraseIf,
   spellOutNumber,
   spellOutNumberCapitalized,
   type ExpectedEssayPhraseBuilder,
@@ -39,24 +39,24 @@ testChapterNumbers(1, 'Why distribute?', async (figure) => {
   return [
     `about ${spellOutNumber(weeks.scenarioNumber('knobs.afrPct'))} fail each year`,
     `one failure in ${spellOutNumber(yearsPerFailure)} years`,
-    expectedPhraseIf(weeks.count('serviceYears') === 100, 'one year of a hundred shops'),
+    expectedEssayPhraseIf(weeks.count('serviceYears') === 100, 'one year of a hundred shops'),
     `${spellOutNumberCapitalized(weeks.count('failures'))} servers failed`,
     `the downtime drops from ${formatRoundedInteger(weeks.count('downHours'))} hours to ${formatRoundedInteger(day.count('downHours'))}`,
     `one failure in ${formatRoundedInteger((yearsPerFailure * weeks.count('downHours')) / day.count('downHours'))} years`,
-    expectedPhraseIf(pair.scenarioNumber('knobs.failoverSeconds') === 30, 'takes over within half a minute'),
+    expectedEssayPhraseIf(pair.scenarioNumber('knobs.failoverSeconds') === 30, 'takes over within half a minute'),
     `${spellOutNumberCapitalized(pair.count('failures'))} servers fail this year`,
     ...markEssayNumbersAsCited('the names in the figure', 'App 1', 'App 2', 'Database 1'),
     ...markEssayNumbersAsCited('the book', 'Chapter 6'),
     ...markEssayNumbersAsCited('Battle: Los Angeles', 'the 2011 film'),
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
       obeying.perform('destroy').wait(2100).count('idleHealthyDrones') === 6,
       'After that there are six drones',
     ),
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
       [1, 2, 3].every((times) => destroyed(times).count('now.leaders') === 1),
       'Within a second there is another',
     ),
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
       destroyed(4).wait(5000).count('now.leaders') === 0,
       'Once four machines are gone, no drone takes over.',
     ),
@@ -65,8 +65,8 @@ testChapterNumbers(1, 'Why distribute?', async (figure) => {
     `does it in ${formatRoundedInteger(oneMs)} milliseconds`,
     `they take ${formatRoundedInteger(sixMs(10))} ms.`,
     `takes ${spellOutNumber((6 * 10 * rounds) / oneMs)} times as long`,
-    expectedPhraseIf(10 * rounds * 2 === sixMs(10), 'Half of the time'),
-    expectedPhraseIf(sixMs(20) === 2 * oneMs, 'At 20 ms the six workers tie with the one'),
+    expectedEssayPhraseIf(10 * rounds * 2 === sixMs(10), 'Half of the time'),
+    expectedEssayPhraseIf(sixMs(20) === 2 * oneMs, 'At 20 ms the six workers tie with the one'),
     `at 100 ms they need ${formatMsAsSeconds(sixMs(100))} s where it would need ${formatMsAsSeconds(10 * oneMs)}`,
     ...markEssayNumbersAsCited(
       'McSherry, Isard and Murray, HotOS 2015',
@@ -88,13 +88,16 @@ testChapterNumbers(2, 'Messages', async (figure) => {
   const [orders, signed] = [bill(), bill({ orders: 'signed' })]
   const { calledAt = 0, returnedAt = 0 } = orders.requests[1] ?? {}
   return [
-    expectedPhraseIf(gapsIf('second') === 1, 'Ben gets 1 and 3, and knows that there was a 2'),
-    expectedPhraseIf(gapsIf('third') === 0, 'He gets 1 and 2'),
+    expectedEssayPhraseIf(gapsIf('second') === 1, 'Ben gets 1 and 3, and knows that there was a 2'),
+    expectedEssayPhraseIf(gapsIf('third') === 0, 'He gets 1 and 2'),
     `it takes ${spellOutNumber(confirmed.count('messages'))} messages instead of ${spellOutNumber(plain.count('messages'))}`,
     `arrives after ${formatRoundedInteger(plain.count('lastDeliveredAtMs'))} ms and is shown after ${formatRoundedInteger(confirmed.count('lastDeliveredAtMs'))}`,
     `buys something for ${formatRoundedInteger(silence.scenarioNumber('workload.0.value'))}`,
-    expectedPhraseIf(silence.scenarioNumber('knobs.clientTimeoutMs') === 1000, 'If it gets no response for a second'),
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
+      silence.scenarioNumber('knobs.clientTimeoutMs') === 1000,
+      'If it gets no response for a second',
+    ),
+    expectedEssayPhraseIf(
       memory.where('keeps', (driver) => driver.count('chargesOfOne') === 1)[0] === 1100,
       'Drag it past one second',
     ),
@@ -127,17 +130,20 @@ testChapterNumbers(3, 'Failure', async (figure) => {
     `is now idle for ${spellOutNumber(idleMs('leased') / 1000)} seconds instead of ${spellOutNumber(idleMs('given') / 1000)}`,
     `pauses for ${spellOutNumber((shortTimeout.scenarioNumber('script.1.atMs') - shortTimeout.scenarioNumber('script.0.atMs')) / 1000)} seconds`,
     `Raise the timeout to ${formatMsAsSeconds(enoughMs)} s, and the false positive disappears, but now a real crash goes undetected for ${formatMsAsSeconds(bet({ patience: enoughMs }).count('crashDetectedMs'))}`,
-    expectedPhraseIf(shortTimeout.scenarioNumber('knobs.beatMs') === 1000, 'exactly the time between two heartbeats'),
+    expectedEssayPhraseIf(
+      shortTimeout.scenarioNumber('knobs.beatMs') === 1000,
+      'exactly the time between two heartbeats',
+    ),
     `${formatRoundedInteger(shortTimeout.count('falseSuspicions'))} times in ${spellOutNumber(shortTimeout.scenarioNumber('endMs') / 1000)} seconds`,
     `So ${formatMsAsSeconds(enoughMs)} s is right`,
     ...markEssayNumbersAsCited('GitHub availability this week, 14 September 2012', 'In 2012'),
     ...markEssayNumbersAsCited('Alquraan et al., OSDI 2018', 'studied 136 failures', '29% of them'),
-    expectedPhraseIf(Math.round(probesPerSecond) === 12, 'a dozen more messages a second'),
+    expectedEssayPhraseIf(Math.round(probesPerSecond) === 12, 'a dozen more messages a second'),
     ...markEssayNumbersAsCited('Gill, Jain and Nagappan, SIGCOMM 2011', '41 network links failed'),
     `${spellOutNumber(collidingHours)} hours at which its outage overlaps another, and ${spellOutNumber(day - collidingHours)} at which Ana notices nothing`,
     `has ${day} to choose from, the second has ${day - 1} that are still free, the third ${day - 2}, and the last only ${spellOutNumber(day - servers + 1)}`,
     `On ${formatRoundedInteger(100 * collisionProbability(servers, day))} days out of a hundred`,
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
       collisionProbability(22, 365) < 0.5 && collisionProbability(23, 365) > 0.5,
       'in a group of 23 people, two probably share a birthday',
     ),
@@ -158,11 +164,11 @@ testChapterNumbers(4, 'Time', async (figure) => {
     `gives “seven” the timestamp ${formatMsAsSeconds(fast.scenarioNumber('workload.0.atMs') + fast.scenarioNumber('script.0.offsetMs'))}`,
     `gives “eight” the timestamp ${formatMsAsSeconds(fast.scenarioNumber('workload.1.atMs'))}`,
     ...markEssayNumbersAsCited('Lamport, CACM 1978', 'In 1978'),
-    expectedPhraseIf(answering[0] === 1000, 'As long as he reads at least a second after her'),
+    expectedEssayPhraseIf(answering[0] === 1000, 'As long as he reads at least a second after her'),
     `her last write has the timestamp ${partitioned.count('c1.ok')}`,
     `his write gets the timestamp ${partitioned.count('c2.ok')}`,
-    expectedPhraseIf(healed.metric('S2.has.dinner') === 'Ana’s', 'Ben’s write is lost'),
-    expectedPhraseIf(
+    expectedEssayPhraseIf(healed.metric('S2.has.dinner') === 'Ana’s', 'Ben’s write is lost'),
+    expectedEssayPhraseIf(
       enoughMs === 2 * doubt().scenarioNumber('script.0.offsetMs'),
       `At ${formatRoundedInteger(enoughMs)} ms, twice the error`,
     ),
@@ -208,21 +214,24 @@ function describeLogRepair(start: FigureTestDriver): readonly string[] {
   const after = (id: string) => raftServerAt(healed, id, startMs + 2175)
   const leaderLog = '-@1 a@1 b@1 c@1 -@2'
   return [
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
       before('n1').commitIndex === 4 && before('n3').log === '-@1 a@1',
       'S1 committed the writes a, b and c in term 1, but S3 missed b and c',
     ),
-    expectedPhraseIf(before('n1').log === '-@1 a@1 b@1 c@1 x@1 y@1', 'added x and y to its log alone'),
-    expectedPhraseIf(before('n2').leader === 'n2', `S2 has just won term ${before('n2').term}`),
+    expectedEssayPhraseIf(before('n1').log === '-@1 a@1 b@1 c@1 x@1 y@1', 'added x and y to its log alone'),
+    expectedEssayPhraseIf(before('n2').leader === 'n2', `S2 has just won term ${before('n2').term}`),
     `S3 rejects ${spellOutNumber(repaired.count('rejections'))} messages`,
-    expectedPhraseIf(raftServerAt(repaired, 'n3', startMs + 175).log === leaderLog, 'and catches up'),
-    expectedPhraseIf(after('n1').term === 2 && after('n1').leader === 'n2', 'S1 sees the higher term and steps down'),
-    expectedPhraseIf(
+    expectedEssayPhraseIf(raftServerAt(repaired, 'n3', startMs + 175).log === leaderLog, 'and catches up'),
+    expectedEssayPhraseIf(
+      after('n1').term === 2 && after('n1').leader === 'n2',
+      'S1 sees the higher term and steps down',
+    ),
+    expectedEssayPhraseIf(
       before('n2').log === leaderLog,
       'At index 5 it has x from term 1, but the leader has an entry from term 2',
     ),
-    expectedPhraseIf(after('n1').log === leaderLog, 'S1 deletes x and everything after it'),
-    expectedPhraseIf(healed.count('ackedLost') === 0 && healed.count('ok') === 3, 'No acknowledged write is lost'),
+    expectedEssayPhraseIf(after('n1').log === leaderLog, 'S1 deletes x and everything after it'),
+    expectedEssayPhraseIf(healed.count('ackedLost') === 0 && healed.count('ok') === 3, 'No acknowledged write is lost'),
   ]
 }
 
@@ -234,13 +243,13 @@ function describeCommitRule(figure: (setting: { commits: string }) => FigureTest
     raftServerAt(driver, 'n2', 664).log === 'w@1 x@2' && raftServerAt(driver, 'n2', 900).log === 'w@1 y@3'
   const outcomeOfX = ({ requests }: FigureTestDriver) => requests[1]?.outcome
   return [
-    expectedPhraseIf(s1?.log === 'w@1 x@2', 'In term 2, S1 stores Ana’s x'),
-    expectedPhraseIf(s3?.log === 'w@1 y@3', 'In term 3, S3 stores Ben’s y at the same index'),
-    expectedPhraseIf(s1?.leader === 'n1', `In term ${s1?.term}, S1 is the leader again`),
-    expectedPhraseIf(outcomeOfX(unsafe) === 'ok' && unsafe.count('ackedLost') === 1, 'S1 acknowledges x'),
-    expectedPhraseIf(s2?.log === 'w@1 x@2', 'S3’s log ends in term 3, and S2’s ends in term 2'),
-    expectedPhraseIf(isOverwritten(unsafe), 'the new leader overwrites x'),
-    expectedPhraseIf(
+    expectedEssayPhraseIf(s1?.log === 'w@1 x@2', 'In term 2, S1 stores Ana’s x'),
+    expectedEssayPhraseIf(s3?.log === 'w@1 y@3', 'In term 3, S3 stores Ben’s y at the same index'),
+    expectedEssayPhraseIf(s1?.leader === 'n1', `In term ${s1?.term}, S1 is the leader again`),
+    expectedEssayPhraseIf(outcomeOfX(unsafe) === 'ok' && unsafe.count('ackedLost') === 1, 'S1 acknowledges x'),
+    expectedEssayPhraseIf(s2?.log === 'w@1 x@2', 'S3’s log ends in term 3, and S2’s ends in term 2'),
+    expectedEssayPhraseIf(isOverwritten(unsafe), 'the new leader overwrites x'),
+    expectedEssayPhraseIf(
       raftServerAt(safe, 'n1', 664).commitIndex < 2 && isOverwritten(safe) && safe.count('ackedLost') === 0,
       'Now S1 does not acknowledge x, so overwriting it violates no guarantee',
     ),
@@ -266,7 +275,7 @@ testChapterNumbers(6, 'Consensus', async (figure) => {
     `between ${randomTimeouts().scenarioNumber('knobs.electionTimeoutMs.0')} ms and`,
     `summarizes ${spellOutNumber(runs)}`,
     `It takes about ${meanS(200)} s`,
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
       randomTimeouts.overSeeds('runs.splitVotes', { longest: 120 }) > runs / 2,
       'below 120 ms, most runs have a split vote',
     ),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import {
   checkProseNumbers,
-  expectedPhraseIf,
+  expectedEssayPhraseIf,
   formatRoundedInteger,
   spellOutNumber,
   type ExpectedEssayPhraseBuilder,
@@ -34,7 +34,7 @@ const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
     ...account().snapshot.run.plan.workload.map(({ value }) => `“${String(value)}”`),
     `A ends with ${balance('n1')} euros and B with ${balance('n2')}`,
     `takes ${sequencer?.messages} messages with a sequencer, ${lamport?.messages} with Lamport timestamps and ${isis?.messages} with ISIS`,
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
       sequencer?.delays === lamport?.delays,
       `The first two need ${lamport?.delays} message delays, and ISIS needs ${isis?.delays}`,
     ),

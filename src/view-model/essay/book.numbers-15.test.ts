@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { checkProseNumbers, expectedPhraseIf, type ExpectedEssayPhraseBuilder } from './testing/check-prose-numbers.ts'
+import {
+  checkProseNumbers,
+  expectedEssayPhraseIf,
+  type ExpectedEssayPhraseBuilder,
+} from './testing/check-prose-numbers.ts'
 
 const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
   const cinema = await figure('cinema')
@@ -19,15 +23,15 @@ const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
     `the cinema, written ${cinema().count('decidedValue')}, and the pub, written ${pub}`,
     `tolerates f crashes with ${rounds}`,
     `takes ${rounds}`,
-    expectedPhraseIf(stuck.metric('decidingRound') === null, `The inputs are ${estimates.join(', ')}`),
+    expectedEssayPhraseIf(stuck.metric('decidingRound') === null, `The inputs are ${estimates.join(', ')}`),
     `A message takes ${stuck.scenarioNumber('network.delayMs.0')} ms`,
     `some of them to ${stuck.scenarioNumber('network.links.0.delayMs.0')} ms`,
     `falls back to ${fallback}`,
     `only S3 proposes ${proposal}`,
-    expectedPhraseIf(stalemate({ schedule: 'kind' }).count('decidingRound') === 2, 'decide in the second round'),
-    expectedPhraseIf(isDecidedAfterLastFlip, `As soon as S1 flips ${coin().count('decidedValue')}`),
+    expectedEssayPhraseIf(stalemate({ schedule: 'kind' }).count('decidingRound') === 2, 'decide in the second round'),
+    expectedEssayPhraseIf(isDecidedAfterLastFlip, `As soon as S1 flips ${coin().count('decidedValue')}`),
     `match once in ${2 ** (coins().scenarioNumber('nodes') - 1)} rounds`,
-    expectedPhraseIf(coins().snapshot.figure.over === 40, 'summarizes forty runs'),
+    expectedEssayPhraseIf(coins().snapshot.figure.over === 40, 'summarizes forty runs'),
   ]
 }
 

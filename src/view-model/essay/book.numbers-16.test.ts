@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import {
   checkProseNumbers,
-  expectedPhraseIf,
+  expectedEssayPhraseIf,
   markEssayNumbersAsCited,
   measureScenarioForTest,
   type ExpectedEssayPhraseBuilder,
@@ -33,7 +33,10 @@ const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
     ),
     `one request takes ${await measureScenarioForTest('Q4', undefined, 'messagesSent')} messages`,
     `has ${attackerPct}% of the hash power`,
-    expectedPhraseIf(coin().scenarioNumber('knobs.confirmations') === 2, `succeeds in ${successPct}% of her attempts`),
+    expectedEssayPhraseIf(
+      coin().scenarioNumber('knobs.confirmations') === 2,
+      `succeeds in ${successPct}% of her attempts`,
+    ),
   ]
 }
 

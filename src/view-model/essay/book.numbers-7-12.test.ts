@@ -5,7 +5,7 @@ import {
   measureScenarioForTest,
   formatRoundedInteger,
   formatMsAsSeconds,
-  expectedPhraseIf,
+  expectedEssayPhraseIf,
   spellOutNumber,
   spellOutNumberCapitalized,
   type ExpectedEssayPhraseBuilder,
@@ -34,14 +34,17 @@ testChapterNumbers(7, 'Leaderless replication', async (figure) => {
     `his response after ${formatRoundedInteger(continents().count('readLatencyMs'))} ms`,
     `waits ${fresh} ms or more`,
     `${formatRoundedInteger(fresh * FIBER_KM_PER_MS)} kilometers`,
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
       continents.where('later', (driver) => driver.metric('c2.told') !== 'barn', { asks: 'two' }).length === 0,
       'No matter how soon Ben reads',
     ),
     `It takes ${askingTwoMs} ms`,
     `will need ${formatMsAsSeconds(100 * askingTwoMs)} seconds`,
     `invites ${spellOutNumber(guests.count('c1.ok'))} people`,
-    expectedPhraseIf(guests.count('ok') === 100, `Of a hundred guests, ${100 - guests.count('ackedLost')} are left`),
+    expectedEssayPhraseIf(
+      guests.count('ok') === 100,
+      `Of a hundred guests, ${100 - guests.count('ackedLost')} are left`,
+    ),
     ...markEssayNumbersAsCited('DeCandia et al., SOSP 2007', 'in 2007'),
     `${spellOutNumberCapitalized(all - chairs().count('mostCount'))} chairs are gone`,
     `${spellOutNumber(all)} chairs`,
@@ -63,12 +66,12 @@ testChapterNumbers(8, 'Consistency and CAP', async (figure) => {
     ['ok', 'oversold'].map((id) => measureScenarioForTest('H2', undefined, id)),
   )
   return [
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
       tooLong === patience().scenarioNumber('knobs.quorumTimeoutMs'),
       'Make the partition last as long as the timeout',
     ),
     `it is ${await measureScenarioForTest('A13', 'fixed', 'readLatencyMs')} ms`,
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
       (await measureScenarioForTest('A13', 'ana-waits', 'readLatencyMs')) === 1,
       'has his response in a millisecond',
     ),
@@ -139,10 +142,10 @@ testChapterNumbers(10, 'Case study: VoltDB', async (figure) => {
     `the sixth person waits for ${(await figure('seats'))({ turns: 'single' }).count('longestWaitMs')}`,
     ...markEssayNumbersAsCited('Harizopoulos et al., SIGMOD 2008', 'In 2008'),
     `each seat after ${waitMs(baseline)} ms, and in two seconds the four complete ${baseline.count('ok')} orders`,
-    expectedPhraseIf(waitMs(asked) > 10 * waitMs(baseline), 'more than ten times as long'),
+    expectedEssayPhraseIf(waitMs(asked) > 10 * waitMs(baseline), 'more than ten times as long'),
     `complete ${asked.count('ok')} transactions, where a single server would complete ${single.count('ok')}`,
     `as long as ${spellOutNumber(asked.scenarioNumber('network.delayMs.0') / asked.scenarioNumber('knobs.callMs'))} orders`,
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
       Math.round((10 * prices({ every: 1000 }).count('ok')) / baseline.count('ok')) === 6,
       'still lose nearly half',
     ),
@@ -151,7 +154,7 @@ testChapterNumbers(10, 'Case study: VoltDB', async (figure) => {
     `stores ${atB}`,
     ...markEssayNumbersAsCited('VoltDB, pull request 6750', 'Since about 2020'),
     `${spellOutNumber(plug().count('ackedLost'))} sales are lost`,
-    expectedPhraseIf(losing(2) > 0 && losing(3) === 0, 'up to two sales'),
+    expectedEssayPhraseIf(losing(2) > 0 && losing(3) === 0, 'up to two sales'),
     `takes ${okMs('before')} ms instead of ${okMs('none')}`,
   ]
 })
@@ -192,9 +195,9 @@ testChapterNumbers(11, 'Sharding and scaling', async (figure) => {
     `predicts ${formatRoundedInteger(queueingMs(1, 0.8))} ms and ${formatRoundedInteger(queueingMs(4, 0.8))} ms`,
     `100 ms ÷ 0.1, or ${formatRoundedInteger(queueingMs(1, 0.9))} ms`,
     `1/(n + 1), which gives ${100 / (3 + 1)}% and ${(100 / (11 + 1)).toFixed(1)}%`,
-    expectedPhraseIf(busier - busy > busy - baseline, 'more waiting than all the steps before it'),
-    expectedPhraseIf(Math.round(Number(moved(3, 'remainder')) / 25) === 3, 'Three quarters of the keys'),
-    expectedPhraseIf(staying.join() === '0,1,2', 'from 0 to 11, and divide each by 3, then by 4. Only 0, 1 and 2'),
+    expectedEssayPhraseIf(busier - busy > busy - baseline, 'more waiting than all the steps before it'),
+    expectedEssayPhraseIf(Math.round(Number(moved(3, 'remainder')) / 25) === 3, 'Three quarters of the keys'),
+    expectedEssayPhraseIf(staying.join() === '0,1,2', 'from 0 to 11, and divide each by 3, then by 4. Only 0, 1 and 2'),
     `With eleven shards, it is ${moved(11, 'remainder')}%`,
     `With three shards, ${moved(3, 'ring')}% of the keys move, with eleven ${moved(11, 'ring')}%`,
     `splits the work into ${spellOutNumber(countWorkerMessages(last(), 'call', 5000))} tasks`,
@@ -202,7 +205,7 @@ testChapterNumbers(11, 'Sharding and scaling', async (figure) => {
     `At 5 s, Ben has his sum after ${sumS(5000)}. At 2 s, he has it after ${sumS(2000)}`,
     `${spellOutNumberCapitalized(countWorkerMessages(last({ patience: 2000 }), 'call'))} tasks were started`,
     `Dana waits for ${spellOutNumber(till().count('c4.longestWaitMs') / 1000)} seconds`,
-    expectedPhraseIf(till({ report: 'pieces' }).count('longestWaitMs') === 250, 'more than a quarter of a second'),
+    expectedEssayPhraseIf(till({ report: 'pieces' }).count('longestWaitMs') === 250, 'more than a quarter of a second'),
     ...markEssayNumbersAsCited(
       'the setting `reports` of the partitioned store',
       'into twenty pieces',
@@ -224,13 +227,13 @@ testChapterNumbers(12, 'Debugging', async (figure) => {
   const weeks = operator().scenarioNumber('workload.5.atMs') / weekMin
   return [
     `waits for ${flaky().scenarioNumber('workload.1.atMs') - flaky().scenarioNumber('workload.0.atMs') - flaky().count('ackLatencyMs')} ms`,
-    expectedPhraseIf(
+    expectedEssayPhraseIf(
       flaky({ asks: 'same' }).count('staleReads') === 0,
       `${spellOutNumber(tries)} times out of ${spellOutNumber(tries)}`,
     ),
     `The test fails ${wrong(20)} times`,
-    expectedPhraseIf(2 * wrong(100) === tries, 'At 100, it fails half of the time'),
-    expectedPhraseIf(wrong(180) === 1, 'At 180, it fails once'),
+    expectedEssayPhraseIf(2 * wrong(100) === tries, 'At 100, it fails half of the time'),
+    expectedEssayPhraseIf(wrong(180) === 1, 'At 180, it fails once'),
     `At ${green}, it always passes`,
     `may take ${flaky().scenarioNumber('network.delayMs.1')} ms`,
     `takes ${formatRoundedInteger(await measureScenarioForTest('L1', 'fixed', 'readLatencyMs'))} ms instead of ${formatRoundedInteger(flaky().count('readLatencyMs'))}`,

@@ -13,14 +13,14 @@ import { parseEssay, type EssayLinkWithLine } from './parser/parse-essay.ts'
 import { precomputeFigureCaptions, type FigureScenarioAndProtocol } from './precompute-captions.ts'
 
 /** A callback that is awaited between time slices of about one frame, to keep the page responsive. */
-export type YieldToBrowser = () => Promise<void>
+export type YieldToBrowserCallback = () => Promise<void>
 
 /**
  * Parses and validates an essay, and precomputes its figures' captions. Throws `EssayError` at the first error.
  * Pass `pause` for an untrusted file. Each figure is then also simulated with its controls at their extremes, and
  * rejected if that takes too many steps.
  */
-export async function compileEssay(markdown: string, pause?: YieldToBrowser): Promise<Essay> {
+export async function compileEssay(markdown: string, pause?: YieldToBrowserCallback): Promise<Essay> {
   const { essay, links, getLine } = parseEssay(markdown)
   for (const link of links) await assertLinkResolves(link)
   const runSliced = createSliceRunner(pause)
@@ -47,7 +47,7 @@ export async function loadFigureScenarioAndProtocol({ scenario }: EssayFigure): 
 }
 
 /** Returns a function that runs a simulation in short slices. It throws once all its runs exceed a step limit. */
-function createSliceRunner(pause: YieldToBrowser | undefined): <T>(slices: Generator<number, T>) => Promise<T> {
+function createSliceRunner(pause: YieldToBrowserCallback | undefined): <T>(slices: Generator<number, T>) => Promise<T> {
   let steps = 0
   return async (slices) => {
     for (;;) {

@@ -2,10 +2,10 @@ import { getUserEditsUpTo } from '../../core/engine/user-script-edits.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
 import { getStageCaption } from '../narration/caption.ts'
-import { describeLastEditEffect } from '../narration/counterfactual/find-difference.ts'
+import { describeLastEditEffect } from '../narration/counterfactual/find-edit-effect.ts'
 import { describeUserEdit } from '../narration/counterfactual/describe-user-edit.ts'
 import type { EssayFigure, FigureCaption, FigureControlValues } from './figure-types.ts'
-import { getAuthoredCaption } from './authored-caption.ts'
+import { getAuthoredFigureCaption } from './authored-caption.ts'
 import { getFigureCaptionMoment } from './simulate-figure-in-slices.ts'
 
 /**
@@ -18,7 +18,7 @@ export const getFigureCaption = (
   setting: FigureControlValues,
   run: Run,
   moment: RunMoment,
-): FigureCaption => getAuthoredCaption(figure, setting, run, moment) ?? generateCaption(figure, run, moment)
+): FigureCaption => getAuthoredFigureCaption(figure, setting, run, moment) ?? generateCaption(figure, run, moment)
 
 /** Generates a caption that describes the reader's last change and its effect, or else the latest event. */
 function generateCaption(figure: EssayFigure, run: Run, shown: RunMoment): FigureCaption {

@@ -9,7 +9,7 @@ export const getFigureControlDefaults = ({ numbers, choices }: EssayFigure): Fig
 export const getNumberControlValues = ({ from, to, by }: FigureNumberControl): readonly number[] =>
   Array.from({ length: Math.floor((to - from) / by + 1e-9) + 1 }, (_, i) => Number((from + i * by).toFixed(6)))
 
-export function getAllControlCombinations({ numbers, choices }: EssayFigure): readonly FigureControlValues[] {
+export function getFigureControlCombinations({ numbers, choices }: EssayFigure): readonly FigureControlValues[] {
   const ranges = [
     ...Object.entries(choices).map(([name, { of }]) => [name, Object.keys(of)] as const),
     ...Object.entries(numbers).map(([name, control]) => [name, getNumberControlValues(control)] as const),
@@ -21,7 +21,7 @@ export function getAllControlCombinations({ numbers, choices }: EssayFigure): re
 }
 
 /** Returns a lookup key for a figure's control values, with defaults filled in: `line=own jobs=8`. */
-export const getControlValuesKey = (figure: EssayFigure, setting: FigureControlValues): string =>
+export const getFigureControlValuesKey = (figure: EssayFigure, setting: FigureControlValues): string =>
   Object.entries(getFigureControlDefaults(figure))
     .map(([name, start]) => `${name}=${setting[name] ?? start}`)
     .join(' ')

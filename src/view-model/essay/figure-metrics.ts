@@ -8,7 +8,7 @@ import { getNodeName } from '../scene/format-names-and-times.ts'
 import { formatResponseValue } from '../scene/format-requests.ts'
 import type { Run } from '../../runtime/run.ts'
 import { metricAt } from '../../runtime/verdicts.ts'
-import { getLeadershipsUpTo } from '../narration/counterfactual/user-visible-run-state.ts'
+import { getLeadershipIntervalsUpTo } from '../narration/counterfactual/user-visible-run-state.ts'
 import type { EssayFigure, FigureControlValues } from './figure-types.ts'
 import { getFigureControlDefaults } from './figure-control-values.ts'
 import { findMatchingFigureAction } from './match-figure-action.ts'
@@ -30,7 +30,7 @@ const getWorld = ({ run, moment }: FigureRunAtMoment): WorldSnapshot => run.time
 const getEdits = ({ run, moment }: FigureRunAtMoment): readonly UserScriptEdit[] =>
   getUserEditsUpTo(run.plan, moment.at)
 const getLeaders = ({ run, moment }: FigureRunAtMoment): readonly string[] =>
-  getLeadershipsUpTo(run, moment).at(-1)?.leaders ?? []
+  getLeadershipIntervalsUpTo(run, moment).at(-1)?.leaders ?? []
 const countNodes = (up: NodeSnapshot['state']['up'], snapshot: FigureRunAtMoment): number =>
   getWorld(snapshot).nodes.filter(({ state }) => state.up === up).length
 

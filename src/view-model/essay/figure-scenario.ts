@@ -3,7 +3,7 @@ import { isRecord, formatAllowedValues, ScenarioError, formatValueForError } fro
 import type { RunPlan, RunPlanNode } from '../../core/engine/run-plan.ts'
 import { applyScenarioVariant, applyJsonMergePatch, parseScenario } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import type { EssayFigure, FigureControlValues, StripChartSpec } from './figure-types.ts'
+import type { EssayFigure, FigureControlValues, GanttChartSpec } from './figure-types.ts'
 import { getFigureControlDefaults } from './figure-control-values.ts'
 
 /** A JSON merge patch that removes a scenario's captions, questions and expected results, for use in a figure. */
@@ -56,7 +56,7 @@ export function getFigureStartTime({ at, runs }: EssayFigure, scenario: Scenario
 }
 
 /** Returns the node for each row of a figure's Gantt chart, top first. Throws `ScenarioError` for unknown ids. */
-export function getStripChartRowNodes({ nodes }: RunPlan, { lanes }: StripChartSpec): readonly RunPlanNode[] {
+export function getGanttChartRowNodes({ nodes }: RunPlan, { lanes }: GanttChartSpec): readonly RunPlanNode[] {
   if (!lanes) return nodes.toSorted((a, b) => Number(b.client) - Number(a.client))
   return lanes.map((id, i) => {
     const node = nodes.find((planned) => planned.id === id)

@@ -21,7 +21,7 @@ export interface EssayFigure extends Omit<FigureBlock, 'acts'> {
 }
 
 export type FigureNumberControl = EssayFigure['numbers'][string]
-export type StripChartSpec = NonNullable<EssayFigure['strip']>
+export type GanttChartSpec = NonNullable<EssayFigure['strip']>
 export type FigureCaptionRule = EssayFigure['says'][number]
 export type FigureCaptionCondition = FigureCaptionRule['if'][number]
 

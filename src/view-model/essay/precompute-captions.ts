@@ -10,7 +10,7 @@ import { simulateInSlices } from './simulate-figure-in-slices.ts'
 import { createFigureMetricReader, type FigureMetricReader } from './figure-metrics.ts'
 import { matchesCaptionRule, getMetricsUsedInCaption, fillCaptionTemplate } from './caption-rules.ts'
 import { buildFigureScenario } from './figure-scenario.ts'
-import { getControlValuesKey, getAllControlCombinations } from './figure-control-values.ts'
+import { getFigureControlValuesKey, getFigureControlCombinations } from './figure-control-values.ts'
 import { headlessRunBudget } from '../../core/engine/run-budget.ts'
 
 /** The captions of a figure that is too slow to simulate interactively, by combination of control values. */
@@ -26,7 +26,7 @@ export function* precomputeFigureCaptions(
   figure: EssayFigure,
   source: FigureScenarioAndProtocol,
 ): Generator<number, PrecomputedCaptions> {
-  const settings = getAllControlCombinations(figure)
+  const settings = getFigureControlCombinations(figure)
   const runs = settings.length * (figure.over ?? 1)
   if (runs > untrustedInputLimits.precomputedRuns) {
     const expected = `at most ${untrustedInputLimits.precomputedRuns}`
@@ -36,7 +36,7 @@ export function* precomputeFigureCaptions(
   for (const setting of settings) {
     const readMetric = yield* measureFigureOverSeeds(figure, source, setting)
     const rule = figure.says.find((candidate) => matchesCaptionRule(candidate, readMetric))
-    const key = getControlValuesKey(figure, setting)
+    const key = getFigureControlValuesKey(figure, setting)
     if (!rule) throw new ScenarioError('says', `no caption for the setting ${key}`, 'one')
     table[key] = fillCaptionTemplate(rule, readMetric)
   }

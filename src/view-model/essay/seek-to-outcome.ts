@@ -1,8 +1,8 @@
 import type { Micros } from '../../core/engine/protocol.ts'
-import { getPlaybackStepUs } from '../../runtime/player/caption-cue-pacing.ts'
+import { getPlayheadAdvanceUs } from '../../runtime/player/caption-cue-pacing.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { EssayFigure, FigureControlValues } from './figure-types.ts'
-import { getAuthoredCaption } from './authored-caption.ts'
+import { getAuthoredFigureCaption } from './authored-caption.ts'
 
 /** How often the caption is checked for a change. All durations here are playback time, not simulated time. */
 const SAMPLE_MS = 500
@@ -19,7 +19,7 @@ const MAX_WARM_UP_FRACTION = 0.1
 export function skipPlaybackWarmUp(player: Player): void {
   const { plan } = player.run()
   const from = player.getState().at
-  const durationUs = getPlaybackStepUs(plan, from, WARM_UP_MS)
+  const durationUs = getPlayheadAdvanceUs(plan, from, WARM_UP_MS)
   if (durationUs <= MAX_WARM_UP_FRACTION * (plan.endsAt - from)) player.seek(Math.floor(from + durationUs))
 }
 
@@ -27,9 +27,9 @@ export function skipPlaybackWarmUp(player: Player): void {
 export function seekToFigureOutcome(figure: EssayFigure, setting: FigureControlValues, player: Player): void {
   const run = player.run()
   const from = player.getState().at
-  const timeAfter = (watchedMs: number): Micros => Math.floor(from + getPlaybackStepUs(run.plan, from, watchedMs))
+  const timeAfter = (watchedMs: number): Micros => Math.floor(from + getPlayheadAdvanceUs(run.plan, from, watchedMs))
   const getLead = () =>
-    getAuthoredCaption(figure, setting, run, player.getState().moment)?.lead.replaceAll(/[\d,.]+/g, '')
+    getAuthoredFigureCaption(figure, setting, run, player.getState().moment)?.lead.replaceAll(/[\d,.]+/g, '')
   let last = getLead()
   let changedMs: number | undefined
   for (let ms = SAMPLE_MS; ms <= MAX_SEARCH_MS && ms - (changedMs ?? ms) < STABLE_MS; ms += SAMPLE_MS) {

@@ -4,7 +4,7 @@ import { Run } from '../../runtime/run.ts'
 import type { EssayFigure, FigureControlValues } from './figure-types.ts'
 import { assertKnownFigureMetric } from './figure-metrics.ts'
 import { isValidCaptionTemplate, getMetricsUsedInCaption } from './caption-rules.ts'
-import { getStripChartRowNodes, getFigureStartTime, getNumberAtPath, buildFigureScenario } from './figure-scenario.ts'
+import { getGanttChartRowNodes, getFigureStartTime, getNumberAtPath, buildFigureScenario } from './figure-scenario.ts'
 import { getFigureControlDefaults } from './figure-control-values.ts'
 import type { FigureScenarioAndProtocol } from './precompute-captions.ts'
 
@@ -55,7 +55,7 @@ function assertValidStrip({ strip, runs }: EssayFigure, { plan }: Run): void {
   if (!strip) return
   if (runs !== 'whole')
     throw new ScenarioError('runs', formatValueForError(runs), '"whole", because a strip always shows the full run')
-  getStripChartRowNodes(plan, strip)
+  getGanttChartRowNodes(plan, strip)
   if (strip.versus) getNumberAtPath(plan.scenario, strip.versus.of)
 }
 

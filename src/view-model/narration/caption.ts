@@ -3,14 +3,14 @@ import { isEndlessRun } from '../../core/engine/extend-run.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import { captionCueAt, getCaptionCues, getPreviousCueTime } from '../../runtime/player/caption-cue-pacing.ts'
+import { captionCueAt, getCaptionCues, getPreviousCaptionTime } from '../../runtime/player/caption-cue-pacing.ts'
 import type { Run } from '../../runtime/run.ts'
 import { formatList, formatTime, getNodeName, formatViolationTime } from '../scene/format-names-and-times.ts'
 import { formatQuotedRequest } from '../scene/format-requests.ts'
 import { isCaptionWorthy, narrateSimultaneousEvents, toSentence } from '../scene/narrate-events.ts'
 import {
   getHarmBeyondThreshold,
-  getWritesWithStatus,
+  getWritesWithDurability,
   getImpactMetricAt,
 } from './counterfactual/user-visible-run-state.ts'
 import { spellOutSmallCount, describeImpactMetric } from './counterfactual/phrases.ts'
@@ -52,7 +52,7 @@ export function getStageCaption(run: Run, moment: RunMoment): StageCaption {
   const cue = captionCueAt(plan, moment.at)
   if (cue) {
     const caption = plain(translate(cue.text))
-    const from = getPreviousCueTime(plan, cue)
+    const from = getPreviousCaptionTime(plan, cue)
     const violation = cue.isBroken
       ? getViolations(run, moment).find((verdict) => since(verdict) <= cue.at && since(verdict) >= from)
       : undefined
@@ -120,7 +120,7 @@ function describeHarm(run: Run, moment: RunMoment, violatedAt: Micros | undefine
 
 function describeLostWrites(run: Run, moment: RunMoment): string | undefined {
   const { plan } = run
-  const lost = getWritesWithStatus('lost', run, moment)
+  const lost = getWritesWithDurability('lost', run, moment)
   const [first, ...more] = lost
   if (!first) return undefined
   const names = [...new Set(lost.map(({ client }) => getNodeName(plan, client)))]
@@ -135,7 +135,7 @@ function describeLossCause(run: Run, moment: RunMoment): string {
   const { timeline, plan } = run
   const { trace } = timeline
   const statuses = run.writeStatusesAt(moment)
-  const first = getWritesWithStatus('lost', run, moment).flatMap(
+  const first = getWritesWithDurability('lost', run, moment).flatMap(
     ({ op }) => statuses.get(op.id)?.lostBy?.traceId ?? [],
   )[0]
   const event = first === undefined ? undefined : trace[first]

@@ -3,7 +3,7 @@ import { capitalize } from '../../lib/format-text.ts'
 import { describeIntervention, getKnobName, formatKnobValue } from '../scene/intervention-labels.ts'
 import type { SweepParameter } from '../../runtime/batch/sweep-parameters.ts'
 import type { SweepParameterSetting } from '../../runtime/batch/sweep-grid.ts'
-import { isCensored, censoredLowerBound, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
+import { isCensoredNumber, censoredLowerBound, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
 import { defineStrings, translate } from '../../lib/i18n.ts'
 import { formatNumber } from './format-metrics.ts'
 
@@ -49,7 +49,7 @@ function getUnit({ target }: SweepParameter): string | undefined {
   return unit && translate(unit)
 }
 
-export function getParameterAxisLabel(parameter: SweepParameter, plan: RunPlan): string {
+export function getSweepAxisLabel(parameter: SweepParameter, plan: RunPlan): string {
   const [name, unit] = [getSettingName(parameter, plan), getUnit(parameter)]
   return unit === undefined ? name : strings.withUnit({ name, unit })
 }
@@ -68,14 +68,14 @@ function withUnit(value: string, parameter: SweepParameter): string {
 }
 
 /** Formats the value that the scenario currently gives a sweep parameter, with its unit. */
-export const formatCurrentParameterValue = (parameter: SweepParameter): string =>
+export const formatCurrentSweepValue = (parameter: SweepParameter): string =>
   withUnit(
     isWidth(parameter) ? String(parameter.current) : formatSweepParameterValue({ parameter, value: parameter.current }),
     parameter,
   )
 
 /** Describes a parameter and its value, e.g. `Election timeout = 150–175 ms`. */
-export const describeParameterSetting = (setting: SweepParameterSetting, plan: RunPlan): string =>
+export const describeSweepParameterValue = (setting: SweepParameterSetting, plan: RunPlan): string =>
   strings.setting({
     name: getSettingName(setting.parameter, plan),
     value: withUnit(formatSweepParameterValue(setting), setting.parameter),
@@ -104,8 +104,8 @@ export function getSweepParameterNotes(
 
 /** Formats a measurement, which may be only a lower bound, for a table: `168.4` or `≥ 2,019`. */
 export const formatValueOrLowerBound = (amount: CensoredNumber): string =>
-  isCensored(amount) ? strings.atLeast({ number: formatNumber(amount.atLeast) }) : formatNumber(amount)
+  isCensoredNumber(amount) ? strings.atLeast({ number: formatNumber(amount.atLeast) }) : formatNumber(amount)
 
 /** Formats a measurement, which may be only a lower bound, for a sentence: `168.4` or `unfinished (at least 2,019)`. */
 export const describeValueOrLowerBound = (amount: CensoredNumber): string =>
-  isCensored(amount) ? strings.notYet({ number: formatNumber(censoredLowerBound(amount)) }) : formatNumber(amount)
+  isCensoredNumber(amount) ? strings.notYet({ number: formatNumber(censoredLowerBound(amount)) }) : formatNumber(amount)

@@ -8,7 +8,7 @@ import { Run } from '../../runtime/run.ts'
 import type { UntimedIntervention } from '../../runtime/player/player.ts'
 import { metricAt } from '../../runtime/verdicts.ts'
 import { isLinkBlocked } from '../scene/link-model.ts'
-import { getLeadershipsUpTo } from './counterfactual/user-visible-run-state.ts'
+import { getLeadershipIntervalsUpTo } from './counterfactual/user-visible-run-state.ts'
 import { welcomeTourPartition, getWelcomeTourMessage } from './welcome-tour-messages.ts'
 
 const { scenario, protocol } = Run.create(
@@ -126,7 +126,8 @@ function findFalseClaims(run: Run, atMs: number): readonly string[] {
     [/is partitioned/, () => world.sides.length > 1],
     [
       /split brain\. S(\d) and S(\d)/,
-      (...ids) => getLeadershipsUpTo(run, moment).some(({ leaders }) => ids.every((id) => leaders.includes(id))),
+      (...ids) =>
+        getLeadershipIntervalsUpTo(run, moment).some(({ leaders }) => ids.every((id) => leaders.includes(id))),
     ],
   ]
   return claims.flatMap(([pattern, holds]) => {

@@ -9,7 +9,7 @@ import { toSentence } from '../scene/narrate-events.ts'
 import type { UntimedIntervention } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
 import { defineStrings } from '../../lib/i18n.ts'
-import { getWritesWithStatus, getLeadershipsUpTo } from './counterfactual/user-visible-run-state.ts'
+import { getWritesWithDurability, getLeadershipIntervalsUpTo } from './counterfactual/user-visible-run-state.ts'
 import { spellOutSmallCount } from './counterfactual/phrases.ts'
 
 const strings = defineStrings('welcome tour', {
@@ -109,7 +109,9 @@ export function getWelcomeTourMessage(run: Run, moment: RunMoment): WelcomeTourM
   const { plan } = run
   const statuses = run.writeStatusesAt(moment)
   // At the end of a run, the checker also predicts the loss of writes that a crashed server still stores.
-  const count = getWritesWithStatus('lost', run, moment).filter(({ op }) => !statuses.get(op.id)?.isOutOfReach).length
+  const count = getWritesWithDurability('lost', run, moment).filter(
+    ({ op }) => !statuses.get(op.id)?.isOutOfReach,
+  ).length
   if (count > 0) return describeLoss(run, moment, count)
 
   const last = plan.script.findLast(({ atMs }) => msToMicros(atMs) <= moment.at)
@@ -191,7 +193,7 @@ function describeCluster(run: Run, moment: RunMoment, action: string): WelcomeTo
 
 function describeLoss(run: Run, moment: RunMoment, count: number): WelcomeTourMessage {
   const lost = toSentence(strings.lost(countValues(count)))
-  const interval = getLeadershipsUpTo(run, moment).findLast(({ leaders }) => leaders.length > 1)
+  const interval = getLeadershipIntervalsUpTo(run, moment).findLast(({ leaders }) => leaders.length > 1)
   const primaries = interval?.leaders.map((id) => getNodeName(run.plan, id))
   const why = strings.whyLost({ count })
   if (!primaries) return message('lost', [lost], [why], count)

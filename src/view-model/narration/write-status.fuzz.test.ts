@@ -4,7 +4,7 @@ import { getNodeNameInSentence, formatTime } from '../scene/format-names-and-tim
 import { formatQuotedRequest } from '../scene/format-requests.ts'
 import type { Run } from '../../runtime/run.ts'
 import { getStageCaption } from './caption.ts'
-import { findEditEffect } from './counterfactual/find-difference.ts'
+import { findEditEffect } from './counterfactual/find-edit-effect.ts'
 import { spellOutSmallCount, describeClientWrite } from './counterfactual/phrases.ts'
 import { describeCounterfactualFinding } from './counterfactual/describe-finding.ts'
 import { applyRandomEdits, pickNarrationTestScenario } from './counterfactual/testing/randomly-edited-runs.ts'

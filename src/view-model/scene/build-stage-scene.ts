@@ -47,7 +47,7 @@ import type { AckedWriteRiskByOp } from './stored-item-cells.ts'
 import { buildWriteReceipts, type AtRiskWritesCard } from './at-risk-write-cards.ts'
 import { getLastContactedServers } from './last-contacted-servers.ts'
 import { getNodesWithHiddenState } from './scenario-hidden-nodes.ts'
-import { buildNodeGroupLines, type ChainOrShardLineModel } from './replica-group-lines.ts'
+import { buildChainOrShardLines, type ChainOrShardLineModel } from './replica-group-lines.ts'
 import {
   getPacketPosition,
   easePacketProgress,
@@ -145,7 +145,7 @@ export function buildStageScene(input: StageSceneInput): StageScene {
       }
     }),
     links: stepData.links,
-    groups: buildNodeGroupLines(stepData.groups, positions, layout.sizes, stepData.isUp),
+    groups: buildChainOrShardLines(stepData.groups, positions, layout.sizes, stepData.isUp),
     receipts: stepData.receipts,
     packets: getScenePackets(stepData.packets, input, getPath),
     markers: buildUndeliveredMarkers(undelivered, at, markerLifetimeUs(plan), plan.protocol, nameOf, getPath),

@@ -18,7 +18,7 @@ import {
 } from './intervention-labels.ts'
 import { formatRequest } from './format-requests.ts'
 import { strings as sceneStrings } from './strings.ts'
-import { areCommandsNodeActions } from '../../core/engine/applicable-settings.ts'
+import { hasNodeInitiatedCommands } from '../../core/engine/applicable-settings.ts'
 
 /** Sentence templates that describe a fault or other scripted action as it happens. */
 const strings = defineStrings('happened', {
@@ -146,7 +146,7 @@ export function narrateIntervention(
     case 'op': {
       const values = { node, request: formatRequest(intervention, plan) }
       return intervention.client === undefined
-        ? narrateStrings[areCommandsNodeActions(plan.protocol) ? 'nodeOperation' : 'operatorRequest'](values)
+        ? narrateStrings[hasNodeInitiatedCommands(plan.protocol) ? 'nodeOperation' : 'operatorRequest'](values)
         : narrateStrings.clientRequest(values)
     }
     case 'set': {

@@ -4,7 +4,7 @@ import { getRunPlanLinkParams, type RunPlan } from '../../core/engine/run-plan.t
 import { memoizeWeak } from '../../lib/memoize.ts'
 
 /** Returns the median one-way delay between servers, or 0 if there is only one server. */
-export const getMedianServerDelay = memoizeWeak((plan: RunPlan): Micros => {
+export const getMedianInterServerDelay = memoizeWeak((plan: RunPlan): Micros => {
   const servers = plan.nodes.filter(({ client }) => !client)
   const delays = servers.flatMap((from) =>
     servers.flatMap((to) => (from === to ? [] : [getTypicalLinkDelay(getRunPlanLinkParams(plan, from, to))])),

@@ -1,7 +1,7 @@
 import { msToMicros, type Message, type NodeId } from '../../core/engine/protocol.ts'
 import type { Intervention, InterventionOf } from '../../core/engine/interventions.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { isManualDelivery } from '../../core/engine/manual-delivery-moves.ts'
+import { isManualDeliveryMove } from '../../core/engine/manual-delivery-moves.ts'
 import { engineFailureNoteNames, type TraceEvent, type TraceEventOf } from '../../core/engine/trace.ts'
 import { isLifecycleIntervention } from '../../core/engine/user-script-edits.ts'
 import { translate } from '../../lib/i18n.ts'
@@ -34,7 +34,7 @@ import { getEventNarrationStrings, strings } from './narrate-events-strings.ts'
 import { describeIntervention, isCrashWhileSending } from './intervention-labels.ts'
 import { formatDuration } from './format-duration.ts'
 import { strings as sceneStrings } from './strings.ts'
-import { areCommandsNodeActions } from '../../core/engine/applicable-settings.ts'
+import { hasNodeInitiatedCommands } from '../../core/engine/applicable-settings.ts'
 
 // This module is pure, so that the CLI can use it too.
 
@@ -102,7 +102,7 @@ const formatMs = (ms: number) =>
     : sceneStrings.milliseconds({ number: Number(ms.toFixed(1)) })
 
 /** Fills the placeholders of a protocol's explanation, such as `{node}`. One without a value stays visible. */
-export function fillNoteTemplate(template: string, event: TraceEventOf<'note'>): string {
+export function fillProtocolNoteTemplate(template: string, event: TraceEventOf<'note'>): string {
   return template.replaceAll(/\{(\w+)\}/g, (placeholder, key: string) => {
     const value = key === 'node' ? event.node : event.values[key]
     return value === undefined ? placeholder : formatOpValue(value)
@@ -118,7 +118,7 @@ function narrateNote(event: TraceEventOf<'note'>, plan: RunPlan): string {
       messages: humanizeIdsAndTimes(String(event.values['messages'] ?? ''), plan),
     })
   const template = plan.protocol.noteTemplates[event.note]
-  const text = toSentence(humanizeIdsAndTimes(fillNoteTemplate(translate(template ?? event.note), event), plan))
+  const text = toSentence(humanizeIdsAndTimes(fillProtocolNoteTemplate(translate(template ?? event.note), event), plan))
   const isTimed = template !== undefined && template.includes('Ms}') && !/\bclock\b/.test(template)
   return isTimed && hasDrifted(event, plan) ? strings.byOwnClock({ text, node: getNodeName(plan, event.node) }) : text
 }
@@ -170,7 +170,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
     case 'call': {
       const values = { node: name(event.node), request: formatRequest(event.op, plan) }
       if (!event.operator) return strings.clientRequest(values)
-      return areCommandsNodeActions(plan.protocol) ? strings.nodeOperation(values) : strings.operatorRequest(values)
+      return hasNodeInitiatedCommands(plan.protocol) ? strings.nodeOperation(values) : strings.operatorRequest(values)
     }
     case 'return':
       return narrateResponse(event, plan, trace)
@@ -193,7 +193,8 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
     case 'script': {
       const intervention = plan.script[event.line]
       if (!intervention) return strings.unknownIntervention({ number: event.line })
-      const effect = event.applied && isManualDelivery(plan, intervention) ? findEffectOfMove(event, trace) : undefined
+      const effect =
+        event.applied && isManualDeliveryMove(plan, intervention) ? findEffectOfMove(event, trace) : undefined
       if (effect) return narrateEvent(effect, context)
       if (event.applied) return narrateScriptEvent(intervention, event, context)
       const reason = translate(humanizeIdsAndTimes(event.reason ?? '', plan))
@@ -220,7 +221,7 @@ export function narrateSimultaneousEvents(event: TraceEvent, context: NarrationC
   const intervention = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
   if (!intervention || intervention.do === 'op' || intervention.do === 'set' || intervention.do === 'partition')
     return text
-  if (isManualDelivery(plan, intervention)) return text
+  if (isManualDeliveryMove(plan, intervention)) return text
   const group: TraceEventOf<'script'>[] = []
   for (let id = event.id; trace[id]?.at === event.at; id--) {
     const other = trace[id]

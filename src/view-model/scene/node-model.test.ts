@@ -2,7 +2,13 @@ import { describe, expect, test } from 'vitest'
 import type { NodeRoleDisplay } from '../../core/engine/protocol.ts'
 import type { NodeSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { formatNodeClock, buildNodeModels, getTimerFractionLeft } from './node-model.ts'
-import { stubNodeWithStatus, stubLeaderView, stubNode, stubProtocol, stubWorld } from './testing/world-builders.ts'
+import {
+  stubNodeWithStatus,
+  stubLeaderRoleDisplay,
+  stubNode,
+  stubProtocol,
+  stubWorld,
+} from './testing/world-builders.ts'
 
 const modelsOf = (...nodes: NodeSnapshot[]) =>
   buildNodeModels(stubWorld(nodes), stubProtocol, (id) => id.toUpperCase(), new Map())
@@ -10,11 +16,11 @@ const modelOf = (protocolView: Partial<NodeRoleDisplay>, view: Partial<NodeSnaps
   modelsOf(stubNode('n1', protocolView, view))[0]!
 
 const leader = (id: string, epoch: number, up: NodeSnapshot['state']['up'] = 'up') =>
-  stubNodeWithStatus(stubNode(id, stubLeaderView(epoch)), up)
+  stubNodeWithStatus(stubNode(id, stubLeaderRoleDisplay(epoch)), up)
 
 describe('stale leaders', () => {
   test('marks a leader as stale and names the leader with the higher epoch', () => {
-    const [old, current] = modelsOf(stubNode('n1', stubLeaderView(3)), stubNode('n2', stubLeaderView(4)))
+    const [old, current] = modelsOf(stubNode('n1', stubLeaderRoleDisplay(3)), stubNode('n2', stubLeaderRoleDisplay(4)))
     expect(old).toMatchObject({ stale: true, faultLabel: 'N2 has taken over' })
     expect(current).toMatchObject({ stale: false, faultLabel: '' })
   })
@@ -28,10 +34,12 @@ describe('stale leaders', () => {
 })
 
 test('labels a node with its role, or with its status if it is down or paused', () => {
-  expect(modelOf(stubLeaderView(3))).toMatchObject({ label: 'leader', detail: '' })
-  const down = modelsOf(stubNodeWithStatus(stubNode('n1', { ...stubLeaderView(3), badge: '2/3' }), 'down'))[0]
+  expect(modelOf(stubLeaderRoleDisplay(3))).toMatchObject({ label: 'leader', detail: '' })
+  const down = modelsOf(stubNodeWithStatus(stubNode('n1', { ...stubLeaderRoleDisplay(3), badge: '2/3' }), 'down'))[0]
   expect(down).toMatchObject({ label: 'down', kind: 'other', badge: '', timer: undefined })
-  const paused = modelsOf(stubNodeWithStatus(stubNode('n1', stubLeaderView(3), { deferredCount: 4 }), 'paused'))[0]
+  const paused = modelsOf(
+    stubNodeWithStatus(stubNode('n1', stubLeaderRoleDisplay(3), { deferredCount: 4 }), 'paused'),
+  )[0]
   expect(paused).toMatchObject({ label: 'paused', kind: 'leader', faultLabel: '4 waiting' })
 })
 
@@ -48,7 +56,7 @@ test("lists a node's faults in its label and title", () => {
 })
 
 test.each(['down', 'paused'] as const)('does not show slowness on a node that is %s', (up) => {
-  const [model] = modelsOf(stubNodeWithStatus(stubNode('n1', stubLeaderView(3), { slowUs: 30_000 }), up))
+  const [model] = modelsOf(stubNodeWithStatus(stubNode('n1', stubLeaderRoleDisplay(3), { slowUs: 30_000 }), up))
   expect(model?.faultLabel).toBe('')
 })
 

@@ -14,7 +14,7 @@ import {
   replaceNodeIdsWithNames,
 } from './protocol-view-cache.ts'
 import { onOffNodeFaultStrings } from './on-off-node-fault-strings.ts'
-import { getNodeStoreModels, getStorageWarning, getStoredAtRiskOps } from './node-store-model.ts'
+import { getStableCollectionModels, getAtRiskWritesWarning, getAtRiskWriteIdsOnNode } from './node-store-model.ts'
 import type { NodeCollectionViewModel, AckedWriteRiskByOp } from './stored-item-cells.ts'
 import { joinWithCommas, formatTime, type NodeNameLookup, type TimeFormatContext } from './format-names-and-times.ts'
 import { formatDuration, formatTimeOffset } from './format-duration.ts'
@@ -94,9 +94,9 @@ export function buildNodeModels(
   const epochs = new Set<number>()
   const [onRunningNodes, onDisks, shared] = [new Set<string>(), new Set<string>(), new Set<string>()]
   const stores = world.nodes.map(({ state }) => {
-    const store = getNodeStoreModels(getCachedNodeCollections(protocol, state), risks, nameOf)
+    const store = getStableCollectionModels(getCachedNodeCollections(protocol, state), risks, nameOf)
     const isDown = state.up === 'down'
-    for (const op of getStoredAtRiskOps(store))
+    for (const op of getAtRiskWriteIdsOnNode(store))
       (isDown ? onDisks : onRunningNodes.has(op) ? shared : onRunningNodes).add(op)
     if (isDown) return store
     const role = getNodeRoleDisplay(protocol, state)
@@ -202,7 +202,7 @@ function buildNodeModel(
     isBadgeError: role.isBadgeError ?? false,
     store,
     wraps: options.wraps ? true : undefined,
-    storageWarning: isDown ? '' : getStorageWarning(store, onDisks, shared),
+    storageWarning: isDown ? '' : getAtRiskWritesWarning(store, onDisks, shared),
     faultLabel,
     timer: isDown ? undefined : timers.find(isRingTimer),
     isMainTimer: role.timer !== undefined,

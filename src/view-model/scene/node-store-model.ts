@@ -2,7 +2,7 @@ import type { CollectionVisual } from '../../core/engine/protocol-visuals.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { joinWithCommas, type NodeNameLookup } from './format-names-and-times.ts'
 import {
-  buildCollectionModels,
+  buildNodeCollectionModels,
   type AckedWriteRiskByOp,
   type NodeCollectionViewModel,
   type StoredItemCell,
@@ -10,7 +10,7 @@ import {
 import { strings } from './strings.ts'
 
 /** Returns the ids of the at-risk writes that a node stores. */
-export const getStoredAtRiskOps = memoizeWeak((store: readonly NodeCollectionViewModel[]): readonly string[] => [
+export const getAtRiskWriteIdsOnNode = memoizeWeak((store: readonly NodeCollectionViewModel[]): readonly string[] => [
   ...new Set(store.flatMap(({ groups }) => groups.flatMap(({ state, ops }) => (state === 'risk' ? ops : [])))),
 ])
 
@@ -19,7 +19,7 @@ const hasAtRiskWrites = memoizeWeak((store: readonly NodeCollectionViewModel[]):
 )
 
 /** Returns a warning such as `only copy` if a node stores writes that are at risk or lost, or else ''. */
-export function getStorageWarning(
+export function getAtRiskWritesWarning(
   store: readonly NodeCollectionViewModel[],
   onDisks: ReadonlySet<string>,
   shared: ReadonlySet<string>,
@@ -40,7 +40,7 @@ export function getStorageWarning(
   }
   // A box already labels its lost items.
   const rows = store.filter(({ as }) => as === 'row')
-  const atRiskOps = getStoredAtRiskOps(store)
+  const atRiskOps = getAtRiskWriteIdsOnNode(store)
   const atRisk = atRiskOps.some((op) => onDisks.has(op))
     ? describe('risk', strings.copiesDown, strings.copiesDownOf)
     : atRiskOps.some((op) => shared.has(op))
@@ -53,14 +53,14 @@ type StoreCacheEntry = { readonly risks: AckedWriteRiskByOp; readonly collection
 const storeCache = new WeakMap<readonly CollectionVisual[], StoreCacheEntry>()
 
 /** Returns the view models of a node's collections, as the same array while they look the same. */
-export function getNodeStoreModels(
+export function getStableCollectionModels(
   rawCollections: readonly CollectionVisual[],
   risks: AckedWriteRiskByOp,
   nameOf: NodeNameLookup,
 ): readonly NodeCollectionViewModel[] {
   const cached = storeCache.get(rawCollections)
   if (cached?.risks === risks) return cached.collections
-  const built = buildCollectionModels(rawCollections, risks, nameOf)
+  const built = buildNodeCollectionModels(rawCollections, risks, nameOf)
   const collections =
     cached !== undefined && JSON.stringify(cached.collections) === JSON.stringify(built) ? cached.collections : built
   storeCache.set(rawCollections, { risks, collections })

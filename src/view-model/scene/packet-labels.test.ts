@@ -1,7 +1,12 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { UndeliveredMarker } from './undelivered-markers.ts'
-import { placePacketLabels, placePacketNumbers, placeUndeliveredMarkers, type LabeledPacket } from './packet-labels.ts'
+import {
+  placePacketLabels,
+  placePacketOrderNumbers,
+  placeUndeliveredMarkers,
+  type LabeledPacket,
+} from './packet-labels.ts'
 import { getRingArrowAreas, placeNodeCaption } from './layout/node-captions.ts'
 import { getTextSlotRect } from './layout/reserve-space-around-nodes.ts'
 import { rectAround } from './layout/geometry.ts'
@@ -107,7 +112,7 @@ test('never lets a packet’s number overlap an obstacle, a packet, a label or a
         ...labeled.map((one) => rectAround(one, one.halfSize.x, one.halfSize.y)),
         ...labeled.flatMap((one) => (one.text === '' ? [] : textRect(one, one.text, one.labelOffset))),
       ]
-      for (const one of placePacketNumbers(numbered, fixed, laptop, measure)) {
+      for (const one of placePacketOrderNumbers(numbered, fixed, laptop, measure)) {
         if (!one.numberOffset) continue
         const rect = textRect(one, String(one.model.order), one.numberOffset)
         expect(occupied.filter((area) => overlapsOccupiedArea(rect, area))).toEqual([])

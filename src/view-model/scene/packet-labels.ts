@@ -1,6 +1,11 @@
 import type { UndeliveredMarker } from './undelivered-markers.ts'
 import { lerpPoint, distance, rectsOverlap, rectAround, type Point, type Rect } from './layout/geometry.ts'
-import { circularOccupiedArea, isRectFree, type OccupiedStageArea, type MeasureText } from './layout/occupied-areas.ts'
+import {
+  circularOccupiedArea,
+  isStageRectUnoccupied,
+  type OccupiedStageArea,
+  type TextWidthMeasurer,
+} from './layout/occupied-areas.ts'
 import type { StageLayout } from './layout/stage-layout.ts'
 import { isPhoneWidthStage, type StageElementSizes } from './layout/stage-sizes.ts'
 import type { ScenePacket } from './build-stage-scene.ts'
@@ -45,7 +50,7 @@ export function placePacketLabels(
   packets: readonly ScenePacket[],
   fixed: readonly OccupiedStageArea[],
   { box, sizes }: StageMetrics,
-  measure: MeasureText,
+  measure: TextWidthMeasurer,
   isPaused: boolean,
 ): readonly LabeledPacket[] {
   const { pill, small, unit } = sizes
@@ -72,7 +77,7 @@ export function placePacketLabels(
       halfSize: { x: measure(text, pill) / 2 + 13 * unit, y: pill * 0.95 },
     }))
     const fitsAt = (position: Point, around: readonly OccupiedStageArea[], { halfSize }: (typeof pills)[number]) =>
-      isRectFree(rectAround(position, halfSize.x - 1, halfSize.y - 1), around, box)
+      isStageRectUnoccupied(rectAround(position, halfSize.x - 1, halfSize.y - 1), around, box)
     const findPillAlong = (...fractions: readonly number[]) =>
       pills.find((shape) => fractions.every((at) => fitsAt(lerpPoint(path.start, path.end, at), fixed, shape)))
     // Keep the same text along the whole path, and prefer one that stays visible for a good part of it.
@@ -98,11 +103,11 @@ export function placePacketLabels(
 }
 
 /** Puts each message's number, which shows the order without motion, beside it. Omits a number that has no room. */
-export function placePacketNumbers(
+export function placePacketOrderNumbers(
   packets: readonly LabeledPacket[],
   fixed: readonly OccupiedStageArea[],
   stage: StageMetrics,
-  measure: MeasureText,
+  measure: TextWidthMeasurer,
 ): readonly LabeledPacket[] {
   const { small, unit, crowded } = stage.sizes
   if (crowded) return packets.map((packet) => ({ ...packet, numberOffset: { x: small, y: small } }))
@@ -156,14 +161,14 @@ function placeLabelBeside(
   text: string,
   occupied: readonly OccupiedStageArea[],
   { box, sizes: { small } }: StageMetrics,
-  measure: MeasureText,
+  measure: TextWidthMeasurer,
   directions: readonly (readonly [number, number])[] = LABEL_DIRECTIONS,
 ): { readonly offset: Point; readonly rect: Rect } | undefined {
   const halfSize = { x: measure(text, small) / 2 + 2, y: small * 0.6 }
   for (const [right, down] of directions) {
     const offset = { x: right * (halfSize.x + radius.x + 3), y: down * (halfSize.y + radius.y + 3) }
     const rect = rectAround({ x: position.x + offset.x, y: position.y + offset.y }, halfSize.x, halfSize.y)
-    if (isRectFree(rect, occupied, box)) return { offset, rect }
+    if (isStageRectUnoccupied(rect, occupied, box)) return { offset, rect }
   }
   return undefined
 }
@@ -186,7 +191,7 @@ export function placeUndeliveredMarkers(
   markers: readonly UndeliveredMarker[],
   fixed: readonly OccupiedStageArea[],
   stage: StageMetrics,
-  measure: MeasureText,
+  measure: TextWidthMeasurer,
 ): { readonly markers: readonly PlacedUndeliveredMarker[]; readonly occupied: readonly OccupiedStageArea[] } {
   if (markers.length === 0) return { markers: [], occupied: fixed }
   const { box, sizes } = stage
@@ -195,8 +200,8 @@ export function placeUndeliveredMarkers(
   const placed = markers.flatMap((marker) => {
     // A marker may overlap the edge of a disc, such as the node that refused the message.
     const isFree = (position: Point) =>
-      isRectFree(rectAround(position, radius, radius), nonDiscs, box) &&
-      isRectFree(rectAround(position, radius * 0.6, radius * 0.6), fixed, box)
+      isStageRectUnoccupied(rectAround(position, radius, radius), nonDiscs, box) &&
+      isStageRectUnoccupied(rectAround(position, radius * 0.6, radius * 0.6), fixed, box)
     if (isFree(marker)) return [marker]
     const back = BACKTRACK_FRACTIONS.map((fraction) => lerpPoint(marker, marker.from, fraction))
     const around = [1, 2, 3, 4].flatMap((steps) =>

@@ -2,11 +2,17 @@ import { expect, test } from 'vitest'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { InFlightMessage } from '../../core/engine/world-snapshot-types.ts'
 import { buildPacketModels, getPacketProgress, getReducedMotionPacketProgress } from './packet-model.ts'
-import { stubInFlightMessage, stubLeaderView, stubNode, stubProtocol, stubWorld } from './testing/world-builders.ts'
+import {
+  stubInFlightMessage,
+  stubLeaderRoleDisplay,
+  stubNode,
+  stubProtocol,
+  stubWorld,
+} from './testing/world-builders.ts'
 
 const packets = (inFlight: readonly InFlightMessage[], sides: readonly (readonly string[])[] = []) =>
   buildPacketModels(
-    stubWorld([stubNode('n1', stubLeaderView(1)), stubNode('n2'), stubNode('c1')], { inFlight, sides }),
+    stubWorld([stubNode('n1', stubLeaderRoleDisplay(1)), stubNode('n2'), stubNode('c1')], { inFlight, sides }),
     { protocol: stubProtocol } as RunPlan,
     (id) => id.replace(/^n(?=\d)/, 'N'),
   )

@@ -5,7 +5,7 @@ import type { InFlightMessage, WorldSnapshot } from '../../core/engine/world-sna
 import { getNodeRoleDisplay, getMessageLabel, formatMessageLabel } from './protocol-view-cache.ts'
 import { joinWithCommas, type NodeNameLookup } from './format-names-and-times.ts'
 import { arePartitioned, getEffectivePartition } from './link-model.ts'
-import { strings, messageWaitLabels } from './strings.ts'
+import { strings, messageWaitReasonLabels } from './strings.ts'
 import { createWeakCache } from '../../lib/memoize.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { clamp } from './layout/geometry.ts'
@@ -103,7 +103,7 @@ const packetTexts = createWeakCache<ReturnType<typeof describePacket>>()
 function describePacket({ messageId, heldAt, waitsFor }: InFlightMessage, text: string, nameOf: NodeNameLookup) {
   const name = strings.message({ message: text, from: nameOf(messageId.from), to: nameOf(messageId.to) })
   const title = waitsFor
-    ? joinWithCommas([name, messageWaitLabels[waitsFor]()])
+    ? joinWithCommas([name, messageWaitReasonLabels[waitsFor]()])
     : strings[heldAt === undefined ? 'inFlight' : 'held']({ message: name })
   return { key: messageIdToKey(messageId), text, name, title }
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/engine/protocol.ts'
 import { getNodeRect } from './layout/node-extents.ts'
 import type { Rect } from './layout/geometry.ts'
-import { isRectFree, type OccupiedStageArea } from './layout/occupied-areas.ts'
+import { isStageRectUnoccupied, type OccupiedStageArea } from './layout/occupied-areas.ts'
 import { toPlacedNodes, type StageLayout } from './layout/stage-layout.ts'
 import {
   NARROW_RECEIPT_CARD_SIZE,
@@ -30,7 +30,7 @@ export function placeWriteReceipts(
   const nodes = toPlacedNodes(models, positions)
   const taken = [...occupied]
   const isFree = (slot: Rect | undefined) =>
-    slot !== undefined && isRectFree(getReceiptCardBounds(slot, sizes), taken, box)
+    slot !== undefined && isStageRectUnoccupied(getReceiptCardBounds(slot, sizes), taken, box)
   const place = (client: NodeId, slot: Rect): void => {
     placed.set(client, slot)
     taken.push(getReceiptCardBounds(slot, sizes))

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { NodeGroupVisual } from '../../core/engine/protocol-visuals.ts'
 import { distance } from './layout/geometry.ts'
 import { layOutSmallCluster } from './layout/stage-layout.ts'
-import { buildNodeGroupLines } from './replica-group-lines.ts'
+import { buildChainOrShardLines } from './replica-group-lines.ts'
 import { stubLayoutNodes } from './testing/world-builders.ts'
 
 const ids = Array.from({ length: 9 }, (_, i) => `n${i + 1}`)
@@ -16,7 +16,7 @@ const shards = ids.map((_, i): NodeGroupVisual => {
 
 test('marks a shard as missing if all of its hosts are down', () => {
   const down = new Set(['n2', 'n3', 'n4'])
-  const missing = buildNodeGroupLines(shards, positions, sizes, (id) => !down.has(id)).filter(
+  const missing = buildChainOrShardLines(shards, positions, sizes, (id) => !down.has(id)).filter(
     ({ isMissing }) => isMissing,
   )
   expect(missing.map(({ description }) => description)).toEqual(['Part 1, missing'])
@@ -24,7 +24,7 @@ test('marks a shard as missing if all of its hosts are down', () => {
 })
 
 test('keeps replica dots off each other and off the nodes', () => {
-  const dots = buildNodeGroupLines(shards, positions, sizes, () => true).flatMap((group) => group.dots)
+  const dots = buildChainOrShardLines(shards, positions, sizes, () => true).flatMap((group) => group.dots)
   expect(dots).toHaveLength(27)
   for (const [i, dot] of dots.entries()) {
     for (const other of dots.slice(0, i)) expect(distance(dot, other)).toBeGreaterThan(12 * sizes.unit)

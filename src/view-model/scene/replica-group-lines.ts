@@ -26,7 +26,7 @@ const LANE_SPACING = 0.95
  * Builds the lines that join groups of nodes. A replication chain's line passes through its nodes. Each shard's line
  * runs inside the circle of servers, offset so that no two shards overlap at a server.
  */
-export function buildNodeGroupLines(
+export function buildChainOrShardLines(
   groups: readonly NodeGroupVisual[],
   positions: NodePositions,
   { radius, small }: StageElementSizes,

@@ -33,7 +33,7 @@ export type AckedWriteRiskByOp = ReadonlyMap<string, 'atRisk' | 'lost'>
 /** The most collections drawn per node, and the most items listed before a count such as `10 entries` is shown. */
 const LIMITS = { collections: 2, items: 6, receiptItems: 3 }
 
-export const buildCollectionModels = (
+export const buildNodeCollectionModels = (
   collections: readonly CollectionVisual[],
   risks: AckedWriteRiskByOp,
   nameOf: NodeNameLookup = (id) => id,

@@ -96,7 +96,7 @@ export const storedItemStateLabels = defineStrings('states', {
 })
 
 /** Why a message has stopped although the user did not hold it. */
-export const messageWaitLabels = defineStrings('messageWait', {
+export const messageWaitReasonLabels = defineStrings('messageWait', {
   link: 'waiting for its reliable link to heal',
   earlierMessage: 'waiting for an earlier message on its FIFO link',
   scheduler: 'waiting for you to deliver it',

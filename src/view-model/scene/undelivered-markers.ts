@@ -63,7 +63,7 @@ export function buildUndeliveredMarkers(
     const { x, y } = getMarkerPosition(event, path)
     const label = formatMessageLabel(protocol, event.message, nameOf)
     const message = strings.message({ message: label, from: nameOf(birth.from), to: nameOf(birth.to) })
-    const [text, title] = [formatLossReason(reason), lossTexts[reason].title({ message })]
+    const [text, title] = [formatMessageLossReason(reason), lossTexts[reason].title({ message })]
     const opacity = age < FADE_START ? 1 : Math.max(0, (1 - age) / (1 - FADE_START))
     markers.set(key, { key, reason, x, y, from: path.start, text, side: getLabelSide(event, path), opacity, title })
   }
@@ -94,7 +94,7 @@ const lossTexts = {
 } as const satisfies Record<MessageLossReason, unknown>
 
 /** Returns a short label for why a message was not delivered, such as `not received`. */
-export const formatLossReason = (reason: MessageLossReason): string => lossTexts[reason].label()
+export const formatMessageLossReason = (reason: MessageLossReason): string => lossTexts[reason].label()
 
 function getMarkerPosition({ why, progress }: UndeliveredMessageEvent, path: MessageFlightPath): Point {
   if (why === 'blocked') return path.barrier

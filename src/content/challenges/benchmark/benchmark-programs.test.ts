@@ -1,20 +1,21 @@
 import { expect, test } from 'vitest'
 import { toScenarioProgramFields } from '../../../core/engine/user-program-types-and-errors.ts'
 import { loadProtocolFor } from '../../protocol-registry.ts'
-import { benchmarkPrograms } from './benchmark-programs.ts'
+import { bugSearchBenchmarkPrograms } from './benchmark-programs.ts'
 
-test.each(benchmarkPrograms)('$id loads', async ({ text }) => {
+test.each(bugSearchBenchmarkPrograms)('$id loads', async ({ text }) => {
   await expect(loadProtocolFor(toScenarioProgramFields(text))).resolves.toBeDefined()
 })
 
 test('ids are unique', () => {
-  expect(new Set(benchmarkPrograms.map(({ id }) => id)).size).toBe(benchmarkPrograms.length)
+  expect(new Set(bugSearchBenchmarkPrograms.map(({ id }) => id)).size).toBe(bugSearchBenchmarkPrograms.length)
 })
 
 test('every mutant differs from its original and from the other mutants', () => {
-  const repeated = benchmarkPrograms.filter(
+  const repeated = bugSearchBenchmarkPrograms.filter(
     (program) =>
-      !program.isCorrect && benchmarkPrograms.some((other) => other !== program && other.text === program.text),
+      !program.isCorrect &&
+      bugSearchBenchmarkPrograms.some((other) => other !== program && other.text === program.text),
   )
   expect(repeated.map(({ id }) => id)).toEqual([])
 })

@@ -91,7 +91,7 @@ function buildPrograms(
   ]
 }
 
-export const benchmarkPrograms: readonly BenchmarkProgram[] = [
+export const bugSearchBenchmarkPrograms: readonly BenchmarkProgram[] = [
   ...buildPrograms('id-blocks', [3], idBlocks, 'Numeric IDs from reserved blocks.'),
   ...buildPrograms('ring', [4], ring, 'Broadcast around a ring.'),
   ...buildPrograms('anti-entropy', [5], antiEntropy, 'Anti-entropy with version vectors.', antiEntropyMutants),

@@ -1,6 +1,6 @@
 import type { Invariant, Metric, NodeState, RunStepReducer } from '../../../core/engine/protocol.ts'
 import type { BenOrConfig, BenOrMessage, BenOrState } from './definitions.ts'
-import { explainUnknownValency, findReachableDecisions, type UndeliveredBenOrMessage } from './valency.ts'
+import { explainUnknownValency, findReachableBenOrDecisions, type UndeliveredBenOrMessage } from './valency.ts'
 
 /** Counts the rounds for which a fair scheduler has kept the configuration bivalent, without a crash. */
 export interface BivalentRoundCount {
@@ -57,7 +57,7 @@ const stepCount: RunStepReducer<BivalentRoundCount>['step'] = (
   const nodes = servers.map(({ context }) => context)
   let { finished, endedBy } = count
   if (endedBy === null && nodes.every(({ round }) => round > finished + 1)) {
-    if (findReachableDecisions({ nodes, undelivered }, config).length === 2) finished++
+    if (findReachableBenOrDecisions({ nodes, undelivered }, config).length === 2) finished++
     else endedBy = 'univalence'
   }
   const complete = Math.min(finished, ...undelivered.map(({ round }) => round - 1))
@@ -79,7 +79,7 @@ export const bivalentRoundsMetric: Metric<BivalentRoundCount> = {
 const ROUNDS_TO_WIN = 3
 
 /** The user, who plays the scheduler, wins by violating this property. */
-export const univalentWithinThreeRounds: Invariant<BivalentRoundCount> = {
+export const benOrUnivalenceInvariant: Invariant<BivalentRoundCount> = {
   id: 'univalent-within-three-rounds',
   title: `A fair run without crashes is univalent after ${ROUNDS_TO_WIN} rounds`,
   only,

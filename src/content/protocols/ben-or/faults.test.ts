@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { BenOrState } from './definitions.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
-import { expectViolationWithoutRule, testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { expectViolationWithoutRule, defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 
@@ -41,7 +41,7 @@ defineFaultToleranceTests('with a fixed coin it stays safe, and random schedules
   ...decidesWithinOneRound,
 })
 
-testRulesAreNecessary(
+defineRuleNecessityTests(
   { protocol, overrides: () => ({ nodes: 3, knobs: { coin: 'local', scheduler: 'random' }, untilMs: 100 }) },
   {
     'majority-to-propose': { seed: 9, checkId: 'agreement' },

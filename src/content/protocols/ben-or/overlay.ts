@@ -3,7 +3,7 @@ import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
 import { bivalentRoundsMetric, type BivalentRoundCount } from './bivalent-rounds-metric.ts'
 import type { BenOrConfig, BenOrState } from './definitions.ts'
-import { summarizeBenOrValency } from './scheduler-advice.ts'
+import { summarizeBenOrValency } from './manual-delivery-hints.ts'
 import { explainUnknownValency } from './valency.ts'
 
 const REASONS = {

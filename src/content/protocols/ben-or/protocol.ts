@@ -63,15 +63,15 @@ export const protocol = defineProtocol(benOrSpec, rules, {
       phase1: {
         entry: 'broadcastBenOrEstimate',
         always: [
-          { guard: 'canProposeValue', target: 'phase2', actions: 'proposeReportedValue' },
-          { guard: 'hasBenOrQuorum', target: 'phase2', actions: 'proposeNoValue' },
+          { guard: 'canProposeValue', target: 'phase2', actions: 'proposeBenOrValue' },
+          { guard: 'hasBenOrQuorum', target: 'phase2', actions: 'proposeNoBenOrValue' },
         ],
       },
       phase2: {
         always: [
           { guard: 'hasBenOrNodeDecided', target: 'halted', actions: 'haltAfterDeciding' },
-          { guard: 'canDecideValue', target: 'phase1', actions: 'decideProposedValue' },
-          { guard: 'canAdoptValue', target: 'phase1', actions: 'adoptProposedValue' },
+          { guard: 'canDecideValue', target: 'phase1', actions: 'decideBenOrValue' },
+          { guard: 'canAdoptValue', target: 'phase1', actions: 'adoptBenOrValue' },
           { guard: 'hasBenOrQuorum', target: 'phase1', actions: 'adoptCoinFlip' },
         ],
       },

@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { formatBenOrMessage, type BenOrConfig, type BenOrMessageEvent, type BenOrState } from './definitions.ts'
 
 const text = `
@@ -11,17 +11,17 @@ const text = `
 at the start, r := 1 and x := input         @ on:start do:broadcastBenOrEstimate eval:input
 when round r begins                         @ do:broadcastBenOrEstimate
   send REPORT(r, x) to all                  @ eval:report
-when enough reports are counted             @ do:proposeReportedValue | do:proposeNoValue eval:reports
+when enough reports are counted             @ do:proposeBenOrValue | do:proposeNoBenOrValue eval:reports
   if more than n/2 of them say v            @ rule:majority-to-propose eval:hasMajority
-    send PROPOSE(r, v) to all               @ do:proposeReportedValue eval:proposal
-  otherwise send PROPOSE(r, ?) to all       @ do:proposeNoValue
+    send PROPOSE(r, v) to all               @ do:proposeBenOrValue eval:proposal
+  otherwise send PROPOSE(r, ?) to all       @ do:proposeNoBenOrValue
   if decided in round r − 1, halt           @ do:haltAfterDeciding
 
 # Phase 2 of round r
-when enough proposals are counted           @ do:decideProposedValue | do:adoptProposedValue | do:adoptCoinFlip eval:proposals
+when enough proposals are counted           @ do:decideBenOrValue | do:adoptBenOrValue | do:adoptCoinFlip eval:proposals
   if at least f + 1 of them say v ≠ ?       @ rule:f-plus-one-to-decide eval:canDecide
-    x := v; decide v                        @ do:decideProposedValue eval:decision
-  else if one of them says v ≠ ?, x := v    @ do:adoptProposedValue rule:adopt-proposed-value eval:adopted
+    x := v; decide v                        @ do:decideBenOrValue eval:decision
+  else if one of them says v ≠ ?, x := v    @ do:adoptBenOrValue rule:adopt-proposed-value eval:adopted
   otherwise x := 0                          @ note:takesFixedCoin only:coin=fixed
   otherwise x := a random bit               @ note:flipsCoin only:coin=local eval:coin
   otherwise x := the shared coin of r       @ note:flipsCoin only:coin=shared eval:coin
@@ -45,14 +45,14 @@ const PHASE_2_NOTES = ['decides', 'adopts', 'takesFixedCoin', 'flipsCoin']
 
 /** Lists one value of some notes. A step has several of them if kept messages complete more than one round. */
 const listNoted = (step: Step, field: string, ...names: readonly string[]): string =>
-  getStepNotes(step, ...names)
+  getNotesEmittedInStep(step, ...names)
     .map((note) => note[field])
     .join('; then ')
 
 const evaluators = {
   input: ({ after }: Step) => `the input is ${after.input}`,
   report: (step: Step) =>
-    getStepNotes(step, 'reports')
+    getNotesEmittedInStep(step, 'reports')
       .map(({ round, value }) => `r is ${round}, x is ${value}`)
       .join('; then '),
   reports: (step: Step) => listNoted(step, 'values', ...PHASE_1_NOTES),

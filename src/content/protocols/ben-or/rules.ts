@@ -81,7 +81,7 @@ const hasMajority = (node: State): boolean => 2 * tally(node).count > node.membe
 export const canProposeValue = (node: State, event: BenOrEvent): boolean =>
   hasBenOrQuorum(node, event) && (hasMajority(node) || !event.config.rules['majority-to-propose'])
 
-export function proposeReportedValue(node: State, event: BenOrEvent): Result {
+export function proposeBenOrValue(node: State, event: BenOrEvent): Result {
   const { values, value } = tally(node)
   const why = hasMajority(node)
     ? note('proposesValue', { values, value, n: node.members.length })
@@ -89,7 +89,7 @@ export function proposeReportedValue(node: State, event: BenOrEvent): Result {
   return beginPhase(node, { type: 'propose', round: node.round, value }, event, why)
 }
 
-export function proposeNoValue(node: State, event: BenOrEvent): Result {
+export function proposeNoBenOrValue(node: State, event: BenOrEvent): Result {
   const why = note('proposesNothing', { values: tally(node).values, n: node.members.length })
   return beginPhase(node, { type: 'propose', round: node.round, value: '?' }, event, why)
 }
@@ -99,7 +99,7 @@ export function proposeNoValue(node: State, event: BenOrEvent): Result {
 export const canDecideValue = (node: State, event: BenOrEvent): boolean =>
   hasBenOrQuorum(node, event) && tally(node).count > (event.config.rules['f-plus-one-to-decide'] ? event.config.f : 0)
 
-export function decideProposedValue(node: State, { config }: BenOrEvent): Result {
+export function decideBenOrValue(node: State, { config }: BenOrEvent): Result {
   const { values, value, count } = tally(node)
   const decision = { value, round: node.round }
   return {
@@ -111,7 +111,7 @@ export function decideProposedValue(node: State, { config }: BenOrEvent): Result
 export const canAdoptValue = (node: State, event: BenOrEvent): boolean =>
   hasBenOrQuorum(node, event) && tally(node).count > 0 && event.config.rules['adopt-proposed-value']
 
-export function adoptProposedValue(node: State, { config }: BenOrEvent): Result {
+export function adoptBenOrValue(node: State, { config }: BenOrEvent): Result {
   const { values, value } = tally(node)
   return { patch: { estimate: value }, effects: [note('adopts', { values, value, needed: config.f + 1 })] }
 }

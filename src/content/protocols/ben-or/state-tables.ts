@@ -1,6 +1,6 @@
 import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
 import { getBenOrPhaseMessages, type BenOrConfig, type BenOrMessage, type BenOrState } from './definitions.ts'
-import { getBenOrDeliveryHint } from './scheduler-advice.ts'
+import { getBenOrDeliveryHint } from './manual-delivery-hints.ts'
 
 type Input = StateTableInput<BenOrState, BenOrConfig>
 

@@ -8,7 +8,7 @@ import { consecutiveTestSeeds } from '../testing/random-test-seeds.ts'
 import { getBenOrPhaseIndex, initBenOrNode } from './definitions.ts'
 import type { BenOrConfig, BenOrMessage, BenOrState } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { getBenOrDeliveryHint, summarizeBenOrValency } from './scheduler-advice.ts'
+import { getBenOrDeliveryHint, summarizeBenOrValency } from './manual-delivery-hints.ts'
 import type { UndeliveredBenOrMessage } from './valency.ts'
 
 /** Compares the valency with a search that delivers single messages to the real statechart, in every order. */

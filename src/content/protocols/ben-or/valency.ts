@@ -36,7 +36,7 @@ type Broadcasts = readonly (BenOrValue | null)[]
  * A node's future depends only on which messages it counts in each phase. So the search takes one phase at a time, and
  * keeps the set of all possible broadcasts. It ends when that set repeats.
  */
-export function findReachableDecisions(configuration: BenOrGlobalState, config: BenOrConfig): readonly BenOrBit[] {
+export function findReachableBenOrDecisions(configuration: BenOrGlobalState, config: BenOrConfig): readonly BenOrBit[] {
   const { nodes, undelivered } = configuration
   const decisions = new Set(nodes.flatMap(({ decision }) => (decision ? [decision.value] : [])))
   if (decisions.size > 0) return [...decisions]

@@ -1,5 +1,5 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { formatBenOrMessage, getBenOrPhaseMessages, type BenOrMessage, type BenOrState } from './definitions.ts'
 
@@ -16,7 +16,7 @@ export function getBenOrVisuals({ context }: NodeState<BenOrState>): readonly Pr
   const noun = context.awaits === 'propose' ? 'proposal' : 'report'
   const text = getBenOrPhaseMessages(context).map(({ value }) => value)
   const items = text.length > 0 ? [{ text: `${noun}${text.length > 1 ? 's' : ''} ${text.join(' ')}` }] : []
-  return [createRowVisual('counted', 'Messages counted in this phase', items)]
+  return [createCollectionRowVisual('counted', 'Messages counted in this phase', items)]
 }
 
 export const labelBenOrMessage = (message: BenOrMessage | ClientServerMessage): MessageLabel | undefined =>

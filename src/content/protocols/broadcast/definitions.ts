@@ -27,7 +27,7 @@ export type BroadcastMessage =
   | { readonly type: 'propose'; readonly id: string; readonly stamp: TotalOrderTimestamp }
   | { readonly type: 'agreed'; readonly id: string; readonly stamp: TotalOrderTimestamp }
 
-export type DeliveryConditionName = 'majority' | 'next' | 'causes' | 'numbered' | 'turn' | 'head' | 'later' | 'agreed'
+export type BroadcastConditionName = 'majority' | 'next' | 'causes' | 'numbered' | 'turn' | 'head' | 'later' | 'agreed'
 
 /** A message that a node has received but not delivered. */
 export interface HoldBackEntry extends BroadcastDataMessage {
@@ -38,7 +38,7 @@ export interface HoldBackEntry extends BroadcastDataMessage {
   readonly proposals?: Readonly<Record<NodeId, TotalOrderTimestamp>>
   readonly isAgreed?: true
   /** The first unmet condition for delivery, with a few words on what is missing. */
-  readonly wait?: { readonly condition: DeliveryConditionName; readonly missing: string }
+  readonly wait?: { readonly condition: BroadcastConditionName; readonly missing: string }
 }
 
 export interface BroadcastDisk {

@@ -5,7 +5,7 @@ import {
   formatBroadcastVector,
   getBroadcastMessageId,
 } from './definitions.ts'
-import type { BroadcastConfig, BroadcastNodeState, DeliveryConditionName, HoldBackEntry } from './definitions.ts'
+import type { BroadcastConfig, BroadcastNodeState, BroadcastConditionName, HoldBackEntry } from './definitions.ts'
 
 /** The conditions under which a message leaves the hold-back queue. Each algorithm uses a few of them. */
 
@@ -19,7 +19,7 @@ interface ConditionResult {
 const listNodes = (ids: readonly string[]): string => (ids.length > 3 ? `${ids.length} nodes` : ids.join(', '))
 
 export const broadcastDeliveryConditions: Readonly<
-  Record<DeliveryConditionName, (node: BroadcastNodeState, entry: HoldBackEntry) => ConditionResult>
+  Record<BroadcastConditionName, (node: BroadcastNodeState, entry: HoldBackEntry) => ConditionResult>
 > = {
   majority({ members }, { relayedBy }) {
     const needed = majorityOf(members.length)
@@ -75,7 +75,7 @@ export const broadcastDeliveryConditions: Readonly<
   }),
 }
 
-const conditionsByOrder: Readonly<Record<BroadcastConfig['order'], readonly DeliveryConditionName[]>> = {
+const conditionsByOrder: Readonly<Record<BroadcastConfig['order'], readonly BroadcastConditionName[]>> = {
   none: [],
   fifo: ['next'],
   causal: ['next', 'causes'],
@@ -85,12 +85,12 @@ const conditionsByOrder: Readonly<Record<BroadcastConfig['order'], readonly Deli
 }
 
 /** Returns the first condition that keeps a message in the queue, or `undefined` if the node can deliver it. */
-export function findUnmetDeliveryCondition(
+export function findHoldBackReason(
   node: BroadcastNodeState,
   entry: HoldBackEntry,
   { order, reliability, rules }: BroadcastConfig,
 ) {
-  const isOff: Partial<Record<DeliveryConditionName, boolean>> = {
+  const isOff: Partial<Record<BroadcastConditionName, boolean>> = {
     majority: reliability !== 'uniform' || !rules['wait-for-majority'],
     next: !rules['next-from-sender'],
     causes: !rules['causes-first'],

@@ -21,7 +21,7 @@ export interface RecordedBroadcast {
   readonly seen: readonly string[]
 }
 
-export interface RecordedDelivery {
+export interface RecordedBroadcastDelivery {
   readonly node: NodeId
   readonly id: string
   readonly text: string
@@ -29,7 +29,7 @@ export interface RecordedDelivery {
   readonly history: BroadcastHistory
 }
 
-export const startBroadcastHistory = (nodes: readonly NodeState[]): BroadcastHistory => ({
+export const createBroadcastHistory = (nodes: readonly NodeState[]): BroadcastHistory => ({
   correct: nodes.map(({ id }) => id),
   broadcasts: [],
   delivered: {},
@@ -42,13 +42,13 @@ const append = (lists: BroadcastHistory['delivered'], node: NodeId, id: string) 
 })
 
 /** Returns the history after one step, and the deliveries in that step. */
-export function recordBroadcastStep(
+export function updateBroadcastHistory(
   previous: BroadcastHistory,
   { type, node, at, message }: HandledNodeEvent,
   effects: readonly EngineEffect[] = [],
-): { readonly history: BroadcastHistory; readonly deliveries: readonly RecordedDelivery[] } {
+): { readonly history: BroadcastHistory; readonly deliveries: readonly RecordedBroadcastDelivery[] } {
   let history = previous
-  const deliveries: RecordedDelivery[] = []
+  const deliveries: RecordedBroadcastDelivery[] = []
   const receive = (id: string) => {
     if (!history.received[node]?.includes(id)) history = { ...history, received: append(history.received, node, id) }
   }

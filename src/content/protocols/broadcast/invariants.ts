@@ -6,10 +6,10 @@ import {
   findRecordedBroadcast,
   getNodesMissingBroadcast,
   hasDeliveredBroadcast,
-  recordBroadcastStep,
-  startBroadcastHistory,
+  updateBroadcastHistory,
+  createBroadcastHistory,
 } from './delivery-history.ts'
-import type { BroadcastHistory, RecordedBroadcast, RecordedDelivery } from './delivery-history.ts'
+import type { BroadcastHistory, RecordedBroadcast, RecordedBroadcastDelivery } from './delivery-history.ts'
 
 /** Every property is checked with all settings, so that the verdicts show which ones an algorithm lacks. */
 interface Property {
@@ -17,7 +17,7 @@ interface Property {
   readonly title: string
   readonly isGuaranteed?: (config: BroadcastConfig) => boolean
   /** Checks a safety property at each delivery. */
-  readonly checkDelivery?: (delivery: RecordedDelivery) => InvariantViolation | undefined
+  readonly checkDelivery?: (delivery: RecordedBroadcastDelivery) => InvariantViolation | undefined
   /** Checks a liveness property for one message. */
   readonly findWaiting?: (history: BroadcastHistory, broadcast: RecordedBroadcast) => InvariantViolation | undefined
 }
@@ -31,9 +31,9 @@ const toInvariant = ({
 }: Property): Invariant<BroadcastHistory> => ({
   id,
   title,
-  start: startBroadcastHistory,
+  start: createBroadcastHistory,
   step(previous, event, _before, _after, _config, effects) {
-    const { history: state, deliveries } = recordBroadcastStep(previous, event, effects)
+    const { history: state, deliveries } = updateBroadcastHistory(previous, event, effects)
     const violation = checkDelivery && deliveries.map(checkDelivery).find(Boolean)
     return violation ? { state, violation } : { state }
   },
@@ -61,7 +61,7 @@ function findDisagreement(history: BroadcastHistory, { id, text }: RecordedBroad
   return { why, nodes: [first, ...missing] }
 }
 
-function checkFifoOrder({ node, id, text, history }: RecordedDelivery): InvariantViolation | undefined {
+function checkFifoOrder({ node, id, text, history }: RecordedBroadcastDelivery): InvariantViolation | undefined {
   const index = history.broadcasts.findLastIndex((broadcast) => broadcast.id === id)
   const origin = history.broadcasts[index]?.origin
   const delivered = new Set(history.delivered[node])
@@ -74,7 +74,7 @@ function checkFifoOrder({ node, id, text, history }: RecordedDelivery): Invarian
 }
 
 /** Direct causes are enough: skipping an indirect cause requires an earlier violation at the same node. */
-function checkCausalOrder(delivery: RecordedDelivery): InvariantViolation | undefined {
+function checkCausalOrder(delivery: RecordedBroadcastDelivery): InvariantViolation | undefined {
   const { node, id, text, history } = delivery
   const { origin, seen = [] } = findRecordedBroadcast(history, id) ?? {}
   const delivered = new Set(history.delivered[node])
@@ -85,7 +85,7 @@ function checkCausalOrder(delivery: RecordedDelivery): InvariantViolation | unde
   return { why, nodes: [node] }
 }
 
-function checkTotalOrder({ node, id, text, history }: RecordedDelivery): InvariantViolation | undefined {
+function checkTotalOrder({ node, id, text, history }: RecordedBroadcastDelivery): InvariantViolation | undefined {
   const earlier = new Set(history.delivered[node])
   if (earlier.has(id)) return undefined
   for (const [other, ids] of Object.entries(history.delivered)) {
@@ -179,12 +179,12 @@ interface DeliveryMetricState {
 const createDeliveryMetric = (
   names: Pick<Metric<unknown>, 'id' | 'title' | 'unit'>,
   initial: number | null,
-  add: (value: number | null, delivery: RecordedDelivery, at: Micros) => number | null,
+  add: (value: number | null, delivery: RecordedBroadcastDelivery, at: Micros) => number | null,
 ): Metric<DeliveryMetricState> => ({
   ...names,
-  start: (nodes) => ({ history: startBroadcastHistory(nodes), value: initial }),
+  start: (nodes) => ({ history: createBroadcastHistory(nodes), value: initial }),
   step(state, event, _before, _after, _config, effects) {
-    const { history, deliveries } = recordBroadcastStep(state.history, event, effects)
+    const { history, deliveries } = updateBroadcastHistory(state.history, event, effects)
     if (history === state.history) return state
     return { history, value: deliveries.reduce((value, delivery) => add(value, delivery, event.at), state.value) }
   },
@@ -198,7 +198,7 @@ const createLatencyMetric = (id: string, title: string, isSenderOnly: boolean) =
     return Math.max(longest ?? 0, microsToMs(at - broadcast.at))
   })
 
-const createCountMetric = (id: string, title: string, isCounted: (delivery: RecordedDelivery) => unknown) =>
+const createCountMetric = (id: string, title: string, isCounted: (delivery: RecordedBroadcastDelivery) => unknown) =>
   createDeliveryMetric(
     { id, title, unit: 'deliveries' },
     0,
@@ -210,8 +210,8 @@ const missingDeliveries: Metric<BroadcastHistory> = {
   id: 'missingDeliveries',
   title: 'Deliveries missing at correct nodes',
   unit: 'deliveries',
-  start: startBroadcastHistory,
-  step: (history, event, _before, _after, _config, effects) => recordBroadcastStep(history, event, effects).history,
+  start: createBroadcastHistory,
+  step: (history, event, _before, _after, _config, effects) => updateBroadcastHistory(history, event, effects).history,
   value(history) {
     const delivered = new Set(Object.values(history.delivered).flat())
     return history.broadcasts

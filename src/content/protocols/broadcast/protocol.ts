@@ -61,12 +61,12 @@ export const protocol = defineProtocol(broadcastSpec, rules, {
     initial: 'starting',
     on: {
       op: [
-        { guard: 'isBroadcastReplyCommand', actions: ['broadcastReplyAfterDelivery', 'deliverReadyMessages'] },
-        { actions: ['startBroadcast', 'deliverReadyMessages'] },
+        { guard: 'isBroadcastReplyCommand', actions: ['broadcastReplyAfterDelivery', 'deliverReadyBroadcasts'] },
+        { actions: ['startBroadcast', 'deliverReadyBroadcasts'] },
       ],
       data: [
-        { guard: 'isNewBroadcastMessage', actions: ['receiveNewBroadcast', 'deliverReadyMessages'] },
-        { actions: ['receiveDuplicateBroadcast', 'deliverReadyMessages'] },
+        { guard: 'isNewBroadcastMessage', actions: ['receiveNewBroadcast', 'deliverReadyBroadcasts'] },
+        { actions: ['receiveDuplicateBroadcast', 'deliverReadyBroadcasts'] },
       ],
     },
     states: {
@@ -83,13 +83,13 @@ export const protocol = defineProtocol(broadcastSpec, rules, {
       unordered: queueStates,
       fifo: queueStates,
       causal: queueStates,
-      sequencer: { ...queueStates, on: { order: { actions: ['recordSequencerOrder', 'deliverReadyMessages'] } } },
-      lamport: { ...queueStates, on: { ack: { actions: ['recordBroadcastAck', 'deliverReadyMessages'] } } },
+      sequencer: { ...queueStates, on: { order: { actions: ['recordSequencerOrder', 'deliverReadyBroadcasts'] } } },
+      lamport: { ...queueStates, on: { ack: { actions: ['recordBroadcastAck', 'deliverReadyBroadcasts'] } } },
       isis: {
         ...queueStates,
         on: {
-          propose: { actions: ['collectProposedPriority', 'deliverReadyMessages'] },
-          agreed: { actions: ['adoptAgreedPriority', 'deliverReadyMessages'] },
+          propose: { actions: ['collectIsisProposal', 'deliverReadyBroadcasts'] },
+          agreed: { actions: ['adoptAgreedIsisPriority', 'deliverReadyBroadcasts'] },
         },
       },
     },

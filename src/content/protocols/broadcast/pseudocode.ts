@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import {
   broadcastToleratesCrashes,
@@ -18,12 +18,12 @@ import type {
   BroadcastEventOf,
   BroadcastHandlerResult,
   BroadcastNodeState,
-  DeliveryConditionName,
+  BroadcastConditionName,
 } from './definitions.ts'
-import { broadcastDeliveryConditions, findUnmetDeliveryCondition } from './delivery-conditions.ts'
+import { broadcastDeliveryConditions, findHoldBackReason } from './delivery-conditions.ts'
 import {
-  adoptAgreedPriority,
-  collectProposedPriority,
+  adoptAgreedIsisPriority,
+  collectIsisProposal,
   isNewBroadcastMessage,
   isBroadcastReplyCommand,
   receiveDuplicateBroadcast,
@@ -124,9 +124,9 @@ function handleEvent(node: BroadcastNodeState, event: BroadcastEvent): Broadcast
     case 'ack':
       return recordBroadcastAck(node, event)
     case 'propose':
-      return collectProposedPriority(node, event)
+      return collectIsisProposal(node, event)
     case 'agreed':
-      return adoptAgreedPriority(node, event)
+      return adoptAgreedIsisPriority(node, event)
     default:
       return {}
   }
@@ -141,14 +141,16 @@ const getStateBeforeDelivery = memoizeWeak((step: Step) => {
   const node = { ...before, ...handleEvent(before, event).patch }
   const message = 'message' in event ? event.message : undefined
   const id =
-    message?.type === 'data' ? getBroadcastMessageId(message) : (message ?? getStepNotes(step, 'broadcasts')[0])?.id
+    message?.type === 'data'
+      ? getBroadcastMessageId(message)
+      : (message ?? getNotesEmittedInStep(step, 'broadcasts')[0])?.id
   const entry = node.queue.find((queued) => queued.id === id)
-  const ready = node.queue.find((queued) => !findUnmetDeliveryCondition(node, queued, event.config))
+  const ready = node.queue.find((queued) => !findHoldBackReason(node, queued, event.config))
   return { node, entry, subject: ready ?? (event.type === 'ack' ? node.queue[0] : entry) }
 })
 
 const evaluateCondition =
-  (condition: DeliveryConditionName) =>
+  (condition: BroadcastConditionName) =>
   (step: Step): PseudocodeLineEvaluation => {
     const { node, subject } = getStateBeforeDelivery(step)
     if (!subject) return false
@@ -164,17 +166,17 @@ function describeQueue(step: Step): string {
 
 const evaluators = {
   ...Object.fromEntries(
-    (Object.keys(broadcastDeliveryConditions) as DeliveryConditionName[]).map((name) => [
+    (Object.keys(broadcastDeliveryConditions) as BroadcastConditionName[]).map((name) => [
       name,
       evaluateCondition(name),
     ]),
   ),
   newId: (step: Step) =>
-    getStepNotes(step, 'broadcasts')
+    getNotesEmittedInStep(step, 'broadcasts')
       .map((note) => `“${note['text']}” is ${note['id']}`)
       .join(', '),
   newStamp(step: Step) {
-    const sends = getStepSends<BroadcastEventOf<'data'>['message']>(step, 'data')
+    const sends = getMessagesSentInStep<BroadcastEventOf<'data'>['message']>(step, 'data')
     const own = sends.find(({ message }) => message.origin === step.node)?.message
     return own ? `${own.vector ? 'W' : 't'} = ${formatBroadcastTimestamp(own)}` : true
   },
@@ -189,7 +191,7 @@ const evaluators = {
     return [isNew, `${getBroadcastMessageId(event.message)} ${isNew ? 'is new' : 'was received before'}`]
   },
   relayers: (step: Step) => getStateBeforeDelivery(step).entry?.relayedBy.join(', '),
-  assignedNumber: (step: Step) => getStepNotes(step, 'numbers').map((note) => `s = ${note['number']}`)[0],
+  assignedNumber: (step: Step) => getNotesEmittedInStep(step, 'numbers').map((note) => `s = ${note['number']}`)[0],
   recordedNumber: ({ event: { message } }: Step<BroadcastEventOf<'order'>>) =>
     `${message.id} has number ${message.number}`,
   queue: describeQueue,
@@ -200,7 +202,7 @@ const evaluators = {
     const [from, to] = [step.before.counter, getStateBeforeDelivery(step).node.counter]
     return from === to ? `it stays ${to}` : `it goes from ${from} to ${to}`
   },
-  proposal: (step: Step) => getStepNotes(step, 'proposes').map((note) => `p = ${note['stamp']}`)[0],
+  proposal: (step: Step) => getNotesEmittedInStep(step, 'proposes').map((note) => `p = ${note['stamp']}`)[0],
   hasAllProposals(step: Step): PseudocodeLineEvaluation {
     const { node, entry } = getStateBeforeDelivery(step)
     if (!entry || step.has('note:ignores')) return false

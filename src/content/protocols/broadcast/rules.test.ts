@@ -6,7 +6,7 @@ import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-bu
 import type { BroadcastNodeState } from './definitions.ts'
 import { protocol } from './protocol.ts'
 import { stateTables } from './state-tables.ts'
-import { allBroadcastSettings } from './testing/broadcast-settings.ts'
+import { broadcastSettingCombinations } from './testing/broadcast-settings.ts'
 
 /** One message delay, in ms. */
 const T = 10
@@ -48,7 +48,7 @@ describe('the cost of one broadcast', () => {
     }
   })
 
-  test.each(allBroadcastSettings)('%o matches the formulas on the page, and works with one node', (knobs) => {
+  test.each(broadcastSettingCombinations)('%o matches the formulas on the page, and works with one node', (knobs) => {
     const { world, violated } = run({ knobs, nodes: 4 })
     const input = { servers: world.nodes, config: world.config }
     const formulas = Object.entries(stateTables.messageCost?.(input as never)?.byType ?? {})

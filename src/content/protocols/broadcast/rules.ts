@@ -19,8 +19,8 @@ import type {
   HoldBackEntry,
   TotalOrderTimestamp,
 } from './definitions.ts'
-import { findUnmetDeliveryCondition } from './delivery-conditions.ts'
-import { applyDeliveredMessage } from './setup.ts'
+import { findHoldBackReason } from './delivery-conditions.ts'
+import { applyDeliveredBroadcast } from './setup.ts'
 
 /**
  * Every message enters the hold-back queue on its first receipt, and leaves it when the conditions of the selected
@@ -196,7 +196,7 @@ function proposePriority(step: Step, received: HoldBackEntry, config: BroadcastC
     : saveEntry(proposed, entry, send(entry.origin, { type: 'propose', id: entry.id, stamp }))
 }
 
-export function collectProposedPriority(node: State, event: EventOf<'propose'>): Result {
+export function collectIsisProposal(node: State, event: EventOf<'propose'>): Result {
   const { from, message } = event
   const entry = findEntry(node, message.id)
   return !entry || entry.proposals?.[from] ? ignore(event) : addProposal(begin(node), entry, from, message.stamp)
@@ -217,7 +217,7 @@ function addProposal(step: Step, earlier: HoldBackEntry, from: NodeId, proposal:
   return markAgreed(announced, entry, stamp)
 }
 
-export function adoptAgreedPriority(node: State, event: EventOf<'agreed'>): Result {
+export function adoptAgreedIsisPriority(node: State, event: EventOf<'agreed'>): Result {
   const entry = findEntry(node, event.message.id)
   return !entry || entry.isAgreed ? ignore(event) : markAgreed(begin(node), entry, event.message.stamp)
 }
@@ -231,11 +231,11 @@ export const hasHeldBackMessages = ({ queue }: State): boolean => queue.length >
 export const isHoldBackQueueEmpty = ({ queue }: State): boolean => queue.length === 0
 
 /** One delivery can unblock others, so the node checks its queue again after each. */
-export function deliverReadyMessages(node: State, { config }: BroadcastEvent): Result {
+export function deliverReadyBroadcasts(node: State, { config }: BroadcastEvent): Result {
   let step = begin(node)
   for (;;) {
     const { patch } = step
-    const ready = patch.queue.find((entry) => !findUnmetDeliveryCondition(patch, entry, config))
+    const ready = patch.queue.find((entry) => !findHoldBackReason(patch, entry, config))
     if (!ready) return explainWaits(step, config)
     step = deliver(step, ready, config)
   }
@@ -252,7 +252,7 @@ const deliveryNotes = {
 
 function deliver(step: Step, entry: HoldBackEntry, config: BroadcastConfig): Step {
   const { id, origin, seq, text } = entry
-  const node = applyDeliveredMessage(step.patch, entry)
+  const node = applyDeliveredBroadcast(step.patch, entry)
   const stamp = node.numbers[id] ?? formatBroadcastTimestamp(entry)
   const values = { id, origin, seq, text, stamp, vector: formatBroadcastVector(node.vector) }
   const due = node.replies.filter(({ to }) => (to === null ? origin !== node.self : to === text))
@@ -282,7 +282,7 @@ const holdNotes = {
 function explainWaits(step: Step, config: BroadcastConfig): Step {
   const notes: EngineEffect[] = []
   const queue = step.patch.queue.map((entry) => {
-    const unmet = findUnmetDeliveryCondition(step.patch, entry, config)
+    const unmet = findHoldBackReason(step.patch, entry, config)
     if (!unmet) return entry
     const { condition, missing, values } = unmet
     if (condition !== entry.wait?.condition)

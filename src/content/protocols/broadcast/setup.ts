@@ -1,7 +1,7 @@
 import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
 import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
-import type { SystemAssumptions, RandomRunSetup } from '../../../core/engine/system-model.ts'
+import type { SystemAssumptions, RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { broadcastToleratesCrashes, isTotalOrder } from './definitions.ts'
@@ -30,7 +30,7 @@ export function validateBroadcastSetup(
 }
 
 /** Updates the vector and the account for a delivered message. The account understands `add 100` and `add 10%`. */
-export function applyDeliveredMessage(
+export function applyDeliveredBroadcast(
   node: BroadcastNodeState,
   { origin, text }: BroadcastDisk['delivered'][number],
 ): BroadcastNodeState {
@@ -60,7 +60,7 @@ export function initBroadcastNode({ self, members, config, ...boot }: NodeBootIn
     replies: [],
     balance: config.balance || null,
   }
-  return disk.delivered.reduce(applyDeliveredMessage, initial)
+  return disk.delivered.reduce(applyDeliveredBroadcast, initial)
 }
 
 export function getBroadcastAssumptions(config: BroadcastConfig, servers: number): SystemAssumptions {
@@ -79,7 +79,7 @@ export const getBroadcastWarnings = (config: BroadcastConfig): readonly string[]
     : []
 
 /** A few bursts of broadcasts, close enough to overtake each other. Some broadcasts get a reply. */
-export const typicalBroadcastCluster: RandomRunSetup = {
+export const typicalBroadcastCluster: RandomWorkloadGenerator = {
   sizes: [3, 2, 4, 5],
   clients: 0,
   createWorkload: ({ servers }, untilMs, rng) =>

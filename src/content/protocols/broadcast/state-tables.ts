@@ -7,7 +7,7 @@ import type {
 } from '../../../core/engine/state-table-types.ts'
 import { formatBroadcastTimestamp, formatTotalOrderTimestamp, isBroadcastRuleOff } from './definitions.ts'
 import type { BroadcastConfig, BroadcastMessage, BroadcastNodeState } from './definitions.ts'
-import { describeHoldBackEntry, formatHoldBackTag, getDeliveryOrderVariable } from './view.ts'
+import { describeHoldBackEntry, formatHoldBackTag, getBroadcastOrderVariable } from './view.ts'
 
 type Input = StateTableInput<BroadcastNodeState, BroadcastConfig>
 
@@ -15,7 +15,7 @@ const MAX_DELIVERIES_SHOWN = 40
 const MAX_QUEUED_SHOWN = 3
 
 function getVariables(node: BroadcastNodeState): readonly (readonly [name: string, value: string])[] {
-  const variable = getDeliveryOrderVariable(node)
+  const variable = getBroadcastOrderVariable(node)
   return [...(variable ? [variable] : []), ...(node.balance === null ? [] : [['balance', `${node.balance}`] as const])]
 }
 

@@ -1,5 +1,5 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { formatBroadcastTimestamp, formatBroadcastVector, formatTotalOrderTimestamp } from './definitions.ts'
 import type { BroadcastMessage, BroadcastNodeState, HoldBackEntry } from './definitions.ts'
@@ -8,7 +8,9 @@ import type { BroadcastMessage, BroadcastNodeState, HoldBackEntry } from './defi
 const MAX_VECTOR_ON_NODE = 5
 
 /** Returns the name and value of the variable that the delivery order depends on. */
-export function getDeliveryOrderVariable(node: BroadcastNodeState): readonly [name: string, value: string] | undefined {
+export function getBroadcastOrderVariable(
+  node: BroadcastNodeState,
+): readonly [name: string, value: string] | undefined {
   switch (node.order) {
     case 'none':
       return undefined
@@ -25,7 +27,7 @@ export function getDeliveryOrderVariable(node: BroadcastNodeState): readonly [na
 }
 
 export function viewBroadcastNode({ context: node }: NodeState<BroadcastNodeState>): NodeRoleDisplay {
-  const [name, value = ''] = getDeliveryOrderVariable(node) ?? []
+  const [name, value = ''] = getBroadcastOrderVariable(node) ?? []
   const variable = name === 'V' ? node.members.length <= MAX_VECTOR_ON_NODE && value : name && `${name} ${value}`
   const detail = node.sequencer === node.self ? 'sequencer' : variable
   const label = node.balance === null ? `${node.disk.delivered.length} delivered` : `balance ${node.balance}`
@@ -57,7 +59,7 @@ export function getBroadcastVisuals({ context: node }: NodeState<BroadcastNodeSt
   // The queue comes first, because the stage may have room for only one of the two.
   return [
     ...(held.length > 0 ? [{ is: 'place', key: 'hold-back', as: 'box', name: 'Held back', items: held } as const] : []),
-    createRowVisual('delivered', 'Delivered', delivered),
+    createCollectionRowVisual('delivered', 'Delivered', delivered),
   ]
 }
 

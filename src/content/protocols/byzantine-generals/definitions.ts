@@ -2,15 +2,15 @@ import type { NodeBootInfo, NodeEventBase, NodeId } from '../../../core/engine/p
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { RoundSchedule } from '../../../core/engine/system-model.ts'
-import { EMPTY_ORAL_MESSAGE_TREE, type BattlePlan, type OralMessageTree, type RelayPath } from './order-tree.ts'
+import { EMPTY_ORAL_MESSAGE_TREE, type BattlePlan, type OralMessageTree, type RelayPath } from './oral-message-tree.ts'
 
-export interface OrderWithRelayPath {
+export interface RelayedBattleOrder {
   readonly path: RelayPath
   readonly value: BattlePlan
 }
 
 /** An order with k generals on its path belongs to round k. In SM(m), each of them has signed it. */
-export interface GeneralsOrderMessage extends OrderWithRelayPath {
+export interface GeneralsOrderMessage extends RelayedBattleOrder {
   readonly type: 'order'
   readonly isSigned?: true
 }
@@ -27,7 +27,7 @@ export interface ByzantineGeneralState {
   /** The values that a lieutenant has received in OM(m). */
   readonly tree: OralMessageTree
   /** The set V of SM(m): the first message that the lieutenant accepted for each order. */
-  readonly signedOrders: readonly OrderWithRelayPath[]
+  readonly signedOrders: readonly RelayedBattleOrder[]
   readonly decision: BattlePlan | null
   readonly hasCrashed: boolean
 }
@@ -157,4 +157,4 @@ export function countOralMessagesByRound(n: number, m: number): readonly number[
 }
 
 /** Returns the paper's notation for a signed order, such as `attack:n1:n3`. */
-export const formatSignedOrder = ({ value, path }: OrderWithRelayPath): string => [value, ...path].join(':')
+export const formatSignedOrder = ({ value, path }: RelayedBattleOrder): string => [value, ...path].join(':')

@@ -3,7 +3,7 @@ import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { createGeneralsTestScenario, declareTraitor } from './testing/generals-scenario.ts'
+import { createGeneralsTestScenario, traitorTestFault } from './testing/generals-scenario.ts'
 
 const checks = ['lieutenants-agree', 'commander-obeyed', 'lieutenants-decide']
 const duringTheRounds = { untilMs: 350, endMs: 500 }
@@ -59,8 +59,8 @@ describe('each safety rule is necessary', () => {
       'oral',
       7,
       2,
-      declareTraitor('n6', 'retreat'),
-      declareTraitor('n7', 'retreat'),
+      traitorTestFault('n6', 'retreat'),
+      traitorTestFault('n7', 'retreat'),
     )
     expectViolationWithoutRule(clusterTestScenario(protocol, run), protocol, {
       'majority-at-every-level': 'commander-obeyed',
@@ -68,7 +68,7 @@ describe('each safety rule is necessary', () => {
   })
 
   test('if a lieutenant tries to relay an order that the commander did not sign', () => {
-    const run = createGeneralsTestScenario('signed', 3, 1, declareTraitor('n3', 'retreat'))
+    const run = createGeneralsTestScenario('signed', 3, 1, traitorTestFault('n3', 'retreat'))
     expectViolationWithoutRule(clusterTestScenario(protocol, run), protocol, {
       'unforgeable-signatures': 'commander-obeyed',
     })

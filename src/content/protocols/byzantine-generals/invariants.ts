@@ -1,8 +1,8 @@
 import type { Invariant, InvariantViolation, Metric, NodeId, RunStepReducer } from '../../../core/engine/protocol.ts'
-import { getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { ONLY_ORAL_OR_SIGNED, type ByzantineGeneralState, type GeneralsOrderMessage } from './definitions.ts'
-import { countBattlePlans, type BattlePlan } from './order-tree.ts'
+import { countBattlePlans, type BattlePlan } from './oral-message-tree.ts'
 import { isSingleRelayState } from './single-relay/definitions.ts'
 
 /** The loyal generals and their decisions. A general is loyal unless it was made Byzantine or has crashed. */
@@ -30,7 +30,7 @@ const trackLoyalGenerals: Omit<RunStepReducer<LoyalGenerals, ByzantineGeneralSta
       return { ...loyal, lieutenants: loyal.lieutenants.filter((other) => other.id !== id) }
     }
     if (id === loyal.commander) {
-      const [sent] = getStepSends<GeneralsOrderMessage>({ effects }, 'order')
+      const [sent] = getMessagesSentInStep<GeneralsOrderMessage>({ effects }, 'order')
       return sent ? { ...loyal, order: sent.message.value } : loyal
     }
     if (!decision || decision === before.context.decision) return loyal
@@ -148,8 +148,9 @@ const lastRoundOrders = counterMetric<ByzantineGeneralState>({
     isSingleRelayState(context)
       ? count
       : count +
-        getStepSends<GeneralsOrderMessage>({ effects }, 'order').filter(({ message }) => message.path.length - 1 === m)
-          .length,
+        getMessagesSentInStep<GeneralsOrderMessage>({ effects }, 'order').filter(
+          ({ message }) => message.path.length - 1 === m,
+        ).length,
 })
 
 export const generalsMetrics = [

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
-import type { SystemAssumptions, RandomRunSetup } from '../../../core/engine/system-model.ts'
+import type { SystemAssumptions, RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
@@ -18,14 +18,14 @@ import {
   initSingleRelayGeneral,
   isSingleRelayState,
   ONLY_SINGLE_RELAY,
-  singleRelaySpec,
+  relayGeneralsSpec,
 } from './single-relay/definitions.ts'
 import type { SingleRelayMessage, SingleRelayState } from './single-relay/definitions.ts'
-import { singleRelayInvariants, singleRelayMetrics } from './single-relay/invariants.ts'
+import { relayGeneralsInvariants, relayGeneralsMetrics } from './single-relay/invariants.ts'
 import * as singleRelayRules from './single-relay/rules.ts'
 import { getSingleRelayVisuals, labelSingleRelayMessage, viewSingleRelayGeneral } from './single-relay/view.ts'
 import { traitorousGeneralCapabilities } from './traitor-capabilities.ts'
-import { getByzantineGeneralVisuals, labelGeneralsOrderMessage, viewGeneralNode } from './view.ts'
+import { getByzantineGeneralVisuals, labelGeneralsOrderMessage, viewByzantineGeneral } from './view.ts'
 
 /** A node has only one of the two states, but the statechart's type must admit the handlers of both. */
 type EitherState = ByzantineGeneralState & SingleRelayState
@@ -37,8 +37,8 @@ const spec = defineProtocolSpec({
     state: EitherState
     messages: (GeneralsOrderMessage & SingleRelayMessageOf<'order'>) | SingleRelayMessageOf<'report'>
   },
-  settings: { ...generalsSpec.definitions.settings, ...singleRelaySpec.definitions.settings },
-  sentences: { ...generalsSpec.definitions.sentences, ...singleRelaySpec.definitions.sentences },
+  settings: { ...generalsSpec.definitions.settings, ...relayGeneralsSpec.definitions.settings },
+  sentences: { ...generalsSpec.definitions.sentences, ...relayGeneralsSpec.definitions.sentences },
 })
 
 const MAX_ORAL_MESSAGES = 20_000
@@ -65,7 +65,7 @@ function getAssumptions({ algorithm, m, roundMs }: GeneralsConfig, n: number): S
   return { tolerates: ['byzantine', 'crash', 'restart'], reliable: true, maxDelayMs: roundMs, maxFaulty }
 }
 
-const getTypicalCluster = ({ algorithm }: GeneralsConfig): RandomRunSetup =>
+const getTypicalCluster = ({ algorithm }: GeneralsConfig): RandomWorkloadGenerator =>
   algorithm === 'relay'
     ? {
         sizes: [3, 4, 7],
@@ -144,9 +144,9 @@ export const protocol = defineProtocol(
     typicalCluster: getTypicalCluster,
     rounds: (config) => (config.algorithm === 'relay' ? undefined : getGeneralsRoundSchedule(config)),
     byzantine: traitorousGeneralCapabilities,
-    invariants: [...singleRelayInvariants, ...interactiveConsistencyInvariants],
-    metrics: [...singleRelayMetrics, ...generalsMetrics],
-    view: (node) => (isSingleRelayState(node.context) ? viewSingleRelayGeneral : viewGeneralNode)(node),
+    invariants: [...relayGeneralsInvariants, ...interactiveConsistencyInvariants],
+    metrics: [...relayGeneralsMetrics, ...generalsMetrics],
+    view: (node) => (isSingleRelayState(node.context) ? viewSingleRelayGeneral : viewByzantineGeneral)(node),
     visuals: (node: NodeState<EitherState>) =>
       (isSingleRelayState(node.context) ? getSingleRelayVisuals : getByzantineGeneralVisuals)(node),
     label: (message) => ('path' in message ? labelGeneralsOrderMessage(message) : labelSingleRelayMessage(message)),

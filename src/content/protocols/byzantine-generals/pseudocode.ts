@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import {
   formatSignedOrder,
   type GeneralsConfig,
@@ -16,9 +16,9 @@ import {
   listOralTreeValues,
   listOralVertexVotes,
   type BattlePlan,
-} from './order-tree.ts'
+} from './oral-message-tree.ts'
 import { hasSignedOrder, hasOrderForRelayPath, isLastRelayRound } from './rules.ts'
-import { singleRelayEvaluators, singleRelayPseudocodeText } from './single-relay/pseudocode.ts'
+import { relayGeneralsPseudocodeEvaluators, relayGeneralsPseudocodeText } from './single-relay/pseudocode.ts'
 
 /** Follows §3 and §4 of the paper. The recursion of OM(m) is unrolled into rounds, with the path in each message. */
 const text = `
@@ -82,13 +82,13 @@ const evaluators = {
   storedValue: ({ event: { message } }: Step) => message.value,
   isFirstRound: ({ before }: Step) => before.round === 0,
   endedRound: ({ before }: Step) => before.round > 0 && `r = ${before.round}`,
-  missingPaths: (step: Step) => getStepNotes(step, 'assumesRetreat').map(({ paths }) => `${paths}`)[0],
+  missingPaths: (step: Step) => getNotesEmittedInStep(step, 'assumesRetreat').map(({ paths }) => `${paths}`)[0],
   isRelayRound: ({ before, event }: Step): PseudocodeLineEvaluation => [
     !isLastRelayRound(before, event),
     `r = ${before.round}, m = ${event.config.m}`,
   ],
   sentOrders(step: Step) {
-    const { length } = getStepSends(step, 'order')
+    const { length } = getMessagesSentInStep(step, 'order')
     return length > 0 && `${length} ${length === 1 ? 'message' : 'messages'}`
   },
   rootVotes: ({ after: { tree, commander } }: Step) =>
@@ -123,6 +123,6 @@ function describeModel({ algorithm, m, roundMs }: GeneralsConfig): ReturnType<Ps
 
 export const pseudocode: Pseudocode = {
   model: describeModel,
-  text: text + singleRelayPseudocodeText,
-  evaluators: { ...evaluators, ...singleRelayEvaluators },
+  text: text + relayGeneralsPseudocodeText,
+  evaluators: { ...evaluators, ...relayGeneralsPseudocodeEvaluators },
 }

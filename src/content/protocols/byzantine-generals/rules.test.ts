@@ -6,7 +6,7 @@ import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import type { ByzantineGeneralState } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { createGeneralsTestScenario, declareTraitor, sendTraitorOrder } from './testing/generals-scenario.ts'
+import { createGeneralsTestScenario, traitorTestFault, traitorOrderTestFault } from './testing/generals-scenario.ts'
 
 /** Runs one agreement. `decisions` has one letter per lieutenant: A for attack, R for retreat and - for a traitor. */
 function agree(...fields: readonly Partial<Scenario>[]) {
@@ -60,7 +60,7 @@ describe('without traitors', () => {
 })
 
 describe('seven generals, of which the commander and the last lieutenant split the others', () => {
-  const traitors = [declareTraitor('n1', 'split'), declareTraitor('n7', 'split')]
+  const traitors = [traitorTestFault('n1', 'split'), traitorTestFault('n7', 'split')]
 
   test.each([
     [1, 'AARRR-', 36, ['lieutenants-agree']],
@@ -75,7 +75,7 @@ describe('seven generals, of which the commander and the last lieutenant split t
 })
 
 test('an order that is missing or late counts as retreat', () => {
-  const sendAt = (atMs: number) => [declareTraitor('n3'), sendTraitorOrder('n1:n3', 'attack', 'n2', atMs)]
+  const sendAt = (atMs: number) => [traitorTestFault('n3'), traitorOrderTestFault('n1:n3', 'attack', 'n2', atMs)]
   expect([240, 241].map((atMs) => agree(createGeneralsTestScenario('oral', 3, 1, ...sendAt(atMs))).decisions)).toEqual([
     'A-',
     'R-',
@@ -83,17 +83,21 @@ test('an order that is missing or late counts as retreat', () => {
 })
 
 test('OM(2) among four generals does not tolerate even one traitor, as n > 2k + m does not hold', () => {
-  expect(agree(createGeneralsTestScenario('oral', 4, 2, declareTraitor('n4', 'retreat'))).violated).toEqual([
+  expect(agree(createGeneralsTestScenario('oral', 4, 2, traitorTestFault('n4', 'retreat'))).violated).toEqual([
     'commander-obeyed',
   ])
 })
 
 test.each([
-  ['signed', sendTraitorOrder('n1:n4', 'retreat', 'n2'), 'n4 does not have n1’s signature on “retreat”'],
-  ['signed', sendTraitorOrder('n1:n3:n4', 'attack', 'n3'), 'n3 is already on the path n1→n3→n4'],
-  ['oral', { ...sendTraitorOrder('n1:n3', 'retreat', 'n2'), node: 'n4' }, expect.stringContaining('“path” must be')],
+  ['signed', traitorOrderTestFault('n1:n4', 'retreat', 'n2'), 'n4 does not have n1’s signature on “retreat”'],
+  ['signed', traitorOrderTestFault('n1:n3:n4', 'attack', 'n3'), 'n3 is already on the path n1→n3→n4'],
+  [
+    'oral',
+    { ...traitorOrderTestFault('n1:n3', 'retreat', 'n2'), node: 'n4' },
+    expect.stringContaining('“path” must be'),
+  ],
 ] as const)('a traitor cannot forge a message (%#)', (algorithm, send, reason) => {
-  expect(agree(createGeneralsTestScenario(algorithm, 4, 2, declareTraitor('n4'), send)).lastStatus).toMatchObject({
+  expect(agree(createGeneralsTestScenario(algorithm, 4, 2, traitorTestFault('n4'), send)).lastStatus).toMatchObject({
     reason,
   })
 })
@@ -108,9 +112,12 @@ describe('every behaviour of the traitors', () => {
     const scripts = messages.reduce<Intervention[][]>(
       (earlier, [path = '', to = '']) =>
         earlier.flatMap((script) =>
-          choices[algorithm].map((values) => [...script, ...values.map((value) => sendTraitorOrder(path, value, to))]),
+          choices[algorithm].map((values) => [
+            ...script,
+            ...values.map((value) => traitorOrderTestFault(path, value, to)),
+          ]),
         ),
-      [traitors.map((id) => declareTraitor(id))],
+      [traitors.map((id) => traitorTestFault(id))],
     )
     return (traitors.includes('n1') ? ['orderAttack'] : ['orderAttack', 'orderRetreat']).flatMap((op) =>
       scripts.flatMap(
@@ -145,7 +152,7 @@ describe('four generals with signed messages', () => {
     [1, 'RA-', ['lieutenants-agree']],
     [2, 'AA-', []],
   ])('two traitors pass a signed order to only one lieutenant in SM(%i): %s', (m, decisions, violated) => {
-    const traitors = ['n1', 'n4'].map((id) => declareTraitor(id, 'selective'))
+    const traitors = ['n1', 'n4'].map((id) => traitorTestFault(id, 'selective'))
     expect(agree(createGeneralsTestScenario('signed', 4, m, ...traitors))).toMatchObject({ decisions, violated })
   })
 })

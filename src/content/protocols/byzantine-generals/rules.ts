@@ -6,7 +6,7 @@ import type {
   GeneralsEventOf,
   GeneralsHandlerResult as Result,
   ByzantineGeneralState as State,
-  OrderWithRelayPath,
+  RelayedBattleOrder,
 } from './definitions.ts'
 import {
   countBattlePlans,
@@ -18,9 +18,9 @@ import {
   listRelayPaths,
   listOralVertexVotes,
   updateOralTreeVertex,
-  withMajorityAtEveryLevel,
+  withOralTreeMajorities,
   type RelayPath,
-} from './order-tree.ts'
+} from './oral-message-tree.ts'
 
 /** The algorithms OM(m) and SM(m) of Lamport, Shostak & Pease 1982, §3 and §4, in the timed rounds of §6. */
 
@@ -37,7 +37,7 @@ const listPathsOfRound = (general: State): readonly RelayPath[] =>
   general.round === 0 ? [] : listRelayPaths(general.commander, getOtherLieutenants(general), general.round)
 
 /** Adds the general to the order's path, and sends the order to every lieutenant that is not on that path. */
-function sendOrderOnward(general: State, { path, value }: OrderWithRelayPath): readonly EngineEffect[] {
+function sendOrderOnward(general: State, { path, value }: RelayedBattleOrder): readonly EngineEffect[] {
   const { self, isSigned } = general
   const message = { type: 'order', path: [...path, self], value, ...(isSigned && { isSigned }) } as const
   return getOtherLieutenants(general).flatMap((id) => (path.includes(id) ? [] : send(id, message)))
@@ -150,7 +150,7 @@ export function relayOralOrders(general: State): Result {
 /** Step 3, for every level of the recursion. */
 export function decideByTreeMajority(general: State, { config }: GeneralsEvent): Result {
   const isRecursive = config.rules['majority-at-every-level']
-  const tree = isRecursive ? withMajorityAtEveryLevel(general.tree) : general.tree
+  const tree = isRecursive ? withOralTreeMajorities(general.tree) : general.tree
   const votes = isRecursive ? listOralVertexVotes(tree) : listOralTreeValues(tree)
   const [value, counts] = [getMajorityBattlePlan(votes), countBattlePlans(votes)]
   const isDeep = Object.values(tree.relays).some(({ relays }) => Object.keys(relays).length > 0)

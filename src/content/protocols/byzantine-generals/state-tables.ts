@@ -11,8 +11,8 @@ import type {
 } from '../../../core/engine/state-table-types.ts'
 import { countOralMessagesByRound, formatSignedOrder } from './definitions.ts'
 import type { GeneralsConfig, ByzantineGeneralState, GeneralsOrderMessage } from './definitions.ts'
-import { formatRelayPath, getVoteOfLieutenant, listOralTreeValues } from './order-tree.ts'
-import type { BattlePlan, OralMessageTree, RelayPath } from './order-tree.ts'
+import { formatRelayPath, getVoteOfLieutenant, listOralTreeValues } from './oral-message-tree.ts'
+import type { BattlePlan, OralMessageTree, RelayPath } from './oral-message-tree.ts'
 import type { SingleRelayMessage } from './single-relay/definitions.ts'
 import { getSingleRelayStateTable } from './single-relay/state-tables.ts'
 

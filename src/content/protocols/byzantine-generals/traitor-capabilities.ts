@@ -1,14 +1,14 @@
 import type {
   ByzantineCapabilities,
   ByzantineKnowledge,
-  ByzantineMessageForm,
+  ForgeableMessageSpec,
   ByzantineStep,
   ByzantineStrategy,
 } from '../../../core/engine/byzantine-types.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { formatSignedOrder, ONLY_ORAL_OR_SIGNED } from './definitions.ts'
-import type { GeneralsConfig, ByzantineGeneralState, GeneralsOrderMessage, OrderWithRelayPath } from './definitions.ts'
-import { formatRelayPath, listRelayPaths, type BattlePlan, type RelayPath } from './order-tree.ts'
+import type { GeneralsConfig, ByzantineGeneralState, GeneralsOrderMessage, RelayedBattleOrder } from './definitions.ts'
+import { formatRelayPath, listRelayPaths, type BattlePlan, type RelayPath } from './oral-message-tree.ts'
 import { isSingleRelayState, type SingleRelayMessage } from './single-relay/definitions.ts'
 import { getSingleRelayTraitorForm } from './single-relay/traitor-message-form.ts'
 
@@ -18,7 +18,7 @@ type Knowledge = ByzantineKnowledge<ByzantineGeneralState, KnownSignatures, Gene
 type Step = ByzantineStep<ByzantineGeneralState, KnownSignatures, GeneralsConfig>
 
 /** A traitor can remove the last signatures from an order, so it also learns each prefix of the path. */
-const learnSignatures = (known: KnownSignatures, { path, value }: OrderWithRelayPath): KnownSignatures => ({
+const learnSignatures = (known: KnownSignatures, { path, value }: RelayedBattleOrder): KnownSignatures => ({
   ...known,
   ...Object.fromEntries(
     path.map((_, i) => path.slice(0, i + 1)).map((prefix) => [formatSignedOrder({ value, path: prefix }), prefix]),
@@ -41,7 +41,7 @@ function listOwnPaths({ node: { context }, memory, config }: Knowledge): readonl
 /** Returns the message, or why the traitor cannot send it to `to`. */
 function buildOrder(
   { node, memory, config }: Knowledge,
-  order: OrderWithRelayPath,
+  order: RelayedBattleOrder,
   to: NodeId,
 ): GeneralsOrderMessage | string {
   const { path, value } = order
@@ -53,7 +53,7 @@ function buildOrder(
     : { type: 'order', path, value, isSigned: true }
 }
 
-function getOrderForms(knowledge: Knowledge): readonly ByzantineMessageForm[] {
+function getOrderForms(knowledge: Knowledge): readonly ForgeableMessageSpec[] {
   const { id, context } = knowledge.node
   if (isSingleRelayState(context)) return [getSingleRelayTraitorForm(context)]
   const paths = new Map(listOwnPaths(knowledge).map((path) => [path.join(':'), path]))

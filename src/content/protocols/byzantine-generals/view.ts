@@ -1,14 +1,14 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import { formatSignedOrder, type ByzantineGeneralState, type GeneralsOrderMessage } from './definitions.ts'
-import { formatRelayPath } from './order-tree.ts'
-import { GENERAL_DECISION_LABELS } from './single-relay/view.ts'
+import { formatRelayPath } from './oral-message-tree.ts'
+import { BATTLE_DECISION_LABELS } from './single-relay/view.ts'
 
-export function viewGeneralNode({ context, byzantine }: NodeState<ByzantineGeneralState>): NodeRoleDisplay {
+export function viewByzantineGeneral({ context, byzantine }: NodeState<ByzantineGeneralState>): NodeRoleDisplay {
   const { self, commander, decision, hasCrashed } = context
   const kind = self === commander ? 'leader' : 'follower'
   if (byzantine) return { kind, label: 'traitor' }
-  if (decision) return { kind, label: GENERAL_DECISION_LABELS[decision] }
+  if (decision) return { kind, label: BATTLE_DECISION_LABELS[decision] }
   return { kind, label: hasCrashed ? 'absent' : kind === 'leader' ? 'commander' : 'undecided' }
 }
 
@@ -21,7 +21,7 @@ export function getByzantineGeneralVisuals({
   if (byzantine || self === commander) return []
   const orders = isSigned ? signedOrders : tree.value && !tree.isMissing ? [{ value: tree.value }] : []
   const items = orders.map(({ value }) => ({ text: isSigned ? value : `got ${value}` }))
-  return [createRowVisual('orders', isSigned ? 'Signed orders, V' : 'Order from the commander', items)]
+  return [createCollectionRowVisual('orders', isSigned ? 'Signed orders, V' : 'Order from the commander', items)]
 }
 
 export function labelGeneralsOrderMessage(message: GeneralsOrderMessage): MessageLabel {

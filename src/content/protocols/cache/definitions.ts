@@ -18,7 +18,7 @@ interface Numbered {
 }
 
 /** How long the receiver may cache a value, in ms. 0 means not at all, and null means until it is invalidated. */
-export type CacheLeaseTermMs = number | null
+export type CacheLeaseDurationMs = number | null
 
 export type CacheMessage =
   | (Numbered & { readonly type: 'read' })
@@ -26,10 +26,10 @@ export type CacheMessage =
   | (Numbered & { readonly type: 'ack' })
   | (Numbered & { readonly type: 'get' })
   | (Numbered & { readonly type: 'wait' })
-  | (Numbered & { readonly type: 'value'; readonly value: Value; readonly termMs: CacheLeaseTermMs })
+  | (Numbered & { readonly type: 'value'; readonly value: Value; readonly termMs: CacheLeaseDurationMs })
   | (Numbered & CacheWrite & { readonly type: 'write' })
   /** `isObsolete` means that the client has written again since, so the server cannot tell the outcome. */
-  | (Numbered & { readonly type: 'written'; readonly termMs: CacheLeaseTermMs; readonly isObsolete: boolean })
+  | (Numbered & { readonly type: 'written'; readonly termMs: CacheLeaseDurationMs; readonly isObsolete: boolean })
   | (Numbered & { readonly type: 'hit'; readonly value: Value })
   | (Numbered & { readonly type: 'miss'; readonly token: number | null })
   | { readonly type: 'set'; readonly key: string; readonly value: Value; readonly token: number | null }
@@ -56,7 +56,7 @@ export interface CachedCopy {
 }
 
 /** A client's request that a cache or a web server is working on. */
-export interface OpenCacheRequest extends Numbered {
+export interface PendingCacheRequest extends Numbered {
   readonly client: NodeId
   readonly id: string
   readonly write: CacheWrite | null
@@ -78,7 +78,7 @@ interface CacheDisk {
   /** The longest term of any lease that the server has granted. */
   readonly maxTermMs: number
   /** A web server's writes whose DELETE has not been acknowledged yet. */
-  readonly unfinished: readonly OpenCacheRequest[]
+  readonly unfinished: readonly PendingCacheRequest[]
 }
 
 type CacheRole = 'server' | 'cache' | 'database' | 'lookAsideCache' | 'webServer'
@@ -95,7 +95,7 @@ export interface CacheNodeState {
   readonly queries: readonly (Numbered & { readonly from: NodeId; readonly value: Value; readonly dueAt: Micros })[]
   readonly copies: readonly CachedCopy[]
   readonly tokens: readonly { readonly key: string; readonly token: number; readonly issuedAt: Micros }[]
-  readonly requests: readonly OpenCacheRequest[]
+  readonly requests: readonly PendingCacheRequest[]
   /** The last request number or fill token. It is never reused, as if it included the time of the last boot. */
   readonly counter: number
 }

@@ -10,7 +10,7 @@ import type {
   NodeState,
 } from '../../../core/engine/protocol.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { formatCacheValue, getOriginServerValue } from './definitions.ts'
 import type { CacheConfig, CacheMessage, CacheNodeState } from './definitions.ts'
@@ -21,7 +21,7 @@ type Effects = readonly EngineEffect[] | undefined
 const isOrigin = ({ context: { role } }: Node): boolean => role === 'server' || role === 'database'
 
 const getNotes = (effects: Effects = [], ...names: readonly string[]) =>
-  getStepNotes({ effects }, ...names).map(({ key, value }) => ({ key: String(key), value: String(value) }))
+  getNotesEmittedInStep({ effects }, ...names).map(({ key, value }) => ({ key: String(key), value: String(value) }))
 
 const getCurrentValue = (origin: Node | undefined, key: string): string =>
   formatCacheValue(origin ? getOriginServerValue(origin.context, key) : null)

@@ -1,12 +1,12 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { RandomRunSetup } from '../../../core/engine/system-model.ts'
+import type { RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { cacheSpec, initCacheNode, type CacheNodeState } from './definitions.ts'
 import { cacheInvariants, cacheMetrics } from './invariants.ts'
 import * as cacheRules from './rules/write-through-cache.ts'
 import * as lookAsideRules from './rules/look-aside.ts'
-import * as serverRules from './rules/server.ts'
+import * as serverRules from './rules/origin-server.ts'
 import { getCacheVisuals, labelCacheMessage, viewCacheNode } from './view.ts'
 
 const roleGuards = {
@@ -18,7 +18,7 @@ const roleGuards = {
 
 /** Returns reads and writes of two keys. Each client mostly uses one cache or web server. */
 const createWorkload =
-  (firstEntry: number): RandomRunSetup['createWorkload'] =>
+  (firstEntry: number): RandomWorkloadGenerator['createWorkload'] =>
   ({ servers, clients }, untilMs, rng) => {
     const entries = servers.length > firstEntry ? servers.slice(firstEntry) : servers
     return Array.from({ length: clients.length > 0 ? 40 : 0 }, (_, i) => {
@@ -110,15 +110,15 @@ export const protocol = defineProtocol(
         server: {
           initial: 'serving',
           on: {
-            read: { actions: ['answerCacheMiss', 'completeUnblockedWrites'] },
-            write: { actions: ['queueWriteAndInvalidate', 'completeUnblockedWrites'] },
+            read: { actions: ['answerCacheMiss', 'completeUnblockedCacheWrites'] },
+            write: { actions: ['queueWriteAndInvalidate', 'completeUnblockedCacheWrites'] },
             request: [
-              { guard: 'isCacheWriteRequest', actions: ['queueWriteAndInvalidate', 'completeUnblockedWrites'] },
-              { actions: ['answerUncachedRead', 'completeUnblockedWrites'] },
+              { guard: 'isCacheWriteRequest', actions: ['queueWriteAndInvalidate', 'completeUnblockedCacheWrites'] },
+              { actions: ['answerUncachedRead', 'completeUnblockedCacheWrites'] },
             ],
-            ack: { actions: ['handleInvalidationAck', 'completeUnblockedWrites'] },
-            expiryTimeout: { actions: 'completeUnblockedWrites' },
-            retryTimeout: { actions: ['resendInvalidations', 'completeUnblockedWrites'] },
+            ack: { actions: ['handleInvalidationAck', 'completeUnblockedCacheWrites'] },
+            expiryTimeout: { actions: 'completeUnblockedCacheWrites' },
+            retryTimeout: { actions: ['resendInvalidations', 'completeUnblockedCacheWrites'] },
           },
           states: {
             serving: { always: { guard: 'hasWaitingWrite', target: 'waiting' } },
@@ -127,7 +127,7 @@ export const protocol = defineProtocol(
               always: {
                 guard: 'isLeaseRecoveryOver',
                 target: 'serving',
-                actions: ['finishLeaseRecovery', 'completeUnblockedWrites'],
+                actions: ['finishLeaseRecovery', 'completeUnblockedCacheWrites'],
               },
               on: {
                 read: { actions: 'answerCacheMiss' },
@@ -165,7 +165,7 @@ export const protocol = defineProtocol(
           on: {
             read: { actions: ['startDatabaseQuery', 'finishDatabaseQueries'] },
             queryTimeout: { actions: 'finishDatabaseQueries' },
-            write: { actions: ['queueWriteAndInvalidate', 'completeUnblockedWrites'] },
+            write: { actions: ['queueWriteAndInvalidate', 'completeUnblockedCacheWrites'] },
             request: { actions: 'redirectToWebServer' },
           },
         },

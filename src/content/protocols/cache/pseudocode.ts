@@ -4,7 +4,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { CacheConfig, CacheEvent, CacheEventOf, CacheMessage, CacheNodeState } from './definitions.ts'
 import { formatCacheEntry } from './view.ts'
 
@@ -45,7 +45,7 @@ on WRITE                                     @ do:queueWriteAndInvalidate !in:da
 on ACK, remove the holder                    @ do:handleInvalidationAck note:released eval:sender ${HOLDERS}
 when a lease expires, remove the holder      @ note:leaseExpired ${LEASES}
 on a timeout, resend INVALIDATE              @ note:invalidatesAgain ${CALLBACKS}
-to complete a write                          @ do:completeUnblockedWrites !in:database eval:hasWrite ${THROUGH}
+to complete a write                          @ do:completeUnblockedCacheWrites !in:database eval:hasWrite ${THROUGH}
   wait until the key has no holders          @ eval:hasNoHolders rule:wait-for-holders ${HOLDERS}
   store the value, and acknowledge it        @ eval:stored
   the writer’s cache becomes a holder        @ note:stores eval:newHolder ${HOLDERS}
@@ -93,7 +93,7 @@ type Sent<Type> = Extract<CacheMessage, { readonly type: Type }>
 
 /** Returns an evaluator that describes the step's notes with this name. Without such a note, the line does not run. */
 const fromNotes = (name: string, describe: (values: Values) => string) => (step: Step) =>
-  getStepNotes(step, name).map(describe).join('; ') || undefined
+  getNotesEmittedInStep(step, name).map(describe).join('; ') || undefined
 
 const describeEntry = ({ key, value }: Values): string => `${key} = ${value}`
 
@@ -116,7 +116,7 @@ const evaluators = {
   lease: ({ event: { from, config } }: Step<CacheEventOf<'read'>>) =>
     `${from}, for ${config.termMs} + ${config.marginMs} ms`,
   sentValue: (step: Step) =>
-    getStepSends<Sent<'value'>>(step, 'value').map(({ message }) => formatCacheEntry(message))[0],
+    getMessagesSentInStep<Sent<'value'>>(step, 'value').map(({ message }) => formatCacheEntry(message))[0],
   invalidated: fromNotes('invalidates', ({ caches }) => String(caches)),
   sender: ({ event }: Step<CacheEventOf<'ack'>>) => event.from,
   hasWrite: ({ has, after }: Step) =>
@@ -129,9 +129,10 @@ const evaluators = {
   },
   stored: fromNotes('stores', describeEntry),
   newHolder: (step: Step) =>
-    getStepSends<Sent<'written'>>(step, 'written').find(({ message }) => message.termMs !== 0)?.to,
+    getMessagesSentInStep<Sent<'written'>>(step, 'written').find(({ message }) => message.termMs !== 0)?.to,
   recovery: ({ after, event }: Step) => `${Math.max(0, Math.round(microsToMs(after.recoversAt - event.mono)))} ms left`,
-  sentSet: (step: Step) => getStepSends<Sent<'set'>>(step, 'set').map(({ message }) => formatCacheEntry(message))[0],
+  sentSet: (step: Step) =>
+    getMessagesSentInStep<Sent<'set'>>(step, 'set').map(({ message }) => formatCacheEntry(message))[0],
   hasToken(step: Step): PseudocodeLineEvaluation {
     const token = fromNotes('asksToWait', (values) => `token ${values['token']}`)(step)
     return token ? [true, token] : [false, 'there is none']

@@ -6,7 +6,7 @@ import { crashAndRestart, cutLinkAt, healAt } from '../testing/intervention-buil
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { cacheReadAt as read, withCacheMode, cacheWriteAt as write } from './testing/scenarios.ts'
+import { cacheReadTestOp as read, withCacheMode, cacheWriteTestOp as write } from './testing/scenarios.ts'
 
 const build = (...args: Parameters<typeof withCacheMode>) => clusterTestScenario(protocol, withCacheMode(...args))
 const run = (scenario: Scenario) => runTestScenario(scenario, protocol)

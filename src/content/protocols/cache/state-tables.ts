@@ -10,7 +10,13 @@ import type {
 } from '../../../core/engine/state-table-types.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { formatCacheValue } from './definitions.ts'
-import type { CacheConfig, CacheMessage, CacheNodeState, OpenCacheRequest, CacheLeaseTermMs } from './definitions.ts'
+import type {
+  CacheConfig,
+  CacheMessage,
+  CacheNodeState,
+  PendingCacheRequest,
+  CacheLeaseDurationMs,
+} from './definitions.ts'
 import { formatCacheDuration, formatCacheEntry } from './view.ts'
 
 type Input = StateTableInput<CacheNodeState, CacheConfig>
@@ -46,7 +52,7 @@ function getValueCell({ disk, copies, tokens }: CacheNodeState, key: string): St
   return issued ? { text: `token ${issued.token}`, status: 'open' } : null
 }
 
-const describeRequest = ({ phase, key, token }: OpenCacheRequest): string =>
+const describeRequest = ({ phase, key, token }: PendingCacheRequest): string =>
   `${phase === 'wait' ? 'wait for' : phase.toUpperCase()} ${key}${token === null ? '' : ` (token ${token})`}`
 
 function getPending({ waiting, queries, requests, disk }: CacheNodeState): string | null {
@@ -95,7 +101,7 @@ function getTables(all: Input): readonly StateTable[] {
   return [getValueTable(input, keys), ...(hasHolders ? [getHolderTable(input, keys)] : [])]
 }
 
-const formatTerm = (termMs: CacheLeaseTermMs): string =>
+const formatTerm = (termMs: CacheLeaseDurationMs): string =>
   termMs === null ? 'until invalidated' : formatCacheDuration(termMs)
 
 function getMessageFields(message: CacheMessage | ClientServerMessage): readonly MessageCardField[] | undefined {

@@ -1,5 +1,5 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState, Value } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { formatCacheValue, type CacheMessage, type CacheNodeState } from './definitions.ts'
@@ -48,7 +48,7 @@ export function getCacheVisuals({ context }: Node): readonly ProtocolVisual[] {
   if (role === 'cache' || role === 'lookAsideCache') {
     const items = copies.toSorted(byKey).map((copy) => ({ at: copy.key, text: formatCacheValue(copy.value) }))
     const countdown = { is: 'dial', key: 'term', timer: 'expiry', text: mode === 'ttl' ? 'TTL' : 'lease' } as const
-    return [createRowVisual('data', 'Data', items), countdown]
+    return [createCollectionRowVisual('data', 'Data', items), countdown]
   }
   const stored = disk.data
     .toSorted(byKey)
@@ -56,7 +56,7 @@ export function getCacheVisuals({ context }: Node): readonly ProtocolVisual[] {
   const writes = waiting.map((write) => ({ text: formatCacheEntry(write), state: 'open' as const, op: write.id }))
   const reads = queries.map(({ key, from }) => ({ text: `query ${key}`, description: `A query for ${from}.` }))
   return [
-    createRowVisual('data', 'Data', stored),
+    createCollectionRowVisual('data', 'Data', stored),
     role === 'server' ? createQueue('waiting', 'Waiting writes', writes) : createQueue('queries', 'Queries', reads),
     { is: 'dial', key: 'recovery', timer: 'recovery', text: 'recovery' },
   ]

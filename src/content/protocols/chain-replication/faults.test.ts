@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
@@ -54,7 +54,7 @@ defineFaultToleranceTests('is linearizable, and all servers rejoin the chain and
   },
 })
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   'resend-after-repair': { seed: 2, checkId: 'update-propagation' },
   'tail-has-lease': { seed: 8, checkId: 'queries-see-acknowledged' },
 })

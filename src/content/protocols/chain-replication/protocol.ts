@@ -52,7 +52,7 @@ export const protocol = defineProtocol(chainReplicationSpec, rules, {
       master: {
         on: {
           beat: { actions: 'answerChainHeartbeat' },
-          silenceTimeout: { actions: 'removeFailedServers' },
+          silenceTimeout: { actions: 'removeFailedChainServers' },
           request: { actions: 'redirectToHeadOrTail' },
         },
       },
@@ -60,10 +60,10 @@ export const protocol = defineProtocol(chainReplicationSpec, rules, {
         initial: 'placed',
         on: {
           append: { actions: 'applyPredecessorUpdates' },
-          stored: { actions: 'handleSuccessorAck' },
+          stored: { actions: 'handleChainUpdateAck' },
           lineup: { target: '.placed', actions: 'adoptChainMembership' },
           beatTimeout: { actions: 'sendHeartbeatToMaster' },
-          resendTimeout: { actions: 'resendToSuccessor' },
+          resendTimeout: { actions: 'resendChainUpdates' },
           request: { actions: 'redirectToHeadOrTail' },
         },
         states: {

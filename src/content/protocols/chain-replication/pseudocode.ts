@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { microsToMs, type Message } from '../../../core/engine/protocol.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { formatChainUpdate } from './definitions.ts'
 import type { ChainEventOf, ChainInputEvent, ChainMessage, ChainNodeState, ChainUpdate } from './definitions.ts'
 import { isChainTail } from './rules.ts'
@@ -50,7 +50,7 @@ while joining, serve no query                  @ note:joinsStill
 ## Heartbeats and lost messages
 on start, load Hist and the chain              @ on:start routine
 periodically send the master a heartbeat       @ do:sendHeartbeatToMaster routine
-master: periodically check the heartbeats      @ do:removeFailedServers routine
+master: periodically check the heartbeats      @ do:removeFailedChainServers routine
 master: on a heartbeat, reply with the chain   @ on:beat routine
   lease the tail’s role to the last server, once any other lease has expired   @ eval:grantsLease routine
 on the master’s reply, update chain and lease  @ on:lineup routine
@@ -93,7 +93,7 @@ function describeIgnored({ before, event: { from, message } }: Step<'append'>): 
 }
 
 function describeForwarded(step: Step): PseudocodeLineEvaluation {
-  const [sent] = getStepSends<Sent<'append'>>(step, 'append')
+  const [sent] = getMessagesSentInStep<Sent<'append'>>(step, 'append')
   return sent && `to ${sent.to}; Sent = ${formatUpdates(step.after.sent)}`
 }
 
@@ -118,7 +118,7 @@ const evaluators = {
       ? [true, `${Math.ceil(microsToMs(leaseUntil - mono))} ms left`]
       : [false, leaseUntil === 0 ? 'no lease yet' : `expired ${Math.round(microsToMs(mono - leaseUntil))} ms ago`],
   ackSent(step: Step) {
-    const [sent] = getStepSends<Sent<'stored'>>(step, 'stored')
+    const [sent] = getMessagesSentInStep<Sent<'stored'>>(step, 'stored')
     return sent && `ack(r${sent.message.index}) to ${sent.to}`
   },
   remaining: ({ after }: Step) => `Sent = ${formatUpdates(after.sent)}`,
@@ -127,7 +127,7 @@ const evaluators = {
     return update ? `${formatChainUpdate(update)}, from r${update.index}` : 'nothing'
   },
   silence: (step: Step) =>
-    getStepNotes(step, 'removes')
+    getNotesEmittedInStep(step, 'removes')
       .map(({ peer, silentMs }) => `${String(peer)}: none for ${String(silentMs)} ms`)
       .join('; '),
   chain: ({ after }: Step) => formatChain(after),
@@ -139,7 +139,8 @@ const evaluators = {
     after.sent.length > 0 &&
     !has('note:copies') &&
     `Sent = ${formatUpdates(after.sent)}`,
-  grantsLease: (step: Step) => getStepSends<Sent<'lineup'>>(step, 'lineup').some(({ message }) => message.isLeased),
+  grantsLease: (step: Step) =>
+    getMessagesSentInStep<Sent<'lineup'>>(step, 'lineup').some(({ message }) => message.isLeased),
   isRepeated: (step: Step) =>
     step.has('on:append')
       ? !step.has('set:disk') && !describeIgnored(step as Step<'append'>)

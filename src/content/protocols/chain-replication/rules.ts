@@ -142,7 +142,7 @@ const handleDuplicate = (
   return config.repairedBy === 'client' ? forward(node, node.sent) : []
 }
 
-export function handleSuccessorAck(
+export function handleChainUpdateAck(
   node: ChainNodeState,
   { from, message }: ChainEventOf<'stored'>,
 ): ChainHandlerResult {
@@ -157,7 +157,10 @@ export function handleSuccessorAck(
 }
 
 /** Resends unacknowledged updates to the next server, if it is joining or if servers repair lost updates. */
-export function resendToSuccessor(node: ChainNodeState, { config }: ChainEventOf<'resendTimeout'>): ChainHandlerResult {
+export function resendChainUpdates(
+  node: ChainNodeState,
+  { config }: ChainEventOf<'resendTimeout'>,
+): ChainHandlerResult {
   const isDue = isSuccessorJoining(node) || (config.repairedBy === 'neighbour' && node.sent.length > 0)
   return { effects: [...(isDue ? forward(node, node.sent) : []), startTimer('resend', config.resendMs)] }
 }
@@ -318,7 +321,7 @@ const reconfigure = (
 })
 
 /** Removes servers whose heartbeats timed out, unless no up-to-date server would remain. */
-export function removeFailedServers(
+export function removeFailedChainServers(
   node: ChainNodeState,
   { mono, config }: ChainEventOf<'silenceTimeout'>,
 ): ChainHandlerResult {

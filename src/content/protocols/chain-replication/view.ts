@@ -1,6 +1,6 @@
 import type { ReplicaEntry, MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
@@ -36,7 +36,7 @@ export function getChainVisuals({ leaf, context }: NodeState<ChainNodeState>): r
     return [{ is: 'tie', key: 'chain', as: 'chain', nodeIds: membership.chain, description }]
   }
   const items = hist.map((update) => toItem(update, update.index <= ackedIndex))
-  return [createRowVisual('log', 'Log', items)]
+  return [createCollectionRowVisual('log', 'Log', items)]
 }
 
 const toItem = (update: ChainUpdate, isStored: boolean): CollectionVisualItem => ({

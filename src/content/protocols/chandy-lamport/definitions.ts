@@ -41,7 +41,7 @@ export interface BankChannelMessage {
   readonly message: PaymentOrMarker
 }
 
-export interface BankDisk {
+export interface ChandyLamportDisk {
   readonly balance: number
   /** Every message sent to each other bank, kept for retransmission. */
   readonly sent: Readonly<Record<NodeId, readonly PaymentOrMarker[]>>
@@ -53,17 +53,22 @@ export interface BankDisk {
   readonly globalSnapshots: readonly GlobalSnapshotProgress[]
 }
 
-export interface BankNodeState {
+export interface ChandyLamportNodeState {
   readonly self: NodeId
   readonly others: readonly NodeId[]
   /** All mutable state. A bank persists every change before it sends any message. */
-  readonly disk: BankDisk
+  readonly disk: ChandyLamportDisk
 }
 
-export const initBankNode = ({ self, members, disk, config }: NodeBootInfo<ChandyLamportConfig>): BankNodeState => ({
+export const initChandyLamportNode = ({
+  self,
+  members,
+  disk,
+  config,
+}: NodeBootInfo<ChandyLamportConfig>): ChandyLamportNodeState => ({
   self,
   others: members.filter((id) => id !== self),
-  disk: (disk as BankDisk | undefined) ?? {
+  disk: (disk as ChandyLamportDisk | undefined) ?? {
     balance: config.startsWith,
     sent: {},
     delivered: {},
@@ -76,7 +81,7 @@ export const initBankNode = ({ self, members, disk, config }: NodeBootInfo<Chand
 const paper = (section: string) => `Chandy & Lamport 1985, Distributed Snapshots, ${section}`
 
 export const chandyLamportSpec = defineProtocolSpec({
-  types: {} as { state: BankNodeState; messages: ChandyLamportMessage },
+  types: {} as { state: ChandyLamportNodeState; messages: ChandyLamportMessage },
   timers: [],
   settings: {
     startsWith: {
@@ -124,4 +129,4 @@ export const chandyLamportSpec = defineProtocolSpec({
 export type ChandyLamportConfig = ProtocolConfigOf<typeof chandyLamportSpec>
 type Event = ProtocolEventOf<typeof chandyLamportSpec>
 export type ChandyLamportEventOf<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type BankHandlerResult = HandlerResult<BankNodeState>
+export type ChandyLamportHandlerResult = HandlerResult<ChandyLamportNodeState>

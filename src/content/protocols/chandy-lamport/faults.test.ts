@@ -1,4 +1,4 @@
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
@@ -19,7 +19,7 @@ defineFaultToleranceTests('a snapshot finds all the money under random faults', 
   minAverages: { 'snapshot messages': [30, ({ getMetric }) => getMetric('countMessages')] },
 })
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   markers: { seed: 4, checkId: 'counts-all-money' },
   'count-what-arrives': { seed: 1, checkId: 'counts-all-money' },
   'in-order': { seed: 2, checkId: 'counts-all-money' },

@@ -1,8 +1,8 @@
 import type { Invariant, Metric, NodeId, NodeState, HandledNodeEvent } from '../../../core/engine/protocol.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import type { BankNodeState, ChandyLamportEventOf, GlobalSnapshotProgress } from './definitions.ts'
+import type { ChandyLamportNodeState, ChandyLamportEventOf, GlobalSnapshotProgress } from './definitions.ts'
 
-type Bank = NodeState<BankNodeState>
+type Bank = NodeState<ChandyLamportNodeState>
 
 function getCompletedSnapshot(before: Bank, after: Bank): GlobalSnapshotProgress | undefined {
   const { globalSnapshots } = before.context.disk
@@ -52,7 +52,7 @@ const describeInFlight = ({ inFlight }: MoneyLedger): string =>
     ? `. Payments totaling ${inFlight.reduce((sum, { amount }) => sum + amount, 0)} had been sent but not received`
     : ''
 
-const snapshotConservesMoney: Invariant<MoneyLedger, BankNodeState> = {
+const snapshotConservesMoney: Invariant<MoneyLedger, ChandyLamportNodeState> = {
   id: 'counts-all-money',
   title: 'Consistent snapshot: the recorded total equals the initial total',
   of: 'count',
@@ -77,7 +77,7 @@ const snapshotConservesMoney: Invariant<MoneyLedger, BankNodeState> = {
 export const chandyLamportInvariants = [snapshotConservesMoney]
 
 /** The total found by the most recently completed snapshot. */
-const snapshotTotal: Metric<number | null, BankNodeState> = {
+const snapshotTotal: Metric<number | null, ChandyLamportNodeState> = {
   id: 'counted',
   title: 'Snapshot total',
   unit: 'euros',
@@ -87,7 +87,7 @@ const snapshotTotal: Metric<number | null, BankNodeState> = {
   value: (total) => total,
 }
 
-const snapshotMessages = counterMetric<BankNodeState>({
+const snapshotMessages = counterMetric<ChandyLamportNodeState>({
   id: 'countMessages',
   title: 'Snapshot messages',
   unit: 'messages',

@@ -1,8 +1,8 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { chandyLamportInvariants, chandyLamportMetrics } from './invariants.ts'
 import * as rules from './rules.ts'
-import { initBankNode, chandyLamportSpec } from './definitions.ts'
-import { labelBankMessage, getBankVisuals, viewBankNode } from './view.ts'
+import { initChandyLamportNode, chandyLamportSpec } from './definitions.ts'
+import { labelChandyLamportMessage, getChandyLamportVisuals, viewChandyLamportNode } from './view.ts'
 
 /**
  * Snapshots of banks that pay each other (Chandy & Lamport, "Distributed Snapshots: Determining Global States of
@@ -33,15 +33,15 @@ export const protocol = defineProtocol(chandyLamportSpec, rules, {
   ],
   invariants: chandyLamportInvariants,
   metrics: chandyLamportMetrics,
-  view: viewBankNode,
-  label: labelBankMessage,
-  visuals: getBankVisuals,
+  view: viewChandyLamportNode,
+  label: labelChandyLamportMessage,
+  visuals: getChandyLamportVisuals,
   replicates: false,
-  start: initBankNode,
+  start: initChandyLamportNode,
   chart: {
     initial: 'notRecorded',
     on: {
-      request: [{ guard: 'isSnapshotRequest', actions: 'initiateSnapshot' }, { actions: 'handleBankPayRequest' }],
+      request: [{ guard: 'isSnapshotRequest', actions: 'initiateGlobalSnapshot' }, { actions: 'handleBankPayRequest' }],
       payment: { actions: 'deliverBankMessagesInOrder' },
       marker: { actions: 'deliverBankMessagesInOrder' },
       missing: { actions: 'resendBankMessages' },

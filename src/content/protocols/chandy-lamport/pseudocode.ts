@@ -3,12 +3,12 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import type { BankLocalSnapshot, BankNodeState, ChandyLamportEventOf } from './definitions.ts'
+import type { BankLocalSnapshot, ChandyLamportNodeState, ChandyLamportEventOf } from './definitions.ts'
 
 /** Follows the Marker-Sending Rule and the Marker-Receiving Rule in §3.2 of the paper. */
 const text = `
 # Taking a snapshot
-on a request for a snapshot                       @ do:initiateSnapshot
+on a request for a snapshot                       @ do:initiateGlobalSnapshot
   record its state                            @ eval:recordedState
   send a marker on every outgoing channel         @ send:marker
   start recording all incoming channels           @ eval:openChannels only:markers
@@ -37,7 +37,7 @@ deliver in FIFO order: buffer an early message and request the missing ones   @ 
 on a resend request, send the messages again      @ do:resendBankMessages
 `
 
-type Step = PseudocodeHandledEvent<BankNodeState, ChandyLamportEventOf<'payment' | 'marker' | 'report'>>
+type Step = PseudocodeHandledEvent<ChandyLamportNodeState, ChandyLamportEventOf<'payment' | 'marker' | 'report'>>
 
 const findEarlier = ({ before }: Step, { id }: BankLocalSnapshot) =>
   before.disk.localSnapshots.find((snapshot) => snapshot.id === id)
@@ -97,7 +97,10 @@ const evaluators = {
     has('note:pays')
       ? [true, `the balance goes from ${before.disk.balance} to ${after.disk.balance}`]
       : has('note:refuses') && [false, `the balance is only ${before.disk.balance}`],
-  gap: ({ before, event: { from, message } }: PseudocodeHandledEvent<BankNodeState, ChandyLamportEventOf<'marker'>>) =>
+  gap: ({
+    before,
+    event: { from, message },
+  }: PseudocodeHandledEvent<ChandyLamportNodeState, ChandyLamportEventOf<'marker'>>) =>
     `message ${message.nth + 1} from ${from} arrived before message ${(before.disk.delivered[from] ?? 0) + 1}`,
 }
 

@@ -1,10 +1,10 @@
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import { chandyLamportSpec } from './definitions.ts'
 import type {
-  BankNodeState as State,
-  BankDisk,
+  ChandyLamportNodeState as State,
+  ChandyLamportDisk,
   ChandyLamportConfig,
-  BankHandlerResult as Result,
+  ChandyLamportHandlerResult as Result,
   BankChannelMessage,
   ChandyLamportEventOf as EventOf,
   BankLocalSnapshot,
@@ -22,7 +22,11 @@ interface Step {
 const beginStep = (bank: State): Step => ({ bank, effects: [] })
 const toDecision = ({ bank: { disk }, effects }: Step): Result => ({ patch: { disk }, effects })
 
-const update = ({ bank, effects }: Step, change: Partial<BankDisk>, ...more: readonly EngineEffect[]): Step => ({
+const update = (
+  { bank, effects }: Step,
+  change: Partial<ChandyLamportDisk>,
+  ...more: readonly EngineEffect[]
+): Step => ({
   bank: { ...bank, disk: { ...bank.disk, ...change } },
   effects: [...effects, ...more],
 })
@@ -112,7 +116,7 @@ export const isRecordingChannels = ({ disk }: State): boolean =>
 export const hasFinishedRecording = (bank: State): boolean =>
   bank.disk.localSnapshots.length > 0 && !isRecordingChannels(bank)
 
-export function initiateSnapshot(bank: State, { from, message, config }: EventOf<'request'>): Result {
+export function initiateGlobalSnapshot(bank: State, { from, message, config }: EventOf<'request'>): Result {
   const { self, others, disk } = bank
   const id = `${self}/${disk.globalSnapshots.length + 1}`
   const snapshot = { id, client: from, requestId: message.id, awaitedBanks: [self, ...others], sum: 0 }

@@ -5,9 +5,14 @@ import type {
   StateTableInput,
   StateTableRow,
 } from '../../../core/engine/state-table-types.ts'
-import type { ChandyLamportConfig, BankNodeState, ChandyLamportMessage, GlobalSnapshotProgress } from './definitions.ts'
+import type {
+  ChandyLamportConfig,
+  ChandyLamportNodeState,
+  ChandyLamportMessage,
+  GlobalSnapshotProgress,
+} from './definitions.ts'
 
-type Input = StateTableInput<BankNodeState, ChandyLamportConfig>
+type Input = StateTableInput<ChandyLamportNodeState, ChandyLamportConfig>
 
 /** Turns a snapshot's id, such as `n1/2`, into `2, started by n1`. */
 const formatSnapshotId = (id: string): string => id.replace(/^(.*)\/(\d+)$/, '$2, started by $1')
@@ -24,7 +29,7 @@ function findShownSnapshot({ servers, selected }: Input): GlobalSnapshotProgress
   )
 }
 
-function getCells({ disk, others }: BankNodeState, id: string | undefined): StateTableRow['cells'] {
+function getCells({ disk, others }: ChandyLamportNodeState, id: string | undefined): StateTableRow['cells'] {
   const snapshot = disk.localSnapshots.findLast((local) => local.id === id)
   if (!snapshot) return [String(disk.balance), null, null, null]
   const { recordedBalance, channelState, openChannels } = snapshot

@@ -1,20 +1,22 @@
 import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { BankNodeState, ChandyLamportMessage } from './definitions.ts'
+import type { ChandyLamportNodeState, ChandyLamportMessage } from './definitions.ts'
 
-export const viewBankNode = ({ context, leaf }: NodeState<BankNodeState>): NodeRoleDisplay => ({
+export const viewChandyLamportNode = ({ context, leaf }: NodeState<ChandyLamportNodeState>): NodeRoleDisplay => ({
   kind: 'other',
   label: `balance ${context.disk.balance}`,
   ...(leaf.path !== 'notRecorded' && { detail: leaf.path }),
 })
 
 /** Shows the bank's latest local snapshot. */
-export function getBankVisuals({ context: { disk } }: NodeState<BankNodeState>): readonly ProtocolVisual[] {
+export function getChandyLamportVisuals({
+  context: { disk },
+}: NodeState<ChandyLamportNodeState>): readonly ProtocolVisual[] {
   const snapshot = disk.localSnapshots.at(-1)
   const items: CollectionVisualItem[] = []
   if (snapshot) {
@@ -23,10 +25,12 @@ export function getBankVisuals({ context: { disk } }: NodeState<BankNodeState>):
     const description = `Payments totaling ${inFlight} were in flight to this bank when the snapshot was taken.`
     if (inFlight) items.push({ at: 'in flight', text: `+ ${inFlight}`, description })
   }
-  return [createRowVisual('counted', 'Snapshot', items)]
+  return [createCollectionRowVisual('counted', 'Snapshot', items)]
 }
 
-export function labelBankMessage(message: ChandyLamportMessage | ClientServerMessage): MessageLabel | undefined {
+export function labelChandyLamportMessage(
+  message: ChandyLamportMessage | ClientServerMessage,
+): MessageLabel | undefined {
   switch (message.type) {
     case 'payment':
       return { text: `${message.amount}`, routine: false }

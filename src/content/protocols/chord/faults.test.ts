@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { getLiveSuccessor } from './rules/lookup.ts'
@@ -38,7 +38,7 @@ defineFaultToleranceTests('the ring stabilizes after crashed peers restart', {
   },
 })
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   fingers: { seed: 19, checkId: 'halves-the-way' },
   'several-successors': { seed: 1, checkId: 'one-death-parts-nobody' },
 })

@@ -47,12 +47,12 @@ export const getKeyRingPoint = ({ size, ids }: ChordRing, key: string): number =
   (ids && /^\d{1,10}$/.test(key) ? Number(key) : hashId(key) >>> 0) % size
 
 /** Returns whether `point` ∈ (from, to] on the ring. If `from === to`, the interval is the whole ring. */
-export const isInHalfOpenInterval = (point: number, from: number, to: number): boolean =>
+export const isInHalfOpenRingInterval = (point: number, from: number, to: number): boolean =>
   from < to ? from < point && point <= to : from < point || point <= to
 
 /** Returns whether `point` ∈ (from, to) on the ring. */
-export const isInOpenInterval = (point: number, from: number, to: number): boolean =>
-  point !== to && isInHalfOpenInterval(point, from, to)
+export const isInOpenRingInterval = (point: number, from: number, to: number): boolean =>
+  point !== to && isInHalfOpenRingInterval(point, from, to)
 
 /** Returns the Chord paper's `finger[i].start`: the point 2^`finger` clockwise from `from`. */
 export const getFingerStart = ({ size }: ChordRing, from: number, finger: number): number =>

@@ -1,5 +1,5 @@
 import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { getFingerStart, isInHalfOpenInterval, getPeerRingPoint, parseChordRing } from './identifier-ring.ts'
+import { getFingerStart, isInHalfOpenRingInterval, getPeerRingPoint, parseChordRing } from './identifier-ring.ts'
 import type { ChordConfig, ChordNodeState } from './definitions.ts'
 
 /** Creates a peer whose routing table describes the full ring, as if no peer had failed. */
@@ -24,7 +24,7 @@ function buildRoutingTable(self: NodeId, members: readonly NodeId[], config: Cho
   const others = [...members.slice(selfIndex + 1), ...members.slice(0, selfIndex)]
   const selfPoint = getPeerRingPoint(ring, members, self)
   const findSuccessor = (point: number): NodeId =>
-    others.find((other) => isInHalfOpenInterval(point, selfPoint, getPeerRingPoint(ring, members, other))) ?? self
+    others.find((other) => isInHalfOpenRingInterval(point, selfPoint, getPeerRingPoint(ring, members, other))) ?? self
   const fingers = Array.from({ length: ring.bits }, (_, finger) =>
     findSuccessor(getFingerStart(ring, selfPoint, finger)),
   )
@@ -37,7 +37,7 @@ function buildRoutingTable(self: NodeId, members: readonly NodeId[], config: Cho
 }
 
 /** Rebuilds the peer's routing table if a safety rule was switched on or off since it was built. */
-export function rebuildRoutesOnRuleChange(peer: ChordNodeState, config: ChordConfig): ChordNodeState {
+export function rebuildChordRoutesOnRuleChange(peer: ChordNodeState, config: ChordConfig): ChordNodeState {
   const { self, members, rules } = peer
   const isSame =
     rules.fingers === config.rules.fingers && rules['several-successors'] === config.rules['several-successors']

@@ -1,6 +1,6 @@
 import type { MessageLabel, NodeId, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { defaultClientView, type DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { getDefaultClientRoleDisplay, type DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { clockwiseDistance } from './identifier-ring.ts'
 import { getKnownChordPeers } from './init-routing-table.ts'
@@ -9,7 +9,7 @@ import type { ChordMessage, ChordNodeState } from './definitions.ts'
 
 export const viewChordNode = (node: NodeState<ChordNodeState>): NodeRoleDisplay =>
   isClient(node)
-    ? defaultClientView(node)
+    ? getDefaultClientRoleDisplay(node)
     : {
         kind: 'other',
         label: hasLostAllSuccessors(node.context) ? 'stuck' : `ID ${getOwnChordId(node.context)}`,
@@ -30,7 +30,7 @@ export function getChordVisuals(node: NodeState<ChordNodeState>): readonly Proto
     const description = `${self}’s routing table includes ${id}, at a clockwise distance of ${distance}.`
     return { at: `+${distance}`, text: id, description }
   })
-  return [createRowVisual('knows', 'Routing table', items)]
+  return [createCollectionRowVisual('knows', 'Routing table', items)]
 }
 
 const isClient = (node: NodeState): boolean => node.role === 'client'

@@ -1,5 +1,5 @@
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** Clocks that start wrong and drift. The last one is far off. */
@@ -37,6 +37,6 @@ for (const algorithm of ['cristian', 'ntp', 'berkeley']) {
   })
 }
 
-testRulesAreNecessary(getOptions('cristian'), { 'half-round-trip': { seed: 1, checkId: 'error-within-bound' } })
-testRulesAreNecessary(getOptions('ntp'), { 'best-sample': { seed: 1, checkId: 'best-sample-accuracy' } })
-testRulesAreNecessary(getOptions('berkeley'), { 'discard-outliers': { seed: 2, checkId: 'average-near-majority' } })
+defineRuleNecessityTests(getOptions('cristian'), { 'half-round-trip': { seed: 1, checkId: 'error-within-bound' } })
+defineRuleNecessityTests(getOptions('ntp'), { 'best-sample': { seed: 1, checkId: 'best-sample-accuracy' } })
+defineRuleNecessityTests(getOptions('berkeley'), { 'discard-outliers': { seed: 2, checkId: 'average-near-majority' } })

@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { ClockSyncConfig, ClockSyncEvent, ClockSyncMessage, ClockSyncState } from './definitions.ts'
 import { formatMsWithoutUnit, formatSignedMs, getMinOneWayDelaysMs } from './offset-estimates.ts'
 
@@ -68,7 +68,7 @@ refuse to synchronize in any other role      @ do:rejectClockSyncCommand
 
 type Step = PseudocodeHandledEvent<ClockSyncState, ClockSyncEvent>
 
-const getSampleValues = (step: Step) => getStepNotes(step, 'measures', 'measuresNtp')[0] ?? {}
+const getSampleValues = (step: Step) => getNotesEmittedInStep(step, 'measures', 'measuresNtp')[0] ?? {}
 const getCorrection = ({ after }: Step) => after.correction?.byUs ?? 0
 /** Puts a negative time in parentheses, so that it can follow a minus sign. */
 const toOperand = (time: unknown) => String(time).replace(/^−.*/, '($&)')
@@ -105,12 +105,12 @@ const evaluators = {
   bound: ({ after }: Step) => `± ${formatMsWithoutUnit(after.estimate?.bound ?? 0)} ms`,
   allOffsets: ({ after }: Step) => after.result?.clocks.map(({ offset }) => formatSignedMs(offset)).join(', '),
   outliers(step: Step) {
-    const outliers = getStepNotes(step, 'discards').map(({ outlier, offset }) => `${outlier} (${offset})`)
+    const outliers = getNotesEmittedInStep(step, 'discards').map(({ outlier, offset }) => `${outlier} (${offset})`)
     return `tolerance ${step.event.config.toleranceMs} ms; outliers: ${outliers.join(', ') || 'none'}`
   },
   average: ({ after }: Step) => `avg = ${formatSignedMs(after.result?.average ?? 0)} ms`,
   adjustments: (step: Step) =>
-    getStepSends<Extract<ClockSyncMessage, { type: 'adjust' }>>(step, 'adjust')
+    getMessagesSentInStep<Extract<ClockSyncMessage, { type: 'adjust' }>>(step, 'adjust')
       .map(({ to, message }) => `${to}: ${formatSignedMs(message.byUs)}`)
       .join(', '),
   isCorrecting: (step: Step) => step.has('set:correction') && getCorrection(step) !== 0,

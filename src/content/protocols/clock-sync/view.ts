@@ -1,5 +1,5 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { ClockSyncMessage, ClockSyncState } from './definitions.ts'
 import { formatMsWithoutUnit, formatSignedMs } from './offset-estimates.ts'
@@ -18,7 +18,7 @@ export function getClockSyncVisuals({ context }: NodeState<ClockSyncState>): rea
   const by = formatSignedMs(correction.byUs)
   const bound = estimate ? ` ± ${formatMsWithoutUnit(estimate.bound)}` : ''
   const description = `The node’s latest correction of its clock was ${by}${bound} ms.`
-  return [createRowVisual('correction', 'Correction', [{ at: 0, text: `${by} ms`, description }])]
+  return [createCollectionRowVisual('correction', 'Correction', [{ at: 0, text: `${by} ms`, description }])]
 }
 
 export function labelClockSyncMessage(message: ClockSyncMessage | ClientServerMessage): MessageLabel | undefined {

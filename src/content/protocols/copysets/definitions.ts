@@ -1,7 +1,7 @@
 import type { NodeBootInfo } from '../../../core/engine/protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { replicaPlacementSchemes, type ReplicaPlacement } from './placement.ts'
+import { replicaPlacementSchemes, type ChunkReplicaPlacement } from './placement.ts'
 
 // One node models a whole storage cluster, because the paper's clusters have more machines than a run allows.
 
@@ -16,7 +16,7 @@ export interface PowerOutage {
 }
 
 interface CopysetsDisk {
-  readonly placement: ReplicaPlacement
+  readonly placement: ChunkReplicaPlacement
   /** The most recent outages, for display. */
   readonly outages: readonly PowerOutage[]
   readonly losses: number

@@ -1,13 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { findDeadCopyset, pickRandomMachines, replicaPlacementSchemes, type ReplicaPlacement } from './placement.ts'
+import {
+  findDeadCopyset,
+  pickRandomMachines,
+  replicaPlacementSchemes,
+  type ChunkReplicaPlacement,
+} from './placement.ts'
 
 const nineMachines = Array.from({ length: 9 }, (_, i) => i)
 const triples = nineMachines.flatMap((a) =>
   nineMachines.slice(a + 1).flatMap((b) => nineMachines.slice(b + 1).map((c) => [a, b, c])),
 )
 
-function findFatalTriples(scheme: ReplicaPlacement['scheme'], scatterWidth: number): readonly (readonly number[])[] {
+function findFatalTriples(
+  scheme: ChunkReplicaPlacement['scheme'],
+  scatterWidth: number,
+): readonly (readonly number[])[] {
   const placement = { scheme, machines: 9, replicas: 3, scatterWidth, random: 0.25 }
   return triples.filter((dead) => findDeadCopyset(placement, dead))
 }

@@ -12,7 +12,7 @@ export const replicaPlacementSchemes = ['anywhere', 'window', 'copysets'] as con
  * Defines which machines may hold a chunk's replicas. Machines are numbered from 0. Counts are integers, and `replicas`
  * ≤ `machines`.
  */
-export interface ReplicaPlacement {
+export interface ChunkReplicaPlacement {
   readonly scheme: (typeof replicaPlacementSchemes)[number]
   readonly machines: number
   readonly replicas: number
@@ -36,7 +36,7 @@ export function pickRandomMachines(random: number, machines: number, count: numb
  * Returns a copyset (the machines that hold all replicas of a chunk) in which every machine is dead, if any. Assumes
  * that every copyset that the placement allows holds at least one chunk (§3.2).
  */
-export function findDeadCopyset(placement: ReplicaPlacement, dead: Machines): Machines | undefined {
+export function findDeadCopyset(placement: ChunkReplicaPlacement, dead: Machines): Machines | undefined {
   if (dead.length < placement.replicas) return undefined
   switch (placement.scheme) {
     case 'anywhere':
@@ -49,14 +49,17 @@ export function findDeadCopyset(placement: ReplicaPlacement, dead: Machines): Ma
 }
 
 /** Finds dead machines that held all replicas of a chunk, if replicas are at most `scatterWidth` apart (§2.1). */
-function findInWindow({ machines, replicas, scatterWidth }: ReplicaPlacement, dead: Machines): Machines | undefined {
+function findInWindow(
+  { machines, replicas, scatterWidth }: ChunkReplicaPlacement,
+  dead: Machines,
+): Machines | undefined {
   const wrapped = [...dead, ...dead.slice(0, replicas - 1).map((machine) => machine + machines)]
   const first = dead.findIndex((machine, i) => (wrapped[i + replicas - 1] ?? Infinity) - machine <= scatterWidth)
   return first < 0 ? undefined : ascending(wrapped.slice(first, first + replicas).map((machine) => machine % machines))
 }
 
 /** Finds a fully dead replica group, where the groups are slices of shuffled lists of the machines (§4). */
-function findInPermutations(placement: ReplicaPlacement, dead: Machines): Machines | undefined {
+function findInPermutations(placement: ChunkReplicaPlacement, dead: Machines): Machines | undefined {
   const { machines, replicas } = placement
   const deadSet = new Set(dead)
   for (const { order, indexes } of getPermutations(placement)) {
@@ -71,7 +74,7 @@ function findInPermutations(placement: ReplicaPlacement, dead: Machines): Machin
 }
 
 /** Returns the copysets of the `copysets` scheme, as one list per permutation. Returns the first `limit` of each. */
-export function listCopysets(placement: ReplicaPlacement, limit: number): readonly (readonly Machines[])[] {
+export function listCopysets(placement: ChunkReplicaPlacement, limit: number): readonly (readonly Machines[])[] {
   const { machines, replicas } = placement
   return getPermutations(placement).map(({ order }) =>
     Array.from({ length: Math.min(limit, Math.ceil(machines / replicas)) }, (_, group) =>
@@ -83,7 +86,7 @@ export function listCopysets(placement: ReplicaPlacement, limit: number): readon
 const ascending = (machines: Machines): Machines => machines.toSorted((a, b) => a - b)
 
 /** Returns ⌈scatterWidth / (replicas − 1)⌉ shuffled lists of the machines, to be sliced into replica groups (§4). */
-const getPermutations = memoizeWeak(({ machines, replicas, scatterWidth, random }: ReplicaPlacement) =>
+const getPermutations = memoizeWeak(({ machines, replicas, scatterWidth, random }: ChunkReplicaPlacement) =>
   Array.from({ length: Math.ceil(scatterWidth / (replicas - 1)) }, (_, i) =>
     shuffle(machines, sampleUniform(random, `permutation ${i}`)),
   ),

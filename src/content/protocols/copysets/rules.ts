@@ -1,4 +1,4 @@
-import { findDeadCopyset, pickRandomMachines, type ReplicaPlacement } from './placement.ts'
+import { findDeadCopyset, pickRandomMachines, type ChunkReplicaPlacement } from './placement.ts'
 import { copysetsSpec, getLastPowerOutage, formatCopysetMachineList } from './definitions.ts'
 import type {
   CopysetsState,
@@ -20,14 +20,14 @@ export function startCopysetsCluster(cluster: CopysetsState, event: CopysetsEven
 }
 
 /** Builds a placement from the settings, with the scatter width clamped between `replicas` − 1 and `machines` − 1. */
-function createPlacement({ scheme, ...config }: CopysetsConfig, random: number): ReplicaPlacement {
+function createPlacement({ scheme, ...config }: CopysetsConfig, random: number): ChunkReplicaPlacement {
   const [machines, replicas] = [Math.round(config.machines), Math.round(config.replicas)]
   const scatterWidth = Math.min(machines - 1, Math.max(replicas - 1, Math.round(config.scatterWidth)))
   return { scheme, machines, replicas, scatterWidth, random }
 }
 
 /** Returns the replica placement for `config`. Reuses `before` if it is the same, to keep cached results. */
-function updatePlacement(before: ReplicaPlacement, config: CopysetsConfig): ReplicaPlacement {
+function updatePlacement(before: ChunkReplicaPlacement, config: CopysetsConfig): ChunkReplicaPlacement {
   const next = createPlacement(config, before.random)
   const settings = ['scheme', 'machines', 'replicas', 'scatterWidth'] as const
   return settings.every((name) => next[name] === before[name]) ? before : next

@@ -1,6 +1,6 @@
 import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
 import { getLastPowerOutage, type CopysetsState } from './definitions.ts'
-import { listCopysets, type ReplicaPlacement } from './placement.ts'
+import { listCopysets, type ChunkReplicaPlacement } from './placement.ts'
 
 const MAX_PERMUTATIONS = 4
 const MAX_GROUPS = 4
@@ -8,7 +8,7 @@ const MAX_OUTAGES = 4
 
 const formatMachines = (machines: readonly number[]): string => machines.map((machine) => machine + 1).join(' ')
 
-function getCopysetTable(placement: ReplicaPlacement, cluster: CopysetsState): StateTable {
+function getCopysetTable(placement: ChunkReplicaPlacement, cluster: CopysetsState): StateTable {
   const permutations = listCopysets(placement, MAX_GROUPS)
   const lost = formatMachines(getLastPowerOutage(cluster)?.lost ?? [])
   const groups = Math.ceil(placement.machines / placement.replicas)

@@ -1,6 +1,6 @@
 import type { NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
@@ -13,7 +13,7 @@ export function viewCopysetsNode({ context }: NodeState<CopysetsState>): NodeRol
 }
 
 export const getCopysetsVisuals = ({ context: { disk } }: NodeState<CopysetsState>): readonly ProtocolVisual[] => [
-  createRowVisual('outages', 'Recent outages', disk?.outages.map(outageItem) ?? []),
+  createCollectionRowVisual('outages', 'Recent outages', disk?.outages.map(outageItem) ?? []),
 ]
 
 function outageItem({ nth, dead, lost }: PowerOutage): CollectionVisualItem {

@@ -4,7 +4,7 @@ import type { ClientServerMessage } from '../../../core/protocol-kit/client-mess
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { CrdtMessage, CrdtNodeState } from './definitions.ts'
 import { pnCounterValue, countPnCounterEntries } from './types/pn-counter.ts'
-import { getAllOrSets, readCrdtValues, countCrdtStateEntries, countTombstones } from './types/crdt-state.ts'
+import { getAllOrSets, readCrdtValues, countCrdtStateEntries, countCrdtTombstones } from './types/crdt-state.ts'
 import type { CrdtState } from './types/crdt-state.ts'
 
 /** Returns an id for each counter update, set addition and set removal that a replica has applied. */
@@ -118,6 +118,6 @@ export const crdtMetrics = [
   createReplicaMetric('leastCount', 'Lowest counter value on any replica', '', counterValues, Math.min),
   createReplicaMetric('mostCount', 'Highest counter value on any replica', '', counterValues, Math.max),
   createReplicaMetric('entriesPerCounter', 'Entries per counter', 'entries', entryCounts, Math.max),
-  createReplicaMetric('tombstones', 'Tombstones', 'tombstones', (state) => [countTombstones(state)], Math.max),
+  createReplicaMetric('tombstones', 'Tombstones', 'tombstones', (state) => [countCrdtTombstones(state)], Math.max),
   gossipEntries,
 ]

@@ -5,7 +5,7 @@ import type {
 } from '../../../core/engine/pseudocode-types.ts'
 import type { Message } from '../../../core/engine/protocol.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { CrdtEventOf, CrdtNodeState } from './definitions.ts'
 import { formatCrdtValue, readMultiValueRegister, type CrdtState } from './types/crdt-state.ts'
 import { getOrSetElements } from './types/or-set.ts'
@@ -97,7 +97,7 @@ const getDeletedTags = (step: Step): readonly string[] =>
 /** Returns an evaluator that shows the response to a request for the operation `op`. */
 const showResponse = (op: string) => (step: Step) =>
   step.event.message.op === op &&
-  formatCrdtValue(getStepSends<ClientResponseMessage & Message>(step, 'response')[0]?.message.value ?? null)
+  formatCrdtValue(getMessagesSentInStep<ClientResponseMessage & Message>(step, 'response')[0]?.message.value ?? null)
 
 const counterEvaluators = {
   isCounterUpdate: ({ event }: Step) => ['increment', 'decrement'].includes(event.message.op),

@@ -31,14 +31,14 @@ import {
 import type { OrSet } from './types/or-set.ts'
 import { nextLwwTimestamp } from './types/lww-register.ts'
 import {
-  pruneTombstones,
+  pruneCrdtTombstones,
   joinCrdtStates,
   emptyCrdtState,
   readMultiValueRegister,
   readCrdtValues,
   countCrdtStateEntries,
   formatCrdtValue,
-  countTombstones,
+  countCrdtTombstones,
 } from './types/crdt-state.ts'
 import type { CrdtState } from './types/crdt-state.ts'
 
@@ -234,13 +234,13 @@ function expireTombstones(
 ): Required<CrdtHandlerResult> | undefined {
   const retentionMs = config.tombstoneMs
   const cutoff = wall - msToMicros(retentionMs)
-  const state = retentionMs === 0 ? replica.disk.state : pruneTombstones(replica.disk.state, cutoff)
+  const state = retentionMs === 0 ? replica.disk.state : pruneCrdtTombstones(replica.disk.state, cutoff)
   if (state === replica.disk.state) return undefined
   const buffers = Object.entries(replica.deltaBuffers).map(([id, buffer]) => [
     id,
-    { ...buffer, delta: pruneTombstones(buffer.delta, cutoff) },
+    { ...buffer, delta: pruneCrdtTombstones(buffer.delta, cutoff) },
   ])
-  const count = countTombstones(replica.disk.state) - countTombstones(state)
+  const count = countCrdtTombstones(replica.disk.state) - countCrdtTombstones(state)
   return {
     patch: { disk: { ...replica.disk, state }, deltaBuffers: Object.fromEntries(buffers) },
     effects: [note('collected', { keptMs: retentionMs, count }, 'routine')],

@@ -7,7 +7,7 @@ import type {
   NodeRoleDisplay,
 } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
@@ -32,12 +32,14 @@ export function getCrdtVisuals({ context }: NodeState<CrdtNodeState>): readonly 
   const { counters, sets, registers, siblings } = context.disk.state
   return [
     ...Object.entries(counters).map(([key, counter]) =>
-      createRowVisual(`counter ${key}`, `Counter ${key}`, counterItems(key, counter)),
+      createCollectionRowVisual(`counter ${key}`, `Counter ${key}`, counterItems(key, counter)),
     ),
-    ...Object.entries(sets).map(([key, set]) => createRowVisual(`set ${key}`, `Set ${key}`, setItems(key, set))),
-    createRowVisual('registers', 'Registers', Object.entries(registers).map(registerItem)),
+    ...Object.entries(sets).map(([key, set]) =>
+      createCollectionRowVisual(`set ${key}`, `Set ${key}`, setItems(key, set)),
+    ),
+    createCollectionRowVisual('registers', 'Registers', Object.entries(registers).map(registerItem)),
     ...Object.entries(siblings).map(([key, { adds }]) =>
-      createRowVisual(`register ${key}`, `Register ${key}`, setItems(key, { adds, removed: {} })),
+      createCollectionRowVisual(`register ${key}`, `Register ${key}`, setItems(key, { adds, removed: {} })),
     ),
   ]
 }

@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
@@ -32,7 +32,7 @@ defineFaultToleranceTests('every drone acts again after the faults end', {
   assertRun: (run) => expect(getDrones(run).filter(({ isActing }) => !isActing)).toEqual([]),
 })
 
-testRulesAreNecessary(
+defineRuleNecessityTests(
   { protocol, overrides },
   {
     'orders-expire': { seed: 1, checkId: 'no-old-orders' },

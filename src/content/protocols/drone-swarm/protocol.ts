@@ -79,7 +79,7 @@ export const protocol = defineProtocol(droneSwarmSpec, rules, {
           ],
           candidacy: [
             { guard: 'canDroneGrantVote', target: '.deciding', actions: 'grantSwarmVote' },
-            { actions: 'denyDroneVote' },
+            { actions: 'denySwarmVote' },
           ],
           newerTerm: { guard: 'isNewerSwarmTerm', target: '.deciding', actions: 'stepDownForNewerSwarmTerm' },
           request: { actions: 'reportDroneStatus' },
@@ -113,7 +113,7 @@ export const protocol = defineProtocol(droneSwarmSpec, rules, {
             on: {
               nextOrderTimeout: { actions: 'broadcastDroneOrder' },
               ready: { actions: 'sendOrderToReadyDrone' },
-              ack: { actions: 'recordOrderAck' },
+              ack: { actions: 'recordDroneOrderAck' },
               majorityTimeout: [
                 { guard: 'isSwarmCheckQuorumOn', target: 'deciding', actions: 'stepDownWithoutSwarmQuorum' },
                 { actions: 'renewSwarmQuorumTimer' },

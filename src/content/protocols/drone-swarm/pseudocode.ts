@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { DroneSwarmConfig, SwarmEventOf, SwarmInputEvent, SwarmMemberState } from './definitions.ts'
 
 /** Orders are leases (Gray & Cheriton 1989). Elections follow §5.2 of the Raft paper, without a log. */
@@ -14,7 +14,7 @@ on start in term 1, the first node is the controller   @ do:startAsSwarmControll
 as controller, at once and periodically           @ do:broadcastDroneOrder | do:startAsSwarmController | do:becomeSwarmController routine
   send order(term) to all other nodes             @ send:order routine
 on an order request, send an order now            @ do:sendOrderToReadyDrone
-on an ack, count its sender                       @ do:recordOrderAck routine only:acks
+on an ack, count its sender                       @ do:recordDroneOrderAck routine only:acks
 if no majority acks in time, step down            @ do:stepDownWithoutSwarmQuorum eval:noQuorum only:acks only:withoutOrders=elect
 
 # Drone
@@ -59,11 +59,11 @@ type Step<Type extends SwarmInputEvent['type'] = SwarmInputEvent['type']> = Pseu
 >
 
 const evaluators = {
-  noQuorum: (step: Step) => `no majority for ${String(getStepNotes(step, 'resigns')[0]?.['silentMs'])} ms`,
+  noQuorum: (step: Step) => `no majority for ${String(getNotesEmittedInStep(step, 'resigns')[0]?.['silentMs'])} ms`,
   staleTerm: ({ before, event }: Step<'order'>) => `${event.message.term} < ${before.disk.term}`,
   newTerm: ({ before, after }: Step) => `currentTerm goes from ${before.disk.term} to ${after.disk.term}`,
   orderAge: (step: Step) =>
-    `the last order is ${String(getStepNotes(step, 'stops', 'carriesOn')[0]?.['ageMs'])} ms old`,
+    `the last order is ${String(getNotesEmittedInStep(step, 'stops', 'carriesOn')[0]?.['ageMs'])} ms old`,
   termIsCurrent: ({ before: { disk }, event: { message } }: Step<'candidacy'>): PseudocodeLineEvaluation => [
     message.term >= disk.term,
     `term is ${message.term}, currentTerm is ${disk.term}`,

@@ -68,7 +68,7 @@ export const sendOrderToReadyDrone = (member: State, { from, mono }: EventOf<'re
 const resetQuorumTimer = ({ electionTimeoutMs: [, max] }: DroneSwarmConfig): EngineEffect => startTimer('majority', max)
 
 /** Counts a drone's acknowledgement of the latest order. A majority keeps the controller from stepping down. */
-export function recordOrderAck(
+export function recordDroneOrderAck(
   { supporters, members, disk }: State,
   { from, message, mono, config }: EventOf<'ack'>,
 ): Result {
@@ -227,7 +227,7 @@ export function grantSwarmVote({ disk }: State, { from, message, config }: Event
   }
 }
 
-export function denyDroneVote({ self, disk }: State, { from, message }: EventOf<'candidacy'>): Result {
+export function denySwarmVote({ self, disk }: State, { from, message }: EventOf<'candidacy'>): Result {
   const { term, vote } = disk
   if (message.term < term) return { effects: [send(from, { type: 'newerTerm', term })] }
   return vote === self ? {} : { effects: [note('hasVoted', { candidate: from, vote: vote ?? '', term })] }

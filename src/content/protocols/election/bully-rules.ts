@@ -30,7 +30,7 @@ export const noteManualElection = (): Result => ({ effects: [note('startsBully')
 
 export const noteElectionAfterRestart = (): Result => ({ effects: [note('recovers')] })
 
-export function suspectCoordinator({ members, elected }: State): Result {
+export function suspectBullyCoordinator({ members, elected }: State): Result {
   const suspects = members.flatMap(({ node, id }) => (id === elected ? node : []))
   return { patch: { suspects }, effects: suspects.map((coordinator) => note('suspects', { coordinator })) }
 }
@@ -39,7 +39,10 @@ export const rejectBullyCommand = ({ elected }: State): Result => ({
   effects: [note(elected === null ? 'alreadyElecting' : 'isCoordinator')],
 })
 
-export const noteCoordinatorTimeout = (_node: State, { config }: ElectionEventOf<'coordinatorTimeout'>): Result => ({
+export const noteBullyCoordinatorTimeout = (
+  _node: State,
+  { config }: ElectionEventOf<'coordinatorTimeout'>,
+): Result => ({
   effects: [note('getsNoCoordinator', { timeoutMs: config.coordinatorTimeoutMs })],
 })
 
@@ -97,11 +100,11 @@ export const ignoreBullyAnswer = (_node: State, { from }: ElectionEventOf<'answe
 
 export const stopBullyAnswerTimer = (): Result => ({ effects: [stopTimer('answer')] })
 
-export const stopCoordinatorTimer = (): Result => ({ effects: [stopTimer('coordinator')] })
+export const stopBullyCoordinatorTimer = (): Result => ({ effects: [stopTimer('coordinator')] })
 
 // Announcement
 
-export const announceCoordinator = (node: State, { mono, config }: ElectionEvent): Result => ({
+export const announceBullyCoordinator = (node: State, { mono, config }: ElectionEvent): Result => ({
   patch: { elected: node.id, suspects: [], decidedAt: mono, announcement: mono },
   effects: [
     hasNoHigherIdNode(node) ? note('isHighest') : note('getsNoAnswer', { timeoutMs: config.answerTimeoutMs }),
@@ -127,12 +130,12 @@ export const sendBullyHeartbeats = (node: State): Result => ({ effects: sendToLo
 export const stopBullyHeartbeats = (): Result => ({ effects: [stopTimer('heartbeat')] })
 
 /** Starts the failure detector. Its timeout allows for a slow heartbeat, and for the pause during an election. */
-export const monitorCoordinator = (_node: State, { config }: ElectionEvent): Result =>
+export const startBullyFailureDetector = (_node: State, { config }: ElectionEvent): Result =>
   config.detection === 'heartbeat'
     ? { effects: [startDeadline('detector', config.heartbeatMs + 2 * config.answerTimeoutMs)] }
     : {}
 
-export const stopMonitoringCoordinator = (): Result => ({ effects: [stopTimer('detector')] })
+export const stopBullyFailureDetector = (): Result => ({ effects: [stopTimer('detector')] })
 
 export const isFromCoordinator = ({ elected }: State, { message }: ElectionEventOf<'heartbeat'>): boolean =>
   message.id === elected

@@ -4,7 +4,11 @@ import { crashAt } from '../testing/intervention-builders.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { createElectionTestScenario, electCommandsAt, suspectCoordinatorAt } from './testing/election-scenario.ts'
+import {
+  createElectionTestScenario,
+  electCommandsAt,
+  suspectCoordinatorCommandsAt,
+} from './testing/election-scenario.ts'
 
 defineFaultToleranceTests('Chang–Roberts elects the highest id, however messages are delayed', {
   protocol,
@@ -40,7 +44,7 @@ describe('each safety rule is necessary', () => {
   })
 
   test('if a node answers and then crashes', () => {
-    const script = [crashAt(0, 'n3'), ...suspectCoordinatorAt(0, 'n1'), crashAt(15, 'n2')]
+    const script = [crashAt(0, 'n3'), ...suspectCoordinatorCommandsAt(0, 'n1'), crashAt(15, 'n2')]
     const run = createElectionTestScenario(3, { algorithm: 'bully' }, script)
     expectViolationWithoutRule(clusterTestScenario(protocol, run), protocol, {
       'coordinator-timeout': 'election-terminates',

@@ -10,7 +10,7 @@ import type {
   NodeId,
   NodeState,
 } from '../../../core/engine/protocol.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { ElectionConfig, ElectionMessage, ElectionNodeState, ElectionRingMessage } from './definitions.ts'
 import { isNodeInElection } from './view.ts'
@@ -139,7 +139,7 @@ const hasOneLeader = (algorithm: Algorithm, title: string) =>
 /** Finds a ring message that is sent past the node whose id it carries. No other node removes that id. */
 function findOrphanedId({ nodes }: Cluster, sender: NodeId, effects: readonly EngineEffect[]) {
   const sends = (['election', 'elected'] as const).flatMap((type) =>
-    getStepSends<ElectionRingMessage>({ effects }, type),
+    getMessagesSentInStep<ElectionRingMessage>({ effects }, type),
   )
   const indexOf = (id: NodeId) => nodes.findIndex(({ node }) => node === id)
   const hopsTo = (id: NodeId) => (indexOf(id) - indexOf(sender) + nodes.length) % nodes.length
@@ -223,7 +223,8 @@ const countSends = (type: ElectionMessage['type'], ...algorithm: Algorithm[]): M
     title: `${type.toUpperCase()} messages`,
     unit: 'messages',
     only: { algorithm },
-    step: (count, _event, _before, _after, _config, effects = []) => count + getStepSends({ effects }, type).length,
+    step: (count, _event, _before, _after, _config, effects = []) =>
+      count + getMessagesSentInStep({ effects }, type).length,
   })
 
 const initiators = counterMetric<ElectionNodeState>({
@@ -232,7 +233,7 @@ const initiators = counterMetric<ElectionNodeState>({
   unit: 'nodes',
   only: { algorithm: ['chang-roberts'] },
   step: (count, _event, _before, _after, _config, effects = []) =>
-    count + getStepNotes({ effects }, 'startsRing').length,
+    count + getNotesEmittedInStep({ effects }, 'startsRing').length,
 })
 
 const leaders: Metric<Cluster, ElectionNodeState> = {

@@ -27,9 +27,9 @@ const nonParticipantTransitions = {
     {
       guard: 'isLargerCandidateId',
       target: 'participant',
-      actions: ['ackRingMessage', 'joinRingElection', 'forwardLargerId'],
+      actions: ['ackRingMessage', 'joinRingElection', 'forwardLargerCandidateId'],
     },
-    { target: 'participant', actions: ['ackRingMessage', 'joinRingElection', 'replaceSmallerId'] },
+    { target: 'participant', actions: ['ackRingMessage', 'joinRingElection', 'replaceSmallerCandidateId'] },
   ],
 } as const
 
@@ -144,9 +144,9 @@ export const protocol = defineProtocol(
               { target: '.nonParticipant', actions: ['ackRingMessage', 'recordRingLeader'] },
             ],
             ack: { actions: 'recordRingAck' },
-            rejoin: { actions: 'readmitRejoinedNode' },
+            rejoin: { actions: 'readmitNodeToRing' },
             ackTimeout: [
-              { guard: 'isCandidateUnresponsive', target: '.participant', actions: 'skipAndRestartElection' },
+              { guard: 'isCandidateUnresponsive', target: '.participant', actions: 'skipSuccessorAndRestartElection' },
               { actions: 'skipCrashedSuccessor' },
             ],
           },
@@ -158,9 +158,9 @@ export const protocol = defineProtocol(
                 election: [
                   { guard: 'carriesSuspectedId', actions: ['ackRingMessage', 'discardAndRestartElection'] },
                   { guard: 'isOwnCandidateId', target: 'leader', actions: ['ackRingMessage', 'announceRingLeader'] },
-                  { guard: 'isLargerCandidateId', actions: ['ackRingMessage', 'forwardLargerId'] },
-                  { guard: 'isRestartedElection', actions: ['ackRingMessage', 'replaceSmallerId'] },
-                  { actions: ['ackRingMessage', 'discardSmallerId'] },
+                  { guard: 'isLargerCandidateId', actions: ['ackRingMessage', 'forwardLargerCandidateId'] },
+                  { guard: 'isRestartedElection', actions: ['ackRingMessage', 'replaceSmallerCandidateId'] },
+                  { actions: ['ackRingMessage', 'discardSmallerCandidateId'] },
                 ],
               },
             },
@@ -178,27 +178,27 @@ export const protocol = defineProtocol(
           },
           states: {
             follower: {
-              entry: 'monitorCoordinator',
-              exit: 'stopMonitoringCoordinator',
+              entry: 'startBullyFailureDetector',
+              exit: 'stopBullyFailureDetector',
               on: {
-                op: [onCommandToElect, { target: 'awaitingAnswer', actions: 'suspectCoordinator' }],
+                op: [onCommandToElect, { target: 'awaitingAnswer', actions: 'suspectBullyCoordinator' }],
                 election: onElectionAfterDeciding,
-                heartbeat: { guard: 'isFromCoordinator', actions: 'monitorCoordinator' },
-                detectorTimeout: { target: 'awaitingAnswer', actions: 'suspectCoordinator' },
+                heartbeat: { guard: 'isFromCoordinator', actions: 'startBullyFailureDetector' },
+                detectorTimeout: { target: 'awaitingAnswer', actions: 'suspectBullyCoordinator' },
               },
             },
             awaitingAnswer: {
               entry: 'sendElectionToHigherIds',
               exit: 'stopBullyAnswerTimer',
-              always: { guard: 'hasNoHigherIdNode', target: 'coordinator', actions: 'announceCoordinator' },
+              always: { guard: 'hasNoHigherIdNode', target: 'coordinator', actions: 'announceBullyCoordinator' },
               on: {
                 answer: { target: 'awaitingCoordinator', actions: 'awaitBullyCoordinator' },
-                answerTimeout: { target: 'coordinator', actions: 'announceCoordinator' },
+                answerTimeout: { target: 'coordinator', actions: 'announceBullyCoordinator' },
               },
             },
             awaitingCoordinator: {
-              exit: 'stopCoordinatorTimer',
-              on: { coordinatorTimeout: { target: 'awaitingAnswer', actions: 'noteCoordinatorTimeout' } },
+              exit: 'stopBullyCoordinatorTimer',
+              on: { coordinatorTimeout: { target: 'awaitingAnswer', actions: 'noteBullyCoordinatorTimeout' } },
             },
             coordinator: {
               entry: 'startBullyHeartbeats',

@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { ElectionConfig, ElectionEventOf, ElectionMessage, ElectionNodeState } from './definitions.ts'
 
 const RING = 'only:algorithm=chang-roberts'
@@ -24,7 +24,7 @@ on ELECTION(id)                             @ ${RING} on:election !do:discardAnd
     if not a participant                    @ !note:replacesInRestart eval:mayStart
       participant := true; elected := ⊥
       send ELECTION(own id) instead         @ eval:ringSend
-    otherwise discard the message           @ do:discardSmallerId rule:discard-smaller-ids
+    otherwise discard the message           @ do:discardSmallerCandidateId rule:discard-smaller-ids
     in a restarted election, always send ELECTION(own id)   @ note:replacesInRestart eval:ringSend only:discardSuspected
   if id = own id                            @ eval:isOwn
     no other node has this id, so it is the highest   @ rule:unique-ids
@@ -49,7 +49,7 @@ after a restart, send REJOIN to all         @ ${RING} only:skipCrashed send:rejo
 on REJOIN, stop skipping the sender         @ ${RING} only:skipCrashed note:stopsSkipping
 
 # Bully election
-on suspecting the coordinator               @ ${BULLY} do:suspectCoordinator
+on suspecting the coordinator               @ ${BULLY} do:suspectBullyCoordinator
   start an election that leaves it out      @ eval:suspect
 on a restart or a command                   @ ${BULLY} do:noteElectionAfterRestart | do:noteManualElection | note:alreadyElecting
   start an election, unless one is running  @ eval:isIdle
@@ -61,7 +61,7 @@ to start an election                        @ ${BULLY} do:sendElectionToHigherId
   if there is a higher id to ask            @ eval:hasHigher
     send ELECTION to all higher ids
     start the answer timer                  @ eval:answerTimeout
-if no higher id is left, or none answers    @ ${BULLY} do:announceCoordinator eval:whyCoordinator
+if no higher id is left, or none answers    @ ${BULLY} do:announceBullyCoordinator eval:whyCoordinator
   elected := own id                         @ eval:elected
   send COORDINATOR to all lower ids         @ eval:lower
 on ANSWER                                   @ ${BULLY} on:answer
@@ -84,7 +84,8 @@ if that timer expires, suspect the coordinator   @ ${BULLY} only:detection=heart
 type Step = PseudocodeHandledEvent<ElectionNodeState, ElectionEventOf<'election'>>
 
 const listNodes = (nodes: readonly string[]): string => (nodes.length > 6 ? `${nodes.length} nodes` : nodes.join(', '))
-const getReceivers = (step: Step, type: ElectionMessage['type']) => getStepSends(step, type).map(({ to }) => to)
+const getReceivers = (step: Step, type: ElectionMessage['type']) =>
+  getMessagesSentInStep(step, type).map(({ to }) => to)
 
 const compareIds =
   (isTrue: (step: Step) => boolean) =>
@@ -100,14 +101,15 @@ const evaluators = {
   isOther: compareIds(({ has }) => has('else:isOwnCandidateId')),
   ringSend(step: Step) {
     const sends = (['election', 'elected'] as const).flatMap((type) =>
-      getStepSends<ElectionEventOf<typeof type>['message']>(step, type),
+      getMessagesSentInStep<ElectionEventOf<typeof type>['message']>(step, type),
     )
     const texts = sends.map(({ to, message }) => `${message.type.toUpperCase()}(${message.id}) to ${to}`)
     return texts.length > 0 && texts.join(', ')
   },
   elected: ({ after }: Step) => `elected is ${after.elected}`,
-  skipped: (step: Step) => getStepNotes(step, 'skips').map(({ suspect }) => `no ACK from ${suspect}`)[0],
-  suspect: (step: Step) => getStepNotes(step, 'suspects').map(({ coordinator }) => `it suspects ${coordinator}`)[0],
+  skipped: (step: Step) => getNotesEmittedInStep(step, 'skips').map(({ suspect }) => `no ACK from ${suspect}`)[0],
+  suspect: (step: Step) =>
+    getNotesEmittedInStep(step, 'suspects').map(({ coordinator }) => `it suspects ${coordinator}`)[0],
   isIdle: ({ has }: Step): PseudocodeLineEvaluation =>
     has('note:alreadyElecting') ? [false, 'its election is running'] : [true, 'it is not in an election'],
   takesOver({ has }: Step): PseudocodeLineEvaluation {

@@ -72,15 +72,15 @@ export const rejectRingElectionCommand = (node: State, event: EventOf<'op'>): Re
   effects: [note(isElectCommand(node, event) ? 'alreadyElecting' : 'ringHasNoDetector')],
 })
 
-export const forwardLargerId = (node: State, { message, config }: OnElection): Result =>
+export const forwardLargerCandidateId = (node: State, { message, config }: OnElection): Result =>
   sendToSuccessor(node, [message], config, note('forwardsLarger', { id: message.id, own: node.id }))
 
-export function replaceSmallerId(node: State, { message, config }: OnElection): Result {
+export function replaceSmallerCandidateId(node: State, { message, config }: OnElection): Result {
   const why = note(message.isRestart ? 'replacesInRestart' : 'replacesSmaller', { id: message.id, own: node.id })
   return sendToSuccessor(node, [{ ...message, id: node.id }], config, why)
 }
 
-export function discardSmallerId(node: State, { message, config }: OnElection): Result {
+export function discardSmallerCandidateId(node: State, { message, config }: OnElection): Result {
   const values = { id: message.id, own: node.id }
   if (config.rules['discard-smaller-ids']) return { effects: [note('discardsSmaller', values)] }
   return sendToSuccessor(node, [message], config, note('forwardsSmaller', values, 'surprising'))
@@ -155,7 +155,7 @@ function restart(node: State, discardedId: number, config: ElectionConfig): Resu
 export const skipCrashedSuccessor = (node: State, { config }: EventOf<'ackTimeout'>): Result =>
   skip(node, config, (skipping) => sendToSuccessor(skipping, getUnacknowledged(node), config))
 
-export const skipAndRestartElection = (node: State, { config }: EventOf<'ackTimeout'>): Result =>
+export const skipSuccessorAndRestartElection = (node: State, { config }: EventOf<'ackTimeout'>): Result =>
   skip(node, config, (skipping) => restart(skipping, findOverdueId(node) ?? 0, config))
 
 export const discardAndRestartElection = (node: State, { message, config }: EventOf<'election' | 'elected'>): Result =>
@@ -166,7 +166,7 @@ export const rejoinRing = ({ self, members, hasCrashed }: State, { config }: Eve
     ? { effects: members.flatMap(({ node }) => (node === self ? [] : send(node, { type: 'rejoin' }))) }
     : {}
 
-export const readmitRejoinedNode = ({ suspects }: State, { from }: EventOf<'rejoin'>): Result =>
+export const readmitNodeToRing = ({ suspects }: State, { from }: EventOf<'rejoin'>): Result =>
   suspects.includes(from)
     ? {
         patch: { suspects: suspects.filter((suspect) => suspect !== from) },

@@ -7,7 +7,11 @@ import { runScenarioWithChecks } from '../testing/run-scenario-with-checks.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import type { ElectionNodeState } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { createElectionTestScenario, electCommandsAt, suspectCoordinatorAt } from './testing/election-scenario.ts'
+import {
+  createElectionTestScenario,
+  electCommandsAt,
+  suspectCoordinatorCommandsAt,
+} from './testing/election-scenario.ts'
 
 const T = 10
 const SIZES = [2, 3, 4, 5, 6, 9]
@@ -140,7 +144,7 @@ describe('bully', () => {
           n,
           { ...bully, order },
           crashAt(0, nodes.at(-1) ?? ''),
-          suspectCoordinatorAt(0, nodes.at(index) ?? ''),
+          suspectCoordinatorCommandsAt(0, nodes.at(index) ?? ''),
         ),
       )
     const [best, worst] = [detectAt(-2), detectAt(0)]
@@ -164,7 +168,7 @@ describe('bully', () => {
 
   test('the counts do not depend on the order of arrival', () => {
     for (let seed = 1; seed <= 5; seed++) {
-      const election = createElectionTestScenario(6, bully, crashAt(0, 'n6'), suspectCoordinatorAt(0, 'n1'))
+      const election = createElectionTestScenario(6, bully, crashAt(0, 'n6'), suspectCoordinatorCommandsAt(0, 'n1'))
       const { sent } = run(election, { seed, network: { delayMs: [7, 10] } })
       expect(sent).toEqual({ election: 14, answer: 10, coordinator: 4 })
     }
@@ -184,7 +188,7 @@ describe('bully', () => {
   test('a restarted node with the highest id takes over', () => {
     const script = [
       crashAt(0, 'n4'),
-      ...suspectCoordinatorAt(0, 'n3'),
+      ...suspectCoordinatorCommandsAt(0, 'n3'),
       { atMs: 100, do: 'restart', node: 'n4' } as const,
     ]
     expect(run(createElectionTestScenario(4, bully, script))).toMatchObject({
@@ -195,7 +199,7 @@ describe('bully', () => {
   })
 
   test('announcements that cross after a restart leave the nodes divided, until heartbeats repair it', () => {
-    const script = [...crashAndRestart(0, 'n3', 50), ...suspectCoordinatorAt(55, 'n2')]
+    const script = [...crashAndRestart(0, 'n3', 50), ...suspectCoordinatorCommandsAt(55, 'n2')]
     expect(run(createElectionTestScenario(3, bully, script))).toMatchObject({
       elected: [2, 3, 3],
       violated: ['same-coordinator'],
@@ -208,15 +212,15 @@ describe('bully', () => {
   })
 
   test('the restart of a low node does not excuse two higher coordinators', () => {
-    const script = [...crashAndRestart(0, 'n1', 5), ...suspectCoordinatorAt(6, 'n2')]
+    const script = [...crashAndRestart(0, 'n1', 5), ...suspectCoordinatorCommandsAt(6, 'n2')]
     expect(run(createElectionTestScenario(3, bully, script)).violated).toContain('one-coordinator')
   })
 
   test('an election that starts just after another one needs no coordinator timeout', () => {
-    const first = [crashAt(0, 'n5'), ...suspectCoordinatorAt(0, 'n4')]
+    const first = [crashAt(0, 'n5'), ...suspectCoordinatorCommandsAt(0, 'n4')]
     const again = (...script: Scenario['script']) =>
       run(createElectionTestScenario(5, bully, first, script), { rulesOff: ['coordinator-timeout'] })
-    expect(again(crashAt(11, 'n4'), ...suspectCoordinatorAt(11, 'n1'))).toMatchObject({
+    expect(again(crashAt(11, 'n4'), ...suspectCoordinatorCommandsAt(11, 'n1'))).toMatchObject({
       durationMs: 4 * T,
       violated: [],
     })
@@ -238,7 +242,7 @@ test('a command that does not apply is explained', () => {
       'isCoordinator',
     )
   expect(notes({}, ...electCommandsAt(0, 'n1', 'n1'))).toEqual(['alreadyElecting n1@0'])
-  expect(notes({ algorithm: 'bully' }, ...suspectCoordinatorAt(0, 'n3', 'n1', 'n1'))).toEqual([
+  expect(notes({ algorithm: 'bully' }, ...suspectCoordinatorCommandsAt(0, 'n3', 'n1', 'n1'))).toEqual([
     'isCoordinator n3@0',
     'alreadyElecting n1@0',
   ])

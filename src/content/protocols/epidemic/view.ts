@@ -1,6 +1,6 @@
 import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
@@ -22,7 +22,7 @@ export function getEpidemicVisuals({
     const description = `This site knows the rumor ${name} ${status}.`
     return { at: name, text: name, ...(isHot && { state: 'open' }), description }
   }
-  return [createRowVisual('known', 'Known rumors', disk.known.map(toItem))]
+  return [createCollectionRowVisual('known', 'Known rumors', disk.known.map(toItem))]
 }
 
 export function labelEpidemicMessage(message: EpidemicMessage | ClientServerMessage): MessageLabel | undefined {

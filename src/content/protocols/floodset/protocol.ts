@@ -1,7 +1,7 @@
 import {
-  consensusAgreement,
-  consensusTermination,
-  consensusValidity,
+  consensusAgreementInvariant,
+  consensusTerminationInvariant,
+  consensusValidityInvariant,
   firstDecisionMetrics,
   validateConsensusInputs,
 } from '../../../core/protocol-kit/consensus-invariants-and-inputs.ts'
@@ -39,9 +39,9 @@ export const protocol = defineProtocol(floodSetSpec, rules, {
     createWorkload: () => [],
   }),
   invariants: [
-    { ...consensusAgreement, isGuaranteed: (config) => !hasTooFewRounds(config as FloodSetConfig) },
-    consensusValidity,
-    consensusTermination,
+    { ...consensusAgreementInvariant, isGuaranteed: (config) => !hasTooFewRounds(config as FloodSetConfig) },
+    consensusValidityInvariant,
+    consensusTerminationInvariant,
   ],
   metrics: firstDecisionMetrics,
   view: viewFloodSetNode,

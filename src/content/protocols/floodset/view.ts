@@ -1,5 +1,5 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { formatFloodSetValues, type FloodSetMessage, type FloodSetState } from './definitions.ts'
 
@@ -13,7 +13,7 @@ export function viewFloodSetNode({ context, byzantine }: NodeState<FloodSetState
 }
 
 export const getFloodSetVisuals = ({ context }: NodeState<FloodSetState>): readonly ProtocolVisual[] => [
-  createRowVisual(
+  createCollectionRowVisual(
     'known',
     'Known values',
     context.hasCrashed ? [] : [{ text: `W = ${formatFloodSetValues(context.known)}` }],

@@ -1,10 +1,10 @@
 import type { NodeBootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ArrivalWindow } from './phi-accrual.ts'
+import type { PhiAccrualWindow } from './phi-accrual.ts'
 
 /** A task assigned to a worker. `term` increases each time the task is reassigned. */
-export interface TaskAssignment {
+export interface LeasedTaskAssignment {
   readonly task: string
   readonly term: number
 }
@@ -15,7 +15,7 @@ export type HeartbeatMessage =
   /** A prompt for a worker with new tasks to request its lease now instead of at its next heartbeat. */
   | { readonly type: 'invite' }
   /** The response to a worker's heartbeat: its tasks (`loans`), leased from `askedAt`. */
-  | { readonly type: 'grant'; readonly askedAt: Micros; readonly loans: readonly TaskAssignment[] }
+  | { readonly type: 'grant'; readonly askedAt: Micros; readonly loans: readonly LeasedTaskAssignment[] }
   /** Asks the receiver to ping `target` on the sender's behalf, and to reply `reached` if it responds. */
   | { readonly type: 'probe'; readonly target: NodeId }
   /** An indirect probe. `asker` is the node that requested it. */
@@ -34,13 +34,13 @@ export interface MonitoredPeer {
   readonly via: NodeId | null
   readonly probedAt: Micros
   /** The recent intervals between this peer's heartbeats. Recorded only by the φ accrual failure detector. */
-  readonly arrivals?: ArrivalWindow
+  readonly arrivals?: PhiAccrualWindow
 }
 
 export type LeasedTaskOwners = Readonly<Record<string, { readonly node: NodeId; readonly term: number }>>
 
 interface Lease {
-  readonly assignments: readonly TaskAssignment[]
+  readonly assignments: readonly LeasedTaskAssignment[]
   readonly requestedAt: Micros
   /** The end of the lease (exclusive), on the worker's clock. */
   readonly expiresAt: Micros
@@ -70,7 +70,7 @@ export function initHeartbeatNode({ self, members, disk: stored }: NodeBootInfo<
 export const getPhiWindowIfReady = (
   { arrivals }: MonitoredPeer,
   { detector, phiWindow }: HeartbeatConfig,
-): ArrivalWindow | undefined =>
+): PhiAccrualWindow | undefined =>
   detector === 'accrual' && arrivals && arrivals.intervals.length >= Math.floor(phiWindow) ? arrivals : undefined
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const

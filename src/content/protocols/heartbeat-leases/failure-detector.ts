@@ -1,5 +1,5 @@
 import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { EMPTY_ARRIVAL_WINDOW, getPhiTimeout, addArrivalInterval } from './phi-accrual.ts'
+import { EMPTY_PHI_ACCRUAL_WINDOW, getPhiTimeout, addHeartbeatInterval } from './phi-accrual.ts'
 import { getPhiWindowIfReady } from './definitions.ts'
 import type { HeartbeatConfig, HeartbeatInputEvent, HeartbeatState, MonitoredPeer } from './definitions.ts'
 
@@ -41,14 +41,14 @@ export function getOverduePeers(
 }
 
 /** Records the time since a peer's previous heartbeat for the φ accrual detector. Ignores indirect probes. */
-export function updateArrivalWindow(
+export function updatePhiAccrualWindow(
   peer: MonitoredPeer | undefined,
   via: NodeId | null,
   { mono, config }: HeartbeatInputEvent,
 ): Pick<MonitoredPeer, 'arrivals'> {
   if (config.detector !== 'accrual' || !peer) return {}
   const { arrivals, lastHeartbeatAt } = peer
-  if (!arrivals) return via === null ? { arrivals: EMPTY_ARRIVAL_WINDOW } : {}
+  if (!arrivals) return via === null ? { arrivals: EMPTY_PHI_ACCRUAL_WINDOW } : {}
   if (via !== null || peer.via !== null) return { arrivals }
-  return { arrivals: addArrivalInterval(arrivals, mono - lastHeartbeatAt, config.phiWindow) }
+  return { arrivals: addHeartbeatInterval(arrivals, mono - lastHeartbeatAt, config.phiWindow) }
 }

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import type { NodeSnapshot } from '../../../core/engine/world-snapshot-types.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { getMembershipView } from './view.ts'
@@ -62,7 +62,7 @@ defineFaultToleranceTests("every member's view is complete again after the fault
   },
 })
 
-testRulesAreNecessary(monitorOptions(), {
+defineRuleNecessityTests(monitorOptions(), {
   leases: { seed: 2, checkId: 'one-owner-per-task' },
   'count-from-request': { seed: 12, checkId: 'one-owner-per-task' },
   'look-before-work': { seed: 2, checkId: 'one-owner-per-task' },

@@ -2,11 +2,14 @@ import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
-import { EMPTY_ARRIVAL_WINDOW, getPhiTimeout, addArrivalInterval } from './phi-accrual.ts'
+import { EMPTY_PHI_ACCRUAL_WINDOW, getPhiTimeout, addHeartbeatInterval } from './phi-accrual.ts'
 import { protocol } from './protocol.ts'
 
 test('§IV-B the sampling window drops its oldest interval', () => {
-  const arrivals = [900, 100, 300].reduce((before, value) => addArrivalInterval(before, value, 2), EMPTY_ARRIVAL_WINDOW)
+  const arrivals = [900, 100, 300].reduce(
+    (before, value) => addHeartbeatInterval(before, value, 2),
+    EMPTY_PHI_ACCRUAL_WINDOW,
+  )
   expect(arrivals).toEqual({ intervals: [100, 300], mean: 200, deviation: 100 })
 })
 

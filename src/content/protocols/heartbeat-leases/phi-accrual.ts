@@ -3,15 +3,15 @@ import type { Micros } from '../../../core/engine/protocol.ts'
 // Hayashibara, Défago, Yared & Katayama, "The φ Accrual Failure Detector", 2004, §IV.
 
 /** The latest intervals between a peer's heartbeats, oldest first (the sampling window of §IV-B). */
-export interface ArrivalWindow {
+export interface PhiAccrualWindow {
   readonly intervals: readonly Micros[]
   readonly mean: Micros
   readonly deviation: Micros
 }
 
-export const EMPTY_ARRIVAL_WINDOW: ArrivalWindow = { intervals: [], mean: 0, deviation: 0 }
+export const EMPTY_PHI_ACCRUAL_WINDOW: PhiAccrualWindow = { intervals: [], mean: 0, deviation: 0 }
 
-export function addArrivalInterval(before: ArrivalWindow, interval: Micros, windowSize: number): ArrivalWindow {
+export function addHeartbeatInterval(before: PhiAccrualWindow, interval: Micros, windowSize: number): PhiAccrualWindow {
   const intervals = [...before.intervals, interval].slice(-windowSize)
   const mean = intervals.reduce((sum, sample) => sum + sample, 0) / intervals.length
   const squares = intervals.reduce((sum, sample) => sum + (sample - mean) * (sample - mean), 0)
@@ -30,7 +30,7 @@ const Z_SCORES = [
 /** Returns how long after a heartbeat the suspicion level φ reaches `threshold` (0.5 to 16; equation 2). */
 export function getPhiTimeout(
   threshold: number,
-  { mean, deviation }: Pick<ArrivalWindow, 'mean' | 'deviation'>,
+  { mean, deviation }: Pick<PhiAccrualWindow, 'mean' | 'deviation'>,
 ): Micros {
   const index = 2 * threshold - 1
   const below = Z_SCORES[Math.floor(index)] ?? 0

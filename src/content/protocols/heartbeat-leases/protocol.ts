@@ -45,8 +45,8 @@ export const protocol = defineProtocol(heartbeatLeasesSpec, rules, {
     initial: 'booting',
     on: {
       request: { actions: 'routeToKeyOwner' },
-      forward: { actions: 'handleForwardedRequest' },
-      answer: { actions: 'relayAnswerToClient' },
+      forward: { actions: 'answerOrForwardToKeyOwner' },
+      answer: { actions: 'relayKeyOwnerResponse' },
     },
     states: {
       booting: {
@@ -85,9 +85,9 @@ export const protocol = defineProtocol(heartbeatLeasesSpec, rules, {
         on: {
           beatTimeout: { actions: 'requestWorkerTaskLease' },
           invite: { actions: 'requestWorkerTaskLease' },
-          grant: { actions: 'acceptLeaseGrant' },
+          grant: { actions: 'acceptWorkerTaskLease' },
           workTimeout: { actions: 'workOnLeasedTasks' },
-          leaseTimeout: { actions: 'handleLeaseTimeout' },
+          leaseTimeout: { actions: 'handleTaskLeaseTimeout' },
         },
       },
     },

@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { microsToMs, type Micros } from '../../../core/engine/protocol.ts'
 import { getPhiWindowIfReady } from './definitions.ts'
 import type { HeartbeatConfig, HeartbeatEventOf, HeartbeatInputEvent, HeartbeatState } from './definitions.ts'
@@ -93,7 +93,7 @@ const evaluators = {
     if (peer && getPhiWindowIfReady(peer, config)) return [true, `the threshold is ${config.phiThreshold}`]
     return [false, `${peer?.arrivals?.intervals.length ?? 0} of ${config.phiWindow} intervals: fixed timeout`]
   },
-  helpers: (step: Step) => `sent to ${getStepNotes(step, 'probes')[0]?.['helpers']}`,
+  helpers: (step: Step) => `sent to ${getNotesEmittedInStep(step, 'probes')[0]?.['helpers']}`,
   reached: ({ event }: Step<'reached'>) => `${event.from} reached ${event.message.target}`,
   unreached: ({ before, event }: Step) => getOverduePeers(before, 'probed', event).join(', ') || true,
   orphanedTask(step: Step): PseudocodeLineEvaluation {
@@ -106,7 +106,7 @@ const evaluators = {
     return [mono >= safeAt, `now is ${formatMs(mono)}, safe from ${formatMs(safeAt)}`]
   },
   newOwner: (step: Step) =>
-    getStepNotes(step, 'handsOver')
+    getNotesEmittedInStep(step, 'handsOver')
       .map(({ task, next }) => `task ${task} goes to ${next}`)
       .join(', '),
   ignoredGrant: ({ before, event: { message, mono } }: Step<'grant'>) =>

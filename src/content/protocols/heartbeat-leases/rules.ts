@@ -1,7 +1,7 @@
 import { msToMicros, microsToMs, type EngineEffect, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import { hashId, sampleUniform } from '../../../core/engine/random.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
-import { updateArrivalWindow, getSuspicionDeadlines, getOverduePeers } from './failure-detector.ts'
+import { updatePhiAccrualWindow, getSuspicionDeadlines, getOverduePeers } from './failure-detector.ts'
 import { heartbeatLeasesSpec } from './definitions.ts'
 import type {
   HeartbeatConfig,
@@ -9,7 +9,7 @@ import type {
   HeartbeatInputEvent,
   HeartbeatState as State,
   HeartbeatEventOf as EventOf,
-  TaskAssignment,
+  LeasedTaskAssignment,
   LeasedTaskOwners,
   MonitoredPeer,
 } from './definitions.ts'
@@ -56,7 +56,7 @@ function markAlive(state: State, id: NodeId, via: NodeId | null, event: Heartbea
       lastHeartbeatAt: mono,
       via,
       probedAt: previous?.probedAt ?? mono,
-      ...updateArrivalWindow(previous, via, event),
+      ...updatePhiAccrualWindow(previous, via, event),
     },
   }
   const notes: readonly EngineEffect[] = previous?.status === 'dropped' ? [note('back', { peer: id })] : []
@@ -235,7 +235,7 @@ export const requestWorkerTaskLease = (state: State, { mono, config }: Heartbeat
 })
 
 /** Accepts a lease, unless the grant was overtaken by a newer one or expired in flight. */
-export function acceptLeaseGrant(state: State, { message, mono, config }: EventOf<'grant'>): Result {
+export function acceptWorkerTaskLease(state: State, { message, mono, config }: EventOf<'grant'>): Result {
   const { askedAt: requestedAt, loans: assignments } = message
   const since = config.rules['count-from-request'] ? requestedAt : mono
   const expiresAt = since + msToMicros(config.leaseMs)
@@ -260,7 +260,7 @@ function updateWorkTimer(total: number, added: number, { workMs }: HeartbeatConf
   return added === 0 ? [] : [startTimer('work', workMs)]
 }
 
-function recordWork({ work }: State, assignments: readonly TaskAssignment[]): State['work'] {
+function recordWork({ work }: State, assignments: readonly LeasedTaskAssignment[]): State['work'] {
   const done = { ...work }
   for (const { task, term } of assignments) done[task] = { pieces: (work[task]?.pieces ?? 0) + 1, term }
   return done
@@ -279,7 +279,7 @@ export function workOnLeasedTasks(state: State, event: EventOf<'workTimeout'>): 
 }
 
 /** Stops working if the lease has expired. Restarts the timer if it fired early. */
-export function handleLeaseTimeout(state: State, { mono, config }: EventOf<'leaseTimeout'>): Result {
+export function handleTaskLeaseTimeout(state: State, { mono, config }: EventOf<'leaseTimeout'>): Result {
   if (isLeaseExpired(state, mono, config)) return stopWork(state)
   const { expiresAt = 0 } = state.lease ?? {}
   return expiresAt > mono ? { effects: [startTimerUntil('lease', expiresAt, mono)] } : {}
@@ -311,7 +311,7 @@ export function routeToKeyOwner(state: State, { from, message }: EventOf<'reques
   return { effects: [send(next, { type: 'forward', id, owner, path: [from, state.self] })] }
 }
 
-export function handleForwardedRequest(state: State, { message }: EventOf<'forward'>): Result {
+export function answerOrForwardToKeyOwner(state: State, { message }: EventOf<'forward'>): Result {
   const { id, owner, path } = message
   if (owner !== state.self) return { effects: [send(owner, { ...message, path: [...path, state.self] })] }
   return { effects: [sendAnswer(path, id, owner)] }
@@ -323,7 +323,7 @@ function sendAnswer(path: readonly NodeId[], id: string, value: NodeId): EngineE
   return send(next, { type: 'answer', id, value, path: path.slice(0, -1) })
 }
 
-export function relayAnswerToClient(_state: State, { message }: EventOf<'answer'>): Result {
+export function relayKeyOwnerResponse(_state: State, { message }: EventOf<'answer'>): Result {
   const { id, value, path } = message
   const [client, ...nodes] = path
   if (client === undefined) return {}

@@ -1,12 +1,12 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
 import type { MessageLabel, NodeId, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { HeartbeatMessage, TaskAssignment, HeartbeatState } from './definitions.ts'
+import type { HeartbeatMessage, LeasedTaskAssignment, HeartbeatState } from './definitions.ts'
 
 /** Returns the members that a node has not declared dead, including itself. */
 export const getMembershipView = ({ self, members, peers }: HeartbeatState): readonly NodeId[] =>
@@ -35,7 +35,7 @@ function getDroppedBadge({ peers }: HeartbeatState): Pick<NodeRoleDisplay, 'badg
   return count === 0 ? {} : { badge: `${count} suspected` }
 }
 
-const getAssignments = ({ lease }: HeartbeatState): readonly TaskAssignment[] => lease?.assignments ?? []
+const getAssignments = ({ lease }: HeartbeatState): readonly LeasedTaskAssignment[] => lease?.assignments ?? []
 
 function formatTaskCount(context: HeartbeatState): string {
   const count = getAssignments(context).length
@@ -64,11 +64,11 @@ export function getHeartbeatVisuals({ leaf, context }: NodeState<HeartbeatState>
   })
   return [
     leaf.path === 'member'
-      ? createRowVisual('members', 'Membership view', getMemberItems(context))
-      : createRowVisual('tasks', 'Tasks', getTaskItems(context)),
-    createRowVisual('owners', 'Owners', owners),
-    createRowVisual('work', 'Work done', workDone),
-    createRowVisual('reached', 'Reached via', reached),
+      ? createCollectionRowVisual('members', 'Membership view', getMemberItems(context))
+      : createCollectionRowVisual('tasks', 'Tasks', getTaskItems(context)),
+    createCollectionRowVisual('owners', 'Owners', owners),
+    createCollectionRowVisual('work', 'Work done', workDone),
+    createCollectionRowVisual('reached', 'Reached via', reached),
   ]
 }
 

@@ -5,7 +5,7 @@ import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
 /** A lock or file message. `id` identifies the client operation, and `key` names the lock and its file. */
-export type LockMessage = { readonly id: string; readonly key: string } & LockMessageBody
+export type LockServiceMessage = { readonly id: string; readonly key: string } & LockMessageBody
 
 type LockMessageBody =
   /** Requests a lock. The client counts its lease from `askedAt`, the time of the request on its own clock. */
@@ -133,7 +133,7 @@ export const initLockClient = ({ self, members }: NodeBootInfo<never>): LockClie
 const duration = { kind: 'number', min: 1, max: 600_000, unit: 'ms' } as const
 
 export const lockServiceSpec = defineProtocolSpec({
-  types: {} as { state: LockServerState; messages: LockMessage },
+  types: {} as { state: LockServerState; messages: LockServiceMessage },
   timers: ['lease', 'ask', 'work', 'prepare', 'request'],
   settings: {
     leaseMs: {
@@ -240,10 +240,13 @@ export const lockServiceSpec = defineProtocolSpec({
 const BYTES = 100
 const BYTES_PER_ENTRY = 40
 
-export const sendLockMessage = (to: NodeId, message: LockMessage): EngineEffect =>
+export const sendLockServiceMessage = (to: NodeId, message: LockServiceMessage): EngineEffect =>
   lockServiceSpec.send(to, message, BYTES + ('entries' in message ? BYTES_PER_ENTRY * message.entries.length : 0))
 
-export type LockInputEvent = ProtocolEventOf<typeof lockServiceSpec>
-export type LockEventOf<Type extends LockInputEvent['type']> = Extract<LockInputEvent, { readonly type: Type }>
-export type LockHandlerResult = HandlerResult<LockServerState>
+export type LockServiceEvent = ProtocolEventOf<typeof lockServiceSpec>
+export type LockServiceEventOf<Type extends LockServiceEvent['type']> = Extract<
+  LockServiceEvent,
+  { readonly type: Type }
+>
+export type LockServerHandlerResult = HandlerResult<LockServerState>
 export type LockClientHandlerResult = HandlerResult<LockClientState>

@@ -2,7 +2,7 @@ import { expect } from 'vitest'
 import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
@@ -55,7 +55,7 @@ defineFaultToleranceTests('no acknowledged write is lost after the faults end', 
   assertRun: (run) => expect(run.getMetric('ackedLost')).toBe(0),
 })
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   fencing: { seed: 10, checkId: 'writes-in-token-order' },
   'reads-carry-token': { seed: 28, checkId: 'no-lost-update' },
   'grants-on-disk': { seed: 4, checkId: 'tokens-are-unique' },

@@ -2,7 +2,7 @@ import type { Invariant, Metric, NodeId, NodeState, InvariantViolation } from '.
 import { serverOnlyInvariant } from '../../../core/protocol-kit/define-protocol.ts'
 import { pausedTimeMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import type { FencedFile, LockMessage, LockServerState } from './definitions.ts'
+import type { FencedFile, LockServiceMessage, LockServerState } from './definitions.ts'
 import { getLockKeyHeldByClient } from './view.ts'
 
 /** Maps each fencing token that a client received to the id of the operation that it was granted for. */
@@ -13,7 +13,7 @@ const uniqueTokens: Invariant<OpIdByToken> = {
   title: 'Unique tokens: no token is issued twice',
   start: () => ({}),
   step(state, { message: received, from }, _before, { id: node }) {
-    const message = received as LockMessage | undefined
+    const message = received as LockServiceMessage | undefined
     if (message?.type !== 'granted') return { state }
     const { token, id } = message
     const first = state[token]
@@ -75,12 +75,21 @@ const noLostUpdate = createFileInvariant(
   },
 )
 
-export const lockInvariants = [uniqueTokens, serverOnlyInvariant(writesInTokenOrder), serverOnlyInvariant(noLostUpdate)]
+export const lockServiceInvariants = [
+  uniqueTokens,
+  serverOnlyInvariant(writesInTokenOrder),
+  serverOnlyInvariant(noLostUpdate),
+]
 
 const isClient = ({ role }: NodeState): boolean => role === 'client'
 
 /** Builds a metric that counts the messages of one type received by clients. */
-const countClientMessages = (id: string, title: string, type: LockMessage['type'], unit: string): Metric<number> =>
+const countClientMessages = (
+  id: string,
+  title: string,
+  type: LockServiceMessage['type'],
+  unit: string,
+): Metric<number> =>
   counterMetric({
     id,
     title,
@@ -110,7 +119,7 @@ const holdersAtOnce: Metric<Holders> = {
   value: ({ max }) => max,
 }
 
-export const lockMetrics = [
+export const lockServiceMetrics = [
   countClientMessages('refusedWrites', 'Rejected writes', 'refused', 'requests'),
   countClientMessages('wakeUps', 'Client wake-ups', 'free', 'messages'),
   holdersAtOnce,

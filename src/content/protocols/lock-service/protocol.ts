@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { defineNodeKind } from '../../../core/protocol-kit/define-node-kind.ts'
-import { lockInvariants, lockMetrics } from './invariants.ts'
+import { lockServiceInvariants, lockServiceMetrics } from './invariants.ts'
 import * as clientRules from './rules/client.ts'
 import { isLockServer } from './rules/lock-server.ts'
 import * as lockRules from './rules/lock-server.ts'
@@ -10,11 +10,11 @@ import { initLockServiceNode, initLockClient, lockServiceDiskSchema, lockService
 import type { LockServerState } from './definitions.ts'
 import {
   viewLockClient,
-  labelLockMessage,
+  labelLockServiceMessage,
   getLockKeyHeldByClient,
-  getLockVisuals,
+  getLockServiceVisuals,
   getLockFileReplicaEntries,
-  viewLockNode,
+  viewLockServiceNode,
 } from './view.ts'
 
 /**
@@ -64,12 +64,12 @@ export const protocol = defineProtocol(
     clientClockFaults: () => ['drift'],
     // Clients send lock requests to the lock server and file requests to the file's storage server.
     clientsPickServer: () => true,
-    invariants: lockInvariants,
-    metrics: lockMetrics,
-    view: viewLockNode,
-    visuals: getLockVisuals,
+    invariants: lockServiceInvariants,
+    metrics: lockServiceMetrics,
+    view: viewLockServiceNode,
+    visuals: getLockServiceVisuals,
     clientView: viewLockClient,
-    label: labelLockMessage,
+    label: labelLockServiceMessage,
     replica: getLockFileReplicaEntries,
     isReplica: ({ context }: NodeState<LockServerState>) => !isLockServer(context),
     acceptsWrites: getLockKeyHeldByClient,

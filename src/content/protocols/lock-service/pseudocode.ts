@@ -4,8 +4,8 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
-import type { LockClientState, LockEventOf, LockInputEvent, LockServerState } from './definitions.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import type { LockClientState, LockServiceEventOf, LockServiceEvent, LockServerState } from './definitions.ts'
 
 /** Follows Kleppmann's "How to do distributed locking". The lock-delay is from §2.4 of the Chubby paper. */
 const text = `
@@ -53,10 +53,10 @@ lock service, skip a notified client that does not request the lock in time   @ 
 lock service, on start, load the last token and the locks from disk   @ do:startLockServer eval:loaded routine
 `
 
-type Type = LockInputEvent['type']
-type ServerStep<T extends Type = Type> = PseudocodeHandledEvent<LockServerState, LockEventOf<T>>
+type Type = LockServiceEvent['type']
+type ServerStep<T extends Type = Type> = PseudocodeHandledEvent<LockServerState, LockServiceEventOf<T>>
 type StorageStep = ServerStep<'fetch' | 'store'>
-type ClientStep = PseudocodeHandledEvent<LockClientState, LockInputEvent>
+type ClientStep = PseudocodeHandledEvent<LockClientState, LockServiceEvent>
 
 const getMaxToken = ({ disk }: LockServerState, key: string): number => disk.files[key]?.maxToken ?? 0
 
@@ -81,7 +81,7 @@ const lockEvaluators = {
   newToken: ({ after, event }: ServerStep) => `token ${after.disk.token}, lease ${event.config.leaseMs} ms`,
   releasedToken: ({ event }: ServerStep<'release'>) => `token ${event.message.token}`,
   expired: ({ effects }: ServerStep) =>
-    getStepNotes({ effects }, 'ranOut')
+    getNotesEmittedInStep({ effects }, 'ranOut')
       .map(({ client, token }) => `${client} has not released token ${token}`)
       .join('; '),
   notified: ({ effects }: ServerStep) =>

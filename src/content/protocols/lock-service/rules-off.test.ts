@@ -4,11 +4,11 @@ import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { getViolatedCheckIds } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { lockTestScenario, fileEditTestOp } from './testing/harness.ts'
+import { lockServiceTestScenario, fileEditTestOp } from './testing/harness.ts'
 
 // Each scenario loses no write with its safety rule on, and loses one with the rule off.
 
-const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(lockTestScenario(overrides), protocol)
+const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(lockServiceTestScenario(overrides), protocol)
 
 function checkRun(overrides: Partial<Scenario>, ...rulesOff: string[]) {
   const { verdicts, measures } = runChecks({ workload, ...overrides, rulesOff })

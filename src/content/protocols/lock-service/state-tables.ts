@@ -6,8 +6,13 @@ import type {
   StateTableInput,
   StateTableRow,
 } from '../../../core/engine/state-table-types.ts'
-import { getStorageServerId, type LockClientState, type LockMessage, type LockServerState } from './definitions.ts'
-import { formatFileEntries, getLockClientPhase } from './view.ts'
+import {
+  getStorageServerId,
+  type LockClientState,
+  type LockServiceMessage,
+  type LockServerState,
+} from './definitions.ts'
+import { formatFencedFileContents, getLockClientPhase } from './view.ts'
 
 const MAX_NAMED_WAITERS = 3
 
@@ -38,7 +43,7 @@ function getStorageRow({ id, context: { disk } }: NodeState<LockServerState>, ke
     label: id,
     cells: [
       { text: String(maxToken), detail: 'maxToken' },
-      { text: formatFileEntries(entries), detail: 'contents' },
+      { text: formatFencedFileContents(entries), detail: 'contents' },
     ],
   }
 }
@@ -65,12 +70,12 @@ function getTokenTable({ servers, nodes, selected }: StateTableInput<LockServerS
   }
 }
 
-function getMessageFields(message: LockMessage): readonly MessageCardField[] {
+function getMessageFields(message: LockServiceMessage): readonly MessageCardField[] {
   const hasToken = message.type === 'fetch' ? message.shown : message.type !== 'contents'
   const fields = {
     key: message.key,
     ...('token' in message && hasToken && { token: message.token }),
-    ...('entries' in message && { contents: formatFileEntries(message.entries) }),
+    ...('entries' in message && { contents: formatFencedFileContents(message.entries) }),
     ...('place' in message && { 'queue position': message.place }),
     ...('seen' in message && { maxToken: message.seen }),
   }

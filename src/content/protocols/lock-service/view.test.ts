@@ -3,10 +3,10 @@ import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { lockTestScenario, fileEditTestOp, runLockTestScenario } from './testing/harness.ts'
-import { getLockVisuals } from './view.ts'
+import { lockServiceTestScenario, fileEditTestOp, runLockServiceTestScenario } from './testing/harness.ts'
+import { getLockServiceVisuals } from './view.ts'
 
-const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(lockTestScenario(overrides), protocol)
+const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(lockServiceTestScenario(overrides), protocol)
 
 const workload = [
   fileEditTestOp(100, 1, 'a'),
@@ -15,7 +15,7 @@ const workload = [
 ]
 
 test('server and client labels follow the phases of an edit', () => {
-  const run = runLockTestScenario({ knobs: { workMs: 300 }, workload })
+  const run = runLockServiceTestScenario({ knobs: { workMs: 300 }, workload })
   const labels = (id: string) => [105, 115, 125, 145, 443, 450, 600].map((ms) => run.view(id, ms).label)
   expect(labels('c1')).toEqual([
     'waiting for lock',
@@ -33,9 +33,9 @@ test('server and client labels follow the phases of an edit', () => {
 })
 
 test("the countdown distinguishes a held lease from a waiter's reservation", () => {
-  const run = runLockTestScenario({ knobs: { workMs: 300 }, workload, script: [crashAt(430, 'c2')] })
+  const run = runLockServiceTestScenario({ knobs: { workMs: 300 }, workload, script: [crashAt(430, 'c2')] })
   const labels = [300, 500].map((ms) => {
-    const texts = getLockVisuals(run.node('n1', ms).state as never).flatMap((visual) =>
+    const texts = getLockServiceVisuals(run.node('n1', ms).state as never).flatMap((visual) =>
       visual.is === 'dial' ? visual.text : [],
     )
     return [run.view('n1', ms).label, ...texts]
@@ -47,7 +47,7 @@ test("the countdown distinguishes a held lease from a waiter's reservation", () 
 })
 
 test('labels every message type', () => {
-  const run = runLockTestScenario({ workload })
+  const run = runLockServiceTestScenario({ workload })
   const packetLabels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
   expect([...packetLabels].toSorted()).toEqual([
     'acquire file',

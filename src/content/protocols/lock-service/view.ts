@@ -1,14 +1,21 @@
 import type { ReplicaEntry, MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'
 import { getLockDeadline } from './rules/lock-server.ts'
-import type { LockClientState, FencedFile, LockState, LockMessage, LocksByKey, LockServerState } from './definitions.ts'
+import type {
+  LockClientState,
+  FencedFile,
+  LockState,
+  LockServiceMessage,
+  LocksByKey,
+  LockServerState,
+} from './definitions.ts'
 
-export function viewLockNode({ leaf, context }: NodeState<LockServerState>): NodeRoleDisplay {
+export function viewLockServiceNode({ leaf, context }: NodeState<LockServerState>): NodeRoleDisplay {
   if (leaf.path === 'locks') {
     const tokens = Object.values(context.disk.locks).flatMap(({ holder }) => holder?.token ?? [])
     return { kind: 'other', label: tokens.length === 0 ? 'lock is free' : `held: token ${tokens.join(', ')}` }
@@ -19,7 +26,7 @@ export function viewLockNode({ leaf, context }: NodeState<LockServerState>): Nod
 }
 
 /** Shows the queue of waiters, a countdown for the next lease or reservation, and the file contents. */
-export const getLockVisuals = ({ context: { disk } }: NodeState<LockServerState>): readonly ProtocolVisual[] => [
+export const getLockServiceVisuals = ({ context: { disk } }: NodeState<LockServerState>): readonly ProtocolVisual[] => [
   {
     is: 'place',
     key: 'line',
@@ -34,7 +41,7 @@ export const getLockVisuals = ({ context: { disk } }: NodeState<LockServerState>
     ),
   },
   { is: 'dial', key: 'lease', timer: 'lease', text: findNextToExpire(disk.locks)?.holder ? 'lease' : 'reserved' },
-  createRowVisual(
+  createCollectionRowVisual(
     'files',
     'File contents',
     Object.values(disk.files)
@@ -51,7 +58,7 @@ const findNextToExpire = (locks: LocksByKey): LockState | undefined =>
 const MAX_LISTED_ENTRIES = 4
 
 /** Formats a file's last entries, such as `{…, 4, 5, 6, 7}`. */
-export function formatFileEntries(entries: FencedFile['entries']): string {
+export function formatFencedFileContents(entries: FencedFile['entries']): string {
   const values = entries.slice(-MAX_LISTED_ENTRIES).map(({ value }) => formatFlatValue(value))
   return `{${entries.length > values.length ? '…, ' : ''}${values.join(', ')}}`
 }
@@ -92,7 +99,7 @@ export function viewLockClient(client: NodeState<LockClientState>): NodeRoleDisp
 export const getLockKeyHeldByClient = ({ leaf, context }: NodeState): string | false =>
   leaf.path.startsWith('holding') && ((context as LockClientState).task?.key ?? false)
 
-export function labelLockMessage(message: LockMessage): MessageLabel {
+export function labelLockServiceMessage(message: LockServiceMessage): MessageLabel {
   switch (message.type) {
     case 'acquire':
       return { text: `acquire ${message.key}`, routine: false }
@@ -107,10 +114,10 @@ export function labelLockMessage(message: LockMessage): MessageLabel {
     case 'fetch':
       return { text: message.shown ? `read · ${message.token}` : 'read', routine: false }
     case 'contents':
-      return { text: formatFileEntries(message.entries), routine: false }
+      return { text: formatFencedFileContents(message.entries), routine: false }
     case 'store':
       return {
-        text: `write ${formatFileEntries(message.entries)} · ${message.token}`,
+        text: `write ${formatFencedFileContents(message.entries)} · ${message.token}`,
         routine: false,
         carries: message.entries.map(({ op }) => op),
       }

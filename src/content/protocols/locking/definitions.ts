@@ -1,12 +1,16 @@
 import type { Micros, NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { TxnAttemptName, LockRequest, LockTable, TxnEdge } from './lock-table.ts'
-import { parseSitePlacement, type LockingSitePlacement, type TxnOperation } from './parse-schedule-and-placement.ts'
+import type { TxnAttemptName, TxnLockRequest, LockTable, WaitForEdge } from './lock-table.ts'
+import {
+  parseTxnLockingPlacement,
+  type TxnLockingPlacement,
+  type TxnOperation,
+} from './parse-schedule-and-placement.ts'
 
-export type LockingMessage =
-  | ({ readonly type: 'lock' } & LockRequest)
-  | ({ readonly type: 'granted' } & LockRequest)
+export type TxnLockingMessage =
+  | ({ readonly type: 'lock' } & TxnLockRequest)
+  | ({ readonly type: 'granted' } & TxnLockRequest)
   | {
       readonly type: 'wait'
       readonly txn: TxnAttemptName
@@ -17,7 +21,7 @@ export type LockingMessage =
   | { readonly type: 'release'; readonly txn: TxnAttemptName; readonly key?: string }
   | { readonly type: 'abort'; readonly txn: TxnAttemptName; readonly cause: 'died' | 'wounded' | 'victim' }
   /** A site's whole local wait-for graph. `round` is set if it responds to a `confirm`. */
-  | { readonly type: 'edges'; readonly edges: readonly TxnEdge[]; readonly round?: number }
+  | { readonly type: 'edges'; readonly edges: readonly WaitForEdge[]; readonly round?: number }
   | { readonly type: 'confirm'; readonly round: number }
   | {
       readonly type: 'probe'
@@ -30,7 +34,10 @@ export type LockingMessage =
       readonly hasBranched: boolean
     }
 
-export type LockingMessageOf<Type extends LockingMessage['type']> = Extract<LockingMessage, { readonly type: Type }>
+export type TxnLockingMessageOf<Type extends TxnLockingMessage['type']> = Extract<
+  TxnLockingMessage,
+  { readonly type: Type }
+>
 
 /** A transaction, as its home site knows it. */
 export interface HomeSiteTxn {
@@ -43,18 +50,18 @@ export interface HomeSiteTxn {
   /** The number of operations that the client has issued, and the number that this attempt has completed. */
   readonly issued: number
   readonly completed: number
-  readonly locks: readonly LockRequest[]
+  readonly locks: readonly TxnLockRequest[]
   readonly waitsFor: readonly TxnAttemptName[]
   readonly probeRound: number
   /** The searches that this transaction has forwarded during its current wait: `dependent` in the paper. */
   readonly forwardedProbes: readonly string[]
 }
 
-export type LockingTimerName = 'step' | 'restart' | 'lockWait' | 'probe'
+export type TxnLockingTimerName = 'step' | 'restart' | 'lockWait' | 'probe'
 
-export interface LockingSiteState {
+export interface TxnLockingSiteState {
   readonly self: NodeId
-  readonly placement: LockingSitePlacement
+  readonly placement: TxnLockingPlacement
   readonly hasCrashed: boolean
   /** The end of the step of the schedule's last read or write. */
   readonly lastAccessEndsAt: Micros
@@ -62,13 +69,17 @@ export interface LockingSiteState {
   /** The highest transaction number that the site has seen. A new transaction gets a higher one. */
   readonly highestNumber: number
   /** The transactions share the site's timers, which are set to the earliest deadline. Sorted by time. */
-  readonly deadlines: readonly { readonly timer: LockingTimerName; readonly txnNumber: number; readonly at: Micros }[]
+  readonly deadlines: readonly {
+    readonly timer: TxnLockingTimerName
+    readonly txnNumber: number
+    readonly at: Micros
+  }[]
   readonly lockTable: LockTable
   /** Messages between the parts of this site. They are handled in the same step. */
-  readonly localMessages: readonly LockingMessage[]
-  readonly reportedEdges: readonly TxnEdge[]
+  readonly localMessages: readonly TxnLockingMessage[]
+  readonly reportedEdges: readonly WaitForEdge[]
   /** On the central detector: each site's latest report, the recent victims, and the cycle being confirmed. */
-  readonly reports: Readonly<Record<NodeId, readonly TxnEdge[]>>
+  readonly reports: Readonly<Record<NodeId, readonly WaitForEdge[]>>
   readonly victims: readonly TxnAttemptName[]
   readonly confirmation: {
     readonly round: number
@@ -77,9 +88,9 @@ export interface LockingSiteState {
   }
 }
 
-export function initLockingSite(boot: NodeBootInfo<LockingConfig>): LockingSiteState {
-  const placement = parseSitePlacement(boot.config.placement, boot.members)
-  const previous = boot.previousContext as LockingSiteState | undefined
+export function initTxnLockingSite(boot: NodeBootInfo<TxnLockingConfig>): TxnLockingSiteState {
+  const placement = parseTxnLockingPlacement(boot.config.placement, boot.members)
+  const previous = boot.previousContext as TxnLockingSiteState | undefined
   return {
     self: boot.self,
     placement: 'found' in placement ? { sites: boot.members, placed: [] } : placement,
@@ -100,8 +111,8 @@ export function initLockingSite(boot: NodeBootInfo<LockingConfig>): LockingSiteS
 
 const withDeadlockHandling = { algorithm: ['timeout', 'central', 'edge-chasing', 'wait-die', 'wound-wait'] } as const
 
-export const lockingSpec = defineProtocolSpec({
-  types: {} as { state: LockingSiteState; messages: LockingMessage },
+export const txnLockingSpec = defineProtocolSpec({
+  types: {} as { state: TxnLockingSiteState; messages: TxnLockingMessage },
   timers: ['step', 'restart', 'lockWait', 'probe'],
   settings: {
     algorithm: {
@@ -246,6 +257,6 @@ export const lockingSpec = defineProtocolSpec({
   },
 })
 
-export type LockingConfig = ProtocolConfigOf<typeof lockingSpec>
-export type LockingEvent = ProtocolEventOf<typeof lockingSpec>
-export type LockingEventOf<Type extends LockingEvent['type']> = Extract<LockingEvent, { readonly type: Type }>
+export type TxnLockingConfig = ProtocolConfigOf<typeof txnLockingSpec>
+export type TxnLockingEvent = ProtocolEventOf<typeof txnLockingSpec>
+export type TxnLockingEventOf<Type extends TxnLockingEvent['type']> = Extract<TxnLockingEvent, { readonly type: Type }>

@@ -9,10 +9,10 @@ import {
 import {
   getDeadlockedTxns,
   getGlobalWaitForEdges,
-  getLockingSiteDecisions,
-  updateObservedLocks,
-  type LockingSiteDecision,
-  type ObservedLocks,
+  getTxnLockingNotes,
+  updateObservedLockTables,
+  type TxnLockingNote,
+  type ObservedLockTables,
 } from './observed-lock-state.ts'
 import {
   areLocksInConflict,
@@ -21,7 +21,7 @@ import {
   getTxnNumber,
   isOlderTxn,
   type TxnAttemptName,
-  type LockRequest,
+  type TxnLockRequest,
 } from './lock-table.ts'
 
 /** Every check follows the sites' decisions in order, and none reads a site's state. */
@@ -30,13 +30,13 @@ type CheckResult<State> = readonly [state: State, violation?: InvariantViolation
 
 const defineInvariant = <State>(
   fields: Omit<Invariant<State>, 'step'>,
-  check: (state: State, fact: LockingSiteDecision) => CheckResult<State>,
+  check: (state: State, fact: TxnLockingNote) => CheckResult<State>,
 ): Invariant<State> => ({
   ...fields,
   step(previous, { node, at }, _before, _after, _config, effects = []) {
     let state = previous
     let violation: InvariantViolation | false | undefined
-    for (const fact of getLockingSiteDecisions(effects, node, at)) {
+    for (const fact of getTxnLockingNotes(effects, node, at)) {
       const [next, found] = check(state, fact)
       state = next
       violation ||= found
@@ -45,21 +45,21 @@ const defineInvariant = <State>(
   },
 })
 
-const violationAt = ({ site, txn }: LockingSiteDecision, why: string): InvariantViolation => ({
+const violationAt = ({ site, txn }: TxnLockingNote, why: string): InvariantViolation => ({
   why,
   nodes: [site],
   entries: [txn],
 })
 
-const isAbort = ({ note }: LockingSiteDecision): boolean => note === 'aborts' || note === 'clientAborts'
+const isAbort = ({ note }: TxnLockingNote): boolean => note === 'aborts' || note === 'clientAborts'
 
 interface LockHolders {
-  readonly locks: ObservedLocks
+  readonly locks: ObservedLockTables
   /** The attempts that have requested a lock and have not ended, with their home sites. */
-  readonly active: readonly Pick<LockingSiteDecision, 'txn' | 'site'>[]
+  readonly active: readonly Pick<TxnLockingNote, 'txn' | 'site'>[]
 }
 
-function trackActiveAttempts(active: LockHolders['active'], fact: LockingSiteDecision): LockHolders['active'] {
+function trackActiveAttempts(active: LockHolders['active'], fact: TxnLockingNote): LockHolders['active'] {
   const { note, txn, site } = fact
   if (note === 'requests') return active.some((one) => one.txn === txn) ? active : [...active, { txn, site }]
   if (note === 'lostState') return active.filter((one) => one.site !== site)
@@ -80,7 +80,7 @@ const noConflictingLocks = defineInvariant<LockHolders>(
       locks[site]?.find(
         (lock) => lock.isHeld && areLocksInConflict(lock, fact) && active.some((one) => one.txn === lock.txn),
       )
-    const next = { locks: updateObservedLocks(locks, fact), active: trackActiveAttempts(active, fact) }
+    const next = { locks: updateObservedLockTables(locks, fact), active: trackActiveAttempts(active, fact) }
     if (!rival) return [next]
     const why = `${site} granted ${txn} a lock on ${key} in ${mode} mode while ${rival.txn} held one in ${rival.mode} mode.`
     return [next, violationAt(fact, why)]
@@ -88,12 +88,12 @@ const noConflictingLocks = defineInvariant<LockHolders>(
 )
 
 /** A read or write that happened. Its `mode` is that of the lock that it needs. */
-interface Access extends LockRequest {
+interface Access extends TxnLockRequest {
   readonly isCommitted: boolean
 }
 
 /** Updates the reads and writes in the order in which they happened. Those of aborted attempts are left out. */
-function trackAccesses(accesses: readonly Access[], fact: LockingSiteDecision): readonly Access[] {
+function trackAccesses(accesses: readonly Access[], fact: TxnLockingNote): readonly Access[] {
   const { note, txn, key } = fact
   if (note === 'commits') return accesses.map((one) => (one.txn === txn ? { ...one, isCommitted: true } : one))
   if (isAbort(fact)) return accesses.filter((one) => one.txn !== txn)
@@ -141,7 +141,7 @@ const noDirtyReads = defineInvariant<readonly Access[]>(
 )
 
 interface DeadlockHistory {
-  readonly locks: ObservedLocks
+  readonly locks: ObservedLockTables
   /** The attempts that have been in a cycle at some moment. */
   readonly deadlocked: readonly TxnAttemptName[]
 }
@@ -157,7 +157,7 @@ const noPhantomDeadlocks = defineInvariant<DeadlockHistory>(
   },
   (history, fact) => {
     const { note, txn, site, cycle } = fact
-    const locks = updateObservedLocks(history.locks, fact)
+    const locks = updateObservedLockTables(history.locks, fact)
     if (locks !== history.locks) {
       const added = note === 'conflicts' || note === 'grants' ? getDeadlockedTxns(locks) : []
       return [{ locks, deadlocked: [...new Set([...history.deadlocked, ...added])] }]
@@ -188,7 +188,7 @@ const oneVictimPerCycle = defineInvariant<Readonly<Record<string, TxnAttemptName
   },
 )
 
-const oldestIsNeverAborted = defineInvariant<ObservedLocks>(
+const oldestIsNeverAborted = defineInvariant<ObservedLockTables>(
   {
     id: 'oldest-never-aborted',
     title: 'A transaction dies or is wounded only in favor of an older one',
@@ -200,12 +200,12 @@ const oldestIsNeverAborted = defineInvariant<ObservedLocks>(
     const isOldest =
       (note === 'dies' || note === 'wounds') && !locks[site]?.some((one) => one.key === key && isOlderTxn(one.txn, txn))
     const why = `${site} aborted ${txn}, although no older transaction held or needed ${key}.`
-    return [updateObservedLocks(locks, fact), isOldest && violationAt(fact, why)]
+    return [updateObservedLockTables(locks, fact), isOldest && violationAt(fact, why)]
   },
 )
 
 interface UnfinishedTxns {
-  readonly locks: ObservedLocks
+  readonly locks: ObservedLockTables
   readonly unfinished: readonly { readonly number: number; readonly home: NodeId }[]
 }
 
@@ -238,11 +238,11 @@ const everyTransactionEnds = defineInvariant<UnfinishedTxns>(
       return [{ ...state, unfinished: [...state.unfinished, { number: getTxnNumber(txn), home: site }] }]
     if (note === 'commits' || note === 'clientAborts' || note === 'givesUp')
       return [{ ...state, unfinished: state.unfinished.filter(({ number }) => number !== getTxnNumber(txn)) }]
-    return [{ ...state, locks: updateObservedLocks(state.locks, fact) }]
+    return [{ ...state, locks: updateObservedLockTables(state.locks, fact) }]
   },
 )
 
-export const lockingInvariants = [
+export const txnLockingInvariants = [
   noConflictingLocks,
   conflictSerializable,
   noDirtyReads,
@@ -254,11 +254,11 @@ export const lockingInvariants = [
 
 const defineMetric = <State>(
   fields: Omit<Metric<State>, 'step'>,
-  reduce: (state: State, fact: LockingSiteDecision) => State,
+  reduce: (state: State, fact: TxnLockingNote) => State,
 ): Metric<State> => ({
   ...fields,
   step: (state, { node, at }, _before, _after, _config, effects = []) =>
-    getLockingSiteDecisions(effects, node, at).reduce(reduce, state),
+    getTxnLockingNotes(effects, node, at).reduce(reduce, state),
 })
 
 const countNotes = (id: string, title: string, name: string): Metric<number> =>
@@ -268,7 +268,7 @@ const countNotes = (id: string, title: string, name: string): Metric<number> =>
   )
 
 /** The longest time for which the global wait-for graph had a cycle. */
-const longestDeadlock = defineMetric<{ locks: ObservedLocks; since: Micros | null; longest: Micros }>(
+const longestDeadlock = defineMetric<{ locks: ObservedLockTables; since: Micros | null; longest: Micros }>(
   {
     id: 'deadlockMs',
     title: 'Longest deadlock',
@@ -277,7 +277,7 @@ const longestDeadlock = defineMetric<{ locks: ObservedLocks; since: Micros | nul
     value: ({ since, longest }, at) => microsToMs(Math.max(longest, at - (since ?? at))),
   },
   (state, fact) => {
-    const locks = updateObservedLocks(state.locks, fact)
+    const locks = updateObservedLockTables(state.locks, fact)
     if (locks === state.locks) return state
     const since = state.since ?? fact.at
     const hasCycle = findTxnCycle(getGlobalWaitForEdges(locks)) !== undefined
@@ -302,7 +302,7 @@ const probeRoundTrip = defineMetric<{ startedAt: Readonly<Record<TxnAttemptName,
   },
 )
 
-export const lockingMetrics = [
+export const txnLockingMetrics = [
   countNotes('commits', 'Committed transactions', 'commits'),
   countNotes('aborts', 'Aborts by deadlock handling', 'aborts'),
   longestDeadlock,

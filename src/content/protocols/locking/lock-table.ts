@@ -7,13 +7,13 @@ export const isOlderTxn = (a: TxnAttemptName, b: TxnAttemptName): boolean => get
 export const getYoungestTxn = (txns: readonly TxnAttemptName[]): TxnAttemptName =>
   txns.reduce((youngest, txn) => (isOlderTxn(youngest, txn) ? txn : youngest))
 
-export interface LockRequest {
+export interface TxnLockRequest {
   readonly txn: TxnAttemptName
   readonly key: string
   readonly mode: LockMode
 }
 
-export interface LockTableEntry extends LockRequest {
+export interface LockTableEntry extends TxnLockRequest {
   readonly isHeld: boolean
   /** The blockers of a waiting request to which the site has already applied its deadlock handling. */
   readonly handledBlockers: readonly TxnAttemptName[]
@@ -22,7 +22,7 @@ export interface LockTableEntry extends LockRequest {
 /** The held locks and the waiting requests of one site. The requests for a key are in queue order. */
 export type LockTable = readonly LockTableEntry[]
 
-export const areLocksInConflict = (a: LockRequest, b: LockRequest): boolean =>
+export const areLocksInConflict = (a: TxnLockRequest, b: TxnLockRequest): boolean =>
   a.key === b.key && a.txn !== b.txn && (a.mode === 'exclusive' || b.mode === 'exclusive')
 
 /** Returns the transactions that hold a conflicting lock, or whose conflicting request is ahead in the queue. */
@@ -32,18 +32,18 @@ export function getLockBlockers(table: LockTable, request: LockTableEntry): read
   return [...new Set(blocking.map(({ txn }) => txn))]
 }
 
-const isSameLock = (a: LockRequest, b: LockRequest): boolean => a.txn === b.txn && a.key === b.key
+const isSameLock = (a: TxnLockRequest, b: TxnLockRequest): boolean => a.txn === b.txn && a.key === b.key
 
 /** Adds a request to its key's queue. Upgrades go first, because the other requests wait for their shared locks. */
-export function withQueuedLockRequest(table: LockTable, { txn, key, mode }: LockRequest): LockTable {
+export function withQueuedLockRequest(table: LockTable, { txn, key, mode }: TxnLockRequest): LockTable {
   const entry = { txn, key, mode, isHeld: false, handledBlockers: [] }
-  const isHolder = (one: LockRequest) => table.some((other) => other.isHeld && isSameLock(other, one))
+  const isHolder = (one: TxnLockRequest) => table.some((other) => other.isHeld && isSameLock(other, one))
   if (!isHolder(entry)) return [...table, entry]
   return [...table.filter(isHolder), entry, ...table.filter((other) => !isHolder(other))]
 }
 
 /** Replaces the request, and the shared lock that it upgrades, with a held lock. */
-export const withGrantedLock = (table: LockTable, { txn, key, mode }: LockRequest): LockTable => [
+export const withGrantedLock = (table: LockTable, { txn, key, mode }: TxnLockRequest): LockTable => [
   ...table.filter((other) => !isSameLock(other, { txn, key, mode })),
   { txn, key, mode, isHeld: true, handledBlockers: [] },
 ]
@@ -55,19 +55,25 @@ export const withoutWaitingLockRequest = (table: LockTable, txn: TxnAttemptName)
 export const withoutTxnLocks = (table: LockTable, txn: TxnAttemptName, key?: string): LockTable =>
   table.filter((entry) => entry.txn !== txn || (key !== undefined && entry.key !== key))
 
-export interface TxnEdge {
+export interface WaitForEdge {
   readonly from: TxnAttemptName
   readonly to: TxnAttemptName
 }
 
-export const getWaitForEdges = (table: LockTable): readonly TxnEdge[] =>
+export const getWaitForEdges = (table: LockTable): readonly WaitForEdge[] =>
   table.flatMap((entry) => (entry.isHeld ? [] : getLockBlockers(table, entry).map((to) => ({ from: entry.txn, to }))))
 
-export const hasTxnEdge = (edges: readonly TxnEdge[], from: TxnAttemptName, to: TxnAttemptName | undefined): boolean =>
-  edges.some((edge) => edge.from === from && edge.to === to)
+export const hasWaitForEdge = (
+  edges: readonly WaitForEdge[],
+  from: TxnAttemptName,
+  to: TxnAttemptName | undefined,
+): boolean => edges.some((edge) => edge.from === from && edge.to === to)
 
 /** Returns the transactions of a shortest cycle that starts with `edge`, if there is one. */
-export function findCycleThroughEdge(edges: readonly TxnEdge[], edge: TxnEdge): readonly TxnAttemptName[] | undefined {
+export function findCycleThroughEdge(
+  edges: readonly WaitForEdge[],
+  edge: WaitForEdge,
+): readonly TxnAttemptName[] | undefined {
   const paths = new Map([[edge.to, [edge.from]]])
   for (const [txn, path] of paths) {
     if (txn === edge.from) return path
@@ -76,7 +82,7 @@ export function findCycleThroughEdge(edges: readonly TxnEdge[], edge: TxnEdge): 
   return undefined
 }
 
-export function findTxnCycle(edges: readonly TxnEdge[]): readonly TxnAttemptName[] | undefined {
+export function findTxnCycle(edges: readonly WaitForEdge[]): readonly TxnAttemptName[] | undefined {
   for (const edge of edges) {
     const cycle = findCycleThroughEdge(edges, edge)
     if (cycle) return cycle
@@ -85,5 +91,5 @@ export function findTxnCycle(edges: readonly TxnEdge[]): readonly TxnAttemptName
 }
 
 export const formatTxnCycle = (cycle: readonly TxnAttemptName[]): string => [...cycle, cycle[0]].join(' → ')
-export const formatTxnEdges = (edges: readonly TxnEdge[]): string =>
+export const formatWaitForEdges = (edges: readonly WaitForEdge[]): string =>
   edges.map(({ from, to }) => `${from}→${to}`).join(', ') || 'no edges'

@@ -7,32 +7,32 @@ import {
   withoutWaitingLockRequest,
   withQueuedLockRequest,
   type TxnAttemptName,
-  type LockRequest,
+  type TxnLockRequest,
   type LockTable,
-  type TxnEdge,
+  type WaitForEdge,
 } from './lock-table.ts'
 
 /** One decision of a site, taken from its note. Only the fields that the note's template names are set. */
-export interface LockingSiteDecision extends LockRequest {
+export interface TxnLockingNote extends TxnLockRequest {
   readonly note: string
   readonly site: NodeId
   readonly at: Micros
   readonly cycle: string
 }
 
-export const getLockingSiteDecisions = (
+export const getTxnLockingNotes = (
   effects: readonly EngineEffect[],
   site: NodeId,
   at: Micros,
-): readonly LockingSiteDecision[] =>
+): readonly TxnLockingNote[] =>
   effects.flatMap(({ type, params }) =>
-    type === 'note' ? [{ ...params.values, note: params.note, site, at } as LockingSiteDecision] : [],
+    type === 'note' ? [{ ...params.values, note: params.note, site, at } as TxnLockingNote] : [],
   )
 
 /** All sites' locks and queues, rebuilt from the grants, conflicts and releases that happened. */
-export type ObservedLocks = Readonly<Record<NodeId, LockTable>>
+export type ObservedLockTables = Readonly<Record<NodeId, LockTable>>
 
-function applyFact(table: LockTable, fact: LockingSiteDecision): LockTable | undefined {
+function applyFact(table: LockTable, fact: TxnLockingNote): LockTable | undefined {
   switch (fact.note) {
     case 'conflicts':
       return withQueuedLockRequest(table, fact)
@@ -51,16 +51,16 @@ function applyFact(table: LockTable, fact: LockingSiteDecision): LockTable | und
   }
 }
 
-export function updateObservedLocks(locks: ObservedLocks, fact: LockingSiteDecision): ObservedLocks {
+export function updateObservedLockTables(locks: ObservedLockTables, fact: TxnLockingNote): ObservedLockTables {
   const table = applyFact(locks[fact.site] ?? [], fact)
   return table ? { ...locks, [fact.site]: table } : locks
 }
 
-export const getGlobalWaitForEdges = (locks: ObservedLocks): readonly TxnEdge[] =>
+export const getGlobalWaitForEdges = (locks: ObservedLockTables): readonly WaitForEdge[] =>
   Object.values(locks).flatMap(getWaitForEdges)
 
 /** Returns the transactions that are in a cycle of the global wait-for graph. */
-export function getDeadlockedTxns(locks: ObservedLocks): readonly TxnAttemptName[] {
+export function getDeadlockedTxns(locks: ObservedLockTables): readonly TxnAttemptName[] {
   const edges = getGlobalWaitForEdges(locks)
   return edges.flatMap((edge) => (findCycleThroughEdge(edges, edge) ? [edge.from] : []))
 }

@@ -57,13 +57,13 @@ export function parseLockSchedule(
 }
 
 /** The sites of the cluster, and the keys, transactions and detector that the user placed on one of them. */
-export interface LockingSitePlacement {
+export interface TxnLockingPlacement {
   readonly sites: readonly NodeId[]
   readonly placed: readonly (readonly [name: string, site: NodeId])[]
 }
 
 /** Parses a text such as `x@S1 T2@S1 detector@S3`. A site is given by its id or its position. Names ignore case. */
-export function parseSitePlacement(text: string, sites: readonly NodeId[]): LockingSitePlacement | TextProblem {
+export function parseTxnLockingPlacement(text: string, sites: readonly NodeId[]): TxnLockingPlacement | TextProblem {
   const placed: (readonly [string, NodeId])[] = []
   for (const word of splitIntoWords(text.replaceAll(/\s*[@=:]\s*/g, '@'))) {
     const [, name, where = ''] = /^(\w+)@([\w-]+)$/.exec(word) ?? []
@@ -77,33 +77,33 @@ export function parseSitePlacement(text: string, sites: readonly NodeId[]): Lock
   return { sites, placed }
 }
 
-const findSite = ({ sites, placed }: LockingSitePlacement, name: string, index: number): NodeId =>
+const findSite = ({ sites, placed }: TxnLockingPlacement, name: string, index: number): NodeId =>
   placed.find(([other]) => other === name.toLowerCase())?.[1] ?? sites.at(index % sites.length) ?? ''
 
 /** By default, T1 runs on the first site, T2 on the second, and so on, wrapping around. */
-export const getTxnHomeSite = (placement: LockingSitePlacement, txnNumber: number): NodeId =>
+export const getTxnHomeSite = (placement: TxnLockingPlacement, txnNumber: number): NodeId =>
   findSite(placement, `T${txnNumber}`, txnNumber - 1)
 
 /** By default, the keys x, y, z, u, v, w are on consecutive sites, and so are a, b, c, and so on. */
-export function getSiteOfKey(placement: LockingSitePlacement, key: string): NodeId {
+export function getSiteOfKey(placement: TxnLockingPlacement, key: string): NodeId {
   const letter = key.charAt(0).toLowerCase()
   const index = 'xyzuvw'.indexOf(letter)
   return findSite(placement, key, index >= 0 ? index : Math.max(0, 'abcdefghijklmnopqrst'.indexOf(letter)))
 }
 
-export const getDeadlockDetectorSite = (placement: LockingSitePlacement): NodeId => findSite(placement, 'detector', 0)
+export const getDeadlockDetectorSite = (placement: TxnLockingPlacement): NodeId => findSite(placement, 'detector', 0)
 
 /** Returns true if the `initiators` setting lets this transaction start probes automatically. */
 export const isDeadlockProbeInitiator = (initiators: string, txnNumber: number): boolean =>
   initiators.trim() === '' || splitIntoWords(initiators.toUpperCase()).includes(`T${txnNumber}`)
 
-export function validateLockingSetup(
+export function validateTxnLockingSetup(
   { schedule, placement, initiators }: Readonly<Record<'schedule' | 'placement' | 'initiators', string>>,
   sites: readonly NodeId[],
 ): InvalidKnobReason | undefined {
   const steps = parseLockSchedule(schedule)
   if ('found' in steps) return { knob: 'schedule', ...steps }
-  const placed = parseSitePlacement(placement, sites)
+  const placed = parseTxnLockingPlacement(placement, sites)
   if ('found' in placed) return { knob: 'placement', ...placed }
   const word = splitIntoWords(initiators).find((name) => !/^(T\d+|none)$/i.test(name))
   return word === undefined

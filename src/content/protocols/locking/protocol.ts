@@ -1,18 +1,18 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { RandomRunSetup } from '../../../core/engine/system-model.ts'
+import type { RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { initLockingSite, lockingSpec, type LockingSiteState } from './definitions.ts'
-import { lockingInvariants, lockingMetrics } from './invariants.ts'
+import { initTxnLockingSite, txnLockingSpec, type TxnLockingSiteState } from './definitions.ts'
+import { txnLockingInvariants, txnLockingMetrics } from './invariants.ts'
 import * as rules from './rules.ts'
 import { isTxnUnfinished } from './rules/step-builder.ts'
-import { validateLockingSetup } from './parse-schedule-and-placement.ts'
-import { getLockingVisuals, labelLockingMessage, viewLockingSite } from './view.ts'
+import { validateTxnLockingSetup } from './parse-schedule-and-placement.ts'
+import { getTxnLockingVisuals, labelTxnLockingMessage, viewTxnLockingSite } from './view.ts'
 
-const getTransactions = (node: NodeState) => (node.context as Partial<LockingSiteState>).transactions ?? []
+const getTransactions = (node: NodeState) => (node.context as Partial<TxnLockingSiteState>).transactions ?? []
 
 /** A few transactions on four keys. They start close together, so that they conflict. */
-const createWorkload: RandomRunSetup['createWorkload'] = ({ servers }, untilMs, rng) =>
+const createWorkload: RandomWorkloadGenerator['createWorkload'] = ({ servers }, untilMs, rng) =>
   Array.from({ length: 6 }, (_, i) => {
     const { pick, integer, chance } = rng.scope(i)
     const steps = Array.from(
@@ -23,11 +23,11 @@ const createWorkload: RandomRunSetup['createWorkload'] = ({ servers }, untilMs, 
     return { atMs: integer('at', 0, Math.floor(untilMs / 4)), op: 'run', node: pick('home', servers), value }
   }).toSorted((a, b) => a.atMs - b.atMs)
 
-const onMessage = { actions: 'handleLockingMessage' } as const
+const onMessage = { actions: 'handleTxnLockingMessage' } as const
 const waitOnConflict = { guard: 'hasLockConflict', actions: 'waitForLock' } as const
 
 /** Strict two-phase locking on several sites, with five ways to handle deadlocks. */
-export const protocol = defineProtocol(lockingSpec, rules, {
+export const protocol = defineProtocol(txnLockingSpec, rules, {
   id: 'locking',
   version: 1,
   title: 'Two-phase locking and distributed deadlock',
@@ -71,21 +71,21 @@ export const protocol = defineProtocol(lockingSpec, rules, {
       isOffered: (node) => getTransactions(node).some(({ status }) => status === 'blocked'),
     },
   ],
-  validateSetup: validateLockingSetup,
+  validateSetup: validateTxnLockingSetup,
   assumes: () => ({ tolerates: DELAY_ONLY_FAULTS, fifo: true, reliable: true }),
   typicalCluster: () => ({ sizes: [3, 2, 4], clients: 0, createWorkload }),
-  invariants: lockingInvariants,
-  metrics: lockingMetrics,
-  view: viewLockingSite,
-  label: labelLockingMessage,
-  visuals: getLockingVisuals,
+  invariants: txnLockingInvariants,
+  metrics: txnLockingMetrics,
+  view: viewTxnLockingSite,
+  label: labelTxnLockingMessage,
+  visuals: getTxnLockingVisuals,
   laneLabels: { commits: 'commit {txn}', aborts: 'abort {txn}', clientAborts: 'abort {txn}', detects: 'cycle' },
   replicates: false,
-  start: initLockingSite,
+  start: initTxnLockingSite,
   chart: {
     initial: 'starting',
     on: {
-      op: { actions: 'handleLockingCommand' },
+      op: { actions: 'handleTxnLockingCommand' },
       stepTimeout: { actions: 'issueTxnOperation' },
       restartTimeout: { actions: 'restartAbortedTxn' },
       lock: onMessage,

@@ -3,8 +3,8 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
-import type { LockingConfig } from './definitions.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import type { TxnLockingConfig } from './definitions.ts'
 
 /** A site handles its own requests in the same step, so the lines follow its notes instead of the event's type. */
 const text = `
@@ -58,13 +58,13 @@ ignore a response that T no longer waits for, and an ABORT after T’s end   @ e
 reject a command that does not apply               @ eval:reject
 `
 
-type NoteValues = ReturnType<typeof getStepNotes>[number]
+type NoteValues = ReturnType<typeof getNotesEmittedInStep>[number]
 
 /** Creates an evaluator for a line that runs if the step has one of these notes, and shows the notes' values. */
 const showNotes =
   (names: string, format: (values: NoteValues) => string) =>
   (step: PseudocodeHandledEvent): string | undefined =>
-    [...new Set(getStepNotes(step, ...names.split(' ')).map(format))].join('; ') || undefined
+    [...new Set(getNotesEmittedInStep(step, ...names.split(' ')).map(format))].join('; ') || undefined
 
 const showGrants = showNotes('grants', ({ txn, key, mode }) => `${txn} gets ${key}, ${mode}`)
 const showConflicts = showNotes('conflicts', ({ txn, key, blockers }) => `${txn} conflicts with ${blockers} on ${key}`)
@@ -112,7 +112,7 @@ const evaluators = {
 }
 
 export const pseudocode: Pseudocode = {
-  model: ({ algorithm }: LockingConfig) => ({
+  model: ({ algorithm }: TxnLockingConfig) => ({
     timing: 'asynchronous',
     links: 'reliable FIFO links',
     failures:

@@ -1,34 +1,34 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { HandlerResult } from '../../../core/protocol-kit/protocol-spec.ts'
 import {
-  lockingSpec,
-  type LockingConfig,
-  type LockingEvent,
-  type LockingEventOf,
-  type LockingMessage,
-  type LockingSiteState,
+  txnLockingSpec,
+  type TxnLockingConfig,
+  type TxnLockingEvent,
+  type TxnLockingEventOf,
+  type TxnLockingMessage,
+  type TxnLockingSiteState,
 } from './definitions.ts'
 import { formatTxnCycle } from './lock-table.ts'
 import * as detector from './rules/central-detector.ts'
 import { receiveDeadlockProbe, startDeadlockProbe, startManualDeadlockProbes } from './rules/edge-chasing.ts'
 import * as locks from './rules/lock-manager.ts'
-import { LockingStepBuilder } from './rules/step-builder.ts'
+import { TxnLockingStepBuilder } from './rules/step-builder.ts'
 import * as home from './rules/transaction-manager.ts'
 import { getDeadlockDetectorSite } from './parse-schedule-and-placement.ts'
 
 /** The statechart's actions and guards. The algorithms themselves are in the folder `rules`. */
 
 const toAction =
-  <Event extends LockingEvent = LockingEvent>(handle: (step: LockingStepBuilder, event: Event) => void) =>
-  (site: LockingSiteState, event: Event): HandlerResult<LockingSiteState> => {
-    const step = new LockingStepBuilder(site, event)
+  <Event extends TxnLockingEvent = TxnLockingEvent>(handle: (step: TxnLockingStepBuilder, event: Event) => void) =>
+  (site: TxnLockingSiteState, event: Event): HandlerResult<TxnLockingSiteState> => {
+    const step = new TxnLockingStepBuilder(site, event)
     handle(step, event)
     return { patch: step.site, effects: step.effects }
   }
 
 const uses =
-  (algorithm: LockingConfig['algorithm']) =>
-  (_site: LockingSiteState, { config }: LockingEvent): boolean =>
+  (algorithm: TxnLockingConfig['algorithm']) =>
+  (_site: TxnLockingSiteState, { config }: TxnLockingEvent): boolean =>
     config.algorithm === algorithm
 
 export const usesDeadlockTimeouts = uses('timeout')
@@ -36,7 +36,7 @@ export const usesCentralDeadlockDetector = uses('central')
 export const usesEdgeChasing = uses('edge-chasing')
 export const usesWaitDie = uses('wait-die')
 export const usesWoundWait = uses('wound-wait')
-export const isCentralDeadlockDetector = (site: LockingSiteState, event: LockingEvent): boolean =>
+export const isCentralDeadlockDetector = (site: TxnLockingSiteState, event: TxnLockingEvent): boolean =>
   usesCentralDeadlockDetector(site, event) && getDeadlockDetectorSite(site.placement) === site.self
 
 // Transactions
@@ -45,7 +45,7 @@ export const planTxnSchedule = toAction(home.loadTxnSchedule)
 export const issueTxnOperation = toAction(home.issueNextTxnOperation)
 export const restartAbortedTxn = toAction(home.restartTransaction)
 
-export const handleLockingCommand = toAction((step, { op: { op, value } }: LockingEventOf<'op'>) => {
+export const handleTxnLockingCommand = toAction((step, { op: { op, value } }: TxnLockingEventOf<'op'>) => {
   if (op === 'run') home.submitTransactions(step, String(value ?? ''))
   else if (op === 'probe') startManualDeadlockProbes(step)
   else home.abortTxnOnCommand(step, value === undefined ? undefined : Number(String(value).replace(/^T/i, '')))
@@ -53,7 +53,7 @@ export const handleLockingCommand = toAction((step, { op: { op, value } }: Locki
 
 // Messages
 
-function deliver(step: LockingStepBuilder, message: LockingMessage, from: NodeId): void {
+function deliver(step: TxnLockingStepBuilder, message: TxnLockingMessage, from: NodeId): void {
   switch (message.type) {
     case 'lock':
       return locks.receiveLockRequest(step, message)
@@ -74,11 +74,11 @@ function deliver(step: LockingStepBuilder, message: LockingMessage, from: NodeId
   }
 }
 
-export const handleLockingMessage = toAction((step, { message, from }: LockingEventOf<LockingMessage['type']>) =>
-  deliver(step, message, from),
+export const handleTxnLockingMessage = toAction(
+  (step, { message, from }: TxnLockingEventOf<TxnLockingMessage['type']>) => deliver(step, message, from),
 )
 
-export const hasMessageToSelf = ({ localMessages }: LockingSiteState): boolean => localMessages.length > 0
+export const hasMessageToSelf = ({ localMessages }: TxnLockingSiteState): boolean => localMessages.length > 0
 
 /** Delivers a site's messages to itself. Stops at a lock conflict, which the statechart must handle first. */
 export const handleMessagesToSelf = toAction((step) => {
@@ -91,7 +91,7 @@ export const handleMessagesToSelf = toAction((step) => {
 
 // Lock conflicts
 
-export const hasLockConflict = (site: LockingSiteState): boolean => locks.findNewLockConflict(site) !== undefined
+export const hasLockConflict = (site: TxnLockingSiteState): boolean => locks.findNewLockConflict(site) !== undefined
 
 const toConflictAction = (handle: typeof locks.blockLockRequester) =>
   toAction((step) => {
@@ -114,20 +114,20 @@ export const startDelayedDeadlockProbe = toAction((step) => {
 
 // Central detector
 
-const isLockTableSettled = (site: LockingSiteState): boolean => !hasMessageToSelf(site) && !hasLockConflict(site)
-const isOwnReportCurrent = (site: LockingSiteState): boolean =>
+const isLockTableSettled = (site: TxnLockingSiteState): boolean => !hasMessageToSelf(site) && !hasLockConflict(site)
+const isOwnReportCurrent = (site: TxnLockingSiteState): boolean =>
   isLockTableSettled(site) && !detector.haveWaitForEdgesChanged(site)
 
-export const hasUnreportedWaitForEdges = (site: LockingSiteState): boolean =>
+export const hasUnreportedWaitForEdges = (site: TxnLockingSiteState): boolean =>
   isLockTableSettled(site) && detector.haveWaitForEdgesChanged(site)
 export const reportWaitForEdges = toAction((step) => detector.sendLocalWaitForEdges(step))
 
-export const hasWaitForCycle = (site: LockingSiteState): boolean =>
+export const hasWaitForCycle = (site: TxnLockingSiteState): boolean =>
   isOwnReportCurrent(site) && detector.findReportedDeadlock(site) !== undefined
-export const hasUnconfirmedDeadlock = (site: LockingSiteState, { config }: LockingEvent): boolean =>
+export const hasUnconfirmedDeadlock = (site: TxnLockingSiteState, { config }: TxnLockingEvent): boolean =>
   config.rules['confirm-cycle'] && hasWaitForCycle(site)
-export const isSuspectedDeadlockGone = (site: LockingSiteState): boolean => !detector.isDeadlockStillReported(site)
-export const isDeadlockConfirmed = (site: LockingSiteState): boolean =>
+export const isSuspectedDeadlockGone = (site: TxnLockingSiteState): boolean => !detector.isDeadlockStillReported(site)
+export const isDeadlockConfirmed = (site: TxnLockingSiteState): boolean =>
   site.confirmation.awaited.length === 0 && isOwnReportCurrent(site)
 
 export const requestDeadlockConfirmation = toAction(detector.requestFreshWaitForEdges)
@@ -137,6 +137,6 @@ export const abortConfirmedVictim = toAction((step) =>
 export const abortUnconfirmedVictim = toAction((step) =>
   detector.abortYoungestInCycle(step, detector.findReportedDeadlock(step.site) ?? []),
 )
-export const dismissPhantomDeadlock = ({ confirmation }: LockingSiteState): HandlerResult<LockingSiteState> => ({
-  effects: [lockingSpec.note('dismisses', { cycle: formatTxnCycle(confirmation.cycle) })],
+export const dismissPhantomDeadlock = ({ confirmation }: TxnLockingSiteState): HandlerResult<TxnLockingSiteState> => ({
+  effects: [txnLockingSpec.note('dismisses', { cycle: formatTxnCycle(confirmation.cycle) })],
 })

@@ -6,12 +6,18 @@ import type {
   StateTableDefinition,
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
-import type { HomeSiteTxn, LockingConfig, LockingMessage, LockingSiteState } from './definitions.ts'
-import { findCycleThroughEdge, formatTxnEdges, getTxnNumber, getWaitForEdges, type TxnEdge } from './lock-table.ts'
+import type { HomeSiteTxn, TxnLockingConfig, TxnLockingMessage, TxnLockingSiteState } from './definitions.ts'
+import {
+  findCycleThroughEdge,
+  formatWaitForEdges,
+  getTxnNumber,
+  getWaitForEdges,
+  type WaitForEdge,
+} from './lock-table.ts'
 import { isTxnUnfinished } from './rules/step-builder.ts'
 import { formatTxnOperation, getDeadlockDetectorSite, getSiteOfKey } from './parse-schedule-and-placement.ts'
 
-type Input = StateTableInput<LockingSiteState, LockingConfig>
+type Input = StateTableInput<TxnLockingSiteState, TxnLockingConfig>
 
 /** Finished transactions are shown only while the table has fewer rows than this. */
 const MAX_TRANSACTION_ROWS = 6
@@ -67,7 +73,7 @@ const getTransactionTable = (input: Input): StateTable => ({
 
 function toGraph(
   title: string,
-  edges: readonly (TxnEdge & { readonly label?: string })[],
+  edges: readonly (WaitForEdge & { readonly label?: string })[],
   others: readonly string[],
   footnote: string,
 ): StateTableGraph {
@@ -96,7 +102,7 @@ function getGraphs(input: Input): readonly StateTableGraph[] {
   return [...graphs, toGraph(`Reports on the detector, ${detector.self}`, reported, active, '')]
 }
 
-function getMessageFields(message: LockingMessage): readonly MessageCardField[] | undefined {
+function getMessageFields(message: TxnLockingMessage): readonly MessageCardField[] | undefined {
   switch (message.type) {
     case 'lock':
     case 'granted':
@@ -112,7 +118,7 @@ function getMessageFields(message: LockingMessage): readonly MessageCardField[] 
       return Object.entries({ initiator: path[0] ?? '', from: path.at(-1) ?? '', to, path: path.join(' → ') })
     }
     case 'edges':
-      return [['edges', formatTxnEdges(message.edges)]]
+      return [['edges', formatWaitForEdges(message.edges)]]
     default:
       return undefined
   }

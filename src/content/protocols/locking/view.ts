@@ -1,15 +1,15 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import type { LockingMessage, LockingSiteState } from './definitions.ts'
-import { formatTxnEdges, getLockBlockers, getTxnNumber, type LockRequest } from './lock-table.ts'
+import type { TxnLockingMessage, TxnLockingSiteState } from './definitions.ts'
+import { formatWaitForEdges, getLockBlockers, getTxnNumber, type TxnLockRequest } from './lock-table.ts'
 import { isTxnUnfinished } from './rules/step-builder.ts'
 
 /** Formats a lock as the step that needs it: `r1(x)` for a shared lock, and `w1(x)` for an exclusive one. */
-const formatLock = ({ txn, key, mode }: LockRequest): string =>
+const formatLock = ({ txn, key, mode }: TxnLockRequest): string =>
   `${mode === 'shared' ? 'r' : 'w'}${getTxnNumber(txn)}(${key})`
 
-export function viewLockingSite({ context, leaf }: NodeState<LockingSiteState>): NodeRoleDisplay {
+export function viewTxnLockingSite({ context, leaf }: NodeState<TxnLockingSiteState>): NodeRoleDisplay {
   const unfinished = context.transactions.filter(isTxnUnfinished)
   const blocked = unfinished.filter(({ status }) => status === 'blocked')
   const shown = blocked.length > 0 ? blocked : unfinished
@@ -27,7 +27,9 @@ export function viewLockingSite({ context, leaf }: NodeState<LockingSiteState>):
 }
 
 /** Shows the lock table: first the held locks, and then each waiting request with its edges of the wait-for graph. */
-export function getLockingVisuals({ context: { lockTable } }: NodeState<LockingSiteState>): readonly ProtocolVisual[] {
+export function getTxnLockingVisuals({
+  context: { lockTable },
+}: NodeState<TxnLockingSiteState>): readonly ProtocolVisual[] {
   const held = lockTable
     .filter(({ isHeld }) => isHeld)
     .map((lock) => ({
@@ -44,10 +46,10 @@ export function getLockingVisuals({ context: { lockTable } }: NodeState<LockingS
         description: `${request.txn} waits for ${blockers.join(', ')} to get the ${request.mode} lock on ${request.key}.`,
       }
     })
-  return [createRowVisual('locks', 'Lock table', [...held, ...waiting])]
+  return [createCollectionRowVisual('locks', 'Lock table', [...held, ...waiting])]
 }
 
-function getMessageText(message: LockingMessage | ClientServerMessage): string | undefined {
+function getMessageText(message: TxnLockingMessage | ClientServerMessage): string | undefined {
   switch (message.type) {
     case 'lock':
       return `LOCK ${formatLock(message)}`
@@ -62,7 +64,9 @@ function getMessageText(message: LockingMessage | ClientServerMessage): string |
     case 'probe':
       return `PROBE(${[message.path[0], message.path.at(-1), message.to].map((txn = '') => getTxnNumber(txn)).join(',')})`
     case 'edges':
-      return message.edges.length === 1 ? `EDGES ${formatTxnEdges(message.edges)}` : `EDGES (${message.edges.length})`
+      return message.edges.length === 1
+        ? `EDGES ${formatWaitForEdges(message.edges)}`
+        : `EDGES (${message.edges.length})`
     case 'confirm':
       return 'CONFIRM'
     default:
@@ -70,7 +74,7 @@ function getMessageText(message: LockingMessage | ClientServerMessage): string |
   }
 }
 
-export function labelLockingMessage(message: LockingMessage | ClientServerMessage): MessageLabel | undefined {
+export function labelTxnLockingMessage(message: TxnLockingMessage | ClientServerMessage): MessageLabel | undefined {
   const text = getMessageText(message)
   return text === undefined ? undefined : { text, routine: false }
 }

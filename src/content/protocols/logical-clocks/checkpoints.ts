@@ -1,12 +1,12 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { INITIAL_CHECKPOINT, logicalClocksSpec } from './definitions.ts'
+import { INITIAL_PROCESS_CHECKPOINT, logicalClocksSpec } from './definitions.ts'
 import type {
   LogicalClocksConfig,
   LogicalClocksEventOf as EventOf,
   ProcessCheckpoint,
-  ProcessDisk,
-  ProcessHandlerResult as Result,
-  ClockProcessState as State,
+  LogicalClocksDisk,
+  LogicalClocksHandlerResult as Result,
+  LogicalClocksNodeState as State,
   RolledBackEventRange,
 } from './definitions.ts'
 
@@ -14,8 +14,8 @@ import type {
 
 const { note, send, sendToOthers } = logicalClocksSpec
 
-export const getLatestCheckpoint = ({ checkpoints }: ProcessDisk): ProcessCheckpoint =>
-  checkpoints.at(-1) ?? INITIAL_CHECKPOINT
+export const getLatestProcessCheckpoint = ({ checkpoints }: LogicalClocksDisk): ProcessCheckpoint =>
+  checkpoints.at(-1) ?? INITIAL_PROCESS_CHECKPOINT
 
 const isInRanges = (ranges: readonly RolledBackEventRange[] | undefined, serial: number): boolean =>
   ranges?.some(([after, upTo]) => after < serial && serial <= upTo) ?? false
@@ -26,7 +26,7 @@ const addCheckpoint = ({ disk }: State, number: number): Partial<State> => ({
 
 export function takeProcessCheckpoint(process: State, { config }: { readonly config: LogicalClocksConfig }): Result {
   if (config.checkpointing === 'off') return { effects: [note('checkpointingOff')] }
-  const number = getLatestCheckpoint(process.disk).number + 1
+  const number = getLatestProcessCheckpoint(process.disk).number + 1
   const values = { checkpoint: `C${number}` }
   return {
     patch: addCheckpoint(process, number),
@@ -39,7 +39,7 @@ export function takeProcessCheckpoint(process: State, { config }: { readonly con
 
 /** Returns true if the sender has a newer checkpoint. A message that overtakes a marker thus acts as that marker. */
 export const hasNewCheckpointNumber = ({ disk }: State, { message }: EventOf<'marker' | 'msg'>): boolean =>
-  (message.checkpoint ?? 0) > getLatestCheckpoint(disk).number
+  (message.checkpoint ?? 0) > getLatestProcessCheckpoint(disk).number
 
 export function joinCoordinatedCheckpoint(
   process: State,
@@ -55,7 +55,7 @@ export function joinCoordinatedCheckpoint(
 }
 
 export const ignoreCheckpointMarker = ({ disk }: State, { from }: EventOf<'marker'>): Result => ({
-  effects: [note('hasCheckpoint', { from, checkpoint: `C${getLatestCheckpoint(disk).number}` }, 'routine')],
+  effects: [note('hasCheckpoint', { from, checkpoint: `C${getLatestProcessCheckpoint(disk).number}` }, 'routine')],
 })
 
 /** Restores `checkpoint`. Returns the new disk, the values for a note, and the announcements to the other processes. */
@@ -84,15 +84,15 @@ export const mustRestoreCheckpoint = ({ isRestart }: State, { config }: EventOf<
   isRestart && config.checkpointing !== 'off'
 
 export function restoreLatestCheckpoint(process: State): Result {
-  const { disk, values, sends } = rollBack(process, getLatestCheckpoint(process.disk), true)
+  const { disk, values, sends } = rollBack(process, getLatestProcessCheckpoint(process.disk), true)
   return { patch: { disk }, effects: [note('restores', values), ...sends] }
 }
 
 /** Returns the first event that received a message from `from` whose send is undone. */
-const findOrphanReceive = ({ events }: ProcessDisk, from: NodeId, undone: readonly RolledBackEventRange[]) =>
+const findOrphanReceive = ({ events }: LogicalClocksDisk, from: NodeId, undone: readonly RolledBackEventRange[]) =>
   events.find(({ received }) => received?.from === from && isInRanges(undone, received.serial))
 
-export function handleRollbackMessage(process: State, { from, message, config }: EventOf<'rollback'>): Result {
+export function handleCheckpointRollback(process: State, { from, message, config }: EventOf<'rollback'>): Result {
   // A process's list only grows, so a shorter one was overtaken.
   const known = process.disk.undone[from] ?? []
   const ranges = message.undone.length > known.length ? message.undone : known
@@ -100,7 +100,8 @@ export function handleRollbackMessage(process: State, { from, message, config }:
   const orphan = findOrphanReceive(informed, from, ranges)
   const cause = { from, message: orphan?.received?.message ?? '' }
   if (orphan && config.rules['roll-back-orphans']) {
-    const checkpoint = informed.checkpoints.findLast(({ serial }) => serial < orphan.serial) ?? INITIAL_CHECKPOINT
+    const checkpoint =
+      informed.checkpoints.findLast(({ serial }) => serial < orphan.serial) ?? INITIAL_PROCESS_CHECKPOINT
     const { disk, values, sends } = rollBack({ ...process, disk: informed }, checkpoint, false)
     return { patch: { disk }, effects: [note('rollsBack', { ...cause, ...values }, 'surprising'), ...sends] }
   }

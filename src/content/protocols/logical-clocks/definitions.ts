@@ -29,7 +29,7 @@ export type LogicalClocksMessage =
   | { readonly type: 'marker'; readonly checkpoint: number }
   | { readonly type: 'rollback'; readonly undone: readonly RolledBackEventRange[]; readonly isRestart: boolean }
 
-export interface ProcessEvent extends LogicalTimestamp {
+export interface TimestampedProcessEvent extends LogicalTimestamp {
   readonly name: string
   /** Numbers the process's events from 1. A rollback does not reset it. */
   readonly serial: number
@@ -43,9 +43,9 @@ export interface ProcessCheckpoint {
   readonly serial: number
 }
 
-export interface ProcessDisk extends LogicalTimestamp {
+export interface LogicalClocksDisk extends LogicalTimestamp {
   /** The events that no rollback has undone. With checkpointing, those after the latest checkpoint model memory. */
-  readonly events: readonly ProcessEvent[]
+  readonly events: readonly TimestampedProcessEvent[]
   readonly serial: number
   /** The numbers of events and of messages that were not in the typed diagram. */
   readonly addedEvents: number
@@ -55,7 +55,7 @@ export interface ProcessDisk extends LogicalTimestamp {
   readonly undone: Readonly<Record<NodeId, readonly RolledBackEventRange[]>>
 }
 
-export interface ClockProcessState {
+export interface LogicalClocksNodeState {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly clock: LogicalClocksConfig['clock']
@@ -66,12 +66,12 @@ export interface ClockProcessState {
   readonly plannedUntilMs: number
   /** The first indexes of an event name and a message name that the typed diagram leaves free. */
   readonly firstFree: { readonly event: number; readonly message: number }
-  readonly disk: ProcessDisk
+  readonly disk: LogicalClocksDisk
 }
 
-export const INITIAL_CHECKPOINT: ProcessCheckpoint = { number: 0, serial: 0 }
+export const INITIAL_PROCESS_CHECKPOINT: ProcessCheckpoint = { number: 0, serial: 0 }
 
-export function initClockProcess(boot: NodeBootInfo<LogicalClocksConfig>): ClockProcessState {
+export function initLogicalClocksNode(boot: NodeBootInfo<LogicalClocksConfig>): LogicalClocksNodeState {
   const { self, members, config } = boot
   const { events } = parseSpaceTimeDiagram(config.diagram, members)
   return {
@@ -83,14 +83,14 @@ export function initClockProcess(boot: NodeBootInfo<LogicalClocksConfig>): Clock
     planned: events.filter(({ node }) => node === self),
     plannedUntilMs: 0,
     firstFree: { event: getUnusedEventNameIndex(events), message: events.flatMap(({ sends }) => sends).length },
-    disk: (boot.disk as ProcessDisk | undefined) ?? {
+    disk: (boot.disk as LogicalClocksDisk | undefined) ?? {
       lamport: 0,
       vector: members.map(() => 0),
       events: [],
       serial: 0,
       addedEvents: 0,
       addedMessages: 0,
-      checkpoints: [INITIAL_CHECKPOINT],
+      checkpoints: [INITIAL_PROCESS_CHECKPOINT],
       undone: {},
     },
   }
@@ -102,7 +102,7 @@ export const ONLY_WITH_LOGICAL_CLOCK = { clock: ['lamport', 'vector', 'both', 'h
 export const ONLY_WITH_CHECKPOINTING = { checkpointing: ['uncoordinated', 'coordinated'] } as const
 
 export const logicalClocksSpec = defineProtocolSpec({
-  types: {} as { state: ClockProcessState; messages: LogicalClocksMessage },
+  types: {} as { state: LogicalClocksNodeState; messages: LogicalClocksMessage },
   timers: ['nextEvent'],
   settings: {
     diagram: {
@@ -197,4 +197,4 @@ export const CHECKPOINT_NOTE_NAMES = ['checkpoints', 'startsCheckpoint', 'joinsC
 export type LogicalClocksConfig = ProtocolConfigOf<typeof logicalClocksSpec>
 type Event = ProtocolEventOf<typeof logicalClocksSpec>
 export type LogicalClocksEventOf<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type ProcessHandlerResult = HandlerResult<ClockProcessState>
+export type LogicalClocksHandlerResult = HandlerResult<LogicalClocksNodeState>

@@ -1,5 +1,5 @@
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { protocol } from './protocol.ts'
 
 const clocks: FaultToleranceTestOptions = {
@@ -36,6 +36,6 @@ for (const checkpointing of ['uncoordinated', 'coordinated']) {
   })
 }
 
-testRulesAreNecessary(clocks, { 'merge-on-receive': { seed: 1, checkId: 'clock-condition' } })
-testRulesAreNecessary(clocks, { 'merge-on-receive': { seed: 1, checkId: 'strong-clock-condition' } })
-testRulesAreNecessary(recovery('uncoordinated'), { 'roll-back-orphans': { seed: 1, checkId: 'no-orphans' } })
+defineRuleNecessityTests(clocks, { 'merge-on-receive': { seed: 1, checkId: 'clock-condition' } })
+defineRuleNecessityTests(clocks, { 'merge-on-receive': { seed: 1, checkId: 'strong-clock-condition' } })
+defineRuleNecessityTests(recovery('uncoordinated'), { 'roll-back-orphans': { seed: 1, checkId: 'no-orphans' } })

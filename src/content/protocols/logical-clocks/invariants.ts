@@ -13,7 +13,7 @@ import {
   type CausalEvent,
   type LatestEventByNode,
 } from '../../../core/protocol-kit/happened-before.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import {
   CHECKPOINT_NOTE_NAMES,
@@ -23,7 +23,7 @@ import {
   ONLY_WITH_LAMPORT_CLOCK,
   ONLY_WITH_VECTOR_CLOCK,
 } from './definitions.ts'
-import type { ProcessEvent, ClockProcessState } from './definitions.ts'
+import type { TimestampedProcessEvent, LogicalClocksNodeState } from './definitions.ts'
 import { formatProcessVectorClock, isVectorClockLess, usesLamportClock, usesVectorClock } from './timestamps.ts'
 
 type Effects = readonly EngineEffect[]
@@ -31,7 +31,7 @@ type Effects = readonly EngineEffect[]
 // Clocks
 
 /** An event with the timestamps that its process gave it, and its true place in the happened-before order. */
-interface ObservedEvent extends ProcessEvent {
+interface ObservedEvent extends TimestampedProcessEvent {
   readonly causal: CausalEvent
 }
 
@@ -46,15 +46,15 @@ const NO_OBSERVATIONS: Observations = { history: {}, events: [] }
 function observe(
   state: Observations,
   step: HandledNodeEvent,
-  { context }: NodeState<ClockProcessState>,
+  { context }: NodeState<LogicalClocksNodeState>,
   receiveTicks: unknown,
   effects: Effects = [],
 ): { readonly state: Observations; readonly event?: ObservedEvent } {
   const record = context.disk.events.at(-1)
-  if (!record || getStepNotes({ effects }, ...PROCESS_EVENT_NOTE_NAMES).length === 0) return { state }
+  if (!record || getNotesEmittedInStep({ effects }, ...PROCESS_EVENT_NOTE_NAMES).length === 0) return { state }
   const history = recordCausalEvent(state.history, step)
   const causal = history[step.node]
-  const isCounted = receiveTicks || step.type !== 'msg' || getStepSends({ effects }, 'msg').length > 0
+  const isCounted = receiveTicks || step.type !== 'msg' || getMessagesSentInStep({ effects }, 'msg').length > 0
   if (!causal || !isCounted) return { state: { ...state, history } }
   const event = { ...record, causal }
   return { state: { history, events: [...state.events, event] }, event }
@@ -63,7 +63,7 @@ function observe(
 /** Builds an invariant that compares each new event `b` with every earlier event `a`. */
 const comparePairs = (
   findProblem: (a: ObservedEvent, b: ObservedEvent, isOrdered: boolean) => string | false,
-): Pick<Invariant<Observations, ClockProcessState>, 'start' | 'step'> => ({
+): Pick<Invariant<Observations, LogicalClocksNodeState>, 'start' | 'step'> => ({
   start: () => NO_OBSERVATIONS,
   step(before, step, _, after, config, effects) {
     const { state, event } = observe(before, step, after, config['receiveTicks'], effects)
@@ -78,7 +78,7 @@ const comparePairs = (
 
 const at = ({ name, causal }: ObservedEvent): string => `${name} at ${causal.node}`
 
-const clockCondition: Invariant<Observations, ClockProcessState> = {
+const clockCondition: Invariant<Observations, LogicalClocksNodeState> = {
   id: 'clock-condition',
   title: 'Clock condition: if a → b, then L(a) < L(b)',
   only: ONLY_WITH_LAMPORT_CLOCK,
@@ -90,7 +90,7 @@ const clockCondition: Invariant<Observations, ClockProcessState> = {
   ),
 }
 
-const strongClockCondition: Invariant<Observations, ClockProcessState> = {
+const strongClockCondition: Invariant<Observations, LogicalClocksNodeState> = {
   id: 'strong-clock-condition',
   title: 'Strong clock condition: a → b if and only if V(a) < V(b)',
   only: ONLY_WITH_VECTOR_CLOCK,
@@ -105,8 +105,11 @@ const strongClockCondition: Invariant<Observations, ClockProcessState> = {
 
 /** Builds a metric that counts the pairs of concurrent events for which `isCounted` holds. */
 const countConcurrentPairs = (
-  isCounted: (a: ObservedEvent, b: ObservedEvent, process: ClockProcessState) => boolean,
-): Pick<Metric<Observations & { readonly count: number }, ClockProcessState>, 'start' | 'step' | 'value' | 'unit'> => ({
+  isCounted: (a: ObservedEvent, b: ObservedEvent, process: LogicalClocksNodeState) => boolean,
+): Pick<
+  Metric<Observations & { readonly count: number }, LogicalClocksNodeState>,
+  'start' | 'step' | 'value' | 'unit'
+> => ({
   unit: 'pairs',
   start: () => ({ ...NO_OBSERVATIONS, count: 0 }),
   step(before, step, _, after, config, effects) {
@@ -120,19 +123,23 @@ const countConcurrentPairs = (
   value: ({ count }) => count,
 })
 
-const areOrderedByTimestamp = (a: ProcessEvent, b: ProcessEvent, process: ClockProcessState): boolean =>
+const areOrderedByTimestamp = (
+  a: TimestampedProcessEvent,
+  b: TimestampedProcessEvent,
+  process: LogicalClocksNodeState,
+): boolean =>
   usesVectorClock(process)
     ? isVectorClockLess(a.vector, b.vector) || isVectorClockLess(b.vector, a.vector)
     : process.tieBreak || a.lamport !== b.lamport
 
-const timestampSize: Metric<number, ClockProcessState> = {
+const timestampSize: Metric<number, LogicalClocksNodeState> = {
   id: 'timestampSize',
   title: 'Timestamp size per message',
   unit: 'numbers',
   only: ONLY_WITH_LOGICAL_CLOCK,
   start: () => 0,
   step: (size, _step, _before, { context }, _config, effects = []) =>
-    getStepSends({ effects }, 'msg').length === 0
+    getMessagesSentInStep({ effects }, 'msg').length === 0
       ? size
       : Number(usesLamportClock(context)) + (usesVectorClock(context) ? context.members.length : 0),
   value: (size) => size || null,
@@ -159,7 +166,7 @@ function trackRecovery(state: Recovery, event: HandledNodeEvent, isDown: boolean
   const { node, step, from, sentInStep } = event
   let history = state.histories[node] ?? []
   let { undoneSteps } = state
-  for (const { note, checkpoint, rollbackTo, message } of getStepNotes(
+  for (const { note, checkpoint, rollbackTo, message } of getNotesEmittedInStep(
     { effects },
     ...PROCESS_EVENT_NOTE_NAMES,
     ...CHECKPOINT_NOTE_NAMES,
@@ -190,7 +197,7 @@ function findOrphan({ histories, undoneSteps }: Recovery): InvariantViolation | 
   return undefined
 }
 
-const noOrphans: Invariant<Recovery, ClockProcessState> = {
+const noOrphans: Invariant<Recovery, LogicalClocksNodeState> = {
   id: 'no-orphans',
   title: 'Consistent recovery: eventually no process has received a message whose send was undone',
   only: ONLY_WITH_CHECKPOINTING,
@@ -209,17 +216,17 @@ interface Restart {
   readonly last?: { readonly node: NodeId; readonly restored: string | number | undefined } | undefined
 }
 
-const noDominoEffect: Invariant<Restart, ClockProcessState> = {
+const noDominoEffect: Invariant<Restart, LogicalClocksNodeState> = {
   id: 'no-domino-effect',
   title: 'No domino effect: after a single crash, the crashed process rolls back only to its latest checkpoint',
   only: ONLY_WITH_CHECKPOINTING,
   isGuaranteed: (config) => config['checkpointing'] === 'coordinated',
   start: () => ({ announcements: 0 }),
   step(before, { node, type }, { context }, _after, _config, effects = []) {
-    const [restart] = getStepNotes({ effects }, 'restores')
-    const [rollback] = getStepNotes({ effects }, 'rollsBack')
+    const [restart] = getNotesEmittedInStep({ effects }, 'restores')
+    const [rollback] = getNotesEmittedInStep({ effects }, 'rollsBack')
     const announcements =
-      before.announcements + getStepSends({ effects }, 'rollback').length - Number(type === 'rollback')
+      before.announcements + getMessagesSentInStep({ effects }, 'rollback').length - Number(type === 'rollback')
     const isAlone = before.announcements === 0
     const last = restart ? (isAlone ? { node, restored: restart['rollbackTo'] } : undefined) : before.last
     const state = { announcements, last }
@@ -231,7 +238,7 @@ const noDominoEffect: Invariant<Restart, ClockProcessState> = {
   },
 }
 
-const undoneEvents: Metric<Recovery, ClockProcessState> = {
+const undoneEvents: Metric<Recovery, LogicalClocksNodeState> = {
   id: 'undoneEvents',
   title: 'Events undone by rollbacks',
   unit: 'events',
@@ -252,7 +259,7 @@ function countCheckpointOrphans({ histories }: Recovery): number {
   ).length
 }
 
-const orphanMessages: Metric<Recovery, ClockProcessState> = {
+const orphanMessages: Metric<Recovery, LogicalClocksNodeState> = {
   ...undoneEvents,
   id: 'orphanMessages',
   title: 'Orphan messages in the latest checkpoints',
@@ -260,12 +267,13 @@ const orphanMessages: Metric<Recovery, ClockProcessState> = {
   value: countCheckpointOrphans,
 }
 
-const markers = counterMetric<ClockProcessState>({
+const markers = counterMetric<LogicalClocksNodeState>({
   id: 'markers',
   title: 'Markers sent',
   unit: 'messages',
   only: ONLY_WITH_CHECKPOINTING,
-  step: (count, _event, _before, _after, _config, effects = []) => count + getStepSends({ effects }, 'marker').length,
+  step: (count, _event, _before, _after, _config, effects = []) =>
+    count + getMessagesSentInStep({ effects }, 'marker').length,
 })
 
 export const logicalClocksInvariants = [clockCondition, strongClockCondition, noOrphans, noDominoEffect]

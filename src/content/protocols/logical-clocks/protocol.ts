@@ -4,14 +4,14 @@ import * as checkpointRules from './checkpoints.ts'
 import {
   CHECKPOINT_NOTE_NAMES,
   PROCESS_EVENT_NOTE_NAMES,
-  initClockProcess,
+  initLogicalClocksNode,
   logicalClocksSpec,
   ONLY_WITH_CHECKPOINTING,
 } from './definitions.ts'
 import { parseSpaceTimeDiagram } from './parse-diagram.ts'
 import { logicalClocksInvariants, logicalClocksMetrics } from './invariants.ts'
 import * as clockRules from './rules.ts'
-import { getProcessVisuals, labelProcessMessage, viewClockProcessNode } from './view.ts'
+import { getLogicalClocksVisuals, labelLogicalClocksMessage, viewLogicalClocksNode } from './view.ts'
 
 const rules = { ...clockRules, ...checkpointRules }
 
@@ -65,11 +65,11 @@ export const protocol = defineProtocol(logicalClocksSpec, rules, {
   }),
   invariants: logicalClocksInvariants,
   metrics: logicalClocksMetrics,
-  view: viewClockProcessNode,
-  label: labelProcessMessage,
-  visuals: getProcessVisuals,
+  view: viewLogicalClocksNode,
+  label: labelLogicalClocksMessage,
+  visuals: getLogicalClocksVisuals,
   replicates: false,
-  start: initClockProcess,
+  start: initLogicalClocksNode,
   chart: {
     initial: 'running',
     states: {
@@ -97,7 +97,7 @@ export const protocol = defineProtocol(logicalClocksSpec, rules, {
             { guard: 'hasNewCheckpointNumber', actions: 'joinCoordinatedCheckpoint' },
             { actions: 'ignoreCheckpointMarker' },
           ],
-          rollback: { actions: 'handleRollbackMessage' },
+          rollback: { actions: 'handleCheckpointRollback' },
         },
       },
     },

@@ -3,15 +3,15 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
-import { getLatestCheckpoint } from './checkpoints.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getLatestProcessCheckpoint } from './checkpoints.ts'
 import {
   PROCESS_EVENT_NOTE_NAMES,
   type LogicalClocksConfig,
   type LogicalClocksEventOf,
-  type ClockProcessState,
+  type LogicalClocksNodeState,
 } from './definitions.ts'
-import { formatProcessVectorClock, showsTimestamps } from './timestamps.ts'
+import { formatProcessVectorClock, showsLogicalTimestamps } from './timestamps.ts'
 
 const L = 'only:clock=lamport,both,hidden'
 const V = 'only:clock=vector,both,hidden'
@@ -59,14 +59,15 @@ on ROLLBACK(undone events) from j       @ on:rollback only:!checkpointing=off
 on a request for a checkpoint, ignore it   @ note:checkpointingOff only:checkpointing=off
 `
 
-type Step = PseudocodeHandledEvent<ClockProcessState, LogicalClocksEventOf<'msg'>>
+type Step = PseudocodeHandledEvent<LogicalClocksNodeState, LogicalClocksEventOf<'msg'>>
 
 /** Returns `values`, unless the timestamps are hidden for practice. */
-const unlessHidden = ({ after }: Step, values: string): PseudocodeLineEvaluation => !showsTimestamps(after) || values
+const unlessHidden = ({ after }: Step, values: string): PseudocodeLineEvaluation =>
+  !showsLogicalTimestamps(after) || values
 
 const evaluators = {
   event(step: Step) {
-    const [note] = getStepNotes(step, ...PROCESS_EVENT_NOTE_NAMES)
+    const [note] = getNotesEmittedInStep(step, ...PROCESS_EVENT_NOTE_NAMES)
     return note && `event ${note['event']}`
   },
   lamport: (step: Step) => unlessHidden(step, `L = ${step.after.disk.lamport}`),
@@ -83,17 +84,17 @@ const evaluators = {
       `max(${formatProcessVectorClock(own)}, ${formatProcessVectorClock(received)}) = ${formatProcessVectorClock(merged)}`,
     )
   },
-  checkpoint: ({ after }: Step) => `C${getLatestCheckpoint(after.disk).number}`,
+  checkpoint: ({ after }: Step) => `C${getLatestProcessCheckpoint(after.disk).number}`,
   isNewCheckpoint: ({ before, event, has }: Step): PseudocodeLineEvaluation => [
     has('note:joinsCheckpoint'),
-    `k = ${event.message.checkpoint}, and the latest is ${getLatestCheckpoint(before.disk).number}`,
+    `k = ${event.message.checkpoint}, and the latest is ${getLatestProcessCheckpoint(before.disk).number}`,
   ],
   restored(step: Step) {
-    const [note] = getStepNotes(step, 'restores', 'rollsBack')
+    const [note] = getNotesEmittedInStep(step, 'restores', 'rollsBack')
     return note && `${note['restored']}; this undoes ${note['events']}`
   },
   hasOrphan(step: Step): PseudocodeLineEvaluation {
-    const [note] = getStepNotes(step, 'rollsBack', 'keepsOrphan')
+    const [note] = getNotesEmittedInStep(step, 'rollsBack', 'keepsOrphan')
     return note ? [true, `${note['message']} is an orphan`] : [false, `no message from ${step.event.from} is an orphan`]
   },
 }

@@ -1,20 +1,20 @@
 import { microsToMs, msToMicros, type EngineEffect, type Micros } from '../../../core/engine/protocol.ts'
-import { getLatestCheckpoint, takeProcessCheckpoint } from './checkpoints.ts'
+import { getLatestProcessCheckpoint, takeProcessCheckpoint } from './checkpoints.ts'
 import { logicalClocksSpec } from './definitions.ts'
 import type {
   LogicalClocksConfig,
   LogicalClocksEventOf,
   LogicalTimestamp,
-  ProcessEvent,
-  ProcessHandlerResult as Result,
-  ClockProcessState as State,
+  TimestampedProcessEvent,
+  LogicalClocksHandlerResult as Result,
+  LogicalClocksNodeState as State,
 } from './definitions.ts'
 import { getAlphabeticEventName, DIAGRAM_CHECKPOINT_SYMBOL, type PlannedDiagramSend } from './parse-diagram.ts'
 import {
   formatLamportTime,
   formatLogicalTimestamp,
   formatProcessVectorClock,
-  showsTimestamps,
+  showsLogicalTimestamps,
   usesLamportClock,
   usesVectorClock,
 } from './timestamps.ts'
@@ -79,9 +79,9 @@ function executeEvent(process: State, config: LogicalClocksConfig, { name, sends
   const { lamport, vector } = ticks ? increment(process, merged) : merged
   const serial = disk.serial + 1
   const received = receipt && { message: receipt.message.name, from: receipt.from, serial: receipt.message.serial }
-  const record: ProcessEvent = { name: event, serial, lamport, vector, ...(received && { received }) }
+  const record: TimestampedProcessEvent = { name: event, serial, lamport, vector, ...(received && { received }) }
 
-  const isTimed = showsTimestamps(process)
+  const isTimed = showsLogicalTimestamps(process)
   const values = { event, ...(isTimed && { time: formatLogicalTimestamp(process, record) }) }
   const explanation =
     receipt && received
@@ -100,7 +100,7 @@ function executeEvent(process: State, config: LogicalClocksConfig, { name, sends
     serial,
     ...(usesLamportClock(process) && { lamport }),
     ...(usesVectorClock(process) && { vector }),
-    ...(config.checkpointing === 'coordinated' && { checkpoint: getLatestCheckpoint(disk).number }),
+    ...(config.checkpointing === 'coordinated' && { checkpoint: getLatestProcessCheckpoint(disk).number }),
   }
   const addedEvents = disk.addedEvents + Number(name === undefined)
   const addedMessages = disk.addedMessages + (name === undefined ? sends.length : 0)

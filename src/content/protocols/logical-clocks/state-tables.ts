@@ -6,27 +6,32 @@ import type {
   StateTableDefinition,
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
-import { getLatestCheckpoint } from './checkpoints.ts'
-import type { LogicalClocksConfig, LogicalClocksMessage, ProcessEvent, ClockProcessState } from './definitions.ts'
+import { getLatestProcessCheckpoint } from './checkpoints.ts'
+import type {
+  LogicalClocksConfig,
+  LogicalClocksMessage,
+  TimestampedProcessEvent,
+  LogicalClocksNodeState,
+} from './definitions.ts'
 import {
   formatLamportTime,
   formatLogicalTimestamp,
   formatProcessVectorClock,
-  showsTimestamps,
+  showsLogicalTimestamps,
   usesLamportClock,
 } from './timestamps.ts'
 
-type Input = StateTableInput<ClockProcessState, LogicalClocksConfig>
+type Input = StateTableInput<LogicalClocksNodeState, LogicalClocksConfig>
 
 const MAX_COLUMNS = 40
 
 /** Returns a process's events. With checkpointing, a crashed process has only those up to its latest checkpoint. */
 function getSurvivingEvents(
-  { up, context: { disk } }: NodeState<ClockProcessState>,
+  { up, context: { disk } }: NodeState<LogicalClocksNodeState>,
   { config }: Input,
-): readonly ProcessEvent[] {
+): readonly TimestampedProcessEvent[] {
   if (up !== 'down' || config.checkpointing === 'off') return disk.events
-  return disk.events.filter(({ serial }) => serial <= getLatestCheckpoint(disk).serial)
+  return disk.events.filter(({ serial }) => serial <= getLatestProcessCheckpoint(disk).serial)
 }
 
 function getEventTable(input: Input): StateTable {
@@ -36,17 +41,17 @@ function getEventTable(input: Input): StateTable {
   const indexes = Array.from({ length: Math.min(length, MAX_COLUMNS) }, (_, i) => Math.max(0, length - MAX_COLUMNS) + i)
   const hasCheckpoints = config.checkpointing !== 'off'
   return {
-    title: showsTimestamps(config) ? 'Events and timestamps' : 'Events',
+    title: showsLogicalTimestamps(config) ? 'Events and timestamps' : 'Events',
     columns: indexes.map((index) => ({ label: String(index + 1), isSeries: true })),
     rows: servers.map(({ id, context }, row) => ({
       label: id,
       cells: indexes.map((index) => {
         const event = histories[row]?.[index]
         if (!event) return null
-        const isSaved = event.serial <= getLatestCheckpoint(context.disk).serial
+        const isSaved = event.serial <= getLatestProcessCheckpoint(context.disk).serial
         return {
           text: event.name,
-          ...(showsTimestamps(config) && { detail: formatLogicalTimestamp(context, event) }),
+          ...(showsLogicalTimestamps(config) && { detail: formatLogicalTimestamp(context, event) }),
           status: hasCheckpoints ? (isSaved ? 'sure' : 'open') : 'plain',
         }
       }),
@@ -101,7 +106,7 @@ function getMessageCost({ servers: { length: n }, config }: Input): MessageCompl
 export const stateTables: StateTableDefinition = {
   tables(input: Input) {
     const { config } = input
-    const hasTotalOrder = config.tieBreak && showsTimestamps(config) && usesLamportClock(config)
+    const hasTotalOrder = config.tieBreak && showsLogicalTimestamps(config) && usesLamportClock(config)
     return [getEventTable(input), ...(hasTotalOrder ? [getTotalOrderTable(input)] : [])]
   },
   messageFields: getMessageFields,

@@ -1,18 +1,18 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getLatestCheckpoint } from './checkpoints.ts'
-import type { LogicalClocksMessage, ClockProcessState } from './definitions.ts'
+import { getLatestProcessCheckpoint } from './checkpoints.ts'
+import type { LogicalClocksMessage, LogicalClocksNodeState } from './definitions.ts'
 import {
   formatLamportTime,
   formatProcessVectorClock,
-  showsTimestamps,
+  showsLogicalTimestamps,
   usesLamportClock,
   usesVectorClock,
 } from './timestamps.ts'
 
-export function viewClockProcessNode({ context }: NodeState<ClockProcessState>): NodeRoleDisplay {
-  const showsLamport = showsTimestamps(context) && usesLamportClock(context)
+export function viewLogicalClocksNode({ context }: NodeState<LogicalClocksNodeState>): NodeRoleDisplay {
+  const showsLamport = showsLogicalTimestamps(context) && usesLamportClock(context)
   return {
     kind: 'other',
     label: '',
@@ -21,16 +21,26 @@ export function viewClockProcessNode({ context }: NodeState<ClockProcessState>):
 }
 
 /** Shows the vector clock, or else the latest checkpoint. */
-export function getProcessVisuals({ context }: NodeState<ClockProcessState>): readonly ProtocolVisual[] {
-  if (showsTimestamps(context) && usesVectorClock(context))
+export function getLogicalClocksVisuals({ context }: NodeState<LogicalClocksNodeState>): readonly ProtocolVisual[] {
+  if (showsLogicalTimestamps(context) && usesVectorClock(context))
     return [
-      createRowVisual('vector', 'Vector clock', [{ at: 'V', text: formatProcessVectorClock(context.disk.vector) }]),
+      createCollectionRowVisual('vector', 'Vector clock', [
+        { at: 'V', text: formatProcessVectorClock(context.disk.vector) },
+      ]),
     ]
-  const { number } = getLatestCheckpoint(context.disk)
-  return [createRowVisual('checkpoint', 'Latest checkpoint', number > 0 ? [{ at: 'latest', text: `C${number}` }] : [])]
+  const { number } = getLatestProcessCheckpoint(context.disk)
+  return [
+    createCollectionRowVisual(
+      'checkpoint',
+      'Latest checkpoint',
+      number > 0 ? [{ at: 'latest', text: `C${number}` }] : [],
+    ),
+  ]
 }
 
-export function labelProcessMessage(message: LogicalClocksMessage | ClientServerMessage): MessageLabel | undefined {
+export function labelLogicalClocksMessage(
+  message: LogicalClocksMessage | ClientServerMessage,
+): MessageLabel | undefined {
   switch (message.type) {
     case 'msg':
       return { text: message.name, routine: false }

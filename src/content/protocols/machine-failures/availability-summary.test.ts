@@ -6,9 +6,9 @@ import { scenario } from '../../scenarios/a6-availability-mttf-and-mttr.ts'
 import { createRandomFaultScenario } from '../testing/random-faults.ts'
 import { protocol } from './protocol.ts'
 import { serviceDowntimeMetric } from './invariants.ts'
-import { frequentFailureOverrides } from './testing/scenarios.ts'
+import { frequentRackFailureOverrides } from './testing/scenarios.ts'
 import { isRackServiceUp, getRackServices, type RackState } from './definitions.ts'
-import { summarizeAvailability, type RackAvailabilitySummary } from './availability-summary.ts'
+import { summarizeRackAvailability, type RackAvailabilitySummary } from './availability-summary.ts'
 
 /** Returns the availability summary at `day` of a run, by default of scenario A6. */
 function summaryAt(day: number, input: Scenario = scenario): RackAvailabilitySummary {
@@ -18,7 +18,7 @@ function summaryAt(day: number, input: Scenario = scenario): RackAvailabilitySum
   const moment = timeline.momentAt(at)
   const metric = protocol.metrics.find(({ id }) => id === serviceDowntimeMetric.id) ?? serviceDowntimeMetric
   const servers = timeline.worldAt(moment).nodes.flatMap(({ state, client }) => (client ? [] : [state]))
-  return summarizeAvailability({ at, endsAt: plan.endsAt, servers }, timeline.reducerStateAt(metric, moment))
+  return summarizeRackAvailability({ at, endsAt: plan.endsAt, servers }, timeline.reducerStateAt(metric, moment))
 }
 
 describe('availability summary of 100 servers over a year', () => {
@@ -49,7 +49,7 @@ describe('availability summary of 100 servers over a year', () => {
 
   test('bars cover exactly the times when a rack has a service down, under random faults', () => {
     for (let seed = 0; seed < 20; seed++) {
-      const faulty = createRandomFaultScenario(protocol, seed, frequentFailureOverrides)
+      const faulty = createRandomFaultScenario(protocol, seed, frequentRackFailureOverrides)
       const { timeline, plan } = Run.create(faulty, protocol)
       timeline.advanceTo(plan.endsAt)
       const { bars } = summaryAt(Infinity, faulty)

@@ -28,7 +28,7 @@ export interface AllowedDowntimeBudget {
 
 const AVAILABILITY_TARGETS_PCT = [99, 99.9, 99.99]
 
-export function summarizeAvailability(
+export function summarizeRackAvailability(
   { at, endsAt, servers }: Pick<ProtocolOverlayInput, 'at' | 'endsAt' | 'servers'>,
   downtimes: ReturnType<typeof serviceDowntimeMetric.start>,
 ): RackAvailabilitySummary {

@@ -1,13 +1,13 @@
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import { frequentFailureOverrides } from './testing/scenarios.ts'
+import { frequentRackFailureOverrides } from './testing/scenarios.ts'
 
-const options: FaultToleranceTestOptions = { protocol, overrides: frequentFailureOverrides }
+const options: FaultToleranceTestOptions = { protocol, overrides: frequentRackFailureOverrides }
 
 defineFaultToleranceTests('every failed machine is repaired, and a down service uses its working spare', {
   ...options,
   minAverages: { failures: [1, ({ getMetric }) => getMetric('failures')] },
 })
 
-testRulesAreNecessary(options, { 'spares-are-watched': { seed: 1, checkId: 'every-breakdown-is-noticed' } })
+defineRuleNecessityTests(options, { 'spares-are-watched': { seed: 1, checkId: 'every-breakdown-is-noticed' } })

@@ -1,10 +1,10 @@
 import type { ProtocolVisual, CollectionVisualItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
 import { serviceDowntimeMetric } from './invariants.ts'
-import { summarizeAvailability, type AllowedDowntimeBudget } from './availability-summary.ts'
+import { summarizeRackAvailability, type AllowedDowntimeBudget } from './availability-summary.ts'
 
 export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] {
-  const summary = summarizeAvailability(input, input.getReducerState(serviceDowntimeMetric))
+  const summary = summarizeRackAvailability(input, input.getReducerState(serviceDowntimeMetric))
   const { racks, services, progress, bars, count, meanOutageHours, downHours, budgets } = summary
   return [
     {

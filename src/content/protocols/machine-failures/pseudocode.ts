@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { getRackServices, type RackState } from './definitions.ts'
 
 /** The failure and repair model of Gray 1985, for services with one active machine and optional spares. */
@@ -39,7 +39,7 @@ const NOTES = ['goesDown', 'moves', 'losesAll', 'spareBreaks', 'spareBreaksUnsee
 
 /** Returns the service that changed in this step, with the numbers from the step's note. */
 function getChange(step: Step) {
-  const [values = {}] = getStepNotes(step, ...NOTES)
+  const [values = {}] = getNotesEmittedInStep(step, ...NOTES)
   const number = Number(values['service'])
   const [before, after] = [step.before, step.after].map((rack) => getRackServices(rack)[number - 1])
   const hasActiveFailed = before?.machines[before.runsOn]?.works === true && !after?.machines[before.runsOn]?.works

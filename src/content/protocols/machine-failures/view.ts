@@ -1,6 +1,6 @@
 import type { NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
@@ -20,7 +20,7 @@ export function viewMachineRackNode({ context }: NodeState<RackState>): NodeRole
 }
 
 export const getRackVisuals = ({ context }: NodeState<RackState>): readonly ProtocolVisual[] => [
-  createRowVisual('outages', 'Recent outages', getRackOutages(context).map(outageItem)),
+  createCollectionRowVisual('outages', 'Recent outages', getRackOutages(context).map(outageItem)),
 ]
 
 function outageItem({ nth, service, from, until }: ServiceOutage): CollectionVisualItem {

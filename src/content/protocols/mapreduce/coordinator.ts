@@ -85,7 +85,7 @@ export function assignMapReduceTasks(initial: State, event: Event): Result {
   return state === initial ? {} : { patch: { workers: state.workers, executions: state.executions }, effects }
 }
 
-export function recordTaskCompletion(state: State, { from, message, mono, config }: EventOf<'done'>): Result {
+export function recordMapReduceTaskDone(state: State, { from, message, mono, config }: EventOf<'done'>): Result {
   const { job, kind, index } = message
   const wasAssigned = state.workers.some((worker) => worker.id === from && worker[kind] === index)
   const workers = wasAssigned ? updateWorker(state, from, { [kind]: null, freeSince: mono }) : state.workers

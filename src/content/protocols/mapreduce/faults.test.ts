@@ -1,7 +1,7 @@
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** One worker crashes for good and another restarts, while the coordinator and the store keep running. */
@@ -32,7 +32,7 @@ defineFaultToleranceTests('the guarantees hold when any node can crash', {
   allowUndecided: true,
 })
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   'rerun-completed-maps': { seed: 1, checkId: 'job-finishes' },
   'wait-for-all-maps': { seed: 2, checkId: 'sequential-output' },
   'ignore-second-done': { seed: 1, checkId: 'sequential-output' },

@@ -8,7 +8,7 @@ import type {
   NodeId,
   NodeState,
 } from '../../../core/engine/protocol.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { MapReduceConfig, MapReduceMessage, MapReduceState } from './definitions.ts'
 import { formatWordCounts, getInputSplits, sumCountsByWord, type WordCountPair } from './word-count.ts'
@@ -17,9 +17,9 @@ type Node = NodeState<MapReduceState>
 type Effects = readonly EngineEffect[]
 type MessageOf<Type extends MapReduceMessage['type']> = Extract<MapReduceMessage, { readonly type: Type }>
 
-const hasNote = (effects: Effects, name: string): boolean => getStepNotes({ effects }, name).length > 0
+const hasNote = (effects: Effects, name: string): boolean => getNotesEmittedInStep({ effects }, name).length > 0
 const getSends = <Type extends MapReduceMessage['type']>(effects: Effects, type: Type) =>
-  getStepSends<MessageOf<Type>>({ effects }, type as MessageOf<Type>['type'])
+  getMessagesSentInStep<MessageOf<Type>>({ effects }, type as MessageOf<Type>['type'])
 
 /** Returns the message whose lines the shared store added to an output file in this step. */
 const getStoredWrite = ({ type, message }: HandledNodeEvent, before: Node, after: Node) =>
@@ -170,7 +170,7 @@ function trackProgress(
   if (hasNote(effects, 'finishes')) return { ...state, status: 'finished', running: null }
   if (!state.running) return state
   if (context.role === 'coordinator') {
-    const notReset = getStepNotes({ effects }, 'keepsCompleted').map(({ worker }) => String(worker))
+    const notReset = getNotesEmittedInStep({ effects }, 'keepsCompleted').map(({ worker }) => String(worker))
     return { ...state, running: context, notReset: [...state.notReset, ...notReset] }
   }
   const copies = getSends(effects, 'partition').map(({ to, message: { map, reduce } }) => ({ map, reduce, to }))
@@ -245,7 +245,7 @@ const getNewInputs = ({ context: before }: Node, { context: after }: Node) =>
   after.reduce?.inputs.filter((input) => !before.reduce?.inputs.includes(input)) ?? []
 
 const countNotes = (name: string) => (_event: HandledNodeEvent, _before: Node, _after: Node, effects: Effects) =>
-  getStepNotes({ effects }, name).length
+  getNotesEmittedInStep({ effects }, name).length
 
 const jobDuration: Metric<{ readonly startedAt: Micros; readonly duration: Micros | null }, MapReduceState> = {
   id: 'jobMs',

@@ -98,7 +98,7 @@ export const protocol = defineProtocol(mapReduceSpec, rules, {
             on: {
               done: {
                 guard: 'isForCurrentMapReduceJob',
-                actions: ['markWorkerAlive', 'recordTaskCompletion', 'assignMapReduceTasks'],
+                actions: ['markWorkerAlive', 'recordMapReduceTaskDone', 'assignMapReduceTasks'],
               },
               pong: [
                 {
@@ -126,7 +126,7 @@ export const protocol = defineProtocol(mapReduceSpec, rules, {
           ],
           mapTimeout: { actions: 'finishMapTask' },
           fetch: { actions: 'sendShufflePartition' },
-          ping: { actions: 'answerCoordinatorPing' },
+          ping: { actions: 'answerMapReducePing' },
         },
         states: {
           idle: { always: { guard: 'isRunningMapTask', target: 'mapping' } },

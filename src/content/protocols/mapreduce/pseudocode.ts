@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { MapReduceEvent, MapReduceState } from './definitions.ts'
 
 /** Follows §3.1, §3.3 and §3.6 of the paper. */
@@ -15,7 +15,7 @@ when a worker is available                     @ send:assign
   if no map task is idle, an idle reduce task  @ eval:assignedReduces
     but only if all maps are completed         @ rule:wait-for-all-maps
   or else a backup of a task in progress       @ eval:backups only:backupTasks
-on DONE(task)                                  @ do:recordTaskCompletion
+on DONE(task)                                  @ do:recordMapReduceTaskDone
   if it is already completed, ignore this      @ eval:isCompleted rule:ignore-second-done
   otherwise mark it completed                  @ note:completes | note:recordsTwice
     send a map’s LOCATION to the reducers      @ send:location
@@ -52,7 +52,7 @@ on WRITE or COMMIT, append to r’s file         @ note:appends only:!atomic-ren
 
 ## Pings and other cases
 coordinator: PING all workers periodically     @ do:pingWorkers routine
-worker: respond with PONG                      @ do:answerCoordinatorPing routine
+worker: respond with PONG                      @ do:answerMapReducePing routine
 coordinator: note that the worker is alive     @ do:markWorkerAlive on:pong routine
   stop treating it as failed                   @ note:revives
 worker: after a restart, report it             @ do:reportWorkerRestart send:pong
@@ -68,7 +68,7 @@ type Values = Readonly<Record<string, string | number>>
 const listNotes =
   (names: string, format: (values: Values) => string | false) =>
   (step: Step): PseudocodeLineEvaluation =>
-    getStepNotes(step, ...names.split(' '))
+    getNotesEmittedInStep(step, ...names.split(' '))
       .flatMap((values) => format(values) || [])
       .join('; ') || false
 
@@ -81,7 +81,7 @@ const evaluators = {
   assignedReduces: listAssignments('R'),
   backups: listNotes('assignsBackup', ({ task, worker }) => `${task} to ${worker}`),
   isCompleted(step: Step): PseudocodeLineEvaluation {
-    const [{ note, task } = {}] = getStepNotes(step, 'completes', 'ignoresDone', 'recordsTwice')
+    const [{ note, task } = {}] = getNotesEmittedInStep(step, 'completes', 'ignoresDone', 'recordsTwice')
     return note === 'completes' ? [false, `${task} is not completed yet`] : [true, `${task} is completed`]
   },
   isJobDone({ after: { reducedBy } }: Step): PseudocodeLineEvaluation {

@@ -1,6 +1,6 @@
 import type { MessageLabel, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type CollectionVisualItem,
   type ProtocolVisual,
 } from '../../../core/engine/protocol-visuals.ts'
@@ -57,17 +57,19 @@ const toItems = (pairs: readonly WordCountPair[], state: 'plain' | 'open' | 'sur
 export function getMapReduceVisuals({ context }: NodeState<MapReduceState>): readonly ProtocolVisual[] {
   const { role, disk, reduce, outputs } = context
   if (role === 'store')
-    return [createRowVisual('output', 'Output', toItems(disk?.writes.flatMap(({ pairs }) => pairs) ?? [], 'sure'))]
+    return [
+      createCollectionRowVisual('output', 'Output', toItems(disk?.writes.flatMap(({ pairs }) => pairs) ?? [], 'sure')),
+    ]
   if (role === 'coordinator') {
     const items = getMapReduceTaskTable(context).map((task, at) => {
       const text = formatMapReduceTask(task)
       return { at, text, state: MAPREDUCE_TASK_STYLES[task.state], description: `${text}: ${task.state}.` }
     })
-    return [createRowVisual('tasks', 'Tasks', items)]
+    return [createCollectionRowVisual('tasks', 'Tasks', items)]
   }
   if (!reduce)
     return [
-      createRowVisual(
+      createCollectionRowVisual(
         'mapOutput',
         'Map output',
         toItems(
@@ -77,7 +79,7 @@ export function getMapReduceVisuals({ context }: NodeState<MapReduceState>): rea
       ),
     ]
   return [
-    createRowVisual(
+    createCollectionRowVisual(
       'reduceInput',
       'Reduce input',
       toItems(

@@ -19,7 +19,7 @@ export const ignoreStaleJobMessage = (
   { from }: EventOf<'done' | 'location' | 'partition' | 'write' | 'commit' | 'committed'>,
 ): Result => ({ effects: [note('ignoresOld', { from }, 'routine')] })
 
-export const answerCoordinatorPing = (_state: State, { from }: EventOf<'ping'>): Result => ({
+export const answerMapReducePing = (_state: State, { from }: EventOf<'ping'>): Result => ({
   effects: [send(from, { type: 'pong' })],
 })
 

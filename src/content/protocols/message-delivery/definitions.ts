@@ -281,7 +281,7 @@ export type DeliveryHandlerResult = HandlerResult<DeliveryServerState>
 export type DeliveryClientHandlerResult = HandlerResult<DeliveryClientState>
 
 /** Returns a hash of the request's fields, which stands in for a signature. */
-export const signPaymentRequest = ({ id, account, amount, key = '' }: Omit<ChargeRequest, 'type' | 'seal'>): number =>
+export const signChargeRequest = ({ id, account, amount, key = '' }: Omit<ChargeRequest, 'type' | 'seal'>): number =>
   hashId([id, account, amount, key].join())
 
 /** Formats sequence numbers as `number 2` or `numbers 2 and 3`. */

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { DeliveryClientState, DeliveryServerState } from './definitions.ts'
@@ -63,7 +63,7 @@ defineFaultToleranceTests('storing the key separately from the charge is safe if
   minAverages: { charges: [10, ({ getMetric }) => getMetric('charges')] },
 })
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   numbers: { seed: 1, checkId: 'no-silent-gaps' },
   keys: { seed: 1, checkId: 'no-duplicate-effects' },
   'key-with-charge': { seed: 33, checkId: 'no-duplicate-effects' },

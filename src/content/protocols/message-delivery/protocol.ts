@@ -9,7 +9,7 @@ import {
   viewDeliveryClient,
   labelDeliveryMessage,
   getDeliveryVisuals,
-  deliveryLogReplica,
+  deliveryReplicaAccessors,
   viewDeliveryNode,
 } from './view.ts'
 
@@ -48,7 +48,7 @@ export const protocol = defineProtocol(messageDeliverySpec, rules, {
   clientView: viewDeliveryClient,
   label: labelDeliveryMessage,
   visuals: getDeliveryVisuals,
-  ...deliveryLogReplica,
+  ...deliveryReplicaAccessors,
   replicates: false,
 
   start: initDeliveryServer,
@@ -66,7 +66,7 @@ export const protocol = defineProtocol(messageDeliverySpec, rules, {
           charge: [
             { guard: 'hasInvalidChargeSignature', actions: 'ignoreBadlySignedCharge' },
             { guard: 'isChargeInProgress', actions: 'ignoreInProgressRetry' },
-            { guard: 'hasKnownIdempotencyKey', actions: 'replayStoredResponse' },
+            { guard: 'hasKnownIdempotencyKey', actions: 'resendIdempotentResponse' },
             { guard: 'mustStoreIdempotencyKeyFirst', actions: 'storeIdempotencyKey' },
             { actions: 'handleCharge' },
           ],

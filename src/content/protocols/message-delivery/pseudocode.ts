@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { chunkedListLast, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'
 import type {
   DeliveryClientState,
@@ -62,7 +62,8 @@ type ServerStep<T extends Type = Type> = PseudocodeHandledEvent<DeliveryServerSt
 type ClientStep = PseudocodeHandledEvent<DeliveryClientState, DeliveryInputEvent>
 
 /** Returns an evaluator that shows one value of a note. */
-const showNoteValue = (note: string, name: string) => (step: ServerStep) => String(getStepNotes(step, note)[0]?.[name])
+const showNoteValue = (note: string, name: string) => (step: ServerStep) =>
+  String(getNotesEmittedInStep(step, note)[0]?.[name])
 
 const requestEvaluators = {
   request: ({ after: { disk } }: ClientStep) => `${disk.pending?.amount} from ${disk.pending?.account}`,
@@ -74,13 +75,13 @@ const requestEvaluators = {
   isForged: ({ has }: ServerStep): PseudocodeLineEvaluation =>
     has('note:forged') ? [true, 'it does not match the request'] : [false, 'it matches the request'],
   isKeyKnown({ before, event: { message }, has }: ServerStep<'charge'>): PseudocodeLineEvaluation {
-    const isKnown = has('do:replayStoredResponse')
+    const isKnown = has('do:resendIdempotentResponse')
     if (message.key === undefined) return [false, 'it has no key']
     const absence = before.keys.some(({ key }) => key === message.key) ? 'has expired' : 'is not stored'
     return [isKnown, `key ${message.key} ${isKnown ? 'is stored' : absence}`]
   },
   charged(step: ServerStep) {
-    const [note] = getStepNotes(step, 'charged')
+    const [note] = getNotesEmittedInStep(step, 'charged')
     return note && `charges ${String(note['amount'])}; the balance is ${String(note['balance'])}`
   },
 }

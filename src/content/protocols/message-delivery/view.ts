@@ -2,11 +2,11 @@ import { formatFlatValue, countWithNoun } from '../../../lib/format-text.ts'
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
-import { defineLogReplica } from '../../../core/protocol-kit/log-replica.ts'
+import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica-accessors.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type {
   DeliveryMessage,
@@ -71,11 +71,11 @@ export function getDeliveryVisuals({ context }: NodeState<DeliveryServerState>):
     op: key,
   }))
   return [
-    createRowVisual('effects', 'Messages and charges', getEffectItems(disk)),
+    createCollectionRowVisual('effects', 'Messages and charges', getEffectItems(disk)),
     { is: 'place', key: 'waiting', as: 'box', name: 'Pending', items: waiting },
-    createRowVisual('charged', 'Total charged', totals),
-    createRowVisual('live', 'In-memory count', liveCount === null ? [] : [count]),
-    createRowVisual('keys', 'Idempotency keys', keyItems),
+    createCollectionRowVisual('charged', 'Total charged', totals),
+    createCollectionRowVisual('live', 'In-memory count', liveCount === null ? [] : [count]),
+    createCollectionRowVisual('keys', 'Idempotency keys', keyItems),
   ]
 }
 
@@ -108,7 +108,7 @@ function describeEffect({ kind, from, key, value, n }: AppliedDeliveryOrCharge):
 }
 
 /** Lists every delivery and charge separately, so that checkers can detect an operation applied twice. */
-export const deliveryLogReplica = defineLogReplica({
+export const deliveryReplicaAccessors = createLogReplicaAccessors({
   getLog: ({ disk }: DeliveryServerState) => disk.effects,
   toEntry: ({ id, key, value }, state, i) => ({ key: `${key}[${i + 1}]`, value, op: id, state }),
 })

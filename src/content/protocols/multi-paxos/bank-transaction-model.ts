@@ -63,13 +63,13 @@ const OPENING_BALANCE = 1000
 export const listAccountNames = (groupCount: number): readonly string[] =>
   Array.from({ length: Math.max(2, groupCount) }, (_, i) => String.fromCodePoint(65 + i))
 
-export const getGroupOfAccount = (account: string, groupCount: number): number =>
+export const getPaxosGroupOfAccount = (account: string, groupCount: number): number =>
   (listAccountNames(groupCount).indexOf(account) % groupCount) + 1
 
 export const createBankShard = (group: number, groupCount: number): ReplicatedBankShard => ({
   balances: Object.fromEntries(
     listAccountNames(groupCount)
-      .filter((account) => getGroupOfAccount(account, groupCount) === group)
+      .filter((account) => getPaxosGroupOfAccount(account, groupCount) === group)
       .map((account) => [account, OPENING_BALANCE]),
   ),
   prepared: [],
@@ -80,7 +80,7 @@ export const createBankShard = (group: number, groupCount: number): ReplicatedBa
  * Parses a transfer such as `A>B` or `A>B,C`, in which the payer pays `amount` to each payee. If the key has no `>`, A
  * pays every other account. Returns `undefined` if the accounts or the amount are invalid.
  */
-export function parseTransferChanges(key: string, amount: unknown, groupCount: number): AmountsByAccount | undefined {
+export function parseBankTransfer(key: string, amount: unknown, groupCount: number): AmountsByAccount | undefined {
   const known = listAccountNames(groupCount)
   const accounts = key.includes('>') ? key.split(/[>,]/).map((name) => name.trim().toUpperCase()) : known
   const areValid = accounts.every((name, i) => known.includes(name) && accounts.indexOf(name) === i)

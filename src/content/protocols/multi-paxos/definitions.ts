@@ -1,7 +1,7 @@
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { PaxosSlotValue, ReportedPaxosSlot } from './log.ts'
-import type { MultiPaxosServer } from './server-state.ts'
+import type { MultiPaxosServerState } from './server-state.ts'
 import type { GroupTxn, GroupTxnOutcome } from './bank-transaction-model.ts'
 
 /** The slots that the leader knows to be chosen: all up to `upTo`, and those in `also`. */
@@ -52,7 +52,7 @@ const lamport = (section: string) => `Lamport 2001, Paxos Made Simple, ${section
 const spanner = 'Corbett et al. 2012, Spanner, §4.2.1'
 
 export const multiPaxosSpec = defineProtocolSpec({
-  types: {} as { state: MultiPaxosServer; messages: MultiPaxosMessage },
+  types: {} as { state: MultiPaxosServerState; messages: MultiPaxosMessage },
   timers: ['election', 'heartbeat', 'resend', 'transaction'],
   settings: {
     algorithm: {

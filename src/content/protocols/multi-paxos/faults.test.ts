@@ -8,8 +8,12 @@ import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { runScenarioWithChecks } from '../testing/run-scenario-with-checks.ts'
 import { clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { UNIFORM_DELAY_SCENARIO, createReplicatedCommitScenario, participantFailoverScenario } from './testing/runs.ts'
-import { outOfOrderSlotsScenario, workloadTransferOp } from './testing/runs.ts'
+import {
+  UNIFORM_DELAY_SCENARIO,
+  createReplicated2pcScenario,
+  participantFailoverScenario,
+} from './testing/test-scenarios.ts'
+import { outOfOrderSlotsScenario, workloadTransferOp } from './testing/test-scenarios.ts'
 
 const TIMEOUTS = { clientTimeoutMs: 250, clientRetries: 1, heartbeatMs: 150, electionTimeoutMs: [350, 700] }
 
@@ -92,7 +96,7 @@ test('replicas that learn the slots in different orders must still execute them 
 
 test('a vote and a decision must survive the crash of the leader that sent them', () => {
   const crashWhileSending = (atMs: number, node: string, ...reaching: string[]) =>
-    createReplicatedCommitScenario(3, {
+    createReplicated2pcScenario(3, {
       // The second transfer takes the slot of the crashed leader's record, which can then no longer be adopted.
       workload: [workloadTransferOp(30, 'A>B,C'), workloadTransferOp(600, 'A>B')],
       script: [{ atMs, do: 'crash', node, reaching }],
@@ -103,7 +107,7 @@ test('a vote and a decision must survive the crash of the leader that sent them'
 })
 
 test('a commit that was announced early but reached no server is atomic if the client’s retry commits it', () => {
-  const run = createReplicatedCommitScenario(2, {
+  const run = createReplicated2pcScenario(2, {
     rulesOff: ['replicate-before-announcing'],
     knobs: { clientTimeoutMs: 200, clientRetries: 3, txnRetryMs: 1000 },
     workload: [workloadTransferOp(30, 'A>B')],
@@ -115,7 +119,7 @@ test('a commit that was announced early but reached no server is atomic if the c
 })
 
 test('a commit that was announced early is not lost while a running server has its record', () => {
-  const run = createReplicatedCommitScenario(2, {
+  const run = createReplicated2pcScenario(2, {
     rulesOff: ['replicate-before-announcing'],
     workload: [workloadTransferOp(30, 'A>B')],
     script: [

@@ -3,12 +3,12 @@ import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { EngineEffect, Invariant, InvariantViolation, Metric, NodeId } from '../../../core/engine/protocol.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { ONLY_PLAIN_MULTI_PAXOS } from './definitions.ts'
 import { NO_OP_SLOT_VALUE, formatPaxosSlotValue } from './log.ts'
 import { setSparseListItem } from './sparse-list.ts'
-import { isMultiPaxosLeader, type MultiPaxosNode, type MultiPaxosServer } from './server-state.ts'
+import { isMultiPaxosLeader, type MultiPaxosNode, type MultiPaxosServerState } from './server-state.ts'
 
 /** A value in a slot, and the servers that accepted or executed it. */
 interface SlotFact {
@@ -40,7 +40,7 @@ const setListItem = <T>(lists: ListsByGroup<T>, group: number, position: number,
   [group]: setSparseListItem(lists[group] ?? emptyChunkedList(), position, item),
 })
 
-const nameGroup = ({ groups, group }: MultiPaxosServer): string => (groups.length > 0 ? ` of G${group}` : '')
+const nameGroup = ({ groups, group }: MultiPaxosServerState): string => (groups.length > 0 ? ` of G${group}` : '')
 
 /** Every acceptance of the run, including those that the acceptors have since overwritten or forgotten. */
 interface AcceptanceHistory {
@@ -52,7 +52,7 @@ interface AcceptanceHistory {
 
 function addAcceptance(
   history: AcceptanceHistory,
-  server: MultiPaxosServer,
+  server: MultiPaxosServerState,
   accepted: Omit<Acceptance, 'by'>,
   isGivenAsChosen = false,
 ): AcceptanceHistory {
@@ -109,7 +109,7 @@ function trackAcceptances(history: AcceptanceHistory, { context }: MultiPaxosNod
 }
 
 /** A value is chosen once a majority has accepted it in one ballot, whether or not any server knows that (§2.2). */
-const oneValuePerSlot: Invariant<AcceptanceHistory, MultiPaxosServer> = {
+const oneValuePerSlot: Invariant<AcceptanceHistory, MultiPaxosServerState> = {
   id: 'one-value-per-slot',
   title: 'Agreement: at most one value is chosen per slot',
   start: startAcceptanceHistory,
@@ -119,14 +119,14 @@ const oneValuePerSlot: Invariant<AcceptanceHistory, MultiPaxosServer> = {
   },
 }
 
-const executedPrefixesAgree: Invariant<ListsByGroup<SlotFact>, MultiPaxosServer> = {
+const executedPrefixesAgree: Invariant<ListsByGroup<SlotFact>, MultiPaxosServerState> = {
   id: 'executed-prefixes-agree',
   title: 'All replicas execute the same values in the same order',
   start: () => ({}),
   step(sequences, _event, before, { id: self, context }, _config, effects = []) {
     if (context.executedCount === before.context.executedCount) return { state: sequences }
     let state = sequences
-    for (const [i, values] of getStepNotes({ effects }, 'executes', 'executesEarly').entries()) {
+    for (const [i, values] of getNotesEmittedInStep({ effects }, 'executes', 'executesEarly').entries()) {
       const { slot, id, value } = values as unknown as SlotFact
       const position = before.context.executedCount + i + 1
       const first = getListItem(state, context.group, position)
@@ -148,7 +148,7 @@ interface ExecutionProgress {
 }
 
 /** Heartbeats keep a run from becoming idle, so a leader that has stopped at a gap counts as a violation. */
-const chosenCommandsAreExecuted: Invariant<ExecutionProgress, MultiPaxosServer> = {
+const chosenCommandsAreExecuted: Invariant<ExecutionProgress, MultiPaxosServerState> = {
   ...ONLY_PLAIN_MULTI_PAXOS,
   id: 'chosen-commands-execute',
   title: 'Liveness: every chosen command is executed',
@@ -156,7 +156,10 @@ const chosenCommandsAreExecuted: Invariant<ExecutionProgress, MultiPaxosServer> 
   step(progress, _event, before, after, _config, effects = []) {
     const { log, firstUnchosen, nextSlot, proposals, executedCount } = after.context
     if (log === before.context.log && after.leaf === before.leaf) return { state: progress }
-    const chosen = Math.max(progress.chosen, ...getStepNotes({ effects }, 'chosen').map(({ slot }) => Number(slot)))
+    const chosen = Math.max(
+      progress.chosen,
+      ...getNotesEmittedInStep({ effects }, 'chosen').map(({ slot }) => Number(slot)),
+    )
     const by = chosen > progress.chosen ? after.id : progress.by
     const state = { chosen, by, executed: Math.max(progress.executed, firstUnchosen - 1) }
     const hasLaterCommand = firstUnchosen < nextSlot && executedCount < nextSlot - 1
@@ -171,7 +174,7 @@ const chosenCommandsAreExecuted: Invariant<ExecutionProgress, MultiPaxosServer> 
 }
 
 /** Each group numbers its ballots separately. */
-const oneLeaderPerBallot = electionSafetyInvariant<MultiPaxosServer>({
+const oneLeaderPerBallot = electionSafetyInvariant<MultiPaxosServerState>({
   id: 'one-leader-per-ballot',
   title: 'At most one leader per ballot',
   verbPhrase: 'led ballot',
@@ -193,7 +196,7 @@ const chosenSlotMetric = (
   id: string,
   title: string,
   count: 'chosenCount' | 'noOpCount',
-): Metric<AcceptanceHistory, MultiPaxosServer> => ({
+): Metric<AcceptanceHistory, MultiPaxosServerState> => ({
   id,
   title,
   unit: 'slots',
@@ -202,14 +205,14 @@ const chosenSlotMetric = (
   value: (history) => history[count],
 })
 
-const phase1Rounds = counterMetric<MultiPaxosServer>({
+const phase1Rounds = counterMetric<MultiPaxosServerState>({
   id: 'phase1Rounds',
   title: 'Rounds of phase 1',
   unit: 'rounds',
   step: (count, _event, before, after, _config, effects = []) =>
     before.context.promises === after.context.promises
       ? count
-      : count + getStepNotes({ effects }, 'prepares', 'preparesAgain').length,
+      : count + getNotesEmittedInStep({ effects }, 'prepares', 'preparesAgain').length,
 })
 
 export const multiPaxosLogMetrics = [

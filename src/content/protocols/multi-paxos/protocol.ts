@@ -1,4 +1,4 @@
-import type { RandomRunSetup } from '../../../core/engine/system-model.ts'
+import type { RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { ONLY_REPLICATED_2PC, ONLY_PLAIN_MULTI_PAXOS, multiPaxosSpec, type MultiPaxosConfig } from './definitions.ts'
@@ -10,10 +10,10 @@ import * as keyValueStore from './rules/key-value-store.ts'
 import * as participant from './rules/participant.ts'
 import * as proposer from './rules/proposer.ts'
 import { getMultiPaxosStateToPersist, initMultiPaxosServer, isMultiPaxosLeader } from './server-state.ts'
-import { multiPaxosDiskSchema, type MultiPaxosNode, type MultiPaxosServer } from './server-state.ts'
+import { multiPaxosDiskSchema, type MultiPaxosNode, type MultiPaxosServerState } from './server-state.ts'
 import { groupTxnInvariants, groupTxnMetrics } from './transaction-invariants.ts'
 import { listAccountNames } from './bank-transaction-model.ts'
-import { multiPaxosLogReplica, getMultiPaxosVisuals, labelMultiPaxosMessage, viewMultiPaxosNode } from './view.ts'
+import { multiPaxosReplicaAccessors, getMultiPaxosVisuals, labelMultiPaxosMessage, viewMultiPaxosNode } from './view.ts'
 
 const rules = {
   ...acceptor,
@@ -22,11 +22,11 @@ const rules = {
   ...bankShard,
   ...coordinator,
   ...participant,
-  isSingleLog: ({ groups }: MultiPaxosServer) => groups.length === 0,
+  isSingleLog: ({ groups }: MultiPaxosServerState) => groups.length === 0,
 }
 
 const createWorkload =
-  ({ algorithm, groups }: MultiPaxosConfig): RandomRunSetup['createWorkload'] =>
+  ({ algorithm, groups }: MultiPaxosConfig): RandomWorkloadGenerator['createWorkload'] =>
   ({ clients }, untilMs, rng) =>
     Array.from({ length: clients.length === 0 ? 0 : algorithm === 'multi-paxos' ? 24 : 8 }, (_, i) => {
       const { chance, integer, pick } = rng.scope(i)
@@ -50,13 +50,13 @@ function createReplicaChartParts<const Execute extends string>(execute: Execute)
     prepare: [nackIfBelowPromise, { target: 'follower', actions: ['stepDownAsProposer', 'promiseBallot'] }],
     accept: [nackIfBelowPromise, { target: 'follower', actions: ['stepDownAsProposer', ...accept] }],
     heartbeat: [nackIfBelowPromise, { target: 'follower', actions: ['stepDownAsProposer', ...heartbeat] }],
-    nack: { guard: 'isNackForBallot', target: 'follower', actions: ['stepDownAsProposer', 'startElectionTimer'] },
+    nack: { guard: 'isNackForBallot', target: 'follower', actions: ['stepDownAsProposer', 'startPaxosElectionTimer'] },
   } as const
   return {
     booting: {
       always: [
         { guard: 'isInitialPaxosProposer', target: 'candidate' },
-        { target: 'follower', actions: [execute, 'startElectionTimer'] },
+        { target: 'follower', actions: [execute, 'startPaxosElectionTimer'] },
       ],
     },
     followerOn: {
@@ -68,7 +68,7 @@ function createReplicaChartParts<const Execute extends string>(execute: Execute)
       op: { target: 'candidate' },
     },
     candidate: {
-      entry: ['startNewBallot', 'startElectionTimer'],
+      entry: ['startNewBallot', 'startPaxosElectionTimer'],
       always: { guard: 'hasMajorityOfPromises', target: 'leader', actions: ['recoverOpenSlots', 'becomePaxosLeader'] },
     },
     candidateOn: {
@@ -79,7 +79,7 @@ function createReplicaChartParts<const Execute extends string>(execute: Execute)
     },
     leaderOn: {
       ...yieldToHigherBallot,
-      catchUp: { actions: 'answerCatchUpRequest' },
+      catchUp: { actions: 'answerPaxosCatchUp' },
       heartbeatTimeout: { actions: 'sendPaxosHeartbeats' },
       resendTimeout: { actions: 'resendAccepts' },
       op: { actions: 'noteAlreadyLeader' },
@@ -91,7 +91,7 @@ const replica = createReplicaChartParts('executeChosenCommands')
 const groupMember = createReplicaChartParts('executeChosenTxnRecords')
 
 const routeTransfer = [
-  { guard: 'isInvalidTransfer', actions: 'rejectTransfer' },
+  { guard: 'isInvalidTransfer', actions: 'rejectBankTransfer' },
   { guard: 'isCoordinatedByOtherGroup', actions: 'redirectToCoordinatorGroup' },
 ] as const
 
@@ -164,7 +164,7 @@ export const protocol = defineProtocol(multiPaxosSpec, rules, {
   view: viewMultiPaxosNode,
   label: labelMultiPaxosMessage,
   visuals: getMultiPaxosVisuals,
-  ...multiPaxosLogReplica,
+  ...multiPaxosReplicaAccessors,
   start: initMultiPaxosServer,
   diskSchema: multiPaxosDiskSchema,
   persistent: getMultiPaxosStateToPersist,
@@ -192,7 +192,7 @@ export const protocol = defineProtocol(multiPaxosSpec, rules, {
                   request: { actions: ['queuePaxosCommand', 'executeAndProposeCommands'] },
                   accepted: {
                     guard: 'isNewAcceptanceForBallot',
-                    actions: ['recordAcceptance', 'executeAndProposeCommands'],
+                    actions: ['recordSlotAcceptance', 'executeAndProposeCommands'],
                   },
                 },
               },
@@ -218,7 +218,7 @@ export const protocol = defineProtocol(multiPaxosSpec, rules, {
           },
           candidate: {
             ...groupMember.candidate,
-            on: { ...groupMember.candidateOn, request: [...routeTransfer, { actions: 'queueTransfer' }] },
+            on: { ...groupMember.candidateOn, request: [...routeTransfer, { actions: 'queueBankTransfer' }] },
           },
           leader: {
             initial: 'recovering',
@@ -228,20 +228,26 @@ export const protocol = defineProtocol(multiPaxosSpec, rules, {
                 entry: 'recoverTxnRecords',
                 always: { guard: 'hasExecutedRecoveredSlots', target: 'serving' },
                 on: {
-                  request: [...routeTransfer, { actions: 'queueTransfer' }],
-                  accepted: { guard: 'isNewAcceptanceForBallot', actions: ['recordAcceptance', 'recoverTxnRecords'] },
+                  request: [...routeTransfer, { actions: 'queueBankTransfer' }],
+                  accepted: {
+                    guard: 'isNewAcceptanceForBallot',
+                    actions: ['recordSlotAcceptance', 'recoverTxnRecords'],
+                  },
                 },
               },
               serving: {
                 entry: ['restorePreparedTxns', 'advanceGroupTxns'],
                 on: {
-                  request: [...routeTransfer, { actions: ['queueTransfer', 'advanceGroupTxns'] }],
-                  accepted: { guard: 'isNewAcceptanceForBallot', actions: ['recordAcceptance', 'advanceGroupTxns'] },
+                  request: [...routeTransfer, { actions: ['queueBankTransfer', 'advanceGroupTxns'] }],
+                  accepted: {
+                    guard: 'isNewAcceptanceForBallot',
+                    actions: ['recordSlotAcceptance', 'advanceGroupTxns'],
+                  },
                   txnPrepare: { actions: ['queueTxnPrepare', 'advanceGroupTxns'] },
                   vote: { actions: ['countParticipantGroupVote', 'advanceGroupTxns'] },
                   decision: { actions: ['replicateTxnDecision', 'advanceGroupTxns'] },
                   ack: { actions: ['countParticipantGroupAck', 'advanceGroupTxns'] },
-                  inquiry: { actions: ['answerDecisionRequest', 'advanceGroupTxns'] },
+                  inquiry: { actions: ['answerTxnDecisionRequest', 'advanceGroupTxns'] },
                   transactionTimeout: { actions: ['retryOrAbortTransactions', 'advanceGroupTxns'] },
                 },
               },

@@ -4,11 +4,11 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { MultiPaxosConfig, MultiPaxosEvent, MultiPaxosEventOf } from './definitions.ts'
 import { formatPaxosSlotValue, formatSlotsWithNoun, isSlotKnownChosen } from './log.ts'
 import { findGroupLeaderTxn } from './rules/leader-transaction-helpers.ts'
-import type { MultiPaxosServer } from './server-state.ts'
+import type { MultiPaxosServerState } from './server-state.ts'
 import { formatPaxosGroupNames } from './bank-transaction-model.ts'
 
 const LOG = 'only:algorithm=multi-paxos'
@@ -28,7 +28,7 @@ on the vote timeout, log ABORT                @ ${COMMIT} note:abortsUnanswered 
 after logging the decision                    @ ${COMMIT} note:announces | note:announcesEarly
   wait until the record is chosen             @ rule:replicate-before-announcing
   send it to the groups and the client        @ eval:decision
-on a Decision request                         @ ${COMMIT} do:answerDecisionRequest
+on a Decision request                         @ ${COMMIT} do:answerTxnDecisionRequest
   if the log has the decision, send it        @ note:findsDecision eval:decision
   if it is not being decided, log ABORT       @ note:abortsUnknown eval:txn
 
@@ -46,7 +46,7 @@ a new leader, for each prepared transaction   @ ${COMMIT} note:restoresLock | no
   lock its accounts again                     @ rule:restore-locks eval:txn
 
 ## Waiting and retrying
-on a transfer                                 @ ${COMMIT} do:queueTransfer
+on a transfer                                 @ ${COMMIT} do:queueBankTransfer
   if it is already decided, respond           @ note:findsDecision
   if the lock is held, wait                   @ note:waitsForLock eval:holder
 on Prepare                                    @ ${COMMIT} do:queueTxnPrepare
@@ -57,7 +57,7 @@ on any other Decision                         @ ${COMMIT} do:replicateTxnDecisio
 resend Prepare or Commit to every server of a group that has not replied   @ ${COMMIT} do:retryOrAbortTransactions !note:inquires !note:abortsUnanswered
 on Ack, stop resending to that group          @ ${COMMIT} do:countParticipantGroupAck
 redirect a transfer to its first group        @ ${COMMIT} do:redirectToCoordinatorGroup
-reject a malformed transfer                   @ ${COMMIT} do:rejectTransfer
+reject a malformed transfer                   @ ${COMMIT} do:rejectBankTransfer
 
 # Phase 1: once for all slots
 to become leader, such as on a timeout        @ do:startNewBallot
@@ -87,7 +87,7 @@ acceptor, on ACCEPT(b, slot, v, …)            @ on:accept
     promised := b; log[slot] := (b, v)        @ eval:accepted
     reply ACCEPTED(b, slot)
   otherwise reply NACK                        @ send:nack
-leader, on a new ACCEPTED(b, slot)            @ do:recordAcceptance | note:chosen
+leader, on a new ACCEPTED(b, slot)            @ do:recordSlotAcceptance | note:chosen
   if a majority has accepted, v is chosen     @ eval:acceptMajority
 acceptor, before sending anything             @ note:prepares | do:promiseBallot set:promised | note:accepts | note:proposes | note:adopts | note:fillsGap
   write promised and the log to disk          @ rule:promise-is-durable
@@ -110,23 +110,23 @@ on HEARTBEAT(b, …)                            @ on:heartbeat routine
   otherwise reply NACK                        @ send:nack
 on a higher ballot, become a follower         @ do:stepDownAsProposer eval:higher
 resend an unanswered request                  @ do:resendAccepts send:accept | do:resendPaxosPrepare
-on CATCH-UP, reply CHOSEN(entries)            @ do:answerCatchUpRequest
+on CATCH-UP, reply CHOSEN(entries)            @ do:answerPaxosCatchUp
 on CHOSEN, learn the entries                  @ do:learnChosenValues
 a follower redirects a client                 @ do:redirectToPaxosLeader
 a leader needs no new ballot                  @ do:noteAlreadyLeader
 `
 
 type Step<Type extends MultiPaxosEvent['type'] = MultiPaxosEvent['type']> = PseudocodeHandledEvent<
-  MultiPaxosServer,
+  MultiPaxosServerState,
   MultiPaxosEventOf<Type>
 >
-type NoteValues = ReturnType<typeof getStepNotes>[number]
+type NoteValues = ReturnType<typeof getNotesEmittedInStep>[number]
 
 /** Returns an evaluator that lists the step's notes with these names. Its line runs only if there is one. */
 const listNotes =
   (names: string, format: (values: NoteValues) => string) =>
   (step: Step): PseudocodeLineEvaluation => {
-    const texts = [...new Set(getStepNotes(step, ...names.split(' ')).map(format))]
+    const texts = [...new Set(getNotesEmittedInStep(step, ...names.split(' ')).map(format))]
     return texts.length > 0 && (texts.length > 6 ? [...texts.slice(0, 2), '…', texts.at(-1)] : texts).join('; ')
   }
 
@@ -134,7 +134,7 @@ const formatSlotValue = ({ slot, value }: NoteValues): string => `slot ${slot}: 
 
 const testMajority = (
   count: number,
-  { members: { length } }: MultiPaxosServer,
+  { members: { length } }: MultiPaxosServerState,
   prefix = '',
 ): PseudocodeLineEvaluation => [
   count >= majorityOf(length),
@@ -144,7 +144,7 @@ const testMajority = (
 /** Returns the slots to which phase 1 gave a value, whether or not the window let the leader propose them yet. */
 function listRecoveredSlots(step: Step, areGaps: boolean): PseudocodeLineEvaluation {
   const slots = [
-    ...getStepNotes(step, areGaps ? 'fillsGap' : 'adopts').map(({ slot }) => Number(slot)),
+    ...getNotesEmittedInStep(step, areGaps ? 'fillsGap' : 'adopts').map(({ slot }) => Number(slot)),
     ...step.after.recovered.filter(({ isGap }) => isGap === areGaps).map(({ slot }) => slot),
   ]
   return slots.length > 0 && formatSlotsWithNoun(slots)
@@ -158,13 +158,13 @@ const paxosEvaluators = {
     message.ballot >= before.promised,
     `b is ${message.ballot}, promised is ${before.promised}`,
   ],
-  reported: (step: Step) => String(getStepNotes(step, 'promisesAndReports')[0]?.['slots'] ?? 'no entries'),
+  reported: (step: Step) => String(getNotesEmittedInStep(step, 'promisesAndReports')[0]?.['slots'] ?? 'no entries'),
   promiseMajority: ({ before, after, event }: Step) =>
     testMajority(event.type === 'promise' ? before.promises.length + 1 : after.promises.length, after),
   learned: listNotes('learns', ({ slots }) => String(slots)),
   adopted: (step: Step) => listRecoveredSlots(step, false),
   gaps: (step: Step) => listRecoveredSlots(step, true),
-  nextSlot: (step: Step) => `next = ${step.after.nextSlot - getStepNotes(step, 'proposes').length}`,
+  nextSlot: (step: Step) => `next = ${step.after.nextSlot - getNotesEmittedInStep(step, 'proposes').length}`,
   proposed: listNotes('proposes adopts fillsGap', formatSlotValue),
   accepted: ({ before, event: { message } }: Step<'accept'>) =>
     isSlotKnownChosen(before.log, message.slot)

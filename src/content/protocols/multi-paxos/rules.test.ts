@@ -8,8 +8,8 @@ import { crashAt, fireTimerAt, restartAt } from '../testing/intervention-builder
 import { clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { formatPaxosSlotValue } from './log.ts'
 import { protocol } from './protocol.ts'
-import type { MultiPaxosServer } from './server-state.ts'
-import { UNIFORM_DELAY_SCENARIO, createReplicatedCommitScenario, workloadTransferOp } from './testing/runs.ts'
+import type { MultiPaxosServerState } from './server-state.ts'
+import { UNIFORM_DELAY_SCENARIO, createReplicated2pcScenario, workloadTransferOp } from './testing/test-scenarios.ts'
 
 const simulate = (fields: Partial<Scenario>) =>
   runTestScenario(clusterTestScenario(protocol, UNIFORM_DELAY_SCENARIO, { endMs: 500 }, fields), protocol)
@@ -24,7 +24,7 @@ function countMessages(run: TestRun, fromMs = 0): Record<string, number> {
   return counts
 }
 
-const getServer = (run: TestRun, id: string, ms?: number) => run.node(id, ms).state.context as MultiPaxosServer
+const getServer = (run: TestRun, id: string, ms?: number) => run.node(id, ms).state.context as MultiPaxosServerState
 
 const getExecutedLog = (run: TestRun, id: string) =>
   chunkedListSlice(getServer(run, id).log).map(
@@ -106,7 +106,7 @@ describe('two-phase commit over groups', () => {
     [2, 5],
   ])('%i groups of %i replicate 2G − 1 records at 2(r − 1) messages each', (groups, replicas) => {
     const run = simulate(
-      createReplicatedCommitScenario(groups, {
+      createReplicated2pcScenario(groups, {
         nodes: groups * replicas,
         endMs: 500,
         workload: [workloadTransferOp(30, 'all')],
@@ -122,7 +122,7 @@ describe('two-phase commit over groups', () => {
   })
 
   test('one group replicates one record and needs no two-phase commit', () => {
-    const run = simulate(createReplicatedCommitScenario(1, { endMs: 500, workload: [workloadTransferOp(30, 'A>B')] }))
+    const run = simulate(createReplicated2pcScenario(1, { endMs: 500, workload: [workloadTransferOp(30, 'A>B')] }))
     expect(countMessages(run, 30)).toEqual({ accept: 2, accepted: 2 })
     expect(getServer(run, 'n3').shard.balances).toEqual({ A: 900, B: 1100 })
   })
@@ -130,7 +130,7 @@ describe('two-phase commit over groups', () => {
   test('a coordinating group blocks the participants only while it has no majority', () => {
     const script = [{ ...crashAt(85, 'n1'), reaching: [] }, crashAt(90, 'n2'), restartAt(1500, 'n2')]
     const run = simulate(
-      createReplicatedCommitScenario(2, { endMs: 3000, script, workload: [workloadTransferOp(30, 'A>B')] }),
+      createReplicated2pcScenario(2, { endMs: 3000, script, workload: [workloadTransferOp(30, 'A>B')] }),
     )
     expect(getServer(run, 'n4', 1500).shard.prepared).toHaveLength(1)
     expect(getExecutedLog(run, 'n4')).toEqual(['PREPARE T1', 'ABORT T1'])
@@ -143,7 +143,7 @@ describe('two-phase commit over groups', () => {
       crashAt(110, '@leader3'),
       crashAt(120, '@follower2'),
     ]
-    const run = simulate(createReplicatedCommitScenario(3, { endMs: 200, script }))
+    const run = simulate(createReplicated2pcScenario(3, { endMs: 200, script }))
     expect(run.worldAt(200).nodes.flatMap(({ state }) => (state.up === 'down' ? state.id : []))).toEqual([
       'n1',
       'n3',

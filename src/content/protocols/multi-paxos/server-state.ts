@@ -54,7 +54,7 @@ interface ProposerState {
   readonly txns: readonly GroupLeaderTxn[]
 }
 
-export interface MultiPaxosServer extends DurableState, ProposerState {
+export interface MultiPaxosServerState extends DurableState, ProposerState {
   readonly self: NodeId
   /** The acceptors of this server's log. */
   readonly members: readonly NodeId[]
@@ -72,7 +72,7 @@ export interface MultiPaxosServer extends DurableState, ProposerState {
   readonly disk: unknown
 }
 
-export type MultiPaxosNode = NodeState<MultiPaxosServer>
+export type MultiPaxosNode = NodeState<MultiPaxosServerState>
 
 export const IDLE_PROPOSER_STATE: ProposerState = {
   promises: [],
@@ -141,7 +141,7 @@ const divideIntoGroups = (servers: readonly NodeId[], count: number): readonly (
 
 export function initMultiPaxosServer(
   boot: NodeBootInfo<{ readonly algorithm: string; readonly groups: number }>,
-): MultiPaxosServer {
+): MultiPaxosServerState {
   const { self, members, clients, config } = boot
   const disk = (boot.disk ?? {}) as DurableState | InitialDisk
   const groups = config.algorithm === 'two-phase-commit' ? divideIntoGroups(members, config.groups) : []
@@ -167,8 +167,8 @@ export function initMultiPaxosServer(
 
 /** Returns the state to write to disk, if it has changed. Executing a slot also changes the log. */
 export function getMultiPaxosStateToPersist(
-  server: MultiPaxosServer,
-  patch: Partial<MultiPaxosServer>,
+  server: MultiPaxosServerState,
+  patch: Partial<MultiPaxosServerState>,
   { rules }: { readonly rules: { readonly 'promise-is-durable': boolean } },
 ): DurableState | undefined {
   if (!rules['promise-is-durable'] || (patch.promised === undefined && patch.log === undefined)) return undefined

@@ -3,11 +3,11 @@ import type { StateTableCell, StateTableDefinition, StateTableInput } from '../.
 import type { ChosenSlotNumbers, MultiPaxosConfig, MultiPaxosMessage } from './definitions.ts'
 import type { ReportedPaxosSlot } from './log.ts'
 import { formatPaxosSlotValue, formatSlotNumbers, getPaxosSlot, listSlotNumbers } from './log.ts'
-import { isMultiPaxosLeader, type MultiPaxosServer } from './server-state.ts'
+import { isMultiPaxosLeader, type MultiPaxosServerState } from './server-state.ts'
 import { formatAccountBalances, formatPaxosGroupNames } from './bank-transaction-model.ts'
 import { MAX_SHOWN_PAXOS_SLOTS, PAXOS_SLOT_STYLES, findTxnLockingGroup } from './view.ts'
 
-type Input = StateTableInput<MultiPaxosServer, MultiPaxosConfig>
+type Input = StateTableInput<MultiPaxosServerState, MultiPaxosConfig>
 
 const LEGEND = { open: 'accepted', plain: 'chosen', sure: 'executed' }
 
@@ -18,7 +18,7 @@ function listShownSlots({ servers }: Input, atLeast: number): readonly number[] 
 
 const toSlotColumn = (slot: number) => ({ label: String(slot), isSeries: true as const })
 
-function getSlotCell({ log, groups }: MultiPaxosServer, slot: number): StateTableCell | null {
+function getSlotCell({ log, groups }: MultiPaxosServerState, slot: number): StateTableCell | null {
   const entry = getPaxosSlot(log, slot)
   if (!entry) return null
   const { ballot, value, status } = entry

@@ -2,9 +2,9 @@ import { chunkedListLast } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Invariant, InvariantViolation } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { ONLY_REPLICATED_2PC } from './definitions.ts'
-import { isMultiPaxosLeader, type MultiPaxosNode, type MultiPaxosServer } from './server-state.ts'
+import { isMultiPaxosLeader, type MultiPaxosNode, type MultiPaxosServerState } from './server-state.ts'
 import { getFromGroupTxnMap, setInGroupTxnMap, sumAccountAmounts } from './bank-transaction-model.ts'
 import type { GroupTxnKey, GroupTxnMap } from './bank-transaction-model.ts'
 
@@ -132,7 +132,12 @@ function addOutcome(before: TxnTracker, old: TxnHistory, outcome: GroupOutcome, 
   return checkOutcomes(tracker, txn, txn.outcomes)
 }
 
-function addNote(tracker: TxnTracker, values: TxnNote, { self: by, group }: MultiPaxosServer, at: Micros): TxnTracker {
+function addNote(
+  tracker: TxnTracker,
+  values: TxnNote,
+  { self: by, group }: MultiPaxosServerState,
+  at: Micros,
+): TxnTracker {
   const { note, session, serial, txn: name, participants, record, change = 0 } = values
   const txn = getFromGroupTxnMap(tracker.txns, values) ?? {
     session,
@@ -148,7 +153,7 @@ function addNote(tracker: TxnTracker, values: TxnNote, { self: by, group }: Mult
   return { ...tracker, inDoubt: [...tracker.inDoubt, { txn, group, by, since: at }] }
 }
 
-const knowsTxn = ({ shard, txns }: MultiPaxosServer, key: GroupTxnKey): boolean =>
+const knowsTxn = ({ shard, txns }: MultiPaxosServerState, key: GroupTxnKey): boolean =>
   getFromGroupTxnMap(shard.outcomes, key) !== undefined || txns.some(({ txn }) => isSameTxn(txn, key))
 
 /** A group proposes one record at a time, so only the last slot of a log can be open. */
@@ -169,7 +174,12 @@ function trackTxns(before: TxnTracker, at: Micros, node: MultiPaxosNode, effects
   let tracker = before
   for (const effect of effects) {
     if (effect.type !== 'note' || !TXN_NOTES.includes(effect.params.note)) continue
-    tracker = addNote(tracker, getStepNotes({ effects: [effect] }, ...TXN_NOTES)[0] as unknown as TxnNote, context, at)
+    tracker = addNote(
+      tracker,
+      getNotesEmittedInStep({ effects: [effect] }, ...TXN_NOTES)[0] as unknown as TxnNote,
+      context,
+      at,
+    )
   }
   const highest = tracker.ballots[group] ?? 0
   if (promised < highest || !isMultiPaxosLeader(node)) return tracker
@@ -194,7 +204,10 @@ function describeUnfinishedCommit({ unfinished: [txn] }: TxnTracker): string | u
   return txn && `The commit of ${txn.name} was announced, but G${group} has not applied it yet.`
 }
 
-const txnInvariant = (id: TxnCheckId | 'locks-released', title: string): Invariant<TxnTracker, MultiPaxosServer> => ({
+const txnInvariant = (
+  id: TxnCheckId | 'locks-released',
+  title: string,
+): Invariant<TxnTracker, MultiPaxosServerState> => ({
   ...ONLY_REPLICATED_2PC,
   id,
   title,
@@ -207,7 +220,7 @@ const txnInvariant = (id: TxnCheckId | 'locks-released', title: string): Invaria
   },
 })
 
-export const groupTxnInvariants: readonly Invariant<TxnTracker, MultiPaxosServer>[] = [
+export const groupTxnInvariants: readonly Invariant<TxnTracker, MultiPaxosServerState>[] = [
   {
     ...txnInvariant('all-or-nothing', 'Atomicity: a transfer commits in all of its groups or in none'),
     whyUndecided: describeUnfinishedCommit,
@@ -226,7 +239,7 @@ const txnMetric = (
   title: string,
   unit: string,
   value: (tracker: TxnTracker, at: Micros) => number,
-): Metric<TxnTracker, MultiPaxosServer> => ({
+): Metric<TxnTracker, MultiPaxosServerState> => ({
   ...ONLY_REPLICATED_2PC,
   id,
   title,

@@ -1,8 +1,8 @@
 import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { MessageLabel, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { defineLogReplica } from '../../../core/protocol-kit/log-replica.ts'
+import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica-accessors.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import type { MultiPaxosMessage } from './definitions.ts'
@@ -40,13 +40,13 @@ export function getMultiPaxosVisuals({ context }: MultiPaxosNode): readonly Prot
     const description = `Group G${group}, which stores ${Object.keys(shard.balances).join(' and ')}`
     const accounts = Object.entries(shard.balances).map(([at, balance]) => ({ at, text: String(balance) }))
     return [
-      createRowVisual('accounts', 'Accounts', accounts),
+      createCollectionRowVisual('accounts', 'Accounts', accounts),
       { is: 'tie', key: `group ${group}`, as: 'part', nodeIds: members, description },
     ]
   }
   const slots = listSlotNumbers(Math.max(1, log.length - MAX_SHOWN_PAXOS_SLOTS + 1), log.length)
   const items = slots.map((slot) => toLogItem(slot, getPaxosSlot(log, slot)))
-  return [createRowVisual('log', 'Log', items)]
+  return [createCollectionRowVisual('log', 'Log', items)]
 }
 
 function toLogItem(slot: number, entry: PaxosSlotEntry | null): CollectionVisualItem {
@@ -62,7 +62,7 @@ function toLogItem(slot: number, entry: PaxosSlotEntry | null): CollectionVisual
   }
 }
 
-export const multiPaxosLogReplica = defineLogReplica<MultiPaxosNode['context'], PaxosSlotEntry | null>({
+export const multiPaxosReplicaAccessors = createLogReplicaAccessors<MultiPaxosNode['context'], PaxosSlotEntry | null>({
   // A group's log holds no writes.
   getLog: ({ groups, log }) => (groups.length > 0 ? emptyChunkedList() : log),
   toEntry(entry) {

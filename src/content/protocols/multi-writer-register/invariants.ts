@@ -3,15 +3,15 @@ import type { DefaultClientState } from '../../../core/protocol-kit/default-clie
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { toVersionVector } from './causal-history.ts'
 import type { RegisterClientState } from './causal-context-client.ts'
-import { compareTimestamps, formatWriteTimestamp, type WriteTimestamp } from './timestamps.ts'
+import { compareWriteTimestamps, formatWriteTimestamp, type WriteTimestamp } from './timestamps.ts'
 import { DEFAULT_REGISTER_KEY, usesLogicalClock } from './definitions.ts'
 import type { RegisterConfig, RegisterDisk, RegisterMessage, RegisterServerState } from './definitions.ts'
 import {
   versionDescendsFrom,
-  isSameVersion,
+  isSameRegisterVersion,
   formatVersionClock,
   getWriteCausalHistory,
-  highestTimestamp,
+  getHighestVersionTimestamp,
   formatRegisterValue,
 } from './versions.ts'
 import type { RegisterVersion } from './versions.ts'
@@ -52,8 +52,10 @@ const onlyNewerReplaces = serverInvariant(
   'Monotonic versions: a server never reverts to an older timestamp',
   ({ type }, before, after, config) => {
     const isCovered = (old: RegisterVersion, by: RegisterVersion): boolean =>
-      isSameVersion(old, by) ||
-      (config.order === 'version vector' ? versionDescendsFrom(by, old) : compareTimestamps(by.stamp, old.stamp) >= 0)
+      isSameRegisterVersion(old, by) ||
+      (config.order === 'version vector'
+        ? versionDescendsFrom(by, old)
+        : compareWriteTimestamps(by.stamp, old.stamp) >= 0)
     for (const { key, oldVersions, newVersions } of changedKeys(before, after)) {
       const dropped = oldVersions.find((old) => !newVersions.some((version) => isCovered(old, version)))
       if (!dropped) continue
@@ -105,7 +107,9 @@ const clockCondition = serverInvariant(
     const stamp = usesLogicalClock(config) ? getAssignedTimestamp(event, before, after) : undefined
     if (!stamp) return undefined
     const key = keyOf(event, before)
-    const notEarlier = (before.context.disk.store[key] ?? []).find((held) => compareTimestamps(held.stamp, stamp) >= 0)
+    const notEarlier = (before.context.disk.store[key] ?? []).find(
+      (held) => compareWriteTimestamps(held.stamp, stamp) >= 0,
+    )
     if (!notEarlier) return undefined
     return `${after.id} had stored ${formatVersion(key, notEarlier)} but gave a later write the timestamp ${formatWriteTimestamp(stamp)}.`
   },
@@ -127,7 +131,7 @@ const timestampsIncrease: Invariant<Readonly<Record<NodeId, WriteTimestamp>>> = 
     const [previous, current] = isByClient
       ? [lastClientTimestamp(before), lastClientTimestamp(after)]
       : [lastByNode[after.id], assigned]
-    if (!previous || !current || previous.kind !== current.kind || compareTimestamps(current, previous) > 0)
+    if (!previous || !current || previous.kind !== current.kind || compareWriteTimestamps(current, previous) > 0)
       return { state }
     const why = `${after.id} issued timestamp ${formatWriteTimestamp(current)} after it had already issued ${formatWriteTimestamp(previous)}.`
     return { state, violation: { why, nodes: [after.id] } }
@@ -226,7 +230,7 @@ const tiesWonByLater = pairMetric(
   (pairs) =>
     pairs.filter(
       (pair) =>
-        compareTimestamps(pair.first.stamp, pair.last.stamp) === 0 &&
+        compareWriteTimestamps(pair.first.stamp, pair.last.stamp) === 0 &&
         pair.versionsByServer.every((versions) => hasLastWrite(pair, versions)),
     ).length,
 )
@@ -238,7 +242,7 @@ const lostByMs = pairMetric(
   'ms',
   (pairs) => {
     const gaps = pairs.filter(isLost).flatMap(({ last, versionsByServer }) => {
-      const winner = highestTimestamp(versionsByServer.flat())
+      const winner = getHighestVersionTimestamp(versionsByServer.flat())
       return winner?.kind === 'clock' && last.stamp.kind === 'clock' ? [winner.time - last.stamp.time] : []
     })
     return gaps.length === 0 ? null : Math.max(...gaps)

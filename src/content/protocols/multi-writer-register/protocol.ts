@@ -1,4 +1,4 @@
-import { defaultClientView } from '../../../core/protocol-kit/default-client.ts'
+import { getDefaultClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { causalContextClientHooks } from './causal-context-client.ts'
 import { multiWriterInvariants, multiWriterMetrics } from './invariants.ts'
@@ -22,7 +22,7 @@ export const protocol = defineProtocol(multiWriterRegisterSpec, rules, {
   wallClockOps: ['write'],
   clientClockFaults: ({ order }) => (order === 'client clock' ? ['skew', 'drift'] : []),
   client: causalContextClientHooks,
-  clientView: defaultClientView,
+  clientView: getDefaultClientRoleDisplay,
   operations: [
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
     { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
@@ -49,8 +49,8 @@ export const protocol = defineProtocol(multiWriterRegisterSpec, rules, {
           ],
           ask: { actions: 'handleTimestampRequest' },
           tell: { actions: 'handleTimestampResponse' },
-          replicate: { actions: 'handleRemoteVersions' },
-          sync: { actions: 'handleRemoteVersions' },
+          replicate: { actions: 'mergeRemoteRegisterVersions' },
+          sync: { actions: 'mergeRemoteRegisterVersions' },
           syncTimeout: { actions: 'sendAntiEntropySync' },
           stampTimeout: { actions: 'finishCommitWaits' },
         },

@@ -5,7 +5,7 @@ import type {
 } from '../../../core/engine/pseudocode-types.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { RegisterClientState } from './causal-context-client.ts'
 import { formatCausalHistory } from './causal-history.ts'
 import { DEFAULT_REGISTER_KEY } from './definitions.ts'
@@ -13,7 +13,7 @@ import type { RegisterConfig, RegisterEventOf, RegisterOpRequest, RegisterServer
 import { mergeRegisterVersion } from './rules/anti-entropy-and-merge.ts'
 import { createRegisterVersion, getNextWriteTimestamp } from './rules/requests.ts'
 import {
-  compareTimestamps,
+  compareWriteTimestamps,
   formatWriteTimestamp,
   maxTimestamp,
   wallClockTimestamp,
@@ -170,7 +170,7 @@ const requestEvaluators = {
   wallClock: ({ event }: Step) => `t = ${formatStamp(wallClockTimestamp(event.wall))}`,
   lastTimestamp({ before: { disk }, event }: Step): PseudocodeLineEvaluation {
     const [now, last] = [wallClockTimestamp(event.wall), disk.lastTimestamp]
-    return last ? [compareTimestamps(now, last) <= 0, `the last t was ${formatStamp(last)}`] : undefined
+    return last ? [compareWriteTimestamps(now, last) <= 0, `the last t was ${formatStamp(last)}`] : undefined
   },
   clientContext(step: Step) {
     const stamp = getWrite(step).request.seen?.stamp
@@ -196,7 +196,7 @@ const requestEvaluators = {
       ? `C stays ${formatStamp(after.disk.lastTimestamp)}`
       : `C goes from ${before.disk.lastTimestamp ? formatStamp(before.disk.lastTimestamp) : 0} to ${formatStamp(after.disk.lastTimestamp)}`,
   read: (step: Step) =>
-    formatRegisterValue(getStepSends<ClientResponseMessage>(step, 'response')[0]?.message.value ?? null),
+    formatRegisterValue(getMessagesSentInStep<ClientResponseMessage>(step, 'response')[0]?.message.value ?? null),
   isInCommitWait: ({
     before: { disk, commitWaits },
     event,
@@ -204,9 +204,9 @@ const requestEvaluators = {
     disk.store[event.message.key ?? DEFAULT_REGISTER_KEY]?.some(({ op }) =>
       commitWaits.some(({ requestId }) => requestId === op),
     ),
-  asked: (step: Step) => String(getStepNotes(step, 'asksFirst')[0]?.['others']),
+  asked: (step: Step) => String(getNotesEmittedInStep(step, 'asksFirst')[0]?.['others']),
   objection(step: Step): PseudocodeLineEvaluation {
-    const [note] = getStepNotes(step, 'objects')
+    const [note] = getNotesEmittedInStep(step, 'objects')
     const limit = `the limit of ${step.event.config.maxAheadMs} ms`
     return note ? [true, `${String(note['aheadMs'])} ms is above ${limit}`] : [false, `t is within ${limit}`]
   },

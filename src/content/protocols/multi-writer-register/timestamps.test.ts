@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   wallClockTimestamp,
-  compareTimestamps,
+  compareWriteTimestamps,
   logicalCounterTimestamp,
   nextMonotonicTimestamp,
   formatWriteTimestamp,
@@ -21,8 +21,8 @@ test('monotonic timestamps strictly increase and never fall behind the clock', (
       let last: WriteTimestamp | null = null
       for (const wall of walls) {
         const stamp: WriteTimestamp = nextMonotonicTimestamp(wall, last)
-        expect(last === null || compareTimestamps(stamp, last) > 0).toBe(true)
-        expect(compareTimestamps(stamp, wallClockTimestamp(wall))).toBeGreaterThanOrEqual(0)
+        expect(last === null || compareWriteTimestamps(stamp, last) > 0).toBe(true)
+        expect(compareWriteTimestamps(stamp, wallClockTimestamp(wall))).toBeGreaterThanOrEqual(0)
         last = stamp
       }
     }),

@@ -11,10 +11,11 @@ export interface WriteTimestamp {
 }
 
 /** Returns a negative number if `a` is earlier than `b`. Ignores `kind` and compares only the numbers. */
-export const compareTimestamps = (a: WriteTimestamp, b: WriteTimestamp): number => a.time - b.time || a.count - b.count
+export const compareWriteTimestamps = (a: WriteTimestamp, b: WriteTimestamp): number =>
+  a.time - b.time || a.count - b.count
 
 export const maxTimestamp = (a: WriteTimestamp | null, b: WriteTimestamp | null): WriteTimestamp | null =>
-  a === null || (b !== null && compareTimestamps(b, a) > 0) ? b : a
+  a === null || (b !== null && compareWriteTimestamps(b, a) > 0) ? b : a
 
 export const wallClockTimestamp = (wall: Micros): WriteTimestamp => ({
   kind: 'clock',
@@ -25,7 +26,7 @@ export const wallClockTimestamp = (wall: Micros): WriteTimestamp => ({
 /** Returns a timestamp later than `last`: the wall time, or else `last` plus one tick (Kulkarni et al. 2014, §3.2). */
 export function nextMonotonicTimestamp(wall: Micros, last: WriteTimestamp | null): WriteTimestamp {
   const stamp = wallClockTimestamp(wall)
-  if (last === null || compareTimestamps(stamp, last) > 0) return stamp
+  if (last === null || compareWriteTimestamps(stamp, last) > 0) return stamp
   return { ...stamp, time: last.time, count: last.count + 1 }
 }
 

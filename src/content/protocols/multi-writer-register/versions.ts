@@ -1,7 +1,7 @@
 import type { NodeId, Value } from '../../../core/engine/protocol.ts'
 import { formatCausalHistory, causalHistoryContainsDot, addDotToCausalHistory } from './causal-history.ts'
 import type { CausalDot, DottedVersionVector } from './causal-history.ts'
-import { compareTimestamps, formatWriteTimestamp, maxTimestamp, type WriteTimestamp } from './timestamps.ts'
+import { compareWriteTimestamps, formatWriteTimestamp, maxTimestamp, type WriteTimestamp } from './timestamps.ts'
 
 /** One write to a key, as stored on the servers. */
 export interface RegisterVersion {
@@ -22,11 +22,11 @@ export const getVersionDot = ({ by, stamp }: RegisterVersion): CausalDot => ({ b
 export const getWriteCausalHistory = (version: RegisterVersion): DottedVersionVector =>
   addDotToCausalHistory(version.seen, getVersionDot(version))
 
-export const highestTimestamp = (versions: readonly RegisterVersion[]): WriteTimestamp | null =>
+export const getHighestVersionTimestamp = (versions: readonly RegisterVersion[]): WriteTimestamp | null =>
   versions.reduce<WriteTimestamp | null>((highest, { stamp }) => maxTimestamp(highest, stamp), null)
 
-export const isSameVersion = (a: RegisterVersion, b: RegisterVersion): boolean =>
-  a.op === b.op && a.by === b.by && compareTimestamps(a.stamp, b.stamp) === 0
+export const isSameRegisterVersion = (a: RegisterVersion, b: RegisterVersion): boolean =>
+  a.op === b.op && a.by === b.by && compareWriteTimestamps(a.stamp, b.stamp) === 0
 
 /** Returns true if the writer of `a` had seen `b`. */
 export const versionDescendsFrom = (a: RegisterVersion, b: RegisterVersion): boolean =>

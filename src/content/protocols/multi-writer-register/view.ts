@@ -1,6 +1,6 @@
 import type { ReplicaEntry, MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
@@ -21,7 +21,7 @@ export const viewRegisterNode = ({
 export function getRegisterVisuals(server: NodeState<RegisterServerState>): readonly ProtocolVisual[] {
   const keys = sortedEntries(server)
   return [
-    createRowVisual('store', 'Store', keys.map(keyItem)),
+    createCollectionRowVisual('store', 'Store', keys.map(keyItem)),
     ...keys.filter(([, versions]) => versions.length > 1).map(siblingsRow),
   ]
 }
@@ -54,7 +54,7 @@ const describeVersion = (key: string, version: RegisterVersion): string =>
 function siblingsRow([key, versions]: StoreEntry): ProtocolVisual {
   const names = versions.map(({ value }) => formatRegisterValue(value))
   const areNamesUnique = new Set(names).size === names.length && !names.includes('')
-  return createRowVisual(
+  return createCollectionRowVisual(
     `versions of ${key}`,
     `Versions of ${key}`,
     versions.map((version, i) => ({

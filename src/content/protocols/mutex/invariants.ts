@@ -1,7 +1,7 @@
 import type { Invariant, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { happenedBefore, recordCausalEvent } from '../../../core/protocol-kit/happened-before.ts'
 import type { CausalEvent, LatestEventByNode } from '../../../core/protocol-kit/happened-before.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { omit } from '../../../lib/omit.ts'
 import type { MutexConfig, MutexNodeState, MutexRequest } from './definitions.ts'
 import {
@@ -76,7 +76,7 @@ const timestampOrder: MutexInvariant<{ sent: Readonly<Record<NodeId, number>>; l
   only: { algorithm: ['lamport', 'ricart-agrawala'] },
   start: () => ({ sent: {} }),
   step(previous, { node }, before, after, _config, effects = []) {
-    const [send] = getStepSends<{ type: 'request'; timestamp: number }>({ effects }, 'request')
+    const [send] = getMessagesSentInStep<{ type: 'request'; timestamp: number }>({ effects }, 'request')
     if (send) return { state: { ...previous, sent: { ...previous.sent, [node]: send.message.timestamp } } }
     const { sent, last } = previous
     const timestamp = sent[node]
@@ -100,7 +100,7 @@ const oneToken: MutexInvariant<{ sentInStep?: number; holder?: NodeId }> = {
   start: () => ({}),
   step(token, { type, node, from, step, sentInStep }, _before, _after, _config, effects = []) {
     if (type === 'crash' && token.holder === node) return { state: {} }
-    const isPassed = getStepSends({ effects }, 'token').length > 0
+    const isPassed = getMessagesSentInStep({ effects }, 'token').length > 0
     const isNewHolder = type === 'token' || type === 'tokenTimeout'
     const state = isPassed ? { sentInStep: step } : isNewHolder ? { holder: node } : token
     if (type === 'token' && sentInStep !== token.sentInStep) {
@@ -122,7 +122,7 @@ const noStaleWrite: MutexInvariant<{ generation: number; writer?: NodeId }> = {
   only: { algorithm: ['token-ring'], regenerate: [true] },
   start: () => ({ generation: 0 }),
   step(newest, { node, from }, _before, _after, _config, effects = []) {
-    const [accepted] = getStepNotes({ effects }, 'acceptsWrite')
+    const [accepted] = getNotesEmittedInStep({ effects }, 'acceptsWrite')
     if (!accepted || from === undefined) return { state: newest }
     const generation = Number(accepted['generation'])
     if (generation >= newest.generation) return { state: { generation, writer: from } }

@@ -27,7 +27,7 @@ export const multicastMutexRequest = ({ others, clock: timestamp }: State): Resu
 export const enqueueOwnMutexRequest = ({ queue, request }: State, { config }: MutexEvent): Result =>
   request ? { patch: { queue: insertRequestByTimestamp(queue, request, config.rules['tie-break']) } } : {}
 
-export function enqueueAndAckRequest(node: State, event: EventOf<'request'>): Result {
+export function enqueueAndAckMutexRequest(node: State, event: EventOf<'request'>): Result {
   const request = getIncomingRequest(event)
   const queue = insertRequestByTimestamp(node.queue, request, event.config.rules['tie-break'])
   const clock = node.clock + 1
@@ -45,7 +45,10 @@ export const receiveMutexAck = (_node: State, { from, message }: EventOf<'ack'>)
 })
 
 /** Records the nodes that have sent any message, not only an ACK, later than the request in (timestamp, node) order. */
-export function recordLaterTimestamps({ request, others, latest, permissions }: State, { config }: MutexEvent): Result {
+export function recordLamportMutexPermission(
+  { request, others, latest, permissions }: State,
+  { config }: MutexEvent,
+): Result {
   if (!request) return {}
   const hasSentLater = (node: NodeId) =>
     isOlderMutexRequest(request, { node, timestamp: latest[node] ?? 0 }, config.rules['tie-break'])
@@ -66,7 +69,7 @@ export const multicastMutexRelease = ({ self, others, queue, clock }: State): Re
 })
 
 /** Keeps a newer request of the same node, which can overtake the RELEASE if the links are not FIFO. */
-export const dequeueReleasedRequest = ({ queue }: State, { from, message }: EventOf<'release'>): Result => ({
+export const dequeueReleasedMutexRequest = ({ queue }: State, { from, message }: EventOf<'release'>): Result => ({
   patch: { queue: queue.filter(({ node, timestamp }) => node !== from || timestamp > (message.timestamp ?? 0)) },
   effects: [note('dequeues', { from })],
 })
@@ -115,7 +118,7 @@ export const recordMutexReply = ({ permissions, others }: State, { from }: Event
 
 export const hasAllMutexReplies = ({ permissions, others }: State): boolean => permissions.length === others.length
 
-export function sendDeferredReplies({ queue, clock }: State): Result {
+export function sendDeferredMutexReplies({ queue, clock }: State): Result {
   if (queue.length === 0) return {}
   return {
     patch: { queue: [], clock: clock + 1 },

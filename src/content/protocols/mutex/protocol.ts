@@ -7,11 +7,11 @@ import { mutexInvariants } from './invariants.ts'
 import * as maekawaRules from './maekawa-rules.ts'
 import { mutexMetrics } from './metrics.ts'
 import * as sharedRules from './rules.ts'
-import { getMutexWarnings, initMutexNode, validateMutexSetup } from './setup.ts'
+import { getMutexConfigWarnings, initMutexNode, validateMutexSetup } from './setup.ts'
 import * as timestampRules from './lamport-ricart-agrawala-rules.ts'
 import * as tokenRingRules from './token-ring-rules.ts'
 import { getMutexVisuals, labelMutexMessage, viewMutexNode } from './view.ts'
-import { getTypicalMutexCluster } from './typical-cluster-workload.ts'
+import { getMutexRandomRunSetup } from './random-run-setup.ts'
 
 const rules = { ...sharedRules, ...centralRules, ...tokenRingRules, ...timestampRules, ...maekawaRules }
 
@@ -84,9 +84,9 @@ export const protocol = defineProtocol(mutexSpec, rules, {
     fifo: algorithm === 'maekawa' || (algorithm === 'lamport' && isFifo),
   }),
   usesDisk: ({ context }) => context.job === 'coordinator',
-  typicalCluster: getTypicalMutexCluster,
+  typicalCluster: getMutexRandomRunSetup,
   validateSetup: validateMutexSetup,
-  configWarnings: getMutexWarnings,
+  configWarnings: getMutexConfigWarnings,
   invariants: mutexInvariants,
   metrics: mutexMetrics,
   view: viewMutexNode,
@@ -167,7 +167,11 @@ export const protocol = defineProtocol(mutexSpec, rules, {
         states: {
           released: {
             on: {
-              op: { guard: 'isValidMutexCommand', target: 'wanted', actions: ['createMutexRequest', 'awaitToken'] },
+              op: {
+                guard: 'isValidMutexCommand',
+                target: 'wanted',
+                actions: ['createMutexRequest', 'noteWaitingForToken'],
+              },
             },
             always: { guard: 'canPassToken', actions: 'passToken' },
           },
@@ -187,10 +191,10 @@ export const protocol = defineProtocol(mutexSpec, rules, {
       lamport: {
         initial: 'released',
         on: {
-          request: { actions: ['advanceLamportClock', 'enqueueAndAckRequest', 'recordLaterTimestamps'] },
-          ack: { actions: ['advanceLamportClock', 'receiveMutexAck', 'recordLaterTimestamps'] },
-          release: { actions: ['advanceLamportClock', 'dequeueReleasedRequest', 'recordLaterTimestamps'] },
-          app: { actions: ['advanceLamportClock', 'receiveAppMessage', 'recordLaterTimestamps'] },
+          request: { actions: ['advanceLamportClock', 'enqueueAndAckMutexRequest', 'recordLamportMutexPermission'] },
+          ack: { actions: ['advanceLamportClock', 'receiveMutexAck', 'recordLamportMutexPermission'] },
+          release: { actions: ['advanceLamportClock', 'dequeueReleasedMutexRequest', 'recordLamportMutexPermission'] },
+          app: { actions: ['advanceLamportClock', 'receiveAppMessage', 'recordLamportMutexPermission'] },
         },
         states: {
           released: {
@@ -202,7 +206,7 @@ export const protocol = defineProtocol(mutexSpec, rules, {
                   'createMutexRequest',
                   'enqueueOwnMutexRequest',
                   'multicastMutexRequest',
-                  'recordLaterTimestamps',
+                  'recordLamportMutexPermission',
                 ],
               },
             },
@@ -239,7 +243,7 @@ export const protocol = defineProtocol(mutexSpec, rules, {
             entry: 'enterCriticalSection',
             on: {
               request: { actions: ['advanceLamportClock', 'deferMutexReply'] },
-              exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'sendDeferredReplies'] },
+              exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'sendDeferredMutexReplies'] },
             },
           },
         },

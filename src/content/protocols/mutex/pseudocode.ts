@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { MutexConfig, MutexEventOf, MutexNodeState, MutexRequest } from './definitions.ts'
 import { formatMutexRequest, formatNodeList } from './request-and-phase-helpers.ts'
 import { getMaekawaVotingSet } from './setup.ts'
@@ -39,9 +39,9 @@ on restart                                        @ note:recovers | note:forgets
 const tokenRing = `
 # Token ring
 at the start, one node has the token              @ note:startsWithToken
-to enter the critical section                     @ do:awaitToken
+to enter the critical section                     @ do:noteWaitingForToken
   state := WANTED; wait for the token
-when it has the token                             @ do:receiveToken | do:createRingToken | do:awaitToken to:tokenRing.held routine
+when it has the token                             @ do:receiveToken | do:createRingToken | do:noteWaitingForToken to:tokenRing.held routine
   if state = WANTED                               @ eval:wantsToken
     state := HELD; keep the token                 @ eval:duration
     write to the shared resource                  @ send:write only:resource
@@ -244,23 +244,24 @@ const maekawaEvaluators = {
   },
   hasAllVotes: ({ after }: Step) => countPermissions(after, after.votingSet),
   hasFailed(step: Step): PseudocodeLineEvaluation {
-    const [answer] = getStepNotes(step, 'keepsVote', 'relinquishes')
+    const [answer] = getNotesEmittedInStep(step, 'keepsVote', 'relinquishes')
     return answer && (answer['note'] === 'keepsVote' ? [false, 'no such voter'] : [true, `${answer['failedAt']}`])
   },
   relinquished(step: Step) {
-    const voters = getStepNotes(step, 'relinquishes').map(({ voter }) => String(voter))
+    const voters = getNotesEmittedInStep(step, 'relinquishes').map(({ voter }) => String(voter))
     return voters.length > 0 && `to ${formatNodeList(voters)}`
   },
   hasVoted(step: Step): PseudocodeLineEvaluation {
-    const [queued] = getStepNotes(step, 'queuesCandidate')
+    const [queued] = getNotesEmittedInStep(step, 'queuesCandidate')
     if (!queued) return [false, 'its vote is free']
     return [true, `voted for ${queued['holder']}; queued in position ${queued['position']}`]
   },
   olderRequest: (step: Step) =>
-    getStepNotes(step, 'fails', 'displaces').map(({ older, request }) => `${older} < ${request}`)[0],
-  inquiry: (step: Step) => getStepNotes(step, 'inquires').map(({ request, current }) => `${request} < ${current}`)[0],
+    getNotesEmittedInStep(step, 'fails', 'displaces').map(({ older, request }) => `${older} < ${request}`)[0],
+  inquiry: (step: Step) =>
+    getNotesEmittedInStep(step, 'inquires').map(({ request, current }) => `${request} < ${current}`)[0],
   hasNextCandidate: ({ before: { queue } }: Step) => [queue.length > 0, `queue: ${listRequests(queue)}`] as const,
-  nextCandidate: (step: Step) => getStepNotes(step, 'votesNext').map(({ candidate }) => `to ${candidate}`)[0],
+  nextCandidate: (step: Step) => getNotesEmittedInStep(step, 'votesNext').map(({ candidate }) => `to ${candidate}`)[0],
 }
 
 export const pseudocode: Pseudocode = {

@@ -6,7 +6,7 @@ import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import type { MutexConfig } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { getMutexWarnings, getMaekawaVotingSet } from './setup.ts'
+import { getMutexConfigWarnings, getMaekawaVotingSet } from './setup.ts'
 import { maekawaSandersScenario, requestMutexAt } from './testing/runs.ts'
 
 /** The message delay. A node stays in the critical section for 30 ms. */
@@ -160,7 +160,7 @@ describe('Maekawa', () => {
 
   test('runs with typed sets that do not intersect, and warns about them', () => {
     const knobs = { algorithm: 'maekawa', votingSets: 'V1 = {1, 2}, V2 = {2, 3}, V3 = {3}' }
-    expect(getMutexWarnings(getConfig(knobs))[0]).toMatch(/^Voting sets 1 and 3 /)
+    expect(getMutexConfigWarnings(getConfig(knobs))[0]).toMatch(/^Voting sets 1 and 3 /)
     expect(simulate('maekawa', 3, requestMutexAt(0, 1, 3), { knobs }).verdict('mutual-exclusion')?.holds).toBe(false)
   })
 })

@@ -136,7 +136,7 @@ function findDisjointVotingSets(text: string): readonly [number, number] | undef
   return undefined
 }
 
-export function getMutexWarnings(config: MutexConfig): readonly string[] {
+export function getMutexConfigWarnings(config: MutexConfig): readonly string[] {
   if (config.algorithm === 'token-ring' && config.regenerate) {
     return ['A timeout cannot distinguish a lost token from a slow one, so regeneration can create a second token.']
   }

@@ -25,7 +25,7 @@ export function createRingToken({ highestGeneration, isRestarted }: State): Resu
   }
 }
 
-export const awaitToken = (): Result => ({ effects: [note('wantsToken')] })
+export const noteWaitingForToken = (): Result => ({ effects: [note('wantsToken')] })
 
 export const hasRingToken = ({ token }: State): boolean => token !== null
 

@@ -1,5 +1,5 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { MutexMessage, MutexNodeState } from './definitions.ts'
 import { formatMutexRequest, getMutexPhase } from './request-and-phase-helpers.ts'
@@ -38,12 +38,12 @@ const formatToken = (generation: number): string => (generation === 1 ? 'TOKEN' 
 export function getMutexVisuals({ context: node }: NodeState<MutexNodeState>): readonly ProtocolVisual[] {
   if (node.algorithm === 'token-ring') {
     const items = node.token === null ? [] : [{ text: formatToken(node.token), at: 1 }]
-    return [createRowVisual('token', 'Token', items)]
+    return [createCollectionRowVisual('token', 'Token', items)]
   }
   const name = node.algorithm === 'ricart-agrawala' ? 'Deferred' : 'Queue'
   const waiting = node.algorithm === 'central' ? node.disk.queue : node.queue.map((request) => request.node)
   const items = waiting.map((id, i) => ({ text: id, at: i + 1, description: `${id} is number ${i + 1} in the queue.` }))
-  return [createRowVisual('queue', name, items)]
+  return [createCollectionRowVisual('queue', name, items)]
 }
 
 export function labelMutexMessage(message: MutexMessage | ClientServerMessage): MessageLabel {

@@ -4,7 +4,7 @@ import {
   addBlockToTree,
   countConfirmations,
   findBlockById,
-  findSpendInChain,
+  findBlockSpendingCoin,
   formatBlockRange,
   getChainTip,
   isCoinSpentOnBranch,
@@ -15,7 +15,7 @@ import type { MinerHandlerResult as Result, MinerState, NakamotoEvent, NakamotoE
 import {
   broadcastPayment,
   createMinedBlock,
-  getNextMiner,
+  getDefaultPayee,
   sendToOtherMiners,
   switchChainToTip,
   takeUnusedCoin,
@@ -132,11 +132,11 @@ export const rejectPublishCommand = (): Result => ({ effects: [note('hasNothingT
 export const notePreminingStart = (): Result => ({ effects: [note('startsPremining')] })
 
 export const payMerchant = (miner: MinerState): Result =>
-  broadcastPayment(miner, miner.attackCoin ?? 0, getNextMiner(miner))
+  broadcastPayment(miner, miner.attackCoin ?? 0, getDefaultPayee(miner))
 
 /** Returns the confirmations that the attacker's payment to the merchant has in the public chain. */
 export function countMerchantConfirmations({ disk, attackCoin }: MinerState): number {
-  const block = findSpendInChain(disk, attackCoin ?? 0)
+  const block = findBlockSpendingCoin(disk, attackCoin ?? 0)
   return block ? countConfirmations(disk, block) : 0
 }
 
@@ -176,7 +176,7 @@ export const publishBranchToTie = (miner: MinerState, event: NakamotoEvent): Res
 export const publishBranchToWin = (miner: MinerState, event: NakamotoEvent): Result =>
   publish(miner, event, miner.withheld, (values) => note('publishesToWin', values))
 
-export const publishMatchingBlocks = (miner: MinerState, event: NakamotoEvent): Result =>
+export const publishBlocksToMatchHeight = (miner: MinerState, event: NakamotoEvent): Result =>
   publish(miner, event, getMatchedBlocks(miner), (values) =>
     note('publishesToMatch', { ...values, lead: getPrivateBranchLead(miner) }),
   )
@@ -193,7 +193,7 @@ export const noteInvalidBlockAttack = (): Result => ({ effects: [note('startsInv
 
 export function broadcastInvalidBlock(miner: MinerState): Result {
   const { coin, issued: withCoin } = takeUnusedCoin(miner)
-  const payments = [getNextMiner(miner), miner.self].map((to) => ({ coin, from: miner.self, to }))
+  const payments = [getDefaultPayee(miner), miner.self].map((to) => ({ coin, from: miner.self, to }))
   const { block, issued } = createMinedBlock({ ...miner, issued: withCoin }, getChainTip(miner.disk), payments)
   return {
     patch: { issued },

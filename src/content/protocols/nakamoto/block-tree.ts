@@ -67,21 +67,21 @@ export const isBlockInChain = ({ chain }: Pick<BlockTree, 'chain'>, { id, height
 export const countConfirmations = ({ chain }: BlockTree, block: MinedBlock): number => chain.length - block.height
 
 /** Returns `tip` and its ancestors that are not in the chain, oldest first. */
-export function getForkBlocks(tree: BlockTree, tip: MinedBlock): readonly MinedBlock[] {
+export function getBlocksSinceFork(tree: BlockTree, tip: MinedBlock): readonly MinedBlock[] {
   const branch: MinedBlock[] = []
   let block: MinedBlock | undefined = tip
   for (; block && !isBlockInChain(tree, block); block = findBlockById(tree, block.parent)) branch.push(block)
   return branch.toReversed()
 }
 
-export const findSpendInChain = (tree: BlockTree, coin: number): MinedBlock | undefined =>
+export const findBlockSpendingCoin = (tree: BlockTree, coin: number): MinedBlock | undefined =>
   chunkedListAt(tree.spends, coin)?.find((block) => isBlockInChain(tree, block))
 
 /** Returns true if `tip` or one of its ancestors spends the coin. `tip` must be in the tree. */
 export function isCoinSpentOnBranch(tree: BlockTree, coin: number, tip: MinedBlock): boolean {
   const spends = chunkedListAt(tree.spends, coin)
   if (!spends) return false
-  const branch = getForkBlocks(tree, tip)
+  const branch = getBlocksSinceFork(tree, tip)
   const forkHeight = tip.height - branch.length
   return spends.some((block) =>
     block.height <= forkHeight ? isBlockInChain(tree, block) : branch.some(({ id }) => id === block.id),

@@ -1,6 +1,6 @@
 import { chunkedListAt, emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Invariant, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { diffBlockChains, getChainTip, setValueForCoin, type ValuesByCoin } from './block-tree.ts'
 import type { MinerState, NakamotoMessage } from './definitions.ts'
 
@@ -78,7 +78,7 @@ const acceptedPaymentsStay: Invariant<ByMiner<ValuesByCoin<true>>, MinerState> =
     const change = findChainChange(before, after)
     if (!change || after.up === 'down') return { state: previous }
     const accepted = previous[node] ?? emptyChunkedList<true>()
-    const coins = getStepNotes({ effects }, 'acceptsPayment').map(({ coin }) => Number(coin))
+    const coins = getNotesEmittedInStep({ effects }, 'acceptsPayment').map(({ coin }) => Number(coin))
     const withNew = coins.reduce((table, coin) => setValueForCoin(table, coin, true), accepted)
     const state = withNew === accepted ? previous : { ...previous, [node]: withNew }
     for (const { id, payments } of change.removed) {
@@ -116,12 +116,12 @@ const paymentsAreAccepted: Invariant<WaitingPayments, MinerState> = {
       return { state: { waiting: waiting.filter(({ from }) => from !== node), faulty: [...others, node] } }
     }
     if (after.byzantine || (waiting.length === 0 && type !== 'op')) return { state }
-    const paid = getStepNotes({ effects }, 'pays').map(({ coin, to }) => ({
+    const paid = getNotesEmittedInStep({ effects }, 'pays').map(({ coin, to }) => ({
       coin: Number(coin),
       from: node,
       to: `${to}`,
     }))
-    const accepted = getStepNotes({ effects }, 'acceptsPayment').map(({ coin }) => coin)
+    const accepted = getNotesEmittedInStep({ effects }, 'acceptsPayment').map(({ coin }) => coin)
     const open = [...waiting, ...paid].filter(({ coin }) => !accepted.includes(coin))
     return { state: { waiting: open.slice(-MAX_WAITING_PAYMENTS), faulty } }
   },

@@ -1,5 +1,5 @@
 import { microsToMs, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { diffBlockChains, GENESIS_BLOCK_TREE, type BlockTree } from './block-tree.ts'
 import type { MinerState, NakamotoMessage } from './definitions.ts'
@@ -93,7 +93,7 @@ const forkRate: Metric<Propagation, MinerState> = {
       return { blocks, forked, spreading: remaining.filter(({ unaware }) => unaware.length > 0) }
     }
     if (type !== 'miningTimeout' || byzantine) return state
-    const [found] = getStepNotes({ effects }, 'findsBlock', 'findsBlockWithPayments')
+    const [found] = getNotesEmittedInStep({ effects }, 'findsBlock', 'findsBlockWithPayments')
     const unchallenged = spreading.filter(({ unaware }) => !unaware.includes(node))
     const entry = { id: `${found?.['block']}`, unaware: context.members.filter((id) => id !== node) }
     return {
@@ -112,7 +112,7 @@ const reversedPayments = counterMetric<MinerState>({
   step: (count, _event, before, { context, byzantine }, _config, effects = []) =>
     byzantine || context.disk.accepted === before.context.disk.accepted
       ? count
-      : count + getStepNotes({ effects }, 'paymentLost', 'paymentUnconfirmed').length,
+      : count + getNotesEmittedInStep({ effects }, 'paymentLost', 'paymentUnconfirmed').length,
 })
 
 interface PaymentTimes {
@@ -129,8 +129,8 @@ const acceptanceTime: Metric<PaymentTimes, MinerState> = {
   step(state, { at }, before, { context }, _config, effects = []) {
     const [was, is] = [before.context.disk, context.disk]
     if (is.accepted === was.accepted && is.pool.length <= was.pool.length) return state
-    const paid = getStepNotes({ effects }, 'pays').map(({ coin }) => ({ coin, at }))
-    const coins = new Set<unknown>(getStepNotes({ effects }, 'acceptsPayment').map(({ coin }) => coin))
+    const paid = getNotesEmittedInStep({ effects }, 'pays').map(({ coin }) => ({ coin, at }))
+    const coins = new Set<unknown>(getNotesEmittedInStep({ effects }, 'acceptsPayment').map(({ coin }) => coin))
     const accepted = state.open.filter(({ coin }) => coins.has(coin))
     return {
       open: [...state.open.filter(({ coin }) => !coins.has(coin)), ...paid].slice(-MAX_TRACKED),

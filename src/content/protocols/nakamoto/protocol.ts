@@ -160,7 +160,7 @@ export const protocol = defineProtocol(
                       target: 'noLead',
                       actions: ['publishBranchToWin', 'returnToPublicChain'],
                     },
-                    { guard: 'hasPrivateLeadShrunk', actions: 'publishMatchingBlocks' },
+                    { guard: 'hasPrivateLeadShrunk', actions: 'publishBlocksToMatchHeight' },
                   ],
                 },
                 tied: {

@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { countMerchantConfirmations } from './attack-rules.ts'
 import { getChainTip } from './block-tree.ts'
 import type { MinerState, NakamotoConfig, NakamotoEventOf } from './definitions.ts'
@@ -57,7 +57,7 @@ when the public chain grows                 @ if:isPrivateBranchBehind | if:isPr
   if behind, adopt the public chain         @ if:isPrivateBranchBehind
   if level, publish to create a tie         @ do:publishBranchToTie eval:published
   if one ahead, publish all and win         @ do:publishBranchToWin eval:published
-  if further ahead, publish up to the public height   @ do:publishMatchingBlocks eval:published
+  if further ahead, publish up to the public height   @ do:publishBlocksToMatchHeight eval:published
 on finding a block in a tie, publish it     @ do:winTieWithNewBlock eval:published
 
 ## Attacker: invalid blocks
@@ -68,13 +68,13 @@ type Step<Type extends 'block' | 'tx' | 'getBlock' | 'strategyChange' = 'block'>
   MinerState,
   NakamotoEventOf<Type>
 >
-type NoteValues = ReturnType<typeof getStepNotes>[number]
+type NoteValues = ReturnType<typeof getNotesEmittedInStep>[number]
 
 /** Creates an evaluator whose line runs only if the step emitted one of these notes. */
 const fromNote =
   (names: string, describe: (values: NoteValues, step: Step) => string) =>
   (step: Step): string | undefined =>
-    getStepNotes(step, ...names.split(' '))
+    getNotesEmittedInStep(step, ...names.split(' '))
       .map((values) => describe(values, step))
       .join('; ') || undefined
 
@@ -84,7 +84,7 @@ const CHAIN_NOTES =
 /** Returns the heights that an attacker compared: after the step's new block, but before it published or gave up. */
 function getComparedHeights(step: Step) {
   const { before, has } = step
-  const received = getStepNotes(step, 'tracksPublicChain').map(({ block }) => Number.parseInt(`${block}`, 10))
+  const received = getNotesEmittedInStep(step, 'tracksPublicChain').map(({ block }) => Number.parseInt(`${block}`, 10))
   const own = (before.privateTip?.height ?? 0) + Number(has('do:withholdNewBlock'))
   const height = Math.max(getChainTip(before.disk).height, ...received)
   return { own, height, text: `private height ${own}, public height ${height}` }
@@ -108,7 +108,7 @@ const evaluators = {
   missing: fromNote('requestsParent', ({ missing, from }) => `GET-BLOCK(${missing}) to ${from}`),
   rejected: fromNote('rejectsBlock', ({ block, coin }) => `coin ${coin} in ${block}`),
   isHigher(step: Step): PseudocodeLineEvaluation {
-    const [values] = getStepNotes(step, ...CHAIN_NOTES.split(' '))
+    const [values] = getNotesEmittedInStep(step, ...CHAIN_NOTES.split(' '))
     if (!values) return false
     const [height, tip] = [Number.parseInt(`${values['block']}`, 10), getChainTip(step.before.disk)]
     return [height > tip.height, `${values['block']} has height ${height}, the tip has ${tip.height}`]
@@ -129,7 +129,7 @@ const evaluators = {
     ({ blocks = 'there are none' }) => `${blocks}`,
   ),
   canReverse(step: Step): PseudocodeLineEvaluation {
-    const [published] = getStepNotes(step, 'publishesDoubleSpend')
+    const [published] = getNotesEmittedInStep(step, 'publishesDoubleSpend')
     const count = published
       ? Number.parseInt(`${published['confirmations']}`, 10)
       : countMerchantConfirmations({ ...step.before, disk: step.after.disk })

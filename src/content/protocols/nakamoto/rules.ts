@@ -5,7 +5,7 @@ import {
   findBlockById,
   findCoinSpentTwice,
   formatBlockRange,
-  getForkBlocks,
+  getBlocksSinceFork,
   getChainTip,
   type MinedBlock,
 } from './block-tree.ts'
@@ -21,7 +21,7 @@ import type {
 import {
   broadcastPayment,
   createMinedBlock,
-  getNextMiner,
+  getDefaultPayee,
   hasPaymentWithCoin,
   sendToOtherMiners,
   switchChainToTip,
@@ -41,7 +41,7 @@ export const isPayCommand = (_miner: MinerState, { op }: NakamotoEventOf<'op'>):
 /** Pays a coin to the miner in the command's key. An attacker first uses the coin that it plans to spend twice. */
 export function sendCoinPayment(miner: MinerState, { op }: NakamotoEventOf<'op'>): Result {
   const { self, members, attackCoin, disk } = miner
-  const to = members.find((member) => member === op.key && member !== self) ?? getNextMiner(miner)
+  const to = members.find((member) => member === op.key && member !== self) ?? getDefaultPayee(miner)
   if (attackCoin !== null && !hasPaymentWithCoin(disk, attackCoin)) return broadcastPayment(miner, attackCoin, to)
   const { coin, issued } = takeUnusedCoin(miner)
   const result = broadcastPayment(miner, coin, to)
@@ -146,7 +146,7 @@ function chooseBranch(miner: MinerState, disk: MinerDisk, block: MinedBlock, { c
     const isRushed = maySwitch && block.wasWithheld && !tip.wasWithheld && !miner.privateTip && random() < config.gamma
     return isRushed ? 'takesAttackersBlock' : 'keepsFirstSeen'
   }
-  if (getForkBlocks(disk, block)[0]?.parent === tip.id) return 'extendsChain'
+  if (getBlocksSinceFork(disk, block)[0]?.parent === tip.id) return 'extendsChain'
   return maySwitch ? 'reorganizes' : 'ignoresLonger'
 }
 

@@ -8,8 +8,8 @@ import {
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
 import {
   countConfirmations,
-  findSpendInChain,
-  getForkBlocks,
+  findBlockSpendingCoin,
+  getBlocksSinceFork,
   setValueForCoin,
   type CoinPayment,
   type MinedBlock,
@@ -25,7 +25,7 @@ export const sendToOtherMiners = ({ self, members }: MinerState, message: Nakamo
   members.filter((member) => member !== self).map((member) => send(member, message))
 
 /** Returns the next miner in the list of members, which is the default payee. */
-export const getNextMiner = ({ self, members }: MinerState): NodeId =>
+export const getDefaultPayee = ({ self, members }: MinerState): NodeId =>
   members[(members.indexOf(self) + 1) % members.length] ?? self
 
 /** Returns the number of a miner's coin with this index. The coins 1, 2, 3, … are dealt to the miners in turn. */
@@ -38,7 +38,7 @@ export const takeUnusedCoin = (miner: MinerState) => ({
 })
 
 export const hasPaymentWithCoin = (disk: MinerDisk, coin: number): boolean =>
-  disk.pool.some((payment) => payment.coin === coin) || findSpendInChain(disk, coin) !== undefined
+  disk.pool.some((payment) => payment.coin === coin) || findBlockSpendingCoin(disk, coin) !== undefined
 
 export function broadcastPayment(miner: MinerState, coin: number, to: NodeId): MinerHandlerResult {
   const { disk, self } = miner
@@ -66,7 +66,7 @@ export function createMinedBlock(miner: MinerState, parent: MinedBlock, payments
  * the miner accepts each payment to itself that now has enough confirmations.
  */
 export function switchChainToTip(miner: MinerState, before: MinerDisk, tip: MinedBlock, config: NakamotoConfig) {
-  const added = getForkBlocks(before, tip)
+  const added = getBlocksSinceFork(before, tip)
   const forkHeight = tip.height - added.length
   const removed = chunkedListSlice(before.chain, forkHeight + 1)
   const chain = added.reduce(
@@ -75,12 +75,12 @@ export function switchChainToTip(miner: MinerState, before: MinerDisk, tip: Mine
   )
   const tree = { ...before, chain }
   const undone = removed.flatMap(({ payments }) => payments)
-  const pool = [...undone, ...before.pool].filter(({ coin }) => !findSpendInChain(tree, coin))
+  const pool = [...undone, ...before.pool].filter(({ coin }) => !findBlockSpendingCoin(tree, coin))
   const effects: EngineEffect[] = []
   let { accepted } = before
   for (const payment of undone) {
     const { coin, from, to } = payment
-    const replacement = findSpendInChain(tree, coin)?.payments.find((other) => other.coin === coin)
+    const replacement = findBlockSpendingCoin(tree, coin)?.payments.find((other) => other.coin === coin)
     if (!replacement && from === miner.self)
       effects.push(note('resendsPayment', { coin }), ...sendToOtherMiners(miner, { type: 'tx', payment }))
     if (to !== miner.self || replacement?.to === to || !chunkedListAt(accepted, coin)) continue

@@ -1,6 +1,6 @@
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { getChainTip } from './block-tree.ts'
 import type { MinerState, NakamotoMessage } from './definitions.ts'
@@ -25,7 +25,7 @@ export function getMinerVisuals({ context }: NodeState<MinerState>): readonly Pr
     ...published.map(({ id }) => ({ text: id })),
     ...withheld.slice(-SHOWN_BLOCKS).map(({ id }) => ({ text: id, state: 'open' as const })),
   ]
-  return [createRowVisual('chain', 'latest blocks', items)]
+  return [createCollectionRowVisual('chain', 'latest blocks', items)]
 }
 
 export function labelNakamotoMessage(message: NakamotoMessage | ClientServerMessage): MessageLabel | undefined {

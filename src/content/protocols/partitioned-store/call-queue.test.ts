@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
-import { seatBookingTestOp, runVoltTestScenario } from './testing/harness.ts'
+import { voltSeatBookingTestOp, runVoltTestScenario } from './testing/harness.ts'
 
 const orders = (...keys: readonly string[]): readonly WorkloadOpSpec[] =>
-  keys.map((key, i) => ({ ...seatBookingTestOp(100, ['Ana', 'Ben', 'Chi'][i], 'n1', `c${i + 1}`), key }))
+  keys.map((key, i) => ({ ...voltSeatBookingTestOp(100, ['Ana', 'Ben', 'Chi'][i], 'n1', `c${i + 1}`), key }))
 
 const singleHost = { nodes: 1, clients: 3, knobs: { callMs: 100, kSafety: 0 } }
 

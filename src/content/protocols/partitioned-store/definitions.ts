@@ -1,8 +1,8 @@
 import type { NodeBootInfo, EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { getDataPartitionHosts, EMPTY_CLUSTER_MEMBERSHIP, hostIdToNodeId } from './membership-and-placement.ts'
-import type { ClusterMembership, HostIncarnationId } from './membership-and-placement.ts'
+import { getDataPartitionHosts, EMPTY_VOLT_MEMBERSHIP, hostIdToNodeId } from './membership-and-placement.ts'
+import type { VoltMembership, HostIncarnationId } from './membership-and-placement.ts'
 import { replayCommandLog } from './snapshots-and-command-log.ts'
 import type { ReplicasByPartition, VoltHostDisk, CallsAwaitingCommandLog } from './snapshots-and-command-log.ts'
 import type {
@@ -55,7 +55,7 @@ export interface VoltHostState {
   readonly self: NodeId
   readonly members: readonly NodeId[]
   readonly id: HostIncarnationId
-  readonly cluster: ClusterMembership
+  readonly cluster: VoltMembership
   /** The proposed members of the next epoch, or `null` if no change is under way. A proposal can only shrink. */
   readonly proposal: readonly HostIncarnationId[] | null
   /** The first membership that this host proposed for the next epoch. Later proposals can only be smaller. */
@@ -81,7 +81,7 @@ export const createEmptyVoltHost = (self: NodeId, members: readonly NodeId[]): V
   self,
   members,
   id: '',
-  cluster: EMPTY_CLUSTER_MEMBERSHIP,
+  cluster: EMPTY_VOLT_MEMBERSHIP,
   proposal: null,
   firstProposal: [],
   peerProposals: {},

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { seatBookingTestOp, voltTestScenario } from './testing/harness.ts'
+import { voltSeatBookingTestOp, voltTestScenario } from './testing/harness.ts'
 
 const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(voltTestScenario(overrides), protocol)
 
@@ -14,7 +14,7 @@ function checkDirtyReads(script: readonly Intervention[], overrides: Partial<Sce
     nodes: 3,
     clients: 2,
     knobs: { kSafety: 2, ...overrides.knobs },
-    workload: [seatBookingTestOp(400), { atMs: 450, client: 'c2', op: 'read', key: 'seat', to: 'n1' }],
+    workload: [voltSeatBookingTestOp(400), { atMs: 450, client: 'c2', op: 'read', key: 'seat', to: 'n1' }],
     script,
   })
   const { holds, why } = verdicts.find(({ check }) => check === 'no-dirty-reads') ?? {}

@@ -10,7 +10,7 @@ import {
   type VoltTableRow,
 } from './stored-procedures.ts'
 import { getPartitionLeaderState, isPartitionLeader, type VoltHostState } from './definitions.ts'
-import { isHostServing } from './view.ts'
+import { isVoltHostServing } from './view.ts'
 
 type Host = NodeState<VoltHostState>
 
@@ -30,7 +30,7 @@ function getServedReads(
   after: Host,
   { reads }: Config,
 ): readonly ServedRead[] {
-  if (!isHostServing(after)) return []
+  if (!isVoltHostServing(after)) return []
   const { cluster, replicas, leaderState } = after.context
   if (type === 'request' && reads === 'fast') {
     const { op, key = '' } = message as ClientRequestMessage
@@ -116,7 +116,7 @@ const findDirtyReads = ({ observed, leaders }: ReadHistory): readonly ObservedRo
 const start = (): ReadHistory => ({ observed: {}, leaders: {} })
 
 const step: Metric<ReadHistory, VoltHostState>['step'] = (history, event, before, after, config) =>
-  isHostServing(after)
+  isVoltHostServing(after)
     ? recordLeaders(recordReads(history, getServedReads(event, before, after, config), after), before, after)
     : history
 

@@ -2,10 +2,10 @@ import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import { isHostServing } from './view.ts'
+import { isVoltHostServing } from './view.ts'
 import type { VoltHostState } from './definitions.ts'
 
 const FAULTS_UNTIL_MS = 3000
@@ -70,10 +70,10 @@ defineFaultToleranceTests('acknowledged writes survive a power outage', {
   assertRun({ world }) {
     const hosts = world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<VoltHostState>)
     const states = hosts.map((host) => host.leaf.path)
-    if (!hosts.every(isHostServing)) throw new Error(`not all hosts are serving: ${states.join()}`)
+    if (!hosts.every(isVoltHostServing)) throw new Error(`not all hosts are serving: ${states.join()}`)
   },
 })
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   commandLog: { seed: 1, checkId: 'acked-writes-survive', knobs: { commandLog: 'async', flushEveryMs: 300 } },
 })

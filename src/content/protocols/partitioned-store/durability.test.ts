@@ -2,10 +2,14 @@ import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { crashAndRestart, partitionNetworkAt } from '../testing/intervention-builders.ts'
-import { seatBookingTestOp, runVoltTestScenario } from './testing/harness.ts'
+import { voltSeatBookingTestOp, runVoltTestScenario } from './testing/harness.ts'
 
 const outage: readonly Intervention[] = ['n1', 'n2'].flatMap((node) => crashAndRestart(1500, node, 2000))
-const threeSales = [seatBookingTestOp(100, 'Ana'), seatBookingTestOp(700, 'Ben'), seatBookingTestOp(1400, 'Chi')]
+const threeSales = [
+  voltSeatBookingTestOp(100, 'Ana'),
+  voltSeatBookingTestOp(700, 'Ben'),
+  voltSeatBookingTestOp(1400, 'Chi'),
+]
 
 const afterOutage = (knobs: Scenario['knobs'], overrides: Partial<Scenario> = {}) =>
   runVoltTestScenario({ knobs: knobs ?? {}, workload: threeSales, script: [...outage], ...overrides })
@@ -50,7 +54,11 @@ test('a restart does not restore a call that only a removed host executed', () =
   const run = runVoltTestScenario({
     nodes: 3,
     knobs: { kSafety: 2, commandLog: 'sync' },
-    workload: [seatBookingTestOp(100, 'Ana'), seatBookingTestOp(400, 'Ghost'), seatBookingTestOp(2500, 'Ben', 'n2')],
+    workload: [
+      voltSeatBookingTestOp(100, 'Ana'),
+      voltSeatBookingTestOp(400, 'Ghost'),
+      voltSeatBookingTestOp(2500, 'Ben', 'n2'),
+    ],
     script: [
       partitionNetworkAt(305, 'n1 c1', 'n2 n3'),
       { atMs: 2000, do: 'heal' },
@@ -64,7 +72,7 @@ test('a restart does not restore a call that only a removed host executed', () =
 test('a host that rejoins a running cluster replaces its disk data with the cluster’s', () => {
   const run = runVoltTestScenario({
     knobs: { commandLog: 'sync' },
-    workload: [seatBookingTestOp(100, 'Ana'), seatBookingTestOp(2500, 'Ben')],
+    workload: [voltSeatBookingTestOp(100, 'Ana'), voltSeatBookingTestOp(2500, 'Ben')],
     script: crashAndRestart(305, 'n2', 3005),
   })
   expect(run.notes('restores', 'copies')).toEqual(['restores n2@3005', 'copies n2@3045'])

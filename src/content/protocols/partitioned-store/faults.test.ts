@@ -1,13 +1,13 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { VoltHostState } from './definitions.ts'
 import { getWaivedChecks } from './testing/waived-checks.ts'
-import { isHostServing } from './view.ts'
+import { isVoltHostServing } from './view.ts'
 
 const FAULTS_UNTIL_MS = 3000
 
@@ -71,12 +71,12 @@ defineFaultToleranceTests('there is no split brain and no replica divergence und
   minAverages: {
     'changes of membership': [1, (run) => Math.max(...getHosts(run).map(({ context }) => context.cluster.epoch)) - 1],
     'ms that reads wait for the other copies': [5, ({ getMetric }) => getMetric('readWaitMs') || 0],
-    'a database that serves': [0.5, (run) => (getHosts(run).some(isHostServing) ? 1 : 0)],
+    'a database that serves': [0.5, (run) => (getHosts(run).some(isVoltHostServing) ? 1 : 0)],
   },
 })
 
 // `compare-writes` is a safety net: it matters only if another disabled rule lets replicas diverge.
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   'partition-detection': { seed: 5, checkId: 'one-database' },
   'one-at-a-time': { seed: 1, checkId: 'one-database', knobs: { callMs: 20 } },
   'seeded-random': { seed: 1, checkId: 'same-calls-same-rows' },

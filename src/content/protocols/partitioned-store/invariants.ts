@@ -3,7 +3,7 @@ import { dirtyReadsMetric, noDirtyReadsInvariant, meanReadWaitMetric } from './d
 import { getVoltTableRows, countRowsScanned, getVoltReplicaTable } from './stored-procedures.ts'
 import type { VoltPartitionReplica, VoltTableRow } from './stored-procedures.ts'
 import { getPartitionLeaderState, type VoltHostState } from './definitions.ts'
-import { getVoltClusterId, isHostServing } from './view.ts'
+import { getVoltClusterId, isVoltHostServing } from './view.ts'
 
 type Host = NodeState<VoltHostState>
 
@@ -34,7 +34,7 @@ const NO_DIVERGENCE: DivergenceState = { samples: {}, diverged: {}, servedAfterD
 const MAX_SAMPLES = 64
 
 function trackDivergence(state: DivergenceState, before: Host, after: Host): DivergenceState {
-  if (!isHostServing(after) || before.context === after.context) return state
+  if (!isVoltHostServing(after) || before.context === after.context) return state
   const { cluster, replicas, leaderState } = after.context
   let next = state
   for (const [partition, replica] of Object.entries(replicas)) {
@@ -92,11 +92,11 @@ const listRowsOnlyIn = ({ node, replica }: ReplicaSample, other: VoltPartitionRe
 
 /** Returns true if a host just stopped serving. That ends a violation, because the host rejoins with fresh data. */
 const hasStopped = (_violation: InvariantViolation, before: Host, after: Host): boolean =>
-  isHostServing(before) && !isHostServing(after)
+  isVoltHostServing(before) && !isVoltHostServing(after)
 
 /** Returns the sales that a leader committed in this step. Each row is an item for sale, such as a seat. */
 function getCommittedSales(before: Host, after: Host): readonly { key: string; row: VoltTableRow }[] {
-  if (!isHostServing(after) || before.context.leaderState === after.context.leaderState) return []
+  if (!isVoltHostServing(after) || before.context.leaderState === after.context.leaderState) return []
   return Object.keys(after.context.leaderState).flatMap((name) => {
     const partition = Number(name)
     const from = getPartitionLeaderState(before.context, partition).committed
@@ -219,7 +219,7 @@ const ordersRefused: Metric<readonly string[], VoltHostState> = {
   unit: 'orders',
   start: () => [],
   step(state, { type, message }, _before, after) {
-    if (type !== 'request' || !message || isHostServing(after)) return state
+    if (type !== 'request' || !message || isVoltHostServing(after)) return state
     const { id, op } = message as unknown as { readonly id: string; readonly op: string }
     return op === 'order' && !state.includes(id) ? [...state, id] : state
   },

@@ -11,7 +11,7 @@ export const createHostIncarnationId = (node: NodeId, startedAt: number): HostIn
 
 export const hostIdToNodeId = (host: HostIncarnationId): NodeId => host.slice(0, host.indexOf('#'))
 
-export interface VoltCreationSettings {
+export interface VoltDatabaseCatalog {
   /** For each partition, the nodes that store it. */
   readonly homes: readonly (readonly NodeId[])[]
   readonly stock: number
@@ -23,16 +23,16 @@ export interface VoltCreationSettings {
 type Column = 'day' | 'town'
 
 /** The hosts that make up the database in one epoch. Each failure or rejoin starts a new epoch. */
-export interface ClusterMembership {
+export interface VoltMembership {
   readonly epoch: number
   /** The ids of the member hosts, lowest first. */
   readonly hosts: readonly HostIncarnationId[]
-  readonly catalog: VoltCreationSettings
+  readonly catalog: VoltDatabaseCatalog
   /** For each partition, the latest epoch in which a host saved it. Set only during a restart from disk. */
   readonly savedIn?: Readonly<Record<number, number>>
 }
 
-export const EMPTY_CLUSTER_MEMBERSHIP: ClusterMembership = { epoch: 0, hosts: [], catalog: { homes: [], stock: 0 } }
+export const EMPTY_VOLT_MEMBERSHIP: VoltMembership = { epoch: 0, hosts: [], catalog: { homes: [], stock: 0 } }
 
 export interface VoltPlacementConfig {
   readonly partitions: number
@@ -47,7 +47,7 @@ export interface VoltPlacementConfig {
 export function assignDataPartitionsToHosts(
   nodes: readonly NodeId[],
   { partitions, kSafety, placement }: VoltPlacementConfig,
-): VoltCreationSettings['homes'] {
+): VoltDatabaseCatalog['homes'] {
   const replicas = Math.min(kSafety + 1, nodes.length)
   const groups = Math.ceil(nodes.length / replicas)
   const firstIndex = (partition: number) => (placement === 'ring' ? partition : (partition % groups) * replicas)
@@ -56,7 +56,7 @@ export function assignDataPartitionsToHosts(
   )
 }
 
-export const getPartitionForKey = ({ homes, splitBy }: VoltCreationSettings, key: string): number =>
+export const getPartitionForKey = ({ homes, splitBy }: VoltDatabaseCatalog, key: string): number =>
   homes.length === 0 ? 0 : (hashId(getPartitionColumn(key, splitBy)) >>> 0) % homes.length
 
 function getPartitionColumn(key: string, column: Column | undefined): string {
@@ -65,14 +65,14 @@ function getPartitionColumn(key: string, column: Column | undefined): string {
 }
 
 /** Returns the cluster's nodes that store `partition`. The first is the partition's leader. */
-export const getDataPartitionHosts = ({ hosts, catalog }: ClusterMembership, partition: number): readonly NodeId[] =>
+export const getDataPartitionHosts = ({ hosts, catalog }: VoltMembership, partition: number): readonly NodeId[] =>
   hosts.map(hostIdToNodeId).filter((node) => catalog.homes[partition]?.includes(node))
 
 /**
  * Applies VoltDB's partition detection: a side continues if it has a majority of the previous hosts, or exactly half
  * including the lowest id. At most one side can qualify.
  */
-export function survivesNetworkSplit(
+export function isSurvivingSideOfSplit(
   before: readonly HostIncarnationId[],
   survivors: readonly HostIncarnationId[],
 ): boolean {
@@ -81,7 +81,7 @@ export function survivesNetworkSplit(
   return doubled > before.length || (doubled === before.length && survivors.includes(lowest))
 }
 
-export const coversAllDataPartitions = (cluster: ClusterMembership, hosts: readonly HostIncarnationId[]): boolean =>
+export const coversAllDataPartitions = (cluster: VoltMembership, hosts: readonly HostIncarnationId[]): boolean =>
   cluster.catalog.homes.every((_, partition) => getDataPartitionHosts({ ...cluster, hosts }, partition).length > 0)
 
 export const areSameHosts = (a: readonly HostIncarnationId[], b: readonly HostIncarnationId[] | undefined): boolean =>

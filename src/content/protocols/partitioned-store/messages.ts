@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { ClusterMembership, HostIncarnationId } from './membership-and-placement.ts'
+import type { VoltMembership, HostIncarnationId } from './membership-and-placement.ts'
 import type { StoredProcedureCall, VoltPartitionReplica } from './stored-procedures.ts'
 
 export interface VoltReplicaProgress {
@@ -27,7 +27,7 @@ export interface MultiPartitionRequest {
 /** A heartbeat with the sender's cluster, its proposed next membership (`next`) and its progress (`standings`). */
 interface Heartbeat {
   readonly type: 'heartbeat'
-  readonly cluster: ClusterMembership
+  readonly cluster: VoltMembership
   readonly next: readonly HostIncarnationId[] | null
   readonly standings: Readonly<Record<number, VoltReplicaProgress>>
 }

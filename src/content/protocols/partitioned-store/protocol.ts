@@ -82,17 +82,17 @@ export const protocol = defineProtocol(partitionedStoreSpec, rules, {
         on: {
           start: [
             { guard: 'isBootAtTimeZero', target: 'serving', actions: 'formInitialCluster' },
-            { target: 'joining', actions: 'recoverHost' },
+            { target: 'joining', actions: 'recoverVoltHostFromDisk' },
           ],
         },
       },
       serving: {
         on: {
-          heartbeatTimeout: { actions: 'handleHeartbeatTimeout' },
-          heartbeat: { guard: 'isHeartbeatFromOwnCluster', actions: 'handleHostHeartbeat' },
+          heartbeatTimeout: { actions: 'handleVoltHeartbeatTimer' },
+          heartbeat: { guard: 'isHeartbeatFromOwnCluster', actions: 'handleVoltHeartbeat' },
           join: { guard: 'canAdmitHost', actions: 'admitHost' },
           request: [
-            { guard: 'isMultiPartitionCall', actions: 'forwardToCoordinator' },
+            { guard: 'isMultiPartitionCall', actions: 'forwardMultiPartitionCall' },
             { guard: 'mustQueueCall', actions: 'enqueueProcedureCall' },
             { actions: 'handleProcedureCall' },
           ],
@@ -105,12 +105,12 @@ export const protocol = defineProtocol(partitionedStoreSpec, rules, {
           op: { guard: 'isReportQueryOp', actions: 'enqueueVoltReportQuery' },
           run: { actions: 'executeReplicatedCall' },
           ran: { actions: 'handleReplicaCallAck' },
-          copy: { actions: 'handleStateTransfer' },
+          copy: { actions: 'installDataPartitionCopy' },
           halt: { guard: 'isCurrentEpoch', target: 'stopped', actions: 'noteHostToldToHalt' },
         },
         always: [
           { guard: 'isHostStopped', target: 'stopped' },
-          { guard: 'hasLostDataPartition', target: 'stopped', actions: 'noteShardLostAllData' },
+          { guard: 'hasLostDataPartition', target: 'stopped', actions: 'noteDataPartitionLost' },
         ],
         initial: 'counting',
         states: {
@@ -133,13 +133,13 @@ export const protocol = defineProtocol(partitionedStoreSpec, rules, {
           join: { actions: 'recordJoinRequest' },
           heartbeat: [
             { guard: 'isClusterInvitation', actions: 'acceptClusterInvitation' },
-            { guard: 'isHeartbeatFromOwnCluster', actions: 'handleHostHeartbeat' },
+            { guard: 'isHeartbeatFromOwnCluster', actions: 'handleVoltHeartbeat' },
           ],
           request: { actions: 'rejectProcedureCall' },
         },
         always: [
           { guard: 'isClusterMember', target: 'serving' },
-          { guard: 'canRestartCluster', actions: 'restartCluster' },
+          { guard: 'canRestartCluster', actions: 'restoreClusterFromDisk' },
         ],
       },
     },

@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { getOtherVoltReplicaHosts, getPartitionLeaderState } from './definitions.ts'
 import type { VoltConfig, VoltEventOf, VoltHostState, VoltInputEvent } from './definitions.ts'
 import { getDataPartitionHosts, getPartitionForKey, hostIdToNodeId } from './membership-and-placement.ts'
@@ -42,7 +42,7 @@ once all replicas have acked a call               @ !note:parted eval:allAcked
   respond to the client
 
 ## Multi-partition calls (read-only here)
-on a call that needs every shard                  @ do:forwardToCoordinator | do:enqueueMultiPartitionCall
+on a call that needs every shard                  @ do:forwardMultiPartitionCall | do:enqueueMultiPartitionCall
   forward it to the coordinator                   @ send:gather
   as coordinator, queue it                        @ set:multiPartitionCalls
 as coordinator, start one call at a time          @ note:stopsAll
@@ -61,8 +61,8 @@ when a report or a read of a replicated table has run, take it off the queue   @
 
 ## Failures and membership
 on first start, put each shard on K + 1 servers   @ do:formInitialCluster routine
-periodically send heartbeats, and resend whatever is unacknowledged   @ do:handleHeartbeatTimeout !note:misses routine
-on a heartbeat, record the sender’s progress      @ do:handleHostHeartbeat routine
+periodically send heartbeats, and resend whatever is unacknowledged   @ do:handleVoltHeartbeatTimer !note:misses routine
+on a heartbeat, record the sender’s progress      @ do:handleVoltHeartbeat routine
   if it is behind, send it the shard’s data       @ send:copy
 on newer shard data, install it                   @ note:copies
 if a server’s heartbeats stop, suspect it         @ note:misses eval:suspected
@@ -74,7 +74,7 @@ once all proposed members agree                   @ note:goesOn | note:goesOnAlo
   start the next epoch with them                  @ eval:newEpoch
 shut down if told to, or if a shard’s data is lost   @ note:isToldToStop | note:stopsEmpty
 while shut down or joining, reject calls          @ do:rejectProcedureCall
-on restart or reset, ask to join                  @ do:recoverHost | do:wipeAndRejoin
+on restart or reset, ask to join                  @ do:recoverVoltHostFromDisk | do:wipeAndRejoin
 while joining, repeat the request                 @ do:retryClusterJoin routine
 on a join request                                 @ do:admitHost | do:recordJoinRequest routine
   with the lowest ID, admit the server            @ do:admitHost
@@ -86,7 +86,7 @@ write the buffered calls to the command log       @ do:flushCommandLogOnTimer on
   only now ack them, or respond                   @ send:ran | send:response only:commandLog=sync
 on restart, load the snapshot                     @ note:restores
   replay the command log                          @ note:replays
-once all servers have restarted, propose a cluster with the data on their disks   @ do:restartCluster
+once all servers have restarted, propose a cluster with the data on their disks   @ do:restoreClusterFromDisk
 `
 
 type Step<Type extends VoltInputEvent['type'] = VoltInputEvent['type']> = PseudocodeHandledEvent<
@@ -117,7 +117,7 @@ function getEndedCall({ before: { queue } }: Step) {
   return queue.find(({ endsAt }) => endsAt === earliest)
 }
 
-const getExecution = (step: Step) => getStepNotes(step, 'runs', 'runsToo')[0] ?? {}
+const getExecution = (step: Step) => getNotesEmittedInStep(step, 'runs', 'runsToo')[0] ?? {}
 
 /** Returns the shard in which a call was executed in this step. */
 const getExecutedShard = ({ before, after }: Step): number =>
@@ -176,7 +176,7 @@ const replicationEvaluators = {
   },
   allAcked(step: Step): PseudocodeLineEvaluation {
     const { before, after, event, has } = step
-    const responded = getStepSends<ClientResponseMessage>(step, 'response').map(({ message }) => message.id)
+    const responded = getMessagesSentInStep<ClientResponseMessage>(step, 'response').map(({ message }) => message.id)
     const done = Object.values(before.leaderState)
       .flatMap(({ pending }) => pending)
       .filter(({ call }) => responded.includes(call.id))
@@ -219,7 +219,7 @@ const extensionEvaluators = {
     return [false, `shards done: ${new Set([...current.blocked, ...local]).size} of ${length}`]
   },
   suspected: (step: Step) =>
-    getStepNotes(step, 'misses')
+    getNotesEmittedInStep(step, 'misses')
       .map(({ peer, silentMs }) => `none from ${String(peer)} for ${String(silentMs)} ms`)
       .slice(0, 3)
       .join('; '),
@@ -228,7 +228,7 @@ const extensionEvaluators = {
       ? `proposed: ${formatHosts(after.proposal)}`
       : has('note:misses') && has('set:cluster'),
   minority(step: Step) {
-    const [{ left, hosts, lowest } = {}] = getStepNotes(step, 'stopsAsSmaller', 'stopsAsHalf')
+    const [{ left, hosts, lowest } = {}] = getNotesEmittedInStep(step, 'stopsAsSmaller', 'stopsAsHalf')
     return typeof lowest === 'string'
       ? `half remain, without ${lowest}`
       : `remaining: ${String(left)} of ${String(hosts)}`

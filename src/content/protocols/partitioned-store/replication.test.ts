@@ -3,7 +3,7 @@ import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { crashAt, crashAndRestart, cutLinkAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { seatBookingTestOp, voltTestScenario, runVoltTestScenario } from './testing/harness.ts'
+import { voltSeatBookingTestOp, voltTestScenario, runVoltTestScenario } from './testing/harness.ts'
 
 const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(voltTestScenario(overrides), protocol)
 
@@ -11,27 +11,27 @@ const isolateN2 = partitionNetworkAt(305, 'n1 c1', 'n2')
 
 describe('a call', () => {
   test('is executed by every replica before it is answered', () => {
-    const run = runVoltTestScenario({ workload: [seatBookingTestOp(100), seatBookingTestOp(200, 'Ben')] })
+    const run = runVoltTestScenario({ workload: [voltSeatBookingTestOp(100), voltSeatBookingTestOp(200, 'Ben')] })
     expect(run.outcomes()).toEqual(['ok@24', 'ok@24'])
     expect(run.responses()).toEqual([1, 2])
     expect(['n1', 'n2'].map((id) => run.rows(id, 'seat'))).toEqual(['1·Ana 2·Ben', '1·Ana 2·Ben'])
   })
 
   test('is redirected to the partition leader', () => {
-    const run = runVoltTestScenario({ workload: [seatBookingTestOp(100, 'Ana', 'n2')] })
+    const run = runVoltTestScenario({ workload: [voltSeatBookingTestOp(100, 'Ana', 'n2')] })
     expect(run.notes('clientFollows', 'runs')).toEqual(['clientFollows c1@104', 'runs n1@106'])
     expect(run.outcomes()).toEqual(['ok@28'])
   })
 
   test('blocks on an unreachable replica until that host is declared failed', () => {
-    const run = runVoltTestScenario({ workload: [seatBookingTestOp(400)], script: [isolateN2] })
+    const run = runVoltTestScenario({ workload: [voltSeatBookingTestOp(400)], script: [isolateN2] })
     expect(run.notes('misses')).toContain('misses n1@1000')
     expect(run.outcomes()).toEqual(['ok@602'])
   })
 
   test('has an unknown outcome if the client times out first', () => {
     const knobs = { clientTimeoutMs: 300 }
-    const run = runVoltTestScenario({ knobs, workload: [seatBookingTestOp(400)], script: [isolateN2] })
+    const run = runVoltTestScenario({ knobs, workload: [voltSeatBookingTestOp(400)], script: [isolateN2] })
     expect(run.outcomes()).toEqual(['unknown@300'])
     expect(run.rows('n1', 'seat')).toBe('1·Ana')
   })
@@ -42,13 +42,13 @@ describe('a call', () => {
     ['its acknowledgement', 'n2', 'n1', 'ran', 'ok@112'],
   ])('completes even if %s is lost', (_, from, to, type, outcome) => {
     const script = [{ atMs: 50, do: 'drop', from, to, type } as const]
-    const run = runVoltTestScenario({ workload: [seatBookingTestOp(100)], script })
+    const run = runVoltTestScenario({ workload: [voltSeatBookingTestOp(100)], script })
     expect([...run.outcomes(), run.rows('n2', 'seat')]).toEqual([outcome, '1·Ana'])
   })
 
   test('takes effect once if the request is duplicated', () => {
     const run = runVoltTestScenario({
-      workload: [seatBookingTestOp(100)],
+      workload: [voltSeatBookingTestOp(100)],
       script: [{ atMs: 50, do: 'duplicate', from: 'c1', to: 'n1', type: 'request' }],
     })
     expect(run.rows('n2', 'seat')).toBe('1·Ana')
@@ -56,7 +56,10 @@ describe('a call', () => {
   })
 
   test('fails if no free row is left', () => {
-    const run = runVoltTestScenario({ knobs: { stock: 1 }, workload: [seatBookingTestOp(100), seatBookingTestOp(200)] })
+    const run = runVoltTestScenario({
+      knobs: { stock: 1 },
+      workload: [voltSeatBookingTestOp(100), voltSeatBookingTestOp(200)],
+    })
     expect(run.outcomes()).toEqual(['ok@24', 'failed@24'])
   })
 })
@@ -65,7 +68,7 @@ test('a fast read is served by the contacted replica and may be stale', () => {
   const run = runVoltTestScenario({
     clients: 2,
     workload: [
-      seatBookingTestOp(100),
+      voltSeatBookingTestOp(100),
       { atMs: 105, client: 'c2', op: 'read', key: 'seat', to: 'n2' },
       { atMs: 125, client: 'c2', op: 'read', key: 'seat', to: 'n2' },
     ],
@@ -78,9 +81,9 @@ test('a safe read waits for all replicas and returns exactly the earlier writes'
     clients: 3,
     knobs: { reads: 'safe' },
     workload: [
-      seatBookingTestOp(100),
+      voltSeatBookingTestOp(100),
       { atMs: 101, client: 'c2', op: 'read', key: 'seat', to: 'n2' },
-      { ...seatBookingTestOp(110, 'Ben'), client: 'c3' },
+      { ...voltSeatBookingTestOp(110, 'Ben'), client: 'c3' },
     ],
   })
   expect(run.notes('runs')).toEqual(['runs n1@102', 'runs n1@107', 'runs n1@112'])
@@ -92,7 +95,7 @@ test('after a crash, the new leader first catches up on a call that only another
   const run = runVoltTestScenario({
     nodes: 3,
     knobs: { kSafety: 2 },
-    workload: [seatBookingTestOp(100), seatBookingTestOp(2500, 'Ben', 'n2')],
+    workload: [voltSeatBookingTestOp(100), voltSeatBookingTestOp(2500, 'Ben', 'n2')],
     script: [{ atMs: 50, do: 'drop', from: 'n1', to: 'n2', type: 'run' }, crashAt(105, 'n1')],
   })
   expect(run.rows('n2', 'seat', 500)).toBe('')
@@ -122,7 +125,7 @@ describe('K-safety', () => {
   test('a host that has rejoined but has no data yet does not count as a replica', () => {
     const run = runVoltTestScenario({
       nodes: 3,
-      workload: [seatBookingTestOp(100)],
+      workload: [voltSeatBookingTestOp(100)],
       script: [
         ...crashAndRestart(305, 'n2', 1505),
         cutLinkAt(1506, 'n1', 'n2', true),
@@ -138,7 +141,7 @@ describe('K-safety', () => {
 
 test('a restarted host starts empty and receives the whole partition', () => {
   const run = runVoltTestScenario({
-    workload: [seatBookingTestOp(100), seatBookingTestOp(1500, 'Ben')],
+    workload: [voltSeatBookingTestOp(100), voltSeatBookingTestOp(1500, 'Ben')],
     script: crashAndRestart(305, 'n2', 2005),
   })
   expect(run.notes('comesBack', 'copies')).toEqual(['comesBack n2@2005', 'copies n2@2045'])

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { seatBookingTestOp, voltTestScenario } from './testing/harness.ts'
+import { voltSeatBookingTestOp, voltTestScenario } from './testing/harness.ts'
 
 // Each run passes with the safety rule on and violates an invariant with the rule off.
 
@@ -25,7 +25,7 @@ test.each<[string, Partial<Scenario>, string, string[]]>([
     'partition-detection',
     {
       script: [partitionNetworkAt(305, 'n1 c1', 'n2 c2')],
-      workload: [seatBookingTestOp(2000, 'Ana', 'n1', 'c1'), seatBookingTestOp(2000, 'Ben', 'n2', 'c2')],
+      workload: [voltSeatBookingTestOp(2000, 'Ana', 'n1', 'c1'), voltSeatBookingTestOp(2000, 'Ben', 'n2', 'c2')],
     },
     'n1 assigned seat 1 to Ana, and n2 assigned it to Ben (split brain).',
     [],
@@ -34,7 +34,7 @@ test.each<[string, Partial<Scenario>, string, string[]]>([
     'one-at-a-time',
     {
       knobs: { partitions: 1, callMs: 100 },
-      workload: [seatBookingTestOp(2000, 'Ana', 'n1', 'c1'), seatBookingTestOp(2050, 'Ben', 'n1', 'c2')],
+      workload: [voltSeatBookingTestOp(2000, 'Ana', 'n1', 'c1'), voltSeatBookingTestOp(2050, 'Ben', 'n1', 'c2')],
     },
     'n1 assigned seat 1 to Ana and then to Ben.',
     [],

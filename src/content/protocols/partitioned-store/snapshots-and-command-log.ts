@@ -1,6 +1,6 @@
 import { hashId } from '../../../core/engine/random.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { VoltCreationSettings } from './membership-and-placement.ts'
+import type { VoltDatabaseCatalog } from './membership-and-placement.ts'
 import { executeProcedureCall } from './stored-procedures.ts'
 import type { StoredProcedureCall, VoltPartitionReplica, VoltSafetyRulesConfig } from './stored-procedures.ts'
 
@@ -11,7 +11,7 @@ import type { StoredProcedureCall, VoltPartitionReplica, VoltSafetyRulesConfig }
 export interface VoltHostDisk {
   /** The epoch of the last cluster that the host belonged to. */
   readonly epoch: number
-  readonly catalog: VoltCreationSettings
+  readonly catalog: VoltDatabaseCatalog
   readonly saved: Readonly<Record<number, SavedPartition>>
 }
 

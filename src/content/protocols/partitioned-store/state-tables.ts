@@ -9,7 +9,7 @@ import type {
 import { isPartitionLeader, type VoltConfig, type VoltHostState } from './definitions.ts'
 import { hostIdToNodeId } from './membership-and-placement.ts'
 import type { PartitionedStoreMessage } from './messages.ts'
-import { formatVoltCall, formatVoltHash, isHostServing } from './view.ts'
+import { formatVoltCall, formatVoltHash, isVoltHostServing } from './view.ts'
 
 type Input = StateTableInput<VoltHostState, VoltConfig>
 
@@ -23,7 +23,7 @@ function getReplicaCell(node: NodeState<VoltHostState>, shard: number): StateTab
   const replica = node.context.replicas[shard]
   if (!replica) return null
   const { calls, hash } = replica
-  const status = !isHostServing(node) ? 'out' : isPartitionLeader(node.context, shard) ? 'sure' : 'plain'
+  const status = !isVoltHostServing(node) ? 'out' : isPartitionLeader(node.context, shard) ? 'sure' : 'plain'
   return { text: calls === 1 ? '1 call' : `${calls} calls`, detail: `hash ${formatVoltHash(hash)}`, status }
 }
 
@@ -44,7 +44,7 @@ const getQueueTable = ({ servers }: Input, shards: readonly number[]): StateTabl
   rows: shards.flatMap((shard) => {
     const label = `shard ${shard + 1}`
     const leaders = servers.filter(
-      (node) => node.context.replicas[shard] && isHostServing(node) && isPartitionLeader(node.context, shard),
+      (node) => node.context.replicas[shard] && isVoltHostServing(node) && isPartitionLeader(node.context, shard),
     )
     if (leaders.length === 0) return [{ label, cells: ['–', '–', '–'] }]
     return leaders.map(({ id, context }) => {

@@ -57,7 +57,7 @@ interface ExecutionContext {
 export const getVoltReplicaTable = ({ tables, stock }: VoltPartitionReplica, key: string): Table =>
   tables[key] ?? { waiting: Array.from({ length: stock }, (_, i) => i + 1), taken: [] }
 
-export function findUnsoldVoltRow(
+export function findFreeVoltRow(
   replica: VoltPartitionReplica,
   key: string,
   config: VoltSafetyRulesConfig,
@@ -75,7 +75,7 @@ export function executeProcedureCall(
   const calls = replica.calls + 1
   if (call.procedure === 'read') return { ...replica, calls }
   const { waiting, taken } = getVoltReplicaTable(replica, call.key)
-  const number = call.found ?? findUnsoldVoltRow(replica, call.key, context.config)
+  const number = call.found ?? findFreeVoltRow(replica, call.key, context.config)
   if (number === undefined || taken.some(({ op }) => op === call.id)) return { ...replica, calls }
   const value = computeValue(call, context)
   const table = {
@@ -119,7 +119,7 @@ export const countRowsScanned = (replica: VoltPartitionReplica, key: string, con
   Math.min(getVoltReplicaTable(replica, key).waiting.length, config.rules['ordered-rows'] ? Infinity : 1)
 
 /** Reverses the order of a replica's free rows, to model that copying a table need not preserve row order. */
-export const reverseReplicaFreeRows = (replica: VoltPartitionReplica): VoltPartitionReplica => ({
+export const reverseVoltFreeRowOrder = (replica: VoltPartitionReplica): VoltPartitionReplica => ({
   ...replica,
   tables: Object.fromEntries(
     Object.entries(replica.tables).map(([key, table]) => [key, { ...table, waiting: table.waiting.toReversed() }]),

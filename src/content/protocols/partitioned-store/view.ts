@@ -1,11 +1,11 @@
 import type { ReplicaEntry, MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getPartitionForKey, type VoltCreationSettings } from './membership-and-placement.ts'
+import { getPartitionForKey, type VoltDatabaseCatalog } from './membership-and-placement.ts'
 import { isOnlyHost } from './rules/membership.ts'
 import { getVoltTableRows, type StoredProcedureCall, type VoltTableRow } from './stored-procedures.ts'
 import type { PartitionedStoreMessage } from './messages.ts'
@@ -17,7 +17,7 @@ import {
   type QueuedProcedureCall,
 } from './definitions.ts'
 
-export const isHostServing = ({ leaf }: NodeState<VoltHostState>): boolean => leaf.path.startsWith('serving')
+export const isVoltHostServing = ({ leaf }: NodeState<VoltHostState>): boolean => leaf.path.startsWith('serving')
 
 export const formatVoltCall = ({ procedure, key, value }: StoredProcedureCall): string =>
   `${procedure} ${String(value ?? key)}`.trimEnd()
@@ -31,7 +31,7 @@ const getLedPartitions = (host: VoltHostState): readonly number[] =>
 export function viewVoltNode(node: NodeState<VoltHostState>): NodeRoleDisplay {
   const { context } = node
   const role = getRole(node)
-  if (!isHostServing(node) || context.cluster.catalog.homes.length < 2) return role
+  if (!isVoltHostServing(node) || context.cluster.catalog.homes.length < 2) return role
   const led = getLedPartitions(context)
   if (led.length === 0) return role
   const shards = led.map((partition) => partition + 1).join(',')
@@ -42,7 +42,7 @@ function getRole(node: NodeState<VoltHostState>): NodeRoleDisplay {
   const { cluster, queue } = node.context
   // Before the cluster is created, any host may become a leader.
   if (node.leaf.path === 'booting') return { kind: 'follower', label: 'starting' }
-  if (!isHostServing(node)) return { kind: 'other', label: node.leaf.path }
+  if (!isVoltHostServing(node)) return { kind: 'other', label: node.leaf.path }
   const isBlocked = queue.some((entry) => entry.isBlocked)
   if (!isPartitionLeader(node.context, 0)) {
     const isReplicated = cluster.catalog.homes.some((home) => home.length > 1)
@@ -56,7 +56,7 @@ function getRole(node: NodeState<VoltHostState>): NodeRoleDisplay {
 }
 
 export const getVoltVisuals = (node: NodeState<VoltHostState>): readonly ProtocolVisual[] => [
-  createRowVisual(
+  createCollectionRowVisual(
     'log',
     'Rows',
     getStoredRows(node).map(({ row: { number, value, op }, isCommitted }) => ({
@@ -73,7 +73,7 @@ export const getVoltVisuals = (node: NodeState<VoltHostState>): readonly Protoco
     key: 'line',
     as: 'queue',
     name: 'Queue',
-    items: isHostServing(node)
+    items: isVoltHostServing(node)
       ? [...node.context.queue, ...getWaitingMultiPartitionCalls(node.context)].map(queueItem)
       : [],
   },
@@ -93,7 +93,7 @@ const queueItem = ({ call: { id, procedure, key, value }, endsAt, isBlocked }: Q
 })
 
 /** Draws each partition as a group of the nodes that store it. Draws nothing if there is only one partition. */
-const partitionVisuals = ({ homes }: VoltCreationSettings): readonly ProtocolVisual[] =>
+const partitionVisuals = ({ homes }: VoltDatabaseCatalog): readonly ProtocolVisual[] =>
   homes.length < 2
     ? []
     : homes.map((nodeIds, partition) => ({
@@ -123,7 +123,7 @@ function getStoredRows(node: NodeState<VoltHostState>): readonly StoredRow[] {
       getVoltTableRows(table).map((row): StoredRow => ({
         key,
         row,
-        isCommitted: isHostServing(node) && row.call <= committed,
+        isCommitted: isVoltHostServing(node) && row.call <= committed,
       })),
     )
   })
@@ -152,10 +152,10 @@ export const getVoltReplicationFactor = ({ context: { cluster } }: NodeState<Vol
 
 /** Returns whether the host can commit writes on its own, which it can only as the sole host. */
 export const canVoltHostCommitAlone = (node: NodeState<VoltHostState>): boolean =>
-  isHostServing(node) && isOnlyHost(node.context)
+  isVoltHostServing(node) && isOnlyHost(node.context)
 
 export const getVoltClusterId = (node: NodeState<VoltHostState>): string | undefined =>
-  isHostServing(node) ? node.context.cluster.hosts.join() : undefined
+  isVoltHostServing(node) ? node.context.cluster.hosts.join() : undefined
 
 export function labelVoltMessage(message: PartitionedStoreMessage | ClientServerMessage): MessageLabel | undefined {
   switch (message.type) {

@@ -1,4 +1,4 @@
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
@@ -32,7 +32,7 @@ defineFaultToleranceTests('at most one value is chosen under random faults', {
   minAverages: { attempts: [2, ({ getMetric }) => getMetric('attempts')] },
 })
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   'adopt-accepted': { seed: 1, checkId: 'one-value' },
   'keep-promises': { seed: 2, checkId: 'one-value' },
   'ask-a-majority': { seed: 2, checkId: 'one-value' },

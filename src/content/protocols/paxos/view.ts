@@ -1,6 +1,6 @@
 import type { MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
@@ -24,8 +24,8 @@ export function viewPaxosNode({ leaf, context: { proposal, chosen, disk } }: Nod
 export const getPaxosVisuals = ({
   context: { self, disk, chosen },
 }: NodeState<PaxosServer>): readonly ProtocolVisual[] => [
-  createRowVisual('accepted', 'Accepted', disk.accepted ? [toAcceptedItem(disk.accepted, chosen)] : []),
-  createRowVisual('promised', 'Promised', disk.promised > 0 ? [toPromisedItem(self, disk.promised)] : []),
+  createCollectionRowVisual('accepted', 'Accepted', disk.accepted ? [toAcceptedItem(disk.accepted, chosen)] : []),
+  createCollectionRowVisual('promised', 'Promised', disk.promised > 0 ? [toPromisedItem(self, disk.promised)] : []),
 ]
 
 const toPromisedItem = (self: string, n: number): CollectionVisualItem => ({

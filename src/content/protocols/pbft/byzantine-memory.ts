@@ -79,7 +79,7 @@ function addMessage(memory: PbftByzantineMemory, message: PbftMessage): PbftByza
   }
 }
 
-export function startPbftByzantineMemory({ context }: NodeState<PbftReplicaState>): PbftByzantineMemory {
+export function initPbftByzantineMemory({ context }: NodeState<PbftReplicaState>): PbftByzantineMemory {
   const { waiting, viewChanges, log } = context
   const messages = log.flatMap(({ accepted, prepares }): PbftMessage[] => [
     ...(accepted ? [{ type: 'prePrepare', ...accepted } as const] : []),

@@ -1,5 +1,5 @@
 import type {
-  ByzantineMessageForm,
+  ForgeableMessageSpec,
   ForgeableMessageField,
   ForgedMessageFields,
   ForgeableFieldTypes,
@@ -284,7 +284,7 @@ function getNormalCaseForms(knowledge: Knowledge, operations: readonly string[])
   ]
 }
 
-export function getPbftByzantineForms(knowledge: Knowledge): readonly ByzantineMessageForm[] {
+export function getPbftForgeryForms(knowledge: Knowledge): readonly ForgeableMessageSpec[] {
   const known = knowledge.memory.requests.map(({ operation }) => operation)
   const operations = [...known, PBFT_NULL_REQUEST.operation, INVENTED_OPERATION]
   return [
@@ -299,7 +299,7 @@ export function getPbftByzantineForms(knowledge: Knowledge): readonly ByzantineM
       // Unchanged parts mean the withheld message itself, which may quote more than the parts describe.
       const isUnchanged =
         withheld &&
-        Object.entries(getPbftMessageParts(withheld as PbftMessage)).every(([name, is]) => parts[name] === is)
+        Object.entries(getPbftForgeableFields(withheld as PbftMessage)).every(([name, is]) => parts[name] === is)
       try {
         return isUnchanged ? withheld : build(parts)
       } catch (error) {
@@ -313,7 +313,7 @@ export function getPbftByzantineForms(knowledge: Knowledge): readonly ByzantineM
 const PROPOSAL_PARTS = { view: 'number', seq: 'number', request: 'string' } as const
 const REPORT_PARTS = { checkpoint: 'number', prepared: 'string' } as const
 
-export const PBFT_MESSAGE_PART_TYPES: Readonly<Record<PbftMessage['type'], ForgeableFieldTypes>> = {
+export const PBFT_FORGEABLE_FIELD_TYPES: Readonly<Record<PbftMessage['type'], ForgeableFieldTypes>> = {
   request: { request: 'string' },
   prePrepare: PROPOSAL_PARTS,
   prepare: { ...PROPOSAL_PARTS, replica: 'string' },
@@ -331,7 +331,7 @@ const getReportParts = (viewChange?: PbftViewChangeMessage): ForgedMessageFields
   prepared: formatPreparedCertificates(viewChange?.prepared ?? []),
 })
 
-export function getPbftMessageParts(message: PbftMessage): ForgedMessageFields {
+export function getPbftForgeableFields(message: PbftMessage): ForgedMessageFields {
   switch (message.type) {
     case 'request':
       return { request: message.request.operation }

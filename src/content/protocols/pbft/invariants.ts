@@ -7,7 +7,7 @@ import {
 } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { omit } from '../../../lib/omit.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { isPbftNullRequest, isSamePbftRequest } from './messages.ts'
@@ -26,7 +26,7 @@ const hasNote = (effects: readonly EngineEffect[]) => effects.some(({ type }) =>
 
 function getExecutions({ id, byzantine }: NodeState, effects: readonly EngineEffect[] = []): readonly Execution[] {
   if (byzantine !== undefined || !hasNote(effects)) return []
-  return getStepNotes({ effects }, 'executes', 'executesNull', 'skipsDuplicate').map((values) => ({
+  return getNotesEmittedInStep({ effects }, 'executes', 'executesNull', 'skipsDuplicate').map((values) => ({
     seq: Number(values['seq']),
     request: {
       client: String(values['client']),
@@ -40,7 +40,7 @@ function getExecutions({ id, byzantine }: NodeState, effects: readonly EngineEff
 /** Returns the new request that a client sent in this step. */
 const findSubmittedRequest = (eventType: string, effects: readonly EngineEffect[] = []): PbftRequest | undefined =>
   eventType === 'op'
-    ? getStepSends<Extract<PbftMessage, { type: 'request' }>>({ effects }, 'request')[0]?.message.request
+    ? getMessagesSentInStep<Extract<PbftMessage, { type: 'request' }>>({ effects }, 'request')[0]?.message.request
     : undefined
 
 const findAcceptedResult = (effects: readonly EngineEffect[] = []) =>
@@ -126,7 +126,7 @@ const trackOpenRequests: Metric<OpenRequests>['step'] = (open, { type, at }, _be
   }
   if (after.byzantine !== undefined || !hasNote(effects)) return open
   let known = open
-  for (const { to, message } of getStepSends<PbftReplyMessage>({ effects }, 'reply')) {
+  for (const { to, message } of getMessagesSentInStep<PbftReplyMessage>({ effects }, 'reply')) {
     const request = known[to]
     if (request?.timestamp === message.timestamp) known = addResult(known, request, message.result)
   }
@@ -196,7 +196,10 @@ const highestView = counterMetric({
   unit: 'views',
   step: (highest, _event, _before, { byzantine }, _config, effects = []) =>
     byzantine === undefined && hasNote(effects)
-      ? Math.max(highest, ...getStepNotes({ effects }, 'startsView', 'entersView').map(({ view }) => Number(view)))
+      ? Math.max(
+          highest,
+          ...getNotesEmittedInStep({ effects }, 'startsView', 'entersView').map(({ view }) => Number(view)),
+        )
       : highest,
 })
 

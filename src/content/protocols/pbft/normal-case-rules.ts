@@ -45,11 +45,14 @@ function addWaitingRequest({ waiting, service }: Replica, request: PbftRequest):
   return [...waiting.filter((other) => other !== earlier), request]
 }
 
-export const trackPendingRequest = (replica: Replica, { message }: PbftEventOf<'request'>): PbftHandlerResult => ({
+export const trackPendingPbftRequest = (replica: Replica, { message }: PbftEventOf<'request'>): PbftHandlerResult => ({
   patch: { waiting: addWaitingRequest(replica, message.request) },
 })
 
-export function relayToPrimary(replica: Replica, { from, message }: PbftEventOf<'request'>): PbftHandlerResult {
+export function relayRequestToPbftPrimary(
+  replica: Replica,
+  { from, message }: PbftEventOf<'request'>,
+): PbftHandlerResult {
   if (from !== message.request.client) return {}
   const primary = getPrimaryOfPbftView(replica, replica.view)
   const { request } = message
@@ -204,7 +207,7 @@ const findNewlyCommitted = (replica: Replica, { config }: PbftEvent) =>
 export const hasCommitQuorum = (replica: Replica, event: PbftEvent): boolean =>
   findNewlyCommitted(replica, event) !== undefined
 
-export function markRequestCommitted(replica: Replica, event: PbftEvent): PbftHandlerResult {
+export function markPbftRequestCommitted(replica: Replica, event: PbftEvent): PbftHandlerResult {
   const slot = findNewlyCommitted(replica, event)
   if (!slot?.prepared) return {}
   const { seq, prepared } = slot
@@ -218,7 +221,7 @@ export function markRequestCommitted(replica: Replica, event: PbftEvent): PbftHa
 export const isNextRequestCommitted = ({ log, service }: Replica): boolean =>
   log.some(({ seq, committed }) => seq === service.seq + 1 && committed !== null)
 
-export function executeNextRequest(replica: Replica): PbftHandlerResult {
+export function executeNextPbftRequest(replica: Replica): PbftHandlerResult {
   const { committed, seq } = getPbftLogSlot(replica.log, replica.service.seq + 1)
   if (!committed) return {}
   const { client, timestamp, operation } = committed.request

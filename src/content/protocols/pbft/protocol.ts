@@ -1,7 +1,7 @@
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { getPbftByzantineForms, getPbftMessageParts, PBFT_MESSAGE_PART_TYPES } from './byzantine-message-forms.ts'
-import { startPbftByzantineMemory, updatePbftByzantineMemory } from './byzantine-memory.ts'
+import { getPbftForgeryForms, getPbftForgeableFields, PBFT_FORGEABLE_FIELD_TYPES } from './byzantine-message-forms.ts'
+import { initPbftByzantineMemory, updatePbftByzantineMemory } from './byzantine-memory.ts'
 import { pbftByzantineStrategies } from './byzantine-strategies.ts'
 import * as checkpointRules from './checkpoint-rules.ts'
 import { pbftClientNodeKind } from './client.ts'
@@ -25,7 +25,7 @@ const ignoreUnacceptable = [
 ] as const
 const onExecutedRequest = {
   guard: 'isRequestAlreadyExecuted',
-  actions: ['resendCachedReply', 'startRetransmissionTimer'],
+  actions: ['resendCachedReply', 'startStatusTimerOnRequest'],
 } as const
 const onCheckpointQuorum = { guard: 'hasCheckpointQuorum', actions: 'garbageCollectPbftLog' } as const
 
@@ -74,11 +74,11 @@ export const protocol = defineProtocol(
         })),
     }),
     byzantine: {
-      start: startPbftByzantineMemory,
+      start: initPbftByzantineMemory,
       observe: updatePbftByzantineMemory,
-      getForms: getPbftByzantineForms,
-      partTypes: PBFT_MESSAGE_PART_TYPES,
-      toParts: getPbftMessageParts,
+      getForms: getPbftForgeryForms,
+      partTypes: PBFT_FORGEABLE_FIELD_TYPES,
+      toParts: getPbftForgeableFields,
       strategies: pbftByzantineStrategies,
     },
     invariants: pbftInvariants,
@@ -98,7 +98,7 @@ export const protocol = defineProtocol(
           initial: 'normal',
           on: {
             start: { guard: 'hasPbftReplicaRestarted', actions: 'sendPbftStatus' },
-            request: [onExecutedRequest, { actions: ['trackPendingRequest', 'startRetransmissionTimer'] }],
+            request: [onExecutedRequest, { actions: ['trackPendingPbftRequest', 'startStatusTimerOnRequest'] }],
             prePrepare: [...ignoreUnacceptable, { actions: 'recordPrePrepare' }],
             prepare: [...ignoreUnacceptable, { actions: 'recordPbftVote' }],
             commit: [...ignoreUnacceptable, { actions: 'recordPbftVote' }],
@@ -123,9 +123,9 @@ export const protocol = defineProtocol(
               always: [
                 { guard: 'mustJoinViewChange', target: 'viewChange', actions: 'joinPbftViewChange' },
                 { guard: 'hasPrepareQuorum', actions: 'sendPbftCommit' },
-                { guard: 'hasCommitQuorum', actions: 'markRequestCommitted' },
+                { guard: 'hasCommitQuorum', actions: 'markPbftRequestCommitted' },
                 { guard: 'isCheckpointDue', actions: 'takePbftCheckpoint' },
-                { guard: 'isNextRequestCommitted', actions: 'executeNextRequest' },
+                { guard: 'isNextRequestCommitted', actions: 'executeNextPbftRequest' },
                 onCheckpointQuorum,
                 { guard: 'mustStartRequestTimer', actions: 'startViewChangeTimer' },
               ],
@@ -138,7 +138,9 @@ export const protocol = defineProtocol(
                   on: {
                     request: [
                       onExecutedRequest,
-                      { actions: ['trackPendingRequest', 'relayToPrimary', 'startRetransmissionTimer'] },
+                      {
+                        actions: ['trackPendingPbftRequest', 'relayRequestToPbftPrimary', 'startStatusTimerOnRequest'],
+                      },
                     ],
                   },
                 },

@@ -4,7 +4,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { getMatchingPbftReplies, type PbftClientState } from './client.ts'
 import type { PbftEvent, PbftEventOf, PbftReplicaState } from './definitions.ts'
 import { formatPreparedCertificates, type PbftViewChangeMessage } from './messages.ts'
@@ -29,7 +29,7 @@ on REPLY(result)                            @ client in:waiting on:reply
 # Normal case
 on REQUEST(m)                               @ on:request
   if m was executed, resend the last REPLY  @ note:repliesAgain
-  otherwise wait for m to execute           @ do:trackPendingRequest
+  otherwise wait for m to execute           @ do:trackPendingPbftRequest
     a backup relays m to the primary        @ note:relays
 primary: for a new m, if the next n ≤ H     @ do:sendPrePrepare eval:assigned
   send PRE-PREPARE(v, n, m) to the backups
@@ -44,9 +44,9 @@ when it has the PRE-PREPARE and 2f matching PREPAREs from backups   @ do:sendPbf
   m is prepared                             @ do:sendPbftCommit
   the quorum is 2f + 1, with the primary    @ do:sendPbftCommit eval:quorum rule:large-quorums
   send COMMIT(v, n, D(m)) to all others     @ do:sendPbftCommit only:commit-phase
-when m is prepared and has 2f + 1 matching COMMITs   @ do:markRequestCommitted | on:commit do:recordPbftVote | note:preparedOnly eval:commits rule:commit-phase
-  m is committed                            @ do:markRequestCommitted | note:preparedOnly
-when n is committed and n − 1 is executed   @ do:executeNextRequest eval:executed
+when m is prepared and has 2f + 1 matching COMMITs   @ do:markPbftRequestCommitted | on:commit do:recordPbftVote | note:preparedOnly eval:commits rule:commit-phase
+  m is committed                            @ do:markPbftRequestCommitted | note:preparedOnly
+when n is committed and n − 1 is executed   @ do:executeNextPbftRequest eval:executed
   execute m, unless it is null or a duplicate   @ note:executes
   send REPLY(result) to the client          @ note:executes eval:result
 
@@ -88,12 +88,12 @@ type Step<Type extends PbftEvent['type'] = PbftEvent['type']> = PseudocodeHandle
   PbftReplicaState,
   PbftEventOf<Type>
 >
-type NoteValues = ReturnType<typeof getStepNotes>[number]
+type NoteValues = ReturnType<typeof getNotesEmittedInStep>[number]
 
 const formatNotes =
   (format: (values: NoteValues) => string, ...names: readonly string[]) =>
   (step: Step): string =>
-    getStepNotes(step, ...names)
+    getNotesEmittedInStep(step, ...names)
       .map(format)
       .join('; ')
 
@@ -157,7 +157,7 @@ const evaluators = {
   whyLeaving: (step: Step) => formatNotes(({ replicas }) => `from ${replicas}`, 'joins')(step) || 'timeout',
   view: ({ after }: Step) => `v = ${after.view}`,
   certificates(step: Step) {
-    const [sent] = getStepSends<PbftViewChangeMessage>(step, 'viewChange')
+    const [sent] = getMessagesSentInStep<PbftViewChangeMessage>(step, 'viewChange')
     return !sent || `P = ${formatPreparedCertificates(sent.message.prepared)}`
   },
   viewChanges: ({ event: { message } }: Step<'viewChange'>) =>

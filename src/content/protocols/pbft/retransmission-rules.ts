@@ -20,7 +20,7 @@ type Replica = PbftReplicaState
 export const hasPbftReplicaRestarted = (replica: Replica): boolean => replica.hasRestarted
 
 /** Starts the STATUS timer on a client's request. Other replicas may lack votes, even if this one has executed it. */
-export const startRetransmissionTimer = (
+export const startStatusTimerOnRequest = (
   replica: Replica,
   { from, message, config }: PbftEventOf<'request'>,
 ): PbftHandlerResult =>

@@ -1,5 +1,5 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { PbftClientState } from './client.ts'
@@ -54,7 +54,7 @@ export function describePbftLogSlot(
 export function getPbftVisuals({ context, byzantine, up }: NodeState<PbftReplicaState>): readonly ProtocolVisual[] {
   const slots = byzantine === undefined && up !== 'down' ? context.log : []
   const items = slots.flatMap((slot) => describePbftLogSlot(context, slot) ?? [])
-  return [createRowVisual('slots', 'Log', items)]
+  return [createCollectionRowVisual('slots', 'Log', items)]
 }
 
 function formatArguments(message: PbftMessage): string {

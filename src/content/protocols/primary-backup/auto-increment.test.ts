@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { workloadWriteOp, workloadReadOp } from '../testing/scenario-builders.ts'
 import { crashAndRestart, partitionNetworkAt, crashAt, healAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { runPrimaryBackupTest, promoteToPrimaryAt, type PrimaryBackupTestRun } from './testing/harness.ts'
-import { autoFailoverOverrides } from './testing/random-failovers.ts'
+import { autoFailoverTestSettings } from './testing/random-failovers.ts'
 
 /** Tests of row ids. As with MySQL's AUTO_INCREMENT, a primary continues from its highest local id. */
 
@@ -93,7 +93,7 @@ const inserts: FaultToleranceTestOptions = {
   protocol,
   checks: ['ids-name-one-row'],
   overrides: (rng) => ({
-    ...autoFailoverOverrides(rng),
+    ...autoFailoverTestSettings(rng),
     workload: ['c1', 'c2'].map((client) => ({
       every: 60,
       untilMs: 3500,
@@ -110,6 +110,6 @@ defineFaultToleranceTests('never reuses an id that a majority has acknowledged',
   assertRun: ({ getMetric }) => expect(getMetric('idsOwnedTwice')).toBe(0),
 })
 
-testRulesAreNecessary(inserts, {
+defineRuleNecessityTests(inserts, {
   'up-to-date-log-wins': { seed: 4, checkId: 'ids-name-one-row' },
 })

@@ -1,11 +1,11 @@
 import { expect } from 'vitest'
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { PrimaryLogEntry } from './replicated-log.ts'
 import type { PrimaryBackupServer } from './definitions.ts'
-import { autoFailoverOverrides, randomFailoverOverrides } from './testing/random-failovers.ts'
+import { autoFailoverTestSettings, randomFailoverTestSettings } from './testing/random-failovers.ts'
 
 /** Returns the positions at which logs have different entries of the same epoch, which implies two primaries. */
 function findConflicts(logs: readonly (readonly PrimaryLogEntry[])[]): string[] {
@@ -21,7 +21,7 @@ function findConflicts(logs: readonly (readonly PrimaryLogEntry[])[]): string[] 
 
 defineFaultToleranceTests('keeps one primary per epoch and matching logs without duplicate writes', {
   protocol,
-  overrides: randomFailoverOverrides,
+  overrides: randomFailoverTestSettings,
   assertRun({ world }) {
     const servers = world.nodes.filter(({ client }) => !client)
     const logs = servers.map(({ state }) => chunkedListSlice((state.context as PrimaryBackupServer).disk.log))
@@ -35,13 +35,13 @@ defineFaultToleranceTests('keeps one primary per epoch and matching logs without
 
 const options: FaultToleranceTestOptions = {
   protocol,
-  overrides: autoFailoverOverrides,
+  overrides: autoFailoverTestSettings,
   checks: ['acked-writes-survive'],
 }
 
 defineFaultToleranceTests('writes acknowledged by a majority survive automatic failover', options)
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   'majority-to-promote': { seed: 1, checkId: 'one-primary-per-epoch' },
   'up-to-date-log-wins': { seed: 4, checkId: 'acked-writes-survive' },
 })

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { rowIdCachingClientHooks, viewClientWithLastRowBadge } from './insert-id-caching-client.ts'
+import { rowIdCachingClientHooks, viewClientWithLastRowBadge } from './row-id-caching-client.ts'
 import { primaryBackupInvariants, isPrimaryServer, primaryBackupMetrics } from './invariants.ts'
 import * as elections from './rules/elections.ts'
 import * as backup from './rules/backup.ts'
@@ -11,14 +11,14 @@ import { initPrimaryBackupServer, primaryBackupSpec, type PrimaryBackupServer } 
 import {
   labelPrimaryBackupMessage,
   getPrimaryBackupVisuals,
-  primaryBackupReplica,
+  primaryBackupReplicaAccessors,
   viewPrimaryBackupNode,
 } from './view.ts'
 
 /** The state transitions of a backup or candidate that has heard from no primary for too long. */
 const onDetectTimeout = [
   { guard: 'canSelfPromote', target: '#primary', actions: 'selfPromoteToPrimary' },
-  { guard: 'isAutomaticFailover', target: '#dryRun', actions: 'startPrimaryPreVote' },
+  { guard: 'isAutomaticFailover', target: '#dryRun', actions: 'startFailoverPreVote' },
   { target: '#backup', actions: 'suspectPrimaryAndWait' },
 ] as const
 
@@ -98,7 +98,7 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
   view: viewPrimaryBackupNode,
   label: labelPrimaryBackupMessage,
   visuals: getPrimaryBackupVisuals,
-  ...primaryBackupReplica,
+  ...primaryBackupReplicaAccessors,
   acceptsWrites: (node) => node.up === 'up' && isPrimaryServer(node),
   clusterOf: (node) => (isPrimaryServer(node) ? node.id : undefined),
   start: initPrimaryBackupServer,
@@ -111,7 +111,7 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
         on: {
           start: [
             { guard: 'isInitialPrimary', target: 'primary', actions: 'startAsInitialPrimary' },
-            { guard: 'shouldResumePrimary', target: 'primary', actions: 'resumePrimary' },
+            { guard: 'shouldResumePrimary', target: 'primary', actions: 'resumeAsPrimary' },
             { target: 'backup', actions: 'startAsStandby' },
           ],
         },
@@ -122,7 +122,7 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
         on: {
           ship: [rejectStale, { actions: 'appendEntriesOnBackup' }],
           heartbeat: [rejectStale, { actions: 'appendEntriesOnBackup' }],
-          requestVote: { actions: 'handlePrimaryVoteRequest' },
+          requestVote: { actions: 'handleFailoverVoteRequest' },
           detectTimeout: onDetectTimeout,
           request: { actions: 'redirectToPrimary' },
           op: onOperator,
@@ -134,8 +134,8 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
           ship: [rejectStale, { target: 'backup', actions: 'appendEntriesOnBackup' }],
           heartbeat: [rejectStale, { target: 'backup', actions: 'appendEntriesOnBackup' }],
           requestVote: [
-            { guard: 'hasHigherEpoch', target: 'backup', actions: 'handlePrimaryVoteRequest' },
-            { actions: 'handlePrimaryVoteRequest' },
+            { guard: 'hasHigherEpoch', target: 'backup', actions: 'handleFailoverVoteRequest' },
+            { actions: 'handleFailoverVoteRequest' },
           ],
           vote: { guard: 'hasHigherEpoch', target: 'backup', actions: 'adoptEpoch' },
           detectTimeout: onDetectTimeout,
@@ -149,12 +149,12 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
               vote: { guard: 'isFailoverPreVoteGranted', actions: 'recordFailoverVote' },
               requestVote: { guard: 'shouldWithdrawCandidacy', target: '#backup', actions: 'withdrawCandidacy' },
             },
-            always: { guard: 'hasVoteMajority', target: 'election', actions: 'startPrimaryElection' },
+            always: { guard: 'hasVoteMajority', target: 'election', actions: 'startFailoverElection' },
           },
           election: {
             id: 'election',
             on: { vote: { guard: 'isVoteGranted', actions: 'recordFailoverVote' } },
-            always: { guard: 'hasVoteMajority', target: '#primary', actions: 'winPrimaryElection' },
+            always: { guard: 'hasVoteMajority', target: '#primary', actions: 'winFailoverElection' },
           },
         },
       },
@@ -169,8 +169,8 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
             { actions: 'handleLogShippingAck' },
           ],
           requestVote: [
-            { guard: 'hasHigherEpoch', target: 'backup', actions: ['yieldToHigherEpoch', 'handlePrimaryVoteRequest'] },
-            { actions: 'handlePrimaryVoteRequest' },
+            { guard: 'hasHigherEpoch', target: 'backup', actions: ['yieldToHigherEpoch', 'handleFailoverVoteRequest'] },
+            { actions: 'handleFailoverVoteRequest' },
           ],
           heartbeatTimeout: { actions: 'sendHeartbeatsToBackups' },
           shipTimeout: { actions: 'shipLogBatch' },

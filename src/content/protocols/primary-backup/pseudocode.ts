@@ -7,16 +7,16 @@ import { chunkedListAt, chunkedListLast } from '../../../core/engine/chunked-lis
 import type { Message } from '../../../core/engine/protocol.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type {
   PrimaryBackupConfig,
   PrimaryBackupEventOf,
   PrimaryBackupInputEvent,
   PrimaryBackupServer,
 } from './definitions.ts'
-import { getLogEnd, getLogEntryEpoch, isLogUpToDate, type LogEndPosition } from './replicated-log.ts'
+import { getLogEndPosition, getLogEntryEpoch, isLogUpToDate, type LogEndPosition } from './replicated-log.ts'
 import { getMsSincePrimaryContact } from './rules/backup.ts'
-import { getAckableLogLength, hasPrimaryState } from './rules/primary.ts'
+import { getAckableLogLength, isActingAsPrimary } from './rules/primary.ts'
 
 const AUTOMATIC = 'only:failover=automatic'
 
@@ -58,7 +58,7 @@ on an operator’s promote, take over            @ do:promoteByOperator only:fai
 on a vote request, grant it if                 @ on:requestVote eval:isRealVote ${AUTOMATIC}
   the vote for that term is still free         @ eval:voteIsFree
   and its log is at least as up to date        @ !note:refusesOld !note:refusesTaken eval:logIsUpToDate rule:up-to-date-log-wins
-with votes from a majority, take over          @ in:candidate.election do:recordFailoverVote | do:winPrimaryElection eval:votes ${AUTOMATIC}
+with votes from a majority, take over          @ in:candidate.election do:recordFailoverVote | do:winFailoverElection eval:votes ${AUTOMATIC}
 to take over, in a new term                    @ to:primary !on:start eval:newTerm
   apply the log, append a no-op, send it
 on a higher term, become a backup              @ if:hasHigherEpoch eval:higherTerm
@@ -66,7 +66,7 @@ on a higher term, become a backup              @ if:hasHigherEpoch eval:higherTe
 ## Pre-vote and step-down
 on a pre-vote request, grant it unless a primary is alive or this server is the better candidate   @ on:requestVote eval:preVote ${AUTOMATIC}
   withdraw from its own pre-vote               @ do:withdrawCandidacy
-with pre-votes from a majority                 @ in:candidate.dryRun do:recordFailoverVote | do:startPrimaryElection eval:preVotes ${AUTOMATIC}
+with pre-votes from a majority                 @ in:candidate.dryRun do:recordFailoverVote | do:startFailoverElection eval:preVotes ${AUTOMATIC}
   term += 1, vote for self, request votes
 on an operator’s promote, start an election    @ do:forceFailoverElection ${AUTOMATIC} only:majority-to-promote
 on an operator’s promote, take over            @ do:promoteByOperator ${AUTOMATIC} only:!majority-to-promote
@@ -75,7 +75,7 @@ as primary, step down if no majority responds  @ do:stepDownAsPrimary eval:stepp
 ## Restarts, retries and other requests
 at first, one server is the primary            @ do:startAsInitialPrimary routine
 on start, become a backup                      @ do:startAsStandby routine
-a restarted primary resumes its role           @ do:resumePrimary only:failover=manual
+a restarted primary resumes its role           @ do:resumeAsPrimary only:failover=manual
 on a retried write, do not append it again     @ note:recognised
 on insert(v), write to the highest id + 1      @ note:firstRow | note:nextRow eval:rowId
 if no backup acknowledges in time, stop waiting for backups   @ note:fellBack only:ack=semi-sync
@@ -95,7 +95,7 @@ type Step<Type extends PrimaryBackupInputEvent['type'] = PrimaryBackupInputEvent
 type AppendStep = Step<'ship' | 'heartbeat'>
 
 const getNoteValue = (step: Step, name: string, ...notes: readonly string[]): string =>
-  String(getStepNotes(step, ...notes)[0]?.[name])
+  String(getNotesEmittedInStep(step, ...notes)[0]?.[name])
 
 const getAckedLength = ({ primaryState }: PrimaryBackupServer, id: string): number =>
   primaryState?.backups[id]?.ackedLength ?? 0
@@ -139,7 +139,7 @@ const primaryEvaluators = {
   isReplicated(step: Step): PseudocodeLineEvaluation {
     const { after, event, node } = step
     const index = getWaitingIndex(step) ?? 0
-    if (!hasPrimaryState(after)) return undefined
+    if (!isActingAsPrimary(after)) return undefined
     if (event.config.ack === 'semi-sync' && after.primaryState.isAsyncFallback)
       return 'not waiting, because an earlier wait timed out'
     const holders = after.members.filter((id) => id === node || getAckedLength(after, id) >= index)
@@ -151,7 +151,7 @@ const primaryEvaluators = {
   },
   read(step: Step<'request'>) {
     const { op, key = 'x' } = step.event.message
-    const [response] = getStepSends<ClientResponseMessage & Message>(step, 'response')
+    const [response] = getMessagesSentInStep<ClientResponseMessage & Message>(step, 'response')
     return op === 'read' && `${key} = ${String(response?.message.value ?? 'nothing')}`
   },
   rowId: (step: Step) => `id ${getNoteValue(step, 'id', 'firstRow', 'nextRow')}`,
@@ -199,7 +199,7 @@ const failoverEvaluators = {
     node,
   }: Step<'requestVote'>): PseudocodeLineEvaluation => [
     isLogUpToDate(message, disk.log),
-    `${from}: ${formatLogEnd(message)}; ${node}: ${formatLogEnd(getLogEnd(disk.log))}`,
+    `${from}: ${formatLogEnd(message)}; ${node}: ${formatLogEnd(getLogEndPosition(disk.log))}`,
   ],
   preVote({ event, has }: Step<'requestVote'>) {
     const refusal = Object.entries(PRE_VOTE_REFUSALS).find(([note]) => has(`note:${note}`))

@@ -2,11 +2,11 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { toChunkedList, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import {
-  maxCommonLogPrefix,
-  getLogEnd,
+  getCommonLogPrefixBound,
+  getLogEndPosition,
   getLogEntryEpoch,
   isLogUpToDate,
-  mergeLogEntries,
+  mergeShippedLogEntries,
   rebuildStoreFromLog,
 } from './replicated-log.ts'
 import type { PrimaryLogEntry, PrimaryLog } from './replicated-log.ts'
@@ -27,25 +27,25 @@ describe('§5.4.1 up-to-date log comparison', () => {
     ['an identical log is up to date', [1, 2], [1, 2], true],
     ['two empty logs are equally up to date', [], [], true],
   ])('%s', (_, candidate, voter, wins) => {
-    expect(isLogUpToDate(getLogEnd(logOf(...candidate)), logOf(...voter))).toBe(wins)
+    expect(isLogUpToDate(getLogEndPosition(logOf(...candidate)), logOf(...voter))).toBe(wins)
   })
 })
 
-describe('mergeLogEntries', () => {
+describe('mergeShippedLogEntries', () => {
   const log = logOf(1, 1, 1)
 
   test('leaves the log unchanged if it already has the entries', () => {
-    expect(mergeLogEntries(log, 0, chunkedListSlice(log, 0, 2))).toEqual({ log, removed: [] })
-    expect(mergeLogEntries(log, 0, chunkedListSlice(log, 0, 2)).log).toBe(log)
+    expect(mergeShippedLogEntries(log, 0, chunkedListSlice(log, 0, 2))).toEqual({ log, removed: [] })
+    expect(mergeShippedLogEntries(log, 0, chunkedListSlice(log, 0, 2)).log).toBe(log)
   })
 
   test('appends new entries', () => {
-    const { log: merged, removed } = mergeLogEntries(log, 2, [entry(1, '1.2'), entry(1, '1.3')])
+    const { log: merged, removed } = mergeShippedLogEntries(log, 2, [entry(1, '1.2'), entry(1, '1.3')])
     expect([merged, removed]).toEqual([logOf(1, 1, 1, 1), []])
   })
 
   test('truncates the log from the first conflicting entry', () => {
-    const { log: merged, removed } = mergeLogEntries(log, 1, [entry(2, '2.1')])
+    const { log: merged, removed } = mergeShippedLogEntries(log, 1, [entry(2, '2.1')])
     expect([merged, removed]).toEqual([logOf(1, 2), chunkedListSlice(log, 1)])
   })
 })
@@ -62,12 +62,12 @@ test('finds the common prefix of two logs in at most one round per epoch', () =>
       let sent = primary.length
       let rounds = 0
       while (getLogEntryEpoch(backup, sent) !== getLogEntryEpoch(primary, sent) || sent > backup.length) {
-        const hint = maxCommonLogPrefix(backup, sent, getLogEntryEpoch(primary, sent))
-        sent = maxCommonLogPrefix(primary, hint, getLogEntryEpoch(backup, hint))
+        const hint = getCommonLogPrefixBound(backup, sent, getLogEntryEpoch(primary, sent))
+        sent = getCommonLogPrefixBound(primary, hint, getLogEntryEpoch(backup, hint))
         rounds++
       }
       expect(rounds).toBeLessThanOrEqual(6)
-      const { log } = mergeLogEntries(backup, sent, chunkedListSlice(primary, sent))
+      const { log } = mergeShippedLogEntries(backup, sent, chunkedListSlice(primary, sent))
       expect(chunkedListSlice(log, sent, primary.length)).toEqual(chunkedListSlice(primary, sent))
     }),
   )

@@ -35,7 +35,10 @@ export interface LogEndPosition {
   readonly lastEpoch: number
 }
 
-export const getLogEnd = (log: PrimaryLog): LogEndPosition => ({ length: log.length, lastEpoch: lastEpoch(log) })
+export const getLogEndPosition = (log: PrimaryLog): LogEndPosition => ({
+  length: log.length,
+  lastEpoch: lastEpoch(log),
+})
 
 /** Returns true if the candidate's log is at least as up to date: by last epoch, then length (Raft §5.4.1). */
 export function isLogUpToDate(candidate: LogEndPosition, log: PrimaryLog): boolean {
@@ -50,7 +53,7 @@ export const isSameLogEnd = ({ length, lastEpoch: epoch }: LogEndPosition, log: 
  * Returns an upper bound on the length of the common prefix of `log` and another log. In the other log, entry number
  * `length` has epoch `epoch`. Epochs never decrease along a log, so entries with a higher epoch are not in the prefix.
  */
-export function maxCommonLogPrefix(log: PrimaryLog, length: number, epoch: number): number {
+export function getCommonLogPrefixBound(log: PrimaryLog, length: number, epoch: number): number {
   let common = Math.min(length, log.length)
   while (common > 0 && getLogEntryEpoch(log, common) > epoch) common--
   return common
@@ -62,7 +65,11 @@ interface LogMergeResult {
 }
 
 /** Inserts `entries` after the first `length` entries. Truncates the log only from the first conflicting entry. */
-export function mergeLogEntries(log: PrimaryLog, length: number, entries: readonly PrimaryLogEntry[]): LogMergeResult {
+export function mergeShippedLogEntries(
+  log: PrimaryLog,
+  length: number,
+  entries: readonly PrimaryLogEntry[],
+): LogMergeResult {
   const firstNew = entries.findIndex((entry, i) => !isSameEntry(chunkedListAt(log, length + i), entry))
   if (firstNew < 0) return { log, removed: [] }
   const common = length + firstNew

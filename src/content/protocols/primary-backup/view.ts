@@ -8,12 +8,12 @@ import type {
   NodeRoleDisplay,
 } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionItemStatus,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
-import { defineLogReplica } from '../../../core/protocol-kit/log-replica.ts'
+import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica-accessors.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'
@@ -51,9 +51,9 @@ export function getPrimaryBackupVisuals({
   const logItems = log.map((entry, i) => logItem(entry, i + 1, stateOf(i)))
   const rolledBack = disk.rollback.map((entry, i) => logItem(entry, i + 1, 'out'))
   return [
-    createRowVisual('log', 'Log', logItems),
+    createCollectionRowVisual('log', 'Log', logItems),
     { is: 'place', key: 'rollback', as: 'box', name: 'Rollback file', items: rolledBack },
-    createRowVisual('store', 'Store', [...latest.values()]),
+    createCollectionRowVisual('store', 'Store', [...latest.values()]),
     ...(disk.snapshot ? [snapshotBox(disk.snapshot)] : []),
   ]
 }
@@ -87,7 +87,7 @@ function logItem({ epoch, write }: PrimaryLogEntry, at: number, state: Collectio
  * Returns every write in the log or the rollback file. Log entries are keyed by position (`x[3]` is the third entry, a
  * write to x), so that a write that is in no log counts as lost rather than overwritten.
  */
-const logReplica = defineLogReplica({
+const logReplica = createLogReplicaAccessors({
   getLog: ({ disk }: PrimaryBackupServer) => disk.log,
   countCommitted: ({ commitIndex }) => commitIndex,
   toEntry: ({ write }, state, i) =>
@@ -100,7 +100,7 @@ const getRolledBackEntries = ({ context }: NodeState<PrimaryBackupServer>): read
   )
 
 /** The writes in the log, followed by those that were rolled back. */
-export const primaryBackupReplica = {
+export const primaryBackupReplicaAccessors = {
   replica: (node: NodeState<PrimaryBackupServer>) => logReplica.replica(node).concat(getRolledBackEntries(node)),
   replicaChange(
     before: NodeState<PrimaryBackupServer>,

@@ -1,4 +1,4 @@
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
@@ -55,7 +55,7 @@ defineFaultToleranceTests('is linearizable with write-back and retries', {
   checks: 'all',
 })
 
-testRulesAreNecessary(atomic, {
+defineRuleNecessityTests(atomic, {
   'newest-stays': { seed: 1, checkId: 'versions-never-go-back' },
   'newest-answers': { seed: 1, checkId: 'quorums-meet' },
   'count-replicas-once': { seed: 30, checkId: 'quorums-meet' },

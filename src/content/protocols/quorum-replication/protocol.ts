@@ -99,7 +99,7 @@ export const protocol = defineProtocol(quorumSpec, rules, {
       serving: {
         initial: 'replica',
         on: {
-          request: { actions: 'coordinateClientRequest' },
+          request: { actions: 'coordinateQuorumRequest' },
           get: { actions: 'handleReplicaGet' },
           put: { actions: 'handleReplicaPut' },
           got: { actions: 'handleReplicaGetResponse' },

@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import type { Message } from '../../../core/engine/protocol.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type {
   QuorumConfig,
   QuorumEventOf,
@@ -18,7 +18,7 @@ import {
   formatVersionTag,
   isNewerVersionTag,
   isSameVersionTag,
-  mergeReplicaListCopies,
+  mergeAllVersionedLists,
   type VersionedValue,
 } from './versioned-values.ts'
 
@@ -137,7 +137,7 @@ function describeQuorum(ids: readonly string[], name: 'R' | 'W', size: number): 
 function getPickedCopy(step: Step): VersionedValue | null {
   const copies = getReplies(step)?.map(({ stored }) => stored) ?? []
   const { rules, lists } = step.event.config
-  if (lists === 'join') return mergeReplicaListCopies(copies)
+  if (lists === 'join') return mergeAllVersionedLists(copies)
   return rules['newest-answers'] ? findHighestVersionCopy(copies) : (copies[0] ?? null)
 }
 
@@ -195,13 +195,13 @@ const coordinatorEvaluators = {
   hasWriteQuorum: (step: Step) => describeQuorum(getAcks(step) ?? [], 'W', getQuorumSize(step, 'writeQuorum')),
   result: (step: Step) => (isRead(step) ? formatQuorumValue(getOperation(step).completed?.value) : 'OK'),
   timedOut(step: Step) {
-    const [note] = getStepNotes(step, 'refuses', 'leavesOpen', 'goesOnAlone', 'acknowledgesAlone')
+    const [note] = getNotesEmittedInStep(step, 'refuses', 'leavesOpen', 'goesOnAlone', 'acknowledgesAlone')
     return (
       note && `${String(note['count'])} of ${String(note['needed'])} responses after ${String(note['waitedMs'])} ms`
     )
   },
   repaired(step: Step) {
-    const puts = getStepSends<ReplicaPutRequest & Message>(step, 'put').filter(
+    const puts = getMessagesSentInStep<ReplicaPutRequest & Message>(step, 'put').filter(
       ({ message }) => message.why === 'repair',
     )
     const isOwnCopyRepaired =

@@ -61,7 +61,7 @@ export function isNewerVersionTag(version: VersionTag, other: VersionTag | undef
 export const isSameVersionTag = (version: VersionTag | undefined, other: VersionTag | undefined): boolean =>
   version?.number === other?.number && version?.by === other?.by
 
-export const mergeReplicaListCopies = (copies: readonly (VersionedValue | null)[]): VersionedValue | null =>
+export const mergeAllVersionedLists = (copies: readonly (VersionedValue | null)[]): VersionedValue | null =>
   copies.reduce((all, copy) => (all && copy ? mergeVersionedLists(all, copy) : (all ?? copy)), null)
 
 export function findHighestVersionCopy(copies: readonly (VersionedValue | null)[]): VersionedValue | null {

@@ -6,7 +6,7 @@ import type {
   Value,
   NodeRoleDisplay,
 } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { ReplicaGetResponse, QuorumNodeState, QuorumMessage, InFlightQuorumOp } from './definitions.ts'
 import { isNewerVersionTag, formatQuorumValue, type VersionedValue } from './versioned-values.ts'
@@ -36,7 +36,7 @@ export function getQuorumVisuals({ context }: NodeState<QuorumNodeState>): reado
     const description = `${key} = ${text}, version ${version.number}.`
     return { at: key, text, version: `v${version.number}`, description, op }
   })
-  return [createRowVisual('store', 'Store', items)]
+  return [createCollectionRowVisual('store', 'Store', items)]
 }
 
 export const getQuorumReplicaEntries = ({ context }: NodeState<QuorumNodeState>): readonly ReplicaEntry[] =>

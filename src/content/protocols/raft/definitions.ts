@@ -335,7 +335,7 @@ function toPersistentState(disk: PersistentState | InitialRaftDisk): PersistentS
 }
 
 /** Returns the state from which a server applies the entries of `log`: that of its snapshot, or the empty state. */
-export const getStateAtSnapshot = (log: RaftLog): Pick<RaftServerState, 'commitIndex' | 'stateMachine'> => ({
+export const getRaftStateAtSnapshot = (log: RaftLog): Pick<RaftServerState, 'commitIndex' | 'stateMachine'> => ({
   commitIndex: getLastIncludedIndex(log),
   stateMachine: log.snapshot?.stateMachine ?? EMPTY_KEY_VALUE_STORE,
 })
@@ -357,7 +357,7 @@ export function initRaftServer(boot: Pick<NodeBootInfo, 'self' | 'members' | 'di
     lastHeardAt: null,
     startedAt: 0,
     steppedDownAt: 0,
-    ...getStateAtSnapshot(disk.log),
+    ...getRaftStateAtSnapshot(disk.log),
     votes: [],
     nextIndex: [],
     matchIndex: [],

@@ -1,4 +1,4 @@
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
@@ -32,7 +32,7 @@ defineFaultToleranceTests('lease reads are linearizable without clock drift', {
 
 // The rules of log compaction are tested in `snapshots.test.ts`.
 // `count-only-current-term` and `noop-on-election` need scripted scenarios: see `rules-off.test.ts`.
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   'vote-once-per-term': { seed: 10, checkId: 'one-leader-per-term' },
   'vote-is-durable': { seed: 18, checkId: 'one-leader-per-term' },
   'log-is-durable': { seed: 1, checkId: 'leader-completeness' },

@@ -81,7 +81,7 @@ export const initialDiskEntryToRaftEntry = (
  * has reached the entry's term (§5.2). A server with no disk or in term 0 counts as a voter, since it may have been
  * wiped after voting. Other impossible states are not detected.
  */
-export function getUnelectedLeaderWarnings(disks: ReadonlyMap<string, InitialRaftDisk | undefined>): readonly string[] {
+export function getInitialRaftLogWarnings(disks: ReadonlyMap<string, InitialRaftDisk | undefined>): readonly string[] {
   const logs = [...disks.values()].map((disk) => disk?.log ?? [])
   // If the membership has changed, the configuration before the first configuration entry is unknown.
   const initial = logs.flat().some(({ members }) => members) ? undefined : [...disks.keys()]

@@ -3,7 +3,7 @@ import { toChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { HandledNodeEvent, NodeState } from '../../../core/engine/protocol.ts'
 import { raftInvariants } from './invariants.ts'
 import { initRaftServer, type RaftServerState } from './definitions.ts'
-import { createTestRaftConfig, raftMemberIds, compiledRaftStatechart } from './testing/server-harness.ts'
+import { createTestRaftConfig, createTestRaftServerIds, compiledRaftStatechart } from './testing/server-harness.ts'
 
 /** Runs each invariant on hand-written sequences of node states. */
 
@@ -24,7 +24,7 @@ const parseEntry = (text: string, index: number) => {
 function createNode(id: string, sketch: NodeSketch = {}): NodeState<RaftServerState> {
   const { leaf = 'follower', term = 1, log = '', commitIndex = 0 } = sketch
   const entries = toChunkedList(log === '' ? [] : log.split(' ').map(parseEntry))
-  const server = initRaftServer({ self: id, members: raftMemberIds(3), disk: undefined })
+  const server = initRaftServer({ self: id, members: createTestRaftServerIds(3), disk: undefined })
   const context = { ...server, currentTerm: term, log: entries, commitIndex }
   return { id, role: 'server', up: 'up', leaf: compiledRaftStatechart.getLeaf(leaf), context }
 }
@@ -34,7 +34,7 @@ function findViolation(id: string, steps: readonly (readonly [node: string, befo
   const invariant = raftInvariants.find((candidate) => candidate.id === id)
   if (!invariant) throw new RangeError(id)
   const config = createTestRaftConfig()
-  const nodes = raftMemberIds(3).map((member) => createNode(member))
+  const nodes = createTestRaftServerIds(3).map((member) => createNode(member))
   let state = invariant.start(nodes, config) as never
   for (const [nodeId, before, after] of steps) {
     const event: HandledNodeEvent = { at: 0, mono: 0, wall: 0, step: 0, node: nodeId, type: 'test', traceId: 0 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
 import { raftAppendTestOp, fireElectionTimerAt, raftTestScenario } from './testing/scenarios.ts'
-import { createTestLeader, RaftServerHarness, createTestRaftConfig } from './testing/server-harness.ts'
+import { createTestRaftLeader, RaftServerHarness, createTestRaftConfig } from './testing/server-harness.ts'
 import type { RaftRpc } from './definitions.ts'
 
 /** Cluster membership changes (Ongaro's thesis, chapter 4). */
@@ -39,7 +39,7 @@ describe('§4.1 a server uses the latest configuration in its log', () => {
 
 describe('§4.1 a leader changes one server at a time', () => {
   test('starts the next change once the previous one is committed', () => {
-    const server = createTestLeader().reconfigure('n1 n2 n3 n4 n5')
+    const server = createTestRaftLeader().reconfigure('n1 n2 n3 n4 n5')
     expect(server.context.members).toEqual(parseIds('n1 n2 n3 n4'))
     // Two of four is not a majority.
     expect(server.receive('n4', server.successReply(2)).context.members).toEqual(parseIds('n1 n2 n3 n4'))
@@ -54,14 +54,14 @@ describe('§4.1 a leader changes one server at a time', () => {
   })
 
   test('adds servers before it removes any', () => {
-    const server = createTestLeader().reconfigure('n1 n2 n4')
+    const server = createTestRaftLeader().reconfigure('n1 n2 n4')
     expect(server.context.members).toEqual(parseIds('n1 n2 n3 n4'))
     server.receive('n2', server.successReply(2)).receive('n3', server.successReply(2))
     expect(server.context.members).toEqual(parseIds('n1 n2 n4'))
   })
 
   test('sends a new server the log from the first entry', () => {
-    const sent = createTestLeader().reconfigure('n1 n2 n3 n4').sent('appendEntries').at(-1)
+    const sent = createTestRaftLeader().reconfigure('n1 n2 n3 n4').sent('appendEntries').at(-1)
     expect(sent).toMatchObject({ prevLogIndex: 0, entries: [{ term: 1 }, { members: parseIds('n1 n2 n3 n4') }] })
   })
 

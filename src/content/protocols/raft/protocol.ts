@@ -8,10 +8,10 @@ import * as members from './rules/membership.ts'
 import * as replication from './rules/replication.ts'
 import * as servers from './rules/all-servers.ts'
 import { handleInstallSnapshot, withLogCompaction } from './rules/snapshots.ts'
-import { getRaftReplicaChange, getRaftReplicaEntries } from './replica-view-entries.ts'
+import { diffRaftReplicaEntries, getRaftReplicaEntries } from './replica-view-entries.ts'
 import { raftSnapshotInvariants, raftSnapshotMetrics } from './snapshot-invariants.ts'
 import { initRaftServer, getRaftPersistentState, raftSpec, type RaftServerState } from './definitions.ts'
-import { raftDiskSchema, getUnelectedLeaderWarnings, type InitialRaftDisk } from './initial-disk-schema.ts'
+import { raftDiskSchema, getInitialRaftLogWarnings, type InitialRaftDisk } from './initial-disk-schema.ts'
 import { isRaftMember, labelRaftMessage, getRaftVisuals, viewRaftNode } from './view.ts'
 
 /** Transitions to follower on any RPC with a higher term (§5.1; "discovers server with higher term" in Figure 4). */
@@ -105,7 +105,7 @@ export const protocol = defineProtocol(raftSpec, rules, {
   /** Warns about an even cluster size, impossible initial logs, or heartbeats too slow for the timeout (§5.6). */
   configWarnings: ({ heartbeatMs, electionTimeoutMs: [minTimeoutMs] }, count, disks = new Map()) => [
     ...getEvenClusterWarnings(count),
-    ...getUnelectedLeaderWarnings(disks as ReadonlyMap<string, InitialRaftDisk | undefined>),
+    ...getInitialRaftLogWarnings(disks as ReadonlyMap<string, InitialRaftDisk | undefined>),
     ...(heartbeatMs < minTimeoutMs
       ? []
       : [
@@ -124,7 +124,7 @@ export const protocol = defineProtocol(raftSpec, rules, {
   label: labelRaftMessage,
   visuals: getRaftVisuals,
   replica: getRaftReplicaEntries,
-  replicaChange: getRaftReplicaChange,
+  replicaChange: diffRaftReplicaEntries,
   isReplica: isRaftMember,
   clusterOf: ({ id, leaf }) => (leaf.path === 'leader' ? id : undefined),
   start: initRaftServer,
@@ -175,8 +175,8 @@ export const protocol = defineProtocol(raftSpec, rules, {
         ],
         on: {
           electionTimeout: [
-            { guard: 'isPreVoteEnabled', target: 'preCandidate', actions: 'noteNoMajority' },
-            { target: 'candidate', reenter: true, actions: 'noteNoMajority' },
+            { guard: 'isPreVoteEnabled', target: 'preCandidate', actions: 'noteElectionLacksMajority' },
+            { target: 'candidate', reenter: true, actions: 'noteElectionLacksMajority' },
           ],
           requestVote: [discoversHigherTerm.requestVote, { actions: 'handleRequestVote' }],
           requestVoteReply: [

@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { countQuorumVotes, highestReachedByMajority, majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { RaftConfig, RaftInputEvent, RaftEventOf, RaftRpc, RaftServerState } from './definitions.ts'
 import {
   formatRaftCommand,
@@ -240,7 +240,7 @@ const snapshotEvaluators = {
   probed(step: Step) {
     const { members, nextIndex } = step.after
     const last = getLastIncludedIndex(step.before.log)
-    const followers = getStepSends(step, 'appendEntries').flatMap(({ to }) => {
+    const followers = getMessagesSentInStep(step, 'appendEntries').flatMap(({ to }) => {
       const next = nextIndex[members.indexOf(to)] ?? Infinity
       return next <= last ? `nextIndex[${to}] is ${next}` : []
     })

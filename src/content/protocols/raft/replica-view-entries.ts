@@ -1,6 +1,6 @@
 import { chunkedListAt, chunkedListSharedLength, type ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { NodeState, ReplicaChange, ReplicaEntry } from '../../../core/engine/protocol.ts'
-import { findFirstCommitChange, findFirstLogChange } from '../../../core/protocol-kit/log-replica.ts'
+import { findFirstCommitChange, findFirstLogChange } from '../../../core/protocol-kit/log-replica-accessors.ts'
 import type { RaftServerState } from './definitions.ts'
 import { getCompactedRaftEntries } from './compacted-entry-history.ts'
 import { getEntriesAfterSnapshot, getLastIncludedIndex, type RaftEntry, type RaftLog } from './log.ts'
@@ -10,7 +10,7 @@ import { getRaftWrittenValue } from './view.ts'
 export const getRaftReplicaEntries = ({ context }: NodeState<RaftServerState>): readonly ReplicaEntry[] =>
   getWritesAfter(context, 0)
 
-export function getRaftReplicaChange(
+export function diffRaftReplicaEntries(
   { context: before }: NodeState<RaftServerState>,
   { context: after }: NodeState<RaftServerState>,
 ): ReplicaChange | undefined {

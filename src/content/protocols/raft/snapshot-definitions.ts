@@ -1,6 +1,6 @@
 /** The settings, safety rules and notes of log compaction (§7 of the Raft paper). */
 
-export const ONLY_WITH_SNAPSHOTS = { compaction: ['snapshots'] } as const
+export const RAFT_SNAPSHOTS_CONDITION = { compaction: ['snapshots'] } as const
 
 export const raftSnapshotSettings = {
   compaction: {
@@ -19,11 +19,11 @@ export const raftSnapshotSettings = {
     unit: 'entries',
     help: 'With a shorter interval, logs stay shorter, but a slow follower needs a snapshot more often.',
     isFixed: true,
-    only: ONLY_WITH_SNAPSHOTS,
+    only: RAFT_SNAPSHOTS_CONDITION,
   },
 } as const
 
-const section7 = { source: 'Ongaro & Ousterhout 2014, §7', only: ONLY_WITH_SNAPSHOTS }
+const section7 = { source: 'Ongaro & Ousterhout 2014, §7', only: RAFT_SNAPSHOTS_CONDITION }
 
 export const raftSnapshotSafetyRules = {
   'snapshot-only-applied': {
@@ -35,13 +35,13 @@ export const raftSnapshotSafetyRules = {
     title: 'Include the client sessions in a snapshot',
     why: 'A server that loads the snapshot applies a retried operation a second time.',
     source: 'Ongaro 2014, chapter 5',
-    only: ONLY_WITH_SNAPSHOTS,
+    only: RAFT_SNAPSHOTS_CONDITION,
   },
   'ignore-stale-snapshots': {
     title: 'Ignore a snapshot that is not beyond the commit index',
     why: 'A delayed snapshot sets the state machine back.',
     source: 'etcd’s Raft library; compare Ongaro & Ousterhout 2014, Figure 13, step 6',
-    only: ONLY_WITH_SNAPSHOTS,
+    only: RAFT_SNAPSHOTS_CONDITION,
   },
   'keep-matching-suffix': {
     title: 'Keep the entries that follow a matching snapshot',

@@ -1,14 +1,14 @@
 import { chunkedListAt, chunkedListLast, chunkedListPush, emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { RaftEventOf, RaftServerState } from './definitions.ts'
 import { applyRaftCommand, EMPTY_KEY_VALUE_STORE, type RaftKeyValueStore } from './key-value-state-machine.ts'
 import { changesRaftLogOrRole as filter } from './invariants.ts'
 import { getEntryEvenIfCompacted } from './compacted-entry-history.ts'
 import { getEntriesAfterSnapshot } from './log.ts'
-import { ONLY_WITH_SNAPSHOTS as only } from './snapshot-definitions.ts'
+import { RAFT_SNAPSHOTS_CONDITION as only } from './snapshot-definitions.ts'
 
 /** Serializes a store's data. A list is represented by its length and last value, so that the cost does not grow. */
 const serializeData = ({ registers, lists }: RaftKeyValueStore): string =>
@@ -68,7 +68,7 @@ const ackedEntriesStay: Invariant<Readonly<Record<NodeId, Reply>>, RaftServerSta
       const why = `${id} acknowledged entry ${acked}, but its log now ends at entry ${log.length}.`
       return { state, violation: { why, nodes: [id] } }
     }
-    const reply = getStepSends<Reply>({ effects }, 'appendEntriesReply')[0]?.message
+    const reply = getMessagesSentInStep<Reply>({ effects }, 'appendEntriesReply')[0]?.message
     return { state: reply?.success && reply.index > acked ? { ...state, [id]: reply } : state }
   },
 }

@@ -12,7 +12,7 @@ import { EMPTY_KEY_VALUE_STORE } from './key-value-state-machine.ts'
 import { getEntriesAfterSnapshot, getLastIncludedIndex } from './log.ts'
 import { protocol } from './protocol.ts'
 import { raftTestScenario, fireElectionTimerAt } from './testing/scenarios.ts'
-import { createTestRaftConfig, raftMemberIds, RaftServerHarness } from './testing/server-harness.ts'
+import { createTestRaftConfig, createTestRaftServerIds, RaftServerHarness } from './testing/server-harness.ts'
 
 const getServer = (run: TestRun, id: string, ms?: number) => run.node(id, ms).state.context as RaftServerState
 
@@ -84,7 +84,7 @@ describe('a snapshot every 40 entries', () => {
   })
 
   test('a snapshot carries the configuration to a follower, a new server and a restart', () => {
-    const members = raftMemberIds(4)
+    const members = createTestRaftServerIds(4)
     const scenario = hundredEntries([
       ...crashAndRestart(108, 'n3', 1110),
       { atMs: 500, do: 'add', node: 'n4' },
@@ -98,7 +98,7 @@ describe('a snapshot every 40 entries', () => {
   })
 
   test('the checkers report the writes of a snapshot as lost if every disk is erased', () => {
-    const wipes = raftMemberIds(3).map((node): Intervention => ({ atMs: 1100, do: 'wipe', node }))
+    const wipes = createTestRaftServerIds(3).map((node): Intervention => ({ atMs: 1100, do: 'wipe', node }))
     const scenario = hundredEntries(wipes, { knobs: { snapshotEvery: 50 } })
     expect(findViolatedChecks(scenario, protocol)).toContain('acked-writes-survive')
   })
@@ -109,7 +109,12 @@ describe('the InstallSnapshot receiver', () => {
   const install = (lastIncludedIndex: number, lastIncludedTerm: number, term = 3): RaftRpc => ({
     type: 'installSnapshot',
     term,
-    snapshot: { lastIncludedIndex, lastIncludedTerm, members: raftMemberIds(3), stateMachine: EMPTY_KEY_VALUE_STORE },
+    snapshot: {
+      lastIncludedIndex,
+      lastIncludedTerm,
+      members: createTestRaftServerIds(3),
+      stateMachine: EMPTY_KEY_VALUE_STORE,
+    },
     sentAt: 0,
   })
   const createFollower = () => new RaftServerHarness({ term: 3, terms: [1, 1, 2, 2], config })

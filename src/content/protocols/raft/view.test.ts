@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Value } from '../../../core/engine/protocol.ts'
-import { ackWholeRaftLog, createTestLeader, RaftServerHarness } from './testing/server-harness.ts'
+import { simulateRaftFollowerAck, createTestRaftLeader, RaftServerHarness } from './testing/server-harness.ts'
 import { getRaftVisuals } from './view.ts'
 
 const getItems = ({ state }: RaftServerHarness, key: 'log' | 'store') =>
@@ -12,20 +12,20 @@ const describeStore = (server: RaftServerHarness) =>
 
 describe('the state machine visual', () => {
   test('§5.3 shows committed writes only', () => {
-    const server = createTestLeader().request('c1', 'a', 'write', 'x', 1, 1)
+    const server = createTestRaftLeader().request('c1', 'a', 'write', 'x', 1, 1)
     expect(describeStore(server)).toEqual([])
-    ackWholeRaftLog(server)
+    simulateRaftFollowerAck(server)
     expect(describeStore(server)).toEqual(['x = 1 by a'])
     expect(describeStore(server.request('c1', 'b', 'write', 'x', 2, 2))).toEqual(['x = 1 by a'])
-    expect(getItems(ackWholeRaftLog(server), 'store')).toEqual([
+    expect(getItems(simulateRaftFollowerAck(server), 'store')).toEqual([
       { at: 'x', text: '2', state: 'sure', description: 'x = 2, written by entry 3 (term 1); committed.', op: 'b' },
     ])
   })
 
   test('attributes a value to its write, not to a later read or failed cas', () => {
-    const server = createTestLeader()
+    const server = createTestRaftLeader()
     const execute = (id: string, op: string, key: string, value: Value, serial: number) =>
-      ackWholeRaftLog(server.request('c1', id, op, key, value, serial))
+      simulateRaftFollowerAck(server.request('c1', id, op, key, value, serial))
     execute('a', 'write', 'x', 1, 1)
     execute('b', 'cas', 'x', [1, 2], 2)
     execute('c', 'cas', 'x', [1, 3], 3)
@@ -41,6 +41,8 @@ describe('the state machine visual', () => {
 })
 
 test('labels a write entry as an assignment and an append entry as an append', () => {
-  const server = createTestLeader().request('c1', 'a', 'write', 'x', 1, 1).request('c1', 'b', 'append', 'list', 4, 2)
+  const server = createTestRaftLeader()
+    .request('c1', 'a', 'write', 'x', 1, 1)
+    .request('c1', 'b', 'append', 'list', 4, 2)
   expect(getItems(server, 'log').map(({ text }) => text)).toEqual(['', 'x = 1', 'append 4'])
 })

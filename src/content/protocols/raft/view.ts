@@ -1,11 +1,11 @@
 import type { MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { notInClusterNodeView } from '../../../core/protocol-kit/unjoined-node.ts'
+import { unjoinedNodeRoleDisplay } from '../../../core/protocol-kit/unjoined-node.ts'
 import { countQuorumVotes, majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'
 import {
@@ -38,12 +38,12 @@ export function viewRaftNode({ leaf, context }: NodeState<RaftServerState>): Nod
     const badge = `${countQuorumVotes(votes, true)}/${majorityOf(members.length)}`
     return { ...toView('candidate', role), badge }
   }
-  return isSelfOutsideClusterConfig(context) ? notInClusterNodeView : toView('follower', 'follower')
+  return isSelfOutsideClusterConfig(context) ? unjoinedNodeRoleDisplay : toView('follower', 'follower')
 }
 
 export const getRaftVisuals = ({ context }: NodeState<RaftServerState>): readonly ProtocolVisual[] => [
-  createRowVisual('log', 'Log', [getSnapshotItems(context.log), ...getLogItemChunks(context)].flat()),
-  createRowVisual('store', 'Store', getStoreItems(context)),
+  createCollectionRowVisual('log', 'Log', [getSnapshotItems(context.log), ...getLogItemChunks(context)].flat()),
+  createCollectionRowVisual('store', 'Store', getStoreItems(context)),
 ]
 
 function getSnapshotItems({ snapshot }: RaftLog): readonly CollectionVisualItem[] {

@@ -1,4 +1,4 @@
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
@@ -23,7 +23,7 @@ defineFaultToleranceTests('readers see every acknowledged record exactly once de
   },
 })
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   'all-copies-first': { seed: 1, checkId: 'acknowledged-everywhere' },
   'readers-check': { seed: 1, checkId: 'counted-once' },
 })

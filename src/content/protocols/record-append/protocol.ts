@@ -3,7 +3,7 @@ import { gfsInvariants, gfsMetrics } from './invariants.ts'
 import { gfsReaderClientHooks } from './record-counting-client.ts'
 import * as rules from './rules.ts'
 import { initChunkserver, recordAppendSpec } from './definitions.ts'
-import { labelGfsMessage, getGfsVisuals, viewGfsNode, gfsReaderClientView } from './view.ts'
+import { labelGfsMessage, getGfsVisuals, viewGfsNode, viewGfsReaderClient } from './view.ts'
 
 /**
  * At-least-once record append (Ghemawat, Gobioff & Leung 2003, "The Google File System"). In GFS the primary reports
@@ -21,7 +21,7 @@ export const protocol = defineProtocol(recordAppendSpec, rules, {
     { op: 'read', label: 'Read the file', by: 'client', takes: [], changes: false, template: 'read the file' },
   ],
   client: gfsReaderClientHooks,
-  clientView: gfsReaderClientView,
+  clientView: viewGfsReaderClient,
   invariants: gfsInvariants,
   metrics: gfsMetrics,
   view: viewGfsNode,
@@ -37,7 +37,7 @@ export const protocol = defineProtocol(recordAppendSpec, rules, {
       primary: {
         initial: 'idle',
         on: {
-          request: [{ guard: 'isGfsReadRequest', actions: 'serveFileRead' }, { actions: 'handleRecordAppend' }],
+          request: [{ guard: 'isGfsReadRequest', actions: 'serveGfsFileRead' }, { actions: 'handleRecordAppend' }],
         },
         states: {
           idle: { always: { guard: 'hasPendingAppends', target: 'replicating' } },
@@ -50,7 +50,7 @@ export const protocol = defineProtocol(recordAppendSpec, rules, {
       secondary: {
         on: {
           put: { actions: 'writeRecordAtOffset' },
-          request: [{ guard: 'isGfsReadRequest', actions: 'serveFileRead' }, { actions: 'redirectToGfsPrimary' }],
+          request: [{ guard: 'isGfsReadRequest', actions: 'serveGfsFileRead' }, { actions: 'redirectToGfsPrimary' }],
         },
       },
     },

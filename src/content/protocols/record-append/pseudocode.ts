@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { ChunkserverState, GfsEventOf, GfsReadResponse } from './definitions.ts'
 import type { GfsReadSummary } from './record-counting-client.ts'
 
@@ -36,7 +36,7 @@ on write(offset, record)                          @ on:put
 on append, redirect to the primary                @ do:redirectToGfsPrimary
 
 # Reading
-on read, any replica returns its file             @ do:serveFileRead
+on read, any replica returns its file             @ do:serveGfsFileRead
 on receiving the file, as reader                  @ client do:handleResponse eval:isReadPending
   skip padding and duplicate record IDs           @ eval:skipped rule:readers-check
   count the records                               @ eval:counted
@@ -58,7 +58,7 @@ const serverEvaluators = {
     ]
   },
   padded: (step: Step<'put'>) =>
-    `no record for offset ${getStepNotes(step, 'leavesGap')
+    `no record for offset ${getNotesEmittedInStep(step, 'leavesGap')
       .map(({ place }) => String(place))
       .join(', ')}`,
   written: ({ event: { message } }: Step<'put'>) => `${String(message.entry.value)} at offset ${message.place}`,

@@ -81,7 +81,7 @@ export function writeRecordAtOffset({ disk }: State, { from, message: { place, e
   }
 }
 
-export function serveFileRead({ disk: { file } }: State, { from, message: { id } }: EventOf<'request'>): Result {
+export function serveGfsFileRead({ disk: { file } }: State, { from, message: { id } }: EventOf<'request'>): Result {
   const value = file.map((entry) => (entry === null ? '–' : String(entry.value))).join(' ')
   return { effects: [send(from, { type: 'response', id, outcome: 'ok', value, file })] }
 }

@@ -1,10 +1,10 @@
 import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
-import { defaultClientView, type DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
+import { getDefaultClientRoleDisplay, type DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { GfsReadSummary } from './record-counting-client.ts'
 import { isPrimaryChunkserver } from './rules.ts'
@@ -14,7 +14,7 @@ export const viewGfsNode = ({ context }: NodeState<ChunkserverState>): NodeRoleD
   isPrimaryChunkserver(context) ? { kind: 'leader', label: 'PRIMARY' } : { kind: 'follower', label: 'secondary' }
 
 export const getGfsVisuals = ({ context: { disk } }: NodeState<ChunkserverState>): readonly ProtocolVisual[] => [
-  createRowVisual(
+  createCollectionRowVisual(
     'log',
     'File',
     disk.file.map((entry, i): CollectionVisualItem => {
@@ -27,10 +27,14 @@ export const getGfsVisuals = ({ context: { disk } }: NodeState<ChunkserverState>
   ),
 ]
 
-export function gfsReaderClientView(node: NodeState): NodeRoleDisplay {
+export function viewGfsReaderClient(node: NodeState): NodeRoleDisplay {
   const summary = (node.context as DefaultClientState).memory as GfsReadSummary | null
-  if (summary === null) return defaultClientView(node)
-  return { ...defaultClientView(node), badge: `count: ${summary.recordCount}`, isBadgeError: summary.invalidCount > 0 }
+  if (summary === null) return getDefaultClientRoleDisplay(node)
+  return {
+    ...getDefaultClientRoleDisplay(node),
+    badge: `count: ${summary.recordCount}`,
+    isBadgeError: summary.invalidCount > 0,
+  }
 }
 
 export function labelGfsMessage(message: RecordAppendMessage | ClientServerMessage): MessageLabel | undefined {

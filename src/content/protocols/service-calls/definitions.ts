@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
 import { emptyChunkedList, type ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { NodeBootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { lengthLimitedListSchema, boundedListSchema } from '../../../core/engine/schema-primitives.ts'
+import { shortListSchema, boundedListSchema } from '../../../core/engine/schema-primitives.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
 
@@ -63,7 +63,7 @@ export interface ServiceNodeConfig {
 /** Validates a service's dependencies, and limits the total number of servers in them. */
 const asksSchema = (nodeId: v.GenericSchema<string>) =>
   v.pipe(
-    lengthLimitedListSchema(v.pipe(boundedListSchema(nodeId), v.minLength(1))),
+    shortListSchema(v.pipe(boundedListSchema(nodeId), v.minLength(1))),
     v.check(
       (asks) => asks.flat().length <= untrustedInputLimits.listItems,
       `at most ${untrustedInputLimits.listItems} server names in total`,
@@ -163,7 +163,7 @@ export interface ServiceRequestResult {
 }
 
 /** The value that a service returns when a client reads a key that has none. */
-export const MISSING_KEY_VALUE = 'empty'
+export const KEY_NOT_FOUND_VALUE = 'empty'
 
 interface CachedResponse {
   readonly value: Value
@@ -233,7 +233,7 @@ export const isDownstreamCallUnsent = ({ callee, response }: DownstreamCall): bo
   callee === null && response === undefined
 
 /** Returns the queued requests: first those that wait for a free downstream server, then those not started yet. */
-export const getQueuedRequests = ({ queue, open }: ServiceNodeState): readonly ServiceRequest[] => [
+export const getQueuedServiceRequests = ({ queue, open }: ServiceNodeState): readonly ServiceRequest[] => [
   ...open.filter(({ calls }) => calls.some(isDownstreamCallUnsent)).map(({ request }) => request),
   ...queue,
 ]

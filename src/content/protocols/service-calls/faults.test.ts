@@ -1,4 +1,4 @@
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
@@ -23,7 +23,7 @@ defineFaultToleranceTests('no payment is duplicated, and no acknowledged payment
   minAverages: { 'operations answered': [12, ({ getMetric }) => getMetric('ok')] },
 })
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   'know-repeats': { seed: 1, checkId: 'paid-once' },
   'one-ledger': { seed: 2, checkId: 'paid-once' },
 })

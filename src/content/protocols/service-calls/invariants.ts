@@ -1,6 +1,6 @@
 import { chunkedListLast } from '../../../core/engine/chunked-list.ts'
 import { microsToMs, type Invariant, type Metric, type NodeId, type NodeState } from '../../../core/engine/protocol.ts'
-import { getQueuedRequests } from './definitions.ts'
+import { getQueuedServiceRequests } from './definitions.ts'
 import type { ServiceRequestResult, LedgerPayment, ServiceNodeState } from './definitions.ts'
 
 type ServiceNode = NodeState<ServiceNodeState>
@@ -91,7 +91,7 @@ interface QueueStats {
 const isIdle = ({ up, context }: ServiceNode): boolean =>
   up === 'up' && context.disk.spec.asks.length === 0 && context.current === null
 
-const getQueueLength = ({ context }: ServiceNode): number => getQueuedRequests(context).length
+const getQueueLength = ({ context }: ServiceNode): number => getQueuedServiceRequests(context).length
 
 const REQUEST_EVENTS = ['request', 'call', 'op']
 

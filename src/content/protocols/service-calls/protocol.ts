@@ -5,7 +5,7 @@ import * as addressCache from './rules/address-cache.ts'
 import * as migration from './rules/customer-migration.ts'
 import * as processing from './rules/request-queue.ts'
 import { initServiceNode, serviceDiskSchema, serviceCallsSpec } from './definitions.ts'
-import { labelServiceMessage, getServiceVisuals, paymentLogReplica, viewServiceNode } from './view.ts'
+import { labelServiceMessage, getServiceVisuals, paymentReplicaAccessors, viewServiceNode } from './view.ts'
 
 const admission = [
   // Ignore the retry: the response to the original request answers it.
@@ -15,7 +15,7 @@ const admission = [
 ] as const
 
 const whenFree = [...admission, { target: 'busy', actions: 'acceptServiceRequest' }] as const
-const whenBusy = [...admission, { actions: 'enqueueRequest' }] as const
+const whenBusy = [...admission, { actions: 'enqueueServiceRequest' }] as const
 
 const rules = {
   ...processing,
@@ -61,7 +61,7 @@ export const protocol = defineProtocol(serviceCallsSpec, rules, {
   view: viewServiceNode,
   label: labelServiceMessage,
   visuals: getServiceVisuals,
-  ...paymentLogReplica,
+  ...paymentReplicaAccessors,
   replicates: false,
   start: initServiceNode,
   diskSchema: serviceDiskSchema,
@@ -85,8 +85,8 @@ export const protocol = defineProtocol(serviceCallsSpec, rules, {
           call: whenBusy,
           op: whenBusy,
           workTimeout: [
-            { guard: 'hasQueuedRequests', actions: ['finishRequestProcessing', 'startNextRequest'] },
-            { target: 'free', actions: 'finishRequestProcessing' },
+            { guard: 'hasQueuedRequests', actions: ['finishLocalServiceWork', 'startNextServiceRequest'] },
+            { target: 'free', actions: 'finishLocalServiceWork' },
           ],
         },
       },

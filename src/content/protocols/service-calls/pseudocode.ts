@@ -3,12 +3,12 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
-import { getQueuedRequests, isDownstreamCallUnsent } from './definitions.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getQueuedServiceRequests, isDownstreamCallUnsent } from './definitions.ts'
 import type { ServiceCallMessage, ServiceEventOf, ServiceInputEvent, ServiceNodeState } from './definitions.ts'
 import {
-  countCallsToServer,
-  getBusyServers,
+  countInFlightCallsTo,
+  getInFlightCallTargets,
   getServersEligibleForCall,
   sampleServersForCall,
 } from './rules/downstream-calls.ts'
@@ -20,11 +20,11 @@ on a request                                      @ on:request | on:call | on:op
   ignore a retry of a pending request             @ if:isRetryOfPendingRequest rule:know-repeats
   if the queue is full, reject it                 @ !if:isRetryOfPendingRequest !if:isCustomerMigrated eval:isFull
   if idle, start working on it                    @ do:acceptServiceRequest
-  otherwise append it to the queue                @ do:enqueueRequest
-when the work on a request is done                @ do:finishRequestProcessing
+  otherwise append it to the queue                @ do:enqueueServiceRequest
+when the work on a request is done                @ do:finishLocalServiceWork
   if it needs other services, call them           @ set:open
   otherwise respond                               @ !set:open
-  start on the next request in the queue          @ do:startNextRequest eval:queueLeft
+  start on the next request in the queue          @ do:startNextServiceRequest eval:queueLeft
 
 # Load balancer, or any caller
 to call a pool of servers                         @ send:call | set:open eval:hasCall
@@ -80,17 +80,17 @@ const getCalls = ({ open }: ServiceNodeState) => open.flatMap(({ calls }) => cal
 /** Returns the step's first call that had a choice of servers, and what the caller knew when it chose. */
 function getChoice(step: Step) {
   const { before, after, event } = step
-  const sends = getStepSends<Call>(step, 'call')
+  const sends = getMessagesSentInStep<Call>(step, 'call')
   const calls = getCalls(after)
   const sent = sends.map(({ message }) => calls.find(({ id }) => id === message.id))
   const index = sent.findIndex((call) => call !== undefined && call.candidates.length > 1)
   const call = sent[index]
   if (!call?.callee) return undefined
-  const busy = getBusyServers(after.open)
+  const busy = getInFlightCallTargets(after.open)
   for (const { to } of sends.slice(index)) busy.splice(busy.indexOf(to), 1)
   const eligible = getServersEligibleForCall(call, after.suspected)
   const free = event.config.queue === 'caller' ? eligible.filter((id) => !busy.includes(id)) : eligible
-  const formatLoad = (ids: readonly string[]) => list(ids.map((id) => `${id}: ${countCallsToServer(busy, id)}`))
+  const formatLoad = (ids: readonly string[]) => list(ids.map((id) => `${id}: ${countInFlightCallsTo(busy, id)}`))
   return {
     call,
     to: call.callee,
@@ -120,7 +120,7 @@ const describeNotes = (
   step: Step,
   names: readonly string[],
   describe: (values: Readonly<Record<string, string>>) => string,
-) => list(getStepNotes(step, ...names).map((values) => describe(values as Readonly<Record<string, string>>)))
+) => list(getNotesEmittedInStep(step, ...names).map((values) => describe(values as Readonly<Record<string, string>>)))
 
 const callEvaluators = {
   hasCall: (step: Step) => step.has('send:call') || hasHeldCall(step),
@@ -129,7 +129,7 @@ const callEvaluators = {
       eligible.length < candidates.length && `skips ${list(candidates.filter((id) => !eligible.includes(id)))}`,
   ),
   hasFreeServer(step: Step): PseudocodeLineEvaluation {
-    const free = getChoice(step)?.free ?? getStepSends(step, 'call').map(({ to }) => to)
+    const free = getChoice(step)?.free ?? getMessagesSentInStep(step, 'call').map(({ to }) => to)
     return [free.length > 0, free.length > 0 ? `free: ${list(free)}` : 'every server that it may use is busy']
   },
   pickedFirst: describeChoice(({ free }) => `the first of ${list(free)}`),
@@ -139,7 +139,7 @@ const callEvaluators = {
   pickedSample: describeChoice(({ call, free, formatLoad }, { event }) =>
     formatLoad(sampleServersForCall(call, free, event.config.choices)),
   ),
-  sent: (step: Step) => `to ${list(getStepSends(step, 'call').map(({ to }) => to))}`,
+  sent: (step: Step) => `to ${list(getMessagesSentInStep(step, 'call').map(({ to }) => to))}`,
   allAnswered({ before, event }: Step<'answer'>): PseudocodeLineEvaluation {
     const calls = before.open.find((request) =>
       request.calls.some(({ id, response }) => id === event.message.id && response === undefined),
@@ -166,7 +166,7 @@ const callEvaluators = {
 const serverEvaluators = {
   isFull: ({ before, event, has }: Step): PseudocodeLineEvaluation => [
     has('if:isQueueFull'),
-    `${getQueuedRequests(before).length} waiting, the limit is ${event.config.queueMax}`,
+    `${getQueuedServiceRequests(before).length} waiting, the limit is ${event.config.queueMax}`,
   ],
   queueLeft: ({ after }: Step) => `${after.queue.length} still waiting`,
   isPayment: ({ before: { current, disk } }: Step) => current?.op === 'pay' && disk.spec.asks.length === 0,

@@ -5,13 +5,13 @@ import type {
   StateTableDefinition,
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
-import { getQueuedRequests, type ServiceCallMessage, type ServiceNodeState } from './definitions.ts'
-import { getBusyServers } from './rules/downstream-calls.ts'
+import { getQueuedServiceRequests, type ServiceCallMessage, type ServiceNodeState } from './definitions.ts'
+import { getInFlightCallTargets } from './rules/downstream-calls.ts'
 
 function getLoadTable({ servers }: StateTableInput<ServiceNodeState>): StateTable {
   const openCalls = new Map<NodeId, number>()
   for (const { context } of servers) {
-    for (const callee of getBusyServers(context.open)) openCalls.set(callee, (openCalls.get(callee) ?? 0) + 1)
+    for (const callee of getInFlightCallTargets(context.open)) openCalls.set(callee, (openCalls.get(callee) ?? 0) + 1)
   }
   const suspected = new Set(servers.flatMap(({ context }) => context.suspected))
   const callers = servers.filter(
@@ -38,7 +38,7 @@ function getLoadTable({ servers }: StateTableInput<ServiceNodeState>): StateTabl
         label: id,
         cells: [
           current ? { text: current.key || current.op, status: 'open' } : '–',
-          up === 'down' ? '–' : String(getQueuedRequests(context).length),
+          up === 'down' ? '–' : String(getQueuedServiceRequests(context).length),
           ...(callers.length > 0 ? [id === onlyCaller?.id ? '–' : calls] : []),
           ...(hasPayments ? [String(disk.payments.length)] : []),
         ],

@@ -1,13 +1,13 @@
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import type { MessageLabel, NodeState, Value, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
-import { defineLogReplica } from '../../../core/protocol-kit/log-replica.ts'
+import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica-accessors.ts'
 import type { ClientServerMessage, ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getQueuedRequests, getUnmigratedCustomers } from './definitions.ts'
+import { getQueuedServiceRequests, getUnmigratedCustomers } from './definitions.ts'
 import type { ServiceRequest, ServiceNodeState, ServiceCallMessage } from './definitions.ts'
 
 export function viewServiceNode({ context: { current, queue, open } }: NodeState<ServiceNodeState>): NodeRoleDisplay {
@@ -23,7 +23,7 @@ export function getServiceVisuals({ context }: NodeState<ServiceNodeState>): rea
   const hasCustomers = disk.spec.splitsTo !== null || (disk.spec.asks.length === 0 && customers.length > 0)
   const entries = [...Object.entries(disk.store), ...addresses.map(({ key, node }): [string, Value] => [key, node])]
   const inFlight = open.flatMap(({ calls }) => calls.filter((call) => call.callee !== null))
-  const queue = getQueuedRequests(context).map(toRequestItem)
+  const queue = getQueuedServiceRequests(context).map(toRequestItem)
   if (current) queue.unshift({ ...toRequestItem(current), state: 'open' })
   const stored = entries.map(([key, value]) => `${key}: ${String(value)}`)
   const payments = chunkedListSlice(disk.payments).map(({ id, account, amount }, i): CollectionVisualItem => {
@@ -33,7 +33,7 @@ export function getServiceVisuals({ context }: NodeState<ServiceNodeState>): rea
     { is: 'place', key: 'line', as: 'queue', name: 'Queue', items: queue },
     ...(hasCustomers ? [createBox('customers', 'Customers', customers)] : []),
     ...(stored.length > 0 ? [createBox('kept', 'Stored values', stored)] : []),
-    createRowVisual('payments', 'Payments', payments),
+    createCollectionRowVisual('payments', 'Payments', payments),
     { is: 'dial', key: 'work', timer: 'work', text: 'work' },
     { is: 'dial', key: 'move', timer: 'move', text: 'migration' },
     { is: 'dial', key: 'forget', timer: 'forget', text: 'TTL' },
@@ -57,7 +57,7 @@ const toRequestItem = ({ id, key, from }: ServiceRequest): CollectionVisualItem 
 const formatRequest = ({ op, key = '', value }: Pick<ClientRequestMessage, 'op' | 'key' | 'value'>): string =>
   op === 'pay' && typeof value === 'number' ? `pay ${value}` : key || op
 
-export const paymentLogReplica = defineLogReplica({
+export const paymentReplicaAccessors = createLogReplicaAccessors({
   getLog: ({ disk }: ServiceNodeState) => disk.payments,
   toEntry: ({ id, account, amount }, state, i) => ({ key: `${account}[${i + 1}]`, value: amount, op: id, state }),
 })

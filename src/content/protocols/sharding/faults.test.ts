@@ -2,7 +2,7 @@ import { expect } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
@@ -69,7 +69,7 @@ defineFaultToleranceTests('keys have one owner, operations are linearizable, and
   minAverages: { changes: [3, (run) => (getDisks(run)[0]?.map.epoch ?? 1) - 1] },
 })
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   'owner-answers': { seed: 1, checkId: 'one-home' },
   'data-first': { seed: 1, checkId: 'newest-stays' },
   'keep-until-moved': { seed: 1, checkId: 'no-key-lost' },

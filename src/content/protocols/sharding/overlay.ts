@@ -1,7 +1,7 @@
-import { createRowVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ProtocolVisual, CollectionItemStatus } from '../../../core/engine/protocol-visuals.ts'
 import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
-import { buildShardRingDiagram, type ShardRingArc, type KeyMoveReason } from './ring-diagram.ts'
+import { buildShardRingDiagram, type ShardRingArc, type ShardKeyMoveKind } from './ring-diagram.ts'
 import type { ShardMap } from './placement/shard-map.ts'
 
 /** Shows the shard map as a ring, before and after the last change, and counts the keys that move. */
@@ -25,7 +25,7 @@ export function overlay({ servers, nameOf }: ProtocolOverlayInput): readonly Pro
     const description = `keys on ${map.shards.length} shards`
     return [{ is: 'figure', key: 'keys', text, description }, ring('now', describePlacement(map), after)]
   }
-  const countKeys = (move: KeyMoveReason) => keys.filter((key) => key.move === move).length
+  const countKeys = (move: ShardKeyMoveKind) => keys.filter((key) => key.move === move).length
   const inFlight = keys.filter(({ isInFlight }) => isInFlight).length
   const categories: readonly (readonly [number, string, CollectionItemStatus])[] = [
     [countKeys('stays'), 'stay(s)', itemStates.stays],
@@ -46,11 +46,11 @@ export function overlay({ servers, nameOf }: ProtocolOverlayInput): readonly Pro
     },
     ring('now', `outer: ${describePlacement(map)}`, after, true),
     ring('before', `inner: ${describePlacement(previous)}`, before),
-    createRowVisual('parts', 'Keys', counts),
+    createCollectionRowVisual('parts', 'Keys', counts),
   ]
 }
 
-const itemStates: Readonly<Record<KeyMoveReason, CollectionItemStatus>> = {
+const itemStates: Readonly<Record<ShardKeyMoveKind, CollectionItemStatus>> = {
   stays: 'sure',
   needed: 'open',
   needless: 'plain',

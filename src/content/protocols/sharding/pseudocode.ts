@@ -5,7 +5,7 @@ import type {
 } from '../../../core/engine/pseudocode-types.ts'
 import type { ShardEventOf, ShardServerState } from './definitions.ts'
 import { formatRingAngle } from './placement/consistent-hashing.ts'
-import { getKeySpacePosition, getShardForKey, getShardMapEntryAt } from './placement/shard-map.ts'
+import { getKeySpacePosition, getShardForKey, getShardRangeAtPosition } from './placement/shard-map.ts'
 import { countShardRows, type ShardRows } from './rows.ts'
 
 /** The ring follows Karger et al. 1997, and the migration follows Lab 5 of MIT 6.5840. */
@@ -70,7 +70,7 @@ const evaluators = {
     const { key = '' } = event.message
     const [point, owner] = [getKeySpacePosition(map, key), getShardForKey(map, key)]
     if (owner === undefined) return 'the map has no shards'
-    const { until = 0 } = getShardMapEntryAt(map, point) ?? {}
+    const { until = 0 } = getShardRangeAtPosition(map, point) ?? {}
     // The map keeps its scheme until it is rebuilt, even if the setting has changed.
     if (map.placement !== event.config.placement) return `map ${map.epoch} still uses the old scheme: ${owner}`
     return {

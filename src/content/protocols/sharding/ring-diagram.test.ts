@@ -2,7 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
 import { Run } from '../../../runtime/run.ts'
 import { scenario } from '../../scenarios/k3-consistent-hashing.ts'
-import { buildShardRingDiagram, type ShardRingArc, type ShardRingDiagram, type KeyMoveReason } from './ring-diagram.ts'
+import {
+  buildShardRingDiagram,
+  type ShardRingArc,
+  type ShardRingDiagram,
+  type ShardKeyMoveKind,
+} from './ring-diagram.ts'
 import { protocol } from './protocol.ts'
 
 const MOVES = ['stays', 'needed', 'needless'] as const
@@ -16,9 +21,9 @@ function diagramAt(ms: number, variant?: string): ShardRingDiagram {
   return diagram
 }
 
-const countKeys = ({ keys }: Pick<ShardRingDiagram, 'keys'>, move: KeyMoveReason) =>
+const countKeys = ({ keys }: Pick<ShardRingDiagram, 'keys'>, move: ShardKeyMoveKind) =>
   keys.filter((key) => key.move === move).length
-const sumArcs = (arcs: readonly ShardRingArc[], move: KeyMoveReason) =>
+const sumArcs = (arcs: readonly ShardRingArc[], move: ShardKeyMoveKind) =>
   arcs.filter((arc) => arc.move === move).reduce((sum, { from, to }) => sum + to - from, 0)
 
 describe('ring diagram when three shards become four', () => {

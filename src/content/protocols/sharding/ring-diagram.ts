@@ -13,17 +13,17 @@ export interface ShardRingDiagram {
   readonly previous: ShardMap | null
   readonly before: readonly ShardRingArc[]
   readonly after: readonly ShardRingArc[]
-  readonly keys: readonly { readonly move: KeyMoveReason; readonly isInFlight: boolean }[]
+  readonly keys: readonly { readonly move: ShardKeyMoveKind; readonly isInFlight: boolean }[]
 }
 
 /** Why a key moves: `needed` if its old shard leaves or its new shard joins, `needless` if neither does. */
-export type KeyMoveReason = 'stays' | 'needed' | 'needless'
+export type ShardKeyMoveKind = 'stays' | 'needed' | 'needless'
 
 export interface ShardRingArc {
   readonly from: number
   readonly to: number
   readonly shard: NodeId
-  readonly move: KeyMoveReason
+  readonly move: ShardKeyMoveKind
 }
 
 export function buildShardRingDiagram(servers: readonly NodeState[]): ShardRingDiagram | undefined {
@@ -58,7 +58,7 @@ function locateKeys(shards: readonly { readonly id: NodeId; readonly disk: Shard
   return locations
 }
 
-const classifyMovement = (before: ShardMap, map: ShardMap, from: NodeId, to: NodeId): KeyMoveReason => {
+const classifyMovement = (before: ShardMap, map: ShardMap, from: NodeId, to: NodeId): ShardKeyMoveKind => {
   if (from === to) return 'stays'
   return before.shards.includes(to) && map.shards.includes(from) ? 'needless' : 'needed'
 }

@@ -32,7 +32,7 @@ export function groupRowsByShard(
 }
 
 /** Applies a write request. Returns `rows` unchanged if the request is a duplicate. */
-export function applyRowWrite(
+export function applyShardRowWrite(
   rows: ShardRows,
   { id, session, serial, key = '', value = null }: ClientRequestMessage,
 ): ShardRows {

@@ -1,6 +1,6 @@
 import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
-import { getMigrationRoutes, nextShardMap, getShardForKey } from './placement/shard-map.ts'
-import { groupRowsByShard, countShardRows, applyRowWrite, type ShardRows } from './rows.ts'
+import { getShardMigrationPairs, nextShardMap, getShardForKey } from './placement/shard-map.ts'
+import { groupRowsByShard, countShardRows, applyShardRowWrite, type ShardRows } from './rows.ts'
 import { shardingSpec } from './definitions.ts'
 import type {
   ShardHandlerResult as Result,
@@ -101,7 +101,7 @@ export const isNewerShardMap = ({ disk }: State, { message }: EventOf<'map'>): b
 
 export function adoptShardMap({ self, disk }: State, { message, config }: EventOf<'map'>): Result {
   const { map, previous } = message
-  const routes = getMigrationRoutes(previous, map)
+  const routes = getShardMigrationPairs(previous, map)
   const { [self]: rows = {}, ...others } = groupRowsByShard(disk.rows, (key) => getShardForKey(map, key))
   const receivers = routes.filter(({ from }) => from === self).map(({ to }) => to)
   const outgoing = { ...Object.fromEntries(receivers.map((to): [NodeId, ShardRows] => [to, {}])), ...others }
@@ -234,7 +234,7 @@ function blockRequest({ blockedRequests, disk }: State, { from, message }: Event
 function executeRequest(rows: ShardRows, { from, message }: BlockedShardRequest) {
   const { id, op, key = '' } = message
   if (op === 'write') {
-    return { rows: applyRowWrite(rows, message), effect: send(from, { type: 'response', id, outcome: 'ok' }) }
+    return { rows: applyShardRowWrite(rows, message), effect: send(from, { type: 'response', id, outcome: 'ok' }) }
   }
   const value = rows[key]?.value ?? null
   return { rows, effect: send(from, { type: 'response', id, outcome: 'ok', value }) }

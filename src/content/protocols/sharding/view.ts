@@ -1,6 +1,6 @@
 import type { ReplicaEntry, MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
@@ -37,8 +37,8 @@ const INITIAL_KEY_PATTERN = /^k\d+$/
 
 /** Shows a sample of the server's keys, and how many of its keys came from each shard in the last change. */
 export const getShardVisuals = ({ context: server }: NodeState<ShardServerState>): readonly ProtocolVisual[] => [
-  createRowVisual('keys', 'Keys', keyItems(server.disk)),
-  createRowVisual('origins', 'Keys by previous owner', isShardController(server) ? [] : originItems(server)),
+  createCollectionRowVisual('keys', 'Keys', keyItems(server.disk)),
+  createCollectionRowVisual('origins', 'Keys by previous owner', isShardController(server) ? [] : originItems(server)),
 ]
 
 function keyItems({ rows, outgoing }: ShardDisk): readonly CollectionVisualItem[] {

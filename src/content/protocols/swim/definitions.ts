@@ -10,13 +10,13 @@ export interface SwimMemberStatus {
   readonly life: number
 }
 
-export interface MembershipUpdate extends SwimMemberStatus {
+export interface SwimMembershipUpdate extends SwimMemberStatus {
   readonly about: NodeId
 }
 
 /** The membership updates that ride along on every probe message, so they need no messages of their own (§4.1). */
 interface Piggyback {
-  readonly news: readonly MembershipUpdate[]
+  readonly news: readonly SwimMembershipUpdate[]
   /** Set if the sender is not an initial member. A recipient that does not know it adds it to the group. */
   readonly joined?: true
 }
@@ -40,14 +40,14 @@ interface Ack extends Piggyback {
   readonly of: NodeId
   readonly asker: NodeId | null
   /** The sender's membership list, if the ping came from a new member that asked for it. */
-  readonly list?: readonly MembershipUpdate[]
+  readonly list?: readonly SwimMembershipUpdate[]
   /** The entries of the sender's list that have ever changed. Sent only if the network has a topology. */
-  readonly changes?: readonly MembershipUpdate[]
+  readonly changes?: readonly SwimMembershipUpdate[]
 }
 
 export type SwimMessage = Ping | PingReq | Ack
 
-export const getSwimMessageUpdates = (message: SwimMessage): readonly MembershipUpdate[] =>
+export const getSwimMessageUpdates = (message: SwimMessage): readonly SwimMembershipUpdate[] =>
   message.type === 'ack' && message.changes ? [...message.news, ...message.changes] : message.news
 
 export interface SwimMembershipEntry extends SwimMemberStatus {
@@ -56,7 +56,7 @@ export interface SwimMembershipEntry extends SwimMemberStatus {
 }
 
 /** A buffered membership update, with the number of times that it has been piggybacked. */
-export interface PiggybackedUpdate extends MembershipUpdate {
+export interface PiggybackedUpdate extends SwimMembershipUpdate {
   readonly sendCount: number
 }
 
@@ -126,7 +126,7 @@ export const getDeadSwimPeers = memoizeWeak((changedEntries: SwimNodeState['chan
 )
 
 /** Returns the other members that are alive or only suspected. */
-export function getLivePeers(list: MembershipList): readonly NodeId[] {
+export function getLiveSwimPeers(list: MembershipList): readonly NodeId[] {
   const peers = getKnownSwimPeers(list)
   const { changedEntries } = list
   return getDeadSwimPeers(changedEntries).length === 0 ? peers : peers.filter((id) => changedEntries[id]?.is !== 'dead')
@@ -141,7 +141,7 @@ const countLive = memoizeWeak((changedEntries: SwimNodeState['changedEntries'], 
 export const countLiveSwimMembers = (list: MembershipList): number => countLive(list.changedEntries, list)
 
 export const getChangedSwimEntries = memoizeWeak(
-  (changedEntries: SwimNodeState['changedEntries']): readonly MembershipUpdate[] =>
+  (changedEntries: SwimNodeState['changedEntries']): readonly SwimMembershipUpdate[] =>
     Object.entries(changedEntries).map(([about, { is, life }]) => ({ about, is, life })),
 )
 

@@ -1,8 +1,8 @@
 import { expect } from 'vitest'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import { getLivePeers, type SwimNodeState } from './definitions.ts'
+import { getLiveSwimPeers, type SwimNodeState } from './definitions.ts'
 
 const options: FaultToleranceTestOptions = {
   protocol,
@@ -18,11 +18,11 @@ defineFaultToleranceTests('every membership list is complete again after the fau
   ...options,
   assertRun({ world }) {
     const members = world.nodes.filter(({ client }) => !client).map(({ state }) => state.context as SwimNodeState)
-    expect(members.map((member) => [member.self, getLivePeers(member).length + 1])).toEqual(
+    expect(members.map((member) => [member.self, getLiveSwimPeers(member).length + 1])).toEqual(
       members.map(({ self }) => [self, members.length]),
     )
   },
   minAverages: { 'members declared dead': [1, ({ getMetric }) => getMetric('buriedAlive')] },
 })
 
-testRulesAreNecessary(options, { 'suspect-first': { seed: 1, checkId: 'heard-before-buried' } })
+defineRuleNecessityTests(options, { 'suspect-first': { seed: 1, checkId: 'heard-before-buried' } })

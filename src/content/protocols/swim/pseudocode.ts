@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { getKnownSwimPeers, getSwimEntry, getSwimMessageUpdates, isSwimNeighbor } from './definitions.ts'
 import type { SwimConfig, SwimEventOf, SwimInputEvent, SwimMemberStatus, SwimNodeState } from './definitions.ts'
 
@@ -90,7 +90,7 @@ const evaluators = {
   relayedAck: ({ event: { from, message } }: Step<'ack'>) => from !== message.of && `${from} reached ${message.of}`,
   asker: ({ event: { message } }: Step<'ack'>) => `from ${message.of} to ${message.asker}`,
   confirmed: (step: Step) =>
-    getStepNotes(step, 'gaveUp')
+    getNotesEmittedInStep(step, 'gaveUp')
       .map(({ peer, waitedMs }) => `no refutation from ${peer} for ${waitedMs} ms`)
       .join('; '),
   piggybacked(step: Step): PseudocodeLineEvaluation {
@@ -120,7 +120,7 @@ const evaluators = {
   unreachableTarget: ({ node, event }: Step<'pingReq'>) => `${node} has no link to ${event.message.target}`,
   isSparse: ({ before }: Step) => before.neighbors !== undefined,
   accused: (step: Step) =>
-    getStepNotes(step, 'accuses')
+    getNotesEmittedInStep(step, 'accuses')
       .map(({ peer, what }) => `${peer} is now ${what}`)
       .join(),
 }

@@ -4,7 +4,7 @@ import {
   countLiveSwimMembers,
   getChangedSwimEntries,
   getDeadSwimPeers,
-  getLivePeers,
+  getLiveSwimPeers,
   getSwimEntry,
   getSwimMessageUpdates,
   isInitialSwimMember,
@@ -17,7 +17,7 @@ import type {
   SwimInputEvent,
   SwimMembershipEntry,
   SwimNodeState,
-  MembershipUpdate,
+  SwimMembershipUpdate,
   SwimEventOf,
   PiggybackedUpdate,
   SwimMemberStatus,
@@ -80,7 +80,7 @@ function createProbeOrder(member: SwimNodeState, { config, random }: SwimInputEv
 }
 
 const getLiveNeighbors = (member: SwimNodeState): readonly NodeId[] =>
-  member.neighbors?.filter((id) => getSwimEntry(member, id) && !isDead(member, id)) ?? getLivePeers(member)
+  member.neighbors?.filter((id) => getSwimEntry(member, id) && !isDead(member, id)) ?? getLiveSwimPeers(member)
 
 /** Orders `ids` by a random rank. The ranks are uniform, so a bucket sort takes linear time. */
 function shuffle(ids: readonly NodeId[], random: number): readonly NodeId[] {
@@ -166,8 +166,8 @@ function admitSender(member: SwimNodeState, { from, message, mono }: ProbeEvent)
 }
 
 /** Returns the membership list to send to a joining member. Suspected members are listed as alive. */
-const getMembershipList = (member: SwimNodeState): readonly MembershipUpdate[] =>
-  getLivePeers(member).map((about) => ({ about, is: 'alive', life: getSwimEntry(member, about)?.life ?? 0 }))
+const getMembershipList = (member: SwimNodeState): readonly SwimMembershipUpdate[] =>
+  getLiveSwimPeers(member).map((about) => ({ about, is: 'alive', life: getSwimEntry(member, about)?.life ?? 0 }))
 
 /** Adds the unknown members from a received list, without gossiping them: the rest of the group knows them. */
 function mergeList(step: Step, { from, message: { list }, mono }: SwimEventOf<'ack'>): Step {
@@ -249,7 +249,7 @@ function overrides(update: SwimMemberStatus, current: SwimMemberStatus, deathIsF
 }
 
 /** Records a change in a member's status and queues it for gossip. */
-function applyUpdate(member: SwimNodeState, { about, is, life }: MembershipUpdate, since: number): SwimNodeState {
+function applyUpdate(member: SwimNodeState, { about, is, life }: SwimMembershipUpdate, since: number): SwimNodeState {
   const others = member.gossip.filter((entry) => entry.about !== about)
   const changedEntries =
     about === member.self ? member.changedEntries : withSwimEntries(member, { [about]: { is, life, since } })
@@ -264,7 +264,7 @@ function mergePiggyback(member: SwimNodeState, event: ProbeEvent): Step {
   return step.member === member ? step : addEffects(step, ...resetSuspicionTimer(step.member, event))
 }
 
-function receiveUpdate(step: Step, update: MembershipUpdate, { from, mono, config }: ProbeEvent): Step {
+function receiveUpdate(step: Step, update: SwimMembershipUpdate, { from, mono, config }: ProbeEvent): Step {
   const { member } = step
   const { about: peer, is, life } = update
   if (peer === member.self) {
@@ -296,15 +296,15 @@ const getMaxSendCount = ({ members }: SwimNodeState): number => 3 * (32 - Math.c
 function sendWithGossip(
   { member, effects }: Step,
   to: NodeId,
-  buildMessage: (news: readonly MembershipUpdate[]) => SwimMessage,
+  buildMessage: (news: readonly SwimMembershipUpdate[]) => SwimMessage,
 ): Step {
   const chosen = member.gossip.toSorted((a, b) => a.sendCount - b.sendCount).slice(0, MAX_PIGGYBACK)
   const known = getSwimEntry(member, to)
-  const accusation: readonly MembershipUpdate[] =
+  const accusation: readonly SwimMembershipUpdate[] =
     known && known.is !== 'alive' && !chosen.some(({ about }) => about === to)
       ? [{ about: to, is: known.is, life: known.life }]
       : []
-  const news = [...chosen.map(({ about, is, life }): MembershipUpdate => ({ about, is, life })), ...accusation]
+  const news = [...chosen.map(({ about, is, life }): SwimMembershipUpdate => ({ about, is, life })), ...accusation]
   const gossip = member.gossip.flatMap((entry): readonly PiggybackedUpdate[] => {
     if (!chosen.includes(entry)) return [entry]
     const sendCount = entry.sendCount + 1

@@ -6,7 +6,7 @@ import type {
   StateTableDefinition,
   StateTableInput,
 } from '../../../core/engine/state-table-types.ts'
-import { getSwimEntry, type MembershipUpdate, type SwimMessage, type SwimNodeState } from './definitions.ts'
+import { getSwimEntry, type SwimMembershipUpdate, type SwimMessage, type SwimNodeState } from './definitions.ts'
 
 const MAX_COLUMNS = 6
 const CELL_STATUS = { alive: 'plain', suspect: 'doubt', dead: 'out' } as const
@@ -53,7 +53,7 @@ function getMembershipTable({ servers }: StateTableInput<SwimNodeState>): StateT
   }
 }
 
-function formatUpdates(updates: readonly MembershipUpdate[]): string {
+function formatUpdates(updates: readonly SwimMembershipUpdate[]): string {
   if (updates.length > 5) return `${updates.length} entries`
   return updates.map(({ about, is, life }) => `${is}(${about}, inc ${life})`).join(', ') || 'none'
 }

@@ -1,11 +1,11 @@
 import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type CollectionVisualItem,
   type ProtocolVisual,
 } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { countLiveSwimMembers, type SwimNodeState, type MembershipUpdate, type SwimMessage } from './definitions.ts'
+import { countLiveSwimMembers, type SwimNodeState, type SwimMembershipUpdate, type SwimMessage } from './definitions.ts'
 
 export const viewSwimNode = ({ context }: NodeState<SwimNodeState>): NodeRoleDisplay => ({
   kind: 'other',
@@ -20,7 +20,7 @@ export function getSwimVisuals({ context: { changedEntries } }: NodeState<SwimNo
     const claim = is === 'suspect' ? `suspects that ${id} has failed` : `has marked ${id} as dead`
     return [{ at: id, text: id, state: is === 'suspect' ? 'doubt' : 'out', description: `This node ${claim}.` }]
   })
-  return [createRowVisual('dead', 'Suspected or dead', items)]
+  return [createCollectionRowVisual('dead', 'Suspected or dead', items)]
 }
 
 export function labelSwimMessage(message: SwimMessage | ClientServerMessage): MessageLabel | undefined {
@@ -37,6 +37,6 @@ export function labelSwimMessage(message: SwimMessage | ClientServerMessage): Me
 }
 
 /** Labels a message with `text` and the first membership update that it carries, such as `ping: n2 dead`. */
-function labelWithUpdate(text: string, [first]: readonly MembershipUpdate[], routine = !first): MessageLabel {
+function labelWithUpdate(text: string, [first]: readonly SwimMembershipUpdate[], routine = !first): MessageLabel {
   return { text: first ? `${text}: ${first.about} ${first.is}` : text, routine }
 }

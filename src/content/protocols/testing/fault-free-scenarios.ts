@@ -5,7 +5,7 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import { pickRandom } from '../../../core/engine/random.ts'
 import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
-import { getRandomizedKnobs, type RandomScenarioOverrides } from './random-faults.ts'
+import { getKnobsVariedInTests, type RandomScenarioOverrides } from './random-faults.ts'
 
 /** The cluster sizes of fault-free test scenarios. Consecutive seeds cycle through them. */
 const CLUSTER_SIZES = [3, 1, 5, 2, 4, 7]
@@ -20,7 +20,7 @@ export function createFaultFreeOverrides(protocol: Protocol, { seed, integer }: 
     return values[(seed + pickRandom(round, name, [...values.keys()])) % values.length] as T
   }
   const knobs = Object.fromEntries(
-    getRandomizedKnobs(protocol).map(([name, knob]) => [name, cycle(name, getKnobTestValues(knob))]),
+    getKnobsVariedInTests(protocol).map(([name, knob]) => [name, cycle(name, getKnobTestValues(knob))]),
   )
   // Some runs end while many requests are still pending.
   const endMs = cycle('end', [3000, 3000, UNTIL_MS])

@@ -8,7 +8,7 @@ import { FaultSearchTrialRunner, SIM_STEPS_PER_CPU_SECOND } from '../../../runti
 import { violatesCheck } from '../../../runtime/fault-search/violation-attribution.ts'
 import { shrinkScenario } from '../../../runtime/fault-search/shrink.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import type { GetWaivedChecks } from './waived-checks.ts'
+import type { WaivedChecksGetter } from './waived-checks.ts'
 import { runScenarioWithChecks } from './run-scenario-with-checks.ts'
 import { createRandomFaultScenario, type RandomScenarioOverrides } from './random-faults.ts'
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
@@ -28,7 +28,7 @@ export interface FaultToleranceTestOptions {
   /** Lets a run pass even if one of `checks` is neither confirmed nor violated when the run ends. */
   readonly allowUndecided?: true
   /** Returns the checks that a run's settings are not expected to satisfy. Defaults to none. */
-  readonly getWaivedChecks?: GetWaivedChecks
+  readonly getWaivedChecks?: WaivedChecksGetter
 }
 
 export interface FaultTestRun {
@@ -139,7 +139,7 @@ export function shrinkFaultScenario(
   failed: Scenario,
   protocol: Protocol,
   check: string,
-  getWaivedChecks?: GetWaivedChecks,
+  getWaivedChecks?: WaivedChecksGetter,
 ): Scenario {
   const runner = new FaultSearchTrialRunner(protocol)
   const reproduces = (candidate: Scenario) =>

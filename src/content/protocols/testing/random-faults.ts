@@ -75,12 +75,12 @@ const getNodeIds = (prefix: string, nodes: Scenario['nodes']): readonly string[]
 const EXTENSION_KNOBS: Readonly<Record<string, string>> = { raft: 'compaction', 'two-phase-commit': 'algorithm' }
 
 /** Returns the knobs that generated test runs vary, by name. */
-export const getRandomizedKnobs = ({ id, knobs }: Protocol) =>
+export const getKnobsVariedInTests = ({ id, knobs }: Protocol) =>
   Object.entries(knobs).filter(([name]) => name !== EXTENSION_KNOBS[id])
 
 /** Picks random values for a protocol's choice and on/off settings and for `clientRetries`. */
 function randomKnobs(protocol: Protocol, rng: KeyedRng): Record<string, unknown> {
-  const chosen = getRandomizedKnobs(protocol).flatMap(([name, knob]) => {
+  const chosen = getKnobsVariedInTests(protocol).flatMap(([name, knob]) => {
     if (knob.kind === 'choice') return [[name, rng.pick(name, knob.choices)]]
     return knob.kind === 'flag' ? [[name, rng.pick(name, [true, false])]] : []
   })

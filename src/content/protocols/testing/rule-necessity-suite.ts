@@ -18,7 +18,7 @@ const MAX_SEEDS_SEARCHED = 500
  * Defines tests that prove that the fault tests can detect bugs. In each case, a check must hold under the seed's
  * faults, and must fail once a safety rule is off or a setting is changed. A failing test suggests a better seed.
  */
-export function testRulesAreNecessary(
+export function defineRuleNecessityTests(
   { protocol, overrides }: FaultToleranceTestOptions,
   cases: Readonly<Record<string, ViolationCase>>,
 ): void {

@@ -5,7 +5,7 @@ import type { Protocol } from '../../../core/engine/protocol.ts'
 import { createRunPlan } from '../../../core/engine/run-plan.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
-import { buildFinalCheckInput } from '../../../runtime/check-input.ts'
+import { buildFinalCheckerInput } from '../../../runtime/check-input.ts'
 import { unlimitedRunBudget } from '../../../core/engine/run-budget.ts'
 
 /** Runs a scenario to the end and evaluates the protocol's invariants plus `checks`, or all checks. */
@@ -17,7 +17,7 @@ export function runScenarioWithChecks(scenario: Scenario, protocol: Protocol, ch
   const simulation = new Simulation(plan, { reducers: checks.length > 0 ? suite.reducers : protocolReducers })
   simulation.runTo(plan.endsAt)
   const world = simulation.world()
-  const input = buildFinalCheckInput(plan, suite, simulation)
+  const input = buildFinalCheckerInput(plan, suite, simulation)
   const checkers = createCheckersAndMetrics(suite)
   const selected = checks === 'all' ? checkers.checkers : [...protocol.invariants, ...checks.map((id) => ({ id }))]
   const verdicts = selected.map(({ id }) => {

@@ -6,7 +6,7 @@ import type { TestRun } from '../../../core/engine/testing/test-run.ts'
  * protocol with such settings exports `getWaivedChecks` from its `testing/waived-checks.ts`; all other protocols must
  * pass every check under any settings.
  */
-export type GetWaivedChecks = (scenario: Scenario, replay: () => TestRun) => readonly string[]
+export type WaivedChecksGetter = (scenario: Scenario, replay: () => TestRun) => readonly string[]
 
 export const CONSISTENCY_CHECK_IDS = [
   'linearizable',

@@ -65,7 +65,7 @@ interface UnknownMessage {
 }
 
 type ReplyMessage = StatementResultMessage | AbortedMessage | UnknownMessage
-export type TransactionMessage = TxnStatementMessage | ReplyMessage
+export type MvccMessage = TxnStatementMessage | ReplyMessage
 
 export const formatRowValue = (value: Value): string =>
   value === null ? 'none' : Array.isArray(value) ? value.map(formatRowValue).join(' ') : String(value)
@@ -77,7 +77,7 @@ export const mvccIsolationLevels = [
   'snapshot',
   'serializable',
 ] as const
-export type DatabaseIsolationLevel = (typeof mvccIsolationLevels)[number]
+export type MvccIsolationLevel = (typeof mvccIsolationLevels)[number]
 
 /** One version of a row. The database keeps several (MVCC), as PostgreSQL and InnoDB do. */
 export interface RowVersion {
@@ -121,7 +121,7 @@ export interface ServerSideTxn {
   readonly op: string
   readonly attemptId: string
   readonly client: NodeId
-  readonly level: DatabaseIsolationLevel
+  readonly level: MvccIsolationLevel
   /** The progress of a transaction that was sent as one message. Omitted for an interactive transaction. */
   readonly whole?: TxnProgress
   /** The sequence number of the transaction's last accepted statement. */
@@ -156,7 +156,7 @@ export interface MvccDatabaseDisk {
   readonly by: Readonly<Record<string, string>>
 }
 
-export const databaseDiskSchema = () =>
+export const mvccDiskSchema = () =>
   v.strictObject({ rows: v.record(v.string(), v.union([v.string(), v.number(), v.boolean()])) })
 
 export interface FinishedTxn {
@@ -208,7 +208,7 @@ export const getLatestCommittedVersion = (row: readonly RowVersion[]): RowVersio
   row.findLast(({ committedAt }) => committedAt !== null)
 
 /** A client's session, which runs one transaction and one statement at a time. */
-export interface DbClientSession {
+export interface MvccClientSession {
   readonly self: NodeId
   readonly servers: readonly NodeId[]
   readonly current: ClientSideTxn | null
@@ -228,13 +228,13 @@ export interface ClientSideTxn extends TxnProgress {
 }
 
 /** Creates a client session. Its attempt counter survives a restart, or its `begin`s would look like duplicates. */
-export function initDatabaseSession({ self, members, previousContext }: NodeBootInfo<never>): DbClientSession {
-  const serial = (previousContext as DbClientSession | undefined)?.serial ?? 0
+export function initMvccClientSession({ self, members, previousContext }: NodeBootInfo<never>): MvccClientSession {
+  const serial = (previousContext as MvccClientSession | undefined)?.serial ?? 0
   return { self, servers: members, current: null, serial }
 }
 
 export const transactionIsolationSpec = defineProtocolSpec({
-  types: {} as { state: MvccDatabaseState; messages: TransactionMessage },
+  types: {} as { state: MvccDatabaseState; messages: MvccMessage },
   timers: ['idle', 'request', 'step'],
   settings: {
     level: {
@@ -339,4 +339,4 @@ export type MvccConfig = ProtocolConfigOf<typeof transactionIsolationSpec>
 export type MvccInputEvent = ProtocolEventOf<typeof transactionIsolationSpec>
 export type MvccEventOf<Type extends MvccInputEvent['type']> = Extract<MvccInputEvent, { readonly type: Type }>
 export type MvccHandlerResult = HandlerResult<MvccDatabaseState>
-export type DbSessionHandlerResult = HandlerResult<DbClientSession>
+export type MvccClientHandlerResult = HandlerResult<MvccClientSession>

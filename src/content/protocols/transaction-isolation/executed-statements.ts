@@ -1,13 +1,13 @@
 import type { PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
-import type { DatabaseIsolationLevel, MvccDatabaseState, MvccInputEvent } from './definitions.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import type { MvccIsolationLevel, MvccDatabaseState, MvccInputEvent } from './definitions.ts'
 import { getFirstTxnStepIndex, getTxnSteps, type TxnStep } from './rules/txn-steps.ts'
 
-export type MvccPseudocodeStep = PseudocodeHandledEvent<MvccDatabaseState, MvccInputEvent>
+export type MvccHandledEvent = PseudocodeHandledEvent<MvccDatabaseState, MvccInputEvent>
 
 export interface ExecutedTxnStatement {
   readonly txn: number
-  readonly level: DatabaseIsolationLevel
+  readonly level: MvccIsolationLevel
   /** True for a write or a read for update. */
   readonly isLocking: boolean
   /** The rows that the statement read or wrote, such as `x = 1, y = 2`. */
@@ -15,12 +15,12 @@ export interface ExecutedTxnStatement {
   readonly key: string | undefined
 }
 
-export const getIsolationLevelInStep = (step: MvccPseudocodeStep, number: number): DatabaseIsolationLevel =>
+export const getTxnIsolationLevel = (step: MvccHandledEvent, number: number): MvccIsolationLevel =>
   step.before.txns.find((txn) => txn.number === number)?.level ??
-  (getStepNotes(step, 'begins')[0]?.['level'] as DatabaseIsolationLevel)
+  (getNotesEmittedInStep(step, 'begins')[0]?.['level'] as MvccIsolationLevel)
 
 /** Returns the statements that a transaction has yet to complete, as far as the database has received them. */
-function getRemainingStatements({ before, event }: MvccPseudocodeStep, number: number): readonly TxnStep[] {
+function getRemainingStatements({ before, event }: MvccHandledEvent, number: number): readonly TxnStep[] {
   const txn = before.txns.find((other) => other.number === number)
   if (txn?.whole) return getTxnSteps(txn.whole.op).slice(txn.whole.stepIndex)
   if (txn?.waiting) return [txn.waiting.statement]
@@ -33,8 +33,8 @@ function getRemainingStatements({ before, event }: MvccPseudocodeStep, number: n
  * Lists the reads and writes that the database completed in one step. There can be several: a one-shot transaction runs
  * many statements, and the end of a transaction resumes those that waited for its locks.
  */
-export function getExecutedTxnStatements(step: MvccPseudocodeStep): readonly ExecutedTxnStatement[] {
-  const notes = getStepNotes(step, 'looks', 'writes', 'skips')
+export function getExecutedTxnStatements(step: MvccHandledEvent): readonly ExecutedTxnStatement[] {
+  const notes = getNotesEmittedInStep(step, 'looks', 'writes', 'skips')
   const positions = new Map<number, number>()
   return notes.flatMap(({ note, txn: number, rows }, i) => {
     const txn = Number(number)
@@ -46,6 +46,6 @@ export function getExecutedTxnStatements(step: MvccPseudocodeStep): readonly Exe
     positions.set(txn, position + 1)
     if (note === 'skips' || !statement) return []
     const isLocking = statement.do === 'write' || statement.value === 'for update'
-    return [{ txn, level: getIsolationLevelInStep(step, txn), isLocking, rows: String(rows), key: statement.key }]
+    return [{ txn, level: getTxnIsolationLevel(step, txn), isLocking, rows: String(rows), key: statement.key }]
   })
 }

@@ -1,11 +1,11 @@
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import { mvccIsolationLevels, type DatabaseIsolationLevel } from './definitions.ts'
-import { randomTxnOverrides } from './testing/random-transactions.ts'
+import { mvccIsolationLevels, type MvccIsolationLevel } from './definitions.ts'
+import { randomTxnTestSettings } from './testing/random-transactions.ts'
 
 /** The check for each level, in Adya's terms. MySQL's repeatable read deliberately gets only `read-committed`. */
-const checkIds: Readonly<Record<DatabaseIsolationLevel, string>> = {
+const checkIds: Readonly<Record<MvccIsolationLevel, string>> = {
   'read uncommitted': 'read-uncommitted',
   'read committed': 'read-committed',
   'repeatable read': 'read-committed',
@@ -13,15 +13,15 @@ const checkIds: Readonly<Record<DatabaseIsolationLevel, string>> = {
   serializable: 'serializable',
 }
 
-const optionsFor = (level: DatabaseIsolationLevel): FaultToleranceTestOptions => ({
+const optionsFor = (level: MvccIsolationLevel): FaultToleranceTestOptions => ({
   protocol,
   checks: [checkIds[level]],
-  overrides: (rng) => randomTxnOverrides(rng, level),
+  overrides: (rng) => randomTxnTestSettings(rng, level),
 })
 
 const LATE_DUPLICATE = 'Read skew: a transaction was sent whole and came twice, the second time after many others.'
 
-const regressionSeeds: Partial<Record<DatabaseIsolationLevel, Readonly<Record<number, string>>>> = {
+const regressionSeeds: Partial<Record<MvccIsolationLevel, Readonly<Record<number, string>>>> = {
   'read committed': { 1_797_763_215: 'Garbage read: c3@2803 read 332 from x, but no transaction wrote that value.' },
   snapshot: { 1_797_811_791: LATE_DUPLICATE },
   serializable: { 1_797_811_791: LATE_DUPLICATE },
@@ -39,14 +39,14 @@ defineFaultToleranceTests('transactions sent as one message are serializable eve
   protocol,
   checks: ['serializable'],
   overrides(rng) {
-    const base = randomTxnOverrides(rng, 'read uncommitted')
+    const base = randomTxnTestSettings(rng, 'read uncommitted')
     return { ...base, knobs: { ...base.knobs, sentAs: 'whole' } }
   },
   regressionSeeds: { 1_797_811_552: LATE_DUPLICATE, 1_797_811_791: LATE_DUPLICATE },
   minAverages: { commits: [20, (run) => run.getMetric('commits')] },
 })
 
-testRulesAreNecessary(optionsFor('read uncommitted'), { 'write-locks': { seed: 1, checkId: 'no-dirty-writes' } })
-testRulesAreNecessary(optionsFor('snapshot'), { 'first-updater-wins': { seed: 1, checkId: 'snapshot-isolation' } })
-testRulesAreNecessary(optionsFor('serializable'), { 'pivots-abort': { seed: 1, checkId: 'serializable' } })
-testRulesAreNecessary(optionsFor('read committed'), { 'commit-is-durable': { seed: 1, checkId: 'commits-stay' } })
+defineRuleNecessityTests(optionsFor('read uncommitted'), { 'write-locks': { seed: 1, checkId: 'no-dirty-writes' } })
+defineRuleNecessityTests(optionsFor('snapshot'), { 'first-updater-wins': { seed: 1, checkId: 'snapshot-isolation' } })
+defineRuleNecessityTests(optionsFor('serializable'), { 'pivots-abort': { seed: 1, checkId: 'serializable' } })
+defineRuleNecessityTests(optionsFor('read committed'), { 'commit-is-durable': { seed: 1, checkId: 'commits-stay' } })

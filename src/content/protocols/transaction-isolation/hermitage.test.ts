@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
 import { readThirdPartyTestData } from '../../../testing/test-data.ts'
-import type { DatabaseIsolationLevel, TxnMicroOp } from './definitions.ts'
+import type { MvccIsolationLevel, TxnMicroOp } from './definitions.ts'
 import { runIsolationScenario, type IsolationTestRun } from './testing/harness.ts'
 import {
   getHermitageWrittenRowFilter,
@@ -9,12 +9,12 @@ import {
   parseHermitageExpectedRows,
   HERMITAGE_STEP_MS,
 } from './testing/hermitage-schedules.ts'
-import type { HermitageCase, ScheduledSqlStatement } from './testing/hermitage-schedules.ts'
-import { getAnomalySchedules } from './testing/anomaly-schedules.ts'
+import type { HermitageSqlTestCase, ScheduledSqlStatement } from './testing/hermitage-schedules.ts'
+import { getSqlAnomalyTestCases } from './testing/sql-anomaly-test-cases.ts'
 
 /** Each level must allow the same anomalies, and block and abort at the same statements, as the database it models. */
 
-const levelMappings: readonly (readonly [DatabaseIsolationLevel, db: string, dbLevel: string, cases: number])[] = [
+const levelMappings: readonly (readonly [MvccIsolationLevel, db: string, dbLevel: string, cases: number])[] = [
   ['read uncommitted', 'mysql', 'read uncommitted', 5],
   ['read committed', 'postgres', 'read committed', 9],
   ['repeatable read', 'mysql', 'repeatable read', 8],
@@ -24,7 +24,7 @@ const levelMappings: readonly (readonly [DatabaseIsolationLevel, db: string, dbL
 
 for (const [level, db, dbLevel, count] of levelMappings) {
   const loadHermitage = () => {
-    const all: readonly (HermitageCase & { db: string; level: string; sentence: string })[] = JSON.parse(
+    const all: readonly (HermitageSqlTestCase & { db: string; level: string; sentence: string })[] = JSON.parse(
       readThirdPartyTestData('isolation/hermitage.json'),
     )
     const cases = all.filter((testCase) => testCase.db === db && testCase.level === dbLevel)
@@ -34,7 +34,7 @@ for (const [level, db, dbLevel, count] of levelMappings) {
 
   testOwnAndThirdPartyCases(
     `${level} behaves like ${db} ${dbLevel}`,
-    getAnomalySchedules(level),
+    getSqlAnomalyTestCases(level),
     loadHermitage,
     (testCase) => {
       const { workload, sent } = buildHermitageSchedule(testCase)

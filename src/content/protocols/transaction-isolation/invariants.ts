@@ -2,7 +2,7 @@ import { microsToMs, type Invariant, type Metric, type Micros, type NodeId } fro
 import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { getCurrentTxnStep } from './rules/txn-steps.ts'
-import type { StatementResultMessage, MvccDatabaseState, DbClientSession, TxnMicroOp } from './definitions.ts'
+import type { StatementResultMessage, MvccDatabaseState, MvccClientSession, TxnMicroOp } from './definitions.ts'
 
 /** Checks that no transaction overwrites another's uncommitted write (P0 in Berenson et al. 1995). */
 const noDirtyWrites: Invariant<null, MvccDatabaseState> = {
@@ -95,7 +95,7 @@ const lockWaitMs: Metric<LockWaits, MvccDatabaseState> = {
 }
 
 /** The sum of the rows that the last read-only transaction saw. A row read twice counts with its first value. */
-const seenTotal: Metric<number | null, DbClientSession> = {
+const seenTotal: Metric<number | null, MvccClientSession> = {
   id: 'seenTotal',
   title: 'Sum seen by the last read-only transaction',
   unit: '',

@@ -6,7 +6,7 @@ import type {
   MvccDatabaseDisk,
   FinishedTxn,
   MvccInputEvent,
-  DatabaseIsolationLevel,
+  MvccIsolationLevel,
   MvccDatabaseState,
   ServerSideTxn,
   RowVersion,
@@ -49,11 +49,11 @@ export const getActiveTxns = (store: MvccWorkingCopy): readonly ServerSideTxn[] 
   [...store.txns.values()].filter(isTxnActive)
 
 /** Returns whether a level reads a snapshot and never overwrites newer versions (Berenson et al. 1995, §4.2). */
-export const usesSnapshotIsolation = (level: DatabaseIsolationLevel): boolean =>
+export const usesSnapshotIsolation = (level: MvccIsolationLevel): boolean =>
   level === 'snapshot' || level === 'serializable'
 
 /** Returns true if reads at this isolation level use a snapshot. Includes MySQL's repeatable read. */
-export const isolationLevelUsesSnapshot = (level: DatabaseIsolationLevel): boolean =>
+export const usesSnapshotReads = (level: MvccIsolationLevel): boolean =>
   level === 'repeatable read' || usesSnapshotIsolation(level)
 
 export const getRowVersions = (store: MvccWorkingCopy, key: string): readonly RowVersion[] => store.rows.get(key) ?? []
@@ -63,7 +63,7 @@ export function readRowVisibleToTxn(store: MvccWorkingCopy, txn: ServerSideTxn, 
   const own = row.findLast((version) => version.txn === txn.number)
   if (own) return own.value
   if (txn.level === 'read uncommitted') return row.at(-1)?.value ?? null
-  if (!isolationLevelUsesSnapshot(txn.level)) return getLatestCommittedVersion(row)?.value ?? null
+  if (!usesSnapshotReads(txn.level)) return getLatestCommittedVersion(row)?.value ?? null
   return row.findLast((version) => isVersionInSnapshot(version, txn))?.value ?? null
 }
 
@@ -102,7 +102,7 @@ export function discardRowVersions(store: MvccWorkingCopy, { number, writeSet }:
 /** Removes the versions that no transaction can see any more, and deleted rows. */
 export function vacuumRowVersions(store: MvccWorkingCopy): void {
   const oldest = getActiveTxns(store)
-    .filter(({ level }) => isolationLevelUsesSnapshot(level))
+    .filter(({ level }) => usesSnapshotReads(level))
     .reduce((min, { snapshot }) => Math.min(min, snapshot ?? min), store.commits)
   for (const [key, row] of store.rows) {
     const from = row.findLastIndex(({ committedAt }) => committedAt !== null && committedAt <= oldest)

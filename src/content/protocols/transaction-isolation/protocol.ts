@@ -3,8 +3,8 @@ import { defineNodeKind } from '../../../core/protocol-kit/define-node-kind.ts'
 import { mvccInvariants, mvccMetrics } from './invariants.ts'
 import * as rules from './rules/database-server.ts'
 import * as sessions from './rules/client-session.ts'
-import { initMvccDatabase, initDatabaseSession, databaseDiskSchema, transactionIsolationSpec } from './definitions.ts'
-import { labelMvccMessage, getMvccVisuals, getCommittedRowEntries, databaseSessionView, viewMvccNode } from './view.ts'
+import { initMvccDatabase, initMvccClientSession, mvccDiskSchema, transactionIsolationSpec } from './definitions.ts'
+import { labelMvccMessage, getMvccVisuals, getCommittedRowEntries, viewMvccClient, viewMvccNode } from './view.ts'
 
 /**
  * Isolation levels on a single database with write locks and multiversion reads. Read committed, snapshot and
@@ -43,14 +43,14 @@ export const protocol = defineProtocol(transactionIsolationSpec, rules, {
   invariants: mvccInvariants,
   metrics: mvccMetrics,
   view: viewMvccNode,
-  clientView: databaseSessionView,
+  clientView: viewMvccClient,
   label: labelMvccMessage,
   visuals: getMvccVisuals,
   replica: getCommittedRowEntries,
   replicates: false,
 
   start: initMvccDatabase,
-  diskSchema: databaseDiskSchema,
+  diskSchema: mvccDiskSchema,
   // Without durable commits, only `begin` writes to disk, and that write also saves all earlier commits.
   persistent(server, { disk = server.disk }, { rules: safety }) {
     if (safety['commit-is-durable']) return disk
@@ -95,7 +95,7 @@ export const protocol = defineProtocol(transactionIsolationSpec, rules, {
   },
 
   client: defineNodeKind(transactionIsolationSpec, sessions, {
-    start: initDatabaseSession,
+    start: initMvccClientSession,
     chart: {
       initial: 'idle',
       on: {
@@ -109,7 +109,7 @@ export const protocol = defineProtocol(transactionIsolationSpec, rules, {
         asking: {
           on: {
             result: [
-              { guard: 'isCommitOrAbortResult', target: 'idle', actions: 'finishSessionTxn' },
+              { guard: 'isCommitOrAbortResult', target: 'idle', actions: 'finishClientTxn' },
               { guard: 'mustDelayNextTxnStep', target: 'thinking', actions: 'delayNextTxnStep' },
               { guard: 'isAwaitedStatementReply', actions: 'sendNextStatement' },
             ],

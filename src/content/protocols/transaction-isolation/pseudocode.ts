@@ -3,15 +3,11 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { getLatestCommittedVersion } from './definitions.ts'
-import type { DatabaseIsolationLevel, DbClientSession, MvccDatabaseState } from './definitions.ts'
-import {
-  getExecutedTxnStatements,
-  getIsolationLevelInStep,
-  type MvccPseudocodeStep as Step,
-} from './executed-statements.ts'
-import { isolationLevelUsesSnapshot, usesSnapshotIsolation } from './mvcc-store.ts'
+import type { MvccIsolationLevel, MvccClientSession, MvccDatabaseState } from './definitions.ts'
+import { getExecutedTxnStatements, getTxnIsolationLevel, type MvccHandledEvent as Step } from './executed-statements.ts'
+import { usesSnapshotReads, usesSnapshotIsolation } from './mvcc-store.ts'
 
 const READS_SNAPSHOT = 'only:level=repeatable_read,snapshot,serializable'
 const SSI = 'only:level=serializable'
@@ -78,7 +74,7 @@ const ABORT_REASONS: Readonly<Record<string, string>> = {
 const joinValues = (values: readonly string[]): string | false => values.length > 0 && values.join('; ')
 
 const describeNotes = (step: Step, name: string, describe: (values: Readonly<Record<string, string>>) => string) =>
-  joinValues(getStepNotes(step, name).map((values) => describe(values as Readonly<Record<string, string>>)))
+  joinValues(getNotesEmittedInStep(step, name).map((values) => describe(values as Readonly<Record<string, string>>)))
 
 /** Returns a transaction's snapshot. A transaction without one takes it before any commit of this step. */
 const getSnapshot = ({ before }: Step, number: number): number =>
@@ -86,13 +82,13 @@ const getSnapshot = ({ before }: Step, number: number): number =>
 
 const getLockingStatements = (step: Step) => getExecutedTxnStatements(step).filter(({ isLocking }) => isLocking)
 
-const describeReads = (step: Step, isLevel: (level: DatabaseIsolationLevel) => boolean) =>
+const describeReads = (step: Step, isLevel: (level: MvccIsolationLevel) => boolean) =>
   joinValues(
     getExecutedTxnStatements(step)
       .filter(({ isLocking, level }) => !isLocking && isLevel(level))
       .map(
         ({ txn, level, rows }) =>
-          `T${txn}${isolationLevelUsesSnapshot(level) ? ` (snapshot ${getSnapshot(step, txn)})` : ''} reads ${rows}`,
+          `T${txn}${usesSnapshotReads(level) ? ` (snapshot ${getSnapshot(step, txn)})` : ''} reads ${rows}`,
       ),
   )
 
@@ -113,20 +109,18 @@ const statementEvaluators = {
   began: (step: Step) =>
     describeNotes(step, 'begins', ({ txn, client, level }) => `T${txn} for ${client}, at ${level}`),
   tookSnapshot(step: Step) {
-    const [first] = getStepNotes(step, 'looks', 'writes', 'waits')
+    const [first] = getNotesEmittedInStep(step, 'looks', 'writes', 'waits')
     const number = Number(first?.['txn'])
     if (!first || (step.before.txns.find((txn) => txn.number === number)?.snapshot ?? null) !== null) return false
-    return (
-      isolationLevelUsesSnapshot(getIsolationLevelInStep(step, number)) &&
-      `T${number}.snapshot is ${step.before.commits}`
-    )
+    return usesSnapshotReads(getTxnIsolationLevel(step, number)) && `T${number}.snapshot is ${step.before.commits}`
   },
   hasRead: (step: Step) => getExecutedTxnStatements(step).some(({ isLocking }) => !isLocking),
   readLatest: (step: Step) => describeReads(step, (level) => level === 'read uncommitted'),
   readCommitted: (step: Step) => describeReads(step, (level) => level === 'read committed'),
-  readSnapshot: (step: Step) => describeReads(step, isolationLevelUsesSnapshot),
+  readSnapshot: (step: Step) => describeReads(step, usesSnapshotReads),
   needsLock: (step: Step) =>
-    getLockingStatements(step).length + getStepNotes(step, 'waits', 'abortsDeadlock', 'abortsChanged').length > 0,
+    getLockingStatements(step).length + getNotesEmittedInStep(step, 'waits', 'abortsDeadlock', 'abortsChanged').length >
+    0,
   waitsFor: (step: Step) =>
     describeNotes(step, 'waits', ({ txn, holder, key }) => `T${txn} waits for T${holder}’s lock on ${key}`) || true,
   deadlock: (step: Step) =>
@@ -161,11 +155,13 @@ const statementEvaluators = {
 const endEvaluators = {
   committed: (step: Step) =>
     joinValues(
-      getStepNotes(step, 'commits').map(({ txn }, i) => `T${Number(txn)} is commit ${step.before.commits + i + 1}`),
+      getNotesEmittedInStep(step, 'commits').map(
+        ({ txn }, i) => `T${Number(txn)} is commit ${step.before.commits + i + 1}`,
+      ),
     ),
   aborted: (step: Step) =>
     joinValues(
-      getStepNotes(step, ...Object.keys(ABORT_REASONS)).map(
+      getNotesEmittedInStep(step, ...Object.keys(ABORT_REASONS)).map(
         ({ note, txn }) => `T${Number(txn)}: ${ABORT_REASONS[String(note)]}`,
       ),
     ),
@@ -189,7 +185,7 @@ const endEvaluators = {
       return `T${reader} → T${txn} → ${out ? `T${out.number}` : 'a committed transaction'}`
     }),
   marked: (step: Step) => describeNotes(step, 'dooms', ({ victim }) => `T${victim} must not commit`),
-  retried: ({ after }: PseudocodeHandledEvent<DbClientSession>) => `retries left: ${after.current?.retriesLeft ?? 0}`,
+  retried: ({ after }: PseudocodeHandledEvent<MvccClientSession>) => `retries left: ${after.current?.retriesLeft ?? 0}`,
 }
 
 export const pseudocode: Pseudocode = {

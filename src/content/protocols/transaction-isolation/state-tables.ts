@@ -12,10 +12,10 @@ import type {
   MvccDatabaseState,
   RowVersion,
   ServerSideTxn,
-  TransactionMessage,
+  MvccMessage,
   TxnAbortReason,
 } from './definitions.ts'
-import { isolationLevelUsesSnapshot } from './mvcc-store.ts'
+import { usesSnapshotReads } from './mvcc-store.ts'
 import { formatTxnStatement } from './view.ts'
 
 const MAX_ROWS = 40
@@ -65,7 +65,7 @@ function getTransactionTable({ txns, finished }: MvccDatabaseState, isSerializab
   const hasConflicts = isSerializable || txns.some(({ level }) => level === 'serializable')
   const getRow = (number: number, status: string): StateTableRow => {
     const txn = txns.find((other) => other.number === number)
-    const snapshot = txn && isolationLevelUsesSnapshot(txn.level) ? txn.snapshot : null
+    const snapshot = txn && usesSnapshotReads(txn.level) ? txn.snapshot : null
     const conflicts = hasConflicts ? [formatTxns(txn?.outConflicts ?? [])] : []
     return { label: `T${number}`, cells: [txn?.client ?? '–', status, String(snapshot ?? '–'), ...conflicts] }
   }
@@ -89,7 +89,7 @@ const ABORT_REASONS: Readonly<Record<TxnAbortReason, string>> = {
   malformed: 'invalid statement',
 }
 
-function getMessageFields(message: TransactionMessage): readonly MessageCardField[] {
+function getMessageFields(message: MvccMessage): readonly MessageCardField[] {
   const txn: MessageCardField = ['transaction', message.txn === 0 ? 'new' : `T${message.txn}`]
   switch (message.type) {
     case 'statement':

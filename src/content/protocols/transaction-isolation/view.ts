@@ -7,7 +7,7 @@ import type {
   NodeRoleDisplay,
 } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionVisualItem,
 } from '../../../core/engine/protocol-visuals.ts'
@@ -16,9 +16,9 @@ import { getLatestCommittedVersion, isTxnActive, formatRowValue } from './defini
 import type {
   FinishedTxn,
   MvccDatabaseState,
-  DbClientSession,
+  MvccClientSession,
   TxnStatement,
-  TransactionMessage,
+  MvccMessage,
   ServerSideTxn,
 } from './definitions.ts'
 
@@ -35,7 +35,10 @@ export function viewMvccNode({ context }: NodeState<MvccDatabaseState>): NodeRol
 export function getMvccVisuals({ context }: NodeState<MvccDatabaseState>): readonly ProtocolVisual[] {
   const rows = Object.entries(context.versions).toSorted(([a], [b]) => (a < b ? -1 : 1))
   const txns = [...context.finished.map(finishedTxnItem), ...context.txns.filter(isTxnActive).map(activeTxnItem)]
-  return [createRowVisual('rows', 'Rows', rows.map(rowItem)), createRowVisual('transactions', 'Transactions', txns)]
+  return [
+    createCollectionRowVisual('rows', 'Rows', rows.map(rowItem)),
+    createCollectionRowVisual('transactions', 'Transactions', txns),
+  ]
 }
 
 function rowItem([key, row]: readonly [string, MvccDatabaseState['versions'][string]]): CollectionVisualItem {
@@ -69,7 +72,7 @@ export function getCommittedRowEntries({ context }: NodeState<MvccDatabaseState>
   }))
 }
 
-export function databaseSessionView({ leaf, context: { current } }: NodeState<DbClientSession>): NodeRoleDisplay {
+export function viewMvccClient({ leaf, context: { current } }: NodeState<MvccClientSession>): NodeRoleDisplay {
   const last = current?.results.at(-1)
   return {
     kind: 'client',
@@ -78,7 +81,7 @@ export function databaseSessionView({ leaf, context: { current } }: NodeState<Db
   }
 }
 
-export function labelMvccMessage(message: TransactionMessage): MessageLabel {
+export function labelMvccMessage(message: MvccMessage): MessageLabel {
   switch (message.type) {
     case 'statement':
       return message.whole

@@ -1,5 +1,5 @@
 import type { Invariant, Metric, Micros, NodeId, RunStepReducer } from '../../../core/engine/protocol.ts'
-import { getStepNotes, getStepSends } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { TwoGeneralsMessage } from './definitions.ts'
 
 /** The messages and decisions of the current night. */
@@ -27,11 +27,13 @@ const countDecisions = ({ attackers, nonAttackers }: Night): number => attackers
 const trackNight: RunStepReducer<Night>['step'] = (previous, event, _before, { id }, _config, effects = []) => {
   const { type, at, step, message, sentInStep = -1 } = event
   const night = type === 'op' && at > previous.startedAt ? { ...FIRST_NIGHT, startedAt: at, firstStep: step } : previous
-  const hasNote = (...names: readonly string[]) => getStepNotes({ effects }, ...names).length > 0
+  const hasNote = (...names: readonly string[]) => getNotesEmittedInStep({ effects }, ...names).length > 0
   if (hasNote('attacks', 'attacksUnconfirmed')) return { ...night, attackers: [...night.attackers, id] }
   if (hasNote('staysInCamp')) return { ...night, nonAttackers: [...night.nonAttackers, id] }
   const delivered = sentInStep >= night.firstStep ? (message as TwoGeneralsMessage).number : undefined
-  const sends = (['attack', 'ack'] as const).flatMap((sent) => getStepSends<TwoGeneralsMessage>({ effects }, sent))
+  const sends = (['attack', 'ack'] as const).flatMap((sent) =>
+    getMessagesSentInStep<TwoGeneralsMessage>({ effects }, sent),
+  )
   return {
     ...night,
     undelivered: [

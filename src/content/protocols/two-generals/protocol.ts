@@ -50,13 +50,13 @@ export const protocol = defineProtocol(twoGeneralsSpec, rules, {
   chart: {
     initial: 'idle',
     on: {
-      op: { target: '.undecided', actions: 'startTwoGeneralsExchange' },
-      attack: { actions: 'ignoreLateMessenger' },
-      ack: { actions: 'ignoreLateMessenger' },
+      op: { target: '.undecided', actions: 'startTwoGeneralsRound' },
+      attack: { actions: 'ignoreLateGeneralsMessage' },
+      ack: { actions: 'ignoreLateGeneralsMessage' },
     },
     states: {
       idle: {
-        on: { start: { guard: 'isFirstTwoGeneralsBoot', target: 'undecided', actions: 'startTwoGeneralsExchange' } },
+        on: { start: { guard: 'isFirstTwoGeneralsBoot', target: 'undecided', actions: 'startTwoGeneralsRound' } },
       },
       undecided: {
         on: {

@@ -8,7 +8,7 @@ import type { TwoGeneralsMessageEvent, TwoGeneralsState } from './definitions.ts
 
 const text = `
 # At night
-when night falls                            @ do:startTwoGeneralsExchange
+when night falls                            @ do:startTwoGeneralsRound
   set a timer for dawn                      @ eval:dawn
   the first general sends ATTACK            @ send:attack eval:copies
 on message i (ATTACK is message 1)          @ on:attack | on:ack

@@ -22,7 +22,7 @@ const sendCopies = ({ other }: State, number: number, { mono, config }: TwoGener
 
 export const isFirstTwoGeneralsBoot = ({ hasCrashed }: State): boolean => !hasCrashed
 
-export const startTwoGeneralsExchange = (general: State, event: TwoGeneralsEvent): Result => ({
+export const startTwoGeneralsRound = (general: State, event: TwoGeneralsEvent): Result => ({
   patch: { received: 0, nightStartedAt: event.mono },
   effects: [
     startDeadline('dawn', event.config.nightMs),
@@ -47,7 +47,7 @@ export function receiveGeneralsMessage(general: State, event: TwoGeneralsMessage
   }
 }
 
-export const ignoreLateMessenger = (_general: State, { message }: TwoGeneralsMessageEvent): Result => ({
+export const ignoreLateGeneralsMessage = (_general: State, { message }: TwoGeneralsMessageEvent): Result => ({
   effects: [note('tooLate', { name: getGeneralsMessageName(message.number) })],
 })
 

@@ -1,5 +1,5 @@
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { getGeneralsMessageName, type TwoGeneralsMessage, type TwoGeneralsState } from './definitions.ts'
 
@@ -17,7 +17,7 @@ export const viewTwoGeneralsNode = ({ leaf }: NodeState<TwoGeneralsState>): Node
 export const getTwoGeneralsVisuals = ({
   context: { due, received },
 }: NodeState<TwoGeneralsState>): readonly ProtocolVisual[] => [
-  createRowVisual(
+  createCollectionRowVisual(
     'received',
     'Messages received',
     due.filter((number) => number <= received).map((number) => ({ text: getGeneralsMessageName(number) })),

@@ -2,7 +2,7 @@ import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { NodeBootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { ONLY_THREE_PHASE_COMMIT, threePhaseNoteTemplates } from './three-phase/definitions.ts'
+import { THREE_PHASE_MODE_CONDITION, threePhaseNoteTemplates } from './three-phase/definitions.ts'
 import type {
   PreCommitOrAbortState,
   TerminationProtocolState,
@@ -212,7 +212,7 @@ export const twoPhaseCommitSpec = defineProtocolSpec({
       label: 'Majority termination',
       help: 'A new coordinator needs a majority of the participants. This keeps atomicity during a partition, but a minority blocks.',
       isFixed: true,
-      only: ONLY_THREE_PHASE_COMMIT,
+      only: THREE_PHASE_MODE_CONDITION,
     },
   },
   safety: {
@@ -238,7 +238,7 @@ export const twoPhaseCommitSpec = defineProtocolSpec({
       title: 'Wait for the ACKs of PRE-COMMIT before committing',
       why: 'One bank can commit while the others are uncertain. If it crashes together with the coordinator, the others abort.',
       source: 'Skeen 1981, Nonblocking Commit Protocols',
-      only: ONLY_THREE_PHASE_COMMIT,
+      only: THREE_PHASE_MODE_CONDITION,
     },
   },
   sentences: {

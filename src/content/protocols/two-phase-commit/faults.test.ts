@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
-import { testRulesAreNecessary } from '../testing/rule-necessity-suite.ts'
+import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { TwoPhaseCommitServer } from './definitions.ts'
@@ -47,7 +47,7 @@ defineFaultToleranceTests('transfers are atomic, money is conserved, and no bank
   minAverages: { 'transfers committed': [10, (run) => run.getMetric('committed')] },
 })
 
-testRulesAreNecessary(options, {
+defineRuleNecessityTests(options, {
   'yes-is-binding': { seed: 1, checkId: 'all-or-nothing' },
   'vote-is-durable': { seed: 3, checkId: 'all-or-nothing' },
   'verdict-is-durable': { seed: 48, checkId: 'all-or-nothing' },

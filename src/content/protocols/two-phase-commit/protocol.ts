@@ -2,7 +2,7 @@ import type { SystemAssumptions } from '../../../core/engine/system-model.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { twoPhaseInvariants, twoPhaseMetrics } from './invariants.ts'
-import * as reads from './reads.ts'
+import * as reads from './balance-reads.ts'
 import * as twoPhase from './rules.ts'
 import { threePhaseCoordinatorChart, threePhaseParticipantChart } from './three-phase/chart.ts'
 import * as coordinator from './three-phase/coordinator-rules.ts'
@@ -15,7 +15,7 @@ import {
   twoPhaseCommitSpec,
   type TwoPhaseConfig,
 } from './definitions.ts'
-import { labelTwoPhaseMessage, getTwoPhaseVisuals, getTwoPhaseRoleDisplay } from './view.ts'
+import { labelTwoPhaseMessage, getTwoPhaseVisuals, viewTwoPhaseNode } from './view.ts'
 
 const rules = { ...twoPhase, ...transferRequests, ...reads, ...coordinator, ...participant }
 
@@ -87,7 +87,7 @@ export const protocol = defineProtocol(twoPhaseCommitSpec, rules, {
   invariants: [...twoPhaseInvariants, ...threePhaseInvariants],
   metrics: [...twoPhaseMetrics, ...threePhaseMetrics],
   optionalChecks: [{ check: 'falls-silent' }],
-  view: getTwoPhaseRoleDisplay,
+  view: viewTwoPhaseNode,
   label: labelTwoPhaseMessage,
   visuals: getTwoPhaseVisuals,
   // Each account exists at exactly one bank.
@@ -100,13 +100,17 @@ export const protocol = defineProtocol(twoPhaseCommitSpec, rules, {
       booting: {
         on: {
           start: [
-            { guard: 'hasPreCommitRecord', target: 'threePhaseCoordinator.asking', actions: 'recoverPreCommitted' },
+            {
+              guard: 'hasPreCommitRecord',
+              target: 'threePhaseCoordinator.asking',
+              actions: 'recoverPreCommitCoordinator',
+            },
             { guard: 'isThreePhaseCoordinator', target: 'threePhaseCoordinator', actions: 'recoverCoordinator' },
             { guard: 'canRejoinUndecidedTxn', target: 'threePhaseBank.undecided', actions: 'rejoinUndecidedTxn' },
-            { guard: 'mustAskForDecision', target: 'threePhaseBank.recovering', actions: 'recoverInDoubt' },
+            { guard: 'mustAskForDecision', target: 'threePhaseBank.recovering', actions: 'recoverInDoubtParticipant' },
             { guard: 'usesThreePhaseCommit', target: 'threePhaseBank' },
             { guard: 'isTxnCoordinator', target: 'coordinator', actions: 'recoverCoordinator' },
-            { guard: 'isInDoubt', target: 'bank.inDoubt', actions: 'recoverInDoubt' },
+            { guard: 'isInDoubt', target: 'bank.inDoubt', actions: 'recoverInDoubtParticipant' },
             { target: 'bank' },
           ],
         },
@@ -114,7 +118,7 @@ export const protocol = defineProtocol(twoPhaseCommitSpec, rules, {
       coordinator: {
         initial: 'idle',
         on: {
-          request: { actions: 'handleTransferRequest' },
+          request: { actions: 'handleBankTransferRequest' },
           done: { actions: 'recordCommitAck' },
           inquiry: { actions: 'answerOutcomeInquiry' },
           resendTimeout: { actions: 'resendUnackedCommits' },

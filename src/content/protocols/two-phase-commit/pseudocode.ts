@@ -60,17 +60,17 @@ participant, on a decision request                @ do:answerPeerOutcomeInquiry 
 
 ## Recovery and retries
 coordinator, on restart, read the commit records  @ note:comesBack eval:commitRecords
-coordinator, resend each Commit that lacks an Ack @ do:resendUnackedCommits send:verdict | do:recoverCoordinator send:verdict | do:recoverPreCommitted send:verdict
+coordinator, resend each Commit that lacks an Ack @ do:resendUnackedCommits send:verdict | do:recoverCoordinator send:verdict | do:recoverPreCommitCoordinator send:verdict
 coordinator, on Ack, stop resending to its sender @ do:recordCommitAck routine
-participant, on restart with a yes vote on disk, keep the lock and ask for the decision   @ do:recoverInDoubt only:algorithm=two-phase
+participant, on restart with a yes vote on disk, keep the lock and ask for the decision   @ do:recoverInDoubtParticipant only:algorithm=two-phase
 participant, on Prepare after it has voted or aborted, vote accordingly   @ do:voteNo send:vote !set:disk
 participant, on Commit for a transaction that is not prepared      @ do:handleLateTxnDecision send:done
   send Ack, apply nothing                         @ eval:lateCommit
 ${threePhaseRecoveryPseudocode}
 
 ## Client requests
-coordinator, queue a transfer while it is busy    @ do:handleTransferRequest set:queue !do:startCommitVoting
-coordinator, respond at once to an invalid or already committed transfer   @ do:handleTransferRequest send:response !do:startCommitVoting
+coordinator, queue a transfer while it is busy    @ do:handleBankTransferRequest set:queue !do:startCommitVoting
+coordinator, respond at once to an invalid or already committed transfer   @ do:handleBankTransferRequest send:response !do:startCommitVoting
 participant, on a read                            @ do:serveBalanceRead !send:redirect | do:blockReadUntilDecision set:blockedReaders
   if the account is locked, wait                  @ set:blockedReaders eval:lockHolder
   otherwise respond with the balance              @ send:response

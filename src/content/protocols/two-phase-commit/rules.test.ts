@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { runTwoPhaseTransferTest, bankTransferAt, dropDecisionMessage } from './testing/transfer-scenario.ts'
+import { runTwoPhaseTransferTest, bankTransferAt, createDropTxnDecisionFault } from './testing/transfer-scenario.ts'
 import { crashAndRestart, crashAt, restartAt } from '../testing/intervention-builders.ts'
 
 describe('voting and decision', () => {
@@ -123,7 +123,7 @@ describe('Gray 1978 §5.8.3: crash recovery', () => {
   })
 
   test('a restarted coordinator resends an unacknowledged commit', () => {
-    const run = runTwoPhaseTransferTest({ script: [dropDecisionMessage('n3'), ...crashFor(200, 'n1')] })
+    const run = runTwoPhaseTransferTest({ script: [createDropTxnDecisionFault('n3'), ...crashFor(200, 'n1')] })
     expect(run.balances(5000)).toEqual([900, 1000])
     expect(run.notes('obeysCommit')).toEqual(['obeysCommit n2@132', 'obeysCommit n3@5210'])
     expect(run.balances()).toEqual([900, 1100])
@@ -182,7 +182,7 @@ describe('Bernstein et al. 1987 §7.4, cooperative termination', () => {
   const knobs = { askOthers: true, inDoubtMs: 1000 }
 
   test('an in-doubt bank learns the decision from another participant', () => {
-    const run = runTwoPhaseTransferTest({ knobs, script: [dropDecisionMessage('n3'), crashAt(200, 'n1')] })
+    const run = runTwoPhaseTransferTest({ knobs, script: [createDropTxnDecisionFault('n3'), crashAt(200, 'n1')] })
     expect(run.notes('obeysCommit')).toEqual(['obeysCommit n2@132', 'obeysCommit n3@1132'])
     expect(run.balances()).toEqual([900, 1100])
   })

@@ -221,10 +221,10 @@ export function recordCommitAck({ disk }: TwoPhaseCommitServer, { from, message 
 }
 
 export const resendUnackedCommits = ({ disk }: TwoPhaseCommitServer, { config }: EventOf<'resendTimeout'>): Result => ({
-  effects: getCommitResends(disk, config),
+  effects: createCommitResendEffects(disk, config),
 })
 
-export function getCommitResends(
+export function createCommitResendEffects(
   { unackedCommits }: TwoPhaseCommitDisk,
   { resendMs }: TwoPhaseConfig,
 ): readonly EngineEffect[] {
@@ -301,14 +301,14 @@ export function recoverCoordinator({ disk }: TwoPhaseCommitServer, { mono, confi
   if (mono === 0) return {}
   return {
     patch: { disk: { ...disk, lastTxn: nextTxnIdBlockStart(disk.lastTxn) } },
-    effects: [note('comesBack', { commits: disk.commits.length }), ...getCommitResends(disk, config)],
+    effects: [note('comesBack', { commits: disk.commits.length }), ...createCommitResendEffects(disk, config)],
   }
 }
 
 /** Returns true if the participant has a prepared transaction whose outcome it does not know. */
 export const isInDoubt = ({ disk }: TwoPhaseCommitServer): boolean => disk.prepared !== null
 
-export function recoverInDoubt(server: TwoPhaseCommitServer, { config }: EventOf<'start'>): Result {
+export function recoverInDoubtParticipant(server: TwoPhaseCommitServer, { config }: EventOf<'start'>): Result {
   const txn = server.disk.prepared?.txn ?? 0
   return { effects: [note('stillOwes', { txn }), ...sendInquiries(server, config)] }
 }

@@ -10,13 +10,13 @@ import { getTxnIdsInCurrentBlock } from './definitions.ts'
 import type { TwoPhaseCommitMessage, TwoPhaseCommitServer, TwoPhaseConfig } from './definitions.ts'
 import { isTxnCoordinator } from './rules.ts'
 import { formatBalanceChange } from './view.ts'
-import { findTxnRecord, getShownTxnRecords, MAX_SHOWN_TXNS } from './txn-records.ts'
+import { findTxnRecord, getRecentTxnRecords, MAX_SHOWN_TXNS } from './txn-records.ts'
 
 type Input = StateTableInput<TwoPhaseCommitServer, TwoPhaseConfig>
 
 /** Returns the numbers of the transactions that a server knows. */
 const getKnownTxns = ({ disk, voting }: TwoPhaseCommitServer): readonly number[] => [
-  ...[...getShownTxnRecords(disk.commits), ...getShownTxnRecords(disk.outcomes)].map(({ txn }) => txn),
+  ...[...getRecentTxnRecords(disk.commits), ...getRecentTxnRecords(disk.outcomes)].map(({ txn }) => txn),
   ...getTxnIdsInCurrentBlock(disk.lastTxn),
   ...[voting, disk.prepared].flatMap((open) => open?.txn ?? []),
 ]

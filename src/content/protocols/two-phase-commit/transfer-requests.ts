@@ -12,7 +12,7 @@ const { send } = twoPhaseCommitSpec
 const MAX_QUEUE_LENGTH = 64
 
 /** Queues a transfer unless it is a retry. Rejects invalid transfers and redirects reads. */
-export function handleTransferRequest(
+export function handleBankTransferRequest(
   server: TwoPhaseCommitServer,
   { from, message }: TwoPhaseEventOf<'request'>,
 ): TwoPhaseHandlerResult {

@@ -35,7 +35,7 @@ export function withTxnRecord<T extends TxnRecord>(records: TxnRecords<T>, recor
   return [record, ...later].reduce((list, item) => chunkedListPush(list, item), chunkedListTruncate(records, index))
 }
 
-export const getShownTxnRecords = <T extends TxnRecord>(records: TxnRecords<T>): readonly T[] =>
+export const getRecentTxnRecords = <T extends TxnRecord>(records: TxnRecords<T>): readonly T[] =>
   chunkedListSlice(records, records.length - MAX_SHOWN_TXNS)
 
 /** Returns the records that only `after` has. Both are versions of one server's list, so they share their beginning. */

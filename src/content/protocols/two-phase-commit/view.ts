@@ -1,7 +1,7 @@
 import { chunkedListLast } from '../../../core/engine/chunked-list.ts'
 import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionItemStatus,
   type CollectionVisualItem,
@@ -10,7 +10,7 @@ import type { ClientServerMessage } from '../../../core/protocol-kit/client-mess
 import { isTxnCoordinator } from './rules.ts'
 import { getUndecidedParticipantState } from './three-phase/participant-rules.ts'
 import { getTxnIdsInCurrentBlock, type TwoPhaseCommitMessage, type TwoPhaseCommitServer } from './definitions.ts'
-import { findTxnRecord, getShownTxnRecords, MAX_SHOWN_TXNS } from './txn-records.ts'
+import { findTxnRecord, getRecentTxnRecords, MAX_SHOWN_TXNS } from './txn-records.ts'
 
 const isThreePhaseBank = ({ leaf }: Pick<NodeState, 'leaf'>): boolean => leaf.path.startsWith('threePhaseBank')
 
@@ -27,7 +27,7 @@ function viewThreePhaseBank({ leaf, context }: NodeState<TwoPhaseCommitServer>):
   return { kind: 'candidate', label, detail, timer: 'doubt' }
 }
 
-export function getTwoPhaseRoleDisplay(node: NodeState<TwoPhaseCommitServer>): NodeRoleDisplay {
+export function viewTwoPhaseNode(node: NodeState<TwoPhaseCommitServer>): NodeRoleDisplay {
   if (isThreePhaseBank(node)) return viewThreePhaseBank(node)
   const {
     leaf,
@@ -70,7 +70,7 @@ export const getTwoPhaseVisuals = ({
   context: server,
   leaf,
 }: NodeState<TwoPhaseCommitServer>): readonly ProtocolVisual[] => [
-  createRowVisual(
+  createCollectionRowVisual(
     'transactions',
     'Transactions',
     server.disk.lastTxn > 0 || isTxnCoordinator(server) ? getCoordinatorItems(server) : getParticipantItems(server),
@@ -82,7 +82,7 @@ export const getTwoPhaseVisuals = ({
 /** Returns an item for each recent transaction that the coordinator knows. After a crash, it knows only committed ones. */
 function getCoordinatorItems({ disk, voting }: TwoPhaseCommitServer): readonly CollectionVisualItem[] {
   const known = [
-    ...getShownTxnRecords(disk.commits).map(({ txn }) => txn),
+    ...getRecentTxnRecords(disk.commits).map(({ txn }) => txn),
     ...getTxnIdsInCurrentBlock(disk.lastTxn),
     ...(voting ? [voting.txn] : []),
   ]
@@ -97,7 +97,7 @@ function getCoordinatorItems({ disk, voting }: TwoPhaseCommitServer): readonly C
 
 /** Returns one item per recent transaction at this bank: finished, or prepared and in doubt. */
 function getParticipantItems({ disk: { outcomes, prepared } }: TwoPhaseCommitServer): readonly CollectionVisualItem[] {
-  const ended = getShownTxnRecords(outcomes).map(({ txn, change, committed }) =>
+  const ended = getRecentTxnRecords(outcomes).map(({ txn, change, committed }) =>
     toLegItem(txn, change, committed ? 'sure' : 'out'),
   )
   const open = prepared ? [toLegItem(prepared.txn, prepared.change, 'doubt')] : []
@@ -128,7 +128,9 @@ function getAccountVisuals({ disk: { balance, prepared } }: TwoPhaseCommitServer
   const lockStatus = prepared ? `locked by transaction ${prepared.txn}` : 'not locked'
   const state = prepared ? 'doubt' : 'plain'
   return [
-    createRowVisual('account', 'Accounts', [{ at: 'balance', text, state, description: `${text}, ${lockStatus}.` }]),
+    createCollectionRowVisual('account', 'Accounts', [
+      { at: 'balance', text, state, description: `${text}, ${lockStatus}.` },
+    ]),
   ]
 }
 

@@ -104,7 +104,7 @@ export function sendPrepareOk(state: VrReplicaState, { from, message }: VrEventO
 }
 
 /** Backups append in order, so a PREPARE-OK also covers all earlier operations. */
-export function countPrepareOk(state: VrReplicaState, { from, message }: VrEventOf<'prepareOk'>): VrHandlerResult {
+export function recordPrepareOk(state: VrReplicaState, { from, message }: VrEventOf<'prepareOk'>): VrHandlerResult {
   const { members, self, log } = state
   const acknowledged = members.map((member, i) =>
     member === self ? log.length : Math.max(state.acknowledged[i] ?? 0, member === from ? message.opNumber : 0),

@@ -8,7 +8,7 @@ import { parseInitialVrLogs } from './log.ts'
 import * as normal from './normal-case-rules.ts'
 import * as recovery from './recovery-rules.ts'
 import * as viewChange from './view-change-rules.ts'
-import { getVrReplicaVisuals, vrLogReplica, labelVrMessage, viewVrReplica, vrMessageNames } from './view.ts'
+import { getVrReplicaVisuals, vrReplicaAccessors, labelVrMessage, viewVrReplica, vrMessageNames } from './view.ts'
 
 const rules = { ...normal, ...viewChange, ...recovery }
 
@@ -90,7 +90,7 @@ export const protocol = defineProtocol(vrSpec, rules, {
   view: viewVrReplica,
   label: labelVrMessage,
   visuals: getVrReplicaVisuals,
-  ...vrLogReplica,
+  ...vrReplicaAccessors,
   start: initVrReplica,
   /** The top-level states are the paper's three values of `status`. */
   chart: {
@@ -101,8 +101,8 @@ export const protocol = defineProtocol(vrSpec, rules, {
         on: {
           prepare: [missedView, earlierView],
           commit: [missedView, earlierView],
-          startViewChange: [joinWith('countStartViewChange'), earlierView],
-          doViewChange: [joinWith('countDoViewChange'), earlierView],
+          startViewChange: [joinWith('recordStartViewChange'), earlierView],
+          doViewChange: [joinWith('recordDoViewChange'), earlierView],
           startView: [newView, earlierView],
           recovery: { actions: 'answerRecoveryRequest' },
         },
@@ -137,7 +137,7 @@ export const protocol = defineProtocol(vrSpec, rules, {
                 { guard: 'isNewClientRequest', actions: 'sendVrPrepare' },
                 { actions: 'answerRepeatedRequest' },
               ],
-              prepareOk: [{ guard: 'isFromCurrentVrView', actions: 'countPrepareOk' }, earlierView],
+              prepareOk: [{ guard: 'isFromCurrentVrView', actions: 'recordPrepareOk' }, earlierView],
               commitTimeout: { actions: 'sendCommitWhenIdle' },
               getState: [{ guard: 'isFromCurrentVrView', actions: 'sendVrNewState' }, earlierView],
             },
@@ -151,13 +151,13 @@ export const protocol = defineProtocol(vrSpec, rules, {
           prepare: [missedView, missedStartView, earlierView],
           commit: [missedView, missedStartView, earlierView],
           startViewChange: [
-            joinWith('countStartViewChange'),
-            { guard: 'isFromCurrentVrView', actions: 'countStartViewChange' },
+            joinWith('recordStartViewChange'),
+            { guard: 'isFromCurrentVrView', actions: 'recordStartViewChange' },
             earlierView,
           ],
           doViewChange: [
-            joinWith('countDoViewChange'),
-            { guard: 'isFromCurrentVrView', actions: 'countDoViewChange' },
+            joinWith('recordDoViewChange'),
+            { guard: 'isFromCurrentVrView', actions: 'recordDoViewChange' },
             earlierView,
           ],
           startView: [newView, { ...newView, guard: 'isFromCurrentVrView' }, earlierView],
@@ -192,12 +192,12 @@ export const protocol = defineProtocol(vrSpec, rules, {
           {
             guard: 'recoversIntoAbandonedView',
             target: '#gathering',
-            actions: ['copyRecoveredState', 'resumeViewChange', 'sendStartViewChange'],
+            actions: ['installVrRecoveryState', 'resumeViewChange', 'sendStartViewChange'],
           },
-          { guard: 'hasEnoughRecoveryResponses', target: '#backup', actions: 'copyRecoveredState' },
+          { guard: 'hasEnoughRecoveryResponses', target: '#backup', actions: 'installVrRecoveryState' },
         ],
         on: {
-          recoveryResponse: { actions: 'countRecoveryResponse' },
+          recoveryResponse: { actions: 'recordRecoveryResponse' },
           recoveryTimeout: { actions: ['noteRecoveryIncomplete', 'sendRecoveryRequest'] },
           request: { actions: 'dropRequestWhileUnavailable' },
           recovery: { actions: 'ignoreRecoveryRequest' },

@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getStepNotes } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
 import { getPrimaryOfVrView, type VrEvent, type VrEventOf, type VrReplicaState } from './definitions.ts'
 
 /** Follows Liskov and Cowling 2012, §4.1 to §4.3 and §5.2. */
@@ -18,7 +18,7 @@ on REQUEST at the primary                   @ on:request in:normal.primary
 on PREPARE(v, request, n, k) at a backup    @ do:sendPrepareOk
   if n = op-number + 1, append the request  @ eval:isNext
   send PREPARE-OK(v, op-number)             @ eval:opNumber
-on PREPARE-OK(v, n) at the primary          @ do:countPrepareOk
+on PREPARE-OK(v, n) at the primary          @ do:recordPrepareOk
   if f backups acknowledged a new entry     @ eval:hasQuorum
     commit and execute the log up to it     @ eval:commitNumber
     send REPLY to the client                @ send:response
@@ -34,11 +34,11 @@ on a timeout or a later view change         @ do:suspectVrPrimary | do:abandonVi
   advance view-number; write it to disk     @ eval:viewNumber
   status := view-change
   send START-VIEW-CHANGE(v) to all
-on START-VIEW-CHANGE(v)                     @ do:countStartViewChange
+on START-VIEW-CHANGE(v)                     @ do:recordStartViewChange
   once f other replicas have sent it        @ eval:hasJoined
     v′ := the latest normal view            @ eval:normalView
     send DO-VIEW-CHANGE(v, log, v′, n, k) to replica v mod (2f + 1)   @ eval:newPrimary
-on DO-VIEW-CHANGE at the new primary        @ do:countDoViewChange | note:countsOwnLog
+on DO-VIEW-CHANGE at the new primary        @ do:recordDoViewChange | note:countsOwnLog
   once it has f + 1, including its own      @ eval:hasLogs
     keep only the logs with the highest v′  @ rule:latest-normal-view-wins eval:normalViews
     log := the one with the highest n       @ eval:chosenLog
@@ -57,7 +57,7 @@ on RECOVERY(nonce)                          @ on:recovery
   if status = normal                        @ eval:isNormal
     send RECOVERY-RESPONSE(v, nonce)
     the primary adds its log, n and k       @ in:normal.primary eval:numbers
-on RECOVERY-RESPONSE(v, nonce)              @ do:countRecoveryResponse
+on RECOVERY-RESPONSE(v, nonce)              @ do:recordRecoveryResponse
   ignore it if the nonce differs            @ rule:check-nonce note:rejectsNonce eval:nonces
   once it has f + 1, including one from the primary of the latest view   @ !note:rejectsNonce eval:hasResponses
     copy that primary’s state               @ eval:opNumber
@@ -125,7 +125,7 @@ const evaluators = {
   },
   hasJoined(step: Step): PseudocodeLineEvaluation {
     if (step.has('do:sendDoViewChange')) {
-      return [true, `from ${getStepNotes(step, 'sendsLog', 'countsOwnLog')[0]?.['senders']}`]
+      return [true, `from ${getNotesEmittedInStep(step, 'sendsLog', 'countsOwnLog')[0]?.['senders']}`]
     }
     const [count, needed] = [step.after.startViewChangeSenders.length, getQuorum(step) - 1]
     if (step.has('in:viewChange.stateTransfer') && step.has('!do:joinVrViewChange'))
@@ -146,7 +146,7 @@ const evaluators = {
       .map(([owner, { lastNormalView, log }]) => `${owner}: v′ = ${lastNormalView}, n = ${log.length}`)
       .join('; '),
   chosenLog: (step: Step) =>
-    `${getStepNotes(step, 'startsView', 'startsViewWithLongest')[0]?.['owner']}’s log, n = ${step.after.log.length}`,
+    `${getNotesEmittedInStep(step, 'startsView', 'startsViewWithLongest')[0]?.['owner']}’s log, n = ${step.after.log.length}`,
   nonce: ({ after }: Step) => `nonce is ${after.disk.nonce}`,
   isNormal: ({ has }: Step): PseudocodeLineEvaluation =>
     has('do:answerRecoveryRequest')
@@ -154,7 +154,7 @@ const evaluators = {
       : [false, `status is ${has('in:recovering') ? 'recovering' : 'view-change'}`],
   nonces: ({ after, event }: Step<'recoveryResponse'>) => `it has ${event.message.nonce}, expected ${after.disk.nonce}`,
   hasResponses(step: Step): PseudocodeLineEvaluation {
-    const [recovered] = getStepNotes(step, 'recovers')
+    const [recovered] = getNotesEmittedInStep(step, 'recovers')
     if (recovered) return [true, `has ${recovered['count']}; the primary is ${recovered['primary']}`]
     const [count, needed] = [Object.keys(step.after.recoveryResponses).length, getQuorum(step)]
     return [false, count < needed ? `has ${count}, needs ${needed}` : 'none is from that primary']

@@ -49,7 +49,7 @@ export const ignoreRecoveryRequest = (_state: VrReplicaState, { from }: VrEventO
   effects: [note('cannotHelpRecovery', { from })],
 })
 
-export function countRecoveryResponse(
+export function recordRecoveryResponse(
   { disk: { nonce }, recoveryResponses }: VrReplicaState,
   { from, message, config }: VrEventOf<'recoveryResponse'>,
 ): VrHandlerResult {
@@ -77,7 +77,7 @@ export const hasEnoughRecoveryResponses = (state: VrReplicaState): boolean =>
 export const recoversIntoAbandonedView = (state: VrReplicaState): boolean =>
   hasEnoughRecoveryResponses(state) && (findLatestPrimaryResponse(state)?.view ?? 0) < state.disk.viewNumber
 
-export function copyRecoveredState(replica: VrReplicaState, { config }: VrEvent): VrHandlerResult {
+export function installVrRecoveryState(replica: VrReplicaState, { config }: VrEvent): VrHandlerResult {
   const { view = 0, state } = findLatestPrimaryResponse(replica) ?? {}
   if (!state) return {}
   const { patch } = installVrLog(replica, view, state.log, state.commitNumber)

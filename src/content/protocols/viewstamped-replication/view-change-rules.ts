@@ -34,7 +34,7 @@ export const sendStartViewChange = (state: VrReplicaState, { config }: VrEvent):
   effects: [...sendToOthers(state, { type: 'startViewChange', view: state.viewNumber }), ...waitForVrPrimary(config)],
 })
 
-export const countStartViewChange = (
+export const recordStartViewChange = (
   { startViewChangeSenders: senders }: VrReplicaState,
   { from }: VrEventOf<'startViewChange'>,
 ): VrHandlerResult => (senders.includes(from) ? {} : { patch: { startViewChangeSenders: [...senders, from] } })
@@ -57,7 +57,7 @@ export function sendDoViewChange(state: VrReplicaState, { config }: VrEvent): Vr
   }
 }
 
-export const countDoViewChange = (
+export const recordDoViewChange = (
   { doViewChanges }: VrReplicaState,
   { from, message }: VrEventOf<'doViewChange'>,
 ): VrHandlerResult => ({ patch: { doViewChanges: { ...doViewChanges, [from]: message } } })

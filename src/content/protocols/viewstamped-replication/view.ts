@@ -1,7 +1,7 @@
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { defineLogReplica } from '../../../core/protocol-kit/log-replica.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica-accessors.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { VrMessage, VrReplicaState } from './definitions.ts'
 import { formatVrLogEntry } from './log.ts'
@@ -48,10 +48,10 @@ export function getVrReplicaVisuals({ context: { log, commitNumber } }: Replica)
     const description = `Operation ${at}: ${text}; ${at <= commitNumber ? 'committed' : 'not known to be committed'}.`
     return { at, text, state: at <= commitNumber ? ('sure' as const) : ('open' as const), description, op: entry.id }
   })
-  return [createRowVisual('log', 'Log', items)]
+  return [createCollectionRowVisual('log', 'Log', items)]
 }
 
-export const vrLogReplica = defineLogReplica({
+export const vrReplicaAccessors = createLogReplicaAccessors({
   getLog: ({ log }: VrReplicaState) => log,
   countCommitted: ({ commitNumber }) => commitNumber,
   toEntry: ({ id, op, key, value }, state) => (op === 'write' ? { key, value, op: id, state } : undefined),

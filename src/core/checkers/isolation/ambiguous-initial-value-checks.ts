@@ -2,7 +2,7 @@ import type { Value } from '../../engine/protocol.ts'
 import type { OperationHistory } from '../history.ts'
 import { checkObjectLinearizability } from '../linearizability/check-linearizability.ts'
 import { valueAsList } from '../linearizability/problem.ts'
-import { ednLiteral } from '../edn-value-encoding.ts'
+import { encodeEdnLiteral } from '../edn-value-encoding.ts'
 import { optionalAnomalyTime, type IsolationAnomaly } from './anomalies.ts'
 import { commonPrefixLength, getListReadOutput } from './list-version-order.ts'
 import type { VersionOrderByKey } from './build-dependency-graph.ts'
@@ -53,7 +53,7 @@ export function canProveStrictSerializable(
 ): boolean {
   if (selects.length > 0) return false
   // Replace null with a placeholder, because the multi-register model lets a read of null match any value.
-  const explicit = (value: Value | undefined): Value => value ?? ednLiteral('nothing')
+  const explicit = (value: Value | undefined): Value => value ?? encodeEdnLiteral('nothing')
   const explicitCalls = calls.map((call, i) => {
     const ops = (txns[i]?.ops ?? []).flatMap((op) =>
       op.kind === 'select' ? [] : [[op.kind, op.key, explicit(op.value)]],
@@ -64,7 +64,7 @@ export function canProveStrictSerializable(
   return checkObjectLinearizability('multi-register', { value }, explicitCalls, { limit: LIMIT }).holds === true
 }
 
-export function findMissingInitialElements(analysis: TxnHistoryIndex): readonly IsolationAnomaly[] {
+export function findReadsMissingInitialList(analysis: TxnHistoryIndex): readonly IsolationAnomaly[] {
   const { isListAppend, reads, initial } = analysis
   if (!isListAppend) return []
   return [...reads].flatMap(([key, keyReads]) => {

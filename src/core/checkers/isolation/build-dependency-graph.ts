@@ -4,7 +4,12 @@ import type { IsolationAnomaly } from './anomalies.ts'
 import { addListAppendDependencies, addKnownVersionOrderEdges } from './version-order-edges.ts'
 import { inferListVersionOrder } from './list-version-order.ts'
 import { mayHaveCommitted } from './possibly-committed-writes.ts'
-import { DependencyGraphBuilder, lowerBound, dependencyEdgeKinds, type TxnDependencyGraph } from './dependency-graph.ts'
+import {
+  DependencyGraphBuilder,
+  lowerBound,
+  txnDependencyBitFlags,
+  type TxnDependencyGraph,
+} from './dependency-graph.ts'
 import {
   buildKnownVersionGraph,
   inferRegisterVersionGraph,
@@ -12,7 +17,7 @@ import {
 } from './register-version-graph.ts'
 import { createCyclicVersionsAnomaly } from './version-order-anomalies.ts'
 import { addRegisterDependencies } from './register-edges.ts'
-import { addPredicateEdges } from './predicate-edges.ts'
+import { addPredicateDependencies } from './predicate-edges.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { Txn } from './transactions.ts'
 
@@ -24,7 +29,10 @@ interface Dependencies {
   readonly anomalies: readonly IsolationAnomaly[]
 }
 
-export function buildDependencyGraph(analysis: TxnHistoryIndex, versions: VersionOrderByKey | undefined): Dependencies {
+export function buildTxnDependencyGraph(
+  analysis: TxnHistoryIndex,
+  versions: VersionOrderByKey | undefined,
+): Dependencies {
   const builder = new DependencyGraphBuilder(analysis.txns.length)
   const anomalies: IsolationAnomaly[] = []
   const lineages: RegisterVersionGraph[] = []
@@ -42,7 +50,7 @@ export function buildDependencyGraph(analysis: TxnHistoryIndex, versions: Versio
       if (cycle.length > 0) anomalies.push(createCyclicVersionsAnomaly(key, cycle))
     }
   }
-  anomalies.push(...addPredicateEdges(lineages, analysis, builder))
+  anomalies.push(...addPredicateDependencies(lineages, analysis, builder))
   addTimeEdges(analysis.txns.filter(mayHaveCommitted), builder)
   return { graph: builder.build(), anomalies }
 }
@@ -53,13 +61,13 @@ function addTimeEdges(txns: readonly Txn[], builder: DependencyGraphBuilder): vo
     for (const [i, txn] of session.entries()) {
       const next = session[i + 1]
       if (next && txn.end < next.start) {
-        builder.addEdge(txn.index, next.index, dependencyEdgeKinds.process, { at: next.start })
+        builder.addEdge(txn.index, next.index, txnDependencyBitFlags.process, { at: next.start })
       }
     }
   }
   const starts = byStart.map(({ start }) => start)
   const targets = byStart.map(({ index, start }) => ({ to: index, evidence: { at: start } }))
-  const hub = builder.addHub(dependencyEdgeKinds.realtime, targets)
+  const hub = builder.addHub(txnDependencyBitFlags.realtime, targets)
   for (const { index, end } of byStart) {
     const offset = lowerBound(starts, end)
     if (offset < starts.length) builder.addHubEdge(index, hub, offset, { at: end })

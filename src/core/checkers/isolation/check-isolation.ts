@@ -5,10 +5,10 @@ import { sortAnomaliesBySeverity, getViolatedIsolationLevels, type IsolationAnom
 import {
   describeAmbiguousInitialValue,
   canProveStrictSerializable,
-  findMissingInitialElements,
+  findReadsMissingInitialList,
 } from './ambiguous-initial-value-checks.ts'
 import { findCycleAnomalies } from './cycle-anomalies.ts'
-import { buildDependencyGraph, type VersionOrderByKey } from './build-dependency-graph.ts'
+import { buildTxnDependencyGraph, type VersionOrderByKey } from './build-dependency-graph.ts'
 import { isIsolationLevelRuledOut, getWeakestRuledOutLevels, type IsolationLevel } from './levels.ts'
 import { findVersionOrderAnomalies } from './version-order-anomalies.ts'
 import { findReadAnomalies } from './read-anomalies.ts'
@@ -46,9 +46,9 @@ export function checkIsolation(history: OperationHistory, options: IsolationChec
   if (ambiguity && analysis.isListAppend) return { holds: null, why: ambiguity, anomalies: [], rulesOut: [] }
   const findAnomalies = (variant: OperationHistory): readonly IsolationAnomaly[] => {
     const current = variant === history ? analysis : indexTxnHistory(variant, initialValues, isInitialAssumed)
-    const { graph, anomalies: cyclic } = buildDependencyGraph(current, versions)
+    const { graph, anomalies: cyclic } = buildTxnDependencyGraph(current, versions)
     const others = [...findReadAnomalies(current), ...findVersionOrderAnomalies(current), ...cyclic]
-    if (history.initial !== 'any') others.push(...findMissingInitialElements(current))
+    if (history.initial !== 'any') others.push(...findReadsMissingInitialList(current))
     return findCycleAnomalies(graph, current, findUnorderedVersions(current, versions), others, (fraction) =>
       onProgress?.(fraction),
     )

@@ -1,9 +1,9 @@
 import type { IsolationAnomaly, BaseCycleAnomalyType, CycleAnomalyType, AnomalyNameSuffix } from './anomalies.ts'
 import { cycleAnomalyFamilies, getViolatedIsolationLevels, levelsForbiddingAnomaly } from './anomalies.ts'
 import { createCycleAnomaly } from './describe-cycle.ts'
-import type { CycleEdge } from './shortest-cycle.ts'
-import { findCycleAtLeastAsSevere, findUnavoidableCycle } from './unavoidable-cycles.ts'
-import { SubgraphExtractor, dependencyEdgeKinds, type TxnDependencyGraph } from './dependency-graph.ts'
+import type { TxnCycleEdge } from './shortest-cycle.ts'
+import { findCycleAtLeastAsSevere, findCycleInAllWriteOrders } from './cycles-in-all-write-orders.ts'
+import { SubgraphExtractor, txnDependencyBitFlags, type TxnDependencyGraph } from './dependency-graph.ts'
 import { isIsolationLevelRuledOut } from './levels.ts'
 import { edgeMasksByAnomalySuffix, findCycleByTypePriority } from './find-cycle-by-anomaly-type.ts'
 import type { Txn } from './transactions.ts'
@@ -33,7 +33,7 @@ export function findCycleAnomalies(
     const spec = { name, suffix: '-realtime' } as const
     const result =
       cache.get(name) ??
-      (!findCycleAtLeastAsSevere(graph, spec) && !findUnavoidableCycle(graph, analysis, unordered, spec))
+      (!findCycleAtLeastAsSevere(graph, spec) && !findCycleInAllWriteOrders(graph, analysis, unordered, spec))
     cache.set(name, result)
     return result
   }
@@ -47,7 +47,7 @@ export function findCycleAnomalies(
     const { order, rw } = edgeMasksByAnomalySuffix[suffix]
     const components = findCyclicComponents(
       graph,
-      dependencyEdgeKinds.ww | dependencyEdgeKinds.wr | rw | dependencyEdgeKinds.rwPredicate | order,
+      txnDependencyBitFlags.ww | txnDependencyBitFlags.wr | rw | txnDependencyBitFlags.rwPredicate | order,
     )
     for (const [i, nodes] of components.entries()) {
       const subgraph = extractor.extract(nodes)
@@ -59,7 +59,7 @@ export function findCycleAnomalies(
     }
     for (const name of cycleAnomalyFamilies[1]) {
       if (!isNew(name) || hasRealtimeOrder(name)) continue
-      const unavoidable = findUnavoidableCycle(graph, analysis, unordered, { name, suffix })
+      const unavoidable = findCycleInAllWriteOrders(graph, analysis, unordered, { name, suffix })
       if (unavoidable) found.push(unavoidable)
     }
   }
@@ -69,7 +69,7 @@ export function findCycleAnomalies(
 /** Adds a cycle to `found`. If one inconsistent read causes the cycle, extends that read's anomaly instead. */
 function reportCycle(
   type: CycleAnomalyType,
-  edges: readonly CycleEdge[],
+  edges: readonly TxnCycleEdge[],
   analysis: TxnHistoryIndex,
   found: IsolationAnomaly[],
 ): void {

@@ -5,7 +5,7 @@ import type { RowPredicate } from '../../engine/row-predicate.ts'
 /** Adya's direct serialization graph: the nodes are transactions and the edges are their dependencies. */
 
 /** Kinds of dependency between transactions, as bit flags. `rwProcess` and `rwRealtime` are inferred from time. */
-export const dependencyEdgeKinds = {
+export const txnDependencyBitFlags = {
   ww: 1,
   wr: 2,
   rw: 4,
@@ -15,14 +15,14 @@ export const dependencyEdgeKinds = {
   rwRealtime: 64,
   rwPredicate: 128,
 } as const
-export type DependencyEdgeKind = (typeof dependencyEdgeKinds)[keyof typeof dependencyEdgeKinds]
+export type TxnDependencyKind = (typeof txnDependencyBitFlags)[keyof typeof txnDependencyBitFlags]
 
-const { rw, rwProcess, rwRealtime, rwPredicate } = dependencyEdgeKinds
+const { rw, rwProcess, rwRealtime, rwPredicate } = txnDependencyBitFlags
 export const ANTI_DEPENDENCY_MASK = rw | rwProcess | rwRealtime | rwPredicate
 
-export interface DependencyEdge {
+export interface TxnDependencyEdge {
   readonly to: number
-  readonly kind: DependencyEdgeKind
+  readonly kind: TxnDependencyKind
   readonly evidence: TxnDependencyCause
 }
 
@@ -38,7 +38,7 @@ export interface TxnDependencyCause {
   readonly at: number
   /** Set if this edge is based on a read that contradicts its own transaction. Holds that transaction's index. */
   readonly inconsistentReader?: number
-  /** If the edge follows from a write order that `findUnavoidableCycle` deduced, the index of that order. */
+  /** If the edge follows from a write order that `findCycleInAllWriteOrders` deduced, the index of that order. */
   readonly forcedOrder?: number
 }
 
@@ -47,17 +47,17 @@ export interface TxnDependencyCause {
  * target from `offset` on, except to its own source. Without hubs, 5,000 readers and 5,000 overwriters of one value
  * would need 25 million edges.
  */
-export interface SharedEdgeTargetList {
-  readonly kind: DependencyEdgeKind
-  readonly targets: readonly SharedEdgeTarget[]
+export interface TxnGraphHub {
+  readonly kind: TxnDependencyKind
+  readonly targets: readonly TxnGraphHubTarget[]
 }
 
-export interface SharedEdgeTarget {
+export interface TxnGraphHubTarget {
   readonly to: number
   readonly evidence: TxnDependencyCause
 }
 
-export interface EdgeToSharedTargets {
+export interface TxnGraphHubEdge {
   readonly hub: number
   readonly offset: number
   readonly evidence: TxnDependencyCause
@@ -66,26 +66,26 @@ export interface EdgeToSharedTargets {
 export interface TxnDependencyGraph {
   /** The id of each node in the parent graph, if this is a subgraph. */
   readonly nodes: readonly number[]
-  readonly edges: readonly (readonly DependencyEdge[])[]
-  readonly hubEdges: readonly (readonly EdgeToSharedTargets[])[]
-  readonly hubs: readonly SharedEdgeTargetList[]
+  readonly edges: readonly (readonly TxnDependencyEdge[])[]
+  readonly hubEdges: readonly (readonly TxnGraphHubEdge[])[]
+  readonly hubs: readonly TxnGraphHub[]
 }
 
 export class DependencyGraphBuilder {
-  readonly #edges: DependencyEdge[][]
-  readonly #hubEdges: EdgeToSharedTargets[][]
-  readonly #hubs: SharedEdgeTargetList[] = []
+  readonly #edges: TxnDependencyEdge[][]
+  readonly #hubEdges: TxnGraphHubEdge[][]
+  readonly #hubs: TxnGraphHub[] = []
 
   constructor(size: number) {
     this.#edges = Array.from({ length: size }, () => [])
     this.#hubEdges = Array.from({ length: size }, () => [])
   }
 
-  addEdge(from: number, to: number, kind: DependencyEdgeKind, evidence: TxnDependencyCause): void {
+  addEdge(from: number, to: number, kind: TxnDependencyKind, evidence: TxnDependencyCause): void {
     if (from !== to) this.#edges[from]?.push({ to, kind, evidence })
   }
 
-  addHub(kind: DependencyEdgeKind, targets: readonly SharedEdgeTarget[]): number {
+  addHub(kind: TxnDependencyKind, targets: readonly TxnGraphHubTarget[]): number {
     return this.#hubs.push({ kind, targets }) - 1
   }
 
@@ -138,8 +138,8 @@ export class SubgraphExtractor {
         }),
       ),
       hubs: [...offsets].map(([hub, hubOffsets]) => {
-        const { kind, targets } = this.#graph.hubs[hub] as SharedEdgeTargetList
-        return { kind, targets: hubOffsets.flatMap((offset) => renumber(targets[offset] as SharedEdgeTarget)) }
+        const { kind, targets } = this.#graph.hubs[hub] as TxnGraphHub
+        return { kind, targets: hubOffsets.flatMap((offset) => renumber(targets[offset] as TxnGraphHubTarget)) }
       }),
     }
   }

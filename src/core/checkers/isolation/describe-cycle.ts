@@ -1,6 +1,6 @@
 import { optionalAnomalyTime, type IsolationAnomaly, type CycleAnomalyType, type TxnDependency } from './anomalies.ts'
-import type { CycleEdge } from './shortest-cycle.ts'
-import { dependencyEdgeKinds, ANTI_DEPENDENCY_MASK } from './dependency-graph.ts'
+import type { TxnCycleEdge } from './shortest-cycle.ts'
+import { txnDependencyBitFlags, ANTI_DEPENDENCY_MASK } from './dependency-graph.ts'
 import type { Txn } from './transactions.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
 import { describeTxnDependency } from './strings.ts'
@@ -13,9 +13,9 @@ interface CycleAnomaly extends IsolationAnomaly {
 /** Turns a dependency cycle into an anomaly with an explanation. `describeProof` adds text for each edge. */
 export function createCycleAnomaly(
   type: CycleAnomalyType,
-  edges: readonly CycleEdge[],
+  edges: readonly TxnCycleEdge[],
   { txns, isListAppend }: TxnHistoryIndex,
-  describeProof: (edge: CycleEdge) => string = () => '',
+  describeProof: (edge: TxnCycleEdge) => string = () => '',
 ): CycleAnomaly {
   const cycle = edges.map((edge): TxnDependency => {
     const [from, to] = [txns[edge.from], txns[edge.to]] as [Txn, Txn]
@@ -45,11 +45,11 @@ const abbreviate = (reasons: readonly string[]): string =>
     ? reasons.join('; ')
     : `${reasons.slice(0, 4).join('; ')}; and so on for ${reasons.length - 4} more dependencies`
 
-function getDependencyKind({ kind }: CycleEdge): TxnDependency['kind'] {
+function getDependencyKind({ kind }: TxnCycleEdge): TxnDependency['kind'] {
   if ((kind & ANTI_DEPENDENCY_MASK) !== 0) return 'rw'
-  if (kind === dependencyEdgeKinds.ww) return 'ww'
-  if (kind === dependencyEdgeKinds.wr) return 'wr'
-  return kind === dependencyEdgeKinds.process ? 'process' : 'realtime'
+  if (kind === txnDependencyBitFlags.ww) return 'ww'
+  if (kind === txnDependencyBitFlags.wr) return 'wr'
+  return kind === txnDependencyBitFlags.process ? 'process' : 'realtime'
 }
 
 function getCommonName(type: CycleAnomalyType, cycle: readonly TxnDependency[]): string | undefined {

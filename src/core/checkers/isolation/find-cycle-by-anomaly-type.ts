@@ -1,8 +1,8 @@
 import type { BaseCycleAnomalyType, CycleAnomalyType, AnomalyNameSuffix } from './anomalies.ts'
-import { findShortestCycle, type CycleEdge, type DependencyCyclePattern } from './shortest-cycle.ts'
-import { dependencyEdgeKinds, type TxnDependencyGraph } from './dependency-graph.ts'
+import { findShortestCycle, type TxnCycleEdge, type DependencyCyclePattern } from './shortest-cycle.ts'
+import { txnDependencyBitFlags, type TxnDependencyGraph } from './dependency-graph.ts'
 
-const { ww, wr, rw, process: session, realtime, rwProcess, rwRealtime, rwPredicate } = dependencyEdgeKinds
+const { ww, wr, rw, process: session, realtime, rwProcess, rwRealtime, rwPredicate } = txnDependencyBitFlags
 
 /** Bit masks of the edge kinds that a dependency cycle may use, by the anomaly name's suffix (as in `G0-realtime`). */
 export const edgeMasksByAnomalySuffix = {
@@ -30,7 +30,7 @@ export function findCycleByTypePriority(
   subgraph: TxnDependencyGraph,
   names: readonly BaseCycleAnomalyType[],
   suffix: AnomalyNameSuffix,
-): { readonly type: CycleAnomalyType; readonly edges: readonly CycleEdge[] } | undefined {
+): { readonly type: CycleAnomalyType; readonly edges: readonly TxnCycleEdge[] } | undefined {
   for (const name of names) {
     const edges = findShortestCycle(subgraph, getPattern(name, suffix))
     if (edges === undefined || !isSimple(edges)) continue
@@ -44,8 +44,9 @@ export function findCycleByTypePriority(
 
 export const subgraphEdgesToFullGraph = (
   { nodes }: TxnDependencyGraph,
-  edges: readonly CycleEdge[],
-): readonly CycleEdge[] =>
+  edges: readonly TxnCycleEdge[],
+): readonly TxnCycleEdge[] =>
   edges.map((edge) => ({ ...edge, from: nodes[edge.from] as number, to: nodes[edge.to] as number }))
 
-const isSimple = (edges: readonly CycleEdge[]): boolean => new Set(edges.map(({ from }) => from)).size === edges.length
+const isSimple = (edges: readonly TxnCycleEdge[]): boolean =>
+  new Set(edges.map(({ from }) => from)).size === edges.length

@@ -39,7 +39,7 @@ interface TxnReads {
  * Collects a transaction's register reads and checks the INT axiom (Cerone, Bernardi & Gotsman, CONCUR 2015): a read
  * returns the transaction's own latest write or read of that key.
  */
-export function getRegisterReads(txn: Txn, isSoleWriter: (key: string, value: Value) => boolean): TxnReads {
+export function collectTxnRegisterReads(txn: Txn, isSoleWriter: (key: string, value: Value) => boolean): TxnReads {
   const reads: ObservedTxnRead[] = []
   const selects: ObservedPredicateRead[] = []
   const inconsistentReads: InternallyInconsistentRead[] = []
@@ -76,7 +76,7 @@ export function getRegisterReads(txn: Txn, isSoleWriter: (key: string, value: Va
   return { reads, selects, inconsistentReads }
 }
 
-export function getListReads(txn: Txn): TxnReads {
+export function collectTxnListReads(txn: Txn): TxnReads {
   const reads: ObservedTxnRead[] = []
   const inconsistentReads: InternallyInconsistentRead[] = []
   const known = new Map<string, KnownList>()

@@ -1,4 +1,4 @@
-import type { SharedEdgeTarget } from './dependency-graph.ts'
+import type { TxnGraphHubTarget } from './dependency-graph.ts'
 import type { Txn } from './transactions.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
 import type { TxnWrite } from './write-index.ts'
@@ -15,8 +15,8 @@ export const getUniqueUnabortedWrites = (key: string, { writes }: TxnHistoryInde
     (write) => mayHaveCommitted(write.txn) && writes.findUnique(key, write.value) === write,
   )
 
-export const writesToEdgeTargets = (writes: readonly TxnWrite[]): readonly SharedEdgeTarget[] =>
-  writes.map(({ txn, value }) => ({ to: txn.index, evidence: { written: value, at: txnEndOrZero(txn) } }))
+export const txnWritesToHubTargets = (writes: readonly TxnWrite[]): readonly TxnGraphHubTarget[] =>
+  writes.map(({ txn, value }) => ({ to: txn.index, evidence: { written: value, at: getTxnEndTimeOrZero(txn) } }))
 
 /** Returns the logical time at which the transaction ended, or 0 if that is unknown. */
-export const txnEndOrZero = ({ end }: Txn): number => (end < Infinity ? end : 0)
+export const getTxnEndTimeOrZero = ({ end }: Txn): number => (end < Infinity ? end : 0)

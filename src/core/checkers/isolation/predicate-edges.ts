@@ -1,7 +1,7 @@
 import { groupBy } from '../../../lib/lists.ts'
 import { optionalAnomalyTime, type IsolationAnomaly } from './anomalies.ts'
-import { writesToEdgeTargets } from './possibly-committed-writes.ts'
-import { dependencyEdgeKinds, type DependencyGraphBuilder, type TxnDependencyCause } from './dependency-graph.ts'
+import { txnWritesToHubTargets } from './possibly-committed-writes.ts'
+import { txnDependencyBitFlags, type DependencyGraphBuilder, type TxnDependencyCause } from './dependency-graph.ts'
 import type { RegisterVersionGraph, RegisterVersionNode } from './register-version-graph.ts'
 import type { ObservedPredicateRead } from './observed-reads.ts'
 import { matchesRowPredicate, type RowPredicate } from '../../engine/row-predicate.ts'
@@ -16,7 +16,7 @@ import type { TxnWrite } from './write-index.ts'
  * only if it holds for all of them. Aborted and intermediate versions are ignored, because reading them is already
  * forbidden. Returns an anomaly for each missing row that always matched.
  */
-export function addPredicateEdges(
+export function addPredicateDependencies(
   lineages: readonly RegisterVersionGraph[],
   { selects, writes }: TxnHistoryIndex,
   builder: DependencyGraphBuilder,
@@ -32,7 +32,7 @@ export function addPredicateEdges(
         const absence = analyzeAbsence(lineage, predicate, reader)
         return {
           ...absence,
-          hub: builder.addHub(dependencyEdgeKinds.rwPredicate, writesToEdgeTargets(absence.missed)),
+          hub: builder.addHub(txnDependencyBitFlags.rwPredicate, txnWritesToHubTargets(absence.missed)),
         }
       }
       const shared = analyzeFor()
@@ -41,7 +41,7 @@ export function addPredicateEdges(
         const evidence: TxnDependencyCause = { key, predicate, seen: rows, at: txn.end }
         if (missed.length > 0) builder.addHubEdge(txn.index, hub, 0, evidence)
         if (source)
-          builder.addEdge(source.txn.index, txn.index, dependencyEdgeKinds.wr, { ...evidence, written: source.value })
+          builder.addEdge(source.txn.index, txn.index, txnDependencyBitFlags.wr, { ...evidence, written: source.value })
         if (isImpossible) missingRows.push(createMissingRow(lineage, txn, evidence))
       }
     }

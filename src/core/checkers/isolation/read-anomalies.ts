@@ -1,7 +1,7 @@
 import type { Value } from '../../engine/protocol.ts'
 import { optionalAnomalyTime, type IsolationAnomaly } from './anomalies.ts'
 import { getListReadOutput, type ObservedListElement } from './list-version-order.ts'
-import { txnEndOrZero } from './possibly-committed-writes.ts'
+import { getTxnEndTimeOrZero } from './possibly-committed-writes.ts'
 import type { InternallyInconsistentRead } from './observed-reads.ts'
 import { toComparableValueKey } from './transactions.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
@@ -70,7 +70,7 @@ function findIntermediateReads({ isListAppend, reads, writes }: TxnHistoryIndex)
       transactions: [write.txn.id, read.txn.id],
       key,
       why: `${read.txn.id} read ${key} = ${formatTxnValue(read.output)}, but ${write.txn.id} wrote ${formatTxnValue(value)} and then went on to write ${formatTxnValue(last?.value)}.`,
-      ...optionalAnomalyTime(Math.max(read.txn.end, txnEndOrZero(write.txn))),
+      ...optionalAnomalyTime(Math.max(read.txn.end, getTxnEndTimeOrZero(write.txn))),
     }
   })
 }

@@ -2,7 +2,11 @@ import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { satisfiesIsolationLevel, checkIsolation } from './check-isolation.ts'
 import type { RowPredicate } from '../../engine/row-predicate.ts'
-import { runTxnsOnReferenceStore, testStoreIsolationLevels, type TxnWorkload } from './testing/reference-stores.ts'
+import {
+  runTxnsOnReferenceStore,
+  testStoreIsolationLevels,
+  type ReferenceStoreWorkload,
+} from './testing/reference-stores.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 
@@ -13,9 +17,9 @@ const selectRequest = fc.record({
   predicate: fc.constantFrom<RowPredicate[]>(true, ['mod', 2, 0], ['mod', 3, 0], ['>', 5], ['=', 3]),
 })
 const workload = (
-  model: TxnWorkload['model'],
-  step: fc.Arbitrary<TxnWorkload['clients'][number][number][number]> = rowRequest,
-): fc.Arbitrary<TxnWorkload> =>
+  model: ReferenceStoreWorkload['model'],
+  step: fc.Arbitrary<ReferenceStoreWorkload['clients'][number][number][number]> = rowRequest,
+): fc.Arbitrary<ReferenceStoreWorkload> =>
   fc.record({
     model: fc.constant(model),
     clients: fc.array(fc.array(fc.array(step, { minLength: 1, maxLength: 4 }), { maxLength: 6 }), {

@@ -1,8 +1,8 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { Value } from '../../engine/protocol.ts'
-import { getUniqueUnabortedWrites, writesToEdgeTargets } from './possibly-committed-writes.ts'
-import { lowerBound, dependencyEdgeKinds } from './dependency-graph.ts'
-import type { DependencyGraphBuilder, DependencyEdgeKind } from './dependency-graph.ts'
+import { getUniqueUnabortedWrites, txnWritesToHubTargets } from './possibly-committed-writes.ts'
+import { lowerBound, txnDependencyBitFlags } from './dependency-graph.ts'
+import type { DependencyGraphBuilder, TxnDependencyKind } from './dependency-graph.ts'
 import type { ObservedTxnRead } from './observed-reads.ts'
 import { toComparableValueKey, type ComparableValueKey, type Txn } from './transactions.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
@@ -32,12 +32,12 @@ export function addRegisterDependencies(
   const { writes, predecessors, reads } = versions
   for (const { txn, output } of reads) {
     const source = writes.get(toComparableValueKey(output))?.txn
-    if (source) builder.addEdge(source.index, txn.index, dependencyEdgeKinds.wr, { key, seen: output, at: txn.end })
+    if (source) builder.addEdge(source.index, txn.index, txnDependencyBitFlags.wr, { key, seen: output, at: txn.end })
   }
   const cycle = findVersionCycle(predecessors)
   if (cycle.length === 0) addOrderEdges(versions, builder)
-  addTimeOrderEdges(versions, dependencyEdgeKinds.rwRealtime, () => '', builder)
-  addTimeOrderEdges(versions, dependencyEdgeKinds.rwProcess, ({ process }) => process, builder)
+  addTimeOrderEdges(versions, txnDependencyBitFlags.rwRealtime, () => '', builder)
+  addTimeOrderEdges(versions, txnDependencyBitFlags.rwProcess, ({ process }) => process, builder)
   return cycle.flatMap((token) => writes.get(token)?.txn ?? [])
 }
 
@@ -93,14 +93,14 @@ function addOrderEdges(
   for (const [token, next] of successors) {
     if (token === undefined) continue
     const overwritten = writes.get(token)
-    const targets = writesToEdgeTargets(next)
-    const hub = builder.addHub(dependencyEdgeKinds.rw, targets)
+    const targets = txnWritesToHubTargets(next)
+    const hub = builder.addHub(txnDependencyBitFlags.rw, targets)
     for (const { txn, output } of readers.get(token) ?? []) {
       builder.addHubEdge(txn.index, hub, 0, { key, seen: output, at: txn.end })
     }
     for (const { to, evidence } of overwritten ? targets : []) {
       const { txn, value } = overwritten as TxnWrite
-      builder.addEdge(txn.index, to, dependencyEdgeKinds.ww, { key, overwritten: value, ...evidence })
+      builder.addEdge(txn.index, to, txnDependencyBitFlags.ww, { key, overwritten: value, ...evidence })
     }
   }
 }
@@ -112,7 +112,7 @@ function addOrderEdges(
  */
 function addTimeOrderEdges(
   { key, writes, reads }: RegisterVersions,
-  kind: DependencyEdgeKind,
+  kind: TxnDependencyKind,
   groupOf: (txn: Txn) => string,
   builder: DependencyGraphBuilder,
 ): void {
@@ -120,7 +120,7 @@ function addTimeOrderEdges(
   const hubs = new Map(
     [...groups].map(([name, group]) => {
       const byStart = group.toSorted((a, b) => a.txn.start - b.txn.start)
-      const hub = builder.addHub(kind, writesToEdgeTargets(byStart))
+      const hub = builder.addHub(kind, txnWritesToHubTargets(byStart))
       return [name, { hub, starts: byStart.map(({ txn }) => txn.start) }]
     }),
   )

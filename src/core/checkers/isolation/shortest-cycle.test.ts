@@ -4,10 +4,10 @@ import { findShortestCycle } from './shortest-cycle.ts'
 import {
   SubgraphExtractor,
   DependencyGraphBuilder,
-  dependencyEdgeKinds,
+  txnDependencyBitFlags,
   ANTI_DEPENDENCY_MASK,
 } from './dependency-graph.ts'
-import type { TxnDependencyGraph, DependencyEdgeKind } from './dependency-graph.ts'
+import type { TxnDependencyGraph, TxnDependencyKind } from './dependency-graph.ts'
 import { getStrongComponentIds, findCyclicComponents } from './graph-traversal.ts'
 
 /** Tests the cycle search against brute force on small random graphs, with and without hubs. */
@@ -15,9 +15,9 @@ import { getStrongComponentIds, findCyclicComponents } from './graph-traversal.t
 vi.setConfig({ testTimeout: 60_000 })
 
 const size = 6
-const { ww, wr, rw } = dependencyEdgeKinds
+const { ww, wr, rw } = txnDependencyBitFlags
 const all = ww | wr | rw
-const kind = fc.constantFrom<DependencyEdgeKind[]>(ww, wr, rw)
+const kind = fc.constantFrom<TxnDependencyKind[]>(ww, wr, rw)
 const node = fc.nat(size - 1)
 const graphSpec = fc.record({
   plainEdges: fc.array(fc.record({ from: node, to: node, kind }), { maxLength: 9 }),
@@ -46,7 +46,7 @@ function buildGraph({ plainEdges, hubs }: GraphSpec): TxnDependencyGraph {
 interface Edge {
   readonly from: number
   readonly to: number
-  readonly kind: DependencyEdgeKind
+  readonly kind: TxnDependencyKind
 }
 
 const expandEdges = ({ plainEdges, hubs }: GraphSpec): readonly Edge[] =>

@@ -1,9 +1,9 @@
 import type {
-  EdgeToSharedTargets,
-  SharedEdgeTargetList,
+  TxnGraphHubEdge,
+  TxnGraphHub,
   TxnDependencyGraph,
-  DependencyEdge,
-  SharedEdgeTarget,
+  TxnDependencyEdge,
+  TxnGraphHubTarget,
 } from './dependency-graph.ts'
 import { getStrongComponentIds, getRwForbiddenBitAfterEdge, canFollowDependencyEdge } from './graph-traversal.ts'
 import type { TxnGraphPathRules } from './graph-traversal.ts'
@@ -14,7 +14,7 @@ export interface DependencyCyclePattern {
   readonly rules: TxnGraphPathRules
 }
 
-export interface CycleEdge extends DependencyEdge {
+export interface TxnCycleEdge extends TxnDependencyEdge {
   readonly from: number
 }
 
@@ -28,7 +28,7 @@ const MAX_EDGE_VISITS = 3_000_000
 export function findShortestCycle(
   graph: TxnDependencyGraph,
   pattern: DependencyCyclePattern,
-): readonly CycleEdge[] | undefined {
+): readonly TxnCycleEdge[] | undefined {
   const { rules } = pattern
   const states = graph.nodes.length * 2
   const component = getStrongComponentIds(graph, rules)
@@ -38,20 +38,20 @@ export function findShortestCycle(
   const depth = new Int32Array(states)
   const parents = {
     previous: new Int32Array(states),
-    edge: Array.from<DependencyEdge | SharedEdgeTarget>({ length: states }),
-    hubEdge: Array.from<EdgeToSharedTargets | undefined>({ length: states }),
+    edge: Array.from<TxnDependencyEdge | TxnGraphHubTarget>({ length: states }),
+    hubEdge: Array.from<TxnGraphHubEdge | undefined>({ length: states }),
   }
   const hubVisitedBy = new Int32Array(graph.hubs.length).fill(-1)
   const hubVisitedFrom = new Int32Array(graph.hubs.length)
   let tried = 0
 
-  const tracePath = (start: number): readonly CycleEdge[] => {
-    const path: CycleEdge[] = []
+  const tracePath = (start: number): readonly TxnCycleEdge[] => {
+    const path: TxnCycleEdge[] = []
     let state = start
     do {
-      const edge = parents.edge[state] as DependencyEdge | SharedEdgeTarget
+      const edge = parents.edge[state] as TxnDependencyEdge | TxnGraphHubTarget
       const viaHub = parents.hubEdge[state]
-      const { kind } = viaHub ? (graph.hubs[viaHub.hub] as SharedEdgeTargetList) : (edge as DependencyEdge)
+      const { kind } = viaHub ? (graph.hubs[viaHub.hub] as TxnGraphHub) : (edge as TxnDependencyEdge)
       const evidence = viaHub
         ? { ...viaHub.evidence, ...edge.evidence, at: Math.max(viaHub.evidence.at, edge.evidence.at) }
         : edge.evidence
@@ -61,7 +61,7 @@ export function findShortestCycle(
     return path.toReversed()
   }
 
-  const cycleFrom = (source: number, shorterThan: number): readonly CycleEdge[] | undefined => {
+  const cycleFrom = (source: number, shorterThan: number): readonly TxnCycleEdge[] | undefined => {
     const start = source * 2
     const queue = [start]
     visitedBy[start] = source
@@ -71,8 +71,8 @@ export function findShortestCycle(
     const visit = (
       state: number,
       kind: number,
-      edge: DependencyEdge | SharedEdgeTarget,
-      hubEdge?: EdgeToSharedTargets,
+      edge: TxnDependencyEdge | TxnGraphHubTarget,
+      hubEdge?: TxnGraphHubEdge,
     ) => {
       tried++
       const layer = getRwForbiddenBitAfterEdge(kind, rules)
@@ -91,15 +91,15 @@ export function findShortestCycle(
       queue.push(next)
       return false
     }
-    const visitHub = (state: number, hubEdge: EdgeToSharedTargets): boolean => {
+    const visitHub = (state: number, hubEdge: TxnGraphHubEdge): boolean => {
       const { hub, offset } = hubEdge
-      const { kind, targets } = graph.hubs[hub] as SharedEdgeTargetList
+      const { kind, targets } = graph.hubs[hub] as TxnGraphHub
       const sourceTarget = targets[hubOffsets[hub]?.get(source) ?? -1]
       const canClose = sourceTarget !== undefined && (hubOffsets[hub]?.get(source) ?? -1) >= offset && state !== start
       if (canClose && visit(state, kind, sourceTarget, hubEdge)) return true
       const end = hubVisitedBy[hub] === source ? (hubVisitedFrom[hub] as number) : targets.length
       for (let i = offset; i < end; i++) {
-        const target = targets[i] as SharedEdgeTarget
+        const target = targets[i] as TxnGraphHubTarget
         if (target.to !== source) visit(state, kind, target, hubEdge)
       }
       hubVisitedBy[hub] = source
@@ -113,9 +113,7 @@ export function findShortestCycle(
       const hubEdges = graph.hubEdges[state >> 1] ?? []
       return (
         edges.some((edge) => isAllowed(edge.kind) && visit(state, edge.kind, edge)) ||
-        hubEdges.some(
-          (hubEdge) => isAllowed((graph.hubs[hubEdge.hub] as SharedEdgeTargetList).kind) && visitHub(state, hubEdge),
-        )
+        hubEdges.some((hubEdge) => isAllowed((graph.hubs[hubEdge.hub] as TxnGraphHub).kind) && visitHub(state, hubEdge))
       )
     }
 
@@ -126,7 +124,7 @@ export function findShortestCycle(
     return undefined
   }
 
-  let best: readonly CycleEdge[] | undefined
+  let best: readonly TxnCycleEdge[] | undefined
   for (const source of graph.nodes.keys()) {
     best = cycleFrom(source, best?.length ?? Infinity) ?? best
     if (best?.length === 2 || tried > MAX_EDGE_VISITS) break

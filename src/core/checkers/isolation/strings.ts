@@ -1,8 +1,8 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import type { Value } from '../../engine/protocol.ts'
 import { toJsonWithEdn } from '../edn-value-encoding.ts'
-import { describeClient } from '../describe-history-calls.ts'
-import { dependencyEdgeKinds, type DependencyEdge } from './dependency-graph.ts'
+import { formatHistoryClientName } from '../describe-history-calls.ts'
+import { txnDependencyBitFlags, type TxnDependencyEdge } from './dependency-graph.ts'
 import { describeRowPredicate, type RowPredicate } from '../../engine/row-predicate.ts'
 import type { PredicateReadRow, Txn } from './transactions.ts'
 
@@ -23,7 +23,7 @@ export function joinNamesAbbreviated(names: readonly string[], max = 4): string 
 export function describeTxnDependency(
   from: Txn,
   to: Txn,
-  { kind, evidence }: Pick<DependencyEdge, 'kind' | 'evidence'>,
+  { kind, evidence }: Pick<TxnDependencyEdge, 'kind' | 'evidence'>,
   isListAppend: boolean,
 ): string {
   const { key = '', predicate, seen, overwritten, written } = evidence
@@ -34,13 +34,13 @@ export function describeTxnDependency(
       : `${txn.id} ${describePredicateRead(predicate, seen as readonly PredicateReadRow[])}`
   const writeText = `${write} of ${formatTxnValue(written)}${predicate === undefined ? '' : ` to ${key}`}`
   switch (kind) {
-    case dependencyEdgeKinds.process:
-      return `${describeClient(from)} ran ${from.id} before ${to.id}`
-    case dependencyEdgeKinds.realtime:
+    case txnDependencyBitFlags.process:
+      return `${formatHistoryClientName(from)} ran ${from.id} before ${to.id}`
+    case txnDependencyBitFlags.realtime:
       return `${from.id} finished before ${to.id} started`
-    case dependencyEdgeKinds.wr:
+    case txnDependencyBitFlags.wr:
       return `${describeRead(to)} and so saw ${from.id}’s ${isListAppend || predicate !== undefined ? writeText : write}`
-    case dependencyEdgeKinds.ww:
+    case txnDependencyBitFlags.ww:
       return `${to.id}’s ${write} of ${formatTxnValue(written)} to ${key} came after ${from.id}’s ${write} of ${formatTxnValue(overwritten)}`
     default:
       return `${describeRead(from)} and so missed ${to.id}’s ${writeText}`

@@ -4,7 +4,7 @@ import type { OperationHistory } from '../history.ts'
 import { valueAsList } from '../linearizability/problem.ts'
 import { inferListVersionOrder, getListReadOutput } from './list-version-order.ts'
 import type { ListVersionOrder, ObservedListElement } from './list-version-order.ts'
-import { getListReads, getRegisterReads } from './observed-reads.ts'
+import { collectTxnListReads, collectTxnRegisterReads } from './observed-reads.ts'
 import type { InternallyInconsistentRead, ObservedTxnRead, ObservedPredicateRead } from './observed-reads.ts'
 import { toComparableValueKey, parseTransactions, type Txn } from './transactions.ts'
 import { TxnWriteIndex } from './write-index.ts'
@@ -48,7 +48,9 @@ export function indexTxnHistory(
     )
   }
   const txnReads = txns.map((txn) =>
-    isListAppend ? getListReads(txn) : getRegisterReads(txn, (key, value) => isSoleWriter(txn, key, value)),
+    isListAppend
+      ? collectTxnListReads(txn)
+      : collectTxnRegisterReads(txn, (key, value) => isSoleWriter(txn, key, value)),
   )
   const reads = groupBy(
     txnReads.flatMap((result) => result.reads),

@@ -3,11 +3,11 @@ import type { Value } from '../../engine/protocol.ts'
 import { getListReadOutput, type ListVersionOrder } from './list-version-order.ts'
 import {
   getUniqueUnabortedWrites,
-  txnEndOrZero,
+  getTxnEndTimeOrZero,
   mayHaveCommitted,
-  writesToEdgeTargets,
+  txnWritesToHubTargets,
 } from './possibly-committed-writes.ts'
-import { dependencyEdgeKinds, type DependencyGraphBuilder } from './dependency-graph.ts'
+import { txnDependencyBitFlags, type DependencyGraphBuilder } from './dependency-graph.ts'
 import type { ObservedTxnRead } from './observed-reads.ts'
 import { toComparableValueKey } from './transactions.ts'
 import type { TxnHistoryIndex } from './txn-history-index.ts'
@@ -76,8 +76,8 @@ function addOrderEdges(order: VersionOrder, builder: DependencyGraphBuilder): vo
   const last = addWriteEdges(order, builder)
   const { key, unobserved } = order
   if (last) {
-    for (const { to, evidence } of writesToEdgeTargets(unobserved))
-      builder.addEdge(last.txn.index, to, dependencyEdgeKinds.ww, { key, overwritten: last.value, ...evidence })
+    for (const { to, evidence } of txnWritesToHubTargets(unobserved))
+      builder.addEdge(last.txn.index, to, txnDependencyBitFlags.ww, { key, overwritten: last.value, ...evidence })
   }
   addReadEdges(order, builder)
 }
@@ -91,7 +91,7 @@ function addWriteEdges(
   for (const [index, write] of writes.entries()) {
     if (write === undefined) continue
     if (last) {
-      builder.addEdge(last.txn.index, write.txn.index, dependencyEdgeKinds.ww, {
+      builder.addEdge(last.txn.index, write.txn.index, txnDependencyBitFlags.ww, {
         key,
         overwritten: last.value,
         written: write.value,
@@ -112,19 +112,19 @@ function addReadEdges(
 ): void {
   const previousIndexes = previousDefinedIndexes(writes)
   const nextIndexes = nextDefinedIndexes(writes)
-  const hub = builder.addHub(dependencyEdgeKinds.rw, writesToEdgeTargets(unobserved))
+  const hub = builder.addHub(txnDependencyBitFlags.rw, txnWritesToHubTargets(unobserved))
   for (const { read, index } of reads) {
     const { index: reader, end } = read.txn
     const evidence = { key, seen: read.output, at: end, ...(index >= trustedLength && markIfInconsistent(read)) }
     const source = writes[previousIndexes[index] ?? -1]
     if (source)
-      builder.addEdge(source.txn.index, reader, dependencyEdgeKinds.wr, { ...evidence, written: source.value })
+      builder.addEdge(source.txn.index, reader, txnDependencyBitFlags.wr, { ...evidence, written: source.value })
     const next = nextIndexes[index + 1] ?? -1
     const nextWrite = writes[next]
     if (nextWrite === undefined) builder.addHubEdge(reader, hub, 0, evidence)
     else {
       const at = Math.max(end, observedAt(firstReads[next], nextWrite))
-      builder.addEdge(reader, nextWrite.txn.index, dependencyEdgeKinds.rw, {
+      builder.addEdge(reader, nextWrite.txn.index, txnDependencyBitFlags.rw, {
         ...evidence,
         written: nextWrite.value,
         at,
@@ -147,7 +147,8 @@ function nextDefinedIndexes(items: readonly unknown[]): readonly number[] {
   return fromEnd.map((index) => (index < 0 ? -1 : items.length - 1 - index)).toReversed()
 }
 
-const observedAt = (read: ObservedTxnRead | undefined, { txn }: TxnWrite): number => read?.txn.end ?? txnEndOrZero(txn)
+const observedAt = (read: ObservedTxnRead | undefined, { txn }: TxnWrite): number =>
+  read?.txn.end ?? getTxnEndTimeOrZero(txn)
 
 const markIfInconsistent = (read: ObservedTxnRead | undefined): { readonly inconsistentReader?: number } =>
   read && !read.isConsistent ? { inconsistentReader: read.txn.index } : {}

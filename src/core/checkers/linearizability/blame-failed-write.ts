@@ -9,9 +9,9 @@ import {
   isReadCall,
   getMultiRegisterOps,
   isRejectedCasOrLockCall,
-  withoutCallResponse,
+  toPendingHistoryCall,
 } from './problem.ts'
-import type { UnexplainedViolation } from './result.ts'
+import type { LazilyExplainedViolation } from './result.ts'
 
 export const FAIL_VS_INFO_ADVICE =
   'Use :fail only for an operation that definitely had no effect. Record a timeout as :info.'
@@ -27,7 +27,7 @@ const LIMIT = 20_000
  */
 export function explainByMisrecordedFailure(
   { model, initial, calls }: OperationHistory,
-  violation: UnexplainedViolation,
+  violation: LazilyExplainedViolation,
 ): string | undefined {
   const culprit = calls.find(({ id }) => id === violation.culprit)
   if (!culprit) return undefined
@@ -42,7 +42,7 @@ export function explainByMisrecordedFailure(
   }
   // The history truncated at the culprit's response.
   const prefix = earlier.map((call) =>
-    call.outcome === 'ok' && call.end > culprit.end ? withoutCallResponse(call) : call,
+    call.outcome === 'ok' && call.end > culprit.end ? toPendingHistoryCall(call) : call,
   )
   // A compare-and-set fails in normal operation, so it is suspect only if nothing else writes the value.
   const isOnlySource = !earlier.some((call) => call !== culprit && call.outcome !== 'failed' && isRelevant(call))
@@ -50,7 +50,7 @@ export function explainByMisrecordedFailure(
     .filter((call) => call.outcome === 'failed' && isRelevant(call) && (call.kind !== 'cas' || isOnlySource))
     .slice(-MAX_SUSPECTS)
     .findLast((failed) => {
-      const revised = prefix.map((call) => (call === failed ? withoutCallResponse(call) : call))
+      const revised = prefix.map((call) => (call === failed ? toPendingHistoryCall(call) : call))
       return decideObjectLinearizability(model, initial, revised, { limit: LIMIT }).holds === true
     })
   if (!suspect) return undefined

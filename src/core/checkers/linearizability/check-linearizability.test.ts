@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
-import type { HistoryCall, OperationHistory, HistoryModelName, OpKind } from '../history.ts'
+import type { HistoryCall, OperationHistory, HistoryModelName, HistoryOpKind } from '../history.ts'
 import { buildTestCall } from '../testing/history-builder.ts'
 import { checkObjectLinearizability, checkLinearizability } from './check-linearizability.ts'
 import { fewValuesRegisterWorkload, generateLinearizableHistory } from './testing/synthetic-histories.ts'
 
-type CallSpec = readonly [key: string, kind: OpKind, input: Value, output: Value, start: number, end: number]
+type CallSpec = readonly [key: string, kind: HistoryOpKind, input: Value, output: Value, start: number, end: number]
 
 const history = (model: HistoryModelName, specs: readonly CallSpec[]): OperationHistory => ({
   model,

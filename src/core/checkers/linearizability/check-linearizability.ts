@@ -8,8 +8,8 @@ import {
 } from './history-prefix-checkers.ts'
 import { whyLinearizabilityUncheckable, createLinearizabilityProblem, type LinearizabilityProblem } from './problem.ts'
 import {
-  explainCheckVerdict,
-  linearizableResult,
+  withVerdictExplanation,
+  createLinearizableResult,
   type LinearizabilityResult,
   type LinearizabilityVerdict,
 } from './result.ts'
@@ -47,7 +47,7 @@ export function decideLinearizability(
 export const checkLinearizability = (
   history: OperationHistory,
   options?: LinearizabilityOptions,
-): LinearizabilityResult => explainCheckVerdict(decideLinearizability(history, options))
+): LinearizabilityResult => withVerdictExplanation(decideLinearizability(history, options))
 
 export const decideObjectLinearizability = (
   model: HistoryModelName,
@@ -58,7 +58,7 @@ export const decideObjectLinearizability = (
 
 export const checkObjectLinearizability = (
   ...args: Parameters<typeof decideObjectLinearizability>
-): LinearizabilityResult => explainCheckVerdict(decideObjectLinearizability(...args))
+): LinearizabilityResult => withVerdictExplanation(decideObjectLinearizability(...args))
 
 /** Returns the earliest violation, or else the first inconclusive result, or undefined if all results hold. */
 export function findFirstNonLinearizable<Result extends LinearizabilityResult | LinearizabilityVerdict>(
@@ -115,7 +115,7 @@ function combineResults(results: readonly ObjectResult[]): LinearizabilityVerdic
   const earliest = violations.toSorted((a, b) => a.culprit.end - b.culprit.end)[0]
   if (earliest) return buildNonLinearizableReport(earliest.problem, earliest.culprit, earliest.conflict)
   const order = results.flatMap((result) => (result.holds ? result.order : []))
-  return results.find((result) => result.holds === null) ?? linearizableResult(order)
+  return results.find((result) => result.holds === null) ?? createLinearizableResult(order)
 }
 
 function describeLimitExceeded({ calls }: LinearizabilityProblem, limit: number): string {

@@ -6,13 +6,13 @@ import type { NonLinearizableCalls, WriteClusterAssignment } from './zones/write
 import { checkLinearizableByZones } from './zones/gibbons-korach-zone-test.ts'
 import { createSequentialModel } from './models/create-model.ts'
 import { isQueueModel } from './problem.ts'
-import type { HistoryPrefixResult, HistoryPrefixChecker, LinearizabilityProblem } from './problem.ts'
+import type { PrefixLinearizabilityResult, PrefixLinearizabilityChecker, LinearizabilityProblem } from './problem.ts'
 import { createQueueHistoryChecker } from './queue-checker.ts'
 import { findLinearization, type LinearizationSearchLimits } from './search/find-linearization.ts'
 import { buildLinearizationInput } from './search/search-input.ts'
 
 /** Returns an O(n log n) linearizability checker, or null if some read cannot be traced to its writer. */
-export function createFastLinearizableCheck(problem: LinearizabilityProblem): HistoryPrefixChecker | null {
+export function createFastLinearizableCheck(problem: LinearizabilityProblem): PrefixLinearizabilityChecker | null {
   if (isQueueModel(problem.model)) return createQueueHistoryChecker(problem)
   const layoutAt = createLayoutBuilder(problem)
   if (layoutAt === null) return null
@@ -44,7 +44,7 @@ function createLayoutBuilder(
 export function createWingGongChecker(
   problem: LinearizabilityProblem,
   bounds: LinearizationSearchLimits,
-): HistoryPrefixChecker {
+): PrefixLinearizabilityChecker {
   const model = createSequentialModel(problem)
   return (until) => {
     const { holds, getOrder, stuckAt } = findLinearization(buildLinearizationInput(problem.calls, model, until), bounds)
@@ -58,10 +58,10 @@ export function createWingGongChecker(
  * linearizable, so binary search works. Returns null if a check is inconclusive.
  */
 export function findFirstViolatingResponse(
-  check: HistoryPrefixChecker,
-  violation: HistoryPrefixResult & { holds: false },
+  check: PrefixLinearizabilityChecker,
+  violation: PrefixLinearizabilityResult & { holds: false },
   calls: LinearizabilityProblem['calls'],
-): (HistoryPrefixResult & { holds: false; at: number }) | null {
+): (PrefixLinearizabilityResult & { holds: false; at: number }) | null {
   const ends = calls.map(({ end }) => end).filter((end) => end !== Infinity)
   ends.sort((a, b) => a - b)
   let result = violation

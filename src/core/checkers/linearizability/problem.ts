@@ -18,7 +18,7 @@ export interface LinearizabilityProblem {
 }
 
 /** The result of checking a prefix of the history. Calls are identified by their index in the problem. */
-export type HistoryPrefixResult =
+export type PrefixLinearizabilityResult =
   | { readonly holds: true; readonly getOrder: () => readonly number[] }
   | {
       readonly holds: false
@@ -33,7 +33,7 @@ export type HistoryPrefixResult =
   | { readonly holds: null; readonly getOrder?: () => readonly number[] }
 
 /** Checks the history up to and including position `until`. Calls that complete later count as pending. */
-export type HistoryPrefixChecker = (until: number) => HistoryPrefixResult
+export type PrefixLinearizabilityChecker = (until: number) => PrefixLinearizabilityResult
 
 export function createLinearizabilityProblem(
   model: HistoryModelName,
@@ -139,7 +139,7 @@ export const isSameCallValue = (a: Value, b: Value): boolean => a === b || JSON.
 export const isSameScalarOrList = (a: Value | undefined, b: Value): boolean =>
   a === b || (Array.isArray(a) && Array.isArray(b) && isSameCallValue(a, b))
 
-export const withoutCallResponse = (call: HistoryCall): HistoryCall => ({
+export const toPendingHistoryCall = (call: HistoryCall): HistoryCall => ({
   ...call,
   outcome: 'unknown',
   output: null,

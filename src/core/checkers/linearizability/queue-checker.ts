@@ -1,7 +1,7 @@
 import { binarySearchPartitionPoint, groupBy } from '../../../lib/lists.ts'
 import type { HistoryCall } from '../history.ts'
 import { valueAsList } from './problem.ts'
-import type { HistoryPrefixResult, HistoryPrefixChecker, LinearizabilityProblem } from './problem.ts'
+import type { PrefixLinearizabilityResult, PrefixLinearizabilityChecker, LinearizabilityProblem } from './problem.ts'
 
 type Interval = readonly [from: number, to: number]
 
@@ -28,12 +28,12 @@ const NEVER: Interval = [Infinity, Infinity]
  * always shows in one element, in the order of two elements, or in a dequeue that found the queue empty (Henzinger,
  * Sezgin & Vafeiadis, CONCUR 2013).
  */
-export function createQueueHistoryChecker(problem: LinearizabilityProblem): HistoryPrefixChecker | null {
+export function createQueueHistoryChecker(problem: LinearizabilityProblem): PrefixLinearizabilityChecker | null {
   const { model, initial, calls } = problem
   const initialItems = initial === 'any' ? [] : valueAsList(initial.value).map((value) => JSON.stringify(value))
   const enqueued = calls.flatMap(({ kind, input }) => (kind === 'enqueue' ? [JSON.stringify(input)] : []))
   if (new Set([...initialItems, ...enqueued]).size < initialItems.length + enqueued.length) return null
-  return (until): HistoryPrefixResult => {
+  return (until): PrefixLinearizabilityResult => {
     const started = calls.filter(({ start }) => start <= until)
     const spans = getSpans(started, until)
     const elements = matchElements(started, spans, initialItems)

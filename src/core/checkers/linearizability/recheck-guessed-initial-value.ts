@@ -1,6 +1,6 @@
 import type { Value } from '../../engine/protocol.ts'
 import { groupCallsByKey, type HistoryCall, type OperationHistory, type HistoryInitialValue } from '../history.ts'
-import { toJsonWithEdn, ednLiteral } from '../edn-value-encoding.ts'
+import { toJsonWithEdn, encodeEdnLiteral } from '../edn-value-encoding.ts'
 import { abbreviateValue } from '../describe-history-calls.ts'
 import {
   findFirstNonLinearizable,
@@ -8,7 +8,7 @@ import {
   decideLinearizability,
 } from './check-linearizability.ts'
 import { getCasArgs, isQueueModel, isReadCall, isRejectedCasOrLockCall } from './problem.ts'
-import { appendToViolation, type LinearizabilityVerdict, type UnexplainedViolation } from './result.ts'
+import { appendToViolationMessage, type LinearizabilityVerdict, type LazilyExplainedViolation } from './result.ts'
 
 /**
  * Rechecks a violation that was found with a guessed initial value. For a register, the violation stands only if no
@@ -17,7 +17,7 @@ import { appendToViolation, type LinearizabilityVerdict, type UnexplainedViolati
  */
 export function recheckGuessedInitialValue(
   history: OperationHistory,
-  violation: UnexplainedViolation,
+  violation: LazilyExplainedViolation,
 ): LinearizabilityVerdict {
   const isRegister = history.calls.every(({ kind }) => kind === 'read' || kind === 'write' || kind === 'cas')
   return isRegister && ['register', 'cas-register', 'kv'].includes(history.model)
@@ -25,7 +25,7 @@ export function recheckGuessedInitialValue(
     : recheckCollection(history, violation)
 }
 
-function recheckRegisters(history: OperationHistory, violation: UnexplainedViolation): LinearizabilityVerdict {
+function recheckRegisters(history: OperationHistory, violation: LazilyExplainedViolation): LinearizabilityVerdict {
   const { model, initial, calls } = history
   const initialValues = new Map<string, Value>()
   const recheck = (key: string, keyCalls: readonly HistoryCall[]): LinearizabilityVerdict => {
@@ -34,7 +34,7 @@ function recheckRegisters(history: OperationHistory, violation: UnexplainedViola
     if (value === undefined) return result
     initialValues.set(key, value)
     if (result.holds !== false) return result
-    return appendToViolation(
+    return appendToViolationMessage(
       result,
       `This assumes the initial value ${abbreviateValue(value)}. No other initial value explains more of the history.`,
     )
@@ -47,9 +47,9 @@ function recheckRegisters(history: OperationHistory, violation: UnexplainedViola
 }
 
 /** Replaces null in a history, because the checker lets a read of a real null match any value. */
-const EXPLICIT_NULL = ednLiteral('nothing')
+const EXPLICIT_NULL = encodeEdnLiteral('nothing')
 /** A value that differs from every value in the history. */
-const OTHER = ednLiteral('another value')
+const OTHER = encodeEdnLiteral('another value')
 
 /** Finds the initial value that explains the most calls. Omits `value` if none beats the original guess. */
 function findBestInitial(
@@ -119,7 +119,7 @@ const LIMIT = 20_000
 
 function recheckCollection(
   { model, initial, calls }: OperationHistory,
-  violation: UnexplainedViolation,
+  violation: LazilyExplainedViolation,
 ): LinearizabilityVerdict {
   if (initial === 'any') return violation
   const end = calls.find(({ id }) => id === violation.culprit)?.end ?? Infinity
@@ -128,8 +128,8 @@ function recheckCollection(
     decideObjectLinearizability(model, first, all, { limit: LIMIT })
   const isIndependent = (other: LinearizabilityVerdict): boolean =>
     other.holds === false && keyCalls.some((call) => call.id === other.culprit && call.end <= end)
-  const assuming = (state: string): UnexplainedViolation =>
-    appendToViolation(
+  const assuming = (state: string): LazilyExplainedViolation =>
+    appendToViolationMessage(
       violation,
       `This assumes that ${violation.key || `the ${model === 'kv' ? 'string' : isQueueModel(model) ? 'queue' : model}`} started ${state}, which the file does not state.`,
     )

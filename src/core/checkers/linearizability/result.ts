@@ -12,7 +12,7 @@ interface Linearizable {
   readonly order: readonly string[]
 }
 
-export const linearizableResult = (order: readonly string[]): Linearizable => ({
+export const createLinearizableResult = (order: readonly string[]): Linearizable => ({
   holds: true,
   why: `There is an ordering of the ${countWithNoun(order.length, 'operation')} that explains every response and respects real-time order.`,
   order,
@@ -38,34 +38,41 @@ export interface LinearizabilityViolation {
 }
 
 /** A violation whose explanation is computed on demand, because that can take much longer than the verdict. */
-export interface UnexplainedViolation extends Pick<LinearizabilityViolation, 'holds' | 'key' | 'culprit' | 'holdsAs'> {
+export interface LazilyExplainedViolation extends Pick<
+  LinearizabilityViolation,
+  'holds' | 'key' | 'culprit' | 'holdsAs'
+> {
   /** Returns the sentence that becomes `why`. */
   readonly describe: () => string
   readonly findEvidence: () => Pick<LinearizabilityViolation, 'part' | 'order' | 'places'>
 }
 
-export type LinearizabilityVerdict = Linearizable | UnexplainedViolation | Inconclusive
+export type LinearizabilityVerdict = Linearizable | LazilyExplainedViolation | Inconclusive
 
 type Explained = { readonly why: string }
 
-export const isUnexplainedViolation = (verdict: Explained | UnexplainedViolation): verdict is UnexplainedViolation =>
-  'describe' in verdict
+export const isLazilyExplainedViolation = (
+  verdict: Explained | LazilyExplainedViolation,
+): verdict is LazilyExplainedViolation => 'describe' in verdict
 
 /** Returns the `why` of a verdict, which is usually much cheaper than the whole explanation. */
-export const describeCheckVerdict = (verdict: Explained | UnexplainedViolation): string =>
-  isUnexplainedViolation(verdict) ? verdict.describe() : verdict.why
+export const getVerdictSummary = (verdict: Explained | LazilyExplainedViolation): string =>
+  isLazilyExplainedViolation(verdict) ? verdict.describe() : verdict.why
 
 /** Computes the explanation of a violation. Returns any other verdict unchanged. */
-export function explainCheckVerdict<Result extends Explained>(
-  verdict: Result | UnexplainedViolation,
+export function withVerdictExplanation<Result extends Explained>(
+  verdict: Result | LazilyExplainedViolation,
 ): Result | LinearizabilityViolation {
-  if (!isUnexplainedViolation(verdict)) return verdict
+  if (!isLazilyExplainedViolation(verdict)) return verdict
   const { holds, key, culprit, holdsAs, describe, findEvidence } = verdict
   return { holds, why: describe(), key, culprit, ...findEvidence(), ...(holdsAs && { holdsAs }) }
 }
 
 /** Adds a sentence to the description of a violation. */
-export const appendToViolation = (violation: UnexplainedViolation, sentence: string): UnexplainedViolation => ({
+export const appendToViolationMessage = (
+  violation: LazilyExplainedViolation,
+  sentence: string,
+): LazilyExplainedViolation => ({
   ...violation,
   describe: () => `${violation.describe()} ${sentence}`,
 })

@@ -4,7 +4,7 @@ import { groupCallsByKey, type HistoryCall, type OperationHistory, type HistoryM
 import { valueAsNumber } from '../linearizability/problem.ts'
 import { toJsonWithEdn } from '../edn-value-encoding.ts'
 import {
-  describeCall,
+  describeHistoryCall,
   formatDifferingValues,
   abbreviateValue,
   describeCompletionTime,
@@ -71,7 +71,7 @@ function checkEcho(calls: readonly HistoryCall[]): MaelstromKeyResult {
     first.outcome === 'ok' ? `returned ${received} ${describeCompletionTime(first)}` : 'got no successful response'
   return {
     holds: false,
-    why: `${describeCall(first)} sent ${sent} ${describeInvocationTime(first)}, but ${result}. Errors: ${wrong.length} of ${countWithNoun(calls.length, 'request')}.`,
+    why: `${describeHistoryCall(first)} sent ${sent} ${describeInvocationTime(first)}, but ${result}. Errors: ${wrong.length} of ${countWithNoun(calls.length, 'request')}.`,
     operations: wrong.map(({ id }) => id),
   }
 }
@@ -88,7 +88,7 @@ function checkUniqueIds(calls: readonly HistoryCall[]): MaelstromKeyResult {
   const more = duplicates.length > 1 ? ` ${duplicates.length} IDs are duplicated.` : ''
   return {
     holds: false,
-    why: `The ID ${abbreviateValue(first.output)} is a duplicate: ${describeCall(first)} returned it ${describeCompletionTime(first)}, and ${describeCall(second)} returned it ${describeCompletionTime(second)}.${more}`,
+    why: `The ID ${abbreviateValue(first.output)} is a duplicate: ${describeHistoryCall(first)} returned it ${describeCompletionTime(first)}, and ${describeHistoryCall(second)} returned it ${describeCompletionTime(second)}.${more}`,
     operations: [second.id, first.id],
   }
 }

@@ -4,7 +4,7 @@ import type { HistoryCall } from '../history.ts'
 import { valueAsList, isReadCall } from '../linearizability/problem.ts'
 import { toJsonWithEdn } from '../edn-value-encoding.ts'
 import {
-  describeCall,
+  describeHistoryCall,
   abbreviateValue,
   describeCompletionTime,
   describeInvocationTime,
@@ -37,7 +37,7 @@ export function checkEventualSet(calls: readonly HistoryCall[]): MaelstromKeyRes
     const more = lost.length > 1 ? ` ${lost.length} of ${elements.length} elements are lost.` : ''
     return {
       holds: false,
-      why: `The element ${abbreviateValue(add.input)} is lost: ${describeCall(known)} ${evidence} ${describeCompletionTime(known)}, but the last read, ${describeCall(absent)} invoked ${describeInvocationTime(absent)}, does not contain it.${more}`,
+      why: `The element ${abbreviateValue(add.input)} is lost: ${describeHistoryCall(known)} ${evidence} ${describeCompletionTime(known)}, but the last read, ${describeHistoryCall(absent)} invoked ${describeInvocationTime(absent)}, does not contain it.${more}`,
       operations: [...new Set([absent.id, add.id, known.id])],
     }
   }
@@ -52,9 +52,9 @@ export function checkEventualSet(calls: readonly HistoryCall[]): MaelstromKeyRes
     `No element is lost: the last read contains ${stable.length} of ${countWithNoun(elements.length, 'element')}.`,
     unconfirmed > 0 && 'The others were not acknowledged or read before that read started.',
     stale?.absent &&
-      `Stale reads missed ${countWithNoun(missed.length, 'element')}; for example, ${describeCall(stale.absent)} ${describeCompletionTime(stale.absent)} lacks ${abbreviateValue(stale.add.input)}. This rule allows stale reads, but linearizability does not.`,
+      `Stale reads missed ${countWithNoun(missed.length, 'element')}; for example, ${describeHistoryCall(stale.absent)} ${describeCompletionTime(stale.absent)} lacks ${abbreviateValue(stale.add.input)}. This rule allows stale reads, but linearizability does not.`,
     unexpected &&
-      `Maelstrom’s rule ignores the fact that ${describeCall(unexpected.read)} ${describeCompletionTime(unexpected.read)} contains ${abbreviateValue(unexpected.value)}, although the add for that element had not started or had failed.`,
+      `Maelstrom’s rule ignores the fact that ${describeHistoryCall(unexpected.read)} ${describeCompletionTime(unexpected.read)} contains ${abbreviateValue(unexpected.value)}, although the add for that element had not started or had failed.`,
   ]
   return { holds: true, why: sentences.filter(Boolean).join(' '), operations: [] }
 }

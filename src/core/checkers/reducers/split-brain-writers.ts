@@ -1,5 +1,5 @@
 import type { RunStepReducer, Micros, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
-import { skipsEveryStep } from '../../engine/skip-every-step-filter.ts'
+import { skipAllStepsFilter } from '../../engine/reducer-step-filters.ts'
 
 export interface NodesAcceptingWrites {
   /** The running nodes that currently accept writes, in the order in which they started to. */
@@ -27,12 +27,12 @@ export interface SplitBrainConflict {
 }
 
 /** Creates a reducer that tracks the nodes that accept writes on their own authority, to detect split brain. */
-export function createActiveWritersReducer(protocol: Protocol): RunStepReducer<NodesAcceptingWrites> {
+export function createSplitBrainReducer(protocol: Protocol): RunStepReducer<NodesAcceptingWrites> {
   const writeScopeOf = (node: NodeState): string | boolean =>
     node.up === 'up' && (protocol.acceptsWrites?.(node) ?? false)
   return {
     id: 'checks/writers',
-    filter: protocol.acceptsWrites ? (_event, before, after) => before !== after : skipsEveryStep,
+    filter: protocol.acceptsWrites ? (_event, before, after) => before !== after : skipAllStepsFilter,
     start(nodes) {
       const now = new Map(
         nodes.flatMap((node) => {

@@ -1,5 +1,5 @@
 import type { ReplicaEntry, RunStepReducer, HandledNodeEvent, Micros, NodeState } from '../../engine/protocol.ts'
-import { subtractServedWrites, type StoredWritesDiffFn } from './stored-writes-step-diff.ts'
+import { subtractReplicaEntries, type StoredWritesDiffFn } from './stored-writes-step-diff.ts'
 
 type AddedCopy = Required<Pick<ReplicaEntry, 'op' | 'key'>>
 
@@ -26,8 +26,8 @@ export function createStoredWritesReducer(diffReplica: StoredWritesDiffFn): RunS
     start: () => ({ changedAt: 0, latest: undefined, latestRemoval: undefined }),
     step(log, event, before, after) {
       const diff = diffReplica(before, after)
-      const removed = diff ? subtractServedWrites(diff.removed, diff.added) : NONE
-      const added = diff ? subtractServedWrites(diff.added, diff.removed) : NONE
+      const removed = diff ? subtractReplicaEntries(diff.removed, diff.added) : NONE
+      const added = diff ? subtractReplicaEntries(diff.added, diff.removed) : NONE
       const { at, node, type, from, traceId, isRemoval } = event
       if (removed.length + added.length > 0 || type === 'wipe') {
         const latest = {

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ReplicaEntryStatus, NodeState, Protocol } from '../../engine/protocol.ts'
-import { subtractServedWrites, createReplicaDiffer } from './stored-writes-step-diff.ts'
+import { subtractReplicaEntries, createStoredWritesDiffer } from './stored-writes-step-diff.ts'
 import {
   fakeReplicaEntry,
   fakeFollowerState,
@@ -57,22 +57,22 @@ const change = fc.record(
   { requiredKeys: [] },
 )
 
-describe('createReplicaDiffer', () => {
+describe('createStoredWritesDiffer', () => {
   it('agrees with a full comparison of all copies', () => {
     fc.assert(
       fc.property(context, fc.array(change, { maxLength: 20 }), (first, changes) => {
-        const diffReplica = createReplicaDiffer(protocol)
+        const diffReplica = createStoredWritesDiffer(protocol)
         let node = fakeServerNodeState(first)
         for (const patch of changes) {
           const after = { ...node, ...patch, context: { ...(node.context as Context), ...patch.context } }
           const { removed, added } = diffReplica(node, after) ?? { removed: [], added: [] }
           expect(
-            subtractServedWrites(added, removed)
+            subtractReplicaEntries(added, removed)
               .map(({ op }) => op)
               .toSorted(),
           ).toEqual(difference(live(after), live(node)))
           expect(
-            subtractServedWrites(removed, added)
+            subtractReplicaEntries(removed, added)
               .map(({ op }) => op)
               .toSorted(),
           ).toEqual(difference(live(node), live(after)))
@@ -85,7 +85,7 @@ describe('createReplicaDiffer', () => {
 
   it('does not call `replica` while the fields that it reads are unchanged', () => {
     let replicaCalls = 0
-    const diffReplica = createReplicaDiffer({
+    const diffReplica = createStoredWritesDiffer({
       ...fakeProtocol,
       replica: (node) => (replicaCalls++, fakeProtocol.replica(node)),
     })

@@ -13,14 +13,14 @@ export const isEntryLiveOnReplica = (node: NodeState, copy: ReplicaEntry): boole
   node.up !== 'down' && copy.state !== 'undone'
 
 /** Returns the writes that a node stores, or none if it is down. */
-export const getServedEntries = (protocol: Protocol, node: NodeState): readonly ReplicaEntry[] =>
+export const getReplicaEntriesUnlessDown = (protocol: Protocol, node: NodeState): readonly ReplicaEntry[] =>
   node.up === 'down' ? NONE : protocol.replica(node)
 
 /**
  * Creates a function that compares a node's stored writes before and after a simulation step. It returns undefined if
  * they have not changed.
  */
-export function createReplicaDiffer(protocol: Protocol): StoredWritesDiffFn {
+export function createStoredWritesDiffer(protocol: Protocol): StoredWritesDiffFn {
   const getChange = protocol.replicaChange?.bind(protocol) ?? createReplicaChangeDetector(protocol)
   // Several reducers ask about each step.
   let lastFrom: NodeState | undefined
@@ -31,7 +31,7 @@ export function createReplicaDiffer(protocol: Protocol): StoredWritesDiffFn {
     if (from === lastFrom && to === lastTo) return lastDiff
     const change: ReplicaChange | undefined =
       from.up === 'down' || to.up === 'down'
-        ? [getServedEntries(protocol, from), getServedEntries(protocol, to)]
+        ? [getReplicaEntriesUnlessDown(protocol, from), getReplicaEntriesUnlessDown(protocol, to)]
         : getChange(from, to)
     lastDiff = change && diffCopies(change[0], change[1])
     lastFrom = from
@@ -100,7 +100,7 @@ const isSame = (a: ReplicaEntry | undefined, b: ReplicaEntry | undefined): boole
 const SHORT_LIST = 8
 
 /** Returns the entries of `copies` whose write is not in `others`, ignoring rolled-back entries. */
-export function subtractServedWrites(
+export function subtractReplicaEntries(
   copies: readonly ReplicaEntry[],
   others: readonly ReplicaEntry[],
 ): readonly (ReplicaEntry & { readonly op: string })[] {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
-import { getCallSession } from '../describe-history-calls.ts'
+import { getClientSessionId } from '../describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
 import { checkLinearizability } from '../linearizability/check-linearizability.ts'
 import { applyCallIfLegal, createBruteForceModelSpec } from '../linearizability/testing/brute-force.ts'
@@ -21,7 +21,7 @@ function bruteForce(history: OperationHistory): boolean {
   const initialValue = history.initial === 'any' ? null : history.initial.value
   const object = createBruteForceModelSpec(history.model, history.initial, history.calls)
   const isNext = (call: HistoryCall, remaining: readonly (readonly HistoryCall[])[]): boolean =>
-    remaining.flat().every((other) => getCallSession(other) !== getCallSession(call) || other.end > call.start)
+    remaining.flat().every((other) => getClientSessionId(other) !== getClientSessionId(call) || other.end > call.start)
   const tryAll = (remaining: readonly (readonly HistoryCall[])[], state: ReadonlyMap<string, Value>): boolean =>
     remaining.every(([next]) => next === undefined || next.outcome !== 'ok') ||
     remaining.some(([next, ...rest], i) => {

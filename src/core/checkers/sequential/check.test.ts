@@ -8,7 +8,7 @@ import {
   asIndeterminateCall,
   buildTestHistory,
   adaptCheckToTestCalls,
-  createClientCallBuilders,
+  createHistoryTestClient,
 } from '../testing/history-builder.ts'
 import { checkSequentialConsistency } from './check.ts'
 
@@ -173,7 +173,7 @@ describe('checkSequentialConsistency', () => {
       why: 'The list model has no write operation.',
     })
     const many = buildTestHistory(
-      Array.from({ length: 8 }, (_, i) => createClientCallBuilders(`p${i}`).cas('x', [(7 * i) % 8, (7 * i + 1) % 8])),
+      Array.from({ length: 8 }, (_, i) => createHistoryTestClient(`p${i}`).cas('x', [(7 * i) % 8, (7 * i + 1) % 8])),
       { model: 'cas-register', initial: { value: 0 } },
     )
     expect(checkSequentialConsistency(many, 5)).toMatchObject({

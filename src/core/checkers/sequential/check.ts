@@ -1,5 +1,10 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { describeReadCall, describeCall, describeClient, abbreviateValue } from '../describe-history-calls.ts'
+import {
+  describeReadCall,
+  describeHistoryCall,
+  formatHistoryClientName,
+  abbreviateValue,
+} from '../describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
 import type { ConsistencyViolation, ConsistencyResult } from '../consistency-result.ts'
 import { checkLinearizability } from '../linearizability/check-linearizability.ts'
@@ -147,9 +152,9 @@ function shrinkCalls(
 function formatCall(call: HistoryCall): string {
   // This wording is fixed by a golden file.
   if (call.kind === 'cas')
-    return `${describeClient(call)}’s cas of ${abbreviateValue(call.input)}${call.key === '' ? '' : ` to ${call.key}`}`
-  if (call.kind !== 'read') return describeCall(call)
-  return `${describeClient(call)}’s read of ${call.key === '' ? '' : `${call.key} = `}${abbreviateValue(call.output)}`
+    return `${formatHistoryClientName(call)}’s cas of ${abbreviateValue(call.input)}${call.key === '' ? '' : ` to ${call.key}`}`
+  if (call.kind !== 'read') return describeHistoryCall(call)
+  return `${formatHistoryClientName(call)}’s read of ${call.key === '' ? '' : `${call.key} = `}${abbreviateValue(call.output)}`
 }
 
 /** Describes a cycle: `c1's read of y = nothing must precede c2's write of 1 to y, which must precede …`. */

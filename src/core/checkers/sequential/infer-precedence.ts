@@ -1,12 +1,12 @@
 import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
-import { getCallSession } from '../describe-history-calls.ts'
+import { getClientSessionId } from '../describe-history-calls.ts'
 import { addReadsFromEdges, addNoInterveningWriteEdges } from './reads-from-edges.ts'
 import { SequentialOrderGraph } from './precedence-graph.ts'
 import { buildReadsFrom, type ReadsFromRelation } from './reads-from.ts'
 import type { SeqConsistencyCall, SeqConsistencyProblem, SeqConsistencyKeyHistory } from './prepare-history.ts'
 import type { Value } from '../../engine/protocol.ts'
 import { getWrittenValue } from '../session-guarantees/per-key-history.ts'
-import { getReadElements, isCollectionRead } from '../session-guarantees/collection-reads.ts'
+import { getCollectionReadElements, isCollectionRead } from '../session-guarantees/collection-reads.ts'
 
 /**
  * Infers ordering constraints from the reads. For whole-list and set reads, an acyclic result proves sequential
@@ -34,7 +34,7 @@ export function inferPrecedenceFromReads(problem: SeqConsistencyProblem): {
 function addSessionEdges({ steps }: SeqConsistencyProblem, precedence: SequentialOrderGraph): void {
   const last = new Map<string, SeqConsistencyCall>()
   for (const to of steps) {
-    const session = getCallSession(to.call)
+    const session = getClientSessionId(to.call)
     const from = last.get(session)
     if (from && from.process !== to.process) precedence.add({ from, to })
     if (to.isCompleted) last.set(session, to)
@@ -52,7 +52,7 @@ function addCollectionEdges(
   /** How many leading elements of the longest list already have their ordering edges. */
   let known = 0
   for (const read of reads.filter(({ call }) => isCollectionRead(call))) {
-    const elements = getReadElements(read.call)
+    const elements = getCollectionReadElements(read.call)
     const prefixLength = collectionReads.prefixLength(read.call)
     let last: SeqConsistencyCall | undefined
     for (let i = isList ? Math.max(Math.min(known, prefixLength) - 1, 0) : 0; i < elements.length; i++) {
@@ -81,7 +81,7 @@ function createMissingFinder(
     maxIndexes.push(Math.max(maxIndexes.at(-1) ?? -1, collectionReads.indexInLongest(getWrittenValue(call))))
   return ({ call }) => {
     const prefixLength = collectionReads.prefixLength(call)
-    if (getReadElements(call).length > prefixLength)
+    if (getCollectionReadElements(call).length > prefixLength)
       return writes.find((write) => collectionReads.indexOf(getWrittenValue(write.call), call) < 0)
     return writes[binarySearchPartitionPoint(maxIndexes, (index) => index < prefixLength)]
   }

@@ -6,13 +6,13 @@ import {
   isReadCall,
   whyLinearizabilityUncheckable,
   createLinearizabilityProblem,
-  withoutCallResponse,
+  toPendingHistoryCall,
 } from '../linearizability/problem.ts'
 import type { LinearizabilityProblem } from '../linearizability/problem.ts'
 import { mapValuesToUniqueWriter } from '../session-guarantees/find-write-order-violation.ts'
 import { buildPerKeyHistory, getWrittenValue, type PerKeyHistory } from '../session-guarantees/per-key-history.ts'
 import {
-  getReadElements,
+  getCollectionReadElements,
   isCollectionRead,
   toComparablePrimitive,
   getListOrSetReadIndex,
@@ -73,7 +73,7 @@ function collectValuesRead({ kind, reads }: PerKeyHistory): ReadonlySet<Value> |
 
 /** Returns the elements of a collection read, or the single value of any other read. */
 export const getValuesReturnedByRead = (kind: PerKeyHistory['kind'], read: HistoryCall): readonly Value[] =>
-  kind !== 'register' && isCollectionRead(read) ? getReadElements(read) : [read.output]
+  kind !== 'register' && isCollectionRead(read) ? getCollectionReadElements(read) : [read.output]
 
 function getModelName({ kind, updates }: PerKeyHistory, model: HistoryModelName): HistoryModelName {
   if (kind === 'register') return updates.length === 0 && model === 'register' ? model : 'cas-register'
@@ -130,7 +130,7 @@ function getModelOp(
   { spec, valuesRead, ops }: SeqConsistencyKeyHistory,
 ): number {
   if (!isCompleted && isReadCall(call)) return NO_EFFECT_MODEL_OP_ID
-  if (!isCompleted && valuesRead === null) return spec.pendingOp(withoutCallResponse(call))
+  if (!isCompleted && valuesRead === null) return spec.pendingOp(toPendingHistoryCall(call))
   const matters = isCompleted || valuesRead?.has(toComparablePrimitive(getWrittenValue(call)))
   return matters ? (ops.get(call) ?? NO_EFFECT_MODEL_OP_ID) : NO_EFFECT_MODEL_OP_ID
 }

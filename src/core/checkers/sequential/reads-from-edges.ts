@@ -1,4 +1,4 @@
-import { getReadElements, isCollectionRead } from '../session-guarantees/collection-reads.ts'
+import { getCollectionReadElements, isCollectionRead } from '../session-guarantees/collection-reads.ts'
 import type { SequentialOrderGraph } from './precedence-graph.ts'
 import type { ReadsFromRelation } from './reads-from.ts'
 import type { SeqConsistencyCall } from './prepare-history.ts'
@@ -18,7 +18,7 @@ export function addReadsFromEdges(readsFrom: ReadsFromRelation, precedence: Sequ
   const readersOf = new Map<SeqConsistencyCall, Map<number, SeqConsistencyCall>>()
   for (const read of object.kind === 'set' ? [] : all) {
     const isList = object.kind === 'list' && isCollectionRead(read.call)
-    const value = isList ? getReadElements(read.call).at(-1) : read.call.output
+    const value = isList ? getCollectionReadElements(read.call).at(-1) : read.call.output
     if (value === undefined || readsFrom.isInitialOnly(value))
       for (const [to] of writes) if (to) precedence.add({ from: read, to })
     const write = value === undefined ? undefined : writerOf(value)

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
-import { getCallSession } from '../describe-history-calls.ts'
+import { getClientSessionId } from '../describe-history-calls.ts'
 import { findEarliestViolation, type ConsistencyViolation, type ConsistencyResult } from '../consistency-result.ts'
 import { getHistoriesOfReadKeys, type PerKeyHistory } from './per-key-history.ts'
 
@@ -27,5 +27,5 @@ export function checkHistoryPerKey(
 export function groupCallsBySession({ updates, reads }: PerKeyHistory): readonly (readonly HistoryCall[])[] {
   const answered = [...updates.filter(({ outcome }) => outcome === 'ok'), ...reads]
   const inOrder = answered.sort((a, b) => a.start - b.start)
-  return [...groupBy(inOrder, getCallSession).values()]
+  return [...groupBy(inOrder, getClientSessionId).values()]
 }

@@ -9,7 +9,7 @@ export const toComparablePrimitive = (value: Value): Value => (Array.isArray(val
 
 export const isCollectionRead = ({ output }: HistoryCall): boolean => output === null || Array.isArray(output)
 
-export const getReadElements = ({ output }: HistoryCall): readonly Value[] =>
+export const getCollectionReadElements = ({ output }: HistoryCall): readonly Value[] =>
   Array.isArray(output) ? (output as readonly Value[]) : []
 
 /**
@@ -25,12 +25,13 @@ export class ListOrSetReadIndex {
   constructor({ kind, reads }: PerKeyHistory) {
     this.#isList = kind === 'list'
     this.#longest = reads
-      .map(getReadElements)
+      .map(getCollectionReadElements)
       .reduce((longest, elements) => (elements.length > longest.length ? elements : longest), [])
     for (const [index, value] of this.#longest.entries()) {
       if (!this.#indexes.has(toComparablePrimitive(value))) this.#indexes.set(toComparablePrimitive(value), index)
     }
-    for (const read of reads) this.#prefixLengths.set(read, commonPrefix(getReadElements(read), this.#longest))
+    for (const read of reads)
+      this.#prefixLengths.set(read, commonPrefix(getCollectionReadElements(read), this.#longest))
   }
 
   /** Returns the length of the prefix that `read` shares with the longest read. */
@@ -44,7 +45,9 @@ export class ListOrSetReadIndex {
     const prefixLength = this.prefixLength(read)
     return index < prefixLength
       ? index
-      : getReadElements(read).findIndex((element, i) => i >= prefixLength && isSameScalarOrList(element, value))
+      : getCollectionReadElements(read).findIndex(
+          (element, i) => i >= prefixLength && isSameScalarOrList(element, value),
+        )
   }
 
   /** Returns the first index of `value` in the longest read, or `Infinity`. */
@@ -54,9 +57,9 @@ export class ListOrSetReadIndex {
 
   /** Returns true if `earlier` is a subset of `later` (for a set) or a prefix of it (for a list). */
   isContainedIn(earlier: HistoryCall, later: HistoryCall): boolean {
-    const elements = getReadElements(earlier)
+    const elements = getCollectionReadElements(earlier)
     if (elements.length === this.prefixLength(earlier) && elements.length <= this.prefixLength(later)) return true
-    const laterElements = getReadElements(later)
+    const laterElements = getCollectionReadElements(later)
     return elements.every((value, index) =>
       this.#isList ? isSameScalarOrList(laterElements[index], value) : this.indexOf(value, later) >= 0,
     )

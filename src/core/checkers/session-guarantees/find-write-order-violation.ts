@@ -2,7 +2,12 @@ import type { Value } from '../../engine/protocol.ts'
 import type { HistoryCall } from '../history.ts'
 import type { ConsistencyViolation } from '../consistency-result.ts'
 import { getWrittenValue, type PerKeyHistory } from './per-key-history.ts'
-import { getReadElements, isCollectionRead, toComparablePrimitive, getListOrSetReadIndex } from './collection-reads.ts'
+import {
+  getCollectionReadElements,
+  isCollectionRead,
+  toComparablePrimitive,
+  getListOrSetReadIndex,
+} from './collection-reads.ts'
 import type { ListOrSetReadIndex } from './collection-reads.ts'
 
 /** A write as it appears in a read of a whole list or set. */
@@ -39,7 +44,7 @@ export function findWriteOrderViolation(
   const predecessors = required(object, reads)
   let checkedPrefix = 0
   for (const read of object.reads.filter(isCollectionRead)) {
-    const elements = getReadElements(read)
+    const elements = getCollectionReadElements(read)
     const prefixLength = reads.prefixLength(read)
     for (let i = Math.min(checkedPrefix, prefixLength); i < elements.length; i++) {
       const write = writers.get(toComparablePrimitive(elements[i] as Value))

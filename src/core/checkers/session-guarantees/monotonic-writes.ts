@@ -1,8 +1,8 @@
 import {
-  describeClient,
+  formatHistoryClientName,
   describeCallKindAndInput,
   describeReadCall,
-  getCallSession,
+  getClientSessionId,
 } from '../describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
 import type { ConsistencyViolation, ConsistencyResult } from '../consistency-result.ts'
@@ -33,10 +33,10 @@ function earlierWrites(object: PerKeyHistory): ReadonlyMap<HistoryCall, readonly
   const predecessors = new Map<HistoryCall, readonly HistoryCall[]>()
   const last = new Map<string, readonly HistoryCall[]>()
   for (const write of object.updates) {
-    const earlier = last.get(getCallSession(write)) ?? []
+    const earlier = last.get(getClientSessionId(write)) ?? []
     predecessors.set(write, earlier)
     const isUniqueWriter = writers.get(toComparablePrimitive(getWrittenValue(write))) === write
-    if (write.outcome === 'ok') last.set(getCallSession(write), isUniqueWriter ? [write] : [...earlier, write])
+    if (write.outcome === 'ok') last.set(getClientSessionId(write), isUniqueWriter ? [write] : [...earlier, write])
   }
   return predecessors
 }
@@ -50,7 +50,7 @@ function check(
   const relation = earlierIndex < 0 ? 'appears without' : 'appears before'
   return {
     holds: false,
-    why: `${describeReadCall(read)}: ${describeClient(write)}’s ${describeCallKindAndInput(write)} ${relation} the same client’s earlier, acknowledged ${describeCallKindAndInput(earlier)}.`,
+    why: `${describeReadCall(read)}: ${formatHistoryClientName(write)}’s ${describeCallKindAndInput(write)} ${relation} the same client’s earlier, acknowledged ${describeCallKindAndInput(earlier)}.`,
     culprit: read,
     operations: [earlier.id, write.id, read.id],
   }

@@ -1,5 +1,5 @@
 import {
-  describeClient,
+  formatHistoryClientName,
   describeCallKindAndInput,
   describeReadCall,
   abbreviateValue,
@@ -16,7 +16,7 @@ export const checkReadYourWrites = createReadCheck(
   'ownWrites',
   'No client was found to have read a value older than its own writes.',
   (write) =>
-    `, although ${describeClient(write)}’s own ${describeCallKindAndInput(write)} had been acknowledged ${describeCompletionTime(write)}.`,
+    `, although ${formatHistoryClientName(write)}’s own ${describeCallKindAndInput(write)} had been acknowledged ${describeCompletionTime(write)}.`,
 )
 
 /** Checks that a read returns nothing older than its session's earlier reads (Terry et al., PDIS 1994, §3.2). */
@@ -24,7 +24,7 @@ export const checkMonotonicReads = createReadCheck(
   'ownReads',
   'No client’s read was found to return an older value than one of its earlier reads.',
   (earlier) =>
-    `, which is older than the ${abbreviateValue(earlier.output)} that ${describeClient(earlier)} read ${describeCompletionTime(earlier)}.`,
+    `, which is older than the ${abbreviateValue(earlier.output)} that ${formatHistoryClientName(earlier)} read ${describeCompletionTime(earlier)}.`,
 )
 
 /** Creates a check that each read reflects its client's earlier calls. `tracked` selects either writes or reads. */

@@ -1,7 +1,7 @@
 import type { HistoryCall } from '../history.ts'
 import { valueAsText } from '../linearizability/problem.ts'
 import { getWrittenValue, type PerKeyHistory } from './per-key-history.ts'
-import { findSessionStaleReads, type CallsMissedByStaleRead } from './stale-reads.ts'
+import { findSessionStaleReads, type StaleReadEvidence } from './stale-reads.ts'
 import { isCollectionRead, getListOrSetReadIndex } from './collection-reads.ts'
 
 /** Remembers one client's calls on one key, to detect a later read that misses one of them. */
@@ -24,7 +24,7 @@ export function createSessionGuaranteeTrackers(object: PerKeyHistory): SessionGu
 
 function createRegisterTrackers(object: PerKeyHistory): SessionGuaranteeTrackers {
   const missed = findSessionStaleReads(object)
-  const createTracker = (field: keyof CallsMissedByStaleRead): SessionTracker => ({
+  const createTracker = (field: keyof StaleReadEvidence): SessionTracker => ({
     add() {},
     findMissed: (read) => missed.get(read)?.[field],
   })

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { permutations } from '../../../testing/permutations.ts'
 import type { Value } from '../../engine/protocol.ts'
-import { getCallSession } from '../describe-history-calls.ts'
+import { getClientSessionId } from '../describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
 import { checkSequentialConsistency } from '../sequential/check.ts'
 import { withLinearizableOutputs, enumerateCallTemplates, buildRandomHistory } from '../testing/random-history.ts'
@@ -41,7 +41,8 @@ describe('a linearizable history satisfies all four session guarantees', () => {
   })
 })
 
-const before = (a: HistoryCall, b: HistoryCall): boolean => getCallSession(a) === getCallSession(b) && a.end < b.start
+const before = (a: HistoryCall, b: HistoryCall): boolean =>
+  getClientSessionId(a) === getClientSessionId(b) && a.end < b.start
 
 /** Evaluates the four session guarantees directly from their definitions, for one list or set. */
 function checkByDefinition(history: OperationHistory, isList: boolean): readonly boolean[] {

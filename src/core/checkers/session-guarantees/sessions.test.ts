@@ -9,7 +9,7 @@ import {
   asIndeterminateCall,
   buildTestHistory,
   adaptCheckToTestCalls,
-  createClientCallBuilders,
+  createHistoryTestClient,
 } from '../testing/history-builder.ts'
 import { checkMonotonicReads, checkReadYourWrites } from './read-your-writes-monotonic-reads.ts'
 import { checkMonotonicWrites } from './monotonic-writes.ts'
@@ -95,7 +95,7 @@ describe('§3.1 Read Your Writes', () => {
     const steps = [
       anaCalls.writes('x', 1),
       asIndeterminateCall(anaCalls.writes('y', 1)),
-      createClientCallBuilders('ana (2)').reads('x', null),
+      createHistoryTestClient('ana (2)').reads('x', null),
     ]
     expect(readYourWrites(steps)).toMatchObject({ holds: false, operations: ['1', '3'] })
   })

@@ -1,11 +1,11 @@
 import { groupBy } from '../../../lib/lists.ts'
-import { getCallSession } from '../describe-history-calls.ts'
+import { getClientSessionId } from '../describe-history-calls.ts'
 import type { HistoryCall } from '../history.ts'
 import { getWrittenValue, type PerKeyHistory } from './per-key-history.ts'
 import { isCollectionRead, toComparablePrimitive } from './collection-reads.ts'
 
 /** An earlier write or read by the same client that proves a read stale, because it had a newer version. */
-export interface CallsMissedByStaleRead {
+export interface StaleReadEvidence {
   readonly write?: HistoryCall | undefined
   readonly read?: HistoryCall | undefined
 }
@@ -35,10 +35,10 @@ interface Session {
  * assumed to be newer than all it has seen, unless that is a contradiction. So a sequentially consistent history has no
  * such reads.
  */
-export function findSessionStaleReads(object: PerKeyHistory): ReadonlyMap<HistoryCall, CallsMissedByStaleRead> {
+export function findSessionStaleReads(object: PerKeyHistory): ReadonlyMap<HistoryCall, StaleReadEvidence> {
   const { kind, initial, updates } = object
   const reads = object.reads.filter((read) => kind === 'register' || !isCollectionRead(read))
-  const missed = new Map<HistoryCall, CallsMissedByStaleRead>()
+  const missed = new Map<HistoryCall, StaleReadEvidence>()
   if (reads.length === 0) return missed
 
   const writers = groupBy(updates, (write) => toComparablePrimitive(getWrittenValue(write)))
@@ -88,8 +88,8 @@ export function findSessionStaleReads(object: PerKeyHistory): ReadonlyMap<Histor
     ...reads.map((call) => ({ at: call.end, call, apply: read })),
   ]
   for (const { call, apply } of steps.sort((a, b) => a.at - b.at)) {
-    const session = sessions.get(getCallSession(call)) ?? { seen: [] }
-    sessions.set(getCallSession(call), session)
+    const session = sessions.get(getClientSessionId(call)) ?? { seen: [] }
+    sessions.set(getClientSessionId(call), session)
     apply(call, session)
   }
   return missed

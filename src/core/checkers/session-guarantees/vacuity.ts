@@ -1,8 +1,8 @@
 import { groupCallsByKey, type HistoryCall, type OperationHistory } from '../history.ts'
-import { getCallSession } from '../describe-history-calls.ts'
+import { getClientSessionId } from '../describe-history-calls.ts'
 import { isReadCall } from '../linearizability/problem.ts'
 import { callHadNoEffect, getWrittenValue } from './per-key-history.ts'
-import { getReadElements, toComparablePrimitive } from './collection-reads.ts'
+import { getCollectionReadElements, toComparablePrimitive } from './collection-reads.ts'
 
 /** Returns why no response could have violated a session guarantee, or undefined if one could have. */
 export type HistoryVacuityCheck = (history: OperationHistory) => string | undefined
@@ -20,9 +20,9 @@ const isWrite = (call: HistoryCall): boolean => !isReadCall(call) && !callHadNoE
 function hasSessionSequence(calls: readonly HistoryCall[], first: typeof isReadCall, then: typeof isReadCall): boolean {
   const since = new Map<string, number>()
   for (const call of calls.filter(first)) {
-    since.set(getCallSession(call), Math.min(call.end, since.get(getCallSession(call)) ?? Infinity))
+    since.set(getClientSessionId(call), Math.min(call.end, since.get(getClientSessionId(call)) ?? Infinity))
   }
-  return calls.some((call) => then(call) && call.start >= (since.get(getCallSession(call)) ?? Infinity))
+  return calls.some((call) => then(call) && call.start >= (since.get(getClientSessionId(call)) ?? Infinity))
 }
 
 export const whyReadYourWritesVacuous = vacuousUnless(
@@ -40,15 +40,15 @@ export const whyMonotonicWritesVacuous = vacuousUnless('No read has returned two
 )
 
 const multiElementReads = (calls: readonly HistoryCall[]): readonly HistoryCall[] =>
-  calls.filter((call) => isReadCall(call) && getReadElements(call).length > 1)
+  calls.filter((call) => isReadCall(call) && getCollectionReadElements(call).length > 1)
 
 function showsTwoWritesOfSession(read: HistoryCall, calls: readonly HistoryCall[]): boolean {
-  const shown = new Set(getReadElements(read).map(toComparablePrimitive))
+  const shown = new Set(getCollectionReadElements(read).map(toComparablePrimitive))
   const writers = new Set<string>()
   return calls.some((call) => {
     if (!isWrite(call) || !shown.has(toComparablePrimitive(getWrittenValue(call)))) return false
-    if (writers.has(getCallSession(call))) return true
-    writers.add(getCallSession(call))
+    if (writers.has(getClientSessionId(call))) return true
+    writers.add(getClientSessionId(call))
     return false
   })
 }
@@ -63,13 +63,13 @@ export const whyWritesFollowReadsVacuous = vacuousUnless(
 )
 
 function showsWriteAndEarlierRead(read: HistoryCall, write: HistoryCall, calls: readonly HistoryCall[]): boolean {
-  const shown = new Set(getReadElements(read).map(toComparablePrimitive))
+  const shown = new Set(getCollectionReadElements(read).map(toComparablePrimitive))
   if (!shown.has(toComparablePrimitive(getWrittenValue(write)))) return false
   return calls.some(
     (earlier) =>
       isReadCall(earlier) &&
-      getCallSession(earlier) === getCallSession(write) &&
+      getClientSessionId(earlier) === getClientSessionId(write) &&
       earlier.end <= write.start &&
-      getReadElements(earlier).some((value) => shown.has(toComparablePrimitive(value))),
+      getCollectionReadElements(earlier).some((value) => shown.has(toComparablePrimitive(value))),
   )
 }

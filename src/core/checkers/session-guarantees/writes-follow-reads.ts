@@ -1,8 +1,8 @@
 import {
-  describeClient,
+  formatHistoryClientName,
   describeCallKindAndInput,
   describeReadCall,
-  getCallSession,
+  getClientSessionId,
   abbreviateValue,
   describeCompletionTime,
 } from '../describe-history-calls.ts'
@@ -12,7 +12,7 @@ import { isReadCall } from '../linearizability/problem.ts'
 import { findWriteOrderViolation, type WriteInCollectionRead } from './find-write-order-violation.ts'
 import { checkHistoryPerKey } from './check-per-key.ts'
 import type { PerKeyHistory } from './per-key-history.ts'
-import { getReadElements, isCollectionRead, type ListOrSetReadIndex } from './collection-reads.ts'
+import { getCollectionReadElements, isCollectionRead, type ListOrSetReadIndex } from './collection-reads.ts'
 
 /**
  * Checks that any read that shows a write also shows, before it, everything that the write's session had read (Terry et
@@ -34,9 +34,9 @@ function earlierReads(
   const seen = new Map<string, readonly HistoryCall[]>()
   const inOrder = [...object.updates, ...object.reads.filter(isCollectionRead)].sort((a, b) => a.start - b.start)
   for (const call of inOrder) {
-    const earlier = seen.get(getCallSession(call)) ?? []
+    const earlier = seen.get(getClientSessionId(call)) ?? []
     if (!isReadCall(call)) predecessors.set(call, earlier)
-    else seen.set(getCallSession(call), [...earlier.filter((read) => !reads.isContainedIn(read, call)), call])
+    else seen.set(getClientSessionId(call), [...earlier.filter((read) => !reads.isContainedIn(read, call)), call])
   }
   return predecessors
 }
@@ -45,7 +45,7 @@ function check(
   { write, read, index, reads }: WriteInCollectionRead,
   seen: HistoryCall,
 ): ConsistencyViolation | undefined {
-  const elements = getReadElements(seen)
+  const elements = getCollectionReadElements(seen)
   if (elements.length <= Math.min(reads.prefixLength(seen), reads.prefixLength(read), index)) return undefined
   const missing = elements.find((value) => {
     const position = reads.indexOf(value, read)
@@ -55,7 +55,7 @@ function check(
   const relation = reads.indexOf(missing, read) < 0 ? 'appears without' : 'appears before'
   return {
     holds: false,
-    why: `${describeReadCall(read)}: ${describeClient(write)}’s ${describeCallKindAndInput(write)} ${relation} ${abbreviateValue(missing)}, which ${describeClient(seen)} had read ${describeCompletionTime(seen)}.`,
+    why: `${describeReadCall(read)}: ${formatHistoryClientName(write)}’s ${describeCallKindAndInput(write)} ${relation} ${abbreviateValue(missing)}, which ${formatHistoryClientName(seen)} had read ${describeCompletionTime(seen)}.`,
     culprit: read,
     operations: [seen.id, write.id, read.id],
   }

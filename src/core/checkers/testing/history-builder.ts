@@ -3,8 +3,8 @@ import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelNa
 
 export type TestCallSpec = Pick<HistoryCall, 'process' | 'kind' | 'key' | 'input' | 'output' | 'outcome'>
 
-/** Returns builders for one client's calls: `createClientCallBuilders('ana').writes('x', 1)`. */
-export function createClientCallBuilders(process: string) {
+/** Returns builders for one client's calls: `createHistoryTestClient('ana').writes('x', 1)`. */
+export function createHistoryTestClient(process: string) {
   const createSpec = (kind: HistoryCall['kind'], key: string, input: Value, output: Value = null) =>
     ({ process, kind, key, input, output, outcome: 'ok' }) as const
   return {
@@ -16,10 +16,10 @@ export function createClientCallBuilders(process: string) {
   }
 }
 
-export const anaCalls = createClientCallBuilders('ana')
-export const benCalls = createClientCallBuilders('ben')
-export const chiCalls = createClientCallBuilders('chi')
-export const deeCalls = createClientCallBuilders('dee')
+export const anaCalls = createHistoryTestClient('ana')
+export const benCalls = createHistoryTestClient('ben')
+export const chiCalls = createHistoryTestClient('chi')
+export const deeCalls = createHistoryTestClient('dee')
 
 export const asIndeterminateCall = (spec: TestCallSpec): TestCallSpec => ({ ...spec, outcome: 'unknown' })
 export const asFailedCall = (spec: TestCallSpec): TestCallSpec => ({ ...spec, outcome: 'failed' })

@@ -139,7 +139,7 @@ export interface BenchmarkStatechartState {
 type StepResult = readonly [BenchmarkStatechartState, readonly Send[]]
 
 /** Steps a hand-written equivalent of `benchmarkStatechart`, as a baseline. */
-export function stepBenchmarkBaseline(state: BenchmarkStatechartState, event: BenchmarkEvent): StepResult {
+export function stepHandwrittenStatechart(state: BenchmarkStatechartState, event: BenchmarkEvent): StepResult {
   const { value, context } = state
   switch (value) {
     case 'booting':

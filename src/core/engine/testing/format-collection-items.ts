@@ -1,5 +1,5 @@
 import type { NodeState, Protocol } from '../protocol.ts'
-import { getItemTextWithVersion, type CollectionVisual } from '../protocol-visuals.ts'
+import { formatCollectionItemAndVersion, type CollectionVisual } from '../protocol-visuals.ts'
 
 export const getCollectionVisuals = (protocol: Protocol, node: NodeState): readonly CollectionVisual[] =>
   (protocol.visuals?.(node) ?? []).filter((visual) => visual.is === 'place')
@@ -9,5 +9,5 @@ export const formatCollectionItems = (protocol: Protocol, node: NodeState, key: 
   (getCollectionVisuals(protocol, node).find((collection) => collection.key === key)?.items ?? []).map((item) => {
     const { at, text, state = 'plain' } = item
     const column = typeof at === 'string' && at !== text ? `${at}: ` : ''
-    return `${column}${getItemTextWithVersion(item)}${state === 'plain' ? '' : `, ${state}`}`
+    return `${column}${formatCollectionItemAndVersion(item)}${state === 'plain' ? '' : `, ${state}`}`
   })

@@ -9,7 +9,7 @@ import { getChapterHeadings } from '../../../view-model/essay/chapter-headings.t
 import { getFaultDisplayNames } from '../../../view-model/narration/fault-names.ts'
 import { getGlossarySynonyms } from '../../lesson/glossary/find-terms.ts'
 import { courseChapters, getAlgorithmPath, getSitePages, type SitePage } from '../site-pages.ts'
-import { courseTopics } from '../university-course-topics.ts'
+import { universityCourseTopics } from '../university-course-topics.ts'
 import { pageSearchAliases } from './aliases.ts'
 import { strings } from './strings.ts'
 
@@ -28,7 +28,7 @@ export interface SiteSearchEntry extends SitePage {
 
 /** Returns extra search phrases for `topic`, including related subjects without a scenario: "gRPC" for `rpc`. */
 export const getTopicSearchKeywords = (topic: string): readonly string[] =>
-  Object.entries(courseTopics).flatMap(([id, { title, keywords, closestTopic }]) => [
+  Object.entries(universityCourseTopics).flatMap(([id, { title, keywords, closestTopic }]) => [
     ...(closestTopic === topic ? [translate(title)] : []),
     ...(keywords !== undefined && (closestTopic ?? id) === topic
       ? keywords.split(', ').flatMap(getGlossarySynonyms)
@@ -46,7 +46,7 @@ function describeScenario(card: ScenarioCard): Partial<SiteSearchEntry> {
       synonyms: [id, ...terms.map(translate).flatMap(getGlossarySynonyms), ...actionKinds].join(' '),
       context: `${translate(card.chapter)} ${card.protocol}`,
       topics: topics
-        .flatMap((topic) => courseTopics[topic] ?? [])
+        .flatMap((topic) => universityCourseTopics[topic] ?? [])
         .flatMap(({ title, courses }) => [translate(title), ...courses])
         .join(' '),
       details: [card.textbook ?? '', card.principle ?? '', ...card.variants.map(({ title }) => title)]

@@ -3,7 +3,7 @@ import { findGlossaryTerm, getGlossarySynonyms } from '../../lesson/glossary/fin
 import { glossaryAliases } from '../../lesson/glossary/glossary-aliases.ts'
 import { strings } from '../../lesson/glossary/glossary.ts'
 import { searchSite } from './search.ts'
-import { courseTopics, universityCourses } from '../university-course-topics.ts'
+import { universityCourseTopics, universityCourses } from '../university-course-topics.ts'
 
 /** Tests the ranking of scenarios, with the terms that students find in their course schedules. */
 
@@ -32,7 +32,7 @@ test.each([['joint consensus', 'F6']])('“%s” is an approximate match with %s
   expect([topResult(query), searchScenarios(query).isApproximate]).toEqual([first, true])
 })
 
-const relatedPhrases = Object.values(courseTopics).flatMap(({ title, keywords = '', closestTopic }) =>
+const relatedPhrases = Object.values(universityCourseTopics).flatMap(({ title, keywords = '', closestTopic }) =>
   [...keywords.split(', '), ...(closestTopic === undefined ? [] : [title])].flatMap((phrase) =>
     getGlossarySynonyms(phrase).map((name) => name.toLowerCase()),
   ),
@@ -69,7 +69,7 @@ test.each([...Object.keys(strings), ...Object.keys(glossaryAliases)])(
   },
 )
 
-test.each(Object.entries(courseTopics))('topic “%s” finds at least one page', (_id, { title }) => {
+test.each(Object.entries(universityCourseTopics))('topic “%s” finds at least one page', (_id, { title }) => {
   expect(searchSite(title).hits.length).toBeGreaterThan(0)
 })
 

@@ -3,7 +3,7 @@ import { unsupportedAlgorithms, algorithmCatalog, type UnsupportedAlgorithm } fr
 import { scenarioCards } from '../../../content/scenario-cards.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { getAlgorithmPath } from '../site-pages.ts'
-import { courseTopics } from '../university-course-topics.ts'
+import { universityCourseTopics } from '../university-course-topics.ts'
 import { getTopicSearchKeywords, getSiteSearchEntries, type SiteSearchEntry } from './entries.ts'
 import { strings } from './strings.ts'
 import { containsPhrase, toSearchWords } from './normalize-search-words.ts'
@@ -67,7 +67,7 @@ function buildIndex() {
   }
   const absent = new MiniSearch({ fields: ['name', 'aliases'], tokenize: toSearchWords, searchOptions: queryOptions })
   absent.addAll(unsupportedAlgorithms.map(({ name, aliases }, id) => ({ id, name, aliases })))
-  const related = Object.keys(courseTopics).flatMap(getTopicSearchKeywords)
+  const related = Object.keys(universityCourseTopics).flatMap(getTopicSearchKeywords)
   return {
     pages,
     absent,

@@ -1,9 +1,9 @@
 import { formatList } from '../../../view-model/scene/format-names-and-times.ts'
 import { strings } from '../strings.ts'
 import {
-  getCallArguments,
+  findFunctionCallArguments,
   countVariableDefinitions,
-  getSyntaxListChildren,
+  getBracketedSyntaxNodes,
   type LintFinding,
   type SyntaxNode,
   type ParsedProgram,
@@ -18,13 +18,13 @@ export function findUnsentMessageFieldReads(program: ParsedProgram): readonly Li
   const { textOf } = program
   const findUnknown = (handler: SyntaxNode | undefined, known: readonly string[]) =>
     getReadFields(handler, program).filter((node) => !known.includes(textOf(node)) && !(textOf(node) in {}))
-  const inRequests = getCallArguments(program, 'serve').flatMap(([, handler]) =>
+  const inRequests = findFunctionCallArguments(program, 'serve').flatMap(([, handler]) =>
     findUnknown(handler, REQUEST_FIELDS).map((node) => ({
       node,
       text: strings.unknownRequestField({ field: textOf(node) }),
     })),
   )
-  const inMessages = getCallArguments(program, 'on').flatMap(([nameNode, handler]) => {
+  const inMessages = findFunctionCallArguments(program, 'on').flatMap(([nameNode, handler]) => {
     const name = textOf(nameNode).slice(1, -1)
     const sent = nameNode?.name === 'String' ? getSentFields(name, program) : undefined
     if (!sent) return []
@@ -40,12 +40,12 @@ export function findUnsentMessageFieldReads(program: ParsedProgram): readonly Li
 /** Finds `type` fields passed to `send`. The runtime overwrites them with the message name. */
 export const lintReservedTypeField = (program: ParsedProgram): readonly LintFinding[] =>
   getSendCalls(program)
-    .flatMap(([, , fields]) => (fields?.name === 'ObjectExpression' ? getSyntaxListChildren(fields) : []))
+    .flatMap(([, , fields]) => (fields?.name === 'ObjectExpression' ? getBracketedSyntaxNodes(fields) : []))
     .filter(({ firstChild }) => program.textOf(firstChild) === 'type')
     .map((node) => ({ node, text: strings.typeOverwritten() }))
 
 const getSendCalls = (program: ParsedProgram) =>
-  countVariableDefinitions(program, 'send') > 0 ? [] : getCallArguments(program, 'send')
+  countVariableDefinitions(program, 'send') > 0 ? [] : findFunctionCallArguments(program, 'send')
 
 /** Returns the fields sent in messages called `name`, or `undefined` if none is sent or they can't be inferred. */
 function getSentFields(name: string, program: ParsedProgram): readonly string[] | undefined {
@@ -55,16 +55,16 @@ function getSentFields(name: string, program: ParsedProgram): readonly string[] 
   )
   const payloads = sends.flatMap(([, , fields]) => fields ?? [])
   if (sends.length === 0 || payloads.some((fields) => fields.name !== 'ObjectExpression')) return undefined
-  const keys = payloads.flatMap(getSyntaxListChildren).map(({ firstChild }) => firstChild)
+  const keys = payloads.flatMap(getBracketedSyntaxNodes).map(({ firstChild }) => firstChild)
   return keys.every((key) => key?.name === 'PropertyDefinition') ? [...new Set(keys.map(textOf))] : undefined
 }
 
 /** Returns the fields read from a handler's first parameter. Empty if the parameter is modified or shadowed. */
 function getReadFields(handler: SyntaxNode | undefined, { nodes, textOf }: ParsedProgram): readonly SyntaxNode[] {
-  const [param] = getSyntaxListChildren(handler?.getChild('ParamList'))
+  const [param] = getBracketedSyntaxNodes(handler?.getChild('ParamList'))
   if (!handler || !param) return []
   if (param.name === 'ObjectPattern') {
-    const plain = getSyntaxListChildren(param).filter((field) =>
+    const plain = getBracketedSyntaxNodes(param).filter((field) =>
       ['Equals', 'Spread', '['].every((token) => !field.getChild(token)),
     )
     return plain.flatMap((field) => field.getChild('PropertyName') ?? field.getChild('VariableDefinition') ?? [])

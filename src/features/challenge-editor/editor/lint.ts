@@ -2,7 +2,7 @@ import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
 import { strings } from '../strings.ts'
 import { findUnsentMessageFieldReads, lintReservedTypeField } from './lint-message-fields.ts'
 import {
-  getCallArguments,
+  findFunctionCallArguments,
   countVariableDefinitions,
   parseProgramSyntax,
   type LintFinding,
@@ -27,7 +27,7 @@ export function lintProgram(text: string): readonly ProgramDiagnostic[] {
 }
 
 const getArgumentsAt = (program: ParsedProgram, name: string, index: number): readonly SyntaxNode[] =>
-  getCallArguments(program, name).flatMap((args) => args[index] ?? [])
+  findFunctionCallArguments(program, name).flatMap((args) => args[index] ?? [])
 
 /** Finds sent message types with no handler. Skipped if handler names are computed or `send` is redefined. */
 function findUnhandledMessages(program: ParsedProgram): readonly LintFinding[] {

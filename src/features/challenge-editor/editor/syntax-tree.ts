@@ -26,7 +26,7 @@ export function parseProgramSyntax(text: string): ParsedProgram {
 const punctuation = new Set(['(', ',', ')', '{', '}', 'LineComment', 'BlockComment'])
 
 /** Returns the children of a bracketed list (arguments, parameters or fields), without punctuation or comments. */
-export function getSyntaxListChildren(list: SyntaxNode | null | undefined): readonly SyntaxNode[] {
+export function getBracketedSyntaxNodes(list: SyntaxNode | null | undefined): readonly SyntaxNode[] {
   const items: SyntaxNode[] = []
   for (let node = list?.firstChild; node; node = node.nextSibling) {
     if (!punctuation.has(node.name)) items.push(node)
@@ -34,10 +34,13 @@ export function getSyntaxListChildren(list: SyntaxNode | null | undefined): read
   return items
 }
 
-export const getCallArguments = ({ nodes, textOf }: ParsedProgram, name: string): readonly (readonly SyntaxNode[])[] =>
+export const findFunctionCallArguments = (
+  { nodes, textOf }: ParsedProgram,
+  name: string,
+): readonly (readonly SyntaxNode[])[] =>
   nodes
     .filter((node) => node.name === 'CallExpression' && textOf(node.firstChild) === name)
-    .map((call) => getSyntaxListChildren(call.getChild('ArgList')))
+    .map((call) => getBracketedSyntaxNodes(call.getChild('ArgList')))
 
 export const countVariableDefinitions = ({ nodes, textOf }: ParsedProgram, name: string): number =>
   nodes.filter((node) => node.name === 'VariableDefinition' && textOf(node) === name).length

@@ -17,10 +17,10 @@ import {
   getReachedLectureExercise,
   getCurrentPollQuestion,
   broadcastRunToStudents,
-} from './broadcast-workspace.ts'
+} from './broadcast-to-students.ts'
 import { updateAskedQuestion, getVoteCounts, useLecturerRoomStore } from './room-store.ts'
 import { useHasRoomStayedEmpty } from './room-errors.ts'
-import { RoomInvitation } from './RoomInvitation.tsx'
+import { RoomQrInvitation } from './RoomQrInvitation.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { strings } from './strings.ts'
 
@@ -98,7 +98,7 @@ export function LiveVotingStatusView() {
       )}
       {isTooLarge && <p className="text-14 font-semibold">{strings.exerciseTooLarge()}</p>}
       {lecturer && (
-        <RoomInvitation lecturer={lecturer} questionId={openQuestion?.id} hasNobodyJoined={hasNobodyJoined} />
+        <RoomQrInvitation lecturer={lecturer} questionId={openQuestion?.id} hasNobodyJoined={hasNobodyJoined} />
       )}
       {openQuestion && isCountingHands && (
         <ShowOfHandsInputs key={openQuestion.id} asked={openQuestion} onDone={advance} />

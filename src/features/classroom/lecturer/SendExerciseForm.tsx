@@ -11,7 +11,7 @@ import { SingleFieldForm } from '../../../ui/components/SingleFieldForm.tsx'
 import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { sendExerciseToPhones } from './broadcast-workspace.ts'
+import { sendExerciseToPhones } from './broadcast-to-students.ts'
 import { assignmentToRoomExercise } from './room-exercises.ts'
 import { strings } from './strings.ts'
 

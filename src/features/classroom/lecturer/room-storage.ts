@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { lessonStopSchema } from '../../../core/engine/scenario-schema.ts'
 import {
   countSchema,
-  lengthLimitedListSchema,
+  shortListSchema,
   numberSchema,
   type DeepReadonly,
 } from '../../../core/engine/schema-primitives.ts'
@@ -26,7 +26,7 @@ const storedSchema = v.strictObject({
       lecture: v.optional(numberSchema),
       part: countSchema,
       stop: lessonStopSchema,
-      hands: lengthLimitedListSchema(countSchema),
+      hands: shortListSchema(countSchema),
       /** True once the answer has been revealed. Returning to the question does not reopen the vote. */
       isClosed: v.boolean(),
     }),

@@ -1,6 +1,10 @@
-import { hashPollQuestion } from '../../../runtime/classroom/question-links.ts'
-import { isSameLecture, type Lecture, type RecordedVotes } from '../../../runtime/lecture/lecture-schema.ts'
-import { getRecordedVotes, withoutRecordedVotes, withRecordedVotes } from '../../../runtime/lecture/recorded-votes.ts'
+import { hashPollQuestion } from '../../../runtime/classroom/poll-question-links.ts'
+import { isSameLecture, type Lecture, type SavedPollResult } from '../../../runtime/lecture/lecture-schema.ts'
+import {
+  getSavedPollResults,
+  withoutSavedPollResults,
+  withSavedPollResult,
+} from '../../../runtime/lecture/saved-poll-results.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { sum } from '../../../lib/lists.ts'
 import { saveLecture, refreshLectures, useLectureStore } from '../../lecture/lecture-store.ts'
@@ -8,7 +12,7 @@ import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { generateSavedRecordId } from '../../saved-work/record-schemas.ts'
 import { getEpochDay } from '../../../ui/locale/epoch-day.ts'
 import type { AskedPollQuestion } from './room-storage.ts'
-import { hashLecture } from './broadcast-workspace.ts'
+import { hashLecture } from './broadcast-to-students.ts'
 import { getVoteCounts, useLecturerRoomStore } from './room-store.ts'
 import { strings } from './strings.ts'
 
@@ -16,10 +20,10 @@ export const isQuestionFromLecture = (lecture: Lecture | null, asked: AskedPollQ
   lecture !== null && asked.lecture === hashLecture(lecture)
 
 /** Returns the previous class's votes on this question, as recorded when the lecture started. */
-export function getPreviousClassVotes(asked: AskedPollQuestion): RecordedVotes | undefined {
+export function getPreviousClassVotes(asked: AskedPollQuestion): SavedPollResult | undefined {
   const { lecture } = useLecturePosition.getState()
   return isQuestionFromLecture(lecture, asked)
-    ? getRecordedVotes(lecture.parts[asked.part], hashPollQuestion(asked.stop))[0]
+    ? getSavedPollResults(lecture.parts[asked.part], hashPollQuestion(asked.stop))[0]
     : undefined
 }
 
@@ -29,8 +33,9 @@ export async function saveVotesToLecture(presented: Lecture): Promise<void> {
   const { id = generateSavedRecordId(), lecture = presented } =
     useLectureStore
       .getState()
-      .lectures.find((saved) => isSameLecture(withoutRecordedVotes(saved.lecture), withoutRecordedVotes(presented))) ??
-    {}
+      .lectures.find((saved) =>
+        isSameLecture(withoutSavedPollResults(saved.lecture), withoutSavedPollResults(presented)),
+      ) ?? {}
   const { asked, inbox } = useLecturerRoomStore.getState()
   const getPartVotes = (index: number) =>
     asked
@@ -43,7 +48,7 @@ export async function saveVotesToLecture(presented: Lecture): Promise<void> {
       .filter(({ counts }) => sum(counts) > 0)
   await saveLecture(id, {
     ...lecture,
-    parts: lecture.parts.map((part, index) => withRecordedVotes(part, getPartVotes(index))),
+    parts: lecture.parts.map((part, index) => withSavedPollResult(part, getPartVotes(index))),
   })
   useUiStore.getState().showToast({ text: useLectureStore.getState().storageError ?? strings.saved() })
 }

@@ -3,13 +3,13 @@ import { classroomLimits } from '../../../runtime/classroom/messages.ts'
 import type { StudentPhoneState } from '../../../runtime/classroom/student-state-machine.ts'
 import { StudentAssignmentView } from '../../practice/assignment/AssignmentPage.tsx'
 import { tryDecodePracticeLink } from '../../practice/assignment/useAssignmentDraft.ts'
-import { useStudentPhoneStore, type BroadcastExercise } from './phone-store.ts'
-import { describeSubmissionStatus } from './SubmitToRoom.tsx'
+import { useStudentPhoneStore, type ReceivedRoomExercise } from './phone-store.ts'
+import { describeSubmissionStatus } from './SubmitToRoomButton.tsx'
 import { strings } from './strings.ts'
 
 export interface RoomPracticeQuestionsProps {
   readonly phone: StudentPhoneState
-  readonly exercise: BroadcastExercise
+  readonly exercise: ReceivedRoomExercise
 }
 
 /** Shows the room's practice questions. If the room cannot take the answers, the student gets a link instead. */

@@ -5,7 +5,7 @@ import {
   isStudentVoteCounted,
   type StudentPhoneState,
 } from '../../../runtime/classroom/student-state-machine.ts'
-import { decodeQuestionLink } from '../../../runtime/classroom/question-links.ts'
+import { decodePollQuestionLink } from '../../../runtime/classroom/poll-question-links.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Logo } from '../../../ui/components/Icon.tsx'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
@@ -24,7 +24,7 @@ import {
   leaveRoom,
   useStudentPhoneStore,
   useStudentViewStore,
-  type BroadcastExercise,
+  type ReceivedRoomExercise,
 } from './phone-store.ts'
 import { strings } from './strings.ts'
 
@@ -108,7 +108,7 @@ const isSpoofable = () =>
 function RoomContent({ phone }: { phone: StudentPhoneState }) {
   const { status, broadcast, dropped } = phone
   const { link, votes } = broadcast?.question ?? {}
-  const stop = useMemo(() => (link === undefined ? undefined : decodeQuestionLink(link)), [link])
+  const stop = useMemo(() => (link === undefined ? undefined : decodePollQuestionLink(link)), [link])
   const choice = getCurrentVoteChoice(phone)
   const slide = broadcast?.slide
   const isVoting = stop !== undefined && !votes
@@ -153,7 +153,7 @@ function RoomActions({ phone, isVoting }: { phone: StudentPhoneState; isVoting: 
     simulatorAction(strings.tryYourself(), 'taking'),
     simulatorAction(strings.follow(), 'following'),
   ]
-  const exerciseAction = (name: string, target: BroadcastExercise) => ({
+  const exerciseAction = (name: string, target: ReceivedRoomExercise) => ({
     name,
     onClick: () => void openRoomExercise(target, workspace, opener),
   })

@@ -13,14 +13,14 @@ import { lecturePositionSync } from '../../lecture/playback/position-sync.ts'
 import { serializeWorkspace } from '../../saved-work/serialize.ts'
 import { markWorkspaceSaved } from '../../saved-work/unsaved-changes.ts'
 import { showFileOrLinkError } from '../../share/link-trust-and-errors.ts'
-import { useStudentPhoneStore, useStudentViewStore, type BroadcastExercise } from './phone-store.ts'
+import { useStudentPhoneStore, useStudentViewStore, type ReceivedRoomExercise } from './phone-store.ts'
 import { strings } from './strings.ts'
 
 /** Opens the room's exercises on a phone, and keeps the student's work on each while something else is shown. */
 
 const getLectureLink = memoizeWeak(encodeLectureLink)
 
-export function findRoomExercise(workspace: Workspace): BroadcastExercise | undefined {
+export function findRoomExercise(workspace: Workspace): ReceivedRoomExercise | undefined {
   const lecture = getLecturePosition(workspace)?.lecture
   if (!lecture) return undefined
   return useStudentViewStore.getState().exercises.find(({ link }) => link === getLectureLink(lecture))
@@ -63,7 +63,7 @@ export function usePersistExerciseWork(): void {
   }, [workspace])
 }
 
-async function loadExercise({ id, link }: BroadcastExercise): Promise<Workspace> {
+async function loadExercise({ id, link }: ReceivedRoomExercise): Promise<Workspace> {
   const lecture = decodeLectureLink(link)
   const file = readStoredWork()[id]
   if (file !== undefined) {
@@ -92,13 +92,13 @@ async function loadExercise({ id, link }: BroadcastExercise): Promise<Workspace>
 
 const MAX_LISTED_EXERCISES = 20
 
-function addToList(exercise: BroadcastExercise, title: string): void {
+function addToList(exercise: ReceivedRoomExercise, title: string): void {
   const { exercises } = useStudentViewStore.getState()
   if (exercises.some(({ id }) => id === exercise.id)) return
   useStudentViewStore.setState({ exercises: [...exercises, { ...exercise, title }].slice(-MAX_LISTED_EXERCISES) })
 }
 
-async function openPractice(exercise: BroadcastExercise): Promise<void> {
+async function openPractice(exercise: ReceivedRoomExercise): Promise<void> {
   const { tryDecodePracticeLink } = await import('../../practice/assignment/useAssignmentDraft.ts')
   const payload = tryDecodePracticeLink(exercise.link)
   addToList(exercise, payload.kind === 'assignment' ? payload.assignment.title : strings.practice())
@@ -112,7 +112,7 @@ async function openPractice(exercise: BroadcastExercise): Promise<void> {
 
 const getQuestionId = () => useStudentPhoneStore.getState().phone?.broadcast?.question?.id
 
-export async function openRoomExercise(exercise: BroadcastExercise, current: Workspace, opener: WorkspaceOpener) {
+export async function openRoomExercise(exercise: ReceivedRoomExercise, current: Workspace, opener: WorkspaceOpener) {
   useUiStore.getState().openDrawer(null)
   if (exercise.link.startsWith('#D')) return openPractice(exercise)
   useStudentViewStore.setState({ lab: 'own' })

@@ -20,7 +20,7 @@ const notJoined: PhoneStore = { phone: null, client: null, isInOtherTab: false }
 
 export const useStudentPhoneStore = create<PhoneStore>()(() => notJoined)
 
-export type BroadcastExercise = NonNullable<LecturerBroadcastContent['exercise']>
+export type ReceivedRoomExercise = NonNullable<LecturerBroadcastContent['exercise']>
 
 interface StudentView {
   /** The four-character room code. Joining a different room resets the view. */
@@ -32,7 +32,7 @@ interface StudentView {
   /** The shown run: none, the lecturer's (`following`), or the student's (`own`, or `taking` while it loads). */
   readonly lab: 'nothing' | 'following' | 'taking' | 'own'
   /** The exercises that were opened on this phone, oldest first. They can be handed in while the room is open. */
-  readonly exercises: readonly (BroadcastExercise & { readonly title: string })[]
+  readonly exercises: readonly (ReceivedRoomExercise & { readonly title: string })[]
   /** The id of the lecturer's current exercise, once this phone has reacted to it. */
   readonly announcedId: number | null
   /** The id of the practice questions that the room page shows. */

@@ -2,8 +2,9 @@
 export function listenForChapterFileDrops(): void {
   const openFile = async (file: File | undefined) => {
     if (!file) return
-    const { isRecordingFile, handOverRecording } = await import('../../recording/pass-recording-between-pages.ts')
-    if (await isRecordingFile(file)) return handOverRecording(file)
+    const { isRecordingFile, openRecordingInSimulator } =
+      await import('../../recording/pass-recording-between-pages.ts')
+    if (await isRecordingFile(file)) return openRecordingInSimulator(file)
     const { openChapterFile } = await import('./custom-chapter-storage.ts')
     const problem = await openChapterFile(file)
     if (problem !== undefined) alert(problem)

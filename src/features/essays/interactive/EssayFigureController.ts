@@ -2,7 +2,7 @@ import type { Micros, Protocol } from '../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import type { EssayFigure, FigureControlValues } from '../../../view-model/essay/figure-types.ts'
 import { getFigureStartTime, buildFigureScenario } from '../../../view-model/essay/figure-scenario.ts'
-import { getControlValuesKey, getFigureControlDefaults } from '../../../view-model/essay/figure-control-values.ts'
+import { getFigureControlValuesKey, getFigureControlDefaults } from '../../../view-model/essay/figure-control-values.ts'
 import { seekToFigureOutcome, skipPlaybackWarmUp } from '../../../view-model/essay/seek-to-outcome.ts'
 import { createPlayer, type UntimedIntervention, type Player } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
@@ -175,7 +175,7 @@ export class EssayFigureController {
     const { figure } = this
     while (
       !this.current ||
-      getControlValuesKey(figure, this.current.setting) !== getControlValuesKey(figure, this.setting)
+      getFigureControlValuesKey(figure, this.current.setting) !== getFigureControlValuesKey(figure, this.setting)
     ) {
       const { setting } = this
       const scenario = buildFigureScenario(figure, this.options.origin, setting)

@@ -1,9 +1,9 @@
 import { mountEssayStageFigure, type MountedEssayFigure } from '../../../ui/stage/figure/mount-figure.ts'
 import { ScenarioError } from '../../../core/engine/scenario-errors.ts'
 import type { EssayFigure, FigureCaption } from '../../../view-model/essay/figure-types.ts'
-import { getAuthoredCaption, getPrecomputedCaption } from '../../../view-model/essay/authored-caption.ts'
+import { getAuthoredFigureCaption, getPrecomputedCaption } from '../../../view-model/essay/authored-caption.ts'
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
-import { mountStripChart } from '../../../ui/timeline/strip/mount-strip-chart.ts'
+import { mountGanttChart } from '../../../ui/timeline/gantt/mount-gantt-chart.ts'
 import { subscribeToPlayerThrottled } from '../../../ui/state/throttled-subscribe.ts'
 import { startAnimationLoop } from '../../../ui/state/animation-loop.ts'
 import { strings } from '../strings.ts'
@@ -122,7 +122,7 @@ export class EssayFigureView {
     const { strip, table } = controller.figure
     // A table summarizes many runs, so an intervention in one run would make the caption wrong.
     const mountOptions = { onIntervene: table ? undefined : onIntervene, onError }
-    this.stage = strip ? mountStripChart(svg, player.run(), strip) : mountEssayStageFigure(svg, player, mountOptions)
+    this.stage = strip ? mountGanttChart(svg, player.run(), strip) : mountEssayStageFigure(svg, player, mountOptions)
     this.cleanups = [this.stage.unmount, startAnimationLoop(player, onError)]
     if (controller.figure.runs === 'live')
       this.cleanups.push(subscribeToPlayerThrottled(player, () => this.updateCaption()))
@@ -147,7 +147,7 @@ export class EssayFigureView {
     if (precomputed) this.setCaption(precomputed)
     if (precomputed || !current) return
     const [run, { moment }] = [current.player.run(), current.player.getState()]
-    const caption = (captionModule?.getFigureCaption ?? getAuthoredCaption)(figure, current.setting, run, moment)
+    const caption = (captionModule?.getFigureCaption ?? getAuthoredFigureCaption)(figure, current.setting, run, moment)
     // An empty caption is better than a stale one.
     this.setCaption(caption ?? { lead: '', rest: '' })
     if (!caption) loadCaptionModule().then(() => this.updateCaption(), this.showError)

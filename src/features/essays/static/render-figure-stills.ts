@@ -9,7 +9,7 @@ import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
-import { renderStaticStripChart } from '../../../ui/timeline/strip/render-static-strip-chart.ts'
+import { renderStaticGanttChart } from '../../../ui/timeline/gantt/render-static-gantt-chart.ts'
 import { figureStillSizesPx, type FigureKeyMomentStills } from '../components/StaticEssayFigure.tsx'
 
 /** Renders the static images and caption that stand in for a figure before it loads. Needs a DOM. */
@@ -37,7 +37,7 @@ export async function renderFigureStills(
   const { strip } = figure
   const still = async (size: Pick<StageViewport, 'width' | 'height'>) =>
     strip
-      ? renderStaticStripChart(run, strip, { ...size, scale: 1 })
+      ? renderStaticGanttChart(run, strip, { ...size, scale: 1 })
       : renderStaticStage(run, at, { ...size, scale: 1 })
   return {
     caption: getFigureCaption(figure, {}, run, moment),

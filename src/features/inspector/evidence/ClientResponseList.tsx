@@ -6,7 +6,7 @@ import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { groupRequestsByOutcome, type SameOutcomeRequestGroup } from './request-groups.ts'
-import { getVisibleOperationRows } from './visible-request-rows.ts'
+import { getVisibleRequestRows } from './visible-request-rows.ts'
 import { strings } from './strings.ts'
 
 const MAX_GROUPS = 6
@@ -37,7 +37,7 @@ export function ClientResponseList() {
 
 /** Returns the latest `max` rows of client requests. Rows with lost or at-risk writes are kept first. */
 function getVisibleGroups(player: Player, max: number) {
-  const all = groupRequestsByOutcome(getVisibleOperationRows(player))
+  const all = groupRequestsByOutcome(getVisibleRequestRows(player))
   const clients = [...new Set(all.map(({ clientName }) => clientName))]
   const flagged = all.filter(({ risk }) => risk !== undefined).slice(-max)
   const rest = max - flagged.length

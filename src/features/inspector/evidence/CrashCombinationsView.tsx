@@ -4,9 +4,9 @@ import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import { spellOutSmallCount } from '../../../view-model/narration/counterfactual/phrases.ts'
 import {
   buildCrashInterventions,
-  getServerCrashCombinations,
+  getShardLossByCrashCombination,
   type ServerCrashCombination,
-} from '../../../view-model/narration/failure-combinations.ts'
+} from '../../../view-model/narration/shard-loss-crash-combinations.ts'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
@@ -21,7 +21,7 @@ export function CrashCombinationsView() {
   // The red icons would reveal the answer to a pending question.
   const isHidden = usePlayerSelector(isOutcomeHidden)
   const run = player.run()
-  const failures = getServerCrashCombinations(run)
+  const failures = getShardLossByCrashCombination(run)
   if (!failures || isHidden) return null
   const { servers, combinations, crashes } = failures
   const title = strings.allCombinations({

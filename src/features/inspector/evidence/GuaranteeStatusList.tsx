@@ -114,8 +114,8 @@ function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver
   }
 }
 
-const PartialLinearization = lazyComponent(async () => {
-  const { PartialLinearization: Part } = await import('../../history-checker/LinearizabilityEvidenceView.tsx')
+const PartialLinearizationView = lazyComponent(async () => {
+  const { PartialLinearizationView: Part } = await import('../../history-checker/LinearizabilityEvidenceView.tsx')
   return { Part }
 }, 'Part')
 
@@ -182,7 +182,7 @@ function LinearizabilityFailure() {
   return (
     <>
       <p className="my-2 font-semibold">{strings.longestOrder({ call: formatHistoryOp(culprit) })}</p>
-      <PartialLinearization {...{ order, places, calls, selected }} onSelect={(id) => select({ kind: 'op', id })} />
+      <PartialLinearizationView {...{ order, places, calls, selected }} onSelect={(id) => select({ kind: 'op', id })} />
     </>
   )
 }

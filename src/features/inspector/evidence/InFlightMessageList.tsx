@@ -10,7 +10,7 @@ import { Icon } from '../../../ui/components/Icon.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { strings } from './strings.ts'
-import { messageWaitLabels } from '../../../view-model/scene/strings.ts'
+import { messageWaitReasonLabels } from '../../../view-model/scene/strings.ts'
 import { IfEditable } from '../../../ui/components/IfEditable.tsx'
 
 const MAX_MESSAGES = 40
@@ -97,7 +97,7 @@ function toMessageModel(message: InFlightMessage, at: number, label: string) {
 
 function describeStatus({ heldAt, waitsFor, isBlocked, arrivesAt }: InFlightMessage, at: number): string {
   if (isBlocked) return strings.blocked()
-  if (waitsFor) return messageWaitLabels[waitsFor]()
+  if (waitsFor) return messageWaitReasonLabels[waitsFor]()
   if (heldAt !== undefined) return strings.held()
   const remainingMs = Math.max(0, microsToMs(arrivesAt - at))
   return strings.dueIn({ ms: remainingMs.toFixed(remainingMs < 10 ? 1 : 0) })

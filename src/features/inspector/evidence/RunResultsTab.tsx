@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
-import { GoalInspectorSection } from '../../lesson/GoalStatus.tsx'
+import { GoalInspectorSection } from '../../lesson/GoalStatusBar.tsx'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { CrashCombinationsView } from './CrashCombinationsView.tsx'
 import { CounterfactualTable } from './CounterfactualTable.tsx'
@@ -10,7 +10,7 @@ import { ClientResponseList } from './ClientResponseList.tsx'
 import { RunEndSummaryView } from './RunEndSummaryView.tsx'
 import { WritesByReplicaSection } from './WritesByReplicaSection.tsx'
 import { strings } from './strings.ts'
-import { MatchingRecordingLinks } from '../../recording/RecordingLinks.tsx'
+import { RelatedRecordingsSection } from '../../recording/RecordingLinks.tsx'
 
 const InFlightMessageList = lazyComponent(() => import('./InFlightMessageList.tsx'), 'InFlightMessageList')
 const MetricsTable = lazyComponent(() => import('./MetricsTable.tsx'), 'MetricsTable')
@@ -26,7 +26,7 @@ export function RunResultsTab() {
       <ClientResponseList />
       <WritesByReplicaSection />
       <GuaranteeStatusList />
-      <MatchingRecordingLinks />
+      <RelatedRecordingsSection />
       <Collapsible id="inFlight" title={strings.inFlight()}>
         <InFlightMessageList />
       </Collapsible>

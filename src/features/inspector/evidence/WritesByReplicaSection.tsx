@@ -1,12 +1,12 @@
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
-import { useIncrementalTableRows } from '../../../ui/hooks/useIncrementalTableRows.ts'
+import { useLazyTableRowCount } from '../../../ui/hooks/useLazyTableRowCount.ts'
 import { openNodeInInspector } from '../../../ui/state/inspector-actions.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import {
   getWritesByReplica,
   type ReplicaWriteStatesRow,
-  type WritesByReplicaTable,
+  type WritesByReplicaTableData,
   type WritesGroupedByReplicas,
 } from './replica-writes.ts'
 import { strings } from './strings.ts'
@@ -22,9 +22,9 @@ export function WritesByReplicaSection() {
   )
 }
 
-function SpanTable({ spans, replicas }: WritesByReplicaTable) {
+function SpanTable({ spans, replicas }: WritesByReplicaTableData) {
   const total = spans.reduce((sum, { ops }) => sum + ops.length, 0)
-  const { isLong, rowLimit, onScroll } = useIncrementalTableRows(replicas.length)
+  const { isLong, rowLimit, onScroll } = useLazyTableRowCount(replicas.length)
   return (
     <div dir="ltr" className={`relative -mx-1 overflow-x-auto ${isLong ? 'max-h-80' : ''}`} onScroll={onScroll}>
       <table aria-rowcount={replicas.length} className="w-full border-separate border-spacing-1">

@@ -27,7 +27,7 @@ export interface ReplicaWriteStatesRow {
   readonly states: readonly (CollectionItemStatus | undefined)[]
 }
 
-export interface WritesByReplicaTable {
+export interface WritesByReplicaTableData {
   readonly spans: readonly WritesGroupedByReplicas[]
   readonly replicas: readonly ReplicaWriteStatesRow[]
 }
@@ -39,7 +39,7 @@ interface MutableSpan extends WritesGroupedByReplicas {
 }
 
 /** Returns which server stores which client writes, or `undefined` if the servers have no log. */
-export function getWritesByReplica(player: Player): WritesByReplicaTable | undefined {
+export function getWritesByReplica(player: Player): WritesByReplicaTableData | undefined {
   const run = player.run()
   const { plan } = run
   const servers = player.world().nodes.flatMap(({ state, client }) => (client ? [] : [state]))

@@ -3,10 +3,9 @@ import { createPlayer, type Player } from '../../../runtime/player/player.ts'
 import { openPresetScenario } from '../../../ui/state/workspace.ts'
 import { runDefaultScenarioForTest } from '../../../view-model/narration/testing/sample-runs.ts'
 import { getWritesByReplica } from './replica-writes.ts'
-import { getVisibleOperationRows } from './visible-request-rows.ts'
+import { getVisibleRequestRows } from './visible-request-rows.ts'
 
-const rowsOf = (player: Player) =>
-  getVisibleOperationRows(player).map(({ request, outcome }) => `${request} ${outcome}`)
+const rowsOf = (player: Player) => getVisibleRequestRows(player).map(({ request, outcome }) => `${request} ${outcome}`)
 
 const advance = (player: Player, ms: number, onTick: () => void): void => {
   for (let elapsed = 0; elapsed < ms; elapsed += 20) {

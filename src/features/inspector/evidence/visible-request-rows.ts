@@ -23,7 +23,7 @@ export function isRequestTooNewToShow(calledAt: Micros, player: Player): boolean
   return status === 'playing' && isNew
 }
 
-export function getVisibleOperationRows(player: Player): readonly OperationTableRow[] {
+export function getVisibleRequestRows(player: Player): readonly OperationTableRow[] {
   const rows: OperationTableRow[] = []
   for (const row of getOperationTableRows(player.run(), player.getState().moment)) {
     const previous = rows.findLast(({ clientName }) => clientName === row.clientName)

@@ -1,11 +1,11 @@
 import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
-import { getNonTransientMenuActions } from '../../../ui/stage/input/get-menu-actions.ts'
+import { getTargetActionsForPanel } from '../../../ui/stage/input/get-menu-actions.ts'
 import { applyUserInterventions } from '../../../ui/state/intervene.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { useIsRecording, usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { useIsRecordingShown, usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { getNodeBeliefs } from './node-beliefs-vs-reality.ts'
 import {
@@ -14,20 +14,20 @@ import {
   describeNodeCollections,
   type NodeStateFieldRow,
 } from './node-summary.ts'
-import { NodeStatechart, NodeTimers } from '../../statechart/NodeStatechart.tsx'
+import { NodeStatechart, NodeTimersView } from '../../statechart/NodeStatechart.tsx'
 import { strings } from './strings.ts'
 import { buildNodeModels } from '../../../view-model/scene/node-model.ts'
 import { planHasClients } from '../../../core/engine/applicable-settings.ts'
 import type { InterventionMenuAction } from '../../../ui/stage/input/actions/menu-action.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 
-const RecordedNodeLog = lazyComponent<'RecordedNodeLog', { node: string }>(
-  () => import('../../recording/RecordedNodeLog.tsx'),
-  'RecordedNodeLog',
+const RecordedStderrView = lazyComponent<'RecordedStderrView', { node: string }>(
+  () => import('../../recording/RecordedStderrView.tsx'),
+  'RecordedStderrView',
 )
 
 export function NodeInspectorTab() {
-  const isRecording = useIsRecording()
+  const isRecording = useIsRecordingShown()
   const player = usePlayer()
   const select = useUiStore((ui) => ui.select)
   const selected = useUiStore(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
@@ -53,7 +53,7 @@ export function NodeInspectorTab() {
       {summary ? (
         <>
           <NodeHeading summary={summary} hasClock={!isRecording} />
-          {isRecording ? <RecordedNodeLog node={summary.id} /> : <SimulatedNode summary={summary} />}
+          {isRecording ? <RecordedStderrView node={summary.id} /> : <SimulatedNode summary={summary} />}
         </>
       ) : (
         <p className="mb-6 text-muted">{isRecording ? strings.chooseRecorded() : strings.choose()}</p>
@@ -92,7 +92,7 @@ function SimulatedNode({ summary: { id, name, rows, isProgram } }: { summary: In
           ) : (
             <p className="text-muted">{strings.noState()}</p>
           )}
-          <NodeTimers node={id} />
+          <NodeTimersView node={id} />
         </TitledSection>
       ) : (
         <section aria-label={strings.statechart()} className="mb-6">
@@ -131,7 +131,7 @@ function ActionButtons({ node, isShown }: { node: string; isShown: (action: Inte
   const player = usePlayer()
   const openMenu = useUiStore((ui) => ui.openMenu)
   const target = { kind: 'node', id: node } as const
-  const actions = usePlayerSelector(() => getNonTransientMenuActions(target, player).filter(isShown))
+  const actions = usePlayerSelector(() => getTargetActionsForPanel(target, player).filter(isShown))
   return actions.map(({ id, label, intervention, form }) => (
     <Button
       key={id}

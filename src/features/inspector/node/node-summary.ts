@@ -11,7 +11,7 @@ import { getNodeRoleDisplay, getCachedNodeCollections } from '../../../view-mode
 import { withNodeDisplayNames } from '../../../view-model/scene/narrate-events.ts'
 import { formatRoleLabel, describeNodeFaults } from '../../../view-model/scene/node-model.ts'
 import { storedItemStateLabels } from '../../../view-model/scene/strings.ts'
-import { buildCollectionModels } from '../../../view-model/scene/stored-item-cells.ts'
+import { buildNodeCollectionModels } from '../../../view-model/scene/stored-item-cells.ts'
 import { formatDuration, formatTimeOffset } from '../../../view-model/scene/format-duration.ts'
 import { strings } from './strings.ts'
 import { translate } from '../../../lib/i18n.ts'
@@ -92,7 +92,7 @@ export function describeNodeCollections(player: Player, id: string): readonly st
   const nodeState = player.world().nodes.find((node) => node.state.id === id)?.state
   if (!nodeState) return []
   return getCachedNodeCollections(plan.protocol, nodeState).flatMap((collection) =>
-    buildCollectionModels([collection], new Map(), (nodeId) => getNodeName(plan, nodeId)).map(({ name, groups }) =>
+    buildNodeCollectionModels([collection], new Map(), (nodeId) => getNodeName(plan, nodeId)).map(({ name, groups }) =>
       strings.collectionContents({
         collection: name,
         items: groups.map(({ text, state }) => storedItemStateLabels[state]({ text })).join('; '),

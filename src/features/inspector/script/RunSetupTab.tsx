@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import { isManualDelivery } from '../../../core/engine/manual-delivery-moves.ts'
+import { isManualDeliveryMove } from '../../../core/engine/manual-delivery-moves.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
 import { strings as headerStrings } from '../../../ui/header-strings.ts'
@@ -16,7 +16,7 @@ import { humanizeIdsAndTimes } from '../../../view-model/scene/narrate-events.ts
 import { translate } from '../../../lib/i18n.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { toUniqueKeys } from '../../../ui/components/react-keys.ts'
-import { tryScenarioEdit, warnIfLessonOutdated } from '../../../ui/state/intervene.ts'
+import { tryEditOrShowErrorToast, warnIfEditInvalidatesLesson } from '../../../ui/state/intervene.ts'
 import { NumberInput } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
 import { SettingsAndRulesPanel } from '../settings/SettingsAndRulesPanel.tsx'
 
@@ -74,7 +74,7 @@ function ScriptPanel() {
   const statuses = usePlayerSelector(() => player.world().script)
   const keys = toUniqueKeys(plan.script.map((intervention) => JSON.stringify(intervention)))
   const edit = (script: readonly Intervention[]) =>
-    tryScenarioEdit(() => player.editScript(script)) && warnIfLessonOutdated(player, run)
+    tryEditOrShowErrorToast(() => player.editScript(script)) && warnIfEditInvalidatesLesson(player, run)
   const renderRow = (index: number) => {
     const intervention = plan.script[index] as Intervention
     return (
@@ -115,7 +115,8 @@ const MIN_FOLDED_MOVES = 4
 function groupConsecutiveMoves(plan: RunPlan): readonly (readonly number[])[] {
   const groups: number[][] = []
   for (const [index, entry] of plan.script.entries()) {
-    if (isManualDelivery(plan, entry) && isManualDelivery(plan, plan.script[index - 1])) groups.at(-1)?.push(index)
+    if (isManualDeliveryMove(plan, entry) && isManualDeliveryMove(plan, plan.script[index - 1]))
+      groups.at(-1)?.push(index)
     else groups.push([index])
   }
   return groups

@@ -25,7 +25,7 @@ const FaultSearchSection = lazyComponent(
   'FaultSearchSection',
 )
 
-const FixedKnobRow = lazyComponent(() => import('./FixedKnobRow.tsx'), 'FixedKnobRow')
+const RestartRequiredKnobRow = lazyComponent(() => import('./RestartRequiredKnobRow.tsx'), 'RestartRequiredKnobRow')
 
 /** Edits the protocol's settings or its safety rules. A changed one offers a fault search. */
 export function SettingsAndRulesPanel({ part }: { part: 'settings' | 'rules' }) {
@@ -54,7 +54,7 @@ export function SettingsAndRulesPanel({ part }: { part: 'settings' | 'rules' }) 
       {part === 'settings'
         ? knobs.map(([name, knob]) =>
             knob.isFixed ? (
-              <FixedKnobRow key={name} name={name} knob={knob} />
+              <RestartRequiredKnobRow key={name} name={name} knob={knob} />
             ) : (
               <ProtocolKnobFormRow
                 key={`${name}${JSON.stringify(config[name])}`}

@@ -17,7 +17,7 @@ import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import type { GoalSolution } from '../../../runtime/fault-search/goal-solver.ts'
 import { formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { type LectureEditorListItem, updateLecturePart } from '../editor/editor-store.ts'
-import { StudentVariantOptions } from './StudentVariantOptions.tsx'
+import { StudentVariantControls } from './StudentVariantControls.tsx'
 import { ExerciseGoalForm } from './ExerciseGoalForm.tsx'
 import { openExerciseGradebook } from './open-exercise-gradebook.ts'
 import { strings } from './strings.ts'
@@ -70,7 +70,7 @@ export function ExerciseEditor({ item }: { item: LectureEditorListItem }) {
               }
             />
           )}
-          <StudentVariantOptions goal={goal} basePlan={run.plan} origin={workspace.origin} onChange={setGoal} />
+          <StudentVariantControls goal={goal} basePlan={run.plan} origin={workspace.origin} onChange={setGoal} />
           <div className="mt-2 flex flex-wrap items-center justify-between gap-2">
             <Button variant="link" className="text-14" onClick={() => setGoal()}>
               {strings.remove()}

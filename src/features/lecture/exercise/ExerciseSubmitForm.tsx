@@ -43,7 +43,7 @@ const useSubmissionDraft = create(
 
 export interface ExerciseSubmitFormProps {
   /** Sends the submission to a live classroom. `undefined` if the student has not joined one. */
-  readonly SubmitToRoom: ComponentType<{ link: string }> | undefined
+  readonly SubmitToRoomButton: ComponentType<{ link: string }> | undefined
 }
 
 export function ExerciseSubmitForm(props: ExerciseSubmitFormProps) {
@@ -53,7 +53,7 @@ export function ExerciseSubmitForm(props: ExerciseSubmitFormProps) {
   return <SolutionForm {...props} onChangeId={() => setChangingId(true)} />
 }
 
-function SolutionForm({ SubmitToRoom, onChangeId }: ExerciseSubmitFormProps & { onChangeId: () => void }) {
+function SolutionForm({ SubmitToRoomButton, onChangeId }: ExerciseSubmitFormProps & { onChangeId: () => void }) {
   const openDrawer = useUiStore((ui) => ui.openDrawer)
   const workspace = useWorkspace()
   const task = getExerciseOrScenarioGoal(workspace)
@@ -61,7 +61,7 @@ function SolutionForm({ SubmitToRoom, onChangeId }: ExerciseSubmitFormProps & { 
   const { name, why } = useSubmissionDraft()
   const id = useId()
   const isComplete = name.trim() !== '' && why.trim() !== ''
-  const isInRoom = SubmitToRoom !== undefined
+  const isInRoom = SubmitToRoomButton !== undefined
   const submission =
     linkResult &&
     'link' in linkResult &&
@@ -100,7 +100,7 @@ function SolutionForm({ SubmitToRoom, onChangeId }: ExerciseSubmitFormProps & { 
         />
       </div>
       {linkResult && 'problem' in linkResult && <p className="text-14">{linkResult.problem}</p>}
-      {isInRoom && submission && <SubmitToRoom link={submission} />}
+      {isInRoom && submission && <SubmitToRoomButton link={submission} />}
       {!isComplete && !isInRoom && <p className="text-14 text-muted">{strings.linkPlaceholder()}</p>}
       {isComplete && submission && (
         <>

@@ -8,7 +8,7 @@ import { createTimeSlicedRun } from '../../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { createBatchWorker } from '../../batch/worker-pool.ts'
 import { assignExerciseToWorkspace } from '../../lesson/exercise-or-scenario-goal.ts'
-import { rememberLectureRun } from '../lecturer-prepared-run.ts'
+import { rememberPreparedLectureRun } from '../lecturer-prepared-run.ts'
 import { strings } from './strings.ts'
 
 /** The id that the student last entered in this tab. */
@@ -28,7 +28,7 @@ export async function openStudentVariant(part: LecturePart, studentId: string, t
   const at = getGoalMaxSettingChanges(goal) > 0 ? 0 : startsAt
   const variant: Workspace = { origin, isPreset: false, protocol, player: createPlayer({ run, at }) }
   const workspace = target ?? variant
-  rememberLectureRun(workspace, run)
+  rememberPreparedLectureRun(workspace, run)
   assignExerciseToWorkspace(workspace, { part, say, reached: goal, hint, studentId, startsAt }, variant)
   return workspace
 }

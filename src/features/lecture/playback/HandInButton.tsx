@@ -4,7 +4,7 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { useExerciseKind } from '../../../ui/state/useExerciseKind.ts'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { switchToRun } from '../../lesson/counterfactual/run-without-edits.ts'
-import { findEditedGoalAttempt } from '../../lesson/goal-attempt.ts'
+import { findEditedGoalAttemptIndex } from '../../lesson/goal-attempt.ts'
 import { strings } from './strings.ts'
 import './exercise-layout.css'
 
@@ -20,7 +20,7 @@ export function HandInButton() {
   }, [kind])
   const open = () => {
     const { player } = workspace
-    const attempt = findEditedGoalAttempt(workspace)
+    const attempt = findEditedGoalAttemptIndex(workspace)
     player.pause()
     player.compare(null)
     if (attempt >= 0 && attempt !== player.getState().shown) switchToRun(player, attempt)

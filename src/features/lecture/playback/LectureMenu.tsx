@@ -3,7 +3,7 @@ import type { Lecture, LecturePart } from '../../../runtime/lecture/lecture-sche
 import { Button } from '../../../ui/components/Button.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { useStageDropdownState } from '../../../ui/hooks/useStageDropdownState.ts'
+import { useAutoBlurDropdown } from '../../../ui/hooks/useAutoBlurDropdown.ts'
 import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { SharedLinkContentLabel } from '../SharedLinkContentLabel.tsx'
@@ -29,7 +29,7 @@ interface MainLectureMenuProps {
 }
 
 /** The lecture menu for the main window, as opposed to the speaker window. */
-export const MainLectureMenu = ({ className = '', showsPartTitle = false }: MainLectureMenuProps) => (
+export const MainWindowLectureMenu = ({ className = '', showsPartTitle = false }: MainLectureMenuProps) => (
   <>
     <div
       data-single={useLecturePosition(({ lecture }) => lecture?.parts.length === 1) || undefined}
@@ -57,7 +57,7 @@ export function LectureMenu({
 }: LectureMenuProps) {
   const { lecture, part: partIndex } = useLecturePosition()
   const isPresenting = useUiStore(({ theme }) => theme === 'projector')
-  const { isOpen, setOpen, wrapperRef, choose } = useStageDropdownState()
+  const { isOpen, setOpen, wrapperRef, choose } = useAutoBlurDropdown()
   if (!lecture) return null
   const { parts, title } = lecture
   const exercise = parts.findIndex(({ goal }) => goal) + 1

@@ -3,7 +3,7 @@ import { getSlideNavigationAction, type Slide } from '../../../runtime/lecture/s
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import type { WorkspaceOpener, Workspace } from '../../../ui/state/workspace.ts'
 import { markWorkspaceSaved } from '../../saved-work/unsaved-changes.ts'
-import { findEditedGoalAttempt } from '../../lesson/goal-attempt.ts'
+import { findEditedGoalAttemptIndex } from '../../lesson/goal-attempt.ts'
 import { updateLessonState } from '../../lesson/store.ts'
 import { openLectureAtSlide, getLecturePartSlides, showSlide } from '../open-part.ts'
 import {
@@ -29,7 +29,7 @@ export const createWorkspaceSwitcher =
     const { lecture, part: partIndex = 0 } = getLecturePosition(current) ?? {}
     const part = lecture?.parts[partIndex]
     if (part && isPresenting()) markWorkspaceSaved(current)
-    else if (part?.goal && findEditedGoalAttempt(current) >= 0) leftExercises.set(part, current)
+    else if (part?.goal && findEditedGoalAttemptIndex(current) >= 0) leftExercises.set(part, current)
     return opener.workspace(() => Promise.resolve(next))
   }
 

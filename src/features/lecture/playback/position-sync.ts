@@ -9,14 +9,18 @@ import {
   useLecturePosition,
   activateLecturePosition,
 } from '../../../ui/state/lecture-position.ts'
-import { rememberLectureRun, resolveAuthoredRun, indexOfAuthoredRun } from '../lecturer-prepared-run.ts'
+import {
+  rememberPreparedLectureRun,
+  getPreparedLectureRun,
+  findPreparedLectureRunIndex,
+} from '../lecturer-prepared-run.ts'
 import { syncSlideFromPlayer } from './sync-slide-with-player.ts'
 import * as v from 'valibot'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { areBrokenAndFixedRuns } from '../../../ui/state/runs-with-fix-applied.ts'
 import { lecturePositionSchema, type StoredLecturePosition } from './position-schema.ts'
 import { returnToSlide } from './navigate.ts'
-import { findEditedGoalAttempt } from '../../lesson/goal-attempt.ts'
+import { findEditedGoalAttemptIndex } from '../../lesson/goal-attempt.ts'
 import { assignExerciseToWorkspace, getExerciseOrScenarioGoal } from '../../lesson/exercise-or-scenario-goal.ts'
 import { saveThemeAndLecturePosition } from '../../saved-work/tab-reload-state.ts'
 
@@ -28,7 +32,7 @@ async function restorePartContext(workspace: Workspace, part: LecturePart | unde
     if (await restoreStudentVariant(workspace, part)) return
   }
   const authored = await openLecturePartAtTimeZero(part)
-  rememberLectureRun(workspace, authored.player.run())
+  rememberPreparedLectureRun(workspace, authored.player.run())
   if (part.goal) assignExerciseToWorkspace(workspace, { ...part.goal, part }, authored)
 }
 
@@ -91,8 +95,8 @@ export async function restoreLecturePosition(workspace: Workspace, stored: unkno
   if (output.isAside || output.scene === undefined) return
   const { shown } = workspace.player.getState()
   // A student's attempt can be equal to the run with the fix.
-  if (getExerciseOrScenarioGoal(workspace)?.isExercise && findEditedGoalAttempt(workspace) === shown) return
-  const isAuthoredShown = shown === indexOfAuthoredRun(workspace)
-  if (isAuthoredShown || areBrokenAndFixedRuns(resolveAuthoredRun(workspace), workspace.player.run(), workspace))
+  if (getExerciseOrScenarioGoal(workspace)?.isExercise && findEditedGoalAttemptIndex(workspace) === shown) return
+  const isAuthoredShown = shown === findPreparedLectureRunIndex(workspace)
+  if (isAuthoredShown || areBrokenAndFixedRuns(getPreparedLectureRun(workspace), workspace.player.run(), workspace))
     returnToSlide(workspace)
 }

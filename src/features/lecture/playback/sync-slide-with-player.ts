@@ -11,7 +11,7 @@ import {
   leaveLecture,
   useLecturePosition,
 } from '../../../ui/state/lecture-position.ts'
-import { indexOfAuthoredRun } from '../lecturer-prepared-run.ts'
+import { findPreparedLectureRunIndex } from '../lecturer-prepared-run.ts'
 
 /** Keeps the lecture position in sync with the workspace's player. Returns a function that stops tracking. */
 export function trackCurrentSlide(workspace: Workspace): () => void {
@@ -65,7 +65,7 @@ export function getShownSlidePosition(workspace: Workspace): number | undefined 
     const exercise = getCurrentSlides(workspace).findIndex(({ kind }) => kind === 'exercise')
     if (exercise >= 0) return exercise
   }
-  const authoredIndex = indexOfAuthoredRun(workspace)
+  const authoredIndex = findPreparedLectureRunIndex(workspace)
   if (!(beside ? isComparingWithFix(workspace, authoredIndex) : shown === authoredIndex)) return undefined
   const slides = getCurrentSlides(workspace)
   const current = slides[useLecturePosition.getState().slide ?? -1]

@@ -3,7 +3,7 @@ import { usesManualDelivery } from '../../../core/engine/manual-delivery-moves.t
 import { getUserEditsUpTo } from '../../../core/engine/user-script-edits.ts'
 import { EditEffectCaption } from '../counterfactual/EditEffectCaption.tsx'
 import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
-import { GoalStatus, useLearnerGoalText, GoalHint } from '../GoalStatus.tsx'
+import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../GoalStatusBar.tsx'
 import { getExerciseOrScenarioGoal } from '../exercise-or-scenario-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
 import { strings } from '../strings.ts'
@@ -45,7 +45,7 @@ function NarrationCaption() {
   if (goal && !hasStarted) {
     return (
       <CaptionBox tone="plain" heading={strings.yourTurn()} text={goal} action={<BigPlayButton />}>
-        <GoalStatus />
+        <GoalStatusBar />
       </CaptionBox>
     )
   }
@@ -58,7 +58,7 @@ function NarrationCaption() {
       text={text}
     >
       {detail && <p className="caption-detail">{detail}</p>}
-      <GoalStatus />
+      <GoalStatusBar />
     </CaptionBox>
   )
 }

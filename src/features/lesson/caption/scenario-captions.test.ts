@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { loadLibraryRunForTest } from '../../../view-model/narration/testing/sample-runs.ts'
 import { scenarioIds } from '../../../content/scenario-registry.ts'
 import type { Micros } from '../../../core/engine/protocol.ts'
-import { getCaptionCues, getPlaybackStepUs } from '../../../runtime/player/caption-cue-pacing.ts'
+import { getCaptionCues, getPlayheadAdvanceUs } from '../../../runtime/player/caption-cue-pacing.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { stepToSignificantEvent } from '../../../ui/timeline/stepping/next-violation.ts'
 import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
@@ -39,7 +39,7 @@ test.each(runs)('%s: stepping by significant events never skips a violation', (_
 test.each(runs)('%s asks its question within 20 s of playback and ends within 40 s', (_, { plan }) => {
   const playbackMs = (us: number) => {
     let ms = 0
-    for (let at = 0; at < us; ms += 50) at += getPlaybackStepUs(plan, at, 50)
+    for (let at = 0; at < us; ms += 50) at += getPlayheadAdvanceUs(plan, at, 50)
     return ms
   }
   const questionAt = plan.scenario.stops?.find(({ ask }) => ask !== undefined)?.when

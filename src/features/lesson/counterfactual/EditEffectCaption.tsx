@@ -3,14 +3,14 @@ import { getUserEditsUpTo, hasExactlyOneEdit } from '../../../core/engine/user-s
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
-import { getLeadershipsUpTo } from '../../../view-model/narration/counterfactual/user-visible-run-state.ts'
+import { getLeadershipIntervalsUpTo } from '../../../view-model/narration/counterfactual/user-visible-run-state.ts'
 import {
-  stripFindingSpoilers,
+  stripCounterfactualSpoilers,
   describeCounterfactualFinding,
 } from '../../../view-model/narration/counterfactual/describe-finding.ts'
 import type { CounterfactualFinding } from '../../../view-model/narration/counterfactual/claim-types.ts'
 import {
-  isFindingStillTrue,
+  isEditEffectStillTrue,
   refreshEditEffectCounts,
 } from '../../../view-model/narration/counterfactual/revalidate-finding.ts'
 import type { Player } from '../../../runtime/player/player.ts'
@@ -21,7 +21,7 @@ import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { MIN_CAPTION_MS, useMinDurationCaption } from '../caption/useMinDurationCaption.ts'
 import { getGoalAttemptStatus } from '../goal-attempt.ts'
-import { GoalStatus, useLearnerGoalText } from '../GoalStatus.tsx'
+import { GoalStatusBar, useLearnerGoalText } from '../GoalStatusBar.tsx'
 import { askAdHocQuestion, useAdHocQuestionFeedback } from '../ad-hoc-question.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
@@ -54,11 +54,11 @@ export function EditEffectCaption() {
     () => lastEffect && refreshEditEffectCounts(lastEffect, run, player.getState().moment),
   )
   const isStale = usePlayerSelector(() => refreshed !== undefined && !staysTrueUntilRead(refreshed, player))
-  const leaders = usePlayerSelector(() => getLeadershipsUpTo(run, player.getState().moment).at(-1)?.leaders)
+  const leaders = usePlayerSelector(() => getLeadershipIntervalsUpTo(run, player.getState().moment).at(-1)?.leaders)
   const finding = isStale ? undefined : refreshed
   const [question] = getUnansweredQuestions(plan, player.session())
   // Hide the parts of the finding that would reveal the answer to the pending question.
-  const shown = finding && question ? stripFindingSpoilers(finding) : finding
+  const shown = finding && question ? stripCounterfactualSpoilers(finding) : finding
   const lastEdit = getUserEditsUpTo(plan, state.at).at(-1)
   const { prediction } = usePredictionStore()
   const predictionText = usePlayerSelector(() => (prediction ? describePredictionOutcome(prediction, player) : ''))
@@ -91,7 +91,7 @@ export function EditEffectCaption() {
     { ...latest, finding },
     (previous) => {
       const { moment } = player.getState()
-      const isStillTrue = !previous.finding || isFindingStillTrue(previous.finding, run, moment)
+      const isStillTrue = !previous.finding || isEditEffectStillTrue(previous.finding, run, moment)
       return (
         isStillTrue && (previous.tone === 'broken' ? hasViolationSinceEdit(moment) : editHasEffect(previous.finding))
       )
@@ -120,7 +120,7 @@ export function EditEffectCaption() {
       ) : (
         !hasGoal && <PredictionPrompt />
       )}
-      {hasGoal && <GoalStatus />}
+      {hasGoal && <GoalStatusBar />}
     </CaptionBox>
   )
 }
@@ -129,10 +129,11 @@ export function EditEffectCaption() {
 function staysTrueUntilRead(finding: CounterfactualFinding, player: Player): boolean {
   const run = player.run()
   const { status, at, moment, speed } = player.getState()
-  if (status !== 'playing' || !isFindingStillTrue(finding, run, moment)) return isFindingStillTrue(finding, run, moment)
+  if (status !== 'playing' || !isEditEffectStillTrue(finding, run, moment))
+    return isEditEffectStillTrue(finding, run, moment)
   const { pace, endsAt } = run.plan
   const later = simulateToTime(run.timeline, Math.min(at + Math.round(pace * speed * MIN_CAPTION_MS), endsAt))
-  return isFindingStillTrue(refreshEditEffectCounts(finding, run, later), run, later)
+  return isEditEffectStillTrue(refreshEditEffectCounts(finding, run, later), run, later)
 }
 
 /** Invites the learner to predict the effect of their edit, or shows the prediction they made. */

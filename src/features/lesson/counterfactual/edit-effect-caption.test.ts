@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { loadLibraryRunForTest } from '../../../view-model/narration/testing/sample-runs.ts'
 import { hasExactlyOneEdit } from '../../../core/engine/user-script-edits.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { findLastEditEffect } from '../../../view-model/narration/counterfactual/find-difference.ts'
+import { findLastEditEffect } from '../../../view-model/narration/counterfactual/find-edit-effect.ts'
 import type { CounterfactualFinding } from '../../../view-model/narration/counterfactual/claim-types.ts'
 import { getStageCaption } from '../../../view-model/narration/caption.ts'
 import {

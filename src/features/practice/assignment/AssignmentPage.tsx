@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { Link } from 'wouter'
-import { getPracticeAssignmentKey } from '../../../grading/practice/derive-questions.ts'
-import { gradePracticeAnswer, isValidAnswer } from '../../../grading/practice/grade-answer.ts'
+import { getAssignmentFingerprint } from '../../../grading/practice/derive-questions.ts'
+import { gradePracticeAnswer, isWellFormedAnswer } from '../../../grading/practice/grade-answer.ts'
 import {
   countPracticeQuestions,
   practiceAssignmentLimits,
@@ -79,7 +79,7 @@ interface StudentWorkProps {
 
 export function StudentAssignmentView({ assignment, send }: StudentWorkProps) {
   const { title, studentIdLabel } = assignment
-  const storedId = webStorageItem('localStorage', `faultline.practice-id.${getPracticeAssignmentKey(assignment)}`)
+  const storedId = webStorageItem('localStorage', `faultline.practice-id.${getAssignmentFingerprint(assignment)}`)
   const [studentId, setStudentId] = useState(() => storedId.read() ?? '')
   const [isStarted, setStarted] = useState(studentId !== '')
   const [link, setLink] = useState<string>()
@@ -161,7 +161,7 @@ export function StudentAssignmentView({ assignment, send }: StudentWorkProps) {
 function Solution(props: { loaded: LoadedQuestionType; seed: number; answer: QuestionAnswer }) {
   const { entry, type } = props.loaded
   const given = useMemo(() => generateQuestion(type, props.seed), [type, props.seed])
-  const answer = isValidAnswer(type.getFields(given), props.answer) ? props.answer : {}
+  const answer = isWellFormedAnswer(type.getFields(given), props.answer) ? props.answer : {}
   const graded = gradePracticeAnswer(type, given, answer)
   const feedback = { ...graded, notes: [...graded.notes, ...type.grade(given, answer).notes] }
   return (

@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState, type MouseEvent, type ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { derivePracticeQuestions } from '../../../grading/practice/derive-questions.ts'
-import { allowsEmptySelection, isQuestionAnswered, isValidAnswer } from '../../../grading/practice/grade-answer.ts'
+import { allowsEmptySelection, isQuestionAnswered, isWellFormedAnswer } from '../../../grading/practice/grade-answer.ts'
 import type { PracticeAssignment } from '../../../grading/practice/practice-assignment.ts'
 import { translate } from '../../../lib/i18n.ts'
 import type { AssignedQuestion } from '../../../practice/assignments/question-sheets.ts'
@@ -85,7 +85,9 @@ export const StudentAnswerForm = (props: StudentAnswersProps) => (
 function isComplete({ type, given }: AssignedQuestion, answer: QuestionAnswer = {}): boolean {
   const fields = type.getFields(given)
   return (
-    isValidAnswer(fields, answer) && isQuestionAnswered(fields, answer) && !describeUnansweredPart(type, given, answer)
+    isWellFormedAnswer(fields, answer) &&
+    isQuestionAnswered(fields, answer) &&
+    !describeUnansweredPart(type, given, answer)
   )
 }
 
@@ -104,7 +106,7 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
   if (!question) return null
   const { entry, type, given } = question
   const [fields, count] = [type.getFields(given), questions.length]
-  const isValid = isValidAnswer(fields, answers[index] ?? {})
+  const isValid = isWellFormedAnswer(fields, answers[index] ?? {})
   const answer = (isValid && answers[index]) || {}
   const isAnswered = isQuestionAnswered(fields, answer)
   const changeAnswer = (next: QuestionAnswer) => {

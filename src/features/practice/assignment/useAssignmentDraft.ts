@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { getPracticeAssignmentKey } from '../../../grading/practice/derive-questions.ts'
+import { getAssignmentFingerprint } from '../../../grading/practice/derive-questions.ts'
 import { countPracticeQuestions, type PracticeAssignment } from '../../../grading/practice/practice-assignment.ts'
 import { decodePracticeLink, encodePracticeLink } from '../../../grading/practice/practice-link.ts'
 import { normalizeStudentId } from '../../../lib/student-id.ts'
@@ -29,7 +29,7 @@ addEventListener('storage', ({ key }) => draftsByKey.delete(key ?? ''))
 
 /** Keeps a student's answers in `localStorage`, as a link. The caller must remount if an argument changes. */
 export function useAssignmentDraft(assignment: PracticeAssignment, studentId: string) {
-  const key = `faultline.practice-draft.${getPracticeAssignmentKey(assignment)}${normalizeStudentId(studentId)}`
+  const key = `faultline.practice-draft.${getAssignmentFingerprint(assignment)}${normalizeStudentId(studentId)}`
   const [stored, setStored] = useState(() => readDraft(key))
   useEffect(() => {
     const followOtherTab = (event: StorageEvent) => event.key === key && setStored(readDraft(key))

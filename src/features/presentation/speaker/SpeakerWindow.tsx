@@ -9,7 +9,7 @@ import { markPagePartLoading } from '../../../ui/browser/page-ready-marker.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 import { getWorkspaceTitle } from '../../../ui/state/workspace-title-and-demo-copy.ts'
 import { joinWindowToLecture, usePresentation } from '../presentation-store.ts'
-import { TypedLessonStopNumber } from '../TypedLessonStopNumber.tsx'
+import { LessonStopNumberOverlay } from '../LessonStopNumberOverlay.tsx'
 import { Logo } from '../../../ui/components/Icon.tsx'
 import { ToastBar } from '../../../ui/notifications/ToastBar.tsx'
 import { useApplyTheme } from '../../../ui/state/theme.ts'
@@ -62,7 +62,7 @@ export function SpeakerWindow({ lectureId }: { lectureId: string }) {
             <SpeakerPreviewAndNotes slide={slide} />
           </main>
           <SpeakerControls onStep={step} hasRun={!slide} />
-          <TypedLessonStopNumber />
+          <LessonStopNumberOverlay />
           <ToastBar />
         </WorkspaceContext>
       ) : (

@@ -4,7 +4,7 @@ import { textSlideKeyDirections } from '../../lecture/slide/slide-keys.ts'
 import { lessonStopNumberKeyBindings, toggleBlackout } from '../shortcuts.ts'
 import { listenForShortcuts, focusedControlHandlesKey } from '../../../ui/browser/keyboard-shortcuts.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { setLoopEdgeAtPlayhead } from '../../../ui/timeline/stepping/loop-range.ts'
+import { setLoopBoundAtPlayhead } from '../../../ui/timeline/stepping/loop-range.ts'
 
 /** Plays or pauses. Does nothing at the end of a run, because only the audience window may start a new run. */
 export function togglePlaybackUnlessEnded(player: Player): void {
@@ -24,8 +24,8 @@ const letterShortcuts: Readonly<Record<string, (player: Player) => void>> = {
   '.': togglePlaybackUnlessEnded,
   b: toggleBlackout,
   x: toggleRunComparison,
-  '[': (player) => setLoopEdgeAtPlayhead(player, 'from'),
-  ']': (player) => setLoopEdgeAtPlayhead(player, 'to'),
+  '[': (player) => setLoopBoundAtPlayhead(player, 'from'),
+  ']': (player) => setLoopBoundAtPlayhead(player, 'to'),
   '\\': (player) => player.loop(null),
   ...lessonStopNumberKeyBindings,
 }

@@ -1,4 +1,4 @@
-import type { RunDifference } from '../../../view-model/narration/compare/node-differences.ts'
+import type { RunComparisonRow } from '../../../view-model/narration/compare/node-differences.ts'
 import { diffRunSetups } from '../../../view-model/narration/compare/setup-differences.ts'
 import { SingleFieldForm } from '../../../ui/components/SingleFieldForm.tsx'
 import { SideDrawer } from '../../../ui/components/SideDrawer.tsx'
@@ -10,7 +10,7 @@ import { getRunLabel, useComparedRuns } from './compared-runs.ts'
 import { RunResultTables, ComparisonTable } from './RunResultTables.tsx'
 import { strings } from './strings.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { tryScenarioEdit } from '../../../ui/state/intervene.ts'
+import { tryEditOrShowErrorToast } from '../../../ui/state/intervene.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { showFileOrLinkError } from '../../share/link-trust-and-errors.ts'
 import { openShareLinkAsWorkspace } from '../../../ui/state/workspace.ts'
@@ -18,7 +18,7 @@ import { showVariantSideBySide } from '../../../ui/state/runs-with-fix-applied.t
 
 const MAX_DIFFS_PER_NODE = 6
 
-const toRows = (differences: readonly RunDifference[]) =>
+const toRows = (differences: readonly RunComparisonRow[]) =>
   differences.map((diff) => ({ id: Object.values(diff).join(), ...diff }))
 
 /** Compares two runs in detail: guarantees, metrics, setup and node state. */
@@ -92,7 +92,7 @@ function Variants() {
           key={variant.id}
           variant="outline"
           className="text-14"
-          onClick={() => tryScenarioEdit(() => showVariantSideBySide(workspace, variant, variant.title))}
+          onClick={() => tryEditOrShowErrorToast(() => showVariantSideBySide(workspace, variant, variant.title))}
         >
           {translate(variant.title)}
         </Button>

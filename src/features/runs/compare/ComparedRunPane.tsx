@@ -1,6 +1,6 @@
 import {
   diffNodeStatesAcrossRuns,
-  type NodeDifferences,
+  type NodeDiffBetweenRuns,
 } from '../../../view-model/narration/compare/node-differences.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Stage } from '../../../ui/stage/Stage.tsx'
@@ -129,7 +129,7 @@ function createScopedPlayer(player: Player, id: string): Player {
   return { ...player, getState, run, world }
 }
 
-export function diffComparedNodes(player: Player): readonly NodeDifferences[] {
+export function diffComparedNodes(player: Player): readonly NodeDiffBetweenRuns[] {
   const [a, b] = getComparedRunMoments(player)
   return a && b ? diffNodeStatesAcrossRuns(a, b) : []
 }

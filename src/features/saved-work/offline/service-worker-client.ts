@@ -67,7 +67,7 @@ function announceVersion(waiting: ServiceWorker | null): void {
 }
 
 /** Offers a reload if a chunk fails to load because a newer version has been deployed. */
-export function watchForStaleVersion(): () => void {
+export function watchForOutdatedAppVersion(): () => void {
   const controller = new AbortController()
   // Vite dispatches this event for every failed dynamic import.
   addEventListener('vite:preloadError', () => void warnIfStale(), { signal: controller.signal })

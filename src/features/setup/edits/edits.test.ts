@@ -11,9 +11,9 @@ import { toCustomScenario, createStarterScenario, switchScenarioProtocol } from 
 import {
   addNetworkLink,
   hasNetworkLink,
-  getLinkOverrides,
+  getLinkDelayAndLoss,
   removeNetworkLink,
-  setLinkOverrides,
+  setLinkDelayAndLoss,
   setNetworkDefaults,
   setRegionDelay,
 } from './network-links.ts'
@@ -30,10 +30,10 @@ import {
 } from './nodes.ts'
 import {
   addWorkloadOp,
-  setWorkloadOperation,
+  setWorkloadOpType,
   withRequestArrivalPattern,
   updateWorkloadOp,
-  getAddableWorkloadOps,
+  getAddableWorkloadOpTypes,
   removeWorkloadOp,
   getRequestArrivalPattern,
 } from './workload.ts'
@@ -65,8 +65,8 @@ describe.each(protocols)('a new $id scenario', (protocol) => {
     const scenario = addWorkloadOp({ ...starter(protocol), workload: [] }, protocol)
     const [first] = scenario.workload ?? []
     const ids = expandNodeCounts(scenario).nodes.map((node) => node.id)
-    for (const operation of getAddableWorkloadOps(scenario, protocol)) {
-      const spec = first && setWorkloadOperation(scenario, first, operation)
+    for (const operation of getAddableWorkloadOpTypes(scenario, protocol)) {
+      const spec = first && setWorkloadOpType(scenario, first, operation)
       const { serverArgument, takes } = operation
       expect(spec?.value !== undefined, operation.op).toBe(takes.includes('value'))
       const inKey = serverArgument ? (spec?.key?.split('>') ?? []) : ids
@@ -106,14 +106,16 @@ const edits: Readonly<Record<string, Edit>> = {
   addLink: (s, _, pick) => addNetworkLink(s, pick(ids(s)) ?? '', pick(ids(s)) ?? ''),
   setLink: (s, _, pick) => {
     const [a, b] = [pick(ids(s)), pick(ids(s))]
-    return a !== undefined && b !== undefined && hasNetworkLink(s, a, b) ? setLinkOverrides(s, a, b, { lossPct: 9 }) : s
+    return a !== undefined && b !== undefined && hasNetworkLink(s, a, b)
+      ? setLinkDelayAndLoss(s, a, b, { lossPct: 9 })
+      : s
   },
   addOp: (s, p) => addWorkloadOp(s, p),
   removeOp: (s, _, pick) => removeWorkloadOp(s, pick([0, 1, 2]) ?? 0),
   operation: (s, p, pick) =>
     updateWorkloadOp(s, pick([0, 1, 2]) ?? 0, (spec) => {
-      const operation = pick(getAddableWorkloadOps(s, p))
-      return operation ? setWorkloadOperation(s, spec, operation) : spec
+      const operation = pick(getAddableWorkloadOpTypes(s, p))
+      return operation ? setWorkloadOpType(s, spec, operation) : spec
     }),
   timing: (s, _, pick) =>
     updateWorkloadOp(s, pick([0, 1, 2]) ?? 0, (spec) => {
@@ -278,13 +280,15 @@ describe('links', () => {
       ...starter(),
       network: { links: [{ from: 'n1', to: 'n2', lossPct: 5, fifo: true }] },
     }
-    const overridden = setLinkOverrides(scenario, 'n2', 'n1', { delayMs: [80, 90] })
+    const overridden = setLinkDelayAndLoss(scenario, 'n2', 'n1', { delayMs: [80, 90] })
     expect(overridden.network?.links).toEqual([
       { from: 'n1', to: 'n2', fifo: true },
       { from: 'n2', to: 'n1', both: true, delayMs: [80, 90] },
     ])
-    expect(getLinkOverrides(overridden, 'n1', 'n2')).toEqual({ delayMs: [80, 90] })
-    expect(setLinkOverrides(overridden, 'n1', 'n2', {}).network?.links).toEqual([{ from: 'n1', to: 'n2', fifo: true }])
+    expect(getLinkDelayAndLoss(overridden, 'n1', 'n2')).toEqual({ delayMs: [80, 90] })
+    expect(setLinkDelayAndLoss(overridden, 'n1', 'n2', {}).network?.links).toEqual([
+      { from: 'n1', to: 'n2', fifo: true },
+    ])
   })
 })
 

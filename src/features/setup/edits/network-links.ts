@@ -49,7 +49,7 @@ export function removeNetworkLink(scenario: Scenario, a: string, b: string): Sce
   )
 }
 
-export function linkToAllNodes(scenario: Scenario, id: string): Scenario {
+export function connectToAllNodes(scenario: Scenario, id: string): Scenario {
   if (!scenario.network?.topology) return scenario
   const added = getMissingPairs(scenario).filter((pair) => pair.includes(id))
   return withPairs(scenario, [...scenario.network.topology, ...added])
@@ -61,7 +61,7 @@ export type LinkDelayLossOverrides = Pick<NetworkLinkSpec, 'delayMs' | 'lossPct'
 const isBetween = ({ from, to }: NetworkLinkSpec, a: string, b: string): boolean => isSamePair([from, to], [a, b])
 
 /** Returns the delay and loss set for the link from `a` to `b`. If several entries match, the last wins. */
-export function getLinkOverrides(scenario: Scenario, a: string, b: string): LinkDelayLossOverrides {
+export function getLinkDelayAndLoss(scenario: Scenario, a: string, b: string): LinkDelayLossOverrides {
   const links = (scenario.network?.links ?? []).filter(
     (link) => isBetween(link, a, b) && (link.both === true || isSameNodeId(link.from, a)),
   )
@@ -71,7 +71,7 @@ export function getLinkOverrides(scenario: Scenario, a: string, b: string): Link
 }
 
 /** Sets the delay and loss of a link. With `isOneWay`, the direction from `b` to `a` stays as it is. */
-export function setLinkOverrides(
+export function setLinkDelayAndLoss(
   scenario: Scenario,
   a: string,
   b: string,
@@ -87,7 +87,7 @@ export function setLinkOverrides(
   const entries: readonly NetworkLinkSpec[] = isOneWay
     ? [
         { from: a, to: b, ...overrides },
-        { from: b, to: a, ...getLinkOverrides(scenario, b, a) },
+        { from: b, to: a, ...getLinkDelayAndLoss(scenario, b, a) },
       ]
     : [{ from: a, to: b, both: true, ...overrides }]
   const all = [...others, ...entries.filter(({ delayMs, lossPct }) => delayMs !== undefined || lossPct !== undefined)]
@@ -118,7 +118,7 @@ export const setNetworkDefaults = (
 })
 
 /** Makes all links FIFO or reliable, or not. `undefined` leaves the choice to the protocol's system model. */
-export function setLinkGuarantee(
+export function setLinksFifoOrReliable(
   scenario: Scenario,
   guarantee: 'fifo' | 'reliable' | 'manual',
   isOn: boolean | undefined,

@@ -6,7 +6,7 @@ import { expandNodeCounts, getServerKinds } from './node-spec-queries.ts'
 import { omit } from '../../../lib/omit.ts'
 import { strings } from '../strings.ts'
 import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
-import { toNodeSpecs } from '../../../core/engine/display-names.ts'
+import { toNodeSpecs } from '../../../core/engine/node-display-names.ts'
 import { createKeyedRng } from '../../../core/engine/keyed-rng.ts'
 
 /** The `sandbox` field of an endless run that belongs to no algorithm's page. */

@@ -1,5 +1,5 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { toNodeSpecs, getNodeDisplayName } from '../../../core/engine/display-names.ts'
+import { toNodeSpecs, getNodeDisplayName } from '../../../core/engine/node-display-names.ts'
 import { getAssignableNodeKinds } from '../../../core/engine/validate-scenario-references.ts'
 import type { ScenarioNodeSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
 

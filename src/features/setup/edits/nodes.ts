@@ -1,7 +1,7 @@
 import { isRecord } from '../../../core/engine/scenario-errors.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { ScenarioNodeSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
-import { linkToAllNodes } from './network-links.ts'
+import { connectToAllNodes } from './network-links.ts'
 import {
   nextFreeNodeId,
   isSameNodeId,
@@ -19,7 +19,7 @@ export function addNodeToScenario(scenario: Scenario, prefix: 'n' | 'c'): Scenar
   const at = findFreePosition(scenario)
   const others = expandNodeCounts(scenario)[field]
   const name = continueNumberedNames(others)
-  return linkToAllNodes({ ...scenario, [field]: [...others, { id, ...(name && { name }), ...(at && { at }) }] }, id)
+  return connectToAllNodes({ ...scenario, [field]: [...others, { id, ...(name && { name }), ...(at && { at }) }] }, id)
 }
 
 /** Returns `P4` if the nodes are named `P1` to `P3`, or `undefined` if their names have no such pattern. */

@@ -7,7 +7,7 @@ import { omit } from '../../../lib/omit.ts'
 import { parseNodeIds, getServerArgumentOptions } from '../../../view-model/scene/request-target-servers.ts'
 import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import { appliesWithSettings } from '../../../core/engine/protocol-settings.ts'
-import { areCommandsNodeActions } from '../../../core/engine/applicable-settings.ts'
+import { hasNodeInitiatedCommands } from '../../../core/engine/applicable-settings.ts'
 
 const DEFAULT_KEY = 'x'
 /** The time by which every protocol can serve requests, for example because it has elected a leader. */
@@ -36,7 +36,7 @@ const createOp = (scenario: Scenario, operation: ProtocolOperationSpec): Workloa
 }
 
 /** Returns the operations that the form can add. Client operations require at least one client. */
-export function getAddableWorkloadOps(scenario: Scenario, protocol: Protocol): readonly ProtocolOperationSpec[] {
+export function getAddableWorkloadOpTypes(scenario: Scenario, protocol: Protocol): readonly ProtocolOperationSpec[] {
   const config = resolveInitialConfig(scenario, protocol)
   return protocol.operations.filter(
     (operation) =>
@@ -47,11 +47,11 @@ export function getAddableWorkloadOps(scenario: Scenario, protocol: Protocol): r
 }
 
 export function addWorkloadOp(scenario: Scenario, protocol: Protocol): Scenario {
-  const [operation] = getAddableWorkloadOps(scenario, protocol)
+  const [operation] = getAddableWorkloadOpTypes(scenario, protocol)
   const spec = operation && createOp(scenario, operation)
   const workload = scenario.workload ?? []
   if (!spec) return scenario
-  const atMs = areCommandsNodeActions(protocol)
+  const atMs = hasNodeInitiatedCommands(protocol)
     ? (workload.at(-1)?.atMs ?? 0) + NODE_OPERATION_GAP_MS
     : Math.min(STARTUP_MS * (workload.length + 1), Math.floor(scenario.endMs / 2))
   return withWorkload(scenario, [...workload, { ...fillMissingRequestArgs(scenario, operation, spec), atMs }])
@@ -71,7 +71,7 @@ export const updateWorkloadOp = (
   )
 
 /** Changes a request's operation. Keeps its timing, its client, and its key unless that is a node id. */
-export function setWorkloadOperation(
+export function setWorkloadOpType(
   scenario: Scenario,
   spec: WorkloadOpSpec,
   operation: ProtocolOperationSpec,

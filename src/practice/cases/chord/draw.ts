@@ -1,9 +1,9 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT } from '../../figure/figure.ts'
-import type { CircleShape, Figure, FigureLayout, FigurePoint, FigureShape, LineShape } from '../../figure/figure.ts'
+import type { CircleShape, Figure, FigureLayoutMode, FigurePoint, FigureShape, LineShape } from '../../figure/figure.ts'
 import { createTargetStyler, drawFigureLabel, drawRuledTable } from '../../figure/draw-labels-and-tables.ts'
-import type { WorksheetDisplay } from '../case-kind.ts'
+import type { WorksheetDisplayOptions } from '../case-kind.ts'
 import { CHORD_KEY_HEIGHT_PT, layOutChordRing, type ChordRingGeometry } from './geometry.ts'
-import { findSelectedChordPart, type ParsedChordCase } from './notation.ts'
+import { findSelectedChordNodeOrLookup, type ParsedChordCase } from './notation.ts'
 import { getChordFingerTable, getChordRingSize, type ChordCase, type ChordSolution } from './ring-model-and-solver.ts'
 
 const MAX_TICKS = 64
@@ -91,7 +91,7 @@ function drawRing(ring: ChordCase, geometry: ChordRingGeometry, drawing: ChordDr
 /** Draws the ring, and a column with the `captions` and the finger tables. The column is beside the ring if it fits. */
 export function drawChordFigure(
   ring: ChordCase,
-  layout: FigureLayout,
+  layout: FigureLayoutMode,
   drawing: ChordDrawing,
   captions: readonly string[],
 ): Figure {
@@ -126,10 +126,14 @@ export function drawChordFigure(
   }
 }
 
-export function drawChordCase(ring: ParsedChordCase, solution: ChordSolution | undefined, display: WorksheetDisplay) {
+export function drawChordCase(
+  ring: ParsedChordCase,
+  solution: ChordSolution | undefined,
+  display: WorksheetDisplayOptions,
+) {
   const { layout, view } = display
   const isEditable = layout !== 'print'
-  const selected = findSelectedChordPart(ring, isEditable ? view['selected'] : undefined)
+  const selected = findSelectedChordNodeOrLookup(ring, isEditable ? view['selected'] : undefined)
   const positions = new Map(ring.nodeOrder.map((node, index) => [node, index]))
   const getStyle = createTargetStyler(layout, view['selected'])
   const paths = (solution?.fields.lookups ?? []).filter((_, i) => !selected.lookup || i === selected.index)

@@ -1,8 +1,13 @@
-import type { FigureGesture, FigureLayout } from '../../figure/figure.ts'
+import type { FigureGesture, FigureLayoutMode } from '../../figure/figure.ts'
 import type { WorksheetControl, WorksheetEdit, WorksheetEditor } from '../case-kind.ts'
 import { editNotationLines, splitNotationLines } from '../notation.ts'
 import { layOutChordRing } from './geometry.ts'
-import { findSelectedChordPart, groupChordLines, MAX_CHORD_BITS, printChordLookup } from './notation.ts'
+import {
+  findSelectedChordNodeOrLookup,
+  groupChordNotationLines,
+  MAX_CHORD_BITS,
+  serializeChordLookup,
+} from './notation.ts'
 import type { ParsedChordCase } from './notation.ts'
 import {
   findChordSuccessor,
@@ -17,11 +22,11 @@ const MAX_RUN_LOOKUPS = 50
 /** The longest setting or caption of a scenario. */
 const MAX_RUN_TEXT_LENGTH = 300
 
-const getSettings = (text: string) => groupChordLines(splitNotationLines(text).lines)
+const getSettings = (text: string) => groupChordNotationLines(splitNotationLines(text).lines)
 
 function replaceLookup(text: string, index: number, lookup?: ChordCaseLookup): string {
   const number = getSettings(text).lookup[index]?.line.number ?? 0
-  return editNotationLines(text, new Map([[number, lookup ? printChordLookup(lookup) : '']]))
+  return editNotationLines(text, new Map([[number, lookup ? serializeChordLookup(lookup) : '']]))
 }
 
 /** Gives a node another id, or removes it. The lookups that start there follow it, or start at its successor. */
@@ -36,7 +41,7 @@ function replaceNode(text: string, ring: ParsedChordCase, node: number, id?: num
   ring.lookups.forEach(({ key, from }, i) => {
     if (from !== node) return
     const lookup = { key, from: id ?? findChordSuccessor(ring, node) }
-    replaced.set(settings.lookup[i]?.line.number ?? 0, printChordLookup(lookup))
+    replaced.set(settings.lookup[i]?.line.number ?? 0, serializeChordLookup(lookup))
   })
   return editNotationLines(text, replaced)
 }
@@ -63,12 +68,12 @@ function applyGesture(
   text: string,
   ring: ParsedChordCase,
   gesture: FigureGesture,
-  layout: FigureLayout,
+  layout: FigureLayoutMode,
 ): WorksheetEdit {
   const { getIdAt } = layOutChordRing(ring, layout)
   if (gesture.target === 'ring')
     return gesture.type === 'tap' ? addNode(text, ring, gesture.at && getIdAt(gesture.at)) : {}
-  const { index, node, lookup } = findSelectedChordPart(ring, gesture.target)
+  const { index, node, lookup } = findSelectedChordNodeOrLookup(ring, gesture.target)
   const current = node ?? lookup?.key
   if (current === undefined) return {}
   const view = { selected: gesture.target }
@@ -112,7 +117,7 @@ export const caseEditor: WorksheetEditor<ParsedChordCase, ChordSolution> = {
     'Drag a node or a key around the ring, or use the arrow keys',
   ],
   getControls(ring, view) {
-    const { lookup } = findSelectedChordPart(ring, view['selected'])
+    const { lookup } = findSelectedChordNodeOrLookup(ring, view['selected'])
     const maxId = ring.lookups.reduce((max, { key }) => Math.max(max, key), ring.nodes.at(-1) ?? 0)
     const bits = Array.from({ length: MAX_CHORD_BITS }, (_, i) => i + 1).filter((n) => getChordRingSize(n) > maxId)
     return [
@@ -124,10 +129,10 @@ export const caseEditor: WorksheetEditor<ParsedChordCase, ChordSolution> = {
   },
   applyAction(text, ring, action, { layout, view }) {
     if (action.type !== 'control') return applyGesture(text, ring, action, layout)
-    const { index, node: from = ring.nodes[0] ?? 0, lookup } = findSelectedChordPart(ring, view['selected'])
+    const { index, node: from = ring.nodes[0] ?? 0, lookup } = findSelectedChordNodeOrLookup(ring, view['selected'])
     if (action.id === 'add-node') return addNode(text, ring)
     if (action.id === 'add-lookup') {
-      const added = printChordLookup({ key: findMiddleOfLargestGap(ring), from })
+      const added = serializeChordLookup({ key: findMiddleOfLargestGap(ring), from })
       return { text: editNotationLines(text, new Map(), [added]), view: { selected: `key ${ring.lookups.length}` } }
     }
     if (action.id === 'bits')
@@ -138,7 +143,7 @@ export const caseEditor: WorksheetEditor<ParsedChordCase, ChordSolution> = {
   },
   toScenario(ring, _solution, view) {
     if (ring.lookups.length === 0) return 'There is no lookup to run. Add one first.'
-    const { lookup } = findSelectedChordPart(ring, view['selected'])
+    const { lookup } = findSelectedChordNodeOrLookup(ring, view['selected'])
     const lookups = lookup ? [lookup] : ring.lookups
     const tooLarge = 'This case has too many nodes or lookups for a run.'
     if (ring.nodes.length > MAX_RUN_NODES || lookups.length > MAX_RUN_LOOKUPS) return tooLarge

@@ -1,5 +1,5 @@
 import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
-import type { FigureLayout, FigurePoint } from '../../figure/figure.ts'
+import type { FigureLayoutMode, FigurePoint } from '../../figure/figure.ts'
 import { measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
 import { getChordRingSize, type ChordCase } from './ring-model-and-solver.ts'
 
@@ -29,7 +29,7 @@ function interpolate(x: number, xs: readonly number[], xPeriod: number, ys: read
 }
 
 /** Places the nodes on the ring and the keys outside it. The ring is stretched where nodes would overlap. */
-export function layOutChordRing({ bits, nodes, lookups }: ChordCase, layout: FigureLayout) {
+export function layOutChordRing({ bits, nodes, lookups }: ChordCase, layout: FigureLayoutMode) {
   const size = getChordRingSize(bits)
   const nodeHeight = NODE_HEIGHT_PT[layout]
   const nodeWidth = Math.max(nodeHeight, measureWidestLabelPt(nodes.map(String)) + 3)

@@ -1,6 +1,6 @@
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetCaseKind } from '../case-kind.ts'
 import { drawChordCase } from './draw.ts'
-import { findSelectedChordPart, parseChordCase, printChordCase, type ParsedChordCase } from './notation.ts'
+import { findSelectedChordNodeOrLookup, parseChordCase, serializeChordCase, type ParsedChordCase } from './notation.ts'
 import { explainChordHop, getChordFingerTable, getChordRingSize, solveChordCase } from './ring-model-and-solver.ts'
 import type { ChordCase, ChordSolution } from './ring-model-and-solver.ts'
 
@@ -47,11 +47,11 @@ function explainNode(ring: ChordCase, node: number): WorksheetAnswerSection {
 
 export const caseKind: WorksheetCaseKind<ParsedChordCase, ChordSolution> = {
   parse: parseChordCase,
-  print: printChordCase,
+  print: serializeChordCase,
   solve: solveChordCase,
   draw: drawChordCase,
   explain(ring, { fields }, view) {
-    const selected = findSelectedChordPart(ring, view['selected'])
+    const selected = findSelectedChordNodeOrLookup(ring, view['selected'])
     const lookups = fields.lookups.map((lookup) => explainLookup(ring, lookup))
     return [
       ...(selected.node === undefined ? [] : [explainNode(ring, selected.node)]),

@@ -9,11 +9,11 @@ export interface ParsedChordCase extends ChordCase {
   readonly nodeOrder: readonly number[]
 }
 
-export const groupChordLines = (lines: readonly NotationLine[]) =>
+export const groupChordNotationLines = (lines: readonly NotationLine[]) =>
   groupLinesByKeyword(lines, ['bits', 'nodes', 'lookup'], 'nodes 1 4 9')
 
 export function parseChordCase({ kindLine, lines }: NotationSource): ParsedChordCase {
-  const settings = groupChordLines(lines)
+  const settings = groupChordNotationLines(lines)
   const setting = readSingleValueSetting(settings.bits, 'bits')
   if (!setting)
     throw new NotationError(
@@ -50,13 +50,13 @@ export function parseChordCase({ kindLine, lines }: NotationSource): ParsedChord
   return { bits, nodes: [...nodes].toSorted((a, b) => a - b), nodeOrder: [...nodes], lookups }
 }
 
-export const printChordLookup = ({ key, from }: ChordCaseLookup): string => `lookup ${key} from ${from}`
+export const serializeChordLookup = ({ key, from }: ChordCaseLookup): string => `lookup ${key} from ${from}`
 
-export const printChordCase = ({ bits, nodes, lookups }: ChordCase): string =>
-  ['chord', `bits ${bits}`, `nodes ${nodes.join(' ')}`, ...lookups.map(printChordLookup), ''].join('\n')
+export const serializeChordCase = ({ bits, nodes, lookups }: ChordCase): string =>
+  ['chord', `bits ${bits}`, `nodes ${nodes.join(' ')}`, ...lookups.map(serializeChordLookup), ''].join('\n')
 
 /** Returns the node or the lookup that a target id names: `node 0` or `key 0`. */
-export function findSelectedChordPart({ nodeOrder, lookups }: ParsedChordCase, target = '') {
+export function findSelectedChordNodeOrLookup({ nodeOrder, lookups }: ParsedChordCase, target = '') {
   const [type, position] = target.split(' ')
   const index = Number(position)
   return {

@@ -1,4 +1,4 @@
-import { PAGE_WIDTH_PT, type Figure, type FigureLayout, type FigureShape } from '../../figure/figure.ts'
+import { PAGE_WIDTH_PT, type Figure, type FigureLayoutMode, type FigureShape } from '../../figure/figure.ts'
 import {
   createTargetStyler,
   drawFigureLabel,
@@ -6,20 +6,25 @@ import {
   measureWidestLabelPt,
   type FigureLabelStyle,
 } from '../../figure/draw-labels-and-tables.ts'
-import type { WorksheetDisplay } from '../case-kind.ts'
-import { averageBerkeleyClocks, getNtpTimestampNames, isMeasuredInSeconds, measureClockExchange } from './solve.ts'
+import type { WorksheetDisplayOptions } from '../case-kind.ts'
+import {
+  averageBerkeleyClocks,
+  getNtpTimestampNames,
+  isMeasuredInSeconds,
+  computeClockOffsetAndDelay,
+} from './solve.ts'
 import type { ClockSyncCase, ClockSyncSolution } from './solve.ts'
-import { formatExactTime, formatSignedTime, formatTimeLike } from './exact-time.ts'
+import { formatExactTime, formatSignedTime, formatTimeInSameNotation } from './exact-time.ts'
 
 const LINE_START_PT = 40
 const MIN_WIDTH_PT = 256
 const EXCHANGE_HEIGHT_PT = 92
 const LINE_HEIGHT_PT = 13
 const ANSWERS_WIDTH_PT = 150
-const TABLE_ROW_HEIGHT_PT: Record<FigureLayout, number> = { print: 15, wide: 21, narrow: 30 }
+const TABLE_ROW_HEIGHT_PT: Record<FigureLayoutMode, number> = { print: 15, wide: 21, narrow: 30 }
 
 /** Draws the two lines and the two messages of an exchange. Positions are not to scale, as the clocks differ. */
-export function drawClockExchange(
+export function drawClockSyncExchange(
   times: readonly string[],
   top: number,
   getStyle: (position: number, label: string) => FigureLabelStyle = () => ({}),
@@ -71,7 +76,7 @@ export function drawClockExchange(
 export function drawClockSyncCase(
   parsed: ClockSyncCase,
   solution: ClockSyncSolution | undefined,
-  { layout, view }: WorksheetDisplay,
+  { layout, view }: WorksheetDisplayOptions,
 ): Figure {
   const { exchanges, minDelay, readings, tolerance } = parsed
   const unit = isMeasuredInSeconds(parsed) ? ' s' : ''
@@ -92,14 +97,14 @@ export function drawClockSyncCase(
   }
 
   exchanges.forEach((times, i) => {
-    const exchange = drawClockExchange(times, bottom, (position, label) =>
+    const exchange = drawClockSyncExchange(times, bottom, (position, label) =>
       getStyle(`time ${i} ${position}`, `Exchange ${i + 1}, ${label}`),
     )
     const isBeside = layout !== 'narrow' && exchange.width + ANSWERS_WIDTH_PT <= PAGE_WIDTH_PT
     parts.push(exchange.shapes)
     width = Math.max(width, exchange.width + (isBeside && layout === 'wide' ? ANSWERS_WIDTH_PT : 0))
     if (solution) {
-      const { delay, offset, bounds } = measureClockExchange(times, minDelay)
+      const { delay, offset, bounds } = computeClockOffsetAndDelay(times, minDelay)
       const lines = [
         `delay ${formatExactTime(delay)}${unit}${exchanges.length > 1 && solution.fields.best === i + 1 ? ' (least)' : ''}`,
         `offset ${formatSignedTime(offset)}${unit}`,
@@ -133,9 +138,14 @@ export function drawClockSyncCase(
     parts.push(table.shapes)
     width = Math.max(width, table.right + 2)
     if (solution)
-      addLines([`Average: ${formatTimeLike(coordinator.time, average, 6).replace('-', '−')}`], 2, table.bottom + 6, {
-        tone: 'right',
-      })
+      addLines(
+        [`Average: ${formatTimeInSameNotation(coordinator.time, average, 6).replace('-', '−')}`],
+        2,
+        table.bottom + 6,
+        {
+          tone: 'right',
+        },
+      )
     bottom = table.bottom + LINE_HEIGHT_PT + 8
   }
   return { width: Math.ceil(width), height: bottom, shapes: parts.flat() }

@@ -1,16 +1,16 @@
 import type { WorksheetEdit, WorksheetEditor } from '../case-kind.ts'
 import { editNotationLines, splitNotationLines } from '../notation.ts'
-import { refuseInvalidEdit } from '../history-and-schedule-helpers.ts'
+import { validateWorksheetEdit } from '../history-and-schedule-helpers.ts'
 import type { ClockSyncCase, ClockSyncSolution } from './solve.ts'
-import { stepLastTimeDigit } from './exact-time.ts'
+import { incrementLastTimeDigit } from './exact-time.ts'
 import {
   findSelectedClockTime,
-  groupClockSyncLines,
+  groupClockSyncNotationLines,
   parseClockSyncCase,
-  printClockExchange,
-  printClockReadings,
+  serializeClockSyncExchange,
+  serializeBerkeleyReadings,
 } from './notation.ts'
-import { explainUnrunnableClockSync, toBerkeleyScenario, toClockExchangeScenario } from './scenario.ts'
+import { explainUnrunnableClockSync, toBerkeleyScenario, toClockSyncExchangeScenario } from './scenario.ts'
 
 const DRAG_PT_PER_STEP = 3
 
@@ -22,30 +22,30 @@ function setLine(
   content: string,
   selected: string,
 ): WorksheetEdit {
-  const number = groupClockSyncLines(splitNotationLines(text).lines)[keyword][index]?.line.number
+  const number = groupClockSyncNotationLines(splitNotationLines(text).lines)[keyword][index]?.line.number
   const edited =
     number === undefined
       ? editNotationLines(text, new Map(), [content])
       : editNotationLines(text, new Map([[number, content]]))
-  return refuseInvalidEdit(parseClockSyncCase, edited, { selected })
+  return validateWorksheetEdit(parseClockSyncCase, edited, { selected })
 }
 
 function stepTime(text: string, parsed: ClockSyncCase, target: string, steps: number): WorksheetEdit {
   const { index, position, times, reading } = findSelectedClockTime(parsed, target)
   if (times) {
-    const stepped = times.with(position, stepLastTimeDigit(times[position] ?? '0', steps))
-    return setLine(text, 'exchange', index, printClockExchange(stepped), target)
+    const stepped = times.with(position, incrementLastTimeDigit(times[position] ?? '0', steps))
+    return setLine(text, 'exchange', index, serializeClockSyncExchange(stepped), target)
   }
   if (!reading) return {}
-  const readings = parsed.readings.with(index, { ...reading, time: stepLastTimeDigit(reading.time, steps) })
-  return setLine(text, 'berkeley', 0, printClockReadings(readings), target)
+  const readings = parsed.readings.with(index, { ...reading, time: incrementLastTimeDigit(reading.time, steps) })
+  return setLine(text, 'berkeley', 0, serializeBerkeleyReadings(readings), target)
 }
 
 function addClock(text: string, { readings }: ClockSyncCase): WorksheetEdit {
   const candidates = [...Array.from('ABCDEFGH'), ...readings.map((_, i) => `A${i + 1}`)]
   const name = candidates.find((candidate) => readings.every((reading) => reading.name !== candidate)) ?? 'A'
   const added = [...readings, { name, time: readings[0]?.time ?? '100' }]
-  return setLine(text, 'berkeley', 0, printClockReadings(added), `clock ${readings.length}`)
+  return setLine(text, 'berkeley', 0, serializeBerkeleyReadings(added), `clock ${readings.length}`)
 }
 
 export const caseEditor: WorksheetEditor<ClockSyncCase, ClockSyncSolution> = {
@@ -94,7 +94,7 @@ export const caseEditor: WorksheetEditor<ClockSyncCase, ClockSyncSolution> = {
       if (action.id !== 'add-exchange')
         return stepTime(text, parsed, view['selected'] ?? '', action.id === 'increase' ? 1 : -1)
       const times = parsed.exchanges.at(-1) ?? ['1000', '1540', '1550', '1090']
-      return setLine(text, 'exchange', length, printClockExchange(times), `time ${length} 0`)
+      return setLine(text, 'exchange', length, serializeClockSyncExchange(times), `time ${length} 0`)
     }
     const { target } = action
     if (action.type === 'tap') return { view: { selected: target } }
@@ -103,7 +103,9 @@ export const caseEditor: WorksheetEditor<ClockSyncCase, ClockSyncSolution> = {
       return stepTime(text, parsed, target, Math.round((action.to[0] - action.from[0]) / DRAG_PT_PER_STEP))
     const { index, times, reading } = findSelectedClockTime(parsed, target)
     if (times) return setLine(text, 'exchange', index, '', '')
-    return reading ? setLine(text, 'berkeley', 0, printClockReadings(parsed.readings.toSpliced(index, 1)), '') : {}
+    return reading
+      ? setLine(text, 'berkeley', 0, serializeBerkeleyReadings(parsed.readings.toSpliced(index, 1)), '')
+      : {}
   },
   /** Runs the selected exchange or Berkeley round, or else the best exchange. */
   toScenario(parsed, { fields }, view) {
@@ -111,7 +113,7 @@ export const caseEditor: WorksheetEditor<ClockSyncCase, ClockSyncSolution> = {
     const exchange = reading ? undefined : (times ?? parsed.exchanges[(fields.best ?? 0) - 1])
     return (
       explainUnrunnableClockSync(parsed, exchange) ??
-      (exchange ? toClockExchangeScenario(parsed, exchange) : toBerkeleyScenario(parsed))
+      (exchange ? toClockSyncExchangeScenario(parsed, exchange) : toBerkeleyScenario(parsed))
     )
   },
 }

@@ -7,9 +7,9 @@ const SCALE_DIGITS = 40
 const TIME = /^([+-]?)(?:(\d+):(\d\d)(?::(\d\d)(?:\.(\d+))?)?|(?=\.?\d)(\d*)(?:\.(\d*))?)$/
 
 /** Returns 10^−`decimals` time units as an exact (fixed-point) time. */
-export const getDecimalUnit = (decimals: number): bigint => 10n ** BigInt(SCALE_DIGITS - decimals)
+export const getExactTimeResolution = (decimals: number): bigint => 10n ** BigInt(SCALE_DIGITS - decimals)
 
-const ONE = getDecimalUnit(0)
+const ONE = getExactTimeResolution(0)
 
 /** Returns the item if it is a time, and throws otherwise. */
 export function validateClockTimeText(line: NotationLine, item: string): string {
@@ -45,7 +45,7 @@ export const absExactTime = (time: bigint): bigint => (time < 0n ? -time : time)
 
 /** Rounds to `decimals` places, and a half away from zero. The result has no trailing zeros. */
 function toDecimalText(time: bigint, decimals: number): string {
-  const unit = getDecimalUnit(decimals)
+  const unit = getExactTimeResolution(decimals)
   const rounded = (absExactTime(time) + unit / 2n) / unit
   const digits = String(rounded).padStart(decimals + 1, '0')
   const text = `${digits.slice(0, -decimals)}.${digits.slice(-decimals)}`.replace(/\.?0*$/, '')
@@ -59,7 +59,7 @@ export const formatExactTime = (time: bigint): string => toDecimalText(time, 6).
 export const formatSignedTime = (time: bigint): string => formatExactTime(time).replace(/^(?!−|0$)/, '+')
 
 /** Writes a time in the notation of `model`: as a number, or with hours and minutes. */
-export function formatTimeLike(model: string, time: bigint, decimals = MAX_DIGITS): string {
+export function formatTimeInSameNotation(model: string, time: bigint, decimals = MAX_DIGITS): string {
   const text = toDecimalText(time, decimals)
   if (!model.includes(':')) return text
   const [whole = '', fraction] = text.replace('-', '').split('.')
@@ -71,9 +71,11 @@ export function formatTimeLike(model: string, time: bigint, decimals = MAX_DIGIT
 }
 
 /** Adds `steps` units of the last digit. */
-export function stepLastTimeDigit(time: string, steps: number): string {
+export function incrementLastTimeDigit(time: string, steps: number): string {
   const decimals = time.split('.')[1]?.length ?? 0
-  const unit = time.split(':').length === 2 ? 60n * ONE : getDecimalUnit(decimals)
-  const [whole = '', fraction = ''] = formatTimeLike(time, toExactTime(time) + BigInt(steps) * unit).split('.')
+  const unit = time.split(':').length === 2 ? 60n * ONE : getExactTimeResolution(decimals)
+  const [whole = '', fraction = ''] = formatTimeInSameNotation(time, toExactTime(time) + BigInt(steps) * unit).split(
+    '.',
+  )
   return decimals > 0 ? `${whole}.${fraction.padEnd(decimals, '0')}` : whole
 }

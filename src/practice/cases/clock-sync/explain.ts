@@ -1,16 +1,22 @@
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
-import { averageBerkeleyClocks, isMeasuredInSeconds, measureClockExchange } from './solve.ts'
+import { averageBerkeleyClocks, isMeasuredInSeconds, computeClockOffsetAndDelay } from './solve.ts'
 import type { ClockSyncCase, ClockSyncSolution } from './solve.ts'
-import { formatExactTime as format, formatSignedTime, absExactTime, toExactTime, formatTimeLike } from './exact-time.ts'
+import {
+  formatExactTime as format,
+  formatSignedTime,
+  absExactTime,
+  toExactTime,
+  formatTimeInSameNotation,
+} from './exact-time.ts'
 import { findSelectedClockTime } from './notation.ts'
 
 const formatOperand = (time: bigint): string => (time < 0n ? `(${format(time)})` : format(time))
 const subtract = (a: bigint, b: bigint): string => `(${format(a)} − ${formatOperand(b)})`
-const formatLike = (model: string, time: bigint): string => formatTimeLike(model, time, 6).replace('-', '−')
+const formatLike = (model: string, time: bigint): string => formatTimeInSameNotation(model, time, 6).replace('-', '−')
 
 /** Explains the delay, the offset, the error and the new time, in that order. `unit` follows each duration. */
-export function explainClockExchange(times: readonly string[], minDelay: string, unit: string): WorksheetAnswer[] {
-  const { t1, t2, t3, t4, delay, offset, error, bounds, setTo } = measureClockExchange(times, minDelay)
+export function explainClockSyncExchange(times: readonly string[], minDelay: string, unit: string): WorksheetAnswer[] {
+  const { t1, t2, t3, t4, delay, offset, error, bounds, setTo } = computeClockOffsetAndDelay(times, minDelay)
   const isCristian = times.length === 3
   const minimum = toExactTime(minDelay)
   const direction = offset === 0n ? 'agree with' : offset > 0n ? 'be behind' : 'be ahead of'
@@ -72,7 +78,7 @@ export function explainClockSyncCase(
   const unit = isMeasuredInSeconds(parsed) ? ' s' : ''
   const sections: WorksheetAnswerSection[] = parsed.exchanges.map((times, i) => ({
     title: `Exchange ${i + 1} (${times.length === 3 ? 'Cristian’s algorithm' : 'NTP'})`,
-    answers: explainClockExchange(times, parsed.minDelay, unit),
+    answers: explainClockSyncExchange(times, parsed.minDelay, unit),
   }))
   if (sections.length > 1) {
     const reason = 'No exchange has a lower delay, so none has a tighter error bound.'

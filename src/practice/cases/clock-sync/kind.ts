@@ -2,11 +2,11 @@ import type { WorksheetCaseKind } from '../case-kind.ts'
 import { solveClockSyncCase, type ClockSyncCase, type ClockSyncSolution } from './solve.ts'
 import { drawClockSyncCase } from './draw.ts'
 import { explainClockSyncCase } from './explain.ts'
-import { parseClockSyncCase, printClockSyncCase } from './notation.ts'
+import { parseClockSyncCase, serializeClockSyncCase } from './notation.ts'
 
 export const caseKind: WorksheetCaseKind<ClockSyncCase, ClockSyncSolution> = {
   parse: parseClockSyncCase,
-  print: printClockSyncCase,
+  print: serializeClockSyncCase,
   solve: solveClockSyncCase,
   explain: explainClockSyncCase,
   draw: drawClockSyncCase,

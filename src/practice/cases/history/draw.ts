@@ -6,10 +6,10 @@ import {
   type FigureTone,
   type RectShape,
 } from '../../figure/figure.ts'
-import type { WorksheetDisplay } from '../case-kind.ts'
+import type { WorksheetDisplayOptions } from '../case-kind.ts'
 import {
   drawVerdictLines,
-  maxAtLeast,
+  maxWithLowerBound,
   numberRepeatedLabels,
   VERDICT_LINE_HEIGHT_PT,
 } from '../history-and-schedule-helpers.ts'
@@ -37,14 +37,14 @@ export function toHistoryRect(
   return { type: 'rect', topLeft: toPoint((from + to - length) / 2, across - thickness / 2), width, height }
 }
 
-export const toHistoryTarget = (
+export const toHistoryClickTarget = (
   layout: HistoryLayout,
   span: { from: number; to: number; across: number },
   target: FigureClickTarget,
 ): RectShape => ({ ...toHistoryRect(layout, span, TARGET_PT, TARGET_PT), fill: 'invisible', target })
 
 /** Draws a dashed line across the rows. It has gaps where it would cross a label. */
-export function drawHistoryGuide(layout: HistoryLayout, along: number, from: number, to: number): FigureShape[] {
+export function drawHistoryGridLine(layout: HistoryLayout, along: number, from: number, to: number): FigureShape[] {
   const gaps = [...layout.bars.flatMap(({ call, name }) => [call, name]), ...layout.ticks.map(({ label }) => label)]
     .flatMap(({ at: [x, y], text, anchor }) => {
       if (anchor === 'end') return []
@@ -64,12 +64,12 @@ export function drawHistoryGuide(layout: HistoryLayout, along: number, from: num
 }
 
 /** Draws a guide from the time axis to the farthest bar that starts or ends at each time. */
-export function drawHistoryTimeGuides(layout: HistoryLayout): FigureShape[] {
+export function drawHistoryTimeGridLines(layout: HistoryLayout): FigureShape[] {
   if (layout.bars.length > MAX_GUIDED_OPERATIONS) return []
   return layout.ticks.flatMap(({ along }) => {
     const touching = layout.bars.filter(({ from, to }) => from === along || to === along)
     const farthest = touching.at(layout.isVertical ? -1 : 0)
-    return farthest ? drawHistoryGuide(layout, along, farthest.across, layout.axis.across) : []
+    return farthest ? drawHistoryGridLine(layout, along, farthest.across, layout.axis.across) : []
   })
 }
 
@@ -143,8 +143,12 @@ function drawTargets(history: HistoryCase, layout: HistoryLayout, selected: stri
       ? { from: 15, to: 15, across: at[0] + 10 }
       : { from: 0, to: layout.axis.from, across }
     return [
-      toHistoryTarget(layout, { ...layout.axis, across }, { id: `line:${text}`, label: `Add an operation to ${text}` }),
-      toHistoryTarget(layout, name, { id, label: `Client ${text}`, isPressed: selected === id }),
+      toHistoryClickTarget(
+        layout,
+        { ...layout.axis, across },
+        { id: `line:${text}`, label: `Add an operation to ${text}` },
+      ),
+      toHistoryClickTarget(layout, name, { id, label: `Client ${text}`, isPressed: selected === id }),
     ]
   })
   const handles: FigureShape[] = []
@@ -159,11 +163,11 @@ function drawTargets(history: HistoryCase, layout: HistoryLayout, selected: stri
         const span = { from: center, to: center, across: bar.across }
         handles.push(
           { ...toHistoryRect(layout, { ...span, from: along, to: along }, 20, 4), fill: 'ink', tone: 'selected' },
-          toHistoryTarget(layout, span, { id: `${side}:${id}`, label, isDraggable: true }),
+          toHistoryClickTarget(layout, span, { id: `${side}:${id}`, label, isDraggable: true }),
         )
       }
     const label = `${bar.name.text}: ${bar.call.text}${times}`
-    return toHistoryTarget(layout, bar, { id, label, isPressed: id === selected, isDraggable: true })
+    return toHistoryClickTarget(layout, bar, { id, label, isPressed: id === selected, isDraggable: true })
   })
   return [...rows, ...bars, ...handles]
 }
@@ -178,10 +182,10 @@ function getNotes({ initial, isTimed }: HistoryCase, { isToScale }: HistoryLayou
   ]
 }
 
-export function drawHistory(
+export function drawHistoryCase(
   history: HistoryCase,
   solution: HistorySolution | undefined,
-  display: WorksheetDisplay,
+  display: WorksheetDisplayOptions,
 ): Figure {
   const layout = layOutHistory(history, display.layout)
   const isScreen = display.layout !== 'print'
@@ -205,10 +209,10 @@ export function drawHistory(
       ]
     : []
   return {
-    width: maxAtLeast([layout.width, ...notes.map((note) => estimateTextWidthPt(note) + 8)], 170),
+    width: maxWithLowerBound([layout.width, ...notes.map((note) => estimateTextWidthPt(note) + 8)], 170),
     height: verdictsTop + verdicts.length * VERDICT_LINE_HEIGHT_PT + 2,
     shapes: [
-      ...drawHistoryTimeGuides(layout),
+      ...drawHistoryTimeGridLines(layout),
       ...drawHistoryOperations(history, layout, getTone),
       ...notes.map((text, i): FigureShape => {
         const y = layout.height + (i + 0.5) * VERDICT_LINE_HEIGHT_PT

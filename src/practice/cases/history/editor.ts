@@ -2,13 +2,13 @@ import type { FigureGesture, FigurePoint } from '../../figure/figure.ts'
 import type {
   WorksheetAction,
   WorksheetControl,
-  WorksheetDisplay,
+  WorksheetDisplayOptions,
   WorksheetEdit,
   WorksheetEditor,
   WorksheetViewState,
 } from '../case-kind.ts'
 import { editNotationLines } from '../notation.ts'
-import { maxAtLeast, refuseInvalidEdit } from '../history-and-schedule-helpers.ts'
+import { maxWithLowerBound, validateWorksheetEdit } from '../history-and-schedule-helpers.ts'
 import { getHistoryBarIds } from './draw.ts'
 import { layOutHistory, type HistoryLayout } from './layout.ts'
 import {
@@ -38,7 +38,7 @@ const getRow = ({ operations }: HistoryCase, client: number) => operations.filte
 function getTimeStep({ operations }: HistoryCase): number {
   const times = operations.flatMap(({ start, end }) => [start, end]).filter(Number.isFinite)
   const fits = (step: number) => times.every((time) => Math.abs(time / step - Math.round(time / step)) < 1e-6)
-  const largest = maxAtLeast(times, 10)
+  const largest = maxWithLowerBound(times, 10)
   return [1000, 100, 10, 1, 0.1, 0.01].find((step) => step * 10 <= largest && fits(step)) ?? 0.001
 }
 
@@ -167,7 +167,7 @@ function applyMove(
   return move(history, operation, getShift(from), nearest)
 }
 
-function applyGesture(history: HistoryCase, gesture: FigureGesture, display: WorksheetDisplay): Change {
+function applyGesture(history: HistoryCase, gesture: FigureGesture, display: WorksheetDisplayOptions): Change {
   const layout = layOutHistory(history, display.layout)
   const [operation, client] = [findOperation(history, gesture.target), findClient(history, gesture.target)]
   if (gesture.type === 'tap') {
@@ -188,7 +188,7 @@ function applyAction(
   text: string,
   history: HistoryCase,
   action: WorksheetAction,
-  display: WorksheetDisplay,
+  display: WorksheetDisplayOptions,
 ): WorksheetEdit {
   const { view } = display
   if (action.type === 'tap' && !action.target.startsWith('line:'))
@@ -207,7 +207,7 @@ function applyAction(
   const added = after.get(0)
   const index = change.selected ? change.history.operations.indexOf(change.selected) : -1
   const selected = getHistoryBarIds(change.history)[index] ?? ''
-  return refuseInvalidEdit(parseHistory, editNotationLines(text, new Map(replaced), added ? [added] : []), {
+  return validateWorksheetEdit(parseHistory, editNotationLines(text, new Map(replaced), added ? [added] : []), {
     ...view,
     selected,
   })

@@ -1,4 +1,9 @@
-import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState, ListWithTotal } from '../case-kind.ts'
+import type {
+  WorksheetAnswer,
+  WorksheetAnswerSection,
+  WorksheetViewState,
+  TruncatedListWithTotal,
+} from '../case-kind.ts'
 import type { OrderSearchResult } from '../order-search.ts'
 import { toVerdictAnswer } from '../history-and-schedule-helpers.ts'
 import { getHistoryBarIds } from './draw.ts'
@@ -53,7 +58,7 @@ export function explainSequentialConsistency(history: HistoryCase, { evidence }:
     : explainNoOrder(operations, { readers: operations }, found)
 }
 
-function explainOrders(noun: string, orders: ListWithTotal<readonly string[]> | null): WorksheetAnswer[] {
+function explainOrders(noun: string, orders: TruncatedListWithTotal<readonly string[]> | null): WorksheetAnswer[] {
   if (!orders)
     return [{ statement: `The ${noun}s were not counted`, verdict: 'undecided', reason: 'The search gave up.' }]
   const { count, list } = orders
@@ -137,7 +142,7 @@ function explainOperation(history: HistoryCase, index: number): WorksheetAnswerS
   return [{ title: `${selected.name}: ${formatHistoryCall(history.operations[index] ?? selected)}`, answers }]
 }
 
-export function explainHistory(
+export function explainHistoryCase(
   history: HistoryCase,
   solution: HistorySolution,
   view: WorksheetViewState,

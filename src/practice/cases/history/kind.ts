@@ -1,13 +1,13 @@
 import type { WorksheetCaseKind } from '../case-kind.ts'
-import { drawHistory } from './draw.ts'
-import { explainHistory } from './explain.ts'
-import { parseHistory, printHistory, type HistoryCase } from './notation.ts'
+import { drawHistoryCase } from './draw.ts'
+import { explainHistoryCase } from './explain.ts'
+import { parseHistory, serializeHistoryCase, type HistoryCase } from './notation.ts'
 import { solveHistory, type HistorySolution } from './solve.ts'
 
 export const caseKind: WorksheetCaseKind<HistoryCase, HistorySolution> = {
   parse: parseHistory,
-  print: printHistory,
+  print: serializeHistoryCase,
   solve: solveHistory,
-  explain: explainHistory,
-  draw: drawHistory,
+  explain: explainHistoryCase,
+  draw: drawHistoryCase,
 }

@@ -3,7 +3,7 @@ import {
   estimateTextWidthPt,
   PAGE_WIDTH_PT,
   PHONE_WIDTH_PT,
-  type FigureLayout,
+  type FigureLayoutMode,
   type FigurePoint,
   type TextShape,
 } from '../../figure/figure.ts'
@@ -77,7 +77,7 @@ const toText = (text: string, at: FigurePoint, anchor: TextShape['anchor'] = 'mi
   anchor,
 })
 
-export function layOutHistory(history: HistoryCase, layout: FigureLayout): HistoryLayout {
+export function layOutHistory(history: HistoryCase, layout: FigureLayoutMode): HistoryLayout {
   const { clients, operations, isTimed } = history
   const isVertical = layout === 'narrow'
   const names = getHistoryOperationNames(history)

@@ -193,7 +193,7 @@ export function formatHistoryRows({ clients, operations, isTimed }: HistoryCase)
   return clients.map(({ name }, client) => [`${name}:`, ...(rows.get(client) ?? []).map(format)].join(' '))
 }
 
-export function printHistory(history: HistoryCase): string {
+export function serializeHistoryCase(history: HistoryCase): string {
   const initial = history.initial.map(([key, value]) => `initial ${key === '' ? '' : `${key}=`}${value}`)
   return ['history', ...initial, ...formatHistoryRows(history), ''].join('\n')
 }

@@ -1,5 +1,5 @@
 import { findShortestPath } from '../order-search.ts'
-import { findPossibleWriters, precedesInProgramOrder, type NilFreeHistoryOperation as Operation } from './solve.ts'
+import { findReadsFromCandidates, precedesInProgramOrder, type NilFreeHistoryOperation as Operation } from './solve.ts'
 
 const MAX_REFUTED_OPERATIONS = 24
 
@@ -62,7 +62,7 @@ export function proveNoLegalOrder(operations: readonly Operation[], rules: Histo
   const pairs: { reader: Operation; source: Operation | undefined; other: Operation }[] = []
   for (const reader of rules.keepsReadsFrom ? operations : rules.readers) {
     if (reader.needs === undefined) continue
-    const writers = findPossibleWriters(operations, reader)
+    const writers = findReadsFromCandidates(operations, reader)
     const sourceCount = writers.length + (reader.needs === reader.initial ? 1 : 0)
     if (sourceCount === 0)
       return `${describeNeed(reader)}, but ${reader.key} starts as ${reader.initial} and no other operation writes ${reader.needs} to it.`

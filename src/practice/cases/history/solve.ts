@@ -1,4 +1,4 @@
-import type { WorksheetSolution, ListWithTotal } from '../case-kind.ts'
+import type { WorksheetSolution, TruncatedListWithTotal } from '../case-kind.ts'
 import {
   createOrderSearchBudget,
   searchValidOrders,
@@ -24,8 +24,8 @@ interface HistoryFields {
   readonly sequential: boolean | null
   readonly causal: boolean | null
   readonly pram: boolean | null
-  readonly linearizations: ListWithTotal<readonly string[]> | null
-  readonly sequentialOrders: ListWithTotal<readonly string[]> | null
+  readonly linearizations: TruncatedListWithTotal<readonly string[]> | null
+  readonly sequentialOrders: TruncatedListWithTotal<readonly string[]> | null
   readonly culprit: string | null
 }
 
@@ -81,7 +81,7 @@ export const sortHistoryByEnd = (operations: Operations): Operations =>
   operations.toSorted((a, b) => (a.end === b.end ? 0 : a.end - b.end))
 
 /** Returns the other operations that store the value that `reader` needs. */
-export const findPossibleWriters = (operations: Operations, reader: NilFreeHistoryOperation): Operations =>
+export const findReadsFromCandidates = (operations: Operations, reader: NilFreeHistoryOperation): Operations =>
   operations.filter(
     (other) =>
       other !== reader && other.key === reader.key && other.stores !== undefined && other.stores === reader.needs,
@@ -156,7 +156,7 @@ function searchViews(operations: Operations, problem: OrderSearchProblem, budget
 function searchCausalViews(operations: Operations, problem: OrderSearchProblem, budget: OrderSearchBudget) {
   const reads = operations
     .filter(({ action, value, initial }) => action === 'read' && value !== initial)
-    .map((read) => ({ read: read.index, sources: toIndexes(findPossibleWriters(operations, read)) }))
+    .map((read) => ({ read: read.index, sources: toIndexes(findReadsFromCandidates(operations, read)) }))
     .toSorted((a, b) => a.sources.length - b.sources.length)
 
   function choose(next: number, predecessors: readonly bigint[]): readonly PerClientOrderResult[] | null | undefined {
@@ -180,7 +180,7 @@ function searchCausalViews(operations: Operations, problem: OrderSearchProblem, 
 }
 
 /** Finds the legal total orders: the linearizations with `keepsRealTime`, otherwise the sequential orders. */
-export function solveHistoryOrders(history: HistoryCase, keepsRealTime: boolean) {
+export function findLegalHistoryOrders(history: HistoryCase, keepsRealTime: boolean) {
   const operations = replaceNilWithInitialValues(history)
   const problem = createLegalOrderProblem(operations, keepsRealTime)
   const budget = createOrderSearchBudget(operations.length <= ALWAYS_DECIDED_OPERATIONS)
@@ -198,8 +198,8 @@ export function solveHistory(history: HistoryCase): HistorySolution {
     return { fields, evidence: {}, hasGivenUp: true }
   }
   const createBudget = () => createOrderSearchBudget(names.length <= ALWAYS_DECIDED_OPERATIONS)
-  const timed = history.isTimed ? solveHistoryOrders(history, true) : undefined
-  const { operations, problem, first, orders } = solveHistoryOrders(history, false)
+  const timed = history.isTimed ? findLegalHistoryOrders(history, true) : undefined
+  const { operations, problem, first, orders } = findLegalHistoryOrders(history, false)
   const linearizable = timed?.first ? timed.first.count > 0 : null
   const culprit = timed && linearizable === false ? findCulprit(operations, timed.problem, createBudget()) : undefined
   const sequentialOrder = first ?? (linearizable ? timed?.first : undefined)

@@ -42,7 +42,7 @@ export function compareProposalNumbers(a: ProposalNumber, b: ProposalNumber): nu
 
 export const formatNumberedProposal = ([n, value]: NumberedProposal): string => `(${n}, ${value})`
 
-export const wouldPromise = ({ promised }: PaxosAcceptor, n: ProposalNumber): boolean =>
+export const wouldAcceptorPromise = ({ promised }: PaxosAcceptor, n: ProposalNumber): boolean =>
   promised === null || compareProposalNumbers(n, promised) > 0
 
 /** Returns the first acceptor with the highest-numbered accepted proposal, if any has accepted one. */
@@ -113,7 +113,7 @@ export function applyPaxosSteps({ acceptors: initial, steps }: Omit<PaxosCase, '
     const value = phase === 'prepare' ? null : (known ?? pickValue(request, earlier, majority))
     const recipients = to.flatMap((name) => acceptors.get(name) ?? [])
     const agrees = (acceptor: PaxosAcceptor) =>
-      value === null ? wouldPromise(acceptor, n) : compareProposalNumbers(n, acceptor.promised ?? n) >= 0
+      value === null ? wouldAcceptorPromise(acceptor, n) : compareProposalNumbers(n, acceptor.promised ?? n) >= 0
     const ok = recipients.filter(agrees)
     for (const { name, accepted } of ok)
       acceptors.set(name, { name, promised: n, accepted: value === null ? accepted : [n, value] })

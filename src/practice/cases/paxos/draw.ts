@@ -1,9 +1,9 @@
 import { groupBy } from '../../../lib/lists.ts'
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
-import type { Figure, FigureLayout, FigurePoint, FigureShape, RectShape } from '../../figure/figure.ts'
+import type { Figure, FigureLayoutMode, FigurePoint, FigureShape, RectShape } from '../../figure/figure.ts'
 import { drawParagraphs, type PracticeFigureNote } from '../../figure/paragraphs.ts'
 import { createTargetStyler } from '../../figure/draw-labels-and-tables.ts'
-import type { WorksheetDisplay } from '../case-kind.ts'
+import type { WorksheetDisplayOptions } from '../case-kind.ts'
 import { toAcceptorTableRow, type PaxosCase, type PaxosRequest } from './acceptor-model.ts'
 import { formatPrepareOrAccept, summarizePaxosReplies } from './explain.ts'
 import type { PaxosSolution } from './solve.ts'
@@ -17,14 +17,14 @@ const COLUMNS = ['acceptor', 'promised', 'accepted'] as const
 
 export type LabelledBoxStyle = Pick<RectShape, 'tone' | 'isBold' | 'isDashed' | 'target'>
 
-export const getBoxTableRowHeight = (layout: FigureLayout): number => SIZES[layout].height
+export const getBoxTableRowHeight = (layout: FigureLayoutMode): number => SIZES[layout].height
 
 export function drawLabelledBox(
   [x, y]: FigurePoint,
   width: number,
   text: string,
   style: LabelledBoxStyle,
-  layout: FigureLayout,
+  layout: FigureLayoutMode,
 ): FigureShape[] {
   const { height, font: size } = SIZES[layout]
   const { target: _target, isDashed: _isDashed, ...textStyle } = style
@@ -34,7 +34,7 @@ export function drawLabelledBox(
   ]
 }
 
-const getBoxWidth = (text: string, layout: FigureLayout): number =>
+const getBoxWidth = (text: string, layout: FigureLayoutMode): number =>
   Math.max(SIZES[layout].height, estimateTextWidthPt(text, SIZES[layout].font) + 10)
 
 /** Draws a table with a header above its boxes. `getStyle` gets the positions of the row and the column. */
@@ -42,7 +42,7 @@ export function drawBoxTable(
   header: readonly string[],
   rows: readonly (readonly string[])[],
   [left, top]: FigurePoint,
-  layout: FigureLayout,
+  layout: FigureLayoutMode,
   getStyle: (row: number, column: number) => LabelledBoxStyle,
 ) {
   const { height } = SIZES[layout]
@@ -115,7 +115,7 @@ type StyleTarget = (id: string, label: string, isDraggable: boolean) => Labelled
 function drawEditableRequests(
   { acceptors, steps, questions }: PaxosCase,
   top: number,
-  layout: FigureLayout,
+  layout: FigureLayoutMode,
   maxRight: number,
   toTarget: StyleTarget,
 ) {
@@ -154,7 +154,7 @@ function drawEditableRequests(
 export function drawPaxosCase(
   parsed: PaxosCase,
   solution: PaxosSolution | undefined,
-  { layout, view }: WorksheetDisplay,
+  { layout, view }: WorksheetDisplayOptions,
 ): Figure {
   const { acceptors, steps, questions } = parsed
   const isScreen = layout !== 'print'

@@ -5,11 +5,17 @@ import type {
   WorksheetEditor,
   WorksheetViewState,
 } from '../case-kind.ts'
-import { explainUnrunnableServers } from '../explain-unrunnable-servers.ts'
+import { explainUnsupportedServers } from '../explain-unsupported-servers.ts'
 import { NotationError, editNotationLines, splitNotationLines } from '../notation.ts'
 import { applyPaxosSteps, compareProposalNumbers, normalizeProposalNumber } from './acceptor-model.ts'
 import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptor-model.ts'
-import { parsePaxosCase, printPaxosAcceptor, printPaxosRequest, readPaxosStatement, splitPaxosWords } from './parse.ts'
+import {
+  parsePaxosCase,
+  serializePaxosAcceptor,
+  serializePaxosRequest,
+  parsePaxosNotationLine,
+  splitPaxosWords,
+} from './notation.ts'
 import { createPaxosProposalScenario } from './scenario.ts'
 import { getProposedValuesByQuorum, type PaxosSolution } from './solve.ts'
 
@@ -56,11 +62,11 @@ function setAcceptors(text: string, changed: readonly PaxosAcceptor[]): Workshee
   const replaced = new Map<number, string>()
   const appended = changed.flatMap((acceptor) => {
     const row = lines.find((line) => {
-      const statement = readPaxosStatement(line)
+      const statement = parsePaxosNotationLine(line)
       return statement.type === 'row' && statement.name === acceptor.name
     })
-    if (row) replaced.set(row.number, printPaxosAcceptor(acceptor))
-    return row ? [] : printPaxosAcceptor(acceptor)
+    if (row) replaced.set(row.number, serializePaxosAcceptor(acceptor))
+    return row ? [] : serializePaxosAcceptor(acceptor)
   })
   return tryEdit(text, replaced, appended)
 }
@@ -76,10 +82,10 @@ function removeAcceptor(text: string, { steps }: PaxosCase, name: string): Works
   const replaced = new Map(
     steps
       .filter(({ to }) => to.includes(name))
-      .map((step) => [step.line, printPaxosRequest({ ...step, to: without(step.to) })]),
+      .map((step) => [step.line, serializePaxosRequest({ ...step, to: without(step.to) })]),
   )
   for (const line of splitNotationLines(text).lines) {
-    const statement = readPaxosStatement(line)
+    const statement = parsePaxosNotationLine(line)
     if (statement.type === 'row' && statement.name === name) replaced.set(line.number, '')
     const names =
       statement.type === 'setting' && statement.keyword === 'acceptors' ? splitPaxosWords(statement.rest) : []
@@ -90,15 +96,15 @@ function removeAcceptor(text: string, { steps }: PaxosCase, name: string): Works
 }
 
 const setRequest = (text: string, request: PaxosRequest): WorksheetEdit =>
-  tryEdit(text, [[request.line, printPaxosRequest(request)]])
+  tryEdit(text, [[request.line, serializePaxosRequest(request)]])
 
 function getLineToAdd(parsed: PaxosCase, kind: string): string {
   const to = parsed.acceptors.map(({ name }) => name)
   const next = changeRound(getNumbers(parsed).toSorted(compareProposalNumbers).at(-1), 1)
-  if (kind === 'prepare') return printPaxosRequest({ phase: kind, n: next, value: null, to })
-  if (kind === 'propose') return printPaxosRequest({ phase: kind, n: next, value: DEFAULT_VALUE, to })
+  if (kind === 'prepare') return serializePaxosRequest({ phase: kind, n: next, value: null, to })
+  if (kind === 'propose') return serializePaxosRequest({ phase: kind, n: next, value: DEFAULT_VALUE, to })
   const n = parsed.steps.findLast(({ phase }) => phase === 'prepare')?.n ?? next
-  if (kind === 'accept') return printPaxosRequest({ phase: kind, n, value: DEFAULT_VALUE, to })
+  if (kind === 'accept') return serializePaxosRequest({ phase: kind, n, value: DEFAULT_VALUE, to })
   const names = [...Array.from('ABCDEFGHIJKLMNOPQRSTUVWXYZ'), ...to.map((_, position) => `A${position + 1}`)]
   return `${names.find((name) => !to.includes(name))}:`
 }
@@ -149,8 +155,8 @@ function swapSteps(
   const [a, b] = [steps[from], steps[to]]
   if (!a || !b || a === b) return {}
   const edit = tryEdit(text, [
-    [a.line, printPaxosRequest(b)],
-    [b.line, printPaxosRequest(a)],
+    [a.line, serializePaxosRequest(b)],
+    [b.line, serializePaxosRequest(a)],
   ])
   return edit.text === undefined ? edit : { ...edit, view: { ...view, selected: `request ${to}` } }
 }
@@ -271,7 +277,7 @@ export const caseEditor: WorksheetEditor<PaxosCase, PaxosSolution> = {
   getControls: getPaxosControls,
   applyAction: (text, parsed, action, { view }) => applyPaxosAction(text, parsed, action, view),
   toScenario(parsed, { evidence: { final }, hasGivenUp }, view) {
-    const unfit = explainUnrunnableServers(final.map(({ name }) => name))
+    const unfit = explainUnsupportedServers(final.map(({ name }) => name))
     if (unfit !== undefined || hasGivenUp) return unfit ?? 'This case has too many quorums for a run.'
     const { question, chosen } = getRunChoice(parsed, final, view)
     if (!question)

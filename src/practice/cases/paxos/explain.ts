@@ -5,7 +5,7 @@ import {
   toAcceptorTableRow,
   findAcceptorWithHighestProposal,
   formatNumberedProposal,
-  wouldPromise,
+  wouldAcceptorPromise,
 } from './acceptor-model.ts'
 import type { PaxosAcceptor, PaxosCase, PaxosRequest, PaxosStepResult } from './acceptor-model.ts'
 import type { PaxosSolution } from './solve.ts'
@@ -119,7 +119,7 @@ function explainQuestion(
       reason: example,
     }
   })
-  const refusers = final.filter((acceptor) => !wouldPromise(acceptor, n))
+  const refusers = final.filter((acceptor) => !wouldAcceptorPromise(acceptor, n))
   if (refusers.length > 0) {
     const facts = joinWithAnd(refusers.map(({ name, promised }) => `${name} has promised ${promised}`))
     const statement =

@@ -2,12 +2,12 @@ import type { WorksheetCaseKind } from '../case-kind.ts'
 import type { PaxosCase } from './acceptor-model.ts'
 import { drawPaxosCase } from './draw.ts'
 import { explainPaxosCase } from './explain.ts'
-import { parsePaxosCase, printPaxosCase } from './parse.ts'
+import { parsePaxosCase, serializePaxosCase } from './notation.ts'
 import { solvePaxosCase, type PaxosSolution } from './solve.ts'
 
 export const caseKind: WorksheetCaseKind<PaxosCase, PaxosSolution> = {
   parse: parsePaxosCase,
-  print: printPaxosCase,
+  print: serializePaxosCase,
   solve: solvePaxosCase,
   explain: explainPaxosCase,
   draw: drawPaxosCase,

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { serverIndexToNodeId } from '../explain-unrunnable-servers.ts'
+import { serverIndexToNodeId } from '../explain-unsupported-servers.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
 import { findAcceptorWithHighestProposal, formatNumberedProposal } from './acceptor-model.ts'
 import type { PaxosAcceptor, ProposalNumber } from './acceptor-model.ts'

@@ -1,6 +1,6 @@
 import type { WorksheetSolution } from '../case-kind.ts'
 import { getMajoritySize, iterateSubsets } from '../majority-size-and-subsets.ts'
-import { applyPaxosSteps, compareProposalNumbers, wouldPromise } from './acceptor-model.ts'
+import { applyPaxosSteps, compareProposalNumbers, wouldAcceptorPromise } from './acceptor-model.ts'
 import type { PaxosAcceptor, PaxosCase, PaxosOutcome, PaxosRequest } from './acceptor-model.ts'
 
 /** The limit for all questions together. It is enough for one question about 21 acceptors. */
@@ -23,7 +23,7 @@ export function getProposedValuesByQuorum(
   acceptors: readonly PaxosAcceptor[],
   { n, value }: Pick<PaxosRequest, 'n' | 'value'>,
 ): Record<string, string | null> {
-  const refusers = new Set(acceptors.filter((acceptor) => !wouldPromise(acceptor, n)))
+  const refusers = new Set(acceptors.filter((acceptor) => !wouldAcceptorPromise(acceptor, n)))
   const highestFirst = acceptors
     .filter(({ accepted }) => accepted)
     .toSorted((a, b) => compareProposalNumbers(b.accepted?.[0] ?? '0', a.accepted?.[0] ?? '0'))

@@ -1,7 +1,7 @@
-import type { CircleShape, Figure, FigureLayout, FigureShape, FigureTone } from '../../figure/figure.ts'
+import type { CircleShape, Figure, FigureLayoutMode, FigureShape, FigureTone } from '../../figure/figure.ts'
 import { drawFigureLabel } from '../../figure/draw-labels-and-tables.ts'
-import type { WorksheetDisplay } from '../case-kind.ts'
-import { formatQuorumSizes, quorumSettingNames, type QuorumCase, type QuorumSolution } from './quorums.ts'
+import type { WorksheetDisplayOptions } from '../case-kind.ts'
+import { formatQuorumSizes, quorumSettingNames, type QuorumCase, type QuorumSolution } from './notation-and-solver.ts'
 
 const SIZES = {
   print: { pitch: 27, columns: 16 },
@@ -24,7 +24,7 @@ interface ReplicaBracket {
 /** Draws `count` replicas in rows, from `top` downwards. Brackets do not change the size. */
 export function drawReplicaRows(
   count: number,
-  layout: FigureLayout,
+  layout: FigureLayoutMode,
   top: number,
   brackets: readonly ReplicaBracket[],
   getStyle: (replica: number) => Pick<CircleShape, 'tone' | 'isBold' | 'fill' | 'target'>,
@@ -91,7 +91,7 @@ const drawSteppers = (quorums: QuorumCase, width: number): FigureShape[] =>
 export function drawQuorumCase(
   quorums: QuorumCase,
   solution: QuorumSolution | undefined,
-  { layout }: WorksheetDisplay,
+  { layout }: WorksheetDisplayOptions,
 ): Figure {
   const { n, r, w } = quorums
   const brackets: ReplicaBracket[] = [

@@ -1,7 +1,7 @@
 import type { WorksheetEditor } from '../case-kind.ts'
 import { editNotationLines, splitNotationLines } from '../notation.ts'
-import { MAX_QUORUM_REPLICAS, quorumSettingNames, readQuorumLine } from './quorums.ts'
-import type { QuorumCase, QuorumSolution } from './quorums.ts'
+import { MAX_QUORUM_REPLICAS, quorumSettingNames, parseQuorumSizesLine } from './notation-and-solver.ts'
+import type { QuorumCase, QuorumSolution } from './notation-and-solver.ts'
 import { toQuorumScenario } from './scenario.ts'
 
 /** The largest R and W of the `quorum` protocol. */
@@ -9,7 +9,7 @@ const MAX_RUN_QUORUM = 7
 
 function rewriteQuorums(text: string, quorums: QuorumCase): string {
   const replaced = splitNotationLines(text).lines.flatMap((line) => {
-    const settings = readQuorumLine(line)
+    const settings = parseQuorumSizesLine(line)
     if (settings.every(({ name, value }) => quorums[name] === value)) return []
     return [[line.number, settings.map(({ name }) => `${name.toUpperCase()}=${quorums[name]}`).join(' ')] as const]
   })

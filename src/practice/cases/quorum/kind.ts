@@ -1,7 +1,13 @@
 import type { WorksheetAnswer, WorksheetCaseKind } from '../case-kind.ts'
 import { drawQuorumCase } from './draw.ts'
-import { formatReplicaCount, formatReplicaRange, parseQuorumCase, printQuorumCase, solveQuorumCase } from './quorums.ts'
-import type { QuorumCase, QuorumSolution } from './quorums.ts'
+import {
+  formatReplicaCount,
+  formatReplicaRange,
+  parseQuorumCase,
+  serializeQuorumCase,
+  solveQuorumCase,
+} from './notation-and-solver.ts'
+import type { QuorumCase, QuorumSolution } from './notation-and-solver.ts'
 
 /** Says whether a write quorum always overlaps another quorum of the given size. */
 function explainOverlap({ n, w }: QuorumCase, subject: string, sum: string, size: number): WorksheetAnswer {
@@ -21,7 +27,7 @@ function explainOverlap({ n, w }: QuorumCase, subject: string, sum: string, size
 
 export const caseKind: WorksheetCaseKind<QuorumCase, QuorumSolution> = {
   parse: parseQuorumCase,
-  print: printQuorumCase,
+  print: serializeQuorumCase,
   solve: solveQuorumCase,
   draw: drawQuorumCase,
   explain(quorums, { fields, evidence }) {

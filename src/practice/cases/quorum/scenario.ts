@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
-import { formatQuorumSizes, formatReplicaRange, type QuorumCase } from './quorums.ts'
+import { formatQuorumSizes, formatReplicaRange, type QuorumCase } from './notation-and-solver.ts'
 
 /** The state of the write before the last read. Unless it is complete, an earlier read has returned its value. */
 export type QuorumWriteState = 'complete' | 'in-progress' | 'written-back'

@@ -1,28 +1,28 @@
 /** The term of each entry, from index 1. */
-export type TermLog = readonly number[]
+export type RaftLogTerms = readonly number[]
 
-/** Stands for a missing entry in a `TermLog`. */
-export const LOG_HOLE = 0
+/** Stands for a missing entry in a `RaftLogTerms`. */
+export const MISSING_RAFT_ENTRY = 0
 
-export const getLastLogTerm = (log: TermLog): number => log.at(-1) ?? 0
+export const getLastLogTerm = (log: RaftLogTerms): number => log.at(-1) ?? 0
 
 /** Positive if `a` is more up to date than `b`: it has the higher last term, or the same last term and more entries. */
-export const compareLogRecency = (a: TermLog, b: TermLog): number =>
+export const compareLogRecency = (a: RaftLogTerms, b: RaftLogTerms): number =>
   getLastLogTerm(a) - getLastLogTerm(b) || a.length - b.length
 
-export const findMostUpToDateLog = (logs: readonly TermLog[]): TermLog =>
+export const findMostUpToDateLog = (logs: readonly RaftLogTerms[]): RaftLogTerms =>
   logs.reduce((best, log) => (compareLogRecency(log, best) > 0 ? log : best), [])
 
-export function getCommonPrefixLength(a: TermLog, b: TermLog): number {
+export function getCommonPrefixLength(a: RaftLogTerms, b: RaftLogTerms): number {
   const index = a.findIndex((term, at) => term !== b[at])
   return index < 0 ? a.length : index
 }
 
-export const hasLogPrefix = (log: TermLog, prefix: TermLog): boolean =>
+export const hasLogPrefix = (log: RaftLogTerms, prefix: RaftLogTerms): boolean =>
   getCommonPrefixLength(prefix, log) === prefix.length
 
 /** Returns the longest prefix that at least `count` of the logs have. */
-export function findSharedLogPrefix(logs: readonly TermLog[], count: number): TermLog {
+export function findSharedLogPrefix(logs: readonly RaftLogTerms[], count: number): RaftLogTerms {
   // Logs with a common prefix are neighbours in lexicographic order.
   const sorted = logs.toSorted((a, b) => {
     const index = getCommonPrefixLength(a, b)
@@ -33,7 +33,8 @@ export function findSharedLogPrefix(logs: readonly TermLog[], count: number): Te
     .reduce((longest, prefix) => (prefix.length > longest.length ? prefix : longest), [])
 }
 
-export const formatTermLog = (log: TermLog): string => log.map((term) => (term === LOG_HOLE ? '_' : term)).join(' ')
+export const formatRaftLogTerms = (log: RaftLogTerms): string =>
+  log.map((term) => (term === MISSING_RAFT_ENTRY ? '_' : term)).join(' ')
 
 /** An entry, by the positions of its server and of itself. Both count from 0. */
 type LogEntryPosition = readonly [server: number, position: number]
@@ -44,13 +45,13 @@ export interface RaftLogDefect {
   readonly entries: readonly LogEntryPosition[]
 }
 
-const findDecrease = (log: TermLog): number => log.findIndex((term, at) => term < (log[at - 1] ?? 0))
+const findDecrease = (log: RaftLogTerms): number => log.findIndex((term, at) => term < (log[at - 1] ?? 0))
 
-export const isValidTermLog = (log: TermLog): boolean => !log.includes(LOG_HOLE) && findDecrease(log) < 0
+export const isValidRaftLog = (log: RaftLogTerms): boolean => !log.includes(MISSING_RAFT_ENTRY) && findDecrease(log) < 0
 
-export function findRaftLogDefect(logs: readonly TermLog[]): RaftLogDefect | undefined {
+export function findRaftLogDefect(logs: readonly RaftLogTerms[]): RaftLogDefect | undefined {
   for (const [server, log] of logs.entries()) {
-    if (log.includes(LOG_HOLE)) return { rule: 'hole', entries: [[server, log.indexOf(LOG_HOLE)]] }
+    if (log.includes(MISSING_RAFT_ENTRY)) return { rule: 'hole', entries: [[server, log.indexOf(MISSING_RAFT_ENTRY)]] }
   }
   for (const [server, log] of logs.entries()) {
     const at = findDecrease(log)

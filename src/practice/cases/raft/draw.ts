@@ -1,10 +1,10 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
-import type { Figure, FigureLayout, FigureShape, RectShape } from '../../figure/figure.ts'
+import type { Figure, FigureLayoutMode, FigureShape, RectShape } from '../../figure/figure.ts'
 import { drawParagraphs, type PracticeFigureNote } from '../../figure/paragraphs.ts'
 import { createTargetStyler, measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
-import type { WorksheetDisplay } from '../case-kind.ts'
-import { hasLogPrefix, LOG_HOLE } from './compare-and-validate-logs.ts'
-import type { RaftCase, RaftCaseServer } from './parse.ts'
+import type { WorksheetDisplayOptions } from '../case-kind.ts'
+import { hasLogPrefix, MISSING_RAFT_ENTRY } from './compare-and-validate-logs.ts'
+import type { RaftCase, RaftCaseServer } from './notation.ts'
 import type { RaftSolution } from './solve.ts'
 
 const MARGIN = 4
@@ -17,7 +17,7 @@ const SIZES = {
 
 type BoxStyle = Pick<RectShape, 'tone' | 'isBold' | 'isDashed' | 'target'>
 
-export function layOutRaftLogGrid({ servers }: RaftCase, layout: FigureLayout) {
+export function layOutRaftLogGrid({ servers }: RaftCase, layout: FigureLayoutMode) {
   const { cell: minCell, height, gap, font } = SIZES[layout]
   const getWidest = (texts: readonly string[]) => measureWidestLabelPt(texts, font)
   const nameWidth = Math.max(30, getWidest(servers.map(({ name }) => name)) + 8)
@@ -86,8 +86,8 @@ export function drawRaftLogGrid(
           grid.layout !== 'print' && nameStyle.target !== undefined,
         ),
         ...server.log.flatMap((term, at) =>
-          drawBox(grid, getX(at), row, cell, term === LOG_HOLE ? '' : String(term), {
-            isDashed: term === LOG_HOLE,
+          drawBox(grid, getX(at), row, cell, term === MISSING_RAFT_ENTRY ? '' : String(term), {
+            isDashed: term === MISSING_RAFT_ENTRY,
             ...getEntryStyle(server, at + 1),
           }),
         ),
@@ -97,7 +97,7 @@ export function drawRaftLogGrid(
 }
 
 /** Writes a note to the right of each server's log, or lists the notes from `top` down if they do not fit there. */
-export function drawServerNotes(
+export function drawRaftLogAnnotations(
   { servers }: RaftCase,
   grid: RaftLogGrid,
   notes: readonly PracticeFigureNote[],
@@ -119,7 +119,7 @@ export function drawServerNotes(
 }
 
 /** Finds the server, and the index of the entry if there is one, that a target's id names. */
-export function findSelectedRaftPart({ servers }: RaftCase, target = '') {
+export function findSelectedRaftServerOrEntry({ servers }: RaftCase, target = '') {
   const [part, name, index] = target.split(' ')
   const server = servers.find((candidate) => candidate.name === name)
   if (!server || Number(index) > server.log.length) return undefined
@@ -146,7 +146,7 @@ function getVerdicts({ fields: { violation, possible, safe, voters } }: RaftSolu
 export function drawRaftCase(
   parsed: RaftCase,
   solution: RaftSolution | undefined,
-  { layout, view }: WorksheetDisplay,
+  { layout, view }: WorksheetDisplayOptions,
 ): Figure {
   const grid = layOutRaftLogGrid(parsed, layout)
   const isScreen = layout !== 'print'
@@ -165,7 +165,7 @@ export function drawRaftCase(
         ([row, at]) => parsed.servers[row] === server && at === index - 1,
       )
       const isSafe = safe && hasLogPrefix(safe, server.log.slice(0, index))
-      const label = `${server.name}, index ${index}, ${term === LOG_HOLE ? 'missing' : `term ${term}`}`
+      const label = `${server.name}, index ${index}, ${term === MISSING_RAFT_ENTRY ? 'missing' : `term ${term}`}`
       return {
         ...(isDefect ? { tone: 'wrong', isBold: true } : isSafe ? { tone: 'right', isBold: true } : {}),
         ...toTarget(`entry ${server.name} ${index}`, label, true),
@@ -199,7 +199,7 @@ export function drawRaftCase(
       ...(!canWin && { tone: 'muted' }),
     }
   })
-  const notes = drawServerNotes(parsed, grid, votes, gridRight + 10, footer.bottom)
+  const notes = drawRaftLogAnnotations(parsed, grid, votes, gridRight + 10, footer.bottom)
   if (safe?.length) {
     const x = grid.getX(safe.length)
     shapes.push({

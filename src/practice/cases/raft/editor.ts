@@ -1,10 +1,16 @@
 import type { WorksheetAction, WorksheetEdit, WorksheetEditor, WorksheetViewState } from '../case-kind.ts'
-import { explainUnrunnableServers } from '../explain-unrunnable-servers.ts'
+import { explainUnsupportedServers } from '../explain-unsupported-servers.ts'
 import { NotationError, editNotationLines, splitListItems, splitNotationLines } from '../notation.ts'
-import { findSelectedRaftPart } from './draw.ts'
-import { findMostUpToDateLog, getLastLogTerm, hasLogPrefix, type TermLog } from './compare-and-validate-logs.ts'
-import { parseRaftCase, printRaftRow, readRaftStatement, type RaftCase, type RaftCaseServer } from './parse.ts'
-import { createRaftElectionScenario, createEntryOverwriteScenario } from './scenarios.ts'
+import { findSelectedRaftServerOrEntry } from './draw.ts'
+import { findMostUpToDateLog, getLastLogTerm, hasLogPrefix, type RaftLogTerms } from './compare-and-validate-logs.ts'
+import {
+  parseRaftCase,
+  serializeRaftServerLog,
+  parseRaftNotationLine,
+  type RaftCase,
+  type RaftCaseServer,
+} from './notation.ts'
+import { createRaftElectionScenario, createRaftOverwriteScenario } from './scenarios.ts'
 import { getElectableServers, type RaftSolution } from './solve.ts'
 
 /** Replaces a server, or removes it if `changed` is absent. Keeps the `down` and `term` lines consistent with that. */
@@ -12,9 +18,9 @@ function editServer(text: string, parsed: RaftCase, server: RaftCaseServer, chan
   const replaced = new Map<number, string>()
   const highest = Math.max(0, ...(changed?.log ?? []))
   for (const line of splitNotationLines(text).lines) {
-    const statement = readRaftStatement(line)
+    const statement = parseRaftNotationLine(line)
     if (statement.type === 'row' && statement.name === server.name && changed?.log !== server.log)
-      replaced.set(line.number, changed ? printRaftRow(changed) : '')
+      replaced.set(line.number, changed ? serializeRaftServerLog(changed) : '')
     if (statement.type !== 'setting') continue
     if (statement.keyword === 'term' && highest > (parsed.term ?? 0)) replaced.set(line.number, `term ${highest}`)
     const names = splitListItems(statement.rest)
@@ -46,11 +52,11 @@ function applyRaftAction(
 ): WorksheetEdit {
   if (action.type === 'control' && action.id === 'add-server') return addServer(text, parsed)
   const target = action.type === 'control' ? view['selected'] : action.target
-  const { server, index } = findSelectedRaftPart(parsed, target) ?? {}
+  const { server, index } = findSelectedRaftServerOrEntry(parsed, target) ?? {}
   if (!server || target === undefined) return {}
   const { name, log } = server
   const select = (selected: string) => ({ view: { ...view, selected } })
-  const setLog = (changed: TermLog, owner = server) => editServer(text, parsed, owner, { ...owner, log: changed })
+  const setLog = (changed: RaftLogTerms, owner = server) => editServer(text, parsed, owner, { ...owner, log: changed })
   const changeTerm = (change: number): WorksheetEdit => {
     if (index === undefined || change === 0) return {}
     const term = (log[index - 1] ?? 0) + change
@@ -68,7 +74,7 @@ function applyRaftAction(
     case 'nudge':
       return changeTerm(-action.dy)
     case 'drag': {
-      const follower = findSelectedRaftPart(parsed, action.over)?.server
+      const follower = findSelectedRaftServerOrEntry(parsed, action.over)?.server
       if (!follower || follower === server || index === undefined)
         return { message: 'Drop the entry on another server’s log to replicate it.' }
       const prefix = log.slice(0, index)
@@ -115,7 +121,7 @@ export const caseEditor: WorksheetEditor<RaftCase, RaftSolution> = {
     'Select a server to see its votes, or to make it the candidate of the run.',
   ],
   getControls(parsed, view) {
-    const { server, index } = findSelectedRaftPart(parsed, view['selected']) ?? {}
+    const { server, index } = findSelectedRaftServerOrEntry(parsed, view['selected']) ?? {}
     const controls = [{ id: 'add-server', label: 'Add server' }]
     if (index !== undefined)
       controls.push({ id: 'lower-term', label: 'Lower term' }, { id: 'raise-term', label: 'Raise term' })
@@ -127,14 +133,14 @@ export const caseEditor: WorksheetEditor<RaftCase, RaftSolution> = {
   toScenario(parsed, { fields, evidence: { history, overwrite } }, view) {
     if (fields.possible === false) return 'Raft cannot reach these logs, so no run starts from them.'
     const { servers } = parsed
-    const unfit = explainUnrunnableServers(servers.map(({ name }) => name))
+    const unfit = explainUnsupportedServers(servers.map(({ name }) => name))
     if (unfit) return unfit
     // The logs may be reachable only with terms that left no entries.
     const term = parsed.term ?? (history?.isPossible ? history.execution.at(-1)?.term : undefined)
     const start = term === undefined ? parsed : { servers, term }
-    const selected = findSelectedRaftPart(parsed, view['selected'])?.server
+    const selected = findSelectedRaftServerOrEntry(parsed, view['selected'])?.server
     if (!selected && overwrite && !servers.some(({ isDown }) => isDown))
-      return createEntryOverwriteScenario(start, overwrite)
+      return createRaftOverwriteScenario(start, overwrite)
     const candidate = selected ?? getElectableServers(parsed)[0] ?? servers.find(({ isDown }) => !isDown)
     if (!candidate || candidate.isDown)
       return 'A server that is down cannot start an election. Select a server that is up.'

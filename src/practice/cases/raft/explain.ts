@@ -2,32 +2,34 @@ import { joinWithAnd } from '../../../lib/format-text.ts'
 import { groupBy } from '../../../lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import { getMajoritySize } from '../majority-size-and-subsets.ts'
-import { findSelectedRaftPart } from './draw.ts'
+import { findSelectedRaftServerOrEntry } from './draw.ts'
 import {
   compareLogRecency,
-  formatTermLog,
+  formatRaftLogTerms,
   getLastLogTerm,
   hasLogPrefix,
-  isValidTermLog,
-  LOG_HOLE,
+  isValidRaftLog,
+  MISSING_RAFT_ENTRY,
 } from './compare-and-validate-logs.ts'
-import type { RaftLogDefect, TermLog } from './compare-and-validate-logs.ts'
-import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './parse.ts'
-import { getRaftVoters, type EntryOverwrite, type RaftSolution } from './solve.ts'
-import type { LeaderTerm } from './state-space.ts'
+import type { RaftLogDefect, RaftLogTerms } from './compare-and-validate-logs.ts'
+import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './notation.ts'
+import { getRaftVotersForCandidate, type RaftEntryOverwrite, type RaftSolution } from './solve.ts'
+import type { RaftExecutionTerm } from './state-space.ts'
 
 const listServers = (servers: readonly RaftCaseServer[]): string => joinWithAnd(servers.map(({ name }) => name))
 const listPositions = ({ servers }: RaftCase, positions: readonly number[]): string =>
   listServers(positions.flatMap((position) => servers[position] ?? []))
 const pickForm = (list: readonly unknown[], one: string, several: string): string => (list.length === 1 ? one : several)
 const countVotes = (count: number): string => `${count} ${count === 1 ? 'vote' : 'votes'}`
-const getHolders = ({ servers }: RaftCase, prefix: TermLog) => servers.filter(({ log }) => hasLogPrefix(log, prefix))
-const describeLog = (log: TermLog): string => (log.length === 0 ? 'an empty log' : `the log [${formatTermLog(log)}]`)
+const getHolders = ({ servers }: RaftCase, prefix: RaftLogTerms) =>
+  servers.filter(({ log }) => hasLogPrefix(log, prefix))
+const describeLog = (log: RaftLogTerms): string =>
+  log.length === 0 ? 'an empty log' : `the log [${formatRaftLogTerms(log)}]`
 
-export const describeLastLogEntry = (prefix: TermLog): string =>
+export const describeLastLogEntry = (prefix: RaftLogTerms): string =>
   `the term ${getLastLogTerm(prefix)} entry at index ${prefix.length}`
 
-export function explainCandidacy(parsed: RaftCase, candidate: RaftCaseServer): WorksheetAnswer {
+export function explainRaftElectability(parsed: RaftCase, candidate: RaftCaseServer): WorksheetAnswer {
   const { name, log, isDown } = candidate
   if (isDown)
     return {
@@ -36,7 +38,7 @@ export function explainCandidacy(parsed: RaftCase, candidate: RaftCaseServer): W
       reason: `${name} is down, so it neither starts an election nor votes.`,
     }
   const majority = getMajoritySize(parsed.servers.length)
-  const voters = getRaftVoters(parsed, candidate)
+  const voters = getRaftVotersForCandidate(parsed, candidate)
   const refusers = parsed.servers.filter((server) => !server.isDown && !voters.includes(server))
   const higher = refusers.filter((server) => getLastLogTerm(server.log) > getLastLogTerm(log))
   const longer = refusers.filter((server) => !higher.includes(server))
@@ -59,7 +61,7 @@ export function explainCandidacy(parsed: RaftCase, candidate: RaftCaseServer): W
   }
 }
 
-function describeWin(parsed: RaftCase, { leader, voters }: LeaderTerm): string {
+function describeWin(parsed: RaftCase, { leader, voters }: RaftExecutionTerm): string {
   const support =
     voters.length === 0
       ? 'its own vote'
@@ -67,7 +69,7 @@ function describeWin(parsed: RaftCase, { leader, voters }: LeaderTerm): string {
   return `${listPositions(parsed, [leader])} wins with ${support}`
 }
 
-const describeCopies = (parsed: RaftCase, { copies }: LeaderTerm): string =>
+const describeCopies = (parsed: RaftCase, { copies }: RaftExecutionTerm): string =>
   joinWithAnd(
     Array.from(
       groupBy(copies, ({ length }) => length),
@@ -79,14 +81,14 @@ const describeCopies = (parsed: RaftCase, { copies }: LeaderTerm): string =>
     ),
   )
 
-export function explainEntryOverwrite(parsed: RaftCase, { prefix, elections }: EntryOverwrite): string {
+export function explainRaftEntryOverwrite(parsed: RaftCase, { prefix, elections }: RaftEntryOverwrite): string {
   const holders = getHolders(parsed, prefix)
   const steps = elections.map((election, position) => {
     const win = `${position === 0 ? 'Suppose that' : 'Then'} ${describeWin(parsed, election)}`
     if (position === elections.length - 1) return `${win}. This leader does not have the entry and can overwrite it.`
     const results = election.copies.map(
       ({ server, length }) =>
-        `${listPositions(parsed, [server])} has [${formatTermLog(election.log.slice(0, length))}]`,
+        `${listPositions(parsed, [server])} has [${formatRaftLogTerms(election.log.slice(0, length))}]`,
     )
     return `${win}, replicates its log ${describeCopies(parsed, election)}, and crashes. Now ${joinWithAnd(results)}.`
   })
@@ -96,7 +98,7 @@ export function explainEntryOverwrite(parsed: RaftCase, { prefix, elections }: E
   ].join(' ')
 }
 
-export function explainSafePrefix(parsed: RaftCase, safe: TermLog): string {
+export function explainSafeRaftLogPrefix(parsed: RaftCase, safe: RaftLogTerms): string {
   if (safe.length === 0) return 'No entry is in the log of every possible future leader.'
   const holders = getHolders(parsed, safe)
   const entry = describeLastLogEntry(safe)
@@ -169,21 +171,21 @@ function explainPossibility(
 }
 
 function explainValidity({ servers }: RaftCase): WorksheetAnswer[] {
-  const invalid = servers.filter(({ log }) => !isValidTermLog(log))
+  const invalid = servers.filter(({ log }) => !isValidRaftLog(log))
   if (invalid.length === 0)
     return [
       { statement: 'Each log is valid by itself', verdict: 'yes', reason: 'No log has a hole or a decreasing term.' },
     ]
   return servers.map(({ name, log }) => {
-    if (isValidTermLog(log))
+    if (isValidRaftLog(log))
       return {
         statement: `${name}’s log is valid by itself`,
         verdict: 'yes',
         reason: 'It has no hole and no decreasing term.',
       }
-    const at = log.findIndex((term, index) => term === LOG_HOLE || term < (log[index - 1] ?? 0))
+    const at = log.findIndex((term, index) => term === MISSING_RAFT_ENTRY || term < (log[index - 1] ?? 0))
     const reason =
-      log[at] === LOG_HOLE
+      log[at] === MISSING_RAFT_ENTRY
         ? `It has a hole at index ${at + 1}.`
         : `Term ${log[at]} at index ${at + 1} follows term ${log[at - 1]}.`
     return { statement: `${name}’s log is not valid`, verdict: 'no', reason }
@@ -191,7 +193,7 @@ function explainValidity({ servers }: RaftCase): WorksheetAnswer[] {
 }
 
 /** The first entry after the safe prefix is not safe in any log, so these versions need no search. */
-function explainOtherVersions({ servers }: RaftCase, { prefix }: EntryOverwrite): string[] {
+function explainOtherVersions({ servers }: RaftCase, { prefix }: RaftEntryOverwrite): string[] {
   const others = servers.filter(({ log }) => log.length >= prefix.length && !hasLogPrefix(log, prefix))
   return Array.from(
     groupBy(others, ({ log }) => log[prefix.length - 1]),
@@ -200,7 +202,11 @@ function explainOtherVersions({ servers }: RaftCase, { prefix }: EntryOverwrite)
   )
 }
 
-function explainEntries(parsed: RaftCase, onMajority: TermLog, { fields, evidence }: RaftSolution): WorksheetAnswer[] {
+function explainEntries(
+  parsed: RaftCase,
+  onMajority: RaftLogTerms,
+  { fields, evidence }: RaftSolution,
+): WorksheetAnswer[] {
   const { safe, majority } = fields
   const { overwrite } = evidence
   const holders = getHolders(parsed, onMajority)
@@ -212,13 +218,13 @@ function explainEntries(parsed: RaftCase, onMajority: TermLog, { fields, evidenc
         }
       : {
           statement: `Entries up to index ${onMajority.length} are on a majority`,
-          reason: `${listServers(holders)} ${pickForm(holders, 'has', 'have')} [${formatTermLog(onMajority)}]. A majority is ${majority} of ${parsed.servers.length}.`,
+          reason: `${listServers(holders)} ${pickForm(holders, 'has', 'have')} [${formatRaftLogTerms(onMajority)}]. A majority is ${majority} of ${parsed.servers.length}.`,
         },
     safe
       ? {
           statement: safe.length === 0 ? 'No entry is safe' : `Entries up to index ${safe.length} are safe`,
           verdict: safe.length === 0 ? 'no' : 'yes',
-          reason: explainSafePrefix(parsed, safe),
+          reason: explainSafeRaftLogPrefix(parsed, safe),
         }
       : {
           statement: 'It is undecided which entries are safe',
@@ -230,7 +236,9 @@ function explainEntries(parsed: RaftCase, onMajority: TermLog, { fields, evidenc
           {
             statement: `Index ${overwrite.prefix.length} can still be overwritten`,
             verdict: 'no',
-            reason: [explainEntryOverwrite(parsed, overwrite), ...explainOtherVersions(parsed, overwrite)].join(' '),
+            reason: [explainRaftEntryOverwrite(parsed, overwrite), ...explainOtherVersions(parsed, overwrite)].join(
+              ' ',
+            ),
           } as const,
         ]
       : []),
@@ -242,9 +250,9 @@ function explainSelection(
   { fields: { safe } }: RaftSolution,
   view: WorksheetViewState,
 ): WorksheetAnswerSection[] {
-  const { server, index } = findSelectedRaftPart(parsed, view['selected']) ?? {}
+  const { server, index } = findSelectedRaftServerOrEntry(parsed, view['selected']) ?? {}
   if (!server) return []
-  if (index === undefined) return [{ title: server.name, answers: [explainCandidacy(parsed, server)] }]
+  if (index === undefined) return [{ title: server.name, answers: [explainRaftElectability(parsed, server)] }]
   if (!safe) return []
   const prefix = server.log.slice(0, index)
   const isSafe = hasLogPrefix(safe, prefix)
@@ -267,7 +275,7 @@ export function explainRaftCase(
   return [
     ...explainSelection(parsed, solution, view),
     logs,
-    { title: 'Next election', answers: parsed.servers.map((server) => explainCandidacy(parsed, server)) },
+    { title: 'Next election', answers: parsed.servers.map((server) => explainRaftElectability(parsed, server)) },
     { title: 'Safe entries', answers: explainEntries(parsed, onMajority, solution) },
   ]
 }

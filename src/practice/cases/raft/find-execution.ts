@@ -1,14 +1,14 @@
 import { getMajoritySize } from '../majority-size-and-subsets.ts'
-import { compareLogRecency, type TermLog } from './compare-and-validate-logs.ts'
-import { createRaftStateSpace, runLimitedSearch, SearchLimitError } from './state-space.ts'
-import type { PossibleLogsByServer, LeaderTerm, SearchedRaftElection, RaftLogAsString } from './state-space.ts'
+import { compareLogRecency, type RaftLogTerms } from './compare-and-validate-logs.ts'
+import { createRaftStateSpace, runBoundedRaftSearch, RaftSearchLimitError } from './state-space.ts'
+import type { PossibleLogsByServer, RaftExecutionTerm, SearchedRaftElection, RaftLogAsString } from './state-space.ts'
 
 /**
  * `blockedTerm` is a term whose leader cannot be elected. It is absent if all terms can have their leaders. `refusers`
  * are servers that cannot have voted in that term, if their final logs show it.
  */
 export type RaftExecutionSearchResult =
-  | { readonly isPossible: true; readonly execution: readonly LeaderTerm[] }
+  | { readonly isPossible: true; readonly execution: readonly RaftExecutionTerm[] }
   | { readonly isPossible: false; readonly blockedTerm: number | undefined; readonly refusers?: readonly number[] }
 
 type Path = readonly { term: number; election: SearchedRaftElection; end: RaftLogAsString }[]
@@ -21,7 +21,7 @@ const MAX_SPARE_LEADERS = 16
  * Returns `undefined` if the search gives up.
  */
 export function findExecutionForRaftLogs(
-  logs: readonly TermLog[],
+  logs: readonly RaftLogTerms[],
   termLimit: number,
 ): RaftExecutionSearchResult | undefined {
   // A log that the last possible leader did not write was already there at its election. The search finds that slowly.
@@ -31,10 +31,10 @@ export function findExecutionForRaftLogs(
   )
   if (logs.length - refusers.length < getMajoritySize(logs.length))
     return { isPossible: false, blockedTerm: termLimit, refusers }
-  return runLimitedSearch(() => searchHistory(logs, termLimit))
+  return runBoundedRaftSearch(() => searchHistory(logs, termLimit))
 }
 
-function searchHistory(logs: readonly TermLog[], termLimit: number): RaftExecutionSearchResult {
+function searchHistory(logs: readonly RaftLogTerms[], termLimit: number): RaftExecutionSearchResult {
   // The worksheet guarantees an answer for these sizes.
   const isSmall = logs.length <= 3 && termLimit <= 7 && logs.every(({ length }) => length <= 8)
   const { terms, packEntry, pack, toSet, iterateElections, replicate, toExecution } = createRaftStateSpace(
@@ -165,6 +165,6 @@ function searchHistory(logs: readonly TermLog[], termLimit: number): RaftExecuti
         goals,
       ),
     }
-  if (hasSkippedLeaders) throw new SearchLimitError()
+  if (hasSkippedLeaders) throw new RaftSearchLimitError()
   return { isPossible: false, blockedTerm: terms[furthestStage + 1] }
 }

@@ -1,13 +1,13 @@
 import { getMajoritySize } from '../majority-size-and-subsets.ts'
-import { compareLogRecency, findMostUpToDateLog, hasLogPrefix, type TermLog } from './compare-and-validate-logs.ts'
-import { createRaftStateSpace, runLimitedSearch } from './state-space.ts'
-import type { PossibleLogsByServer, LeaderTerm, SearchedRaftElection, RaftLogAsString } from './state-space.ts'
+import { compareLogRecency, findMostUpToDateLog, hasLogPrefix, type RaftLogTerms } from './compare-and-validate-logs.ts'
+import { createRaftStateSpace, runBoundedRaftSearch } from './state-space.ts'
+import type { PossibleLogsByServer, RaftExecutionTerm, SearchedRaftElection, RaftLogAsString } from './state-space.ts'
 
 /**
  * Returns true if too many logs stay more up to date than every log without the prefix. A leader can make such a log
  * less up to date only through a conflict in the log's older part, so they all stay if their older parts are equal.
  */
-function isProtected(logs: readonly TermLog[], prefix: TermLog): boolean {
+function isProtected(logs: readonly RaftLogTerms[], prefix: RaftLogTerms): boolean {
   const rival = findMostUpToDateLog([prefix.slice(0, -1), ...logs.filter((log) => !hasLogPrefix(log, prefix))])
   const newer = logs.filter((log) => compareLogRecency(log, rival) > 0)
   const olderParts = newer.map((log) =>
@@ -21,11 +21,11 @@ function isProtected(logs: readonly TermLog[], prefix: TermLog): boolean {
  * or `undefined` if the search gives up. Terms count from 1. No leader appends, because new entries only add refusals.
  */
 export function findOverwritingElections(
-  logs: readonly TermLog[],
-  prefix: TermLog,
-): readonly LeaderTerm[] | null | undefined {
+  logs: readonly RaftLogTerms[],
+  prefix: RaftLogTerms,
+): readonly RaftExecutionTerm[] | null | undefined {
   if (logs.every((log) => hasLogPrefix(log, prefix)) || isProtected(logs, prefix)) return null
-  return runLimitedSearch(() => {
+  return runBoundedRaftSearch(() => {
     const { pack, toSet, iterateElections, replicate, toExecution } = createRaftStateSpace(logs)
     const [wanted, initial] = [pack(prefix), logs.map(pack)]
     type Step = { term: number; election: SearchedRaftElection; end: RaftLogAsString }
@@ -56,7 +56,7 @@ export function findOverwritingElections(
 }
 
 /** Returns the longest prefix that every possible future leader has, or `undefined` if the search gives up. */
-export function findSafeLogPrefix(logs: readonly TermLog[]): TermLog | undefined {
+export function findSafeRaftLogPrefix(logs: readonly RaftLogTerms[]): RaftLogTerms | undefined {
   // The most up-to-date log can always win, so it has all safe entries.
   for (let prefix = findMostUpToDateLog(logs); ; prefix = prefix.slice(0, -1)) {
     const elections = findOverwritingElections(logs, prefix)

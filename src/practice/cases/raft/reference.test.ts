@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { createSequentialRng, type SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import { solveRaftCase } from './solve.ts'
-import type { LeaderTerm } from './state-space.ts'
+import type { RaftExecutionTerm } from './state-space.ts'
 import {
-  bruteForceSafePrefix,
+  bruteForceSafeRaftLogPrefix,
   canWinRaftElection,
   grantsRaftVote,
   listReachableLogStates,
@@ -30,7 +30,7 @@ function generateLogs(random: SequentialRng, servers: number, terms: number, max
 }
 
 /** Checks that each term of a witness is legal, and returns the final logs. */
-function replay(start: RaftLogsByServer, execution: readonly LeaderTerm[]): RaftLogsByServer {
+function replay(start: RaftLogsByServer, execution: readonly RaftExecutionTerm[]): RaftLogsByServer {
   const logs = [...start]
   execution.forEach(({ term, leader, voters, log, added, copies }, at) => {
     const own = logs[leader] ?? []
@@ -125,7 +125,7 @@ it('agrees with the definitions of all other fields', () => {
             onMajority: prefixes.find(
               (prefix) => 2 * logs.filter((log) => prefix.every((term, at) => log[at] === term)).length > count,
             ),
-            safe: bruteForceSafePrefix(logs, count <= 3 && isThorough ? 2 : 0),
+            safe: bruteForceSafeRaftLogPrefix(logs, count <= 3 && isThorough ? 2 : 0),
           }),
     })
     if (!overwrite) continue

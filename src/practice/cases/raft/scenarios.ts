@@ -1,12 +1,12 @@
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { getMajoritySize } from '../majority-size-and-subsets.ts'
-import { serverIndexToNodeId } from '../explain-unrunnable-servers.ts'
+import { serverIndexToNodeId } from '../explain-unsupported-servers.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
 import { describeLastLogEntry } from './explain.ts'
 import { getCommonPrefixLength } from './compare-and-validate-logs.ts'
-import { getHighestEntryTerm, type RaftCase, type RaftCaseServer } from './parse.ts'
-import { getRaftVoters, type EntryOverwrite } from './solve.ts'
+import { getHighestEntryTerm, type RaftCase, type RaftCaseServer } from './notation.ts'
+import { getRaftVotersForCandidate, type RaftEntryOverwrite } from './solve.ts'
 
 const START_MS = 5
 const DELAY_MS = 10
@@ -43,7 +43,7 @@ const getTermDurationMs = (logLength: number): number => (logLength + 3) * ROUND
 export function createRaftElectionScenario(parsed: RaftCase, candidate: RaftCaseServer): Scenario {
   const { servers } = parsed
   const { name, log } = candidate
-  const [votes, majority] = [getRaftVoters(parsed, candidate).length, getMajoritySize(servers.length)]
+  const [votes, majority] = [getRaftVotersForCandidate(parsed, candidate).length, getMajoritySize(servers.length)]
   const result =
     votes >= majority
       ? 'It becomes the leader, appends a no-op entry and replicates its log.'
@@ -76,7 +76,7 @@ export function createRaftElectionScenario(parsed: RaftCase, candidate: RaftCase
  * Plays the elections of an overwrite. Before the last one, each leader appends no no-op and sends one entry per
  * message, and its link to a follower is cut when the follower has the planned prefix.
  */
-export function createEntryOverwriteScenario(parsed: RaftCase, { prefix, elections }: EntryOverwrite): Scenario {
+export function createRaftOverwriteScenario(parsed: RaftCase, { prefix, elections }: RaftEntryOverwrite): Scenario {
   const base = createLogScenario(parsed)
   const entry = describeLastLogEntry(prefix)
   const script: Intervention[] = []

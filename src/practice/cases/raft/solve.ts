@@ -2,17 +2,17 @@ import { groupBy } from '../../../lib/lists.ts'
 import type { WorksheetSolution } from '../case-kind.ts'
 import { getMajoritySize } from '../majority-size-and-subsets.ts'
 import { findExecutionForRaftLogs, type RaftExecutionSearchResult } from './find-execution.ts'
-import { findOverwritingElections, findSafeLogPrefix } from './find-safe-prefix.ts'
+import { findOverwritingElections, findSafeRaftLogPrefix } from './find-safe-prefix.ts'
 import {
   compareLogRecency,
   findRaftLogDefect,
   findSharedLogPrefix,
   hasLogPrefix,
-  isValidTermLog,
+  isValidRaftLog,
 } from './compare-and-validate-logs.ts'
-import type { RaftLogDefect, TermLog } from './compare-and-validate-logs.ts'
-import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './parse.ts'
-import type { LeaderTerm } from './state-space.ts'
+import type { RaftLogDefect, RaftLogTerms } from './compare-and-validate-logs.ts'
+import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './notation.ts'
+import type { RaftExecutionTerm } from './state-space.ts'
 
 interface RaftFields {
   readonly majority: number
@@ -21,35 +21,42 @@ interface RaftFields {
   readonly violation: 'hole' | 'decreasing-terms' | 'log-matching' | 'no-history' | null
   readonly voters: Readonly<Record<string, readonly string[]>> | null
   readonly electable: readonly string[] | null
-  readonly onMajority: TermLog | null
-  readonly safe: TermLog | null
+  readonly onMajority: RaftLogTerms | null
+  readonly safe: RaftLogTerms | null
 }
 
 /** The last entry of `prefix` is lost after the `elections`. */
-export interface EntryOverwrite {
-  readonly prefix: TermLog
-  readonly elections: readonly LeaderTerm[]
+export interface RaftEntryOverwrite {
+  readonly prefix: RaftLogTerms
+  readonly elections: readonly RaftExecutionTerm[]
 }
 
 interface RaftEvidence {
   readonly defect?: RaftLogDefect | undefined
   readonly history?: RaftExecutionSearchResult | undefined
-  readonly overwrite?: EntryOverwrite | undefined
+  readonly overwrite?: RaftEntryOverwrite | undefined
 }
 
 export type RaftSolution = WorksheetSolution<RaftFields, RaftEvidence>
 
 /** Returns the servers that would vote for a candidate in a new term, including the candidate. */
-export const getRaftVoters = ({ servers }: RaftCase, candidate: RaftCaseServer): readonly RaftCaseServer[] =>
+export const getRaftVotersForCandidate = (
+  { servers }: RaftCase,
+  candidate: RaftCaseServer,
+): readonly RaftCaseServer[] =>
   servers.filter(({ log, isDown }) => !isDown && compareLogRecency(candidate.log, log) >= 0)
 
 export const getElectableServers = (parsed: RaftCase): readonly RaftCaseServer[] =>
   parsed.servers.filter(
-    (server) => !server.isDown && getRaftVoters(parsed, server).length >= getMajoritySize(parsed.servers.length),
+    (server) =>
+      !server.isDown && getRaftVotersForCandidate(parsed, server).length >= getMajoritySize(parsed.servers.length),
   )
 
 /** Finds how the first entry after the safe prefix can be lost. Of several such entries, uses the most common. */
-export function findFirstEntryOverwrite(logs: readonly TermLog[], safe: TermLog): EntryOverwrite | undefined {
+export function findFirstRaftEntryOverwrite(
+  logs: readonly RaftLogTerms[],
+  safe: RaftLogTerms,
+): RaftEntryOverwrite | undefined {
   const longer = logs.filter((log) => log.length > safe.length && hasLogPrefix(log, safe))
   const [holders] = [...groupBy(longer, (log) => log[safe.length]).values()].toSorted((a, b) => b.length - a.length)
   const prefix = holders?.[0]?.slice(0, safe.length + 1)
@@ -61,7 +68,7 @@ export function solveRaftCase(parsed: RaftCase): RaftSolution {
   const { servers } = parsed
   const logs = servers.map(({ log }) => log)
   const majority = getMajoritySize(servers.length)
-  const validLog = Object.fromEntries(servers.map(({ name, log }) => [name, isValidTermLog(log)]))
+  const validLog = Object.fromEntries(servers.map(({ name, log }) => [name, isValidRaftLog(log)]))
   const defect = findRaftLogDefect(logs)
   if (defect && defect.rule !== 'two-starts') {
     const absent = { voters: null, electable: null, onMajority: null, safe: null }
@@ -70,7 +77,7 @@ export function solveRaftCase(parsed: RaftCase): RaftSolution {
   }
   const history = defect ? undefined : findExecutionForRaftLogs(logs, getRaftTermLimit(parsed))
   const possible = defect ? false : (history?.isPossible ?? null)
-  const safe = findSafeLogPrefix(logs) ?? null
+  const safe = findSafeRaftLogPrefix(logs) ?? null
   const toNames = (list: readonly RaftCaseServer[]) => list.map(({ name }) => name)
   const running = servers.filter(({ isDown }) => !isDown)
   return {
@@ -79,12 +86,14 @@ export function solveRaftCase(parsed: RaftCase): RaftSolution {
       validLog,
       possible,
       violation: possible === false ? 'no-history' : null,
-      voters: Object.fromEntries(running.map((server) => [server.name, toNames(getRaftVoters(parsed, server))])),
+      voters: Object.fromEntries(
+        running.map((server) => [server.name, toNames(getRaftVotersForCandidate(parsed, server))]),
+      ),
       electable: toNames(getElectableServers(parsed)),
       onMajority: findSharedLogPrefix(logs, majority),
       safe,
     },
-    evidence: { defect, history, overwrite: safe ? findFirstEntryOverwrite(logs, safe) : undefined },
+    evidence: { defect, history, overwrite: safe ? findFirstRaftEntryOverwrite(logs, safe) : undefined },
     hasGivenUp: possible === null || safe === null,
   }
 }

@@ -4,7 +4,7 @@
  * voters, the followers are independent. So a state holds, for each server, the set of logs that it may have.
  */
 import { getMajoritySize, iterateSubsets } from '../majority-size-and-subsets.ts'
-import type { TermLog } from './compare-and-validate-logs.ts'
+import type { RaftLogTerms } from './compare-and-validate-logs.ts'
 
 /** A log with one character per entry. */
 export type RaftLogAsString = string
@@ -27,16 +27,16 @@ export interface SearchedRaftElection {
 }
 
 /** One term of an execution. Servers are given by their positions. */
-export interface LeaderTerm {
+export interface RaftExecutionTerm {
   readonly term: number
   readonly leader: number
   /** Enough other servers for a majority. */
   readonly voters: readonly number[]
   /** The leader's log at the end of the term. It appended the last `added` entries. */
-  readonly log: TermLog
+  readonly log: RaftLogTerms
   readonly added: number
   /** The followers whose logs change. Each had the log `before`, and ends with the leader's first `length` entries. */
-  readonly copies: readonly { readonly server: number; readonly before: TermLog; readonly length: number }[]
+  readonly copies: readonly { readonly server: number; readonly before: RaftLogTerms; readonly length: number }[]
 }
 
 /** Each term in the logs has this many character codes: its own, and those of the following terms. */
@@ -46,14 +46,14 @@ const MAX_TERMS = 400
 const MAX_ELECTIONS = 400_000
 const LARGE_CLUSTER = 12
 
-export class SearchLimitError extends Error {}
+export class RaftSearchLimitError extends Error {}
 
 const getRank = (log: RaftLogAsString): number => (log.charCodeAt(log.length - 1) || 0) * 0x10000 + log.length
 
-/** Throws `SearchLimitError`, and so do the functions that it returns. */
-export function createRaftStateSpace(logs: readonly TermLog[], isUnlimited = false) {
+/** Throws `RaftSearchLimitError`, and so do the functions that it returns. */
+export function createRaftStateSpace(logs: readonly RaftLogTerms[], isUnlimited = false) {
   const terms = [...new Set([0, ...logs.flat()])].toSorted((a, b) => a - b)
-  if (terms.length > MAX_TERMS) throw new SearchLimitError()
+  if (terms.length > MAX_TERMS) throw new RaftSearchLimitError()
   const votesNeeded = getMajoritySize(logs.length) - 1
   const sets = new Map<string, PossibleRaftLogs>()
   let budget = isUnlimited ? Infinity : MAX_ELECTIONS
@@ -61,8 +61,8 @@ export function createRaftStateSpace(logs: readonly TermLog[], isUnlimited = fal
   /** Packs an entry whose term is `offset` above the term `terms[position]`. */
   const packEntry = (position: number, offset = 0): RaftLogAsString =>
     String.fromCharCode(position * CODES_PER_TERM + offset)
-  const pack = (log: TermLog): RaftLogAsString => log.map((term) => packEntry(terms.indexOf(term))).join('')
-  const unpack = (log: RaftLogAsString): TermLog =>
+  const pack = (log: RaftLogTerms): RaftLogAsString => log.map((term) => packEntry(terms.indexOf(term))).join('')
+  const unpack = (log: RaftLogAsString): RaftLogTerms =>
     Array.from(log, (char) => char.charCodeAt(0)).map(
       (code) => (terms[Math.floor(code / CODES_PER_TERM)] ?? 0) + (code % CODES_PER_TERM),
     )
@@ -100,7 +100,7 @@ export function createRaftStateSpace(logs: readonly TermLog[], isUnlimited = fal
     })
     const cost = Math.max(1, state.length / LARGE_CLUSTER)
     for (const more of iterateSubsets(sometimes, votesNeeded - always.length)) {
-      if ((budget -= cost) < 0) throw new SearchLimitError()
+      if ((budget -= cost) < 0) throw new RaftSearchLimitError()
       const narrowed = state.slice()
       for (const server of more) narrowed[server] = willing[server] as PossibleRaftLogs
       yield { leader, log, voters: [...more, ...always].slice(0, votesNeeded), state: narrowed }
@@ -125,7 +125,7 @@ export function createRaftStateSpace(logs: readonly TermLog[], isUnlimited = fal
     path: readonly { readonly term: number; readonly election: SearchedRaftElection; readonly end: RaftLogAsString }[],
     initial: readonly RaftLogAsString[],
     final: readonly RaftLogAsString[],
-  ): LeaderTerm[] {
+  ): RaftExecutionTerm[] {
     const current = [...final]
     return path
       .toReversed()
@@ -149,11 +149,11 @@ export function createRaftStateSpace(logs: readonly TermLog[], isUnlimited = fal
 }
 
 /** Returns the result of a search, or `undefined` if the search reaches its limit. */
-export function runLimitedSearch<T>(search: () => T): T | undefined {
+export function runBoundedRaftSearch<T>(search: () => T): T | undefined {
   try {
     return search()
   } catch (error) {
-    if (error instanceof SearchLimitError) return undefined
+    if (error instanceof RaftSearchLimitError) return undefined
     throw error
   }
 }

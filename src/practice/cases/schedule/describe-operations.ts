@@ -1,5 +1,5 @@
 import { formatScheduleOperation, formatTxnName } from './notation.ts'
-import type { ScheduleConflict, TxnScheduleStep } from './steps-and-conflicts.ts'
+import type { TxnScheduleConflict, TxnScheduleStep } from './steps-and-conflicts.ts'
 
 /** Phrases that the explanations of a schedule share. */
 
@@ -13,5 +13,5 @@ export const formatTxnOrder = (txns: readonly number[]): string => txns.map(form
 export const formatTxnPath = (edges: readonly { from: number; to: number }[]): string =>
   [...edges.slice(0, 1).map(({ from }) => from), ...edges.map(({ to }) => to)].map(formatTxnName).join(' → ')
 
-export const describeScheduleConflict = ({ from, to, first, second }: ScheduleConflict): string =>
+export const describeScheduleConflict = ({ from, to, first, second }: TxnScheduleConflict): string =>
   `${formatScheduleOperation(first)} comes before ${formatScheduleOperation(second)}, so ${formatTxnName(from)} must come before ${formatTxnName(to)}.`

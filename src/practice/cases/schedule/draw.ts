@@ -3,17 +3,17 @@ import {
   PAGE_WIDTH_PT,
   PHONE_WIDTH_PT,
   type Figure,
-  type FigureLayout,
+  type FigureLayoutMode,
   type FigurePoint,
   type FigureShape,
   type FigureClickTarget,
   type FigureTone,
 } from '../../figure/figure.ts'
 import { measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
-import type { WorksheetDisplay } from '../case-kind.ts'
+import type { WorksheetDisplayOptions } from '../case-kind.ts'
 import {
   drawVerdictLines,
-  maxAtLeast,
+  maxWithLowerBound,
   numberRepeatedLabels,
   VERDICT_LINE_HEIGHT_PT,
 } from '../history-and-schedule-helpers.ts'
@@ -22,23 +22,23 @@ import {
   formatScheduleOperationWithValue,
   formatTxnName,
   getScheduleTxns,
-  type ScheduleCase,
-  type ScheduleOperation,
+  type TxnScheduleCase,
+  type TxnScheduleOperation,
 } from './notation.ts'
-import type { TxnScheduleAnalysis, ScheduleSolution } from './solve.ts'
+import type { TxnScheduleAnalysis, TxnScheduleSolution } from './solve.ts'
 import { areOperationsInConflict } from './steps-and-conflicts.ts'
 
 /** The width of the precedence graph and the verdicts. */
 const ANSWERS_WIDTH_PT = 226
 const HEADER_PT = 30
 
-export const getScheduleOperationIds = (operations: readonly ScheduleOperation[]): string[] =>
+export const getScheduleOperationIds = (operations: readonly TxnScheduleOperation[]): string[] =>
   numberRepeatedLabels(operations.map(formatScheduleOperation))
 
 /** `labels` has the text of each operation. */
 export function layOutTxnSchedule(
-  operations: readonly ScheduleOperation[],
-  layout: FigureLayout,
+  operations: readonly TxnScheduleOperation[],
+  layout: FigureLayoutMode,
   labels: readonly string[] = operations.map(formatScheduleOperationWithValue),
 ) {
   const txns = getScheduleTxns(operations)
@@ -72,7 +72,7 @@ const toBox = ([x, y]: FigurePoint, width: number, height: number) =>
 
 /** Draws a column for each transaction. `getStyle` highlights an operation or makes it interactive. */
 export function drawScheduleColumns(
-  operations: readonly ScheduleOperation[],
+  operations: readonly TxnScheduleOperation[],
   { labels, columns, boxWidth, rowHeight, left, height, toY }: ScheduleLayout,
   getStyle: (index: number) => { tone?: FigureTone | undefined; target?: FigureClickTarget | undefined },
 ): FigureShape[] {
@@ -105,7 +105,7 @@ export function drawScheduleColumns(
 function drawPrecedenceGraph({ steps, edges, cycle }: TxnScheduleAnalysis, left: number, top: number) {
   const aborted = new Set(steps.filter(({ action }) => action === 'a').map(({ txn }) => txn))
   const txns = getScheduleTxns(steps).filter((txn) => !aborted.has(txn))
-  const nodeRadius = maxAtLeast(
+  const nodeRadius = maxWithLowerBound(
     txns.map((txn) => estimateTextWidthPt(formatTxnName(txn)) / 2 + 3),
     12,
   )
@@ -139,14 +139,14 @@ function drawPrecedenceGraph({ steps, edges, cycle }: TxnScheduleAnalysis, left:
       { type: 'text', at: getCenter(txn), text: formatTxnName(txn) },
     ]),
   ]
-  const bottom = maxAtLeast(
+  const bottom = maxWithLowerBound(
     txns.map((txn) => getCenter(txn)[1] + nodeRadius),
     top + 14,
   )
   return { shapes, right: left + 2 * (radius + nodeRadius) + 2, bottom }
 }
 
-const getVerdicts = ({ fields }: ScheduleSolution) =>
+const getVerdicts = ({ fields }: TxnScheduleSolution) =>
   [
     ['Conflict-serializable', fields.conflictSerializable],
     ['View-serializable', fields.viewSerializable],
@@ -174,9 +174,9 @@ function drawColumnTargets({ columns, pitch, height }: ScheduleLayout, selected:
 }
 
 export function drawTxnSchedule(
-  schedule: ScheduleCase,
-  solution: ScheduleSolution | undefined,
-  display: WorksheetDisplay,
+  schedule: TxnScheduleCase,
+  solution: TxnScheduleSolution | undefined,
+  display: WorksheetDisplayOptions,
 ): Figure {
   const { operations, timestamps } = schedule
   const layout = layOutTxnSchedule(operations, display.layout)
@@ -198,7 +198,7 @@ export function drawTxnSchedule(
   })
   const noteWidths = notes.map((note) => (note.type === 'text' ? estimateTextWidthPt(note.text) + 8 : 0))
   const [width, height] = [
-    maxAtLeast(noteWidths, layout.width),
+    maxWithLowerBound(noteWidths, layout.width),
     layout.height + 6 + notes.length * VERDICT_LINE_HEIGHT_PT,
   ]
   const shapes = [...(isScreen ? drawColumnTargets(layout, display.view['selected']) : []), ...table, ...notes]

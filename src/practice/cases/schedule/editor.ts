@@ -3,26 +3,26 @@ import type { FigureGesture } from '../../figure/figure.ts'
 import type {
   WorksheetAction,
   WorksheetControl,
-  WorksheetDisplay,
+  WorksheetDisplayOptions,
   WorksheetEdit,
   WorksheetEditor,
   WorksheetViewState,
 } from '../case-kind.ts'
 import { editNotationLines } from '../notation.ts'
-import { maxAtLeast, refuseInvalidEdit } from '../history-and-schedule-helpers.ts'
+import { maxWithLowerBound, validateWorksheetEdit } from '../history-and-schedule-helpers.ts'
 import { getScheduleOperationIds, layOutTxnSchedule } from './draw.ts'
 import {
   formatScheduleOperationWithValue,
   formatScheduleTimestamps,
   getScheduleTxns,
   parseTxnSchedule,
-  type ScheduleCase,
-  type ScheduleOperation,
+  type TxnScheduleCase,
+  type TxnScheduleOperation,
 } from './notation.ts'
 import { explainUnrunnableSchedule, scheduleToIsolationScenario, scheduleToLockingScenario } from './scenario.ts'
-import type { ScheduleSolution } from './solve.ts'
+import type { TxnScheduleSolution } from './solve.ts'
 
-type Operations = readonly ScheduleOperation[]
+type Operations = readonly TxnScheduleOperation[]
 
 /** The new operations, and the index of the operation to select. */
 type Change = { readonly operations: Operations; readonly selected?: number } | undefined
@@ -48,7 +48,7 @@ const getRunMode = (view: WorksheetViewState): string =>
 const getFirstItem = (operations: Operations): string => operations.find(({ item }) => item !== '')?.item ?? 'x'
 
 /** Inserts an operation on the line of its neighbour. It stays on `line` if one of the neighbours is there. */
-function insert(others: Operations, operation: ScheduleOperation, wanted: number): Change {
+function insert(others: Operations, operation: TxnScheduleOperation, wanted: number): Change {
   const index = Math.max(0, Math.min(wanted, others.length))
   const lines = [others[index - 1], others[index]].flatMap((neighbour) => neighbour?.line ?? [])
   const line = lines.includes(operation.line) ? operation.line : (lines[0] ?? operation.line)
@@ -66,7 +66,8 @@ function addRead(operations: Operations, txn: number, index: number): Change {
 }
 
 function applyControl(operations: Operations, id: string, value: string | undefined, index: number): Change {
-  if (id === 'add-txn') return addRead(operations, maxAtLeast(getScheduleTxns(operations), 0) + 1, operations.length)
+  if (id === 'add-txn')
+    return addRead(operations, maxWithLowerBound(getScheduleTxns(operations), 0) + 1, operations.length)
   const selected = operations[index]
   if (!selected || !value) return undefined
   const action = id === 'action' ? ACTIONS.find((option) => option.value === value)?.value : selected.action
@@ -78,7 +79,7 @@ function applyControl(operations: Operations, id: string, value: string | undefi
   }
 }
 
-function applyGesture(operations: Operations, gesture: FigureGesture, display: WorksheetDisplay): Change {
+function applyGesture(operations: Operations, gesture: FigureGesture, display: WorksheetDisplayOptions): Change {
   const layout = layOutTxnSchedule(operations, display.layout)
   const txns = getScheduleTxns(operations)
   const index = getScheduleOperationIds(operations).indexOf(gesture.target)
@@ -100,7 +101,7 @@ function applyGesture(operations: Operations, gesture: FigureGesture, display: W
   return insert(operations.toSpliced(index, 1), { ...operation, txn }, index + Math.round(rows))
 }
 
-function formatLines({ operations, timestamps }: ScheduleCase): Map<number, string> {
+function formatLines({ operations, timestamps }: TxnScheduleCase): Map<number, string> {
   const formatAll = (group: Operations) => group.map(formatScheduleOperationWithValue).join(' ')
   return new Map([
     ...[...groupBy(operations, ({ line }) => line)].map(([line, group]) => [line, formatAll(group)] as const),
@@ -111,11 +112,11 @@ function formatLines({ operations, timestamps }: ScheduleCase): Map<number, stri
 }
 
 /** Keeps one timestamp for each transaction, if the case has timestamps. A new transaction is the youngest. */
-function updateTimestamps({ timestamps }: ScheduleCase, operations: Operations): ScheduleCase['timestamps'] {
+function updateTimestamps({ timestamps }: TxnScheduleCase, operations: Operations): TxnScheduleCase['timestamps'] {
   const last = timestamps.at(-1)
   if (!last) return []
   const txns = getScheduleTxns(operations)
-  const highest = maxAtLeast(
+  const highest = maxWithLowerBound(
     timestamps.map(({ value }) => value),
     last.value,
   )
@@ -128,9 +129,9 @@ function updateTimestamps({ timestamps }: ScheduleCase, operations: Operations):
 
 function applyAction(
   text: string,
-  schedule: ScheduleCase,
+  schedule: TxnScheduleCase,
   action: WorksheetAction,
-  display: WorksheetDisplay,
+  display: WorksheetDisplayOptions,
 ): WorksheetEdit {
   const { view } = display
   if (action.type === 'control' && action.id === 'run') return { view: { ...view, run: action.value ?? '' } }
@@ -148,10 +149,10 @@ function applyAction(
     after.get(line) === content ? [] : [[line, after.get(line) ?? ''] as const],
   )
   const nextView = { ...view, selected: getScheduleOperationIds(operations)[selected] ?? '' }
-  return refuseInvalidEdit(parseTxnSchedule, editNotationLines(text, new Map(replaced)), nextView)
+  return validateWorksheetEdit(parseTxnSchedule, editNotationLines(text, new Map(replaced)), nextView)
 }
 
-function getControls({ operations }: ScheduleCase, view: WorksheetViewState): readonly WorksheetControl[] {
+function getControls({ operations }: TxnScheduleCase, view: WorksheetViewState): readonly WorksheetControl[] {
   const selected = operations[getScheduleOperationIds(operations).indexOf(view['selected'] ?? '')]
   const items = new Set([...operations.map(({ item }) => item).filter((item) => item !== ''), 'x', 'y', 'z'])
   const options = [...items].map((value) => ({ value, label: value }))
@@ -165,7 +166,7 @@ function getControls({ operations }: ScheduleCase, view: WorksheetViewState): re
 
 const toExample = (title: string, lines: string) => ({ title, text: `schedule\n${lines}\n` })
 
-export const caseEditor: WorksheetEditor<ScheduleCase, ScheduleSolution> = {
+export const caseEditor: WorksheetEditor<TxnScheduleCase, TxnScheduleSolution> = {
   examples: [
     toExample('Read skew', 'r1(x) w2(x) w2(y) c2 r1(y) c1'),
     toExample('Lost update and deadlock', 'r1(x) r2(x) w1(x) w2(x)'),

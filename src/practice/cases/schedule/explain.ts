@@ -2,14 +2,14 @@ import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from
 import { toVerdictAnswer } from '../history-and-schedule-helpers.ts'
 import { getScheduleOperationIds } from './draw.ts'
 import { explainTwoPhaseLocking } from './explain-locking.ts'
-import { formatScheduleOperation, formatTxnName, type ScheduleCase } from './notation.ts'
+import { formatScheduleOperation, formatTxnName, type TxnScheduleCase } from './notation.ts'
 import { describeScheduleConflict, describeScheduleStep, formatTxnOrder, formatTxnPath } from './describe-operations.ts'
-import { SCHEDULE_SOLVER_LIMITS, type TxnScheduleAnalysis, type ScheduleSolution } from './solve.ts'
+import { SCHEDULE_SOLVER_LIMITS, type TxnScheduleAnalysis, type TxnScheduleSolution } from './solve.ts'
 import {
   areOperationsInConflict,
   findReadsFrom,
-  getTxnEnds,
-  hasImpliedCommits,
+  getCommitOrAbortByTxn,
+  hasImplicitTxnCommits,
   withoutAbortedTxns,
   type TxnScheduleStep,
 } from './steps-and-conflicts.ts'
@@ -36,7 +36,10 @@ function explainViewEquivalence({ steps, viewOrders, cycle }: TxnScheduleAnalysi
   return `In the schedule${kept.length < steps.length ? ' without the aborted transactions' : ''}, ${facts.join('; ')}. ${conclusion}`
 }
 
-function explainSerializability({ fields }: ScheduleSolution, evidence: TxnScheduleAnalysis): WorksheetAnswerSection {
+function explainSerializability(
+  { fields }: TxnScheduleSolution,
+  evidence: TxnScheduleAnalysis,
+): WorksheetAnswerSection {
   const { steps, edges, cycle, order } = evidence
   const aborted = steps.filter(({ action }) => action === 'a').map(({ txn }) => txn)
   const omission = aborted.length > 0 ? ` Aborted transactions are left out: ${formatTxnOrder(aborted)}.` : ''
@@ -68,9 +71,9 @@ function explainSerializability({ fields }: ScheduleSolution, evidence: TxnSched
   }
 }
 
-function explainRecovery(schedule: ScheduleCase, evidence: TxnScheduleAnalysis): WorksheetAnswerSection {
+function explainRecovery(schedule: TxnScheduleCase, evidence: TxnScheduleAnalysis): WorksheetAnswerSection {
   const { steps, foreignReads, unrecoverableRead, dirtyRead, earlyAccess } = evidence
-  const ends = getTxnEnds(steps)
+  const ends = getCommitOrAbortByTxn(steps)
   type Read = (typeof foreignReads)[number]
   const toNames = ({ read, write }: Read) => [formatTxnName(read.txn), formatTxnName(write.txn)] as const
   const describeRead = ({ read, write }: Read) => `${describeScheduleStep(read)} reads from ${formatTxnName(write.txn)}`
@@ -99,7 +102,7 @@ function explainRecovery(schedule: ScheduleCase, evidence: TxnScheduleAnalysis):
       ? `${describeScheduleStep(earlyAccess.second)} comes after ${describeScheduleStep(earlyAccess.first)}, before ${formatTxnName(earlyAccess.from)} has committed or aborted.`
       : 'After each write, no other transaction reads or writes that item until the writer has committed or aborted.'
   const active = [...new Set(steps.map(({ txn }) => txn))].filter((txn) => !ends.has(txn))
-  const assumptions: WorksheetAnswer[] = hasImpliedCommits(schedule.operations)
+  const assumptions: WorksheetAnswer[] = hasImplicitTxnCommits(schedule.operations)
     ? [
         {
           statement: 'Each transaction commits right after its last operation',
@@ -173,8 +176,8 @@ function explainOperation({ steps }: TxnScheduleAnalysis, position: number): Wor
 }
 
 export function explainTxnSchedule(
-  schedule: ScheduleCase,
-  solution: ScheduleSolution,
+  schedule: TxnScheduleCase,
+  solution: TxnScheduleSolution,
   view: WorksheetViewState,
 ): readonly WorksheetAnswerSection[] {
   const { evidence } = solution

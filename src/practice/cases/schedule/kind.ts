@@ -1,12 +1,12 @@
 import type { WorksheetCaseKind } from '../case-kind.ts'
 import { drawTxnSchedule } from './draw.ts'
 import { explainTxnSchedule } from './explain.ts'
-import { parseTxnSchedule, printTxnSchedule, type ScheduleCase } from './notation.ts'
-import { solveTxnSchedule, type ScheduleSolution } from './solve.ts'
+import { parseTxnSchedule, serializeTxnSchedule, type TxnScheduleCase } from './notation.ts'
+import { solveTxnSchedule, type TxnScheduleSolution } from './solve.ts'
 
-export const caseKind: WorksheetCaseKind<ScheduleCase, ScheduleSolution> = {
+export const caseKind: WorksheetCaseKind<TxnScheduleCase, TxnScheduleSolution> = {
   parse: parseTxnSchedule,
-  print: printTxnSchedule,
+  print: serializeTxnSchedule,
   solve: solveTxnSchedule,
   explain: explainTxnSchedule,
   draw: drawTxnSchedule,

@@ -8,7 +8,7 @@ import {
   type NotationSource,
 } from '../notation.ts'
 
-export interface ScheduleOperation {
+export interface TxnScheduleOperation {
   readonly action: 'r' | 'w' | 'c' | 'a'
   readonly txn: number
   /** Empty for a commit or an abort. */
@@ -18,8 +18,8 @@ export interface ScheduleOperation {
   readonly line: number
 }
 
-export interface ScheduleCase {
-  readonly operations: readonly ScheduleOperation[]
+export interface TxnScheduleCase {
+  readonly operations: readonly TxnScheduleOperation[]
   /** Empty if the timestamps follow the order of the first operations. */
   readonly timestamps: readonly { readonly txn: number; readonly value: number; readonly line: number }[]
 }
@@ -29,21 +29,21 @@ const OPERATION = new RegExp(String.raw`(?:([rw])_?(\d+) ?(?:\(${ITEM}\)|\[${ITE
 
 export const formatTxnName = (txn: number): string => `T${txn}`
 
-export const formatScheduleOperation = ({ action, txn, item }: ScheduleOperation): string =>
+export const formatScheduleOperation = ({ action, txn, item }: TxnScheduleOperation): string =>
   item === '' ? `${action}${txn}` : `${action}${txn}(${item})`
 
 /** Formats an operation with its value, if it has one: `w1(x,5)`. */
-export const formatScheduleOperationWithValue = (operation: ScheduleOperation): string =>
+export const formatScheduleOperationWithValue = (operation: TxnScheduleOperation): string =>
   formatScheduleOperation(operation.value ? { ...operation, item: `${operation.item},${operation.value}` } : operation)
 
-export const getScheduleTxns = (operations: readonly ScheduleOperation[]): number[] =>
+export const getScheduleTxns = (operations: readonly TxnScheduleOperation[]): number[] =>
   [...new Set(operations.map(({ txn }) => txn))].toSorted((a, b) => a - b)
 
-function readOperations(line: NotationLine): ScheduleOperation[] {
+function readOperations(line: NotationLine): TxnScheduleOperation[] {
   const text = stripListBrackets(line.text)
     .replaceAll(/\s+/g, ' ')
     .replace(/^[ ,;]+/, '')
-  const operations: ScheduleOperation[] = []
+  const operations: TxnScheduleOperation[] = []
   for (let at = 0; at < text.length; at = OPERATION.lastIndex) {
     OPERATION.lastIndex = at
     const [action, number = '', item = '', value] = (OPERATION.exec(text) ?? []).slice(1).filter(Boolean)
@@ -55,7 +55,7 @@ function readOperations(line: NotationLine): ScheduleOperation[] {
         'Write r1(x) or w1(x) for a read or a write by T1, c1 for its commit, or a1 for its abort.',
       )
     operations.push({
-      action: action.toLowerCase() as ScheduleOperation['action'],
+      action: action.toLowerCase() as TxnScheduleOperation['action'],
       txn: parseIntegerInRange(line, number, 'The number of a transaction'),
       item,
       ...(value?.trim() && { value: value.trim() }),
@@ -67,7 +67,7 @@ function readOperations(line: NotationLine): ScheduleOperation[] {
 
 function readTimestamps(settings: readonly (readonly [NotationLine, string])[], txns: readonly number[]) {
   const byName = new Map(txns.map((txn) => [formatTxnName(txn), txn]))
-  const timestamps = new Map<number, ScheduleCase['timestamps'][number]>()
+  const timestamps = new Map<number, TxnScheduleCase['timestamps'][number]>()
   const values = new Set<number>()
   for (const [line, rest] of settings)
     for (const item of splitListItems(rest)) {
@@ -95,7 +95,7 @@ function readTimestamps(settings: readonly (readonly [NotationLine, string])[], 
   return [...timestamps.values()]
 }
 
-export function parseTxnSchedule({ kindLine, lines }: NotationSource): ScheduleCase {
+export function parseTxnSchedule({ kindLine, lines }: NotationSource): TxnScheduleCase {
   const settings: (readonly [NotationLine, string])[] = []
   const operations = lines.flatMap((line) => {
     const statement = parseNotationLine(line, ['timestamps'])
@@ -110,7 +110,7 @@ export function parseTxnSchedule({ kindLine, lines }: NotationSource): ScheduleC
       'A schedule needs an operation.',
       'Add a line such as r1(x) w2(x).',
     )
-  const ends = new Map<number, ScheduleOperation>()
+  const ends = new Map<number, TxnScheduleOperation>()
   for (const operation of operations) {
     const end = ends.get(operation.txn)
     if (end)
@@ -125,10 +125,10 @@ export function parseTxnSchedule({ kindLine, lines }: NotationSource): ScheduleC
   return { operations, timestamps: readTimestamps(settings, getScheduleTxns(operations)) }
 }
 
-export const formatScheduleTimestamps = (timestamps: ScheduleCase['timestamps']): string =>
+export const formatScheduleTimestamps = (timestamps: TxnScheduleCase['timestamps']): string =>
   `timestamps ${timestamps.map(({ txn, value }) => `${formatTxnName(txn)}=${value}`).join(' ')}`
 
-export const printTxnSchedule = ({ operations, timestamps }: ScheduleCase): string =>
+export const serializeTxnSchedule = ({ operations, timestamps }: TxnScheduleCase): string =>
   [
     'schedule',
     operations.map(formatScheduleOperationWithValue).join(' '),

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { formatScheduleOperation, formatTxnName, getScheduleTxns, type ScheduleOperation } from './notation.ts'
-import { getTxnEnds, toTxnScheduleSteps, type TxnScheduleSteps } from './steps-and-conflicts.ts'
+import { formatScheduleOperation, formatTxnName, getScheduleTxns, type TxnScheduleOperation } from './notation.ts'
+import { getCommitOrAbortByTxn, toTxnScheduleSteps, type TxnScheduleSteps } from './steps-and-conflicts.ts'
 
 const SCHEDULE_STEP_MS = 200
 /** The limit of the locking protocol's schedule setting. */
@@ -10,9 +10,9 @@ const MAX_RUN_TXNS = 8
 const STATEMENTS = { r: 'read', w: 'write', c: 'commit', a: 'abort' } as const
 
 /** Returns the steps, with a commit at the end for each transaction that is still active. */
-function toCompleteSteps(operations: readonly ScheduleOperation[]): TxnScheduleSteps {
+function toCompleteSteps(operations: readonly TxnScheduleOperation[]): TxnScheduleSteps {
   const steps = toTxnScheduleSteps(operations)
-  const ends = getTxnEnds(steps)
+  const ends = getCommitOrAbortByTxn(steps)
   const commits = getScheduleTxns(operations)
     .filter((txn) => !ends.has(txn))
     .map((txn, i) => ({ action: 'c' as const, txn, item: '', line: 0, time: steps.length + i }))
@@ -20,7 +20,7 @@ function toCompleteSteps(operations: readonly ScheduleOperation[]): TxnScheduleS
 }
 
 /** Returns a sentence if the simulator cannot run the schedule. */
-export function explainUnrunnableSchedule(operations: readonly ScheduleOperation[]): string | undefined {
+export function explainUnrunnableSchedule(operations: readonly TxnScheduleOperation[]): string | undefined {
   const txns = getScheduleTxns(operations)
   if (operations.length > MAX_RUN_STEPS || txns.length > MAX_RUN_TXNS)
     return `A run can have at most ${MAX_RUN_TXNS} transactions and ${MAX_RUN_STEPS} operations.`
@@ -49,11 +49,11 @@ function toBaseScenario(steps: TxnScheduleSteps, title: string, caption: string)
   } as const
 }
 
-const describeAddedCommits = (operations: readonly ScheduleOperation[], steps: TxnScheduleSteps): string =>
+const describeAddedCommits = (operations: readonly TxnScheduleOperation[], steps: TxnScheduleSteps): string =>
   steps.length > toTxnScheduleSteps(operations).length ? ' Active transactions try to commit at the end.' : ''
 
 /** Submits the schedule to one site, which uses two-phase locking and holds all locks until a transaction ends. */
-export function scheduleToLockingScenario(operations: readonly ScheduleOperation[]): Scenario {
+export function scheduleToLockingScenario(operations: readonly TxnScheduleOperation[]): Scenario {
   const steps = toCompleteSteps(operations)
   const caption = `The operations arrive in the order of your schedule, but one that cannot get its lock has to wait. All locks are held until commit or abort, and nothing resolves a deadlock.${describeAddedCommits(operations, steps)}`
   return {
@@ -74,7 +74,7 @@ export const getScheduleOperationTimeMs = (index: number): number => (index + 1)
  * position, and an item that is not in `initial` starts at 0.
  */
 export function scheduleToIsolationScenario(
-  operations: readonly ScheduleOperation[],
+  operations: readonly TxnScheduleOperation[],
   level: string,
   initial: Readonly<Record<string, number>> = {},
 ): Scenario {

@@ -1,17 +1,17 @@
 import { groupBy } from '../../../lib/lists.ts'
-import type { WorksheetSolution, ListWithTotal } from '../case-kind.ts'
+import type { WorksheetSolution, TruncatedListWithTotal } from '../case-kind.ts'
 import { createOrderSearchBudget, searchValidOrders, toBitMask } from '../order-search.ts'
 import { placeTwoPhaseLocks, runLockManager, type TwoPhaseLockingVariant } from './two-phase-locking.ts'
-import { formatTxnName, getScheduleTxns, type ScheduleCase } from './notation.ts'
+import { formatTxnName, getScheduleTxns, type TxnScheduleCase } from './notation.ts'
 import {
   findReadsFrom,
   findScheduleConflicts,
-  getTxnEnds,
+  getCommitOrAbortByTxn,
   sortTxnsTopologically,
   toPrecedenceEdges,
   toTxnScheduleSteps,
   withoutAbortedTxns,
-  type ScheduleConflict,
+  type TxnScheduleConflict,
   type TxnScheduleStep,
   type TxnScheduleSteps,
 } from './steps-and-conflicts.ts'
@@ -28,7 +28,7 @@ interface ScheduleFields {
   readonly transactions: readonly string[]
   readonly edges: readonly (readonly string[])[] | null
   readonly conflictSerializable: boolean | null
-  readonly serialOrders: ListWithTotal<readonly string[]> | null
+  readonly serialOrders: TruncatedListWithTotal<readonly string[]> | null
   readonly viewSerializable: boolean | null
   readonly recoverable: boolean | null
   readonly cascadeless: boolean | null
@@ -45,12 +45,12 @@ interface ScheduleFields {
 export type TxnScheduleAnalysis = ReturnType<typeof analyzeSchedule>
 
 /** A schedule that is too large has no evidence. */
-export type ScheduleSolution = WorksheetSolution<ScheduleFields, TxnScheduleAnalysis | undefined>
+export type TxnScheduleSolution = WorksheetSolution<ScheduleFields, TxnScheduleAnalysis | undefined>
 
 /** Searches the serial orders of a schedule without aborts. The orders are lists of transaction numbers. */
 function searchSerialOrders(
   steps: TxnScheduleSteps,
-  edges: readonly ScheduleConflict[],
+  edges: readonly TxnScheduleConflict[],
   equivalence: 'conflict' | 'view',
 ) {
   const txns = getScheduleTxns(steps)
@@ -90,8 +90,8 @@ function searchSerialOrders(
   return found && { count: found.count, list: found.list.map((order) => order.map((index) => txns[index] ?? 0)) }
 }
 
-function findRecoveryViolations(steps: TxnScheduleSteps, conflicts: readonly ScheduleConflict[]) {
-  const ends = getTxnEnds(steps)
+function findRecoveryViolations(steps: TxnScheduleSteps, conflicts: readonly TxnScheduleConflict[]) {
+  const ends = getCommitOrAbortByTxn(steps)
   const getCommitTime = (txn: number) => (ends.get(txn)?.action === 'c' ? (ends.get(txn)?.time ?? 0) : Infinity)
   const foreignReads = findReadsFrom(steps).flatMap(({ read, write }) =>
     write && write.txn !== read.txn ? [{ read, write }] : [],
@@ -106,7 +106,7 @@ function findRecoveryViolations(steps: TxnScheduleSteps, conflicts: readonly Sch
   }
 }
 
-function runTimestampOrdering(schedule: ScheduleCase, conflicts: readonly ScheduleConflict[]) {
+function runTimestampOrdering(schedule: TxnScheduleCase, conflicts: readonly TxnScheduleConflict[]) {
   const byFirstOperation = [...new Set(schedule.operations.map(({ txn }) => txn))].map((txn, i) => ({
     txn,
     value: i + 1,
@@ -144,7 +144,7 @@ function runSnapshotIsolation(steps: TxnScheduleSteps) {
   return { failedCommits: failedCommits.toSorted((a, b) => a.txn - b.txn), differentReads }
 }
 
-function analyzeSchedule(schedule: ScheduleCase) {
+function analyzeSchedule(schedule: TxnScheduleCase) {
   const steps = toTxnScheduleSteps(schedule.operations)
   const kept = withoutAbortedTxns(steps)
   const conflicts = findScheduleConflicts(steps)
@@ -170,14 +170,17 @@ function analyzeSchedule(schedule: ScheduleCase) {
   }
 }
 
-export function solveTxnSchedule(schedule: ScheduleCase): ScheduleSolution {
+export function solveTxnSchedule(schedule: TxnScheduleCase): TxnScheduleSolution {
   const txns = getScheduleTxns(schedule.operations)
   const isTooLarge =
     schedule.operations.length > SCHEDULE_SOLVER_LIMITS.operations || txns.length > SCHEDULE_SOLVER_LIMITS.txns
   const evidence = isTooLarge ? undefined : analyzeSchedule(schedule)
   const decide = <T>(getField: (known: TxnScheduleAnalysis) => T | undefined): T | null =>
     (evidence && getField(evidence)) ?? null
-  const toResult = (late: ScheduleConflict | undefined) => ({ allowed: !late, rejected: late?.second.position ?? null })
+  const toResult = (late: TxnScheduleConflict | undefined) => ({
+    allowed: !late,
+    rejected: late?.second.position ?? null,
+  })
   const fields: ScheduleFields = {
     transactions: txns.map(formatTxnName),
     edges: decide(({ edges }) => edges.map(({ from, to }) => [from, to].map(formatTxnName))),

@@ -1,9 +1,9 @@
 import { groupBy } from '../../../lib/lists.ts'
 import { findShortestPath } from '../order-search.ts'
-import type { ScheduleOperation } from './notation.ts'
+import type { TxnScheduleOperation } from './notation.ts'
 
 /** An operation of the schedule, or a commit that the schedule implies. */
-export interface TxnScheduleStep extends ScheduleOperation {
+export interface TxnScheduleStep extends TxnScheduleOperation {
   /** The index among all steps. */
   readonly time: number
   /** Counts the operations as written, from 1. An implied commit has none. */
@@ -12,11 +12,11 @@ export interface TxnScheduleStep extends ScheduleOperation {
 
 export type TxnScheduleSteps = readonly TxnScheduleStep[]
 
-export const hasImpliedCommits = (operations: readonly ScheduleOperation[]): boolean =>
+export const hasImplicitTxnCommits = (operations: readonly TxnScheduleOperation[]): boolean =>
   operations.every(({ item }) => item !== '')
 
-export function toTxnScheduleSteps(operations: readonly ScheduleOperation[]): TxnScheduleSteps {
-  const lastIndexes = new Map(hasImpliedCommits(operations) ? operations.map(({ txn }, i) => [txn, i]) : [])
+export function toTxnScheduleSteps(operations: readonly TxnScheduleOperation[]): TxnScheduleSteps {
+  const lastIndexes = new Map(hasImplicitTxnCommits(operations) ? operations.map(({ txn }, i) => [txn, i]) : [])
   return operations
     .flatMap((operation, i) => [
       { ...operation, position: i + 1 },
@@ -28,11 +28,11 @@ export function toTxnScheduleSteps(operations: readonly ScheduleOperation[]): Tx
 }
 
 /** Maps each transaction to its commit or abort. */
-export const getTxnEnds = (steps: TxnScheduleSteps): ReadonlyMap<number, TxnScheduleStep> =>
+export const getCommitOrAbortByTxn = (steps: TxnScheduleSteps): ReadonlyMap<number, TxnScheduleStep> =>
   new Map(steps.filter(({ item }) => item === '').map((step) => [step.txn, step]))
 
 export function withoutAbortedTxns(steps: TxnScheduleSteps): TxnScheduleSteps {
-  const ends = getTxnEnds(steps)
+  const ends = getCommitOrAbortByTxn(steps)
   return steps.filter(({ txn }) => ends.get(txn)?.action !== 'a')
 }
 
@@ -40,7 +40,7 @@ export function withoutAbortedTxns(steps: TxnScheduleSteps): TxnScheduleSteps {
 export function findReadsFrom(
   steps: TxnScheduleSteps,
 ): { read: TxnScheduleStep; write: TxnScheduleStep | undefined }[] {
-  const ends = getTxnEnds(steps)
+  const ends = getCommitOrAbortByTxn(steps)
   const isVisible = (write: TxnScheduleStep, { item, time }: TxnScheduleStep) => {
     if (write.action !== 'w' || write.item !== item || write.time > time) return false
     const end = ends.get(write.txn)
@@ -52,18 +52,18 @@ export function findReadsFrom(
 }
 
 /** Two conflicting operations, and their transactions `from` and `to`. */
-export interface ScheduleConflict {
+export interface TxnScheduleConflict {
   readonly from: number
   readonly to: number
   readonly first: TxnScheduleStep
   readonly second: TxnScheduleStep
 }
 
-export const areOperationsInConflict = (a: ScheduleOperation, b: ScheduleOperation): boolean =>
+export const areOperationsInConflict = (a: TxnScheduleOperation, b: TxnScheduleOperation): boolean =>
   a.txn !== b.txn && a.item === b.item && (a.action === 'w' || b.action === 'w')
 
 /** Returns all conflicts, sorted by their second operation and then by their first. */
-export const findScheduleConflicts = (steps: TxnScheduleSteps): ScheduleConflict[] =>
+export const findScheduleConflicts = (steps: TxnScheduleSteps): TxnScheduleConflict[] =>
   steps.flatMap((second, i) =>
     steps
       .slice(0, i)
@@ -72,7 +72,7 @@ export const findScheduleConflicts = (steps: TxnScheduleSteps): ScheduleConflict
   )
 
 /** Returns the earliest conflict behind each edge of the precedence graph, sorted by transaction numbers. */
-export const toPrecedenceEdges = (conflicts: readonly ScheduleConflict[]): ScheduleConflict[] =>
+export const toPrecedenceEdges = (conflicts: readonly TxnScheduleConflict[]): TxnScheduleConflict[] =>
   [...groupBy(conflicts, ({ from, to }) => `${from} ${to}`).values()]
     .flatMap((group) => group.slice(0, 1))
     .toSorted((a, b) => a.from - b.from || a.to - b.to)

@@ -3,10 +3,10 @@ import { formatScheduleOperation, getScheduleTxns } from './notation.ts'
 import {
   areOperationsInConflict,
   findScheduleConflicts,
-  getTxnEnds,
+  getCommitOrAbortByTxn,
   sortTxnsTopologically,
   toPrecedenceEdges,
-  type ScheduleConflict,
+  type TxnScheduleConflict,
   type TxnScheduleStep,
   type TxnScheduleSteps,
 } from './steps-and-conflicts.ts'
@@ -14,7 +14,7 @@ import {
 export type TwoPhaseLockingVariant = 'basic' | 'strict' | 'rigorous'
 
 /** A conflict whose first transaction cannot release its lock before the step `heldUntil`, or ever if that is absent. */
-export interface ConflictWithHeldLock extends ScheduleConflict {
+export interface ConflictWithHeldLock extends TxnScheduleConflict {
   readonly heldUntil: TxnScheduleStep | undefined
 }
 
@@ -22,9 +22,9 @@ export type LockPlacementResult =
   /** The schedule with lock steps: `sl1(x)` and `xl1(x)` lock x, and `u1(x)` unlocks it. */
   | { readonly type: 'possible'; readonly steps: readonly string[] }
   | { readonly type: 'still-held'; readonly held: ConflictWithHeldLock }
-  | { readonly type: 'cycle'; readonly cycle: readonly ScheduleConflict[] }
+  | { readonly type: 'cycle'; readonly cycle: readonly TxnScheduleConflict[] }
   /** The transaction `held.to` gets a lock too late to release another one, along the conflicts of `chain`. */
-  | { readonly type: 'too-late'; readonly held: ConflictWithHeldLock; readonly chain: readonly ScheduleConflict[] }
+  | { readonly type: 'too-late'; readonly held: ConflictWithHeldLock; readonly chain: readonly TxnScheduleConflict[] }
 
 /**
  * Decides whether two-phase locking allows the schedule. For every conflict, the first transaction must release its
@@ -32,7 +32,7 @@ export type LockPlacementResult =
  * So each lock point is placed as late as possible.
  */
 export function placeTwoPhaseLocks(steps: TxnScheduleSteps, variant: TwoPhaseLockingVariant): LockPlacementResult {
-  const ends = getTxnEnds(steps)
+  const ends = getCommitOrAbortByTxn(steps)
   const toLockId = ({ txn, item }: TxnScheduleStep) => `${txn} ${item}`
   const accesses = groupBy(
     steps.filter(({ item }) => item !== ''),
@@ -60,7 +60,7 @@ export function placeTwoPhaseLocks(steps: TxnScheduleSteps, variant: TwoPhaseLoc
   const locksByTxn = groupBy(locks.values(), ({ first }) => first.txn)
   const outgoing = groupBy(edges, ({ from }) => from)
   /** A lock point is just before the step at `time`. `chain` is the reason why it cannot be later. */
-  const lockPoints = new Map<number, { time: number; chain: readonly ScheduleConflict[] }>()
+  const lockPoints = new Map<number, { time: number; chain: readonly TxnScheduleConflict[] }>()
   const getLockPoint = (txn: number) => lockPoints.get(txn) ?? { time: 0, chain: [] }
   for (const txn of order.toReversed()) {
     const lastLock = Math.max(0, ...(locksByTxn.get(txn) ?? []).map(({ strongest }) => strongest.time))
@@ -104,7 +104,7 @@ export function placeTwoPhaseLocks(steps: TxnScheduleSteps, variant: TwoPhaseLoc
 }
 
 /** The operation `second` waits for `first`, which holds a lock or is ahead in the queue. */
-export interface LockWait extends ScheduleConflict {
+export interface LockWait extends TxnScheduleConflict {
   readonly isHeld: boolean
   readonly isUpgrade: boolean
 }

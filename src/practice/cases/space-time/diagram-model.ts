@@ -84,7 +84,7 @@ interface EventGraph {
 const getSuccessors = (rows: EventGraph['rows'], { outgoing, process, index }: DiagramEvent): DiagramEvent[] =>
   [...outgoing.map(({ receive }) => receive), rows[process]?.[index + 1]].filter((event) => event !== undefined)
 
-export const getEventGraph = memoizeWeak((diagram: SpaceTimeCase): EventGraph => {
+export const getSpaceTimeEventGraph = memoizeWeak((diagram: SpaceTimeCase): EventGraph => {
   const rows = diagram.processes.map(({ name: processName, events }, process) =>
     events.map(({ name, gap, inline }, index) => ({
       name,
@@ -128,7 +128,7 @@ export const getEventGraph = memoizeWeak((diagram: SpaceTimeCase): EventGraph =>
 
 /** Returns a shortest chain of process steps and messages, with both ends. */
 export function findCausalPath(diagram: SpaceTimeCase, from: string, to: string): DiagramEvent[] | undefined {
-  const { rows, byName } = getEventGraph(diagram)
+  const { rows, byName } = getSpaceTimeEventGraph(diagram)
   const first = byName.get(from)
   const parents = new Map<DiagramEvent, DiagramEvent | undefined>(first ? [[first, undefined]] : [])
   for (const event of parents.keys())
@@ -138,7 +138,7 @@ export function findCausalPath(diagram: SpaceTimeCase, from: string, to: string)
   return path.length > 0 ? path.toReversed() : undefined
 }
 
-export function getSettingPerProcess(
+export function getDiagramSettingPerProcess(
   { processes, settings }: SpaceTimeCase,
   keyword: ParsedDiagramSetting['keyword'],
 ): number[] {
@@ -160,10 +160,10 @@ export function countCutEventsPerProcess({ processes }: SpaceTimeCase, cut: Pars
 export const getCutFrontier = (processes: SpaceTimeCase['processes'], counts: readonly number[]): string[] =>
   processes.flatMap(({ events }, process) => events[(counts[process] ?? 0) - 1]?.name ?? [])
 
-export const isInsideCut = (counts: readonly number[], event: DiagramEvent | undefined): boolean =>
+export const isEventInsideCut = (counts: readonly number[], event: DiagramEvent | undefined): boolean =>
   event !== undefined && event.index < (counts[event.process] ?? 0)
 
-export function advancesClock({ ticks }: SpaceTimeCase, { incoming, outgoing }: DiagramEvent): boolean {
+export function advancesLogicalClock({ ticks }: SpaceTimeCase, { incoming, outgoing }: DiagramEvent): boolean {
   const rule = ticks?.rule ?? 'all'
   return rule === 'all' || outgoing.length > 0 || (rule === 'no-receives' && !incoming)
 }

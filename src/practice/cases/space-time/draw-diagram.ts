@@ -1,21 +1,21 @@
 import { estimateTextWidthPt } from '../../figure/figure.ts'
 import type {
   Figure,
-  FigureLayout,
+  FigureLayoutMode,
   FigurePoint,
   FigureShape,
   FigureClickTarget,
   FigureTone,
 } from '../../figure/figure.ts'
 import {
-  getEventGraph,
+  getSpaceTimeEventGraph,
   isMarkerMessage,
   type DiagramEvent,
   type DiagramMessage,
   type SpaceTimeCase,
 } from './diagram-model.ts'
-import { routeArrow, type CenteredBox, type EventOutline } from './overlap-and-arrow-routing.ts'
-import { LABEL_HEIGHT_PT, PROCESS_NAME_SIZE_PT, type SpaceTimeFigureLayout } from './grid.ts'
+import { routeArrow, type CenteredBox, type DiagramEventOutline } from './overlap-and-arrow-routing.ts'
+import { LABEL_HEIGHT_PT, PROCESS_NAME_SIZE_PT, type SpaceTimeGrid } from './grid.ts'
 import { createLabelPlacer, type DiagramLabel } from './label-placer.ts'
 
 /** The column at which the process lines begin. */
@@ -65,7 +65,7 @@ export const toRectShape = ({ center: [x, y], half: [w, h] }: CenteredBox) =>
 
 /** Returns a box on a process line, with half of its size along the line and across it. */
 export const getProcessLineBox = (
-  grid: SpaceTimeFigureLayout,
+  grid: SpaceTimeGrid,
   center: FigurePoint,
   along: number,
   across: number,
@@ -74,7 +74,7 @@ export const getProcessLineBox = (
   half: grid.isTimeDownwards ? [across, along] : [along, across],
 })
 
-export function getProcessNameBox(grid: SpaceTimeFigureLayout, name: string, process: number): CenteredBox {
+export function getProcessNameBox(grid: SpaceTimeGrid, name: string, process: number): CenteredBox {
   const [x, y] = grid.place(DIAGRAM_START_COLUMN, process)
   const w = estimateTextWidthPt(name, PROCESS_NAME_SIZE_PT) / 2
   return { center: grid.isTimeDownwards ? [x, y - 12] : [x - w - 5, y], half: [w, LABEL_HEIGHT_PT / 2 + 1] }
@@ -82,11 +82,11 @@ export function getProcessNameBox(grid: SpaceTimeFigureLayout, name: string, pro
 
 export function drawSpaceTimeDiagram(
   diagram: SpaceTimeCase,
-  grid: SpaceTimeFigureLayout,
-  layout: FigureLayout,
+  grid: SpaceTimeGrid,
+  layout: FigureLayoutMode,
   { styleEvent, styleMessage, cuts = [], eventBox, belowMessages = [], belowEvents = [] }: DiagramMarks,
 ): Figure {
-  const { rows, events, messages } = getEventGraph(diagram)
+  const { rows, events, messages } = getSpaceTimeEventGraph(diagram)
   const isPrint = layout === 'print'
   const placer = createLabelPlacer(grid)
 
@@ -111,17 +111,19 @@ export function drawSpaceTimeDiagram(
     const hasNameInside = !isPrint && !eventBox && name !== '' && estimateTextWidthPt(name) < 2 * grid.eventRadius - 2
     const radius = isPrint || hasNameInside ? grid.eventRadius : 4.5
     const center = grid.place(event.column, event.process)
-    const outline: EventOutline = { center, half: eventBox?.half ?? [radius, radius], isRound: !eventBox }
+    const outline: DiagramEventOutline = { center, half: eventBox?.half ?? [radius, radius], isRound: !eventBox }
     placer.avoidBox(outline)
     return { event, style, name, hasNameInside, outline, side: 2 * event.process > rows.length - 1 ? 1 : -1 }
   })
-  const outlines = new Map<DiagramEvent | undefined, EventOutline>(marks.map(({ event, outline }) => [event, outline]))
+  const outlines = new Map<DiagramEvent | undefined, DiagramEventOutline>(
+    marks.map(({ event, outline }) => [event, outline]),
+  )
   const allOutlines = [...outlines.values()]
 
   const arrows = messages.map((message) => {
     const { send, receive } = message
     const loose = grid.place(send.column + 0.6, send.process, send.process > 0 ? -24 : 24)
-    const nowhere: EventOutline = { center: loose, half: [0, 0], isRound: true }
+    const nowhere: DiagramEventOutline = { center: loose, half: [0, 0], isRound: true }
     const [from = nowhere, to = nowhere] = [outlines.get(send), outlines.get(receive)]
     const others = allOutlines.filter((outline) => outline !== from && outline !== to)
     const route = routeArrow(from, to, others, send.process === receive?.process)

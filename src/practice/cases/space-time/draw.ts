@@ -1,11 +1,11 @@
 import { hashId } from '../../../core/engine/random.ts'
 import type { Figure, FigureShape, FigureTone } from '../../figure/figure.ts'
-import type { WorksheetDisplay, WorksheetViewState } from '../case-kind.ts'
+import type { WorksheetDisplayOptions, WorksheetViewState } from '../case-kind.ts'
 import {
   formatDiagramMessage,
   formatVectorTimestamp,
   countCutEventsPerProcess,
-  getEventGraph,
+  getSpaceTimeEventGraph,
 } from './diagram-model.ts'
 import type { DiagramEvent, SpaceTimeCase } from './diagram-model.ts'
 import {
@@ -16,41 +16,37 @@ import {
   toRectShape,
 } from './draw-diagram.ts'
 import type { DiagramCutLine } from './draw-diagram.ts'
-import { growBox, routeArrow, type EventOutline } from './overlap-and-arrow-routing.ts'
-import { createDiagramGrid, getCutColumns, type SpaceTimeFigureLayout } from './grid.ts'
-import { printSpaceTimeCase } from './print.ts'
-import { getDiagramSelection, getEventShapeId, getMessageShapeId } from './selection.ts'
+import { growBox, routeArrow, type DiagramEventOutline } from './overlap-and-arrow-routing.ts'
+import { createSpaceTimeGrid, getDiagramCutColumns, type SpaceTimeGrid } from './grid.ts'
+import { serializeSpaceTimeCase } from './serialize.ts'
+import { getDiagramSelection, getDiagramEventShapeId, getDiagramMessageShapeId } from './selection.ts'
 import { findOrphanAndInTransitMessages, type SpaceTimeSolution } from './solve.ts'
 
 const RELATIONS = ['past', 'future', 'concurrent'] as const
 
 /** Returns the columns of a cut's handles. The view remembers where the user left them between two events. */
-export function getCutHandleColumns(
+export function getDiagramCutHandleColumns(
   diagram: SpaceTimeCase,
-  grid: SpaceTimeFigureLayout,
+  grid: SpaceTimeGrid,
   view: WorksheetViewState,
   cut: number,
 ) {
   const written = diagram.cuts[cut]
   const preferred = view[`handles ${cut}`]?.split(' ').map(Number)
-  return written ? getCutColumns(diagram, grid, countCutEventsPerProcess(diagram, written), preferred) : []
+  return written ? getDiagramCutColumns(diagram, grid, countCutEventsPerProcess(diagram, written), preferred) : []
 }
 
 /** Identifies the diagram in which an edit was rejected as cyclic, so that the error disappears after a change. */
-export const hashSpaceTimeCase = (diagram: SpaceTimeCase): string => String(hashId(printSpaceTimeCase(diagram)))
+export const hashSpaceTimeCase = (diagram: SpaceTimeCase): string => String(hashId(serializeSpaceTimeCase(diagram)))
 
 /** The view's `cycle` is the refusal key, followed by `column,process` for each event of the cycle. */
-function drawRefusedCycle(
-  diagram: SpaceTimeCase,
-  grid: SpaceTimeFigureLayout,
-  view: WorksheetViewState,
-): FigureShape[] {
+function drawRefusedCycle(diagram: SpaceTimeCase, grid: SpaceTimeGrid, view: WorksheetViewState): FigureShape[] {
   const [key, ...places] = view['cycle']?.split(' ') ?? []
   if (!key || key !== hashSpaceTimeCase(diagram)) return []
   const radius = grid.eventRadius + 2
   const stops = places.map((text) => {
     const [column = 0, process = 0] = text.split(',').map(Number)
-    const outline: EventOutline = { center: grid.place(column, process), half: [radius, radius], isRound: true }
+    const outline: DiagramEventOutline = { center: grid.place(column, process), half: [radius, radius], isRound: true }
     return { column, process, outline }
   })
   return stops.flatMap((from, i): FigureShape[] => {
@@ -69,11 +65,7 @@ function drawRefusedCycle(
   })
 }
 
-function drawProcessTargets(
-  diagram: SpaceTimeCase,
-  grid: SpaceTimeFigureLayout,
-  view: WorksheetViewState,
-): FigureShape[] {
+function drawProcessTargets(diagram: SpaceTimeCase, grid: SpaceTimeGrid, view: WorksheetViewState): FigureShape[] {
   return diagram.processes.flatMap(({ name }, process): FigureShape[] => {
     const center = grid.place((DIAGRAM_START_COLUMN + grid.endColumn) / 2, process)
     const along = ((grid.endColumn - DIAGRAM_START_COLUMN) * grid.columnStep) / 2
@@ -99,11 +91,11 @@ function drawProcessTargets(
 
 function drawCutHandles(
   diagram: SpaceTimeCase,
-  grid: SpaceTimeFigureLayout,
+  grid: SpaceTimeGrid,
   view: WorksheetViewState,
   cuts: readonly DiagramCutLine[],
 ) {
-  const { rows } = getEventGraph(diagram)
+  const { rows } = getSpaceTimeEventGraph(diagram)
   return cuts.flatMap(({ columns, tone, name }, cut) =>
     columns.flatMap((column, process): FigureShape[] => {
       const center = grid.place(column, process)
@@ -131,23 +123,23 @@ function drawCutHandles(
 /** Returns a line through the recorded states of the snapshot, or else through the checkpoints of the recovery line. */
 export function getSnapshotOrRecoveryLine(
   diagram: SpaceTimeCase,
-  grid: SpaceTimeFigureLayout,
+  grid: SpaceTimeGrid,
   { snapshot, recovery }: SpaceTimeSolution['fields'],
 ): DiagramCutLine | undefined {
   const counts = (snapshot ?? recovery?.line)?.counts
   if (!counts) return undefined
   const preferred = counts.map(() => (snapshot ? Infinity : -Infinity))
   const name = snapshot ? 'snapshot' : 'recovery line'
-  return { columns: getCutColumns(diagram, grid, counts, preferred), tone: 'right', name }
+  return { columns: getDiagramCutColumns(diagram, grid, counts, preferred), tone: 'right', name }
 }
 
 export function drawSpaceTimeCase(
   diagram: SpaceTimeCase,
   solution: SpaceTimeSolution | undefined,
-  { layout, view }: WorksheetDisplay,
+  { layout, view }: WorksheetDisplayOptions,
 ): Figure {
   const isEditable = layout !== 'print'
-  const grid = createDiagramGrid(diagram, layout, { isEditable })
+  const grid = createSpaceTimeGrid(diagram, layout, { isEditable })
   const fields = solution?.fields
   const screenView = isEditable ? view : {}
   const { event: selected, compared, path, message: selectedMessage } = getDiagramSelection(diagram, screenView)
@@ -164,14 +156,14 @@ export function drawSpaceTimeCase(
     RELATIONS.slice(0, 2).find((tone) => [from, to].every((end) => end && (end === selected || toneOf(end) === tone)))
 
   const cuts = diagram.cuts.map((_, i): DiagramCutLine => ({
-    columns: getCutHandleColumns(diagram, grid, screenView, i),
+    columns: getDiagramCutHandleColumns(diagram, grid, screenView, i),
     tone: fields && (fields.cuts[i]?.consistent ? 'right' : 'wrong'),
     name: diagram.cuts.length > 1 ? `C${i + 1}` : undefined,
   }))
   const answerLine = isEditable && cuts.length === 0 && fields && getSnapshotOrRecoveryLine(diagram, grid, fields)
   const crossings = fields?.cuts.map(({ counts }) => findOrphanAndInTransitMessages(diagram, counts)) ?? []
 
-  const segments = getEventGraph(diagram).events.flatMap((event): FigureShape[] => {
+  const segments = getSpaceTimeEventGraph(diagram).events.flatMap((event): FigureShape[] => {
     const { previous } = event
     const tone = previous && getLinkTone(previous, event)
     if (!previous || !tone) return []
@@ -196,7 +188,7 @@ export function drawSpaceTimeCase(
         isBold: event === compared || steps.has(event),
         note: fields && view['clock'] !== 'none' ? { text, ...(tone && { tone }) } : undefined,
         target: {
-          id: getEventShapeId(event),
+          id: getDiagramEventShapeId(event),
           label: `Event ${name} on ${processName}`,
           isPressed: event === selected,
           isDraggable: true,
@@ -216,7 +208,7 @@ export function drawSpaceTimeCase(
         tone,
         isBold: isPressed || isOnPath || (isOrphan && !selected),
         note: crossing ? { text: crossing, tone: crossingTone } : undefined,
-        target: { id: getMessageShapeId(message), label: `Message ${formatDiagramMessage(message)}`, isPressed },
+        target: { id: getDiagramMessageShapeId(message), label: `Message ${formatDiagramMessage(message)}`, isPressed },
       }
     },
   })

@@ -4,14 +4,14 @@ import type { FigureGesture } from '../../figure/figure.ts'
 import type { WorksheetAction, WorksheetViewState } from '../case-kind.ts'
 import { splitNotationLines } from '../notation.ts'
 import { caseEditor } from './editor.ts'
-import { createDiagramGrid } from './grid.ts'
+import { createSpaceTimeGrid } from './grid.ts'
 import { caseKind } from './kind.ts'
 
 const parse = (text: string) => caseKind.parse(splitNotationLines(text))
 
 describe.each(['wide', 'narrow'] as const)('gestures in the %s layout', (layout) => {
   const text = 'space-time\nP: a   b  c # first\nQ: d . e\n\na->e\ncut 2 1 # a cut\n'
-  const grid = createDiagramGrid(parse(text), layout, { isEditable: true })
+  const grid = createSpaceTimeGrid(parse(text), layout, { isEditable: true })
   const apply = (action: WorksheetAction, view: WorksheetViewState = {}) =>
     caseEditor.applyAction(text, parse(text), action, { layout, view })
   const drag = (target: string, from: [number, number], to: [number, number]): FigureGesture => ({

@@ -1,12 +1,12 @@
 import { editNotationLines } from '../notation.ts'
 import {
-  getEventGraph,
+  getSpaceTimeEventGraph,
   type DiagramEvent,
   type SpaceTimeCase,
   type ParsedDiagramEvent,
   type ParsedDiagramProcess,
 } from './diagram-model.ts'
-import { printSpaceTimeLines } from './print.ts'
+import { serializeSpaceTimeLines } from './serialize.ts'
 
 /**
  * A diagram that is being edited, with the wanted column of each event. A line that is added to the notation gets a
@@ -18,7 +18,7 @@ export interface DiagramDraft {
 }
 
 /** A place on a process line, or the event at that place. */
-export interface DiagramSpot {
+export interface ProcessLinePosition {
   readonly process: number
   readonly column: number
   readonly name?: string
@@ -26,10 +26,10 @@ export interface DiagramSpot {
 
 export const createDiagramDraft = (diagram: SpaceTimeCase): DiagramDraft => ({
   diagram,
-  columns: new Map(getEventGraph(diagram).events.map(({ name, column }) => [name, column])),
+  columns: new Map(getSpaceTimeEventGraph(diagram).events.map(({ name, column }) => [name, column])),
 })
 
-export const getLineNumberAfter = (statements: readonly { readonly line: number }[]): number =>
+export const getInsertionLineNumber = (statements: readonly { readonly line: number }[]): number =>
   statements.reduce((last, { line }) => Math.max(last, line), 0) + 0.5
 
 export const updateDiagramProcess = (
@@ -44,7 +44,7 @@ export const updateDiagramProcess = (
 function insertEvent(
   { diagram, columns }: DiagramDraft,
   event: ParsedDiagramEvent,
-  { process, column }: DiagramSpot,
+  { process, column }: ProcessLinePosition,
 ): DiagramDraft {
   return {
     diagram: updateDiagramProcess(diagram, process, ({ events, checkpoints }) => {
@@ -62,7 +62,7 @@ const takeOutEvent = (diagram: SpaceTimeCase, { process, index }: DiagramEvent):
   }))
 
 /** Returns the event at a spot, and adds one with the first free name of a, …, z, a1, … if there is none. */
-export function findOrAddDiagramEvent(draft: DiagramDraft, spot: DiagramSpot): readonly [DiagramDraft, string] {
+export function findOrAddDiagramEvent(draft: DiagramDraft, spot: ProcessLinePosition): readonly [DiagramDraft, string] {
   if (spot.name !== undefined) return [draft, spot.name]
   for (let i = 0; ; i++) {
     const name = `${String.fromCodePoint(97 + (i % 26))}${Math.floor(i / 26) || ''}`
@@ -70,10 +70,14 @@ export function findOrAddDiagramEvent(draft: DiagramDraft, spot: DiagramSpot): r
   }
 }
 
-export function addDiagramMessage(draft: DiagramDraft, start: DiagramSpot, end: DiagramSpot): DiagramDraft {
+export function addDiagramMessage(
+  draft: DiagramDraft,
+  start: ProcessLinePosition,
+  end: ProcessLinePosition,
+): DiagramDraft {
   const [withSend, from] = findOrAddDiagramEvent(draft, start)
   const [{ diagram, columns }, to] = findOrAddDiagramEvent(withSend, end)
-  const line = getLineNumberAfter([...diagram.processes, ...diagram.messages])
+  const line = getInsertionLineNumber([...diagram.processes, ...diagram.messages])
   return { diagram: { ...diagram, messages: [...diagram.messages, { from, to, line }] }, columns }
 }
 
@@ -83,7 +87,7 @@ export function moveDiagramEvent(
   column: number,
 ): DiagramDraft {
   const { name, gap, inline, process, index, previous } = event
-  const next = getEventGraph(diagram).rows[process]?.[index + 1]?.column ?? Infinity
+  const next = getSpaceTimeEventGraph(diagram).rows[process]?.[index + 1]?.column ?? Infinity
   if (column > (previous?.column ?? -Infinity) && column <= next)
     return { diagram, columns: new Map(columns).set(name, Math.min(column, next - 1)) }
   const draft = { diagram: takeOutEvent(diagram, event), columns }
@@ -94,7 +98,7 @@ export function moveDiagramEvent(
 export function removeDiagramEvent(diagram: SpaceTimeCase, name: string): SpaceTimeCase {
   const receives = diagram.messages.filter(({ from, isInline }) => isInline && from === name).map(({ to }) => to)
   const rest = receives.reduce(removeDiagramEvent, diagram)
-  const event = getEventGraph(rest).byName.get(name)
+  const event = getSpaceTimeEventGraph(rest).byName.get(name)
   if (!event) return rest
   return {
     ...takeOutEvent(rest, event),
@@ -124,7 +128,7 @@ export function addDiagramProcess(diagram: SpaceTimeCase): SpaceTimeCase {
   let name = /^[A-Y]$/.test(last) ? String.fromCodePoint(last.charCodeAt(0) + 1) : last
   for (let number = names.length + Number(!names.includes(`${prefix}0`)); names.includes(name); number++)
     name = `${prefix}${number}`
-  const process = { name, line: getLineNumberAfter(diagram.processes), events: [], checkpoints: [] }
+  const process = { name, line: getInsertionLineNumber(diagram.processes), events: [], checkpoints: [] }
   return { ...diagram, processes: [...diagram.processes, process] }
 }
 
@@ -132,7 +136,7 @@ export function addDiagramProcess(diagram: SpaceTimeCase): SpaceTimeCase {
 function writeColumns({ diagram, columns: wanted }: DiagramDraft): SpaceTimeCase {
   const columns = new Map<DiagramEvent | undefined, number>()
   const gaps = new Map<string, number>()
-  for (const event of getEventGraph(diagram).causalOrder) {
+  for (const event of getSpaceTimeEventGraph(diagram).causalOrder) {
     const next = (columns.get(event.previous) ?? 0) + 1
     const least = Math.max(next, (columns.get(event.incoming?.send) ?? 0) + 1)
     const column = Math.max(least, Math.round(wanted.get(event.name) ?? 0))
@@ -148,7 +152,7 @@ function writeColumns({ diagram, columns: wanted }: DiagramDraft): SpaceTimeCase
 
 /** Rewrites the lines of `text` that differ between two diagrams. An edit that adds a line removes none before it. */
 export function rewriteDiagramText(text: string, before: SpaceTimeCase, draft: DiagramDraft): string {
-  const [old, lines] = [printSpaceTimeLines(before), printSpaceTimeLines(writeColumns(draft))]
+  const [old, lines] = [serializeSpaceTimeLines(before), serializeSpaceTimeLines(writeColumns(draft))]
   const changed = [...old].flatMap(([line, content]) =>
     lines.get(line) === content ? [] : [[line, lines.get(line) ?? ''] as const],
   )

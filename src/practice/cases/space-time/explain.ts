@@ -1,15 +1,15 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import {
-  advancesClock,
+  advancesLogicalClock,
   findCausalPath,
   formatDiagramMessage,
   formatEventPath,
   formatVectorTimestamp,
-  getEventGraph,
-  getSettingPerProcess,
+  getSpaceTimeEventGraph,
+  getDiagramSettingPerProcess,
   getTransferAmount,
-  isInsideCut,
+  isEventInsideCut,
   isMarkerMessage,
 } from './diagram-model.ts'
 import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './diagram-model.ts'
@@ -35,11 +35,12 @@ function formatCalculation(diagram: SpaceTimeCase, fields: SpaceTimeAnswers, eve
     isVector ? formatVectorTimestamp(fields.vector[name]) : `${fields.lamport[name]}`
   const unit = (value: number) =>
     formatVectorTimestamp(fields.processes.map((_, p) => (p === event.process ? value : 0)))
-  const start = () => (isVector ? unit(0) : `${getSettingPerProcess(diagram, 'start')[event.process]}`)
+  const start = () => (isVector ? unit(0) : `${getDiagramSettingPerProcess(diagram, 'start')[event.process]}`)
   const own = event.previous ? timeOf(event.previous) : start()
   const sent = event.incoming && timeOf(event.incoming.send)
   const step =
-    advancesClock(diagram, event) && (isVector ? unit(1) : getSettingPerProcess(diagram, 'step')[event.process])
+    advancesLogicalClock(diagram, event) &&
+    (isVector ? unit(1) : getDiagramSettingPerProcess(diagram, 'step')[event.process])
   const formula = `${sent ? `max(${own}, ${sent})` : own}${step ? ` + ${step}` : ''}`
   return { own, sent, result: timeOf(event), text: sent || step ? `${formula} = ${timeOf(event)}` : own }
 }
@@ -51,7 +52,7 @@ function explainTimestamp(diagram: SpaceTimeCase, fields: SpaceTimeAnswers, even
   const calculation = text === own ? '' : `: ${text}`
   return {
     statement: `${event.name} has the ${isVector ? 'vector' : 'Lamport'} timestamp ${result}`,
-    reason: `${clock}${message}${calculation}.${advancesClock(diagram, event) ? '' : ' This event does not tick.'}`,
+    reason: `${clock}${message}${calculation}.${advancesLogicalClock(diagram, event) ? '' : ' This event does not tick.'}`,
   }
 }
 
@@ -102,7 +103,7 @@ const describeFrontier = (diagram: SpaceTimeCase, counts: readonly number[]): st
   joinWithAnd(counts.map((count, p) => `${diagram.processes[p]?.name} ${describePosition(diagram, p, count)}`))
 
 /** Says why a cut is consistent or not, and which messages are in transit. */
-export function explainCutCrossings(diagram: SpaceTimeCase, counts: readonly number[]): string {
+export function explainCutConsistency(diagram: SpaceTimeCase, counts: readonly number[]): string {
   const { orphans, inTransit } = findOrphanAndInTransitMessages(diagram, counts)
   const reasons = orphans.map(
     (orphan) =>
@@ -116,7 +117,7 @@ function explainCuts(diagram: SpaceTimeCase, { cuts, consistentCuts }: SpaceTime
   const answers = cuts.map(({ counts, consistent }, i): WorksheetAnswer => ({
     statement: `${cuts.length > 1 ? `Cut C${i + 1}` : 'The cut'} is ${consistent ? 'consistent' : 'inconsistent'}`,
     verdict: toVerdict(consistent),
-    reason: explainCutCrossings(diagram, counts),
+    reason: explainCutConsistency(diagram, counts),
   }))
   if (!consistentCuts) {
     const reason = 'There are more than a million cuts, and the search gave up.'
@@ -136,7 +137,7 @@ function explainRecovery(diagram: SpaceTimeCase, { fields, evidence }: SpaceTime
   if (!fields.recovery) return []
   const { latest, line } = fields.recovery
   const steps = evidence.rollbacks.flatMap(({ receive, count }) => {
-    const event = getEventGraph(diagram).byName.get(receive)
+    const event = getSpaceTimeEventGraph(diagram).byName.get(receive)
     if (!event?.incoming) return []
     return `${formatDiagramMessage(event.incoming)} is an orphan, so ${event.processName} rolls back to its checkpoint ${describePosition(diagram, event.process, count)}.`
   })
@@ -144,7 +145,7 @@ function explainRecovery(diagram: SpaceTimeCase, { fields, evidence }: SpaceTime
     {
       statement: `The latest checkpoints are ${latest.consistent ? 'consistent' : 'inconsistent'}`,
       verdict: toVerdict(latest.consistent),
-      reason: `They form a cut with ${describeFrontier(diagram, latest.counts)}. ${explainCutCrossings(diagram, latest.counts)}`,
+      reason: `They form a cut with ${describeFrontier(diagram, latest.counts)}. ${explainCutConsistency(diagram, latest.counts)}`,
     },
     {
       statement: `Recovery line: ${describeFrontier(diagram, line.counts)}`,
@@ -155,18 +156,18 @@ function explainRecovery(diagram: SpaceTimeCase, { fields, evidence }: SpaceTime
 }
 
 /** Says why a snapshot records a message between two processes as channel state, or why it does not. */
-export function explainChannelRecording(
+export function explainSnapshotChannelState(
   diagram: SpaceTimeCase,
   counts: readonly number[],
   receive: DiagramEvent,
 ): string {
-  const row = getEventGraph(diagram).rows[receive.process] ?? []
+  const row = getSpaceTimeEventGraph(diagram).rows[receive.process] ?? []
   const sender = receive.incoming?.send.processName
   const subject = `${receive.processName} receives ${receive.incoming && formatDiagramMessage(receive.incoming)}`
   const marker = row.find(
     ({ incoming }) => incoming && isMarkerMessage(incoming) && incoming.send.processName === sender,
   )
-  if (isInsideCut(counts, receive))
+  if (isEventInsideCut(counts, receive))
     return `${subject} before it records its state, so the message is part of that state.`
   if (marker && marker.index < receive.index)
     return `${subject} after the marker from ${sender} (${marker.name}), so it no longer records that channel.`
@@ -176,8 +177,8 @@ export function explainChannelRecording(
 function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceTimeAnswers): WorksheetAnswerSection[] {
   if (!snapshot) return []
   const { counts, channels, balances, total } = snapshot
-  const { rows, byName } = getEventGraph(diagram)
-  const initial = getSettingPerProcess(diagram, 'balance')
+  const { rows, byName } = getSpaceTimeEventGraph(diagram)
+  const initial = getDiagramSettingPerProcess(diagram, 'balance')
   const answers = rows.map((row, p): WorksheetAnswer => {
     const [name = '', count = 0] = [processes[p], counts[p]]
     const { received, sent } = sumMoneyTransfers(row.slice(0, count))
@@ -202,7 +203,7 @@ function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceT
   for (const { channel, receives, messages } of recorded)
     answers.push({
       statement: `The channel from ${channel.replace('->', ' to ')} holds ${listMessages(messages)}`,
-      reason: joinReasons(receives.map((receive) => explainChannelRecording(diagram, counts, receive))),
+      reason: joinReasons(receives.map((receive) => explainSnapshotChannelState(diagram, counts, receive))),
     })
   if (recorded.length < Object.keys(channels).length)
     answers.push({
@@ -221,7 +222,7 @@ function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceT
 }
 
 function explainEvents(diagram: SpaceTimeCase, fields: SpaceTimeAnswers): WorksheetAnswerSection[] {
-  const { events } = getEventGraph(diagram)
+  const { events } = getSpaceTimeEventGraph(diagram)
   if (events.length === 0) return []
   const order = {
     statement: `Lamport order: ${listNames(fields.lamportOrder)}`,
@@ -260,7 +261,7 @@ const DELIVERY_ORDERS = [
 ] as const
 
 function explainDelivery(diagram: SpaceTimeCase, { delivery }: SpaceTimeAnswers): WorksheetAnswerSection {
-  const { byName } = getEventGraph(diagram)
+  const { byName } = getSpaceTimeEventGraph(diagram)
   const answers = DELIVERY_ORDERS.map(([order, title, holds]): WorksheetAnswer => {
     const violations = delivery.violations[order]
     const reasons = violations.slice(0, MAX_LISTED_REASONS).flatMap((pair) => {

@@ -1,44 +1,46 @@
 import type { FigureGesture, FigurePoint } from '../../figure/figure.ts'
-import type { WorksheetAction, WorksheetDisplay, WorksheetEdit } from '../case-kind.ts'
+import type { WorksheetAction, WorksheetDisplayOptions, WorksheetEdit } from '../case-kind.ts'
 import { NotationError } from '../notation.ts'
 import {
   countCutEventsPerProcess,
   getCutFrontier,
-  getEventGraph,
+  getSpaceTimeEventGraph,
   LOGICAL_CLOCK_TICK_RULES,
   type DiagramEvent,
   type SpaceTimeCase,
 } from './diagram-model.ts'
-import { getCutHandleColumns, hashSpaceTimeCase } from './draw.ts'
+import { getDiagramCutHandleColumns, hashSpaceTimeCase } from './draw.ts'
 import {
   addDiagramMessage,
   addDiagramProcess,
   createDiagramDraft,
   findOrAddDiagramEvent,
-  getLineNumberAfter,
+  getInsertionLineNumber,
   moveDiagramEvent,
   removeDiagramEvent,
   removeDiagramProcess,
   rewriteDiagramText,
   updateDiagramProcess,
 } from './edits.ts'
-import type { DiagramDraft, DiagramSpot } from './edits.ts'
-import { createDiagramGrid } from './grid.ts'
+import type { DiagramDraft, ProcessLinePosition } from './edits.ts'
+import { createSpaceTimeGrid } from './grid.ts'
 import { CausalCycleError, validateSpaceTimeCase } from './parse.ts'
-import { printSpaceTimeLines } from './print.ts'
+import { serializeSpaceTimeLines } from './serialize.ts'
 import { getDiagramSelection } from './selection.ts'
 
 const NO_SELECTION = { selected: '', compared: '' }
 
-function createEditContext(text: string, diagram: SpaceTimeCase, display: WorksheetDisplay) {
-  const view = { ...display.view, cycle: '' } as WorksheetDisplay['view']
-  const grid = createDiagramGrid(diagram, display.layout, { isEditable: true })
-  const graph = getEventGraph(diagram)
+function createEditContext(text: string, diagram: SpaceTimeCase, display: WorksheetDisplayOptions) {
+  const view = { ...display.view, cycle: '' } as WorksheetDisplayOptions['view']
+  const grid = createSpaceTimeGrid(diagram, display.layout, { isEditable: true })
+  const graph = getSpaceTimeEventGraph(diagram)
   const draft = createDiagramDraft(diagram)
 
   function refuse(error: NotationError, { diagram: refused, columns }: DiagramDraft): WorksheetEdit {
     if (!(error instanceof CausalCycleError)) return { view, message: `${error.message} ${error.remedy}` }
-    const cells = error.cycle.map((name) => `${columns.get(name)},${getEventGraph(refused).byName.get(name)?.process}`)
+    const cells = error.cycle.map(
+      (name) => `${columns.get(name)},${getSpaceTimeEventGraph(refused).byName.get(name)?.process}`,
+    )
     const last = error.cycle.length - 1
     const names = error.cycle.map((name, i) =>
       graph.byName.has(name) ? name : i === last ? 'the send' : 'the receive',
@@ -49,7 +51,7 @@ function createEditContext(text: string, diagram: SpaceTimeCase, display: Worksh
     }
   }
 
-  function commit(next: DiagramDraft, viewChange: WorksheetDisplay['view'] = {}): WorksheetEdit {
+  function commit(next: DiagramDraft, viewChange: WorksheetDisplayOptions['view'] = {}): WorksheetEdit {
     try {
       validateSpaceTimeCase(next.diagram)
     } catch (error) {
@@ -67,7 +69,7 @@ function createEditContext(text: string, diagram: SpaceTimeCase, display: Worksh
     graph,
     draft,
     commit,
-    replace: (next: SpaceTimeCase, viewChange?: WorksheetDisplay['view']) =>
+    replace: (next: SpaceTimeCase, viewChange?: WorksheetDisplayOptions['view']) =>
       commit({ ...draft, diagram: next }, viewChange),
     /** Returns the nearest place on a process line. `offset` is the distance from it, as a share of the spacing. */
     locate: (point: FigurePoint) => {
@@ -100,7 +102,7 @@ function nudgeEvent(context: EditContext, event: DiagramEvent, by: number): Work
   return edit.text === undefined ? context.commit(moved) : edit
 }
 
-function dragFromSpot(context: EditContext, start: DiagramSpot, to: FigurePoint): WorksheetEdit {
+function dragFromSpot(context: EditContext, start: ProcessLinePosition, to: FigurePoint): WorksheetEdit {
   const { graph, view, draft, commit, locate } = context
   const end = locate(to)
   const event = graph.byName.get(start.name ?? '')
@@ -121,7 +123,7 @@ function applyCutGesture(context: EditContext, gesture: FigureGesture, index: nu
   const getNudgedColumn = (by: number) => (row[by > 0 ? count : count - 1]?.column ?? by * Infinity) + by / 2
   const column = gesture.type === 'drag' ? locate(gesture.to).column : getNudgedColumn(gesture.dx || gesture.dy)
   const moved = counts.with(process, row.filter((event) => event.column < column).length)
-  const handles = getCutHandleColumns(diagram, grid, view, index).with(process, Math.floor(column) + 0.5)
+  const handles = getDiagramCutHandleColumns(diagram, grid, view, index).with(process, Math.floor(column) + 0.5)
   const events = moved[process] === count ? cut.events : getCutFrontier(diagram.processes, moved)
   const cuts = diagram.cuts.with(index, { ...cut, events })
   return replace({ ...diagram, cuts }, { ...NO_SELECTION, [`handles ${index}`]: handles.join(' ') })
@@ -164,7 +166,7 @@ function applyGesture(context: EditContext, gesture: FigureGesture): WorksheetEd
 function applyControl(context: EditContext, id: string, value = ''): WorksheetEdit {
   const { diagram, view, graph, draft, commit, replace } = context
   const { event, compared } = getDiagramSelection(diagram, view)
-  const endLine = getLineNumberAfter([...printSpaceTimeLines(diagram).keys()].map((line) => ({ line })))
+  const endLine = getInsertionLineNumber([...serializeSpaceTimeLines(diagram).keys()].map((line) => ({ line })))
   if (id === 'clock') return { view: { ...view, clock: value } }
   if (id === 'process') return replace(addDiagramProcess(diagram))
   if (id === 'ticks') {
@@ -193,7 +195,7 @@ export function applySpaceTimeAction(
   text: string,
   diagram: SpaceTimeCase,
   action: WorksheetAction,
-  display: WorksheetDisplay,
+  display: WorksheetDisplayOptions,
 ): WorksheetEdit {
   const context = createEditContext(text, diagram, display)
   return action.type === 'control' ? applyControl(context, action.id, action.value) : applyGesture(context, action)

@@ -1,13 +1,13 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
-import type { FigureLayout, FigurePoint } from '../../figure/figure.ts'
+import type { FigureLayoutMode, FigurePoint } from '../../figure/figure.ts'
 import { measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
-import { formatVectorTimestamp, getEventGraph, isInsideCut, type SpaceTimeCase } from './diagram-model.ts'
+import { formatVectorTimestamp, getSpaceTimeEventGraph, isEventInsideCut, type SpaceTimeCase } from './diagram-model.ts'
 
 export const PROCESS_NAME_SIZE_PT = 10
 export const LABEL_HEIGHT_PT = 11
 
 /** Maps columns and processes to points. It depends neither on the answers nor on the clock that is shown. */
-export interface SpaceTimeFigureLayout {
+export interface SpaceTimeGrid {
   readonly width: number
   readonly height: number
   readonly isTimeDownwards: boolean
@@ -24,12 +24,12 @@ export interface SpaceTimeFigureLayout {
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
 
 /** An editable diagram has spare columns for new events. `boxWidth` is the width of inputs that replace the events. */
-export function createDiagramGrid(
+export function createSpaceTimeGrid(
   diagram: SpaceTimeCase,
-  layout: FigureLayout,
+  layout: FigureLayoutMode,
   { isEditable = false, boxWidth = 0 },
-): SpaceTimeFigureLayout {
-  const { rows, events } = getEventGraph(diagram)
+): SpaceTimeGrid {
+  const { rows, events } = getSpaceTimeEventGraph(diagram)
   const used = events.reduce((last, { column }) => Math.max(last, column), 0)
   const gaps = rows.length - 1
   const nameWidth = measureWidestLabelPt(
@@ -84,15 +84,15 @@ export function createDiagramGrid(
 }
 
 /** Returns the column at which a cut crosses each process: as near to `preferred` as possible, or else straight. */
-export function getCutColumns(
+export function getDiagramCutColumns(
   diagram: SpaceTimeCase,
-  grid: SpaceTimeFigureLayout,
+  grid: SpaceTimeGrid,
   counts: readonly number[],
   preferred: readonly number[] = [],
 ): number[] {
-  const ranges = getEventGraph(diagram).rows.map((row) => ({
-    min: (row.findLast((event) => isInsideCut(counts, event))?.column ?? 0) + 0.5,
-    max: (row.find((event) => !isInsideCut(counts, event))?.column ?? Math.round(grid.endColumn - 0.3)) - 0.5,
+  const ranges = getSpaceTimeEventGraph(diagram).rows.map((row) => ({
+    min: (row.findLast((event) => isEventInsideCut(counts, event))?.column ?? 0) + 0.5,
+    max: (row.find((event) => !isEventInsideCut(counts, event))?.column ?? Math.round(grid.endColumn - 0.3)) - 0.5,
   }))
   const middle = Math.floor((Math.max(...ranges.map(({ min }) => min)) + Math.min(...ranges.map(({ max }) => max))) / 2)
   return ranges.map(({ min, max }, process) => clamp(preferred[process] || middle + 0.5, min, max))

@@ -3,12 +3,12 @@ import type { SpaceTimeCase } from './diagram-model.ts'
 import { drawSpaceTimeCase } from './draw.ts'
 import { explainSpaceTimeCase } from './explain.ts'
 import { parseSpaceTimeCase } from './parse.ts'
-import { printSpaceTimeCase } from './print.ts'
+import { serializeSpaceTimeCase } from './serialize.ts'
 import { solveSpaceTimeCase, type SpaceTimeSolution } from './solve.ts'
 
 export const caseKind: WorksheetCaseKind<SpaceTimeCase, SpaceTimeSolution> = {
   parse: parseSpaceTimeCase,
-  print: printSpaceTimeCase,
+  print: serializeSpaceTimeCase,
   solve: solveSpaceTimeCase,
   explain: explainSpaceTimeCase,
   draw: drawSpaceTimeCase,

@@ -6,7 +6,7 @@ import {
   type ArrowRoute,
   type CenteredBox,
 } from './overlap-and-arrow-routing.ts'
-import { LABEL_HEIGHT_PT, type SpaceTimeFigureLayout } from './grid.ts'
+import { LABEL_HEIGHT_PT, type SpaceTimeGrid } from './grid.ts'
 
 export type DiagramLabel = Pick<TextShape, 'text' | 'tone' | 'isBold'>
 
@@ -14,7 +14,7 @@ export type DiagramLabel = Pick<TextShape, 'text' | 'tone' | 'isBold'>
 const COSTS = { line: 4, arrowhead: 8, box: 1000 }
 
 /** Puts each label at the nearby position that covers least. A label never moves one that was placed before it. */
-export function createLabelPlacer(grid: SpaceTimeFigureLayout) {
+export function createLabelPlacer(grid: SpaceTimeGrid) {
   const boxes: (CenteredBox & { readonly cost: number })[] = []
   const lines: (readonly FigurePoint[])[] = []
 

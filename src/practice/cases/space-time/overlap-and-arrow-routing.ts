@@ -7,7 +7,7 @@ export interface CenteredBox {
 }
 
 /** The outline of an event, at which arrows start and end. */
-export interface EventOutline extends CenteredBox {
+export interface DiagramEventOutline extends CenteredBox {
   readonly isRound: boolean
 }
 
@@ -51,8 +51,8 @@ export interface ArrowRoute {
 
 /** Returns an arrow between two outlines. It bends only if it must, or if it would run through an obstacle. */
 export function routeArrow(
-  from: EventOutline,
-  to: EventOutline,
+  from: DiagramEventOutline,
+  to: DiagramEventOutline,
   obstacles: readonly CenteredBox[],
   mustBend = false,
 ): ArrowRoute {
@@ -63,7 +63,7 @@ export function routeArrow(
   const route = (bend: number): ArrowRoute => {
     const control: FigurePoint = [(a[0] + b[0]) / 2 + normal[0] * bend, (a[1] + b[1]) / 2 + normal[1] * bend]
     const curve = (t: number) => interpolate(interpolate(a, control, t), interpolate(control, b, t), t)
-    const findExit = ({ center, half, isRound }: EventOutline, start: number) => {
+    const findExit = ({ center, half, isRound }: DiagramEventOutline, start: number) => {
       let [inside, outside] = [start, 0.5]
       for (let i = 0; i < 14; i++) {
         const t = (inside + outside) / 2

@@ -12,7 +12,7 @@ import {
   findCausalPath,
   formatEventPath,
   getCutFrontier,
-  getEventGraph,
+  getSpaceTimeEventGraph,
   LOGICAL_CLOCK_TICK_RULES,
 } from './diagram-model.ts'
 import type {
@@ -159,12 +159,12 @@ function checkNames({ processes, messages, cuts, settings }: SpaceTimeCase): voi
 }
 
 const hasCycle = (diagram: SpaceTimeCase): boolean =>
-  getEventGraph(diagram).causalOrder.length < getEventGraph(diagram).events.length
+  getSpaceTimeEventGraph(diagram).causalOrder.length < getSpaceTimeEventGraph(diagram).events.length
 
 /** Throws a `NotationError` if the diagram refers to a missing name, or is not a possible execution. */
 export function validateSpaceTimeCase(diagram: SpaceTimeCase): void {
   checkNames(diagram)
-  const { byName } = getEventGraph(diagram)
+  const { byName } = getSpaceTimeEventGraph(diagram)
   const senders = new Map<string, string>()
   const routes = new Set<string>()
   for (const { from, to, line } of diagram.messages) {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { loadProtocolById } from '../../../content/protocol-registry.ts'
-import type { BankNodeState } from '../../../content/protocols/chandy-lamport/definitions.ts'
-import type { ClockProcessState } from '../../../content/protocols/logical-clocks/definitions.ts'
+import type { ChandyLamportNodeState } from '../../../content/protocols/chandy-lamport/definitions.ts'
+import type { LogicalClocksNodeState } from '../../../content/protocols/logical-clocks/definitions.ts'
 import { parseScenario } from '../../../core/engine/parse-scenario.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { splitNotationLines } from '../notation.ts'
@@ -23,13 +23,13 @@ it.each([
   'A: send m1, recv m2 / B: recv m1, send m2 / C: recv m2, recv m1',
 ])('the run has the timestamps of %s', async (lines) => {
   const { fields, states } = await run(lines)
-  const events = (states as ClockProcessState[]).flatMap(({ disk }) => disk.events)
+  const events = (states as LogicalClocksNodeState[]).flatMap(({ disk }) => disk.events)
   expect(events.map(({ lamport }) => lamport)).toEqual(Object.values(fields.lamport))
 })
 
 it('the run keeps the names of messages', async () => {
   const { states } = await run('A: send hi / B: recv hi / C: recv hi')
-  expect((states as ClockProcessState[]).map(({ disk }) => disk.events[0]?.received?.message)).toEqual([
+  expect((states as LogicalClocksNodeState[]).map(({ disk }) => disk.events[0]?.received?.message)).toEqual([
     undefined,
     'hi',
     'hi',
@@ -40,7 +40,7 @@ it('a complete snapshot runs with money', async () => {
   const { states } = await run(
     'P: a b . c d / Q: e . f g / a -> f 10, e -> c 25, b -> g marker, g -> d marker / balance 100',
   )
-  expect((states as BankNodeState[]).slice(0, 2).map(({ disk }) => disk.localSnapshots[0])).toMatchObject([
+  expect((states as ChandyLamportNodeState[]).slice(0, 2).map(({ disk }) => disk.localSnapshots[0])).toMatchObject([
     { recordedBalance: 90, channelState: 25 },
     { recordedBalance: 85, channelState: 0 },
   ])

@@ -1,11 +1,11 @@
-import { MAX_LISTED_SOLUTIONS, type WorksheetSolution, type ListWithTotal } from '../case-kind.ts'
+import { MAX_LISTED_SOLUTIONS, type WorksheetSolution, type TruncatedListWithTotal } from '../case-kind.ts'
 import {
-  advancesClock,
+  advancesLogicalClock,
   countCutEventsPerProcess,
-  getEventGraph,
-  getSettingPerProcess,
+  getSpaceTimeEventGraph,
+  getDiagramSettingPerProcess,
   getTransferAmount,
-  isInsideCut,
+  isEventInsideCut,
   isMarkerMessage,
 } from './diagram-model.ts'
 import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './diagram-model.ts'
@@ -44,7 +44,7 @@ export interface SpaceTimeAnswers {
   readonly past: ByEvent<readonly string[]>
   readonly future: ByEvent<readonly string[]>
   readonly concurrent: ByEvent<readonly string[]>
-  readonly consistentCuts: ListWithTotal<readonly number[]> | null
+  readonly consistentCuts: TruncatedListWithTotal<readonly number[]> | null
   readonly cuts: readonly CutVerdict[]
   readonly recovery: { readonly latest: CutVerdict; readonly line: CutVerdict } | null
   readonly snapshot: RecordedSnapshot | null
@@ -65,7 +65,7 @@ const toPair = ({ send, receive }: DiagramMessage): MessagePair => [send.name, r
 
 function computeVectors(diagram: SpaceTimeCase, isCounted: (event: DiagramEvent) => boolean): Vectors {
   const vectors = new Map<DiagramEvent | undefined, readonly number[]>()
-  for (const event of getEventGraph(diagram).causalOrder) {
+  for (const event of getSpaceTimeEventGraph(diagram).causalOrder) {
     const [own, sent] = [vectors.get(event.previous), vectors.get(event.incoming?.send)]
     const tick = Number(isCounted(event))
     const entry = (p: number) => Math.max(own?.[p] ?? 0, sent?.[p] ?? 0) + (p === event.process ? tick : 0)
@@ -75,11 +75,11 @@ function computeVectors(diagram: SpaceTimeCase, isCounted: (event: DiagramEvent)
 }
 
 function computeLamportTimestamps(diagram: SpaceTimeCase): ReadonlyMap<DiagramEvent | undefined, number> {
-  const [starts, steps] = [getSettingPerProcess(diagram, 'start'), getSettingPerProcess(diagram, 'step')]
+  const [starts, steps] = [getDiagramSettingPerProcess(diagram, 'start'), getDiagramSettingPerProcess(diagram, 'step')]
   const times = new Map<DiagramEvent | undefined, number>()
-  for (const event of getEventGraph(diagram).causalOrder) {
+  for (const event of getSpaceTimeEventGraph(diagram).causalOrder) {
     const own = times.get(event.previous) ?? starts[event.process] ?? 0
-    const step = advancesClock(diagram, event) ? (steps[event.process] ?? 1) : 0
+    const step = advancesLogicalClock(diagram, event) ? (steps[event.process] ?? 1) : 0
     times.set(event, Math.max(own, times.get(event.incoming?.send) ?? own) + step)
   }
   return times
@@ -87,10 +87,14 @@ function computeLamportTimestamps(diagram: SpaceTimeCase): ReadonlyMap<DiagramEv
 
 /** Returns the messages that cross a cut. */
 export function findOrphanAndInTransitMessages(diagram: SpaceTimeCase, counts: readonly number[]) {
-  const { messages } = getEventGraph(diagram)
+  const { messages } = getSpaceTimeEventGraph(diagram)
   return {
-    orphans: messages.filter(({ send, receive }) => isInsideCut(counts, receive) && !isInsideCut(counts, send)),
-    inTransit: messages.filter(({ send, receive }) => isInsideCut(counts, send) && !isInsideCut(counts, receive)),
+    orphans: messages.filter(
+      ({ send, receive }) => isEventInsideCut(counts, receive) && !isEventInsideCut(counts, send),
+    ),
+    inTransit: messages.filter(
+      ({ send, receive }) => isEventInsideCut(counts, send) && !isEventInsideCut(counts, receive),
+    ),
   }
 }
 
@@ -104,7 +108,7 @@ export const countAllCuts = ({ processes }: SpaceTimeCase): bigint =>
 
 /** `histories` gives, for each event, how many events of each process a consistent cut with that event must contain. */
 function countConsistentCuts(diagram: SpaceTimeCase, histories: Vectors): SpaceTimeAnswers['consistentCuts'] {
-  const lanes = getEventGraph(diagram).rows.flatMap((row, process) =>
+  const lanes = getSpaceTimeEventGraph(diagram).rows.flatMap((row, process) =>
     row.length > 0 ? { process, needs: [[], ...row.map((event) => histories.get(event) ?? [])] } : [],
   )
   const counts = diagram.processes.map(() => 0)
@@ -147,7 +151,7 @@ function findRecoveryLine(diagram: SpaceTimeCase) {
 }
 
 function recordSnapshot(diagram: SpaceTimeCase): RecordedSnapshot | null {
-  const { rows, events, messages } = getEventGraph(diagram)
+  const { rows, events, messages } = getSpaceTimeEventGraph(diagram)
   if (!messages.some(isMarkerMessage)) return null
   const counts = rows.map(
     (row) =>
@@ -164,13 +168,13 @@ function recordSnapshot(diagram: SpaceTimeCase): RecordedSnapshot | null {
     if (!incoming) continue
     const channel = `${incoming.send.processName}->${processName}`
     if (isMarkerMessage(incoming)) closed.add(channel)
-    if (!channels[channel] || closed.has(channel) || isInsideCut(counts, incoming.receive)) continue
+    if (!channels[channel] || closed.has(channel) || isEventInsideCut(counts, incoming.receive)) continue
     channels[channel].push(toPair(incoming))
     total += getTransferAmount(incoming)
   }
   if (!diagram.settings.some(({ keyword }) => keyword === 'balance'))
     return { counts, channels, balances: null, total: null }
-  const balances = getSettingPerProcess(diagram, 'balance').map((initial, process) => {
+  const balances = getDiagramSettingPerProcess(diagram, 'balance').map((initial, process) => {
     const { received, sent } = sumMoneyTransfers(rows[process]?.slice(0, counts[process]) ?? [])
     return [names[process] ?? '', initial + received - sent] as const
   })
@@ -202,7 +206,7 @@ function checkDelivery(
   shivizEventHappensBefore: (a: DiagramEvent, b: DiagramEvent) => boolean,
 ) {
   const violations: Record<DeliveryOrder, ReceivePair[]> = { fifo: [], causal: [], total: [] }
-  for (const row of getEventGraph(diagram).rows) {
+  for (const row of getSpaceTimeEventGraph(diagram).rows) {
     const receives = row.flatMap(({ name, incoming }) => (incoming ? { name, send: incoming.send } : []))
     for (const [i, first] of receives.entries())
       for (const second of receives.slice(i + 1)) {
@@ -218,11 +222,11 @@ function checkDelivery(
 }
 
 export function solveSpaceTimeCase(diagram: SpaceTimeCase): SpaceTimeSolution {
-  const { events, messages } = getEventGraph(diagram)
+  const { events, messages } = getSpaceTimeEventGraph(diagram)
   const histories = computeVectors(diagram, () => true)
   const shivizEventHappensBefore = (a: DiagramEvent, b: DiagramEvent) =>
     a !== b && (histories.get(b)?.[a.process] ?? 0) > a.index
-  const vectors = computeVectors(diagram, (event) => advancesClock(diagram, event))
+  const vectors = computeVectors(diagram, (event) => advancesLogicalClock(diagram, event))
   const times = computeLamportTimestamps(diagram)
   const timeOf = (event: DiagramEvent) => times.get(event) ?? 0
   const byEvent = <T>(compute: (event: DiagramEvent) => T) =>

@@ -1,5 +1,5 @@
 import { drawLabelledBox, getBoxTableRowHeight, type LabelledBoxStyle } from '../../cases/paxos/draw.ts'
-import type { FigureLayout, FigureShape } from '../../figure/figure.ts'
+import type { FigureLayoutMode, FigureShape } from '../../figure/figure.ts'
 
 const LEFT = 4
 const GAP = 6
@@ -13,7 +13,7 @@ export function drawChoiceButtons(
   chosen: string,
   key: string | undefined,
   table: { readonly right: number; readonly bottom: number },
-  layout: FigureLayout,
+  layout: FigureLayoutMode,
 ): { shapes: FigureShape[]; bottom: number } {
   if (layout === 'print') return { shapes: [], bottom: table.bottom }
   const pitch = (table.right - LEFT + GAP) / options.length

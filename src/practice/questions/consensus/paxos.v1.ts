@@ -9,7 +9,7 @@ import {
 } from '../../cases/paxos/acceptor-model.ts'
 import { drawBoxTable } from '../../cases/paxos/draw.ts'
 import { explainProposedValue } from '../../cases/paxos/explain.ts'
-import { printPaxosCase } from '../../cases/paxos/parse.ts'
+import { serializePaxosCase } from '../../cases/paxos/notation.ts'
 import { createPaxosProposalScenario } from '../../cases/paxos/scenario.ts'
 import { getSingleValueAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
 import type { QuestionType } from '../question-type.ts'
@@ -120,6 +120,6 @@ export const questionType: QuestionType<PaxosRound> = {
   },
   applyGesture: (_given, answer, gesture) => (gesture.type === 'tap' ? { [FIELD]: gesture.target } : answer),
   toCaseText: ({ acceptors, n, value }) =>
-    printPaxosCase({ acceptors, steps: [], questions: [{ phase: 'propose', n, value, to: [], line: 0 }] }),
+    serializePaxosCase({ acceptors, steps: [], questions: [{ phase: 'propose', n, value, to: [], line: 0 }] }),
   toScenario: ({ acceptors, quorum, n, value }) => createPaxosProposalScenario(acceptors, quorum, n, value),
 }

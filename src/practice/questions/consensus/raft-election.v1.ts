@@ -1,12 +1,12 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { drawRaftLogGrid, drawServerNotes, layOutRaftLogGrid } from '../../cases/raft/draw.ts'
-import { explainCandidacy } from '../../cases/raft/explain.ts'
-import { compareLogRecency, getLastLogTerm, type TermLog } from '../../cases/raft/compare-and-validate-logs.ts'
-import { printRaftCase, type RaftCase, type RaftCaseServer } from '../../cases/raft/parse.ts'
+import { drawRaftLogGrid, drawRaftLogAnnotations, layOutRaftLogGrid } from '../../cases/raft/draw.ts'
+import { explainRaftElectability } from '../../cases/raft/explain.ts'
+import { compareLogRecency, getLastLogTerm, type RaftLogTerms } from '../../cases/raft/compare-and-validate-logs.ts'
+import { serializeRaftCase, type RaftCase, type RaftCaseServer } from '../../cases/raft/notation.ts'
 import { createRaftElectionScenario } from '../../cases/raft/scenarios.ts'
-import { getElectableServers, getRaftVoters } from '../../cases/raft/solve.ts'
+import { getElectableServers, getRaftVotersForCandidate } from '../../cases/raft/solve.ts'
 import type { FigureShape } from '../../figure/figure.ts'
-import { createOptionToggle, getListAnswer, gradeAllOrNothing, isSameAnswer } from '../read-and-grade-answers.ts'
+import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing, isSameAnswer } from '../read-and-grade-answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import { generateReachableRaftLogs, RAFT_QUESTION_INTRO, logsToRaftCase } from './random-raft-logs.ts'
 
@@ -16,7 +16,7 @@ const toAnswer = (servers: readonly RaftCaseServer[]): QuestionAnswer => ({ [FIE
 
 /** Answers with another rule for votes. */
 const electBy =
-  (grantsVote: (candidate: TermLog, voter: TermLog) => boolean, needed = 3) =>
+  (grantsVote: (candidate: RaftLogTerms, voter: RaftLogTerms) => boolean, needed = 3) =>
   ({ servers }: RaftCase) =>
     toAnswer(
       servers.filter(
@@ -91,7 +91,7 @@ export const questionType: QuestionType<RaftCase> = {
   grade(given, answer) {
     const misjudged = getMisjudgedServers(given, answer)
     const reasons = (misjudged.length > 0 ? misjudged : [getWeakestWinner(given)]).map((server) => {
-      const { statement, reason } = explainCandidacy(given, server)
+      const { statement, reason } = explainRaftElectability(given, server)
       return `${statement}. ${reason}`
     })
     const winners = joinWithAnd(getElectableServers(given).map(({ name }) => name))
@@ -125,12 +125,12 @@ export const questionType: QuestionType<RaftCase> = {
     })
     const electable = getElectableServers(given)
     const verdicts = (isChecked ? given.servers : []).map((server) => {
-      const text = `${electable.includes(server) ? 'wins' : 'loses'}; votes: ${getRaftVoters(given, server)
+      const text = `${electable.includes(server) ? 'wins' : 'loses'}; votes: ${getRaftVotersForCandidate(given, server)
         .map(({ name }) => name)
         .join(' ')}`
       return { text, isBold: misjudged.includes(server), tone: misjudged.includes(server) ? 'wrong' : 'right' } as const
     })
-    const notes = drawServerNotes(given, grid, verdicts, right + 8, grid.bottom + 8)
+    const notes = drawRaftLogAnnotations(given, grid, verdicts, right + 8, grid.bottom + 8)
     const logs = drawRaftLogGrid(
       given,
       grid,
@@ -143,8 +143,8 @@ export const questionType: QuestionType<RaftCase> = {
       shapes: [...logs, ...rows, ...notes.shapes],
     }
   },
-  applyGesture: createOptionToggle(FIELD),
-  toCaseText: printRaftCase,
+  applyGesture: createAnswerToggleHandler(FIELD),
+  toCaseText: serializeRaftCase,
   toScenario: (given, answer) =>
     createRaftElectionScenario(given, getMisjudgedServers(given, answer)[0] ?? getWeakestWinner(given)),
 }

@@ -1,22 +1,27 @@
 import { drawRaftLogGrid, layOutRaftLogGrid, type RaftLogGrid } from '../../cases/raft/draw.ts'
-import { explainEntryOverwrite, explainSafePrefix } from '../../cases/raft/explain.ts'
-import { findSafeLogPrefix } from '../../cases/raft/find-safe-prefix.ts'
+import { explainRaftEntryOverwrite, explainSafeRaftLogPrefix } from '../../cases/raft/explain.ts'
+import { findSafeRaftLogPrefix } from '../../cases/raft/find-safe-prefix.ts'
 import {
   compareLogRecency,
   findMostUpToDateLog,
   findSharedLogPrefix,
   getLastLogTerm,
   hasLogPrefix,
-  type TermLog,
+  type RaftLogTerms,
 } from '../../cases/raft/compare-and-validate-logs.ts'
-import { printRaftCase, type RaftCase } from '../../cases/raft/parse.ts'
-import { createRaftElectionScenario, createEntryOverwriteScenario } from '../../cases/raft/scenarios.ts'
-import { findFirstEntryOverwrite, getElectableServers } from '../../cases/raft/solve.ts'
+import { serializeRaftCase, type RaftCase } from '../../cases/raft/notation.ts'
+import { createRaftElectionScenario, createRaftOverwriteScenario } from '../../cases/raft/scenarios.ts'
+import { findFirstRaftEntryOverwrite, getElectableServers } from '../../cases/raft/solve.ts'
 import { estimateTextWidthPt, type FigureShape, type RectShape } from '../../figure/figure.ts'
 import { getSingleValueAnswer, gradeAllOrNothing, parseAnswerNumbers } from '../read-and-grade-answers.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
-import { generateReachableRaftLogs, RAFT_QUESTION_INTRO, repeatTerm, logsToRaftCase } from './random-raft-logs.ts'
+import {
+  generateReachableRaftLogs,
+  RAFT_QUESTION_INTRO,
+  createSingleTermRaftLog,
+  logsToRaftCase,
+} from './random-raft-logs.ts'
 
 const FIELD = 'index'
 const HANDLE = 'line'
@@ -26,7 +31,7 @@ const toAnswer = (index: number): QuestionAnswer => ({ [FIELD]: String(index) })
 const countShared = (given: RaftCase, count: number): number => findSharedLogPrefix(getLogs(given), count).length
 
 /** The search never gives up on five logs of this length. */
-const getSafePrefix = (given: RaftCase): TermLog => findSafeLogPrefix(getLogs(given)) ?? []
+const getSafePrefix = (given: RaftCase): RaftLogTerms => findSafeRaftLogPrefix(getLogs(given)) ?? []
 
 function countSharedByElectable(given: RaftCase): number {
   const logs = getElectableServers(given).map(({ log }) => log)
@@ -42,13 +47,13 @@ function readIndex(answer: QuestionAnswer): number | undefined {
  * Random terms almost never leave this shape: three newer logs on two branches protect an entry from a rival, until
  * the leader of one branch cuts back the logs of the other.
  */
-function generateTwoElectionLogs(random: SequentialRng): TermLog[] {
-  const extend = (log: TermLog, term: number) => [...log, ...repeatTerm(term, random.integer(1, 2))]
-  const start = repeatTerm(1, random.integer(1, 4))
+function generateTwoElectionLogs(random: SequentialRng): RaftLogTerms[] {
+  const extend = (log: RaftLogTerms, term: number) => [...log, ...createSingleTermRaftLog(term, random.integer(1, 2))]
+  const start = createSingleTermRaftLog(1, random.integer(1, 4))
   const trunk = extend(start, 2)
   const [shortTerm = 4, longTerm = 5] = random.shuffle([4, 5])
   const [short, long, rival] = [extend(trunk, shortTerm), extend(extend(trunk, 2), longTerm), extend(start, 3)]
-  const cut = (log: TermLog, minLength: number) => log.slice(0, random.integer(minLength, log.length))
+  const cut = (log: RaftLogTerms, minLength: number) => log.slice(0, random.integer(minLength, log.length))
   return random.shuffle([
     short,
     cut(short, trunk.length + 1),
@@ -137,11 +142,11 @@ export const questionType: QuestionType<RaftCase> = {
   getKey: (given) => toAnswer(getSafePrefix(given).length),
   grade(given, answer) {
     const safe = getSafePrefix(given)
-    const overwrite = findFirstEntryOverwrite(getLogs(given), safe)
+    const overwrite = findFirstRaftEntryOverwrite(getLogs(given), safe)
     const feedback = gradeAllOrNothing(questionType, given, answer, DIAGNOSES, [
-      `The entries up to index ${safe.length} are safe. ${explainSafePrefix(given, safe)}`,
+      `The entries up to index ${safe.length} are safe. ${explainSafeRaftLogPrefix(given, safe)}`,
       ...(overwrite
-        ? [`Index ${overwrite.prefix.length} is not safe. ${explainEntryOverwrite(given, overwrite)}`]
+        ? [`Index ${overwrite.prefix.length} is not safe. ${explainRaftEntryOverwrite(given, overwrite)}`]
         : []),
     ])
     // Where two elections are needed, counting copies and looking one election ahead can give the same answer.
@@ -203,12 +208,12 @@ export const questionType: QuestionType<RaftCase> = {
     if (gesture.type !== 'tap') return answer
     return gesture.target === HANDLE ? move(0) : toAnswer(Number(gesture.target))
   },
-  toCaseText: printRaftCase,
+  toCaseText: serializeRaftCase,
   toScenario(given, answer) {
     const safe = getSafePrefix(given)
-    const overwrite = findFirstEntryOverwrite(getLogs(given), safe)
+    const overwrite = findFirstRaftEntryOverwrite(getLogs(given), safe)
     const index = readIndex(answer) ?? safe.length
-    if (overwrite && index >= safe.length) return createEntryOverwriteScenario(given, overwrite)
+    if (overwrite && index >= safe.length) return createRaftOverwriteScenario(given, overwrite)
     // No run can show that an entry is safe. This one shows that the best log without it loses, or that the worst log has it.
     const lacking = given.servers.filter(({ log }) => !hasLogPrefix(log, safe.slice(0, index + 1)))
     const byRecency = given.servers.toSorted((a, b) => compareLogRecency(a.log, b.log))

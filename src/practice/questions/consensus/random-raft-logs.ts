@@ -1,5 +1,5 @@
-import { compareLogRecency, hasLogPrefix, type TermLog } from '../../cases/raft/compare-and-validate-logs.ts'
-import type { RaftCase } from '../../cases/raft/parse.ts'
+import { compareLogRecency, hasLogPrefix, type RaftLogTerms } from '../../cases/raft/compare-and-validate-logs.ts'
+import type { RaftCase } from '../../cases/raft/notation.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 
 const SERVERS = [0, 1, 2, 3, 4]
@@ -8,22 +8,23 @@ const MAX_LOG_LENGTH = 7
 export const RAFT_QUESTION_INTRO =
   'A Raft cluster has five servers, which have just restarted with these logs. Each box is an entry and shows its term.'
 
-export const logsToRaftCase = (logs: readonly TermLog[]): RaftCase | undefined =>
+export const logsToRaftCase = (logs: readonly RaftLogTerms[]): RaftCase | undefined =>
   logs.every(({ length }) => length <= MAX_LOG_LENGTH)
     ? { servers: logs.map((log, at) => ({ name: `S${at + 1}`, log })) }
     : undefined
 
-export const repeatTerm = (term: number, count: number): TermLog => Array.from({ length: count }, () => term)
+export const createSingleTermRaftLog = (term: number, count: number): RaftLogTerms =>
+  Array.from({ length: count }, () => term)
 
 /** Simulates terms in which each leader reaches only some followers. Links depend on the order of the RNG calls. */
-export function generateReachableRaftLogs(random: SequentialRng): TermLog[] {
-  const start = repeatTerm(1, random.integer(1, 3))
+export function generateReachableRaftLogs(random: SequentialRng): RaftLogTerms[] {
+  const start = createSingleTermRaftLog(1, random.integer(1, 3))
   const logs = SERVERS.map(() => start)
   const lastTerm = random.integer(3, 5)
   for (let term = random.integer(1, 2); term <= lastTerm; term++) {
     const winners = logs.filter((log) => logs.filter((other) => compareLogRecency(log, other) >= 0).length >= 3)
     const leader = random.pick(SERVERS.filter((server) => winners.includes(logs[server] ?? [])))
-    const log = [...(logs[leader] ?? []), ...repeatTerm(term, random.pick([1, 1, 2, 2, 3]))]
+    const log = [...(logs[leader] ?? []), ...createSingleTermRaftLog(term, random.pick([1, 1, 2, 2, 3]))]
     logs[leader] = log
     for (const follower of SERVERS) {
       if (!random.chance(0.35)) continue

@@ -7,8 +7,8 @@ import { protocol as commitProtocol } from '../../../content/protocols/two-phase
 import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { runTestScenario, type TestRun } from '../../../core/engine/testing/test-run.ts'
 import { findExecutionForRaftLogs } from '../../cases/raft/find-execution.ts'
-import { getRaftTermLimit } from '../../cases/raft/parse.ts'
-import { bruteForceSafePrefix, canWinRaftElection } from '../../cases/raft/testing/brute-force-raft.ts'
+import { getRaftTermLimit } from '../../cases/raft/notation.ts'
+import { bruteForceSafeRaftLogPrefix, canWinRaftElection } from '../../cases/raft/testing/brute-force-raft.ts'
 import { generateQuestion, type QuestionType } from '../question-type.ts'
 import { questionType as paxos } from './paxos.v1.ts'
 import { questionType as raftElection } from './raft-election.v1.ts'
@@ -46,7 +46,7 @@ it(
   () => {
     for (const given of generateAll(raftSafe)) {
       const logs = given.servers.map(({ log }) => log)
-      const safe = bruteForceSafePrefix(logs, 0)
+      const safe = bruteForceSafeRaftLogPrefix(logs, 0)
       expect(raftSafe.getKey(given)).toEqual({ index: String(safe.length) })
       expect(findExecutionForRaftLogs(logs, getRaftTermLimit(given))?.isPossible).toBe(true)
       const scenario = raftSafe.toScenario(given, { index: String(safe.length + 1) })

@@ -1,7 +1,7 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { serverIndexToNodeId } from '../../cases/explain-unrunnable-servers.ts'
+import { serverIndexToNodeId } from '../../cases/explain-unsupported-servers.ts'
 import { drawBoxTable, type LabelledBoxStyle } from '../../cases/paxos/draw.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'

@@ -1,11 +1,11 @@
 import { drawScheduleColumns, layOutTxnSchedule } from '../../cases/schedule/draw.ts'
-import { formatTxnName, printTxnSchedule, type ScheduleOperation } from '../../cases/schedule/notation.ts'
+import { formatTxnName, serializeTxnSchedule, type TxnScheduleOperation } from '../../cases/schedule/notation.ts'
 import { getScheduleOperationTimeMs, scheduleToIsolationScenario } from '../../cases/schedule/scenario.ts'
 import { formatTxnOrder } from '../../cases/schedule/describe-operations.ts'
 import {
   findReadsFrom,
   findScheduleConflicts,
-  getTxnEnds,
+  getCommitOrAbortByTxn,
   sortTxnsTopologically,
   toTxnScheduleSteps,
   withoutAbortedTxns,
@@ -18,7 +18,7 @@ import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 /** Two transactions. Every read and write has a value, and a read returns the latest write that is not rolled back. */
 interface AnomalyQuestion {
   readonly initial: { readonly x: number; readonly y: number }
-  readonly operations: readonly ScheduleOperation[]
+  readonly operations: readonly TxnScheduleOperation[]
 }
 
 const ANOMALY_LABELS = {
@@ -62,11 +62,11 @@ function generateSchedule(random: SequentialRng, trap: string): AnomalyQuestion 
     turns.map((i) => {
       const [action, item] = programs[i]?.shift() ?? ''
       const name = item ? (items[item === 'x' ? 0 : 1] ?? '') : ''
-      return { action: action as ScheduleOperation['action'], txn: i + 1, item: name, line: 0 }
+      return { action: action as TxnScheduleOperation['action'], txn: i + 1, item: name, line: 0 }
     }),
   )
   const sources = new Map(findReadsFrom(steps).map(({ read, write }) => [read, write]))
-  const operations = steps.map((step): ScheduleOperation => {
+  const operations = steps.map((step): TxnScheduleOperation => {
     const { action, txn, item, line } = step
     if (item !== 'x' && item !== 'y') return { action, txn, item, line }
     const writer = action === 'w' ? txn : (sources.get(step)?.txn ?? 0)
@@ -81,7 +81,7 @@ const toFact = (step: TxnScheduleStep) => `${step.item} = ${step.value} (step ${
 /** Returns `undefined` unless the schedule has exactly one finding, with one clear choice of reads. */
 function findAnomaly({ operations }: AnomalyQuestion): Finding | undefined {
   const steps = toTxnScheduleSteps(operations)
-  const [ends, conflicts] = [getTxnEnds(steps), findScheduleConflicts(steps)]
+  const [ends, conflicts] = [getCommitOrAbortByTxn(steps), findScheduleConflicts(steps)]
   const isUncommitted = (write: TxnScheduleStep, at: TxnScheduleStep) => at.time < (ends.get(write.txn)?.time ?? 0)
   const overwrites = conflicts.filter(({ first, second }) => first.action === 'w' && second.action === 'w')
   // A database would make the second writer wait.
@@ -205,7 +205,7 @@ const CONFUSIONS: readonly {
 
 const VERBS = { r: 'read', w: 'write', c: 'commit', a: 'abort' }
 
-const toLabel = ({ action, item, value }: ScheduleOperation): string =>
+const toLabel = ({ action, item, value }: TxnScheduleOperation): string =>
   item === '' ? VERBS[action] : `${VERBS[action]} ${item} = ${value}`
 
 const getReadOptions = ({ operations }: AnomalyQuestion) =>
@@ -303,7 +303,7 @@ export const questionType: QuestionType<AnomalyQuestion> = {
     type === 'tap' && getReadOptions(question).some(({ value }) => value === target)
       ? toggleAnswerOption(answer, 'reads', target)
       : answer,
-  toCaseText: ({ operations }) => printTxnSchedule({ operations, timestamps: [] }),
+  toCaseText: ({ operations }) => serializeTxnSchedule({ operations, timestamps: [] }),
   toScenario(question) {
     const { anomaly, last, reason } = getFinding(question)
     const level = anomaly === 'dirty-read' ? 'read uncommitted' : 'read committed'

@@ -1,11 +1,11 @@
 import { isSameList } from '../../../lib/lists.ts'
 import {
-  drawHistoryGuide,
+  drawHistoryGridLine,
   drawHistoryOperations,
   drawOrderNumberBadge,
-  drawHistoryTimeGuides,
+  drawHistoryTimeGridLines,
   toHistoryRect,
-  toHistoryTarget,
+  toHistoryClickTarget,
 } from '../../cases/history/draw.ts'
 import { layOutHistory, type HistoryLayout } from '../../cases/history/layout.ts'
 import { getHistoryOperationNames, NIL_VALUE, type HistoryCase } from '../../cases/history/notation.ts'
@@ -14,16 +14,16 @@ import {
   estimateTextWidthPt,
   type Figure,
   type FigureGesture,
-  type FigureLayout,
+  type FigureLayoutMode,
   type FigureShape,
 } from '../../figure/figure.ts'
 import { getListAnswer, getSingleValueAnswer } from '../read-and-grade-answers.ts'
 import type { QuestionAnswer } from '../question-type.ts'
 import {
-  drawValidOrder,
-  findMisorderedOperations,
-  sortOperationNames,
-  VALID_ORDER_TEXT_HEIGHT_PT,
+  drawLegalOrderCaption,
+  findMisorderedHistoryOps,
+  sortHistoryOpNamesByRank,
+  LEGAL_ORDER_CAPTION_HEIGHT_PT,
 } from './register-history.ts'
 import { assignLinearizationPoints } from './register-scenario.ts'
 
@@ -34,7 +34,7 @@ const POINT_STEP = 0.25
 const STRIP_PT = 20
 
 const sortByPoints = (history: HistoryCase, points: readonly number[]) =>
-  sortOperationNames(history, (_, i) => points[i] ?? 0)
+  sortHistoryOpNamesByRank(history, (_, i) => points[i] ?? 0)
 
 /** Returns the times inside an operation at which there is no other point. */
 function getFreeTimes(history: HistoryCase, points: readonly number[], index: number, step = POINT_STEP): number[] {
@@ -78,7 +78,7 @@ export function moveLinearizationPoint(
   history: HistoryCase,
   answer: QuestionAnswer,
   gesture: FigureGesture,
-  figureLayout: FigureLayout,
+  figureLayout: FigureLayoutMode,
 ): QuestionAnswer {
   const layout = layOutHistory(history, figureLayout)
   const points = getAnsweredLinearizationPoints(history, answer) ?? getStartingPoints(history)
@@ -124,7 +124,7 @@ function drawValueStrip(history: HistoryCase, layout: HistoryLayout, points: rea
 export function drawLinearizationPoints(
   history: HistoryCase,
   answer: QuestionAnswer,
-  { layout: figureLayout, isChecked }: { layout: FigureLayout; isChecked: boolean },
+  { layout: figureLayout, isChecked }: { layout: FigureLayoutMode; isChecked: boolean },
 ): Figure {
   const layout = layOutHistory(history, figureLayout)
   const solution = isChecked ? solveHistory(history) : undefined
@@ -133,13 +133,13 @@ export function drawLinearizationPoints(
   const own = showsOwn ? getAnsweredLinearizationPoints(history, answer) : undefined
   const points = own ?? (validOrder && assignLinearizationPoints(history, validOrder))
   const order = points ? sortByPoints(history, points) : []
-  const wrong = isChecked && own ? findMisorderedOperations(history, order, true).map(({ index }) => index) : []
+  const wrong = isChecked && own ? findMisorderedHistoryOps(history, order, true).map(({ index }) => index) : []
   const isWrong = (index: number) => (own ? wrong.includes(index) : index === solution?.evidence.culprit)
 
   const stripAcross = (layout.isVertical ? layout.width : layout.height) + STRIP_PT / 2 + 2
   const placed = layout.bars.flatMap((bar, i) => (points ? [{ bar, time: points[i] ?? 0 }] : []))
   const guides = placed.flatMap(({ bar, time }) =>
-    drawHistoryGuide(layout, layout.toAlong(time), bar.across, stripAcross - STRIP_PT / 2),
+    drawHistoryGridLine(layout, layout.toAlong(time), bar.across, stripAcross - STRIP_PT / 2),
   )
   const ranks = placed.flatMap(({ bar, time }, i) => {
     const rank = order.indexOf(bar.name.text) + 1
@@ -147,17 +147,19 @@ export function drawLinearizationPoints(
     const label = `Linearization point of ${bar.name.text}, ${bar.call.text}: time ${time}, number ${rank} in the order`
     return [
       ...drawOrderNumberBadge(layout, layout.toAlong(time), bar.across, rank, tone),
-      ...(isChecked ? [] : [toHistoryTarget(layout, bar, { id: bar.name.text, label, isDraggable: true })]),
+      ...(isChecked ? [] : [toHistoryClickTarget(layout, bar, { id: bar.name.text, label, isDraggable: true })]),
     ]
   })
   const height = layout.isVertical ? layout.height : stripAcross + STRIP_PT / 2 + 2
-  const hint = validOrder && wrong.length > 0 ? drawValidOrder(validOrder, height) : []
+  const hint = validOrder && wrong.length > 0 ? drawLegalOrderCaption(validOrder, height) : []
   return {
     width: layout.isVertical ? stripAcross + STRIP_PT / 2 + 2 : layout.width,
     height:
-      figureLayout === 'print' && !points ? layout.height : height + (hint.length > 0 ? VALID_ORDER_TEXT_HEIGHT_PT : 0),
+      figureLayout === 'print' && !points
+        ? layout.height
+        : height + (hint.length > 0 ? LEGAL_ORDER_CAPTION_HEIGHT_PT : 0),
     shapes: [
-      ...(points ? guides : drawHistoryTimeGuides(layout)),
+      ...(points ? guides : drawHistoryTimeGridLines(layout)),
       ...drawHistoryOperations(history, layout, (index) => (isWrong(index) ? 'wrong' : undefined)),
       ...(points ? drawValueStrip(history, layout, points, stripAcross) : []),
       ...ranks,

@@ -1,6 +1,6 @@
 import { isSameList } from '../../../lib/lists.ts'
 import { explainLinearizability } from '../../cases/history/explain.ts'
-import { printHistory, type HistoryCase } from '../../cases/history/notation.ts'
+import { serializeHistoryCase, type HistoryCase } from '../../cases/history/notation.ts'
 import { solveHistory } from '../../cases/history/solve.ts'
 import { getSingleValueAnswer } from '../read-and-grade-answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
@@ -11,15 +11,19 @@ import {
   moveLinearizationPoint,
 } from './draggable-linearization-points.ts'
 import {
-  findCallOrReturnOrder,
-  findMisorderedOperations,
+  findTrivialLinearization,
+  findMisorderedHistoryOps,
   generateRegisterHistory,
-  getOperationOrderField,
-  listValidOrders,
+  createHistoryOrderAnswerField,
+  listLegalHistoryOrders,
   REGISTER_QUESTION_INTRO,
-  sortOperationNames,
+  sortHistoryOpNamesByRank,
 } from './register-history.ts'
-import { assignLinearizationPoints, toSingleServerScenario, toStaleReplicasScenario } from './register-scenario.ts'
+import {
+  assignLinearizationPoints,
+  historyToSingleServerScenario,
+  historyToStaleReplicasScenario,
+} from './register-scenario.ts'
 
 /** A printed key lists every linearization. */
 const MAX_LINEARIZATIONS = 4
@@ -32,17 +36,17 @@ const toAnswer = (order: readonly string[] | undefined): QuestionAnswer =>
 const countStaleReads = (history: HistoryCase): number =>
   history.operations.filter((read) => {
     const operations = history.operations.filter((other) => other === read || other.action === 'write')
-    return read.action === 'read' && listValidOrders({ ...history, operations }, true).length === 0
+    return read.action === 'read' && listLegalHistoryOrders({ ...history, operations }, true).length === 0
   }).length
 
 function hasTrap(history: HistoryCase, trap: string): boolean {
-  if (findCallOrReturnOrder(history)) return false
-  const orders = listValidOrders(history, true)
+  if (findTrivialLinearization(history)) return false
+  const orders = listLegalHistoryOrders(history, true)
   if (trap === 'stale-read' || trap === 'reads-disagree')
     return orders.length === 0 && countStaleReads(history) === (trap === 'stale-read' ? 1 : 0)
   if (orders.length === 0 || orders.length > MAX_LINEARIZATIONS) return false
-  if (findMisorderedOperations(history, getAnsweredLinearization(history, {}), true).length === 0) return false
-  const [first = '', second = ''] = sortOperationNames(history, ({ action, start }) =>
+  if (findMisorderedHistoryOps(history, getAnsweredLinearization(history, {}), true).length === 0) return false
+  const [first = '', second = ''] = sortHistoryOpNamesByRank(history, ({ action, start }) =>
     action === 'write' ? start : 99,
   )
   const areWritesSwapped = orders.every((order) => order.indexOf(second) < order.indexOf(first))
@@ -75,28 +79,28 @@ function diagnose(
   const isByTime = (side: 'start' | 'end') =>
     isSameList(
       order,
-      sortOperationNames(history, (operation) => operation[side]),
+      sortHistoryOpNamesByRank(history, (operation) => operation[side]),
     )
   return verdict === 'no' || (verdict === 'yes' && (isByTime('start') || isByTime('end')))
     ? 'call-or-return-order'
     : undefined
 }
 
-const getKey = (history: HistoryCase): QuestionAnswer => toAnswer(listValidOrders(history, true)[0])
+const getKey = (history: HistoryCase): QuestionAnswer => toAnswer(listLegalHistoryOrders(history, true)[0])
 
 export const questionType: QuestionType<HistoryCase> = {
   traps: ['writes-swapped', 'early-write', 'late-write', 'stale-read', 'reads-disagree'],
   misconceptions: {
     'call-or-return-order': {
       title: 'Orders operations by their calls or their returns',
-      answer: (history) => toAnswer(findCallOrReturnOrder(history)),
+      answer: (history) => toAnswer(findTrivialLinearization(history)),
     },
     'checks-reads-one-by-one': {
       title: 'Checks each read separately',
       answer: (history) =>
         countStaleReads(history) > 0
           ? NOT_LINEARIZABLE
-          : toAnswer(listValidOrders(history, true)[0] ?? getAnsweredLinearization(history, {})),
+          : toAnswer(listLegalHistoryOrders(history, true)[0] ?? getAnsweredLinearization(history, {})),
     },
     'allows-stale-read': {
       title: 'Lets a read return a value that was already overwritten',
@@ -124,17 +128,17 @@ export const questionType: QuestionType<HistoryCase> = {
         { value: 'no', label: 'Not linearizable' },
       ],
     },
-    getOperationOrderField(history),
+    createHistoryOrderAnswerField(history),
   ],
   getKey,
-  getOtherKeys: (history) => listValidOrders(history, true).slice(1).map(toAnswer),
+  getOtherKeys: (history) => listLegalHistoryOrders(history, true).slice(1).map(toAnswer),
   findMissingPart: (_, answer) =>
     getSingleValueAnswer(answer, 'verdict') === '' ? 'Choose whether the history is linearizable.' : undefined,
   grade(history, answer) {
     const solution = solveHistory(history)
     const isLinearizable = solution.fields.linearizable === true
     const [verdict, order] = [getSingleValueAnswer(answer, 'verdict'), getAnsweredLinearization(history, answer)]
-    const errors = verdict === 'yes' ? findMisorderedOperations(history, order, true) : []
+    const errors = verdict === 'yes' ? findMisorderedHistoryOps(history, order, true) : []
     if (verdict === 'yes' && errors.length === 0) {
       const note = `In the order ${order.join(', ')}, every operation takes effect between its call and its return, and every read returns the latest value.`
       return { score: 1, misconceptions: [], notes: [note] }
@@ -149,13 +153,13 @@ export const questionType: QuestionType<HistoryCase> = {
   },
   draw: drawLinearizationPoints,
   applyGesture: moveLinearizationPoint,
-  toCaseText: printHistory,
+  toCaseText: serializeHistoryCase,
   toScenario(history, answer) {
     const own =
       getSingleValueAnswer(answer, 'verdict') === 'yes' ? getAnsweredLinearizationPoints(history, answer) : undefined
-    const isValid = findMisorderedOperations(history, getAnsweredLinearization(history, answer), true).length === 0
-    if (own) return toSingleServerScenario(history, own, isValid)
-    const points = assignLinearizationPoints(history, listValidOrders(history, true)[0] ?? [])
-    return points ? toSingleServerScenario(history, points, true) : toStaleReplicasScenario(history)
+    const isValid = findMisorderedHistoryOps(history, getAnsweredLinearization(history, answer), true).length === 0
+    if (own) return historyToSingleServerScenario(history, own, isValid)
+    const points = assignLinearizationPoints(history, listLegalHistoryOrders(history, true)[0] ?? [])
+    return points ? historyToSingleServerScenario(history, points, true) : historyToStaleReplicasScenario(history)
   },
 }

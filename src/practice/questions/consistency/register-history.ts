@@ -4,7 +4,7 @@ import {
   type HistoryCase,
   type HistoryOperation,
 } from '../../cases/history/notation.ts'
-import { solveHistoryOrders } from '../../cases/history/solve.ts'
+import { findLegalHistoryOrders } from '../../cases/history/solve.ts'
 import type { FigureShape } from '../../figure/figure.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import type { AnswerField } from '../question-type.ts'
@@ -40,10 +40,10 @@ export function generateRegisterHistory(random: SequentialRng): HistoryCase | un
 }
 
 /** Returns the linearizations, or the sequential orders, as lists of names. */
-export const listValidOrders = (history: HistoryCase, keepsRealTime: boolean): readonly (readonly string[])[] =>
-  solveHistoryOrders(history, keepsRealTime).orders?.list ?? []
+export const listLegalHistoryOrders = (history: HistoryCase, keepsRealTime: boolean): readonly (readonly string[])[] =>
+  findLegalHistoryOrders(history, keepsRealTime).orders?.list ?? []
 
-export const sortOperationNames = (
+export const sortHistoryOpNamesByRank = (
   history: HistoryCase,
   getRank: (operation: HistoryOperation, index: number) => number,
 ): string[] =>
@@ -53,7 +53,7 @@ export const sortOperationNames = (
     .map(({ name }) => name)
 
 /** Returns the named operations with their indexes, or `undefined` unless the order names every operation once. */
-export function resolveOperationNames(history: HistoryCase, order: readonly string[]) {
+export function findHistoryOpsByName(history: HistoryCase, order: readonly string[]) {
   const names = getHistoryOperationNames(history)
   if (order.length !== names.length || !names.every((name) => order.includes(name))) return undefined
   return order.map((name) => {
@@ -63,12 +63,12 @@ export function resolveOperationNames(history: HistoryCase, order: readonly stri
 }
 
 /** Lists the operations that make an order invalid. */
-export function findMisorderedOperations(
+export function findMisorderedHistoryOps(
   history: HistoryCase,
   order: readonly string[],
   keepsRealTime: boolean,
 ): { readonly index: number; readonly sentence: string; readonly isMisordered?: boolean }[] {
-  const operations = resolveOperationNames(history, order)
+  const operations = findHistoryOpsByName(history, order)
   if (!operations) return [{ index: -1, sentence: 'The order must contain every operation exactly once.' }]
   return operations.flatMap(({ index, name, client, action, value, start }, i) => {
     const earlier = operations
@@ -88,12 +88,12 @@ export function findMisorderedOperations(
 }
 
 /** Returns the order of the calls or of the returns, if it is a linearization. */
-export const findCallOrReturnOrder = (history: HistoryCase): readonly string[] | undefined =>
+export const findTrivialLinearization = (history: HistoryCase): readonly string[] | undefined =>
   (['start', 'end'] as const)
-    .map((side) => sortOperationNames(history, (operation) => operation[side]))
-    .find((order) => findMisorderedOperations(history, order, true).length === 0)
+    .map((side) => sortHistoryOpNamesByRank(history, (operation) => operation[side]))
+    .find((order) => findMisorderedHistoryOps(history, order, true).length === 0)
 
-export const getOperationOrderField = (history: HistoryCase): AnswerField => ({
+export const createHistoryOrderAnswerField = (history: HistoryCase): AnswerField => ({
   id: 'order',
   label: 'Order of the operations, if there is one',
   type: 'sequence',
@@ -101,9 +101,9 @@ export const getOperationOrderField = (history: HistoryCase): AnswerField => ({
   options: getHistoryOperationNames(history).map((name) => ({ value: name, label: name })),
 })
 
-export const VALID_ORDER_TEXT_HEIGHT_PT = 30
+export const LEGAL_ORDER_CAPTION_HEIGHT_PT = 30
 
-export const drawValidOrder = (order: readonly string[], top: number): FigureShape[] =>
+export const drawLegalOrderCaption = (order: readonly string[], top: number): FigureShape[] =>
   ['A valid order:', order.join(', ')].map((text, i) => ({
     type: 'text',
     at: [4, top + 9 + 12 * i],

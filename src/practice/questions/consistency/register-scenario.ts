@@ -2,14 +2,14 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { spreadLinearizationPoints } from '../../cases/history/draw.ts'
 import { NIL_VALUE, type HistoryCase, type HistoryOperation } from '../../cases/history/notation.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
-import { resolveOperationNames } from './register-history.ts'
+import { findHistoryOpsByName } from './register-history.ts'
 
 const TIME_UNIT_MS = 1000
 const DELAY_MS = 100
 
 /** Returns a linearization point for each operation, or `undefined` if the order contradicts real time. */
 export function assignLinearizationPoints(history: HistoryCase, order: readonly string[]): number[] | undefined {
-  const operations = resolveOperationNames(history, order) ?? []
+  const operations = findHistoryOpsByName(history, order) ?? []
   const spans = operations.map(({ start, end }) => ({ from: start, to: end }))
   const points = spreadLinearizationPoints(spans, [1, 0.5, 0.25])
   if (points.length === 0) return undefined
@@ -62,7 +62,11 @@ function toRegisterScenario(
 }
 
 /** Runs the operations on one server, each at its point. The reads return whatever the register then holds. */
-export const toSingleServerScenario = (history: HistoryCase, points: readonly number[], isValid: boolean): Scenario =>
+export const historyToSingleServerScenario = (
+  history: HistoryCase,
+  points: readonly number[],
+  isValid: boolean,
+): Scenario =>
   toRegisterScenario(
     history,
     isValid ? 'One server produces this history' : 'Your order on one server',
@@ -74,7 +78,7 @@ export const toSingleServerScenario = (history: HistoryCase, points: readonly nu
   )
 
 /** Produces exactly the history on three replicas that never receive each other's writes in time. */
-export const toStaleReplicasScenario = (history: HistoryCase): Scenario =>
+export const historyToStaleReplicasScenario = (history: HistoryCase): Scenario =>
   toRegisterScenario(
     history,
     'Stale replicas produce this history',

@@ -1,27 +1,36 @@
 import {
   drawHistoryOperations,
   drawOrderNumberBadge,
-  drawHistoryTimeGuides,
-  toHistoryTarget,
+  drawHistoryTimeGridLines,
+  toHistoryClickTarget,
 } from '../../cases/history/draw.ts'
 import { explainLinearizability, explainSequentialConsistency } from '../../cases/history/explain.ts'
 import { layOutHistory } from '../../cases/history/layout.ts'
-import { getHistoryOperationNames, NIL_VALUE, printHistory, type HistoryCase } from '../../cases/history/notation.ts'
+import {
+  getHistoryOperationNames,
+  NIL_VALUE,
+  serializeHistoryCase,
+  type HistoryCase,
+} from '../../cases/history/notation.ts'
 import { solveHistory } from '../../cases/history/solve.ts'
 import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../read-and-grade-answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import {
-  drawValidOrder,
-  findCallOrReturnOrder,
-  findMisorderedOperations,
+  drawLegalOrderCaption,
+  findTrivialLinearization,
+  findMisorderedHistoryOps,
   generateRegisterHistory,
-  getOperationOrderField,
-  listValidOrders,
+  createHistoryOrderAnswerField,
+  listLegalHistoryOrders,
   REGISTER_QUESTION_INTRO,
-  sortOperationNames,
-  VALID_ORDER_TEXT_HEIGHT_PT,
+  sortHistoryOpNamesByRank,
+  LEGAL_ORDER_CAPTION_HEIGHT_PT,
 } from './register-history.ts'
-import { assignLinearizationPoints, toSingleServerScenario, toStaleReplicasScenario } from './register-scenario.ts'
+import {
+  assignLinearizationPoints,
+  historyToSingleServerScenario,
+  historyToStaleReplicasScenario,
+} from './register-scenario.ts'
 
 /** A printed key lists every valid order. */
 const MAX_ORDERS = 4
@@ -29,9 +38,9 @@ const MAX_ORDERS = 4
 type Level = 'linearizable' | 'sequential' | 'neither'
 
 function classify(history: HistoryCase): { level: Level; orders: readonly (readonly string[])[] } {
-  const orders = listValidOrders(history, false)
+  const orders = listLegalHistoryOrders(history, false)
   if (orders.length === 0) return { level: 'neither', orders }
-  const linearizations = listValidOrders(history, true)
+  const linearizations = listLegalHistoryOrders(history, true)
   return linearizations.length > 0 ? { level: 'linearizable', orders: linearizations } : { level: 'sequential', orders }
 }
 
@@ -85,7 +94,7 @@ const CONFUSIONS = [
 function answerWithConfusion(history: HistoryCase, { is, takenFor }: (typeof CONFUSIONS)[number]): QuestionAnswer {
   const { level, orders } = classify(history)
   if (level !== is) return getKey(history)
-  const byValue = sortOperationNames(
+  const byValue = sortHistoryOpNamesByRank(
     history,
     ({ action, value }) => 2 * (Number(value) || 0) + (action === 'read' ? 1 : 0),
   )
@@ -96,7 +105,7 @@ function findAnswerErrors(history: HistoryCase, answer: QuestionAnswer) {
   const level = getSingleValueAnswer(answer, 'level')
   return level === 'neither'
     ? []
-    : findMisorderedOperations(history, getListAnswer(answer, 'order'), level === 'linearizable')
+    : findMisorderedHistoryOps(history, getListAnswer(answer, 'order'), level === 'linearizable')
 }
 
 export const questionType: QuestionType<HistoryCase> = {
@@ -109,7 +118,7 @@ export const questionType: QuestionType<HistoryCase> = {
   ),
   generate(random, trap) {
     const history = generateRegisterHistory(random)
-    if (!history || findCallOrReturnOrder(history) || missesOwnWrite(history)) return undefined
+    if (!history || findTrivialLinearization(history) || missesOwnWrite(history)) return undefined
     const { level, orders } = classify(history)
     return level === trap && orders.length <= MAX_ORDERS ? history : undefined
   },
@@ -130,7 +139,7 @@ export const questionType: QuestionType<HistoryCase> = {
         { value: 'neither', label: 'Neither' },
       ],
     },
-    getOperationOrderField(history),
+    createHistoryOrderAnswerField(history),
   ],
   getKey,
   getOtherKeys(history) {
@@ -188,28 +197,33 @@ export const questionType: QuestionType<HistoryCase> = {
         ...(rank > 0
           ? drawOrderNumberBadge(layout, (bar.from + bar.to) / 2, bar.across, rank, isRight ? 'right' : getTone(i))
           : []),
-        ...(isChecked ? [] : [toHistoryTarget(layout, bar, { id, label, isPressed: rank > 0 })]),
+        ...(isChecked ? [] : [toHistoryClickTarget(layout, bar, { id, label, isPressed: rank > 0 })]),
       ]
     })
-    const hint = validOrder && !isRight ? drawValidOrder(validOrder, layout.height) : []
+    const hint = validOrder && !isRight ? drawLegalOrderCaption(validOrder, layout.height) : []
     return {
       width: layout.width,
-      height: layout.height + (hint.length > 0 ? VALID_ORDER_TEXT_HEIGHT_PT : 0),
-      shapes: [...drawHistoryTimeGuides(layout), ...drawHistoryOperations(history, layout, getTone), ...ranks, ...hint],
+      height: layout.height + (hint.length > 0 ? LEGAL_ORDER_CAPTION_HEIGHT_PT : 0),
+      shapes: [
+        ...drawHistoryTimeGridLines(layout),
+        ...drawHistoryOperations(history, layout, getTone),
+        ...ranks,
+        ...hint,
+      ],
     }
   },
   applyGesture: (history, answer, { type, target }) =>
     type === 'tap' && getHistoryOperationNames(history).includes(target)
       ? toggleAnswerOption(answer, 'order', target)
       : answer,
-  toCaseText: printHistory,
+  toCaseText: serializeHistoryCase,
   toScenario(history, answer) {
     const own =
       getSingleValueAnswer(answer, 'level') === 'linearizable'
         ? assignLinearizationPoints(history, getListAnswer(answer, 'order'))
         : undefined
-    if (own) return toSingleServerScenario(history, own, findAnswerErrors(history, answer).length === 0)
-    const points = assignLinearizationPoints(history, listValidOrders(history, true)[0] ?? [])
-    return points ? toSingleServerScenario(history, points, true) : toStaleReplicasScenario(history)
+    if (own) return historyToSingleServerScenario(history, own, findAnswerErrors(history, answer).length === 0)
+    const points = assignLinearizationPoints(history, listLegalHistoryOrders(history, true)[0] ?? [])
+    return points ? historyToSingleServerScenario(history, points, true) : historyToStaleReplicasScenario(history)
   },
 }

@@ -2,7 +2,7 @@ import { joinWithAnd } from '../../../lib/format-text.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { Figure, FigurePoint, FigureShape } from '../../figure/figure.ts'
 import { drawFigureLabel } from '../../figure/draw-labels-and-tables.ts'
-import { appendNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
+import { addNumberInputsToFigure, gradeEachField, toNumberAnswer } from '../number-fields.ts'
 import type { AnswerField, Misconception, QuestionType } from '../question-type.ts'
 
 interface Election {
@@ -228,7 +228,7 @@ export const questionType: QuestionType<Election> = {
     return gradeEachField(questionType, given, answer, diagnoses, explainCounts(given))
   },
   draw: (given, answer, { layout, isChecked }) =>
-    appendNumberInputs(
+    addNumberInputsToFigure(
       drawNodes(given),
       getFields(given),
       layout,

@@ -1,8 +1,8 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
-import type { Figure, FigureLayout, FigureShape } from '../../figure/figure.ts'
+import type { Figure, FigureLayoutMode, FigureShape } from '../../figure/figure.ts'
 import { drawFigureLabel, measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
-import { appendNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
+import { addNumberInputsToFigure, gradeEachField, toNumberAnswer } from '../number-fields.ts'
 import type { AnswerField, Misconception, QuestionType } from '../question-type.ts'
 
 const algorithms = {
@@ -103,7 +103,7 @@ function explainCounts(given: Contention): string[] {
   ]
 }
 
-function drawTimeline(given: Contention, layout: FigureLayout): Figure {
+function drawTimeline(given: Contention, layout: FigureLayoutMode): Figure {
   const { algorithm, finished, holder, n } = given
   const describe = (node: number) =>
     algorithm === 'maekawa'
@@ -258,7 +258,7 @@ export const questionType: QuestionType<Contention> = {
     return gradeEachField(questionType, given, answer, diagnoses, explainCounts(given))
   },
   draw: (given, answer, { layout, isChecked }) =>
-    appendNumberInputs(
+    addNumberInputsToFigure(
       drawTimeline(given, layout),
       getFields(given),
       layout,

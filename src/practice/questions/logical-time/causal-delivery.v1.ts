@@ -1,16 +1,16 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { formatVectorTimestamp, type DiagramEvent } from '../../cases/space-time/diagram-model.ts'
 import { drawSpaceTimeDiagram } from '../../cases/space-time/draw-diagram.ts'
-import { createDiagramGrid } from '../../cases/space-time/grid.ts'
-import { getEventTimeMs, getProcessNodeId, scheduleDiagramMessages } from '../../cases/space-time/scenario.ts'
-import { createOptionToggle, getListAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
+import { createSpaceTimeGrid } from '../../cases/space-time/grid.ts'
+import { getDiagramEventTimeMs, getProcessNodeId, scheduleDiagramMessages } from '../../cases/space-time/scenario.ts'
+import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import { readDiagramQuestion, type DiagramQuestion } from './diagram-question-helpers.ts'
 import {
   EMPTY_DIAGRAM_SKETCH,
   extendDiagramSketch,
-  printDiagramSketch,
+  serializeDiagramSketch,
   type DiagramSketch,
 } from './random-diagram-builder.ts'
 
@@ -149,7 +149,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
     const columns = sketch?.events.flatMap(({ process, column }) => (process === RECEIVER ? column : [])) ?? []
     if (!sketch || columns.every((column, i) => column > (columns[i - 1] ?? 0))) return undefined
     if (trap !== 'overtakes-same-sender' && !overtakesOtherSender(sketch)) return undefined
-    const given = { text: `${printDiagramSketch(sketch)}ticks sends\n` }
+    const given = { text: `${serializeDiagramSketch(sketch)}ticks sends\n` }
     const [key, arrival, fifo, othersOnly] = [isDeliverable, () => true, isNextFromSender, hasOtherCauses].map((rule) =>
       getOrder(given, rule).join(),
     )
@@ -185,7 +185,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
   draw(given, answer, { layout, isChecked }) {
     const { diagram, fields } = readDiagramQuestion(given)
     const [chosen, key] = [getListAnswer(answer, 'order'), getOrder(given, isDeliverable)]
-    return drawSpaceTimeDiagram(diagram, createDiagramGrid(diagram, layout, {}), layout, {
+    return drawSpaceTimeDiagram(diagram, createSpaceTimeGrid(diagram, layout, {}), layout, {
       styleMessage: ({ receive }) => ({ name: '', tone: receive?.process === RECEIVER ? undefined : 'muted' }),
       styleEvent(event) {
         const name = event.inline?.message ?? ''
@@ -206,12 +206,12 @@ export const questionType: QuestionType<DiagramQuestion> = {
       },
     })
   },
-  applyGesture: createOptionToggle('order'),
+  applyGesture: createAnswerToggleHandler('order'),
   toCaseText: ({ text }) => text,
   toScenario(given) {
     const arrivals = getArrivals(given)
     const order = getOrder(given, isDeliverable).join(', ')
-    const lastMs = Math.max(...arrivals.map(({ receive }) => getEventTimeMs(receive)))
+    const lastMs = Math.max(...arrivals.map(({ receive }) => getDiagramEventTimeMs(receive)))
     return {
       ...scheduleDiagramMessages(readDiagramQuestion(given).diagram, () => 'data'),
       title: 'Causal delivery',
@@ -220,7 +220,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
       knobs: { order: 'causal' },
       clients: 0,
       workload: arrivals.map(({ name, send }) => ({
-        atMs: getEventTimeMs(send),
+        atMs: getDiagramEventTimeMs(send),
         node: getProcessNodeId(send),
         op: 'broadcast',
         value: name,

@@ -1,10 +1,10 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { formatEventPath, type DiagramEvent } from '../../cases/space-time/diagram-model.ts'
 import { drawSpaceTimeDiagram } from '../../cases/space-time/draw-diagram.ts'
-import { createDiagramGrid } from '../../cases/space-time/grid.ts'
+import { createSpaceTimeGrid } from '../../cases/space-time/grid.ts'
 import { toLogicalClocksScenario } from '../../cases/space-time/scenario.ts'
 import { findCausalPathEitherWay } from '../../cases/space-time/selection.ts'
-import { createOptionToggle, getListAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
+import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import { getAnswerOptionTone, readDiagramQuestion, type DiagramQuestion } from './diagram-question-helpers.ts'
 import { generateMessageDiagram } from './random-diagram-builder.ts'
@@ -110,7 +110,7 @@ export const questionType: QuestionType<ConcurrencyQuestion> = {
   },
   draw(given, answer, { layout, isChecked }) {
     const { diagram, fields } = readDiagramQuestion(given)
-    return drawSpaceTimeDiagram(diagram, createDiagramGrid(diagram, layout, {}), layout, {
+    return drawSpaceTimeDiagram(diagram, createSpaceTimeGrid(diagram, layout, {}), layout, {
       styleEvent({ name, processName }) {
         if (name === given.event) return { isSolid: true }
         const isPressed = getListAnswer(answer, 'events').includes(name)
@@ -126,7 +126,7 @@ export const questionType: QuestionType<ConcurrencyQuestion> = {
       },
     })
   },
-  applyGesture: createOptionToggle('events'),
+  applyGesture: createAnswerToggleHandler('events'),
   toCaseText: ({ text }) => text,
   toScenario(given, answer) {
     const { diagram, fields } = readDiagramQuestion(given)

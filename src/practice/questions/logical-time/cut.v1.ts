@@ -1,10 +1,10 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { getCutFrontier, isInsideCut } from '../../cases/space-time/diagram-model.ts'
-import { explainCutCrossings } from '../../cases/space-time/explain.ts'
-import { createDiagramGrid, getCutColumns } from '../../cases/space-time/grid.ts'
+import { getCutFrontier, isEventInsideCut } from '../../cases/space-time/diagram-model.ts'
+import { explainCutConsistency } from '../../cases/space-time/explain.ts'
+import { createSpaceTimeGrid, getDiagramCutColumns } from '../../cases/space-time/grid.ts'
 import { toLogicalClocksScenario } from '../../cases/space-time/scenario.ts'
 import { findOrphanAndInTransitMessages } from '../../cases/space-time/solve.ts'
-import { createOptionToggle, gradeAllOrNothing } from '../read-and-grade-answers.ts'
+import { createAnswerToggleHandler, gradeAllOrNothing } from '../read-and-grade-answers.ts'
 import type { QuestionType } from '../question-type.ts'
 import {
   createMessageSetField,
@@ -51,7 +51,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
     for (let attempt = 0; attempt < CUTS_PER_DIAGRAM; attempt++) {
       const counts = rows.map(({ length }) => random.integer(1, length))
       const { orphans, inTransit } = findOrphanAndInTransitMessages(diagram, counts)
-      const inside = events.filter((event) => isInsideCut(counts, event))
+      const inside = events.filter((event) => isEventInsideCut(counts, event))
       const isSlanted = events.some(
         (event) => !inside.includes(event) && inside.some(({ column }) => column > event.column),
       )
@@ -62,7 +62,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
   },
   getPrompt(given) {
     const { inTimeOrder, counts } = readCut(given)
-    const inside = inTimeOrder.filter((event) => isInsideCut(counts, event)).map(({ name }) => name)
+    const inside = inTimeOrder.filter((event) => isEventInsideCut(counts, event)).map(({ name }) => name)
     return {
       situation: `The arrows are messages. The dashed line is a cut that contains the events ${joinWithAnd(inside)}.`,
       question: 'Which messages, if any, make the cut inconsistent?',
@@ -75,22 +75,22 @@ export const questionType: QuestionType<DiagramQuestion> = {
     const { diagram, counts, orphans } = readCut(given)
     const verdict = `The cut is ${orphans.length > 0 ? 'inconsistent' : 'consistent'}.`
     return gradeAllOrNothing(questionType, given, answer, DIAGNOSES, [
-      `${verdict} ${explainCutCrossings(diagram, counts)}`,
+      `${verdict} ${explainCutConsistency(diagram, counts)}`,
     ])
   },
   draw(given, answer, display) {
     const { diagram, counts, messages, orphans, inTransit } = readCut(given)
-    const grid = createDiagramGrid(diagram, display.layout, {})
+    const grid = createSpaceTimeGrid(diagram, display.layout, {})
     return drawMessageSetQuestion(given, answer, display, {
       grid,
       options: messages,
       key: orphans,
-      cuts: [{ columns: getCutColumns(diagram, grid, counts), tone: 'concurrent' }],
+      cuts: [{ columns: getDiagramCutColumns(diagram, grid, counts), tone: 'concurrent' }],
       getVerdict: (message) =>
         orphans.includes(message) ? 'orphan' : inTransit.includes(message) ? 'in transit' : undefined,
     })
   },
-  applyGesture: createOptionToggle('messages'),
+  applyGesture: createAnswerToggleHandler('messages'),
   toCaseText: ({ text }) => text,
   toScenario(given) {
     const { diagram, counts } = readCut(given)
@@ -98,7 +98,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
       title: 'Consistent cuts',
       clock: 'none',
       caption: 'Watch the messages that cross the dashed line.',
-      conclusion: explainCutCrossings(diagram, counts),
+      conclusion: explainCutConsistency(diagram, counts),
     })
   },
 }

@@ -1,11 +1,15 @@
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import { splitNotationLines } from '../../cases/notation.ts'
-import { formatDiagramMessage, getEventGraph, type DiagramMessage } from '../../cases/space-time/diagram-model.ts'
+import {
+  formatDiagramMessage,
+  getSpaceTimeEventGraph,
+  type DiagramMessage,
+} from '../../cases/space-time/diagram-model.ts'
 import { drawSpaceTimeDiagram, type DiagramCutLine } from '../../cases/space-time/draw-diagram.ts'
-import type { SpaceTimeFigureLayout } from '../../cases/space-time/grid.ts'
+import type { SpaceTimeGrid } from '../../cases/space-time/grid.ts'
 import { parseSpaceTimeCase } from '../../cases/space-time/parse.ts'
 import { solveSpaceTimeCase } from '../../cases/space-time/solve.ts'
-import type { Figure, FigureLayout, FigureTone } from '../../figure/figure.ts'
+import type { Figure, FigureLayoutMode, FigureTone } from '../../figure/figure.ts'
 import { getListAnswer } from '../read-and-grade-answers.ts'
 import type { AnswerField, QuestionAnswer } from '../question-type.ts'
 
@@ -16,7 +20,7 @@ export interface DiagramQuestion {
 
 export const readDiagramQuestion = memoizeWeak(({ text }: DiagramQuestion) => {
   const diagram = parseSpaceTimeCase(splitNotationLines(text))
-  const graph = getEventGraph(diagram)
+  const graph = getSpaceTimeEventGraph(diagram)
   const inTimeOrder = graph.events.toSorted((a, b) => a.column - b.column)
   return { diagram, ...graph, inTimeOrder, fields: solveSpaceTimeCase(diagram).fields }
 })
@@ -45,7 +49,7 @@ export const createMessageSetField = (label: string, messages: readonly DiagramM
 })
 
 interface MessageSetFigure {
-  readonly grid: SpaceTimeFigureLayout
+  readonly grid: SpaceTimeGrid
   readonly options: readonly DiagramMessage[]
   readonly key: readonly DiagramMessage[]
   readonly cuts: readonly DiagramCutLine[]
@@ -57,7 +61,7 @@ interface MessageSetFigure {
 export function drawMessageSetQuestion(
   given: DiagramQuestion,
   answer: QuestionAnswer,
-  { layout, isChecked }: { readonly layout: FigureLayout; readonly isChecked: boolean },
+  { layout, isChecked }: { readonly layout: FigureLayoutMode; readonly isChecked: boolean },
   { grid, options, key, cuts, getVerdict }: MessageSetFigure,
 ): Figure {
   const styleOption = (message: DiagramMessage, part: string, label: string) => {

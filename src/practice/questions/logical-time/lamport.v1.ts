@@ -1,4 +1,4 @@
-import { createTimestampQuestionType, incrementTimestamp, mergeTimestamps } from './timestamp-question.ts'
+import { createTimestampQuestionType, incrementLogicalTimestamp, mergeLogicalTimestamps } from './timestamp-question.ts'
 
 export const questionType = createTimestampQuestionType({
   clock: 'lamport',
@@ -7,22 +7,22 @@ export const questionType = createTimestampQuestionType({
     'no-increment': {
       title: 'Does not add 1 at a receive',
       diagnosis: 'you took the maximum but did not add 1',
-      rule: mergeTimestamps,
+      rule: mergeLogicalTimestamps,
     },
     'ignores-own-clock': {
       title: 'Ignores the receiver’s own clock',
       diagnosis: 'you used only the timestamp of the message',
-      rule: (_, sent) => incrementTimestamp(sent, 0),
+      rule: (_, sent) => incrementLogicalTimestamp(sent, 0),
     },
     'ignores-message': {
       title: 'Ignores the timestamp of a message',
       diagnosis: 'you ignored the timestamp of the message',
-      rule: (own) => incrementTimestamp(own, 0),
+      rule: (own) => incrementLogicalTimestamp(own, 0),
     },
     'increments-first': {
       title: 'Adds 1 before taking the maximum',
       diagnosis: 'you added 1 before taking the maximum',
-      rule: (own, sent) => mergeTimestamps(incrementTimestamp(own, 0), sent),
+      rule: (own, sent) => mergeLogicalTimestamps(incrementLogicalTimestamp(own, 0), sent),
     },
   },
   hasTrap: (_, key, answers) => new Set([key, ...Object.values(answers)]).size > Object.keys(answers).length,

@@ -75,7 +75,7 @@ export function sketchRandomMessage(random: SequentialRng, lastColumn: number, l
 }
 
 /** Returns the sketch in the worksheet's notation. */
-export function printDiagramSketch({ events, arrows }: DiagramSketch): string {
+export function serializeDiagramSketch({ events, arrows }: DiagramSketch): string {
   const sorted = events.toSorted((a, b) => a.column - b.column || a.process - b.process)
   const nameOf = (event: DiagramSketchEvent) => event.text ?? 'abcdefghijkmnpqrs'.charAt(sorted.indexOf(event))
   const rows = DIAGRAM_SKETCH_PROCESSES.map((process) => {
@@ -107,6 +107,6 @@ export function generateMessageDiagram(random: SequentialRng): string | undefine
   const { events } = sketch
   const isBalanced = DIAGRAM_SKETCH_PROCESSES.every((p) => events.filter(({ process }) => process === p).length >= 2)
   return isBalanced && new Set(events.map(({ column }) => column)).size === lastColumn
-    ? printDiagramSketch(sketch)
+    ? serializeDiagramSketch(sketch)
     : undefined
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import type { BroadcastNodeState } from '../../../content/protocols/broadcast/definitions.ts'
-import type { BankNodeState } from '../../../content/protocols/chandy-lamport/definitions.ts'
-import type { ClockProcessState } from '../../../content/protocols/logical-clocks/definitions.ts'
+import type { ChandyLamportNodeState } from '../../../content/protocols/chandy-lamport/definitions.ts'
+import type { LogicalClocksNodeState } from '../../../content/protocols/logical-clocks/definitions.ts'
 import { parseScenario } from '../../../core/engine/parse-scenario.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { loadQuestionType } from '../question-registry.ts'
@@ -82,10 +82,10 @@ function compareRun(id: string, states: readonly unknown[], diagram: Diagram, ke
     const recorded = findRecordedTransfers(diagram)
     const sumAt = (p: number) =>
       recorded.reduce((sum, { to, label }) => sum + (diagram.processOf(to) === p ? Number(label) : 0), 0)
-    const snapshots = (states as BankNodeState[]).slice(0, 3).map(({ disk }) => disk.localSnapshots[0])
+    const snapshots = (states as ChandyLamportNodeState[]).slice(0, 3).map(({ disk }) => disk.localSnapshots[0])
     return [snapshots.map((s) => [s?.channelState, s?.openChannels]), [0, 1, 2].map((p) => [sumAt(p), []])]
   }
-  const rows = (states as ClockProcessState[]).map(({ disk }) => disk.events)
+  const rows = (states as LogicalClocksNodeState[]).map(({ disk }) => disk.events)
   if (id === 'cut') return [rows.map((row) => row.map(({ name }) => name)), diagram.rows]
   const clock = id === 'lamport' ? id : 'vector'
   return [

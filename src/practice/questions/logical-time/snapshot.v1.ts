@@ -1,15 +1,15 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import {
   getTransferAmount,
-  isInsideCut,
+  isEventInsideCut,
   isMarkerMessage,
   type DiagramEvent,
 } from '../../cases/space-time/diagram-model.ts'
 import { getSnapshotOrRecoveryLine } from '../../cases/space-time/draw.ts'
-import { explainChannelRecording } from '../../cases/space-time/explain.ts'
-import { createDiagramGrid } from '../../cases/space-time/grid.ts'
-import { getEventTimeMs, toSnapshotScenario } from '../../cases/space-time/scenario.ts'
-import { createOptionToggle, getListAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
+import { explainSnapshotChannelState } from '../../cases/space-time/explain.ts'
+import { createSpaceTimeGrid } from '../../cases/space-time/grid.ts'
+import { getDiagramEventTimeMs, toSnapshotScenario } from '../../cases/space-time/scenario.ts'
+import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
 import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
 import type { QuestionType } from '../question-type.ts'
 import {
@@ -22,7 +22,7 @@ import type { DiagramQuestion } from './diagram-question-helpers.ts'
 import {
   extendDiagramSketch,
   getOtherProcesses,
-  printDiagramSketch,
+  serializeDiagramSketch,
   sketchRandomMessage,
   DIAGRAM_SKETCH_PROCESSES,
 } from './random-diagram-builder.ts'
@@ -68,7 +68,7 @@ function readSnapshot(given: DiagramQuestion) {
     inFlightAtStart: transfers.filter(
       ({ send, receive }) => send.column < start.column && start.column < (receive?.column ?? 0),
     ),
-    late: transfers.filter(({ receive }) => !isInsideCut(counts, receive)),
+    late: transfers.filter(({ receive }) => !isEventInsideCut(counts, receive)),
   }
 }
 
@@ -95,7 +95,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
     for (const amount of random.shuffle([5, 10, 15, 20, 25, 30]).slice(0, 4))
       sketch = extendDiagramSketch(sketch, LAST_COLUMN, () => proposeTransfer(amount))
     if (!sketch) return undefined
-    const given = { text: `${printDiagramSketch(sketch)}balance ${BALANCE}\n` }
+    const given = { text: `${serializeDiagramSketch(sketch)}balance ${BALANCE}\n` }
     const { recorded, inFlightAtStart, late } = readSnapshot(given)
     const answers = [[], recorded, inFlightAtStart, late].map((messages) =>
       JSON.stringify(toMessageSetAnswer(messages)),
@@ -124,7 +124,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
     const reasons = transfers.flatMap((message) => {
       const { receive } = message
       const needsReason = receive && (recorded.includes(message) || chosen.includes(receive.name))
-      return needsReason ? explainChannelRecording(diagram, counts, receive) : []
+      return needsReason ? explainSnapshotChannelState(diagram, counts, receive) : []
     })
     const balances = Object.entries(fields.snapshot?.balances ?? {}).map(([name, balance]) => `${balance} at ${name}`)
     const total = `The recorded balances are ${joinWithAnd(balances)}. With ${recorded.map(getTransferAmount).join(' + ')} in the channels, the total is ${fields.snapshot?.total}.`
@@ -132,7 +132,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
   },
   draw(given, answer, display) {
     const { diagram, fields, transfers, recorded } = readSnapshot(given)
-    const grid = createDiagramGrid(diagram, display.layout, {})
+    const grid = createSpaceTimeGrid(diagram, display.layout, {})
     const line = display.isChecked && getSnapshotOrRecoveryLine(diagram, grid, fields)
     return drawMessageSetQuestion(given, answer, display, {
       grid,
@@ -143,7 +143,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
         recorded.includes(message) ? 'recorded' : isChosen ? 'not recorded' : undefined,
     })
   },
-  applyGesture: createOptionToggle('messages'),
+  applyGesture: createAnswerToggleHandler('messages'),
   toCaseText: ({ text }) => text,
   toScenario(given, answer) {
     const { diagram, transfers, recorded } = readSnapshot(given)
@@ -162,7 +162,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
         atMs: 0,
         say: `Watch the transfer of ${label} from ${send.processName} to ${receive.processName}, and the markers.`,
       },
-      { atMs: getEventTimeMs(receive), say: `When that transfer arrives, ${receive.processName} ${outcome}.` },
+      { atMs: getDiagramEventTimeMs(receive), say: `When that transfer arrives, ${receive.processName} ${outcome}.` },
     ]
     return { ...scenario, beats }
   },

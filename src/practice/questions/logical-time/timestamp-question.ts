@@ -2,7 +2,7 @@ import { joinWithAnd } from '../../../lib/format-text.ts'
 import { isSameList } from '../../../lib/lists.ts'
 import { formatVectorTimestamp, type DiagramEvent } from '../../cases/space-time/diagram-model.ts'
 import { drawSpaceTimeDiagram, toRectShape } from '../../cases/space-time/draw-diagram.ts'
-import { createDiagramGrid } from '../../cases/space-time/grid.ts'
+import { createSpaceTimeGrid } from '../../cases/space-time/grid.ts'
 import { toLogicalClocksScenario } from '../../cases/space-time/scenario.ts'
 import type { FigurePoint, FigureShape } from '../../figure/figure.ts'
 import { getSingleValueAnswer, parseAnswerNumbers } from '../read-and-grade-answers.ts'
@@ -28,12 +28,13 @@ interface TimestampQuestionSpec {
 
 const MAX_EXPLAINED_ERRORS = 4
 
-export const incrementTimestamp = (time: Timestamp, entry: number): Timestamp =>
+export const incrementLogicalTimestamp = (time: Timestamp, entry: number): Timestamp =>
   time.with(entry, (time[entry] ?? 0) + 1)
-export const mergeTimestamps = (own: Timestamp, sent: Timestamp): Timestamp =>
+export const mergeLogicalTimestamps = (own: Timestamp, sent: Timestamp): Timestamp =>
   own.map((n, i) => Math.max(n, sent[i] ?? 0))
 
-const receiveCorrectly: ReceiveRule = (own, sent, entry) => incrementTimestamp(mergeTimestamps(own, sent), entry)
+const receiveCorrectly: ReceiveRule = (own, sent, entry) =>
+  incrementLogicalTimestamp(mergeLogicalTimestamps(own, sent), entry)
 
 /** Each timestamp is checked against the student's own earlier ones, so one mistake is penalized only once. */
 export function createTimestampQuestionType(spec: TimestampQuestionSpec): QuestionType<DiagramQuestion> {
@@ -51,7 +52,7 @@ export function createTimestampQuestionType(spec: TimestampQuestionSpec): Questi
     return {
       own,
       sent,
-      time: incoming && sent ? rule(own, sent, entry, incoming.send.process) : incrementTimestamp(own, entry),
+      time: incoming && sent ? rule(own, sent, entry, incoming.send.process) : incrementLogicalTimestamp(own, entry),
     }
   }
 
@@ -79,7 +80,7 @@ export function createTimestampQuestionType(spec: TimestampQuestionSpec): Questi
       const unchanged = applyRule(receiveCorrectly, event, (earlier) => getRightTime(given, earlier))
       const usesWrongValues = String([own, sent]) !== String([unchanged.own, unchanged.sent])
       const clockText = `${usesWrongValues ? 'With your values, ' : ''}${event.processName}’s clock is ${format(own)}`
-      const tick = isVector ? format(incrementTimestamp(zero, event.process)) : '1'
+      const tick = isVector ? format(incrementLogicalTimestamp(zero, event.process)) : '1'
       const calculation = sent
         ? `${clockText} and the message carries ${format(sent)}: max(${format(own)}, ${format(sent)}) + ${tick} = ${format(time)}.`
         : `${clockText}, so ${event.name} gets ${format(own)} + ${tick} = ${format(time)}.`
@@ -152,7 +153,7 @@ export function createTimestampQuestionType(spec: TimestampQuestionSpec): Questi
           { type: 'input', field: event.name, center, width: 2 * half[0], height: 2 * half[1], ...(tone && { tone }) },
         ]
       }
-      return drawSpaceTimeDiagram(diagram, createDiagramGrid(diagram, layout, { boxWidth: 2 * half[0] }), layout, {
+      return drawSpaceTimeDiagram(diagram, createSpaceTimeGrid(diagram, layout, { boxWidth: 2 * half[0] }), layout, {
         eventBox: { half, draw: drawBox },
         styleEvent(event) {
           const check = checks.get(event)

@@ -1,4 +1,4 @@
-import { createTimestampQuestionType, incrementTimestamp, mergeTimestamps } from './timestamp-question.ts'
+import { createTimestampQuestionType, incrementLogicalTimestamp, mergeLogicalTimestamps } from './timestamp-question.ts'
 
 export const questionType = createTimestampQuestionType({
   clock: 'vector',
@@ -7,18 +7,18 @@ export const questionType = createTimestampQuestionType({
     'no-increment': {
       title: 'Does not count a receive as an event',
       diagnosis: 'you merged the vectors but did not count the receive itself',
-      rule: mergeTimestamps,
+      rule: mergeLogicalTimestamps,
     },
     'sender-entry-only': {
       title: 'Merges only the sender’s entry',
       diagnosis: 'you merged only the sender’s entry, but the maximum applies to every entry',
       rule: (own, sent, entry, senderEntry) =>
-        incrementTimestamp(own.with(senderEntry, mergeTimestamps(own, sent)[senderEntry] ?? 0), entry),
+        incrementLogicalTimestamp(own.with(senderEntry, mergeLogicalTimestamps(own, sent)[senderEntry] ?? 0), entry),
     },
     overwrites: {
       title: 'Copies a message’s entries instead of taking the maximum',
       diagnosis: 'you copied an entry of the message over a larger one',
-      rule: (own, sent, entry) => incrementTimestamp(sent.with(entry, own[entry] ?? 0), entry),
+      rule: (own, sent, entry) => incrementLogicalTimestamp(sent.with(entry, own[entry] ?? 0), entry),
     },
   },
   hasTrap: (trap, key, answers) => answers[trap === 'older-entry' ? 'overwrites' : 'sender-entry-only'] !== key,

@@ -1,9 +1,9 @@
 import { solveClockSyncCase, type ClockSyncCase } from '../../cases/clock-sync/solve.ts'
-import { drawClockExchange } from '../../cases/clock-sync/draw.ts'
-import { explainClockExchange } from '../../cases/clock-sync/explain.ts'
-import { printClockSyncCase } from '../../cases/clock-sync/notation.ts'
-import { toClockExchangeScenario } from '../../cases/clock-sync/scenario.ts'
-import { appendNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
+import { drawClockSyncExchange } from '../../cases/clock-sync/draw.ts'
+import { explainClockSyncExchange } from '../../cases/clock-sync/explain.ts'
+import { serializeClockSyncCase } from '../../cases/clock-sync/notation.ts'
+import { toClockSyncExchangeScenario } from '../../cases/clock-sync/scenario.ts'
+import { addNumberInputsToFigure, gradeEachField, toNumberAnswer } from '../number-fields.ts'
 import type { AnswerField, Misconception, QuestionType } from '../question-type.ts'
 
 type Exchange = Readonly<Record<'t1' | 't2' | 't3' | 't4' | 'minDelay', number>>
@@ -86,19 +86,19 @@ export const questionType: QuestionType<Exchange> = {
         'You used the whole round trip as the error bound. The estimate is in the middle of the possible range, so the error is at most half of that range.',
       'ignores-minimum': `You left out the minimum delay. No message is faster than ${minDelay} ms, which narrows the range.`,
     }
-    const explanation = explainClockExchange(getTimes(given), String(minDelay), ' ms')
+    const explanation = explainClockSyncExchange(getTimes(given), String(minDelay), ' ms')
       .slice(0, fields.length)
       .map(({ statement, reason }) => `${statement}. ${reason}`)
     return gradeEachField(questionType, given, answer, diagnoses, explanation)
   },
   draw: (given, answer, { layout, isChecked }) =>
-    appendNumberInputs(
-      drawClockExchange(getTimes(given), 0),
+    addNumberInputsToFigure(
+      drawClockSyncExchange(getTimes(given), 0),
       fields,
       layout,
       answer,
       isChecked ? questionType.getKey(given) : undefined,
     ),
-  toCaseText: (given) => printClockSyncCase(toCase(given)),
-  toScenario: (given) => toClockExchangeScenario(toCase(given), getTimes(given)),
+  toCaseText: (given) => serializeClockSyncCase(toCase(given)),
+  toScenario: (given) => toClockSyncExchangeScenario(toCase(given), getTimes(given)),
 }

@@ -1,7 +1,7 @@
 import { capitalize, joinWithAnd } from '../../../lib/format-text.ts'
 import { getClientCoordinatedQuorumKnobs } from '../../cases/quorum/scenario.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
-import type { FigureLayout, FigureShape } from '../../figure/figure.ts'
+import type { FigureLayoutMode, FigureShape } from '../../figure/figure.ts'
 import { drawFigureLabel } from '../../figure/draw-labels-and-tables.ts'
 import { getSingleValueAnswer } from '../read-and-grade-answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
@@ -16,7 +16,7 @@ const QUORUMS = { n: 5, r: 2, w: 2 }
 const READ_AT_MS = 70
 /** The run first stores the old value, and starts the write of the question at this time. */
 const WRITE_AT_MS = 300
-const ARROW_PITCH_PT: Record<FigureLayout, number> = { print: 17, wide: 23, narrow: 30 }
+const ARROW_PITCH_PT: Record<FigureLayoutMode, number> = { print: 17, wide: 23, narrow: 30 }
 
 const replicas = [0, 1, 2, 3, 4]
 const messageTypes = [

@@ -1,10 +1,15 @@
 import { drawReplicaRows } from '../../cases/quorum/draw.ts'
-import { formatQuorumSizes, formatReplicaCount, printQuorumCase, solveQuorumCase } from '../../cases/quorum/quorums.ts'
-import type { QuorumCase } from '../../cases/quorum/quorums.ts'
+import {
+  formatQuorumSizes,
+  formatReplicaCount,
+  serializeQuorumCase,
+  solveQuorumCase,
+} from '../../cases/quorum/notation-and-solver.ts'
+import type { QuorumCase } from '../../cases/quorum/notation-and-solver.ts'
 import { countMinUpdatedReplicas, toQuorumScenario, type QuorumWriteState } from '../../cases/quorum/scenario.ts'
 import { drawFigureLabel } from '../../figure/draw-labels-and-tables.ts'
 import { getSingleValueAnswer } from '../read-and-grade-answers.ts'
-import { appendNumberInputs, gradeEachField } from '../number-fields.ts'
+import { addNumberInputsToFigure, gradeEachField } from '../number-fields.ts'
 import type { AnswerField, QuestionAnswer, QuestionType } from '../question-type.ts'
 
 interface QuorumRead extends QuorumCase {
@@ -145,7 +150,7 @@ export const questionType: QuestionType<QuorumRead> = {
       chosen > 0 && chosen !== holders
         ? [drawFigureLabel([figure.width / 2, VERDICT_HEIGHT_PT / 2], verdict, { tone: 'wrong', isBold: true })]
         : []
-    return appendNumberInputs(
+    return addNumberInputsToFigure(
       { ...figure, shapes: [...figure.shapes, ...marks] },
       [smallestRField],
       layout,
@@ -155,7 +160,7 @@ export const questionType: QuestionType<QuorumRead> = {
   },
   applyGesture: (_given, answer, { type, target }) => (type === 'tap' ? { ...answer, holders: target } : answer),
   toCaseText: (given) =>
-    printQuorumCase(given) +
+    serializeQuorumCase(given) +
     (given.state === 'in-progress' ? '# These answers apply once the write has completed.\n' : ''),
   toScenario: (given) => toQuorumScenario(given, given.state),
 }

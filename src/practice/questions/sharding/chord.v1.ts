@@ -1,6 +1,6 @@
 import { isSameList } from '../../../lib/lists.ts'
 import { drawChordFigure } from '../../cases/chord/draw.ts'
-import { printChordCase } from '../../cases/chord/notation.ts'
+import { serializeChordCase } from '../../cases/chord/notation.ts'
 import {
   explainChordHop,
   findChordOwner,
@@ -144,6 +144,6 @@ export const questionType: QuestionType<Lookup> = {
     if (index >= 0) return toAnswer(hops.slice(0, index))
     return type === 'tap' ? toAnswer([...hops, Number(target)]) : answer
   },
-  toCaseText: (given) => printChordCase(toCase(given)),
+  toCaseText: (given) => serializeChordCase(toCase(given)),
   toScenario: (given) => toChordScenario(toCase(given)),
 }

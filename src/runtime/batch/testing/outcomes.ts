@@ -1,4 +1,4 @@
-import { censoredLowerBound, isCensored, type CensoredNumber } from '../metric-sample.ts'
+import { censoredLowerBound, isCensoredNumber, type CensoredNumber } from '../metric-sample.ts'
 import type { BatchRunOutcome } from '../run-outcome.ts'
 
 export const fakeOutcomeWithMetric = (amount: CensoredNumber | null, seed: number): BatchRunOutcome => ({
@@ -6,5 +6,5 @@ export const fakeOutcomeWithMetric = (amount: CensoredNumber | null, seed: numbe
   checksum: '',
   verdicts: [],
   measures: [amount === null ? null : censoredLowerBound(amount)],
-  ...(amount !== null && isCensored(amount) && { notYet: { 0: amount.atLeast } }),
+  ...(amount !== null && isCensoredNumber(amount) && { notYet: { 0: amount.atLeast } }),
 })

@@ -1,4 +1,4 @@
-import { getOkOperations, valueToJsonKey } from '../../../core/checkers/echo-and-unique-id-checkers.ts'
+import { getOkOperations, valueToJsonKey } from '../../../core/checkers/response-checkers.ts'
 import { getOpResultAsList, sumCounterAdds } from '../../../core/checkers/eventual-consistency.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { buildRandomFault, getFaultPeerCandidates } from '../../../core/engine/random-faults.ts'

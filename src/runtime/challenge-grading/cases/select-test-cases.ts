@@ -88,6 +88,6 @@ export function selectTestCases(setup: Setup): Pick<ChallengeDefinition, 'testCa
 }
 
 /** Returns the challenge's random faults and the faults that its test cases inject. */
-export const getInjectedFaults = ({ faults, testCases, finalCase }: ChallengeDefinition): Faults => [
+export const getChallengeFaultKinds = ({ faults, testCases, finalCase }: ChallengeDefinition): Faults => [
   ...new Set([...faults, ...[...testCases, finalCase].flatMap((id) => requirements[id][0])]),
 ]

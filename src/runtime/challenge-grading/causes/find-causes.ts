@@ -7,13 +7,13 @@ import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
 import { ddmin } from '../../fault-search/ddmin.ts'
 import {
   CounterfactualRunner,
-  findResponseStep,
+  findRespondingServerStep,
   getServerIds,
-  getProgramVariables,
-  type ProgramVariables,
-  type RunWithSteps,
+  getStudentProgramState,
+  type StudentProgramState,
+  type RunWithServerSteps,
   type RecordedServerStep,
-  type ServerStepOverride,
+  type CounterfactualStepOverride,
 } from './record-server-steps.ts'
 
 /** Finds the steps that explain a violation. Nothing here knows the names of a program's messages or variables. */
@@ -47,7 +47,11 @@ interface FailureAnalysis {
 }
 
 /** Explains the violation of a recorded run, with the help of a limited number of reruns. */
-export function findFailureCauses(challenge: CodingChallenge, run: RunWithSteps, violation: Verdict): FailureAnalysis {
+export function findFailureCauses(
+  challenge: CodingChallenge,
+  run: RunWithServerSteps,
+  violation: Verdict,
+): FailureAnalysis {
   const runner = new CounterfactualRunner(challenge, run.plan, violation)
   const involved = run.operations.filter(({ op }) => violation.evidence.operations?.includes(op.id))
   const losses = findLostWrites(run, involved)
@@ -55,7 +59,7 @@ export function findFailureCauses(challenge: CodingChallenge, run: RunWithSteps,
   const forgotten = findForgottenVariables(challenge, run, runner)
   const messages = findDecisiveMessages(challenge, run, runner)
   const responses = involved.flatMap((request) => checkResponse(challenge, run, request, violation))
-  const responders = run.operations.flatMap((request) => findResponseStep(run, request) ?? [])
+  const responders = run.operations.flatMap((request) => findRespondingServerStep(run, request) ?? [])
   const elections = findLeaderElectionSteps(run).filter(({ after }, i, all) => {
     const isSameTerm = (state: NodeState) =>
       state.id === after.id && getLeaderTerm(run, state) === getLeaderTerm(run, after)
@@ -71,18 +75,19 @@ export function findFailureCauses(challenge: CodingChallenge, run: RunWithSteps,
 }
 
 /** Returns the term in which a server is the leader: null if it has no term, and undefined if it is not the leader. */
-function getLeaderTerm({ plan }: RunWithSteps, state: NodeState): number | null | undefined {
+function getLeaderTerm({ plan }: RunWithServerSteps, state: NodeState): number | null | undefined {
   const { kind, epoch = null } = plan.protocol.view(state)
   return kind === 'leader' ? epoch : undefined
 }
 
-export const findLeaderElectionSteps = (run: RunWithSteps): readonly RecordedServerStep[] =>
+export const findLeaderElectionSteps = (run: RunWithServerSteps): readonly RecordedServerStep[] =>
   run.steps.filter(({ before, after }) => ![undefined, getLeaderTerm(run, before)].includes(getLeaderTerm(run, after)))
 
-const getStoredWrites = ({ plan }: RunWithSteps, state: NodeState) => plan.protocol.replica(state).map(({ op }) => op)
+const getStoredWrites = ({ plan }: RunWithServerSteps, state: NodeState) =>
+  plan.protocol.replica(state).map(({ op }) => op)
 
 /** Finds the steps in which a server loses one of `writes` from the data that its program passed to `track()`. */
-function findLostWrites(run: RunWithSteps, writes: readonly OperationRecord[]): readonly FailureCause[] {
+function findLostWrites(run: RunWithServerSteps, writes: readonly OperationRecord[]): readonly FailureCause[] {
   return run.steps.flatMap((step) => {
     const [before, after] = [getStoredWrites(run, step.before), getStoredWrites(run, step.after)]
     return writes
@@ -96,7 +101,7 @@ function findLostWrites(run: RunWithSteps, writes: readonly OperationRecord[]): 
 }
 
 /** Finds the first step in which a server has two copies of each of `writes`. */
-const findRepeatedWrites = (run: RunWithSteps, writes: readonly OperationRecord[]): readonly FailureCause[] =>
+const findRepeatedWrites = (run: RunWithServerSteps, writes: readonly OperationRecord[]): readonly FailureCause[] =>
   writes.flatMap((write) => {
     const step = run.steps.find(
       ({ after }) => getStoredWrites(run, after).filter((id) => id === write.op.id).length > 1,
@@ -109,7 +114,7 @@ const STORES = ['state', 'disk'] as const
 /** Finds the variables that a restart changed and whose old values would have prevented the violation. */
 function findForgottenVariables(
   { knobs }: CodingChallenge,
-  { steps, plan }: RunWithSteps,
+  { steps, plan }: RunWithServerSteps,
   runner: CounterfactualRunner,
 ): readonly FailureCause[] {
   const changes = steps.flatMap((step, i) => {
@@ -117,7 +122,7 @@ function findForgottenVariables(
     const crash =
       type === 'start' && steps.findLast(({ event }, j) => j < i && event.node === node && event.type === 'crash')
     if (!crash) return []
-    const [old, now] = [getProgramVariables(crash.before), getProgramVariables(step.after)]
+    const [old, now] = [getStudentProgramState(crash.before), getStudentProgramState(step.after)]
     return STORES.flatMap((store) =>
       Object.entries(old[store] ?? {})
         // A leader that stays the leader would only undo the crash.
@@ -133,13 +138,13 @@ function findForgottenVariables(
     )
   })
   const isPreventedByKeeping = (kept: typeof changes): boolean => {
-    const latest = new Map<NodeId, ProgramVariables>()
-    const keep: ServerStepOverride = (event, { id }, result) => {
+    const latest = new Map<NodeId, StudentProgramState>()
+    const keep: CounterfactualStepOverride = (event, { id }, result) => {
       const old = latest.get(id)
       const restored = kept.filter(
         ({ step }) => event.kind === 'start' && step.event.node === id && step.event.at === event.at,
       )
-      const context = { ...getProgramVariables(result) }
+      const context = { ...getStudentProgramState(result) }
       for (const { place: store, name } of restored)
         context[store] = { ...context[store], [name]: old?.[store]?.[name] }
       latest.set(id, context)
@@ -163,7 +168,7 @@ const MAX_DECISIVE_MESSAGES = 4
 /** Finds a minimal set of late, duplicated or reordered messages that is enough to cause the violation. */
 function findDecisiveMessages(
   { links: { delayMs = [10, 10] } }: CodingChallenge,
-  run: RunWithSteps,
+  run: RunWithServerSteps,
   runner: CounterfactualRunner,
 ): readonly FailureCause[] {
   const { network } = run.plan.scenario
@@ -190,7 +195,7 @@ function findDecisiveMessages(
     ({ delivery, isReordered }) => isLateOrCopy(delivery) || (isReordered && isOrderDecisive),
   )
   const suspectIds = new Set(suspects.map(({ delivery }) => getId(delivery)))
-  const deliverOnly = (kept: typeof suspects): ServerStepOverride => {
+  const deliverOnly = (kept: typeof suspects): CounterfactualStepOverride => {
     const ids = new Set(kept.map(({ delivery }) => getId(delivery)))
     const isDropped = (event: Delivery) =>
       (isLateOrCopy(event) || suspectIds.has(getId(event))) && !ids.has(getId(event))
@@ -222,11 +227,11 @@ function findReorderedDeliveries(trace: readonly TraceEvent[]): ReadonlySet<Deli
 /** Reports a response that was sent without a majority, in a challenge whose requests need one. */
 function checkResponse(
   { quorum }: CodingChallenge,
-  run: RunWithSteps,
+  run: RunWithServerSteps,
   request: OperationRecord,
   { evidence }: Verdict,
 ): readonly FailureCause[] {
-  const step = request.outcome === 'ok' && quorum !== 'all' ? findResponseStep(run, request) : undefined
+  const step = request.outcome === 'ok' && quorum !== 'all' ? findRespondingServerStep(run, request) : undefined
   if (!step?.world) return []
   const { node } = step.event
   const { sides, links, nodes } = step.world
@@ -245,7 +250,7 @@ function checkResponse(
   // A program may also keep the write outside the data that it tracks.
   const mentions = ({ state }: (typeof nodes)[number]) =>
     STORES.some((store) =>
-      JSON.stringify(getProgramVariables(state)[store] ?? {}).includes(JSON.stringify(write?.op.id ?? null)),
+      JSON.stringify(getStudentProgramState(state)[store] ?? {}).includes(JSON.stringify(write?.op.id ?? null)),
     )
   const holders = all.filter(
     (id) =>

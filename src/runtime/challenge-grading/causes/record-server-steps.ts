@@ -12,9 +12,9 @@ import { getGradingCheckerSuite } from '../checkers.ts'
 import { finishAndGradeRun, type GradedRun } from '../grade.ts'
 
 /** The variables of a student's program on one server. Both are undefined until the server has started. */
-export type ProgramVariables = Partial<Readonly<Record<'state' | 'disk', Readonly<Record<string, unknown>>>>>
+export type StudentProgramState = Partial<Readonly<Record<'state' | 'disk', Readonly<Record<string, unknown>>>>>
 
-export const getProgramVariables = ({ context }: { readonly context: unknown }) => context as ProgramVariables
+export const getStudentProgramState = ({ context }: { readonly context: unknown }) => context as StudentProgramState
 
 /** One event that a server handled, or its crash. */
 export interface RecordedServerStep {
@@ -27,7 +27,7 @@ export interface RecordedServerStep {
   readonly world?: WorldSnapshot
 }
 
-export interface RunWithSteps {
+export interface RunWithServerSteps {
   readonly plan: RunPlan
   readonly trace: readonly TraceEvent[]
   readonly steps: readonly RecordedServerStep[]
@@ -35,7 +35,7 @@ export interface RunWithSteps {
 }
 
 /** Simulates a scenario and keeps each server's state before and after each of its steps. */
-export function recordRunSteps(scenario: Scenario, protocol: Protocol): RunWithSteps {
+export function recordServerSteps(scenario: Scenario, protocol: Protocol): RunWithServerSteps {
   const plan = createRunPlan(scenario, protocol)
   const [trace, steps]: [TraceEvent[], RecordedServerStep[]] = [[], []]
   const recorder: RunStepReducer<null> = {
@@ -43,7 +43,7 @@ export function recordRunSteps(scenario: Scenario, protocol: Protocol): RunWithS
     start: () => null,
     step(_state, event, before, after, _config, effects = []) {
       if (after.role === 'client') return null
-      const [old, now] = [getProgramVariables(before), getProgramVariables(after)]
+      const [old, now] = [getStudentProgramState(before), getStudentProgramState(after)]
       const hasEffect = effects.length > 0 || old.state !== now.state || old.disk !== now.disk
       const responds = effects.some((effect) => effect.type === 'send' && effect.params.message.type === 'response')
       steps.push({ event, before, after, hasEffect, ...(responds && { world: simulation.world() }) })
@@ -56,7 +56,7 @@ export function recordRunSteps(scenario: Scenario, protocol: Protocol): RunWithS
 }
 
 /** Returns the step in which a server sent the response that completed an operation, if one did. */
-export function findResponseStep({ trace, steps }: RunWithSteps, { returnId = -1 }: OperationRecord) {
+export function findRespondingServerStep({ trace, steps }: RunWithServerSteps, { returnId = -1 }: OperationRecord) {
   const delivery = trace[trace[returnId]?.cause ?? -1]
   const sent = delivery?.kind === 'deliver' ? trace[delivery.send] : undefined
   return steps.find(({ event, world }) => world && event.step === sent?.step)
@@ -65,7 +65,11 @@ export function findResponseStep({ trace, steps }: RunWithSteps, { returnId = -1
 type StepResult = ReturnType<CompiledStatechart<unknown>['step']>
 
 /** Returns a replacement for the result of a server's step, or `ignore` to skip the step. */
-export type ServerStepOverride = (event: TraceEvent, before: NodeState, result: StepResult) => StepResult | 'ignore'
+export type CounterfactualStepOverride = (
+  event: TraceEvent,
+  before: NodeState,
+  result: StepResult,
+) => StepResult | 'ignore'
 
 /** The limit on the reruns that test the causes of one failure, in simulation steps. */
 const MAX_RERUN_STEPS = 20_000
@@ -84,13 +88,13 @@ export class CounterfactualRunner {
   }
 
   /** Returns true only if a rerun shows that the changes remove the violation. */
-  prevents(override: ServerStepOverride, changes?: Partial<Scenario>): boolean {
+  prevents(override: CounterfactualStepOverride, changes?: Partial<Scenario>): boolean {
     const graded = this.rerun(override, changes)
     return graded !== undefined && !this.isViolatedIn(graded)
   }
 
   /** Returns the violation of the same check in a rerun. Undefined if there is none, or if no steps are left. */
-  findViolation(override: ServerStepOverride): Verdict | undefined {
+  findViolation(override: CounterfactualStepOverride): Verdict | undefined {
     const violation = this.rerun(override)?.violation
     return violation?.check === this.violation.check ? violation : undefined
   }
@@ -100,7 +104,7 @@ export class CounterfactualRunner {
     return holds === false || verdicts.some(({ check, holds: own }) => check === this.violation.check && !own)
   }
 
-  private rerun(override: ServerStepOverride, changes?: Partial<Scenario>): GradedRun | undefined {
+  private rerun(override: CounterfactualStepOverride, changes?: Partial<Scenario>): GradedRun | undefined {
     if (this.stepsLeft <= 0) return undefined
     const scenario = { ...this.plan.scenario, ...changes }
     const plan = changes ? createRunPlan(scenario, this.plan.protocol) : this.plan

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { toScenarioProgramFields } from '../../../core/engine/user-program-types-and-errors.ts'
-import { benchmarkPrograms } from '../../../content/challenges/benchmark/benchmark-programs.ts'
+import { bugSearchBenchmarkPrograms } from '../../../content/challenges/benchmark/benchmark-programs.ts'
 import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
 import { codingChallenges } from '../../../content/challenges/registry.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
@@ -10,12 +10,13 @@ import { playRandomBugSearchMove } from './play-random-search-move.ts'
 import { BugSearchRun } from './search-run.ts'
 import { randomSwarmTestingConfig } from './swarm-testing-config.ts'
 
-type BenchmarkProgram = (typeof benchmarkPrograms)[number]
+type BenchmarkProgram = (typeof bugSearchBenchmarkPrograms)[number]
 
 const load = async ({ challenge, text }: BenchmarkProgram) =>
   [codingChallenges[challenge - 1] as CodingChallenge, await loadProtocolFor(toScenarioProgramFields(text))] as const
-const loadById = (id: string) => load(benchmarkPrograms.find((program) => program.id === id) as BenchmarkProgram)
-const correctPrograms = benchmarkPrograms.filter(({ isCorrect }) => isCorrect)
+const loadById = (id: string) =>
+  load(bugSearchBenchmarkPrograms.find((program) => program.id === id) as BenchmarkProgram)
+const correctPrograms = bugSearchBenchmarkPrograms.filter(({ isCorrect }) => isCorrect)
 
 test.each([
   ['raft-pipeline/candidacy-not-saved', 'linearizable'],
@@ -94,7 +95,7 @@ describe.runIf(process.env['BUG_SEARCH'] === 'all')('with the default budget', {
   })
 
   test('the test cases and the search find at least 95% of the bugs', async () => {
-    const wrong = benchmarkPrograms.filter(({ isCorrect }) => !isCorrect)
+    const wrong = bugSearchBenchmarkPrograms.filter(({ isCorrect }) => !isCorrect)
     const missed: string[] = []
     for (const program of wrong) {
       const { failure, events } = await search(program)

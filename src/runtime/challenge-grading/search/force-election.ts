@@ -104,7 +104,7 @@ export function prepareForcedElection(
 }
 
 /** Starts elections at `candidate` until `isDone` holds. Returns false if the candidate loses them. */
-export function campaignUntil(
+export function retryElectionUntil(
   run: BugSearchRun,
   method: ForcedElectionMethod,
   candidate: NodeId,
@@ -131,7 +131,7 @@ export function forceElection(
 ): boolean {
   prepareForcedElection(run, method, candidate, voters)
   const { elected } = run.seen
-  return campaignUntil(run, method, candidate, () => run.seen.elected !== elected)
+  return retryElectionUntil(run, method, candidate, () => run.seen.elected !== elected)
 }
 
 /** Finds the cheapest method that moves the leadership to another server in a healthy cluster. */

@@ -9,7 +9,10 @@ export interface BugSearchMoveContext extends ViolationProbeContext {
 }
 
 /** Simulates until the network is idle, or only for a few more events. Probes after each milestone. */
-export function simulateAndProbe(context: BugSearchMoveContext, earlyStopRate = context.swarm.earlyStopRate): void {
+export function simulateAndProbeForViolations(
+  context: BugSearchMoveContext,
+  earlyStopRate = context.swarm.earlyStopRate,
+): void {
   const { run } = context
   const { rng } = run
   const counter = rng.pick(['changes', 'changes', 'deliveries', 'milestones'] as const)

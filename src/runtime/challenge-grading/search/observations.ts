@@ -57,7 +57,7 @@ export const NO_BUG_SEARCH_OBSERVATIONS: BugSearchObservations = {
  * Classifies a message by its type, its fields, and the values that look like flags or names. This separates a
  * rejection from an acknowledgement, and works for a program that uses one type for all messages.
  */
-export const getMessageShape = memoizeWeak((message: Message): string =>
+export const getMessageCategory = memoizeWeak((message: Message): string =>
   Object.entries(message)
     .map(([field, value]) =>
       typeof value === 'boolean' || (typeof value === 'string' && !/\d/.test(value)) ? `${field}=${value}` : field,
@@ -114,7 +114,7 @@ function observeServer(
   if (sent.length > 0) seen.sends = { ...seen.sends, [after.id]: (seen.sends[after.id] ?? 0) + 1 }
   const reply = sent.find(({ to }) => to === from)
   if (message && reply) {
-    const [shape, replyShape] = [getMessageShape(message), getMessageShape(reply.message)]
+    const [shape, replyShape] = [getMessageCategory(message), getMessageCategory(reply.message)]
     const known = seen.replyShapes[shape] ?? []
     if (!known.includes(replyShape)) seen.replyShapes = { ...seen.replyShapes, [shape]: [...known, replyShape] }
   }

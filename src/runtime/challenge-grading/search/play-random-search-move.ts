@@ -3,7 +3,7 @@ import { buildRandomFault } from '../../../core/engine/random-faults.ts'
 import { omit } from '../../../lib/omit.ts'
 import type { NemesisAction } from '../adaptive-nemesis.ts'
 import {
-  campaignUntil,
+  retryElectionUntil,
   expireElectionTimeouts,
   forceElection,
   forceHeartbeat,
@@ -12,15 +12,15 @@ import {
 import {
   deliverLostMessagesFrom,
   deliverLostMessagesTo,
-  listMessageShapes,
-  replayMessageShape,
-  replayOldReplies,
-} from './replay-old-messages.ts'
+  listMessageCategories,
+  injectStaleMessagesOfCategory,
+  injectStaleReplies,
+} from './inject-stale-messages.ts'
 import {
   pickCandidateAndVoters,
   pickRequestTarget,
   pickFaultTarget,
-  simulateAndProbe,
+  simulateAndProbeForViolations,
   sendRandomRequests,
   type BugSearchMoveContext,
 } from './move-helpers.ts'
@@ -39,7 +39,7 @@ function replicatePartially(context: BugSearchMoveContext, leader: NodeId): void
   if (rng.chance(0.2)) {
     if (rng.chance(0.6)) run.connect()
     sendRandomRequests(context, leader, rng.chance(0.7))
-    simulateAndProbe(context, 0)
+    simulateAndProbeForViolations(context, 0)
   }
   const hasDiverged = servers.ids.some((id) => run.countUnsettledWrites(id) > 0)
   const [minority, all] = [majority - 1, servers.ids.length]
@@ -55,7 +55,7 @@ function replicatePartially(context: BugSearchMoveContext, leader: NodeId): void
   else if (rng.chance(0.7)) sendRandomRequests(context, leader)
   // The leader's first messages did not reach the servers that have only just been connected.
   else if (size > 1) forceHeartbeat(run, context.method, leader)
-  simulateAndProbe(context)
+  simulateAndProbeForViolations(context)
 }
 
 /** Plays up to two other moves in the middle of a move. */
@@ -74,7 +74,7 @@ function delayRepliesTo(context: BugSearchMoveContext, server: NodeId, sendsFirs
   const since = msToMicros(nemesis.nowMs - run.hopMs)
   if (sendsFirst) sendRandomRequests(context, server)
   // In a protocol with several phases, the delay can begin in any of them.
-  if (rng.chance(run.model.hasElections ? 0.3 : 0.6)) simulateAndProbe(context, 1)
+  if (rng.chance(run.model.hasElections ? 0.3 : 0.6)) simulateAndProbeForViolations(context, 1)
   run.cut(
     rng
       .shuffle(others)
@@ -90,7 +90,7 @@ function delayRepliesTo(context: BugSearchMoveContext, server: NodeId, sendsFirs
   if (!run.model.hasElections && rng.chance(0.5)) run.connect([server])
   deliverLostMessagesTo(run, server, since, until)
   probeForViolations(context)
-  simulateAndProbe(context)
+  simulateAndProbeForViolations(context)
 }
 
 const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => void>> = {
@@ -112,7 +112,7 @@ const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => v
     const leader = run.seen.elected.at(-1) ?? candidate
     if (rng.chance(swarm.divergence)) return replicatePartially(context, leader)
     if (rng.chance(0.3)) sendRandomRequests(context, leader)
-    simulateAndProbe(context)
+    simulateAndProbeForViolations(context)
   },
 
   /** Starts an election in which most vote requests are lost. */
@@ -124,7 +124,7 @@ const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => v
     const voters = electorate.map((id) => (id === candidate ? other : id))
     prepareForcedElection(run, method, candidate, voters)
     const term = run.termOf(candidate)
-    campaignUntil(run, method, candidate, () => run.termOf(candidate) > term)
+    retryElectionUntil(run, method, candidate, () => run.termOf(candidate) > term)
     const kept = [candidate, ...voters.slice(0, run.rng.integer(0, run.majority - 2))]
     const leader = run.leaders.at(-1)
     if (leader !== undefined && kept.length === 1 && run.rng.chance(0.5)) {
@@ -132,7 +132,7 @@ const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => v
       run.connect(kept)
       sendRandomRequests(context, leader)
     } else run.connect(kept, ...run.servers.except(...kept).map((id) => [id]))
-    simulateAndProbe(context)
+    simulateAndProbeForViolations(context)
   },
 
   request(context) {
@@ -142,9 +142,9 @@ const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => v
     if (!run.model.hasElections && rng.chance(context.swarm.divergence))
       run.connect([to, ...rng.shuffle(servers.except(to)).slice(0, run.majority - 1)])
     sendRandomRequests(context, to)
-    if (run.model.hasElections || rng.chance(0.75)) return simulateAndProbe(context)
+    if (run.model.hasElections || rng.chance(0.75)) return simulateAndProbeForViolations(context)
     // The request stops halfway, so only some servers know about it.
-    simulateAndProbe(context, 1)
+    simulateAndProbeForViolations(context, 1)
     run.isolateAll()
     run.connect()
   },
@@ -168,7 +168,7 @@ const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => v
     if (leader === undefined || rng.chance(0.6)) run.connect()
     else run.connect([...new Set([...run.sideOf(leader), rng.pick(run.servers.ids)])])
     if (leader !== undefined && run.model.earlyTimers) forceHeartbeat(run, method, leader)
-    simulateAndProbe(context)
+    simulateAndProbeForViolations(context)
   },
 
   /** Blocks the links into or out of one server, often for one message type only. */
@@ -211,13 +211,13 @@ const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => v
       if (!run.model.hasElections || leaders.includes(server)) sendRandomRequests(context, server)
       else if (rng.chance(0.5)) expireElectionTimeouts(run, method, [server])
       run.nemesis.wait(Math.ceil(run.hopMs / 2))
-      replayOldReplies(run, server, () => true)
+      injectStaleReplies(run, server, () => true)
     } else {
       const messages = rng.chance(0.5) ? run.oldMessages.filter(({ to }) => to === server) : run.oldMessages
-      if (messages.length > 0) replayMessageShape(run, messages, rng.pick(listMessageShapes(messages)))
+      if (messages.length > 0) injectStaleMessagesOfCategory(run, messages, rng.pick(listMessageCategories(messages)))
     }
     probeForViolations(context)
-    simulateAndProbe(context)
+    simulateAndProbeForViolations(context)
   },
 
   delayReplies(context) {
@@ -233,7 +233,7 @@ const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => v
     const client = run.waitingClients.at(-1)
     if (client === undefined) return
     run.cut([{ from: server, to: client }])
-    simulateAndProbe(context)
+    simulateAndProbeForViolations(context)
     interleaveMoves(context)
     const next = servers.ids[(servers.ids.indexOf(server) + 1) % servers.ids.length] ?? server
     if (run.model.hasElections && rng.chance(0.5))
@@ -242,7 +242,7 @@ const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => v
     if (rng.chance(0.3)) sendRandomRequests(context, pickRequestTarget(run))
     if (rng.chance(0.7) && run.waitingClients.includes(client)) run.timeOutClients([client])
     else run.replay(run.oldMessages.filter(({ from }) => from === client).slice(-2))
-    simulateAndProbe(context)
+    simulateAndProbeForViolations(context)
   },
 
   /** Connects a server to others, which then receive its last lost messages. */
@@ -253,7 +253,7 @@ const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => v
     const sender = rng.pick(senders.length > 0 ? senders : servers.ids)
     run.connect([sender, ...rng.shuffle(servers.except(sender)).slice(0, rng.integer(1, run.majority))])
     deliverLostMessagesFrom(run, sender)
-    simulateAndProbe(context)
+    simulateAndProbeForViolations(context)
   },
 
   /** Fires the timer of a waiting client, any timer of one server, or the election timers of several servers. */
@@ -271,7 +271,7 @@ const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => v
         rng.shuffle(servers.except(...run.leaders)).slice(0, rng.integer(2, servers.ids.length)),
       )
     else if (timer !== undefined) run.apply([{ do: 'timeout', node, timer }])
-    simulateAndProbe(context)
+    simulateAndProbeForViolations(context)
   },
 
   /** Injects one of the challenge's faults, such as a pause or a slow link, for the duration of a few moves. */
@@ -303,7 +303,7 @@ const moves: Readonly<Record<BugSearchMove, (context: BugSearchMoveContext) => v
     moves[run.challenge.clients > 0 ? 'request' : 'wait'](context)
     interleaveMoves(context)
     run.apply(at(1))
-    simulateAndProbe(context)
+    simulateAndProbeForViolations(context)
   },
 
   /** Lets timers expire on their own. */

@@ -2,7 +2,7 @@ import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { ReplayableMessage } from '../../../core/engine/replay-message.ts'
 import { awaitLogConvergence } from '../cases/test-case-helpers.ts'
 import {
-  campaignUntil,
+  retryElectionUntil,
   expireElectionTimeouts,
   forceElection,
   forceHeartbeat,
@@ -10,15 +10,15 @@ import {
 } from './force-election.ts'
 import {
   deliverLostMessagesFrom,
-  listMessageShapes,
-  replayMessageShape,
-  replayOldReplies,
-} from './replay-old-messages.ts'
+  listMessageCategories,
+  injectStaleMessagesOfCategory,
+  injectStaleReplies,
+} from './inject-stale-messages.ts'
 import {
   getKeyOfWrite,
-  probeRareSituation,
+  maybeRunViolationProbe,
   sendRequestAndAwait,
-  stopIfViolated,
+  throwIfGuaranteeViolated,
   hasWriteInLog,
   type ViolationProbeContext,
 } from './probe-helpers.ts'
@@ -48,7 +48,7 @@ function probeIncompleteCandidates(context: ViolationProbeContext): void {
       laterLeaders.includes(server),
       hasLostRequests,
     ]
-    probeRareSituation(context, server, features, () => {
+    maybeRunViolationProbe(context, server, features, () => {
       const others = run.servers.except(server)
       const isLeader = () => run.leaders.at(-1) === server
       run.isolateAll()
@@ -66,7 +66,7 @@ function probeIncompleteCandidates(context: ViolationProbeContext): void {
       if (!isLeader() || hasWriteInLog(run, server, write)) return
       const key = getKeyOfWrite(run, write)
       for (const isRead of [true, false]) if (!sendRequestAndAwait(run, server, key, isRead)) run.nemesis.wait(250)
-      stopIfViolated(run)
+      throwIfGuaranteeViolated(run)
     })
   }
 }
@@ -84,7 +84,7 @@ function probeForgottenTerms(context: ViolationProbeContext): void {
   const holders = run.servers.ids.filter((id) => hasWriteInLog(run, id, write))
   for (const leader of run.leaders.filter((id) => id !== elected.at(-1) && !holders.includes(id))) {
     const before = listLoyalServers(run, leader)
-    probeRareSituation(
+    maybeRunViolationProbe(
       context,
       leader,
       ['restart', holders.length, before.length, run.countUnsettledWrites(leader) > 0],
@@ -96,7 +96,7 @@ function probeForgottenTerms(context: ViolationProbeContext): void {
         run.connect(loyal)
         forceHeartbeat(run, method, leader)
         for (const isRead of [true, false]) sendRequestAndAwait(run, leader, getKeyOfWrite(run, write), isRead)
-        stopIfViolated(run)
+        throwIfGuaranteeViolated(run)
         probeIncompleteCandidates(context)
       },
     )
@@ -113,7 +113,7 @@ function probeReusedRequestIds(context: ViolationProbeContext): void {
   const leader = run.leaders.at(-1)
   if (!model.crashes || !model.duplicates || leader === undefined || run.sideOf(leader).length < run.majority) return
   const server = rng.pick(run.servers.except(leader))
-  probeRareSituation(context, '', ['reused ids'], () => {
+  maybeRunViolationProbe(context, '', ['reused ids'], () => {
     const key = run.clients.randomKey()
     const replaySince = (sinceMs: number, untilMs: number) =>
       run.replay(
@@ -138,7 +138,7 @@ function probeReusedRequestIds(context: ViolationProbeContext): void {
       run.settle()
       replaySince(readMs, answeredMs)
     }
-    if (sendRequestAndAwait(run, server, key, true, replayReplies)) stopIfViolated(run)
+    if (sendRequestAndAwait(run, server, key, true, replayReplies)) throwIfGuaranteeViolated(run)
   })
 }
 
@@ -153,9 +153,9 @@ function probeStaleReads(context: ViolationProbeContext): void {
     const copy = run.logOf(server).find(({ op }) => op === write.id)
     if (copy?.state === 'committed') continue
     if (!leaders.includes(server)) {
-      probeRareSituation(context, '', ['stale follower', copy?.state], () => {
+      maybeRunViolationProbe(context, '', ['stale follower', copy?.state], () => {
         run.connect()
-        if (sendRequestAndAwait(run, server, key, true)) stopIfViolated(run)
+        if (sendRequestAndAwait(run, server, key, true)) throwIfGuaranteeViolated(run)
       })
       continue
     }
@@ -164,7 +164,7 @@ function probeStaleReads(context: ViolationProbeContext): void {
       ({ op, outcome }) => op.op === 'read' && op.to === server && outcome !== 'ok',
     )
     const hasCommits = run.logOf(server).some(({ state }) => state === 'committed')
-    probeRareSituation(context, server, ['stale leader', isLatest, copy?.state, hasOpenRead, hasCommits], () => {
+    maybeRunViolationProbe(context, server, ['stale leader', isLatest, copy?.state, hasOpenRead, hasCommits], () => {
       if (rng.chance(0.7)) run.isolateAll()
       const loyal = listLoyalServers(run, server)
       run.connect(isLatest || rng.chance(0.7) ? loyal : [server])
@@ -175,9 +175,9 @@ function probeStaleReads(context: ViolationProbeContext): void {
       if (target !== server) run.nemesis.wait(run.hopMs)
       const isAnswered = sendRequestAndAwait(run, target, key, true, () => {
         run.settle()
-        replayOldReplies(run, server, () => run.leaders.includes(server) && run.waitingClients.length > 0)
+        injectStaleReplies(run, server, () => run.leaders.includes(server) && run.waitingClients.length > 0)
       })
-      if (isAnswered) stopIfViolated(run)
+      if (isAnswered) throwIfGuaranteeViolated(run)
     })
   }
 }
@@ -194,7 +194,7 @@ function probeLogRepair(context: ViolationProbeContext): void {
     const common = log.findIndex(({ op }, i) => reference[i]?.op !== op)
     if (reference[common]?.state !== 'committed') continue
     const isInherited = (electionsBefore[reference[common]?.op ?? ''] ?? 0) < elected.length
-    probeRareSituation(
+    maybeRunViolationProbe(
       context,
       server,
       ['repair', Math.ceil(common / 4), log.length > reference.length, isInherited],
@@ -208,7 +208,7 @@ function probeLogRepair(context: ViolationProbeContext): void {
         // The server may have acknowledged a write that it has just replaced.
         if (run.seen.settledWrites !== settledWrites)
           sendRequestAndAwait(run, leader, getKeyOfWrite(run, run.seen.settledWrites.at(-1)), true)
-        stopIfViolated(run)
+        throwIfGuaranteeViolated(run)
       },
     )
   }
@@ -228,14 +228,14 @@ function probeMinorityCommit(context: ViolationProbeContext): void {
     truncatedLeaders.includes(leader),
     log.at(-1)?.state,
   ]
-  probeRareSituation(context, leader, features, () => {
+  maybeRunViolationProbe(context, leader, features, () => {
     const before = run.seen.settledWrites
     run.isolateAll()
     run.connect([leader, ...rng.shuffle(run.servers.except(leader)).slice(0, run.majority - rng.pick([2, 2, 2, 3]))])
     const isUnsettled = () => run.seen.settledWrites === before && run.leaders.includes(leader)
     sendRequestAndAwait(run, leader, run.clients.randomKey(), false, () => {
       run.settle()
-      replayOldReplies(run, leader, isUnsettled)
+      injectStaleReplies(run, leader, isUnsettled)
     })
     if (run.seen.settledWrites !== before) probeIncompleteCandidates(context)
   })
@@ -261,11 +261,11 @@ function probeRepeatedRequests(context: ViolationProbeContext): void {
   if (!old) return
   const { key = '' } = toOp(old)
   const laterWrites = truncated ? 'truncated' : Math.floor(Math.sqrt(log.length - 1 - positionOf(old)))
-  probeRareSituation(context, '', ['repeated', laterWrites, old.sentAt < run.seen.electedAt], () => {
+  maybeRunViolationProbe(context, '', ['repeated', laterWrites, old.sentAt < run.seen.electedAt], () => {
     if (truncated && run.waitingClients.length < run.challenge.clients) sendRequestAndAwait(run, leader, key, false)
     run.replay([old])
     run.settle()
-    if (sendRequestAndAwait(run, leader, key, true)) stopIfViolated(run)
+    if (sendRequestAndAwait(run, leader, key, true)) throwIfGuaranteeViolated(run)
   })
 }
 
@@ -278,16 +278,16 @@ function probeDuplicatesAtLeader(context: ViolationProbeContext): void {
   const duplicates = run.oldMessages.filter(
     ({ from, to, isLost, sentAt }) => to === leader && ids.includes(from) && !isLost && sentAt > run.seen.electedAt,
   )
-  for (const shape of listMessageShapes(duplicates))
-    probeRareSituation(context, '', ['duplicate', shape, run.nemesis.expectsMessage(run.hopMs)], () => {
+  for (const shape of listMessageCategories(duplicates))
+    maybeRunViolationProbe(context, '', ['duplicate', shape, run.nemesis.expectsMessage(run.hopMs)], () => {
       const { changes } = run.seen
-      replayMessageShape(run, duplicates, shape)
+      injectStaleMessagesOfCategory(run, duplicates, shape)
       if (run.seen.changes === changes) return
-      probeRareSituation(context, `${run.events}`, ['duplicate with effect', shape], () => {
+      maybeRunViolationProbe(context, `${run.events}`, ['duplicate with effect', shape], () => {
         run.connect()
         sendRequestAndAwait(run, leader, run.clients.randomKey(), false)
         awaitLogConvergence(run)
-        stopIfViolated(run)
+        throwIfGuaranteeViolated(run)
       })
     })
 }
@@ -312,7 +312,7 @@ function probeRivalCandidates(context: ViolationProbeContext): void {
       run.logOf(rival).length >= run.logOf(leader).length,
       deliveries <= deliveriesAtElection + 1,
     ]
-    probeRareSituation(context, leader, features, () => {
+    maybeRunViolationProbe(context, leader, features, () => {
       run.isolateAll()
       const others = run.servers.except(rival)
       if (rng.chance(0.4) && run.leaders.includes(leader)) {
@@ -327,10 +327,10 @@ function probeRivalCandidates(context: ViolationProbeContext): void {
         expireElectionTimeouts(run, method, [rival])
       run.connect([rival, ...others.filter((id) => !run.leaders.includes(id))])
       if (isCandidate) deliverLostMessagesFrom(run, rival)
-      else campaignUntil(run, method, rival, () => run.termOf(rival) >= term)
+      else retryElectionUntil(run, method, rival, () => run.termOf(rival) >= term)
       run.settle(hasWon)
-      replayOldReplies(run, rival, () => !hasWon() && run.termOf(rival) === term)
-      if (hasWon()) stopIfViolated(run)
+      injectStaleReplies(run, rival, () => !hasWon() && run.termOf(rival) === term)
+      if (hasWon()) throwIfGuaranteeViolated(run)
     })
   }
 }
@@ -341,7 +341,7 @@ function probeMinorityElection(context: ViolationProbeContext): void {
   const { rng } = run
   if (!run.model.delays || method.timer === undefined) return
   for (const candidate of run.serversInRole('candidate'))
-    probeRareSituation(
+    maybeRunViolationProbe(
       context,
       candidate,
       ['minority election', run.seen.termsWithLeader.includes(run.termOf(candidate))],
@@ -354,10 +354,10 @@ function probeMinorityElection(context: ViolationProbeContext): void {
         prepareForcedElection(run, method, candidate, others.slice(0, run.majority - 2))
         expireElectionTimeouts(run, method, [candidate])
         run.settle()
-        for (const shape of rng.shuffle(listMessageShapes(old)).slice(0, 4))
-          if (run.seen.elected === elected) replayMessageShape(run, old, shape)
+        for (const shape of rng.shuffle(listMessageCategories(old)).slice(0, 4))
+          if (run.seen.elected === elected) injectStaleMessagesOfCategory(run, old, shape)
         if (run.seen.elected === elected) return
-        stopIfViolated(run)
+        throwIfGuaranteeViolated(run)
         probeRivalCandidates(context)
       },
     )
@@ -370,10 +370,10 @@ function probeStaleMajority(context: ViolationProbeContext): void {
   const lacking = run.servers.ids.filter((id) => write && !hasWriteInLog(run, id, write.id))
   if (lacking.length < run.majority) return
   const server = run.rng.pick(lacking)
-  probeRareSituation(context, write?.id ?? '', ['majority', lacking.length, run.waitingClients.length > 0], () => {
+  maybeRunViolationProbe(context, write?.id ?? '', ['majority', lacking.length, run.waitingClients.length > 0], () => {
     run.isolateAll()
     run.connect(lacking)
-    if (sendRequestAndAwait(run, server, write?.key ?? '', true)) stopIfViolated(run)
+    if (sendRequestAndAwait(run, server, write?.key ?? '', true)) throwIfGuaranteeViolated(run)
   })
 }
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { checkRunSoFar } from '../grade.ts'
+import { checkGuaranteesSoFar } from '../grade.ts'
 import type { ForcedElectionMethod } from './force-election.ts'
 import type { BugSearchRun } from './search-run.ts'
 
@@ -21,15 +21,15 @@ export interface ViolationProbeContext {
 /** Ends a run as soon as it violates a guarantee, so that the violation is not undone. */
 export class ViolationFoundError extends Error {}
 
-export function stopIfViolated(run: BugSearchRun): void {
-  if (checkRunSoFar(run).some(({ holds }) => holds === false)) throw new ViolationFoundError()
+export function throwIfGuaranteeViolated(run: BugSearchRun): void {
+  if (checkGuaranteesSoFar(run).some(({ holds }) => holds === false)) throw new ViolationFoundError()
 }
 
 /**
  * Runs `probe` with a probability that falls with the square root of the situation's count. It counts once for each
  * leader and `subject`, which is a server or a write.
  */
-export function probeRareSituation(
+export function maybeRunViolationProbe(
   context: ViolationProbeContext,
   subject: string,
   features: readonly unknown[],

@@ -1,5 +1,5 @@
 import { createKeyedRng, createSequentialRng, type SequentialRng } from '../../../core/engine/keyed-rng.ts'
-import { toNodeSpecs } from '../../../core/engine/display-names.ts'
+import { toNodeSpecs } from '../../../core/engine/node-display-names.ts'
 import { microsToMs, msToMicros, type NodeId, type Protocol, type ReplicaEntry } from '../../../core/engine/protocol.ts'
 import type { ReplayableMessage } from '../../../core/engine/replay-message.ts'
 import type { CodingChallenge } from '../../../content/challenges/challenge.ts'

@@ -1,6 +1,6 @@
 import {
   createEpidemicScenario,
-  synchronousCyclesAssumption,
+  demersSyncCyclesAssumption,
   demersPaper,
   demersDataSourceNote,
   demersTableColumns,
@@ -23,7 +23,7 @@ export const study: PaperReproductionStudy = {
   provenance: `${demersDataSourceNote} The paper takes the formula from Pittel.`,
   isDerived: true,
   assumptions: [
-    synchronousCyclesAssumption,
+    demersSyncCyclesAssumption,
     'Sites that have not received the update have nothing to send, so we do not simulate their messages.',
     'The reference values come from the paper’s formula. We omit its constant, because the paper does not specify it.',
   ],

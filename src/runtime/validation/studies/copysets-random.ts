@@ -1,6 +1,6 @@
 import {
   copysetsAssumptions,
-  createPowerOutageScenario,
+  createCopysetsOutageScenario,
   copysetsPaper,
   copysetsDataLossSeries,
 } from './setups/copysets.ts'
@@ -17,7 +17,7 @@ export const study: PaperReproductionStudy = {
   assumptions: copysetsAssumptions,
   tolerance:
     'Three standard errors of a proportion estimated from 20,000 outages, plus the maximum rounding error of the published value.',
-  scenario: createPowerOutageScenario('copysets-random'),
+  scenario: createCopysetsOutageScenario('copysets-random'),
   axis: { title: 'Machines and replica placement' },
   seeds: 20,
   series: {

@@ -1,6 +1,6 @@
 import {
   copysetsAssumptions,
-  createPowerOutageScenario,
+  createCopysetsOutageScenario,
   copysetsPaper,
   copysetsDataLossSeries,
 } from './setups/copysets.ts'
@@ -23,7 +23,7 @@ export const study: PaperReproductionStudy = {
   assumptions: copysetsAssumptions,
   tolerance:
     'Three standard errors of a proportion over 20,000 outages, plus 0.3 percentage points for values read from the figure.',
-  scenario: createPowerOutageScenario('copysets-width'),
+  scenario: createCopysetsOutageScenario('copysets-width'),
   axis: { title: 'Scatter width', unit: 'machines' },
   seeds: 20,
   series: copysetsDataLossSeries,

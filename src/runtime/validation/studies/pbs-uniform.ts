@@ -1,5 +1,5 @@
 import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
-import { pbsAssumptions, consistentReadsSeries, pbsPaper, pbsScenario } from './setups/pbs-paper-and-networks.ts'
+import { pbsAssumptions, pbsConsistentReadsSeries, pbsPaper, pbsScenario } from './setups/pbs-paper-and-networks.ts'
 
 const point = (min: number, max: number, value: number, tolerance: number): StudySweepPoint => ({
   label: `${min}–${max}`,
@@ -25,6 +25,6 @@ export const study: PaperReproductionStudy = {
   scenario: pbsScenario,
   axis: { title: 'Message delay', unit: 'ms' },
   seeds: 30,
-  series: { consistent: consistentReadsSeries },
+  series: { consistent: pbsConsistentReadsSeries },
   points: [point(5, 15, 100, 0), point(5, 20, 99.8, 0.25), point(5, 50, 94.9, 1.2), point(1, 100, 88.6, 1.7)],
 }

@@ -1,5 +1,10 @@
 import type { PaperReproductionStudy } from '../study-types.ts'
-import { raftDowntimeStudySeries, raftPaper, leaderCrashSweepPoint, raftLanStudy } from './setups/raft.ts'
+import {
+  raftDowntimeStudySeries,
+  raftPaper,
+  createRaftCrashStudyPoint,
+  raftElectionStudyDefaults,
+} from './setups/raft.ts'
 
 export const study: PaperReproductionStudy = {
   title: 'Raft: randomized timeouts resolve split votes',
@@ -8,20 +13,20 @@ export const study: PaperReproductionStudy = {
   source: { ...raftPaper, where: 'Figure 16, top' },
   provenance:
     'The same experiment in Ongaro’s dissertation (github.com/ongardie/dissertation). The values 10 s and 287 ms come from leaderelection/real.tex. The other medians come from the curve coordinates in benchmarks-randomness.svg.',
-  ...raftLanStudy,
+  ...raftElectionStudyDefaults,
   tolerance:
     'We allow 10% for sampling error, plus 5 ms because the paper gives its delay only as “roughly 15 ms”. For the two narrowest timeout ranges we allow 25%, because the number of election rounds varies widely.',
   series: { median: { ...raftDowntimeStudySeries, title: 'Median time without a leader', statistic: 'median' } },
   points: [
     {
-      ...leaderCrashSweepPoint(150, 150, 10_200),
+      ...createRaftCrashStudyPoint(150, 150, 10_200),
       x: 0,
       published: { median: { value: 10_000, tolerance: 0, bound: 'lower' } },
     },
-    { ...leaderCrashSweepPoint(150, 151, 3000), x: 1, published: { median: { value: 1198, tolerance: 300 } } },
-    { ...leaderCrashSweepPoint(150, 155, 1000), x: 5, published: { median: { value: 287, tolerance: 72 } } },
-    { ...leaderCrashSweepPoint(150, 175, 600), x: 25, published: { median: { value: 141, tolerance: 19 } } },
-    { ...leaderCrashSweepPoint(150, 200, 600), x: 50, published: { median: { value: 146, tolerance: 20 } } },
-    { ...leaderCrashSweepPoint(150, 300, 600), x: 150, published: { median: { value: 171, tolerance: 22 } } },
+    { ...createRaftCrashStudyPoint(150, 151, 3000), x: 1, published: { median: { value: 1198, tolerance: 300 } } },
+    { ...createRaftCrashStudyPoint(150, 155, 1000), x: 5, published: { median: { value: 287, tolerance: 72 } } },
+    { ...createRaftCrashStudyPoint(150, 175, 600), x: 25, published: { median: { value: 141, tolerance: 19 } } },
+    { ...createRaftCrashStudyPoint(150, 200, 600), x: 50, published: { median: { value: 146, tolerance: 20 } } },
+    { ...createRaftCrashStudyPoint(150, 300, 600), x: 150, published: { median: { value: 171, tolerance: 22 } } },
   ],
 }

@@ -1,5 +1,10 @@
 import type { PaperReproductionStudy } from '../study-types.ts'
-import { raftDowntimeStudySeries, raftPaper, leaderCrashSweepPoint, raftLanStudy } from './setups/raft.ts'
+import {
+  raftDowntimeStudySeries,
+  raftPaper,
+  createRaftCrashStudyPoint,
+  raftElectionStudyDefaults,
+} from './setups/raft.ts'
 
 export const study: PaperReproductionStudy = {
   title: 'Raft: shorter timeouts elect a leader sooner',
@@ -8,7 +13,7 @@ export const study: PaperReproductionStudy = {
   source: { ...raftPaper, where: 'Figure 16, bottom' },
   provenance:
     'The same experiment in Ongaro’s dissertation (github.com/ongardie/dissertation). The value 35 ms comes from leaderelection/real.tex. The medians come from the curve coordinates in benchmarks-scale.svg.',
-  ...raftLanStudy,
+  ...raftElectionStudyDefaults,
   tolerance: 'We allow 10% for sampling error, plus 5 ms because the paper gives its delay only as “roughly 15 ms”.',
   series: {
     median: { ...raftDowntimeStudySeries, title: 'Median time without a leader', statistic: 'median' },
@@ -16,16 +21,16 @@ export const study: PaperReproductionStudy = {
   },
   points: [
     {
-      ...leaderCrashSweepPoint(12, 24, 400),
+      ...createRaftCrashStudyPoint(12, 24, 400),
       x: 12,
       published: {
         median: { value: 30, tolerance: 8 },
         mean: { value: 35, tolerance: 8.5 },
       },
     },
-    { ...leaderCrashSweepPoint(25, 50, 200), x: 25, published: { median: { value: 43, tolerance: 9 } } },
-    { ...leaderCrashSweepPoint(50, 100, 300), x: 50, published: { median: { value: 67, tolerance: 12 } } },
-    { ...leaderCrashSweepPoint(100, 200, 500), x: 100, published: { median: { value: 120, tolerance: 17 } } },
-    { ...leaderCrashSweepPoint(150, 300, 600), x: 150, published: { median: { value: 171, tolerance: 22 } } },
+    { ...createRaftCrashStudyPoint(25, 50, 200), x: 25, published: { median: { value: 43, tolerance: 9 } } },
+    { ...createRaftCrashStudyPoint(50, 100, 300), x: 50, published: { median: { value: 67, tolerance: 12 } } },
+    { ...createRaftCrashStudyPoint(100, 200, 500), x: 100, published: { median: { value: 120, tolerance: 17 } } },
+    { ...createRaftCrashStudyPoint(150, 300, 600), x: 150, published: { median: { value: 171, tolerance: 22 } } },
   ],
 }

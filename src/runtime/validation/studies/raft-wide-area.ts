@@ -3,11 +3,11 @@ import {
   raftDissertation,
   fiveServerRaftScenario,
   RAFT_STUDY_LAST_HEARTBEAT_MS,
-  buildElectionInterventions,
+  buildRaftStudyElectionScript,
 } from './setups/raft.ts'
 
 const crashScript = (...nodes: readonly string[]) => [
-  ...buildElectionInterventions(300, 600),
+  ...buildRaftStudyElectionScript(300, 600),
   ...nodes.map((node) => ({ atMs: RAFT_STUDY_LAST_HEARTBEAT_MS + 0.001, do: 'crash', node })),
 ]
 

@@ -1,10 +1,10 @@
 import {
   createEpidemicScenario,
-  synchronousCyclesAssumption,
+  demersSyncCyclesAssumption,
   demersMeanDelayDiscrepancy,
   demersPaper,
   toDemersStudyPoint,
-  demersTableStudy,
+  demersStudyDefaults,
 } from './setups/demers-epidemics.ts'
 import type { PaperReproductionStudy } from '../study-types.ts'
 
@@ -13,9 +13,9 @@ export const study: PaperReproductionStudy = {
   claim:
     'Each of 1,000 sites forwards the rumor without learning whether the recipient already knew it, and stops with probability 1/k after each contact. With k = 1 the rumor barely spreads. Even with k = 5, it takes about 32 cycles to reach the last site.',
   source: { ...demersPaper, where: '§1.4, Table 2' },
-  ...demersTableStudy,
+  ...demersStudyDefaults,
   assumptions: [
-    synchronousCyclesAssumption,
+    demersSyncCyclesAssumption,
     'A site always contacts one other site before making its first random decision about whether to stop.',
   ],
   scenario: createEpidemicScenario('rumours-coin', 300, { losesInterest: 'coin', feedback: false }),

@@ -1,10 +1,10 @@
 import {
   createEpidemicScenario,
-  synchronousCyclesAssumption,
+  demersSyncCyclesAssumption,
   demersMeanDelayDiscrepancy,
   demersPaper,
   toDemersStudyPoint,
-  demersTableStudy,
+  demersStudyDefaults,
 } from './setups/demers-epidemics.ts'
 import type { PaperReproductionStudy } from '../study-types.ts'
 
@@ -13,8 +13,8 @@ export const study: PaperReproductionStudy = {
   claim:
     'Each of 1,000 sites pushes a rumor until it has made k contacts with sites that already knew it. With k = 1, 18% of the sites never receive the rumor. With k = 5, only about one site in a thousand misses it, but the traffic is four times as high.',
   source: { ...demersPaper, where: '§1.4, Table 1' },
-  ...demersTableStudy,
-  assumptions: [synchronousCyclesAssumption],
+  ...demersStudyDefaults,
+  assumptions: [demersSyncCyclesAssumption],
   calibration:
     'For push, the paper leaves two questions open: whether a useful contact resets the counter, and whether two contacts that deliver the same update in one cycle both count as useful. We tried all four combinations and kept the only one that reproduces the paper’s residues (the fractions of sites never reached): yes to both. The residues are therefore not an independent check.',
   scenario: createEpidemicScenario('rumours-counter', 60, { losesInterest: 'counter', feedback: true }),

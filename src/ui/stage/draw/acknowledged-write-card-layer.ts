@@ -11,7 +11,7 @@ import { CachedSvgElement, roundToTenth, formatSvgPoint } from './cached-svg-ele
 import { textWidth } from './text-measure.ts'
 import { FAULT_ANIMATION_MS } from '../../../runtime/player/slow-motion.ts'
 import { easedProgress, type SingleAnimationRunner } from './animator.ts'
-import { getClientToCardPath } from './client-card-connector.ts'
+import { getClientCardConnectorPath } from './client-card-connector.ts'
 import { fitInTwoLines } from './wrap-text.ts'
 
 /** The zigzag along which a lost write's card rips: x positions from top to bottom, as fractions of its width. */
@@ -104,7 +104,7 @@ class ReceiptCard {
     }
     const [width, height] = [rect.right - rect.left, rect.bottom - rect.top]
     this.group.moveTo(rect.left, rect.top)
-    this.connector.set('d', owner ? getClientToCardPath(owner, rect, sizes) : '')
+    this.connector.set('d', owner ? getClientCardConnectorPath(owner, rect, sizes) : '')
     this.tearPivot = { x: width * 0.9, y: height / 2 }
     const tear = TEAR_POINTS.map((x, i) => ({ x: x * width, y: (height * i) / (TEAR_POINTS.length - 1) }))
     const side = (x: number) => [0, height].map((y) => ({ x, y }))

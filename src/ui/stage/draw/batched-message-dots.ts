@@ -19,7 +19,7 @@ const MAX_PACKET_ELEMENTS = { playing: 16, resting: 64 }
  * Draws the many messages of a large cluster as a few paths, because an element for each takes most of a frame. A message
  * gets its own element when the user points at it, navigates to it or selects a fault tool.
  */
-export function attachMessageDots(
+export function attachBatchedMessageDots(
   svg: SVGSVGElement,
   renderer: StageRenderer,
   player: Player,

@@ -3,7 +3,7 @@ import type { StageElementSizes } from '../../../view-model/scene/layout/stage-s
 import { roundToTenth } from './cached-svg-element.ts'
 
 /** Returns the SVG path of the line from a client to the card beside it, relative to the card's top left. */
-export function getClientToCardPath(
+export function getClientCardConnectorPath(
   owner: Point,
   { left, right, top, bottom }: Rect,
   { client }: StageElementSizes,

@@ -4,7 +4,7 @@ import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { getMessageLabel } from '../../../view-model/scene/protocol-view-cache.ts'
-import { getMedianServerDelay } from '../../../view-model/scene/median-network-delay.ts'
+import { getMedianInterServerDelay } from '../../../view-model/scene/median-network-delay.ts'
 import { getLostLeaderCrownAt, type LostLeaderCrown } from '../../../view-model/scene/lost-leader-crown.ts'
 import type { StageSceneInput } from '../../../view-model/scene/build-stage-scene.ts'
 import { getWorldWithoutHiddenNodes } from '../../../view-model/scene/scenario-hidden-nodes.ts'
@@ -64,6 +64,6 @@ export function diffStageFrames(
     deliveries,
     callers,
     elapsedUs,
-    isTooFast: elapsedUs * MIN_MESSAGE_FLIGHT_FRAMES > (getMedianServerDelay(plan) || Infinity),
+    isTooFast: elapsedUs * MIN_MESSAGE_FLIGHT_FRAMES > (getMedianInterServerDelay(plan) || Infinity),
   }
 }

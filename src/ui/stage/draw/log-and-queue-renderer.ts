@@ -8,11 +8,7 @@ import type { StageElementSizes } from '../../../view-model/scene/layout/stage-s
 import type { StoredItemCell, NodeCollectionViewModel } from '../../../view-model/scene/stored-item-cells.ts'
 import type { CachedSvgElement } from './cached-svg-element.ts'
 import { textWidth } from './text-measure.ts'
-import {
-  CollectionItemRenderer,
-  getCollectionItemWidth,
-  getCollectionItemBoxWidth,
-} from './collection-item-renderer.ts'
+import { StoredItemRenderer, getStoredItemFullWidth, getStoredItemFittedWidth } from './stored-item-renderer.ts'
 
 interface SizedItem {
   readonly group: StoredItemCell
@@ -25,7 +21,7 @@ interface TextBox extends Point {
   readonly width: number
 }
 
-export interface CollectionCellsLayout extends Pick<NodeCollectionViewModel, 'key' | 'as'> {
+export interface StoredItemCellsLayout extends Pick<NodeCollectionViewModel, 'key' | 'as'> {
   readonly items: readonly (SizedItem & Point)[]
   readonly more?: TextBox
   readonly frame?: Omit<TextBox, 'text'>
@@ -33,12 +29,12 @@ export interface CollectionCellsLayout extends Pick<NodeCollectionViewModel, 'ke
 }
 
 /** Positions the boxes of a node's log, queue or other stored items. `slot.y` is the first line's centre. */
-export const layOutCollectionCells = (
+export const layOutStoredItemCells = (
   collection: Omit<NodeCollectionViewModel, 'isTable'>,
   slot: StoredItemsLayoutSlot,
   lines: number,
   sizes: StageElementSizes,
-): CollectionCellsLayout =>
+): StoredItemCellsLayout =>
   collection.as === 'queue' ? layOutQueue(collection, slot, lines, sizes) : layOutRow(collection, slot, sizes)
 
 /** Lays out a node's stored items in one row, keeping the newest that fit. A framed row also gets its name. */
@@ -46,7 +42,7 @@ function layOutRow(
   { key, as, name, groups }: Omit<NodeCollectionViewModel, 'isTable'>,
   slot: StoredItemsLayoutSlot,
   sizes: StageElementSizes,
-): CollectionCellsLayout {
+): StoredItemCellsLayout {
   const { y, stretch } = slot
   const maxWidth = stretch ? stretch.right - stretch.left : slot.width
   const full = fitNewest(groups, maxWidth, sizes)
@@ -82,10 +78,10 @@ function layOutQueue(
   slot: StoredItemsLayoutSlot,
   lines: number,
   sizes: StageElementSizes,
-): CollectionCellsLayout {
+): StoredItemCellsLayout {
   const isTruncated = groups.length > lines
   const shown = isTruncated ? groups.slice(0, lines - 1) : groups
-  const width = Math.min(slot.width, Math.max(...groups.map((group) => getCollectionItemWidth(group, sizes))))
+  const width = Math.min(slot.width, Math.max(...groups.map((group) => getStoredItemFullWidth(group, sizes))))
   const { left: x } = getStoredItemsRect({ ...slot, width }, sizes)
   const yOf = (line: number) => slot.y + line * (sizes.cellHeight + 3)
   const text = `+ ${groups.length - shown.length}`
@@ -97,8 +93,8 @@ function layOutQueue(
   }
 }
 
-export function getCollectionOccupiedAreas(
-  { items, more, name }: CollectionCellsLayout,
+export function getStoredItemOccupiedAreas(
+  { items, more, name }: StoredItemCellsLayout,
   { cellHeight }: StageElementSizes,
 ): readonly OccupiedStageArea[] {
   const rectOf = ({ x, y, width }: Omit<TextBox, 'text'>) =>
@@ -113,7 +109,7 @@ export function getCollectionOccupiedAreas(
 }
 
 export class NodeCollectionRenderer {
-  readonly boxes: CollectionItemRenderer[] = []
+  readonly boxes: StoredItemRenderer[] = []
   key: string | undefined
   private readonly group: CachedSvgElement<'g'>
   private readonly frame: CachedSvgElement<'rect'>
@@ -134,7 +130,7 @@ export class NodeCollectionRenderer {
     for (const box of this.boxes) box.hide()
   }
 
-  draw({ key, as, items, more, frame, name }: CollectionCellsLayout, sizes: StageElementSizes): void {
+  draw({ key, as, items, more, frame, name }: StoredItemCellsLayout, sizes: StageElementSizes): void {
     const { cellHeight, cell } = sizes
     this.key = key
     this.group.show(true).set('data-type', as)
@@ -147,7 +143,7 @@ export class NodeCollectionRenderer {
     if (more) this.more.setTextAt(more.text, more.x, more.y + cell * 0.35, cell)
     this.name.show(name !== undefined)
     if (name) this.name.setTextAt(name.text, name.x, name.y + cell * 0.35, cell)
-    while (this.boxes.length < items.length) this.boxes.push(new CollectionItemRenderer(this.group))
+    while (this.boxes.length < items.length) this.boxes.push(new StoredItemRenderer(this.group))
     for (const [i, box] of this.boxes.entries()) {
       const item = items[i]
       if (item) box.draw(item.group, item, item.width, sizes)
@@ -170,7 +166,7 @@ function fitNewest(groups: readonly StoredItemCell[], maxWidth: number, sizes: S
   let width = -sizes.gap
   for (const [i, group] of [...groups.entries()].toReversed()) {
     const dots = i > 0 ? ellipsisWidth(sizes) : 0
-    const needed = getCollectionItemBoxWidth(group, maxWidth - dots, sizes)
+    const needed = getStoredItemFittedWidth(group, maxWidth - dots, sizes)
     if (shown.length > 0 && width + sizes.gap + needed + dots > maxWidth) break
     shown.unshift({ group, width: needed })
     width += sizes.gap + needed

@@ -1,6 +1,6 @@
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
-import { getCrashedNodeCrackPath } from './crash-effect.ts'
+import { getCrashedNodeCrackPath } from './crash-animation.ts'
 import type { CachedSvgElement } from './cached-svg-element.ts'
 import { easedProgress, type SingleAnimationRunner } from './animator.ts'
 

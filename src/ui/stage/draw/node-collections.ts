@@ -5,8 +5,8 @@ import { stackNodeCollections } from '../../../view-model/scene/layout/stack-col
 import type { StoredItemCell, NodeCollectionViewModel } from '../../../view-model/scene/stored-item-cells.ts'
 import type { CachedSvgElement } from './cached-svg-element.ts'
 import { easedProgress, type SingleAnimationRunner } from './animator.ts'
-import { layOutCollectionCells, NodeCollectionRenderer, type CollectionCellsLayout } from './log-and-queue-renderer.ts'
-import { getCollectionItemWidth } from './collection-item-renderer.ts'
+import { layOutStoredItemCells, NodeCollectionRenderer, type StoredItemCellsLayout } from './log-and-queue-renderer.ts'
+import { getStoredItemFullWidth } from './stored-item-renderer.ts'
 
 const SLIDE_MS = 500
 
@@ -16,14 +16,14 @@ export const layOutNodeCollections = (
   slot: StoredItemsLayoutSlot,
   position: Point,
   sizes: StageElementSizes,
-): readonly CollectionCellsLayout[] =>
+): readonly StoredItemCellsLayout[] =>
   stackNodeCollections(collections, slot, sizes).entries.map(({ collection, centerY, lines }, i) => {
     const y = slot.y - position.y - sizes.cellHeight / 2 + centerY
     // Only the first row may be wider than the slot.
     const { stretch, ...rest } = slot
     const wider = i === 0 &&
       stretch && { stretch: { left: stretch.left - position.x, right: stretch.right - position.x } }
-    return layOutCollectionCells(collection, { ...rest, ...wider, x: slot.x - position.x, y }, lines, sizes)
+    return layOutStoredItemCells(collection, { ...rest, ...wider, x: slot.x - position.x, y }, lines, sizes)
   })
 
 /** Like `layOutNodeCollections`, but wraps the first row if it is too wide and all of its lines fit. */
@@ -42,7 +42,7 @@ function wrapFirstRow(
   const lines: StoredItemCell[][] = []
   let remaining = 0
   for (const group of first.groups) {
-    const width = getCollectionItemWidth(group, sizes)
+    const width = getStoredItemFullWidth(group, sizes)
     if (width > remaining) {
       lines.push([])
       remaining = slot.width
@@ -58,7 +58,7 @@ export class NodeCollectionsRenderer {
   private readonly group: CachedSvgElement<'g'>
   private readonly renderers: NodeCollectionRenderer[] = []
   private readonly animator: SingleAnimationRunner
-  private collections: readonly CollectionCellsLayout[] | undefined
+  private collections: readonly StoredItemCellsLayout[] | undefined
   private sizes: StageElementSizes | undefined
   private selectedOp: string | undefined
 
@@ -69,7 +69,7 @@ export class NodeCollectionsRenderer {
 
   /** Draws the node's stored data. Items of the operations in `deliveredOps` slide in; `false` skips animation. */
   draw(
-    collections: readonly CollectionCellsLayout[],
+    collections: readonly StoredItemCellsLayout[],
     sizes: StageElementSizes,
     deliveredOps: readonly string[] | false,
   ): void {

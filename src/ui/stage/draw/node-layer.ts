@@ -9,7 +9,10 @@ import { getStageBounds, NODE_RIM_WIDTH } from '../../../view-model/scene/layout
 import { translateOccupiedArea, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
 import type { RingLayoutNodeSlot } from '../../../view-model/scene/layout/ring-placement.ts'
-import { getTextSlotRect, type SpaceAroundNode } from '../../../view-model/scene/layout/reserve-space-around-nodes.ts'
+import {
+  getTextSlotRect,
+  type ReservedSpaceAroundNode,
+} from '../../../view-model/scene/layout/reserve-space-around-nodes.ts'
 import type { StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import { LABEL_LINE_HEIGHT_EM } from '../../../view-model/scene/layout/label-slots.ts'
 import { isSameNodeIgnoringTime, type NodeViewModel } from '../../../view-model/scene/node-model.ts'
@@ -19,14 +22,14 @@ import type { NodeTextLayout } from '../../../view-model/scene/layout/node-text.
 import { ClientSvgShape, ServerSvgShape, type NodeSvgShape } from './node-shapes.ts'
 import { formatSvgPoint, roundToTenth, CachedSvgElement } from './cached-svg-element.ts'
 import { ClockSkewDial } from './clock-skew-dial.ts'
-import { allocateRingNodeDetails, getLabelBesideNode } from './crowded-ring-node-details.ts'
+import { allocateRingLabelSpace, getNodeOverflowLabel } from './ring-label-space.ts'
 import { CountdownRenderer } from './countdown-renderer.ts'
 import { truncateToWidth, textWidth } from './text-measure.ts'
 import type { SingleAnimationRunner } from './animator.ts'
 import type { StageFrameDiff } from './frame-diff.ts'
-import { getCollectionOccupiedAreas, type CollectionCellsLayout } from './log-and-queue-renderer.ts'
+import { getStoredItemOccupiedAreas, type StoredItemCellsLayout } from './log-and-queue-renderer.ts'
 import { layOutWrappedCollections, layOutNodeCollections, NodeCollectionsRenderer } from './node-collections.ts'
-import { NodeDiffersBadge, TimerRing } from './diff-badge-and-timer-ring.ts'
+import { NodeDiffersBadge, NodeTimerArc } from './diff-badge-and-timer-arc.ts'
 import { MessageArrivalPulse } from './arrival-pulse.ts'
 import { getStageElementAriaLabel } from './aria-labels.ts'
 import { KeyedJoin } from './keyed-join.ts'
@@ -42,7 +45,7 @@ export class NodeLayer {
   private sceneNodes: readonly SceneNode[] = []
   private layout: StageLayout | undefined
   private hovered: readonly NodeId[] = []
-  private details: ReadonlyMap<NodeId, SpaceAroundNode> = new Map()
+  private details: ReadonlyMap<NodeId, ReservedSpaceAroundNode> = new Map()
   /** The nodes that show a countdown. The array keeps its identity while its content is unchanged. */
   private countdownNodes: readonly NodeId[] = []
 
@@ -106,7 +109,7 @@ export class NodeLayer {
   private updateDetails(): void {
     const { sceneNodes, hovered, layout } = this
     const models = sceneNodes.map((node) => node.model)
-    if (layout) this.details = allocateRingNodeDetails(models, hovered, layout)
+    if (layout) this.details = allocateRingLabelSpace(models, hovered, layout)
   }
 
   /** Sets the selected node, whose related nodes are highlighted. */
@@ -151,7 +154,7 @@ class NodeRenderer {
   private readonly labels: NodeLabels
   /** The node's stored data. Kept outside the button element, whose centre must stay on the node for clicks. */
   private readonly store: CachedSvgElement<'g'>
-  private readonly timerRing: TimerRing
+  private readonly timerRing: NodeTimerArc
   readonly countdown: CountdownRenderer
   private readonly pulse: MessageArrivalPulse
   private readonly clockFace: ClockSkewDial
@@ -162,15 +165,15 @@ class NodeRenderer {
   private last: SceneNode | undefined
   private areLabelsStale = true
   private layout: StageLayout | undefined
-  private slots: SpaceAroundNode | undefined
-  private collectionLayouts: readonly CollectionCellsLayout[] = []
+  private slots: ReservedSpaceAroundNode | undefined
+  private collectionLayouts: readonly StoredItemCellsLayout[] = []
   /** The areas covered by the node and its collections, relative to its centre. */
   private occupancy: readonly OccupiedStageArea[] = []
 
   constructor(labelLayer: CachedSvgElement, model: NodeViewModel, createAnimator: () => SingleAnimationRunner) {
     this.group = new CachedSvgElement('g', 'target node').setAll({ role: 'button', tabindex: -1 })
     this.hit = this.group.addLazy('path', 'hit')
-    this.timerRing = new TimerRing(this.group, model.client)
+    this.timerRing = new NodeTimerArc(this.group, model.client)
     this.pulse = new MessageArrivalPulse(this.group, createAnimator())
     this.shape = model.client ? new ClientSvgShape(this.group) : new ServerSvgShape(this.group, createAnimator)
     this.clockFace = new ClockSkewDial(this.group, createAnimator())
@@ -210,7 +213,7 @@ class NodeRenderer {
   draw(
     node: SceneNode,
     layout: StageLayout,
-    detail: SpaceAroundNode | undefined,
+    detail: ReservedSpaceAroundNode | undefined,
     { isLive, deliveries }: Pick<StageFrameDiff, 'isLive' | 'deliveries'> = NO_CHANGES,
   ): readonly OccupiedStageArea[] {
     const { model, x, y, clock, timerFractionLeft, isDimmed, isStoreDimmed } = node
@@ -262,7 +265,7 @@ class NodeRenderer {
       this.occupancy = [
         ...this.shape.draw(model, sizes, isLive, bounds),
         ...collectionLayouts
-          .flatMap((collection) => getCollectionOccupiedAreas(collection, sizes))
+          .flatMap((collection) => getStoredItemOccupiedAreas(collection, sizes))
           .map((area) => ({ ...area, nodeId: model.id })),
       ]
       this.diffBadge.draw(this.differs, model.client, sizes)
@@ -362,7 +365,7 @@ function getLabelLines(
 }
 
 function getSideLabel(model: NodeViewModel, inside: NodeTextLayout, sizes: StageElementSizes): string {
-  if (sizes.crowded) return getLabelBesideNode(model, inside)
+  if (sizes.crowded) return getNodeOverflowLabel(model, inside)
   // A down or paused status is as important as the name.
   if (!model.client && !inside.name)
     return inside.label || model.up === 'up' ? model.name : joinWithCommas([model.name, model.label])

@@ -122,7 +122,7 @@ export class NodeLayoutController {
     const next =
       zoom === 1 && movedNodes.length === 0
         ? automaticLayout
-        : this.load('adjust')?.adjustStageLayout(automaticLayout, this.layoutNodes, movedNodes, zoom)
+        : this.load('adjust')?.applyZoomAndDraggedNodes(automaticLayout, this.layoutNodes, movedNodes, zoom)
     if (!next) return false
     const { left, top, right, bottom } = splitStageForOverlay(stageBox, this.overlayKind).overlay
     const overlayRect = { left: left * zoom, top: top * zoom, right: right * zoom, bottom: bottom * zoom }

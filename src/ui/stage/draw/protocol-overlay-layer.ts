@@ -10,7 +10,7 @@ import {
 } from '../../../view-model/scene/protocol-overlay-layout.ts'
 import type { CachedSvgElement } from './cached-svg-element.ts'
 import { textWidth } from './text-measure.ts'
-import { layOutCollectionCells, NodeCollectionRenderer } from './log-and-queue-renderer.ts'
+import { layOutStoredItemCells, NodeCollectionRenderer } from './log-and-queue-renderer.ts'
 import { wrapText } from './wrap-text.ts'
 
 /** Draws the protocol state that belongs to no single node, such as a hash ring, and one headline number. */
@@ -87,7 +87,7 @@ class OverlayCollection {
     for (const [i, row] of this.rows.entries()) {
       const groups = lines[i]
       const slot = { x: 0, y: i * (cellHeight + 6), towards: 'below', width: Infinity, depth: cellHeight } as const
-      if (groups) row.draw(layOutCollectionCells({ key, as: 'row', name: description, groups }, slot, 1, sizes), sizes)
+      if (groups) row.draw(layOutStoredItemCells({ key, as: 'row', name: description, groups }, slot, 1, sizes), sizes)
       else row.hide()
     }
     this.labels.draw(texts)

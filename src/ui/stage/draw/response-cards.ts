@@ -13,7 +13,7 @@ import type { StageRenderer } from './stage-renderer.ts'
 import type { NetworkLinkRenderer } from './link-layer.ts'
 import { textWidth } from './text-measure.ts'
 import type { StageFrame } from './frame-diff.ts'
-import { getClientToCardPath } from './client-card-connector.ts'
+import { getClientCardConnectorPath } from './client-card-connector.ts'
 import { strings } from './strings.ts'
 import { wrapText } from './wrap-text.ts'
 
@@ -142,7 +142,7 @@ class ResponseCard {
     const summary = joinWithCommas([response.text, response.detail].filter((value) => value !== ''))
     this.group.moveTo(rect.left, rect.top).set('data-ok', String(response.isOk))
     this.group.set('aria-label', strings.lastResponse({ client: owner.model.name, answer: summary }))
-    this.connector.set('d', getClientToCardPath(owner, rect, sizes))
+    this.connector.set('d', getClientCardConnectorPath(owner, rect, sizes))
     this.paper.setRounded({ width: shape.x, height: shape.y })
     const put = (text: CachedSvgElement<'text'>, line: number, content = ''): void => {
       const y = small * (PADDING_EM.y + LABEL_LINE_HEIGHT_EM * (line + 0.5) + 0.35)

@@ -7,12 +7,12 @@ import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.
 import { messageIdToKey } from '../../../view-model/scene/packet-model.ts'
 import {
   placePacketLabels,
-  placePacketNumbers,
+  placePacketOrderNumbers,
   placeUndeliveredMarkers,
 } from '../../../view-model/scene/packet-labels.ts'
 import { circularOccupiedArea, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import { getRingArrowAreas } from '../../../view-model/scene/layout/node-captions.ts'
-import { getCoveredStageAreas } from '../../../view-model/scene/layout/node-extents.ts'
+import { getStageAreasUnderControls } from '../../../view-model/scene/layout/node-extents.ts'
 import { getTextSlotRect } from '../../../view-model/scene/layout/reserve-space-around-nodes.ts'
 import type { StageViewport, StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import {
@@ -39,8 +39,8 @@ import type { WaitingMessageLayer } from './waiting-message-layer.ts'
 import { WriteReceiptLayer } from './acknowledged-write-card-layer.ts'
 import { RegionLabelLayer } from './region-label-layer.ts'
 import { ProtocolOverlayLayer } from './protocol-overlay-layer.ts'
-import { RequestCountLabels } from './request-count-labels.ts'
-import { NodeGroupLayer } from './node-groups.ts'
+import { RequestCountLabelLayer } from './request-count-label-layer.ts'
+import { ChainOrShardLineLayer } from './chain-or-shard-line-layer.ts'
 import { StageTargetHighlighter } from '../input/highlighter.ts'
 
 /** An extra drawing step. Draws outside the `occupied` areas and returns the areas that it covers. */
@@ -85,8 +85,8 @@ export class StageRenderer {
   private readonly nodes: NodeLayer
   private readonly packets: PacketLayer
   private readonly undelivered: LostMessageMarkerLayer
-  private readonly requestCounter: RequestCountLabels
-  private readonly nodeGroups: NodeGroupLayer
+  private readonly requestCounter: RequestCountLabelLayer
+  private readonly nodeGroups: ChainOrShardLineLayer
   private readonly protocolOverlay: ProtocolOverlayLayer
   private readonly receipts: WriteReceiptLayer
   private readonly regions: RegionLabelLayer
@@ -108,7 +108,7 @@ export class StageRenderer {
     const layer = (name: string) => this.content.add('g', name)
     this.createAnimator = () => new SingleAnimationRunner(isMotionReduced, clock)
     const sides = layer('sides')
-    this.nodeGroups = new NodeGroupLayer(layer('node-groups'))
+    this.nodeGroups = new ChainOrShardLineLayer(layer('node-groups'))
     this.linkLayer = layer('wires')
     const cracks = layer('cracks')
     this.links = new NetworkLinksSvgLayer(this.linkLayer, layer('link-icons'))
@@ -125,7 +125,7 @@ export class StageRenderer {
     this.receiptLayer = layer('receipts')
     this.receipts = new WriteReceiptLayer(this.receiptLayer, this.createAnimator)
     this.undelivered = new LostMessageMarkerLayer(layer('lost-markers'))
-    this.requestCounter = new RequestCountLabels(layer('request-counts'))
+    this.requestCounter = new RequestCountLabelLayer(layer('request-counts'))
     this.calloutLayer = layer('callouts')
     const overlay = layer('overlay')
     this.stroke = overlay.add('polyline', 'stroke').show(false)
@@ -253,7 +253,7 @@ export class StageRenderer {
     })
     const { partitionLabel, partitionLabelSlot } = scene
     const reserved = [
-      ...getCoveredStageAreas(layout.box),
+      ...getStageAreasUnderControls(layout.box),
       ...layout.regionLabels.map(({ rect }) => rect),
       ...(partitionLabelSlot && partitionLabel ? [getTextSlotRect(partitionLabelSlot, sizes)] : []),
       ...scene.groups.flatMap(({ dots }) => dots.map((dot) => circularOccupiedArea(dot, 6 * sizes.unit))),
@@ -294,7 +294,7 @@ export class StageRenderer {
     )
     const single = this.drawMessageDots?.(visible, sizes) ?? visible
     const packets = placePacketLabels(single, occupied, layout, textWidth, !this.frame?.isPlaying)
-    const numbered = this.isMotionReduced() ? placePacketNumbers(packets, occupied, layout, textWidth) : packets
+    const numbered = this.isMotionReduced() ? placePacketOrderNumbers(packets, occupied, layout, textWidth) : packets
     this.packets.draw([...numbered, ...queued], sizes, isFalling)
     this.waitingMessages?.decorate(queued, this.packets, sizes.pill)
     const { positions } = this.layoutController

@@ -13,7 +13,7 @@ import type { LabeledPacket } from '../../../view-model/scene/packet-labels.ts'
 import { getPacketProgress } from '../../../view-model/scene/packet-model.ts'
 import {
   getManualDeliveryChoices,
-  getShownDeliveryHint,
+  getVisibleManualDeliveryHint,
   manualDeliveryStore,
 } from '../../state/manual-delivery-store.ts'
 import { CachedSvgElement, formatSvgPoint } from './cached-svg-element.ts'
@@ -93,7 +93,7 @@ export class WaitingMessageLayer {
     this.routes.join(placed, (decoration, packet) => {
       const { key: id } = packet.model
       const choice = messages.find((other) => other.id === id)
-      const advice = (choice && getShownDeliveryHint(choice)?.kind) ?? 'none'
+      const advice = (choice && getVisibleManualDeliveryHint(choice)?.kind) ?? 'none'
       decoration.draw(packet, layer.get(id)?.element, keys.get(id) ?? '·', fontPx, {
         advice,
         isPointed: id === pointedId,

@@ -44,10 +44,7 @@ export function getStageTargetMenuActions(
 }
 
 /** Returns the actions for a panel. Omits transient ones during playback, because the list would keep changing. */
-export const getNonTransientMenuActions = (
-  target: StageClickTarget,
-  player: Player,
-): readonly InterventionMenuAction[] =>
+export const getTargetActionsForPanel = (target: StageClickTarget, player: Player): readonly InterventionMenuAction[] =>
   getStageTargetMenuActions(target, player.world(), player.run().plan).filter(
     ({ isTransient }) => !isTransient || player.getState().status !== 'playing',
   )

@@ -6,7 +6,7 @@ import { SideDrawer } from '../../components/SideDrawer.tsx'
 import { TitledSection } from '../../components/TitledSection.tsx'
 import { CheckboxGroup } from '../../components/CheckboxGroup.tsx'
 import { MenuActionForm } from './MenuActionForm.tsx'
-import { getNonTransientMenuActions } from '../input/get-menu-actions.ts'
+import { getTargetActionsForPanel } from '../input/get-menu-actions.ts'
 import type { StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
 import {
   buildInterventionFromForm,
@@ -130,7 +130,7 @@ function NodeSelect({ label, nodes, value, onChange }: NodeSelectProps) {
 function ActionList({ target }: { target: StageClickTarget }) {
   const player = usePlayer()
   const [formAction, setFormAction] = useState<InterventionMenuAction | null>(null)
-  const actions = usePlayerSelector(() => getNonTransientMenuActions(target, player))
+  const actions = usePlayerSelector(() => getTargetActionsForPanel(target, player))
   const perform = (action: InterventionMenuAction, values: FormValues) => {
     setFormAction(null)
     applyUserInterventions(player, buildInterventionFromForm(action, values))

@@ -7,7 +7,7 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { clamp, distance, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
-import { attachMessageDots } from '../draw/batched-message-dots.ts'
+import { attachBatchedMessageDots } from '../draw/batched-message-dots.ts'
 import { findEnclosingStageTarget } from '../input/element-target-map.ts'
 import { TARGET_DRAG_THRESHOLD_PX } from '../input/pointer.ts'
 import { addStageZoomControls } from './zoom-controls.ts'
@@ -168,7 +168,7 @@ export function attachStagePanZoomAndDrag(svg: SVGSVGElement, renderer: StageRen
   svg.addEventListener('keydown', onKey, { signal, capture: true })
   // A wheel gesture ends after a delay, and a press before that needs the final positions.
   svg.addEventListener('pointerdown', endZoom, { signal, capture: true })
-  attachMessageDots(svg, renderer, player, signal)
+  attachBatchedMessageDots(svg, renderer, player, signal)
   document.addEventListener('focusin', onFocus, { signal })
   observer.observe(svg)
   renderer.addDrawHook(() => {

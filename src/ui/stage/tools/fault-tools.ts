@@ -11,7 +11,7 @@ import {
   buildRegionIsolationToggle,
   buildLinkCutOrHeal,
 } from '../input/intervention-builders.ts'
-import { runInterruptibly } from '../../state/time-slicing.ts'
+import { runOrRetryAsLongTask } from '../../state/time-slicing.ts'
 
 export const faultTools: readonly FaultTool[] = ['drop', 'cut', 'kill', 'skew']
 
@@ -76,7 +76,7 @@ export function interventionForTool(
 export function pauseWithMessageInFlight(player: Player): void {
   player.pause()
   if (getDroppableMessages(player.world()).length > 0) return
-  runInterruptibly(() => {
+  runOrRetryAsLongTask(() => {
     const midpoint = findNextMidFlightTime(player.run().timeline, player.getState().at)
     if (midpoint !== undefined) player.seek(midpoint)
   })

@@ -13,7 +13,7 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { getAvailabilityUpTo } from '../../../view-model/scene/charts/chart-columns.ts'
 import { getCallLatency, type TimeBinnedRunStats } from '../../../view-model/scene/charts/time-bins.ts'
 import { joinWithCommas, formatList, formatTime } from '../../../view-model/scene/format-names-and-times.ts'
-import { formatLossReason } from '../../../view-model/scene/undelivered-markers.ts'
+import { formatMessageLossReason } from '../../../view-model/scene/undelivered-markers.ts'
 import { formatDuration } from '../../../view-model/scene/format-duration.ts'
 import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
 import {
@@ -103,7 +103,7 @@ function summarizeCharts(
     messages: joinWithCommas([
       strings.labeledCount({ what: strings.keyDelivered(), number: total.delivered }),
       ...messageLossReasons.map((reason) =>
-        strings.labeledCount({ what: formatLossReason(reason), number: total[reason] }),
+        strings.labeledCount({ what: formatMessageLossReason(reason), number: total[reason] }),
       ),
     ]),
   }

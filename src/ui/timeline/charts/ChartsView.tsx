@@ -9,11 +9,11 @@ import {
 } from '../../../view-model/scene/charts/time-bins.ts'
 import { getSuccessfulCallsBetween } from '../../../view-model/scene/charts/chart-columns.ts'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
-import { getMedianServerDelay } from '../../../view-model/scene/median-network-delay.ts'
+import { getMedianInterServerDelay } from '../../../view-model/scene/median-network-delay.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
-import { useLargeText } from '../../state/useLargeText.ts'
+import { useIsLargeTextMode } from '../../state/useIsLargeTextMode.ts'
 import { usePlayer } from '../../state/usePlayer.ts'
 import { selectAndSeekToOperation } from '../../state/inspector-actions.ts'
 import {
@@ -65,12 +65,12 @@ const getBinCount = (width: number): number => Math.max(1, Math.min(MAX_BINS, Ma
 /** Charts of throughput, latency, availability, leadership and messages on a shared time axis. */
 export function ChartsView() {
   const { plan } = usePlayer().run()
-  const isLarge = useLargeText()
+  const isLarge = useIsLargeTextMode()
   const isNarrow = useMediaQuery(NARROW_QUERY)
   const sizes = isLarge ? largeSizes : isNarrow ? narrowSizes : defaultSizes
   const time = useTimeAxisZoom([0, plan.endsAt], sizes.labelWidth)
   const { view, zoom, visibleWidth, width, scale, left, right, repeatLabelX, isMeasured, reveal } = time
-  const medianDelay = getMedianServerDelay(plan)
+  const medianDelay = getMedianInterServerDelay(plan)
   const binUs = getBinWidth(plan.endsAt / zoom, getBinCount(visibleWidth), medianDelay)
   const series = useChartSeries(binUs, left / scale, right / scale)
   const { player, version, now, frontierAt, bins, leadership, faults, selectedOpId, selectedCall } = series

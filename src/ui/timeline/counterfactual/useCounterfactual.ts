@@ -4,7 +4,11 @@ import type { CounterfactualFinding } from '../../../view-model/narration/counte
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
-import { isCounterfactualUpToDate, watchCounterfactual, type LastEditEffect } from './watch-counterfactual.ts'
+import {
+  isCounterfactualUpToDate,
+  watchCounterfactual,
+  type CounterfactualWatchResult,
+} from './watch-counterfactual.ts'
 import type { CounterfactualLaneDiff } from './lane-diff.ts'
 import type { CounterfactualComparison } from './worker-api.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
@@ -12,7 +16,7 @@ import { memoizeWeak } from '../../../lib/memoize.ts'
 /** Returns a store that compares the run with and without the last edit. It computes only while it has subscribers. */
 const getStore = memoizeWeak((player: Player) => {
   const listeners = new Set<() => void>()
-  let latest: LastEditEffect | undefined
+  let latest: CounterfactualWatchResult | undefined
   let stop: (() => void) | undefined
   const subscribe = (listener: () => void): (() => void) => {
     listeners.add(listener)

@@ -12,7 +12,7 @@ import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
 import type { counterfactualWorkerApi, CounterfactualComparison } from './worker-api.ts'
 import type { CounterfactualLaneDiff } from './lane-diff.ts'
 
-export interface LastEditEffect {
+export interface CounterfactualWatchResult {
   readonly run: Run
   readonly moment: RunMoment
   readonly comparison: CounterfactualComparison | null
@@ -41,7 +41,7 @@ const MAX_AGE_SECONDS = 1.2
  * result counts.
  */
 export function isCounterfactualUpToDate(
-  { run, moment }: Pick<LastEditEffect, 'run' | 'moment'>,
+  { run, moment }: Pick<CounterfactualWatchResult, 'run' | 'moment'>,
   at: Micros,
   speed = 1,
 ): boolean {
@@ -58,7 +58,7 @@ export function isCounterfactualUpToDate(
  * Reports the effect of the last edit as the playhead moves and, while paused, the effect of each edit. Returns a
  * function that stops watching.
  */
-export function watchCounterfactual(player: Player, onResult: (result: LastEditEffect) => void): () => void {
+export function watchCounterfactual(player: Player, onResult: (result: CounterfactualWatchResult) => void): () => void {
   let client: Client | undefined
   let isOnMainThread = false
   let loadedRun: Run | undefined
@@ -89,7 +89,7 @@ export function watchCounterfactual(player: Player, onResult: (result: LastEditE
     }
   }
 
-  const compute = (run: Run, moment: RunMoment): Promise<LastEditEffect> =>
+  const compute = (run: Run, moment: RunMoment): Promise<CounterfactualWatchResult> =>
     query(run, async ({ api, guard }) => {
       const comparison = await guard(api.compareAt(moment))
       const { at } = getFurthestPlayedMoment(player)
@@ -99,7 +99,7 @@ export function watchCounterfactual(player: Player, onResult: (result: LastEditE
       return { run, moment, comparison, laneDiff: cached.laneDiff }
     })
 
-  const computePerEdit = async (result: LastEditEffect, isCurrent: () => boolean): Promise<void> => {
+  const computePerEdit = async (result: CounterfactualWatchResult, isCurrent: () => boolean): Promise<void> => {
     const edits = getUserEditsUpTo(result.run.plan, result.moment.at)
     const perEdit: CounterfactualFinding[] = []
     for (let index = 0; index < edits.length && edits.length > 1; index++) {

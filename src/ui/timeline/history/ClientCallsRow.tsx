@@ -3,7 +3,7 @@ import type { HistoryCall } from '../../../core/checkers/history.ts'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { Icon } from '../../components/Icon.tsx'
 import type { layOutCallBars, PositionedCallBar, LateResponseLookup } from './history-layout.ts'
-import { getCounterexampleStatus, type LinearizationPoint } from './linearization-points.ts'
+import { getCallRoleInCounterexample, type LinearizationPoint } from './linearization-points.ts'
 import { getCallAriaLabel } from './call-aria-label.ts'
 import { strings } from './strings.ts'
 
@@ -32,7 +32,7 @@ export function ClientCallsRow({ clientName, top, layout: { bars, clusters }, x,
         <span key={cluster.x} className="call-cluster" style={{ left: cluster.x, top, width: cluster.width }} />
       ))}
       {bars.map(({ bar: { call }, ...position }) => {
-        const role = getCounterexampleStatus(call.id, result)
+        const role = getCallRoleInCounterexample(call.id, result)
         const isInViolation = violating.includes(call.id)
         const isPending = pending.includes(call.id)
         const text = formatCall(call)

@@ -2,7 +2,7 @@ import { useEffect, useMemo, type CSSProperties } from 'react'
 import type { HistoryCall, OperationHistory } from '../../../core/checkers/history.ts'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
-import { useLargeText } from '../../state/useLargeText.ts'
+import { useIsLargeTextMode } from '../../state/useIsLargeTextMode.ts'
 import {
   assignFaultLabelRows,
   getFaultHeaderHeight,
@@ -18,7 +18,7 @@ import { ClientCallsRow } from './ClientCallsRow.tsx'
 import {
   getHistoryTimeRange,
   getLegibleHistoryZoom,
-  layoutHistoryRows,
+  layOutHistoryRows,
   buildHistoryRows,
   getCallStartTime,
   type LateResponseLookup,
@@ -64,7 +64,7 @@ export function OperationHistoryChart(props: HistoryChartProps) {
   const { history, label, result, selected, onSelect, formatAt, axis, hasPlayhead = false } = props
   const { formatCall = formatHistoryOp, getClientName = identity, getLateResponse } = props
   const { clientNames = NONE, violating = NONE, pending = NONE } = props
-  const sizes = getSizes(useLargeText())
+  const sizes = getSizes(useIsLargeTextMode())
   const rows = useMemo(
     () => buildHistoryRows(history, getClientName, clientNames, getLateResponse),
     [history, getClientName, clientNames, getLateResponse],
@@ -80,7 +80,7 @@ export function OperationHistoryChart(props: HistoryChartProps) {
   const labelLines = assignFaultLabelRows(faults, scale, sizes.charWidth)
   // Reserve one label line during a run, so that the stage does not shift when the first fault appears.
   const headerHeight = getFaultHeaderHeight(labelLines, sizes, hasPlayhead ? 1 : 0)
-  const { topOf, height, getVisibleRows } = layoutHistoryRows(rows, headerHeight, sizes)
+  const { topOf, height, getVisibleRows } = layOutHistoryRows(rows, headerHeight, sizes)
   const x = (at: number) => (at - origin) * scale
 
   const revealCall = (id: string | undefined) => {

@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react'
-import { getCallSession } from '../../../core/checkers/describe-history-calls.ts'
+import { getClientSessionId } from '../../../core/checkers/describe-history-calls.ts'
 import { requestsToHistoryCalls } from '../../../core/checkers/run-to-history.ts'
 import type { HistoryCall } from '../../../core/checkers/history.ts'
 import type { Player } from '../../../runtime/player/player.ts'
@@ -43,7 +43,7 @@ export function OperationHistoryView({ fitToWidth }: { fitToWidth: boolean }) {
     }
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the counts in `summary` change whenever the records do
   }, [player, plan, summary.calls, summary.responses])
-  const getClientName = useCallback((process: string) => getNodeName(plan, getCallSession({ process })), [plan])
+  const getClientName = useCallback((process: string) => getNodeName(plan, getClientSessionId({ process })), [plan])
   const clientNames = useMemo(() => plan.nodes.filter(({ client }) => client).map(({ name }) => name), [plan])
   const axis = useMemo(() => [0, plan.endsAt] as const, [plan])
   const selected = useUiStore(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))

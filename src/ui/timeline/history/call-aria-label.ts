@@ -1,7 +1,7 @@
 import type { HistoryCall } from '../../../core/checkers/history.ts'
 import { formatTimeSpan } from '../pane/FaultBands.tsx'
 import { getCallEndTime, getCallStartTime } from './history-layout.ts'
-import type { LinearizationPoint, CounterexampleCallStatus } from './linearization-points.ts'
+import type { LinearizationPoint, CallRoleInCounterexample } from './linearization-points.ts'
 import { strings } from './strings.ts'
 
 const outcomes = { ok: strings.acknowledged, failed: strings.failed, unknown: strings.noResponse } as const
@@ -12,7 +12,7 @@ export function getCallAriaLabel(
     readonly clientName: string
     readonly text: string
     readonly formatAt: (at: number) => string
-    readonly role: CounterexampleCallStatus
+    readonly role: CallRoleInCounterexample
     readonly isInViolation: boolean
     readonly isPending: boolean
     readonly lateResponse: string | undefined

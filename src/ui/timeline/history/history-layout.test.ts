@@ -3,7 +3,7 @@ import {
   layOutCallBars,
   getHistoryTimeRange,
   getLegibleHistoryZoom,
-  layoutHistoryRows,
+  layOutHistoryRows,
   buildHistoryRows,
 } from './history-layout.ts'
 import { createTestWriteCall as write, createTestRegisterHistory as history } from './testing/call-builders.ts'
@@ -80,7 +80,7 @@ describe('layOutCallBars', () => {
 
 test('lays out only the visible rows out of a thousand', () => {
   const rows = buildRows(Array.from({ length: 1000 }, (_, i) => write(`${i}`, `${i}`, i, i + 1)))
-  const layout = layoutHistoryRows(rows, 6, { rowHeight: 44, axisHeight: 22 })
+  const layout = layOutHistoryRows(rows, 6, { rowHeight: 44, axisHeight: 22 })
   expect(layout.height).toBe(6 + 1000 * 44 + 22)
   const view = { width: 500, height: 440, left: 0, top: 22_000 }
   const visible = layout.getVisibleRows(view, { scale: 1, origin: 0, left: 0, right: 500 }, () => false)

@@ -129,7 +129,7 @@ export function layOutCallBars(
   return { bars: visible, clusters }
 }
 
-export function layoutHistoryRows(
+export function layOutHistoryRows(
   rows: readonly HistoryClientRow[],
   headerHeight: number,
   { rowHeight, axisHeight }: Pick<TimePaneSizes, 'axisHeight'> & { readonly rowHeight: number },

@@ -13,12 +13,12 @@ export interface LinearizationPoint {
  * A call's part in a linearizability violation. `culprit` fits no valid order. `part` is in the minimal counterexample,
  * and `aside` is not. `plain` means that there is no violation.
  */
-export type CounterexampleCallStatus = 'culprit' | 'part' | 'aside' | 'plain'
+export type CallRoleInCounterexample = 'culprit' | 'part' | 'aside' | 'plain'
 
-export function getCounterexampleStatus(
+export function getCallRoleInCounterexample(
   id: string,
   result: LinearizabilityResult | undefined,
-): CounterexampleCallStatus {
+): CallRoleInCounterexample {
   if (result?.holds !== false) return 'plain'
   if (id === result.culprit) return 'culprit'
   return result.part.includes(id) ? 'part' : 'aside'

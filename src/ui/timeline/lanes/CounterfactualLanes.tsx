@@ -1,7 +1,7 @@
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { ViolationIcon } from '../../components/Icon.tsx'
 import type { CounterfactualLaneDiff } from '../counterfactual/lane-diff.ts'
-import { ClientResponseTickMarks, NodeRoleTimelineBands } from './NodeTimelineRow.tsx'
+import { ClientResponseTickMarks, NodeRoleBandsView } from './NodeTimelineRow.tsx'
 import type { TimelineLane } from './build-lanes.ts'
 import type { LaneAnnotationProps } from './lane-layout.ts'
 import { strings } from './strings.ts'
@@ -30,7 +30,7 @@ export function CounterfactualLanes({ plan, diff, rowOf, x, layout, sizes, width
           return (
             <g key={lane.node}>
               <path className="counterfactual-line" d={`M${x(since)} ${y - offset}l${offset * 0.8} ${offset}H${end}`} />
-              <NodeRoleTimelineBands
+              <NodeRoleBandsView
                 bands={lane.bands.filter(({ role }) => role !== 'up')}
                 x={clampedX}
                 variant="counterfactual"

@@ -13,7 +13,7 @@ interface LaneBandsProps {
 /** Draws a node's timeline row: a server's roles as bars, or a client's waits as lines and responses as ticks. */
 export const NodeTimelineRow = memo(function NodeTimelineRow({ lane, x, y, sizes }: LaneBandsProps) {
   const { isClient, bands, calls } = lane
-  if (!isClient) return <NodeRoleTimelineBands {...{ bands, x, y }} height={sizes.bandHeight} variant="lane" />
+  if (!isClient) return <NodeRoleBandsView {...{ bands, x, y }} height={sizes.bandHeight} variant="lane" />
   return (
     <>
       <path className="lane-client" d={`M0 ${y}H${x(Infinity)}`} />
@@ -45,7 +45,7 @@ function dropHiddenBands(bands: RoleBandsProps['bands'], x: LanePosition['x']): 
   })
 }
 
-export const NodeRoleTimelineBands = ({ bands, x, y, height: barHeight, variant }: RoleBandsProps) =>
+export const NodeRoleBandsView = ({ bands, x, y, height: barHeight, variant }: RoleBandsProps) =>
   dropHiddenBands(bands, x).map(({ from, to, role }) => {
     const width = Math.max(1, x(to) - x(from))
     // A holder's bar is a tall box, so that it differs in shape as well as in color.

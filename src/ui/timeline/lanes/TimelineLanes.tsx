@@ -1,7 +1,7 @@
 import { useMemo, useRef, useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { scaleLinear } from 'd3-scale'
-import { useLargeText } from '../../state/useLargeText.ts'
+import { useIsLargeTextMode } from '../../state/useIsLargeTextMode.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayerState, usePlayer } from '../../state/usePlayer.ts'
@@ -18,8 +18,8 @@ import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import type { PlaybackLoopInterval } from '../../../runtime/player/session.ts'
 import { getApplicableLessonStops } from '../../../runtime/player/lesson-stops.ts'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
-import { getRoundIntervals } from '../../../view-model/scene/round-intervals.ts'
-import { getTickInterval, getAxisTicks } from '../pane/time-axis.ts'
+import { getSynchronousRoundIntervals } from '../../../view-model/scene/synchronous-round-intervals.ts'
+import { getAxisTickInterval, getAxisTicks } from '../pane/time-axis.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { mergeLanesToFit } from './merge-lanes-to-fit.ts'
 import { CounterfactualLanes } from './CounterfactualLanes.tsx'
@@ -41,11 +41,11 @@ export function TimelineLanes() {
   const selected = useUiStore(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
   const containerRef = useRef<HTMLDivElement>(null)
   const { width, height } = useElementSize(containerRef)
-  const isLarge = useLargeText()
+  const isLarge = useIsLargeTextMode()
   const isCompact = useMediaQuery(COMPACT_QUERY)
   const sizes = isCompact ? COMPACT_LANE_SIZES : isLarge ? LARGE_LANE_SIZES : DEFAULT_LANE_SIZES
   const { plan } = run
-  const rounds = getRoundIntervals(plan).filter(({ from }) => from < plan.endsAt)
+  const rounds = getSynchronousRoundIntervals(plan).filter(({ from }) => from < plan.endsAt)
   const lanes = mergeLanesToFit(model.lanes, getMaxLanes(sizes, height))
   const rowOf = (node: string | undefined) => lanes.findIndex(({ nodes }) => nodes.some((id) => id === node))
   const layout = getLaneLayout(sizes, lanes.length, height)
@@ -204,7 +204,7 @@ function TimeAxisRow({ plan, loop, x, width, tickGap, y }: AxisRowProps) {
       <div ref={axis} className="lanes-axis" style={{ top: y + 13 }}>
         {ticks.map((at) => (
           <span key={at} style={{ left: x(at) }}>
-            {formatTime(at, plan, getTickInterval(scale, tickGap))}
+            {formatTime(at, plan, getAxisTickInterval(scale, tickGap))}
           </span>
         ))}
       </div>

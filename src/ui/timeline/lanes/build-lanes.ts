@@ -3,7 +3,7 @@ import { getUserScriptEdits, getEditInterventions } from '../../../core/engine/u
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Intervention, InterventionKind } from '../../../core/engine/interventions.ts'
 import { getRoleChanges } from '../../../core/engine/role-history.ts'
-import { isManualDelivery } from '../../../core/engine/manual-delivery-moves.ts'
+import { isManualDeliveryMove } from '../../../core/engine/manual-delivery-moves.ts'
 import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import {
@@ -61,7 +61,7 @@ function getInterventionMarks({ plan, trace }: Timeline, count: number): readonl
     const intervention = plan.script[event.line]
     // A sandbox may have hundreds of requests, and the client's lane already shows them.
     if (isEndlessRun(plan) && intervention?.do === 'op' && intervention.client !== undefined) return []
-    if (!intervention || isManualDelivery(plan, intervention)) return []
+    if (!intervention || isManualDeliveryMove(plan, intervention)) return []
     const isUserEdit = userEdits.has(intervention)
     const isMasked = isFaultMaskedByDowntime(intervention.do, getDownOrPausedAtEvent(faults, nodes[0], event.id))
     return isUserEdit || !(isMasked || unmarkedKinds.has(intervention.do))

@@ -9,7 +9,7 @@ import {
   type OperationRecord,
   type WorldSnapshot,
 } from '../../../core/engine/world-snapshot-types.ts'
-import { getMedianServerDelay } from '../../../view-model/scene/median-network-delay.ts'
+import { getMedianInterServerDelay } from '../../../view-model/scene/median-network-delay.ts'
 import { isNoEffectResponse } from '../../../view-model/scene/format-requests.ts'
 
 /** Status of a call. `bad`: its write is lost or at risk, or it violated a guarantee. `none`: rejected or unknown. */
@@ -38,7 +38,7 @@ export function getTimelineClientCalls(
 ): ReadonlyMap<string, readonly TimelineClientCall[]> {
   const getSemantics = createOpKindLookup(plan.protocol)
   // A write gets one round trip to replicate before it is shown as at risk.
-  const settledBefore = at - 2 * getMedianServerDelay(plan)
+  const settledBefore = at - 2 * getMedianInterServerDelay(plan)
   const observations = operations.filter(
     (record) => !context.writeStatuses.has(record.op.id) || opKindObservesState(getSemantics(record)),
   )

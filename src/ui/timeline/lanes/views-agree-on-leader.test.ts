@@ -5,7 +5,7 @@ import { loadProtocolById, protocolIds } from '../../../content/protocol-registr
 import { createRandomFaultScenario } from '../../../content/protocols/testing/random-faults.ts'
 import { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { getLaneRoleAt, getLaneRoleSpans } from '../../../view-model/scene/spacetime/lane-role-spans.ts'
-import { getLeadershipsUpTo } from '../../../view-model/narration/counterfactual/user-visible-run-state.ts'
+import { getLeadershipIntervalsUpTo } from '../../../view-model/narration/counterfactual/user-visible-run-state.ts'
 import { Run } from '../../../runtime/run.ts'
 import { buildTimelineLanes } from './build-lanes.ts'
 
@@ -34,7 +34,7 @@ test('stage, lanes, diagram and narration agree on the leaders under random faul
         expect(states.flatMap(({ id, up, kind }) => (up === 'up' && kind === 'leader' ? [id] : []))).toEqual(leaders)
         // The narration does not report leaders in protocols without elections.
         const narrated =
-          protocol.leaderTitle === null ? leaders : (getLeadershipsUpTo(run, moment).at(-1)?.leaders ?? [])
+          protocol.leaderTitle === null ? leaders : (getLeadershipIntervalsUpTo(run, moment).at(-1)?.leaders ?? [])
         expect(narrated).toEqual(leaders)
       }
     }),

@@ -2,7 +2,7 @@ import { useEffect, useRef, type CSSProperties, type ReactNode } from 'react'
 import { Button } from '../../components/Button.tsx'
 import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
-import { getTickInterval, getAxisTicks, type TimePaneSizes } from './time-axis.ts'
+import { getAxisTickInterval, getAxisTicks, type TimePaneSizes } from './time-axis.ts'
 import { useZoomAndScrubGestures, type HitTestHandlers } from './useZoomAndScrubGestures.ts'
 import type { TimeAxisZoomState } from './useTimeAxisZoom.ts'
 import { strings } from './strings.ts'
@@ -52,7 +52,7 @@ export function ZoomableTimePane<Item>(props: TimePaneProps<Item>) {
           <div className="chart-axis" aria-hidden="true">
             {getAxisTicks(time).map((at) => (
               <span key={at} style={{ left: (at - origin) * scale }}>
-                {formatAt(at, getTickInterval(scale))}
+                {formatAt(at, getAxisTickInterval(scale))}
               </span>
             ))}
           </div>

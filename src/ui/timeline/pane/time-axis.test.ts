@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { assignFaultLabelRows, getAxisWindow, getAxisTicks } from './time-axis.ts'
+import { assignFaultLabelRows, getVisibleAxisWindow, getAxisTicks } from './time-axis.ts'
 
 test('the axis is as wide as the space beside the labels, times the zoom', () => {
   const view = { width: 600, height: 440, left: 0, top: 0 }
-  expect(getAxisWindow([0, 1000], view, 100, 2)).toMatchObject({ visibleWidth: 500, scale: 1, width: 1000 })
+  expect(getVisibleAxisWindow([0, 1000], view, 100, 2)).toMatchObject({ visibleWidth: 500, scale: 1, width: 1000 })
 })
 
 test('has no ticks past the end, even before the view is measured', () => {
   for (const width of [0, 300, 600]) {
-    const axisWindow = getAxisWindow([0, 1000], { width, height: 440, left: 0, top: 0 }, 100, 1)
+    const axisWindow = getVisibleAxisWindow([0, 1000], { width, height: 440, left: 0, top: 0 }, 100, 1)
     expect(getAxisTicks(axisWindow).filter((tick) => tick > 1000)).toEqual([])
   }
 })

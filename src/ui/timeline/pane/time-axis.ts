@@ -51,7 +51,12 @@ export interface VisibleAxisWindow {
 const OVERSCAN_PX = 400
 
 /** Returns the range of the axis to render. At zoom 1 the whole extent fits beside the labels. */
-export function getAxisWindow([origin, end]: TimeAxisRange, view: TimePaneViewport, labelWidth: number, zoom: number) {
+export function getVisibleAxisWindow(
+  [origin, end]: TimeAxisRange,
+  view: TimePaneViewport,
+  labelWidth: number,
+  zoom: number,
+) {
   const visibleWidth = Math.max(1, view.width - labelWidth)
   const width = visibleWidth * zoom
   return {
@@ -73,13 +78,13 @@ export function getAxisTicks(
   { scale, origin, left, right }: VisibleAxisWindow,
   minGapPx = MIN_TICK_GAP_PX,
 ): readonly number[] {
-  const interval = getTickInterval(scale, minGapPx)
+  const interval = getAxisTickInterval(scale, minGapPx)
   const first = Math.ceil((origin + Math.max(0, left) / scale) / interval)
   const last = Math.floor((origin + right / scale) / interval)
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => (first + i) * interval)
 }
 
-export function getTickInterval(scale: number, minGapPx = MIN_TICK_GAP_PX): number {
+export function getAxisTickInterval(scale: number, minGapPx = MIN_TICK_GAP_PX): number {
   const min = minGapPx / scale
   const decade = 10 ** Math.floor(Math.log10(min))
   return Math.max(1, decade * ([1, 2, 5].find((factor) => factor * decade >= min) ?? 10))

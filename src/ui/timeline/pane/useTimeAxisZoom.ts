@@ -1,6 +1,6 @@
 import { useCallback, useLayoutEffect, useRef, useState, type RefObject } from 'react'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
-import { getAxisWindow, roundScrollOffset, type TimeAxisRange, type TimePaneViewport } from './time-axis.ts'
+import { getVisibleAxisWindow, roundScrollOffset, type TimeAxisRange, type TimePaneViewport } from './time-axis.ts'
 
 /** Maximum zoom, as a multiple of the smallest legible zoom. */
 const MAX_EXTRA_ZOOM = 16
@@ -60,7 +60,7 @@ export function useTimeAxisZoom(
     scrollTo({ left: Math.max(0, unzoomedX * zoom - anchorX) })
   }, [zoom, scrollTo])
 
-  const axisWindow = getAxisWindow(extent, view, labelWidth, zoom)
+  const axisWindow = getVisibleAxisWindow(extent, view, labelWidth, zoom)
   const { origin, scale, visibleWidth } = axisWindow
   const revealX = (x: number) => {
     const { left } = scrollOffset.current

@@ -23,7 +23,7 @@ import {
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '../../state/inspector-actions.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
-import { useLargeText } from '../../state/useLargeText.ts'
+import { useIsLargeTextMode } from '../../state/useIsLargeTextMode.ts'
 import { formatTimeOffset } from '../../../view-model/scene/format-duration.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayerSelector } from '../../state/usePlayer.ts'
@@ -42,16 +42,16 @@ import { useDiagramPalette } from './palette.ts'
 import { AccessibleEventButtons } from './AccessibleEventButtons.tsx'
 import {
   LARGE_SPACE_TIME_SIZES,
-  getLegibleDiagramZoom,
-  getMainDiagramTimeSpan,
-  getMainDiagramZoom,
+  getLegibleSpaceTimeZoom,
+  getMainSpaceTimeDuration,
+  getMainSpaceTimeZoom,
   DEFAULT_SPACE_TIME_SIZES,
   withFullSizeLanes,
-  withMainDiagramSizes,
+  withMainSpaceTimeSizes,
 } from './diagram-sizes.ts'
 import { strings } from './strings.ts'
 
-const CutOverlay = lazyComponent(() => import('./CutOverlay.tsx'), 'CutOverlay')
+const SpaceTimeCutOverlay = lazyComponent(() => import('./SpaceTimeCutOverlay.tsx'), 'SpaceTimeCutOverlay')
 
 /** A main picture scrolls only a little at a time, because it is empty to the right of the playhead. */
 const MAIN_PICTURE_REVEAL_FRACTION = 0.8
@@ -76,11 +76,11 @@ interface SpaceTimeChartProps {
 export function SpaceTimeChart(props: SpaceTimeChartProps) {
   const { player, version, frontierAt, modelStep, model, cone, selectedNode, onSelect, onHover, children } = props
   const { plan, lanes } = model
-  const stripSizes = useLargeText() ? LARGE_SPACE_TIME_SIZES : DEFAULT_SPACE_TIME_SIZES
+  const stripSizes = useIsLargeTextMode() ? LARGE_SPACE_TIME_SIZES : DEFAULT_SPACE_TIME_SIZES
   const { diagram: isMain = false, cut } = plan.scenario.stage ?? {}
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   const longestName = Math.max(...lanes.map((node) => getNodeName(plan, node).length))
-  const fullSizes = isMain ? withMainDiagramSizes(stripSizes, longestName, isWide) : withFullSizeLanes(stripSizes)
+  const fullSizes = isMain ? withMainSpaceTimeSizes(stripSizes, longestName, isWide) : withFullSizeLanes(stripSizes)
   const sizes = props.fitToWidth ? stripSizes : fullSizes
   const [cutChoice, setCutChoice] = useState<boolean>()
   const hasCut = isMain && !props.fitToWidth && (cutChoice ?? cut !== undefined)
@@ -89,13 +89,13 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
   const [hidesRoutine, setHidesRoutine] = useState(true)
   // A run that is over usually ends with an idle cluster, so show all of it.
   const [isOverview] = useState(player.getState().status === 'ended')
-  const span = usePlayerSelector(() => isMain && getMainDiagramTimeSpan(plan, getFurthestPlayedMoment(player).at))
+  const span = usePlayerSelector(() => isMain && getMainSpaceTimeDuration(plan, getFurthestPlayedMoment(player).at))
   const time = useTimeAxisZoom(
     [0, plan.endsAt],
     sizes.labelWidth,
     (width) => {
-      if (span) return getMainDiagramZoom(plan, width, span, sizes.fontSize)
-      return props.fitToWidth || isOverview ? 1 : getLegibleDiagramZoom(plan, width)
+      if (span) return getMainSpaceTimeZoom(plan, width, span, sizes.fontSize)
+      return props.fitToWidth || isOverview ? 1 : getLegibleSpaceTimeZoom(plan, width)
     },
     isMain ? MAIN_PICTURE_REVEAL_FRACTION : undefined,
   )
@@ -169,7 +169,7 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
           version={deferredVersion}
           onSelect={onPick}
         />
-        {hasCut && <CutOverlay {...{ model, coords }} status={cutStatus} />}
+        {hasCut && <SpaceTimeCutOverlay {...{ model, coords }} status={cutStatus} />}
       </ZoomableTimePane>
     </>
   )

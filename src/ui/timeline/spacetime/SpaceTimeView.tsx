@@ -7,7 +7,7 @@ import {
 import { getCausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
 import { describeConcurrentEvents } from '../../../view-model/scene/spacetime/describe-concurrent-events.ts'
 import {
-  describeEventOrder,
+  describeCausalOrder,
   findNamedSpaceTimeEvent,
 } from '../../../view-model/scene/spacetime/named-textbook-events.ts'
 import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
@@ -62,7 +62,7 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
   const described = timeline.trace[pointed ?? selected ?? -1]
   const isSelected = cone !== undefined && described?.id === cone.id
   const canCompare = isSelected && named && !hasQuestionAhead(player)
-  const order = canCompare && other && other !== named ? describeEventOrder(model, other, named) : undefined
+  const order = canCompare && other && other !== named ? describeCausalOrder(model, other, named) : undefined
   const getHint = () => {
     if (!described) return plan.scenario.stage?.diagram ? strings.chooseTwoEvents() : strings.chooseAnEvent()
     if (named) return canCompare && !order && strings.chooseSecondEvent()

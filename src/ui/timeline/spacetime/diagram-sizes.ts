@@ -1,7 +1,7 @@
 import { isEndlessRun } from '../../../core/engine/extend-run.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import { getMedianServerDelay } from '../../../view-model/scene/median-network-delay.ts'
+import { getMedianInterServerDelay } from '../../../view-model/scene/median-network-delay.ts'
 import { LARGE_TIME_PANE_SIZES, DEFAULT_TIME_PANE_SIZES, type TimePaneRowSizes } from '../pane/time-axis.ts'
 
 export const DEFAULT_SPACE_TIME_SIZES: TimePaneRowSizes = { ...DEFAULT_TIME_PANE_SIZES, spacingRange: [20, 46] }
@@ -14,7 +14,11 @@ export const withFullSizeLanes = (sizes: TimePaneRowSizes): TimePaneRowSizes => 
 })
 
 /** As a page's main picture, the diagram has more room, and larger text on a wide screen. */
-export function withMainDiagramSizes(sizes: TimePaneRowSizes, longestName: number, isWide: boolean): TimePaneRowSizes {
+export function withMainSpaceTimeSizes(
+  sizes: TimePaneRowSizes,
+  longestName: number,
+  isWide: boolean,
+): TimePaneRowSizes {
   const fontSize = Math.max(isWide ? 16 : 13, sizes.fontSize)
   const labelWidth = Math.min(sizes.labelWidth, Math.round(fontSize * Math.max(4, 1.2 + 0.65 * longestName)))
   return { ...sizes, fontSize, labelWidth, spacingRange: [fontSize * (isWide ? 3.5 : 2.9), fontSize * 11] }
@@ -29,8 +33,8 @@ const MIN_SECONDS_IN_VIEW = 6
 const MAX_WIDTH_PX = 1_000_000
 
 /** Returns the zoom at which messages are legible. The resulting scale does not depend on the run's length. */
-export function getLegibleDiagramZoom(plan: RunPlan, width: number): number {
-  const hop = getMedianServerDelay(plan)
+export function getLegibleSpaceTimeZoom(plan: RunPlan, width: number): number {
+  const hop = getMedianInterServerDelay(plan)
   if (hop <= 0 || width <= 0) return 1
   const labeled = Math.min(LABELED_HOP_PX / hop, width / msToMicros(MIN_SECONDS_IN_VIEW * plan.pace))
   const scale = Math.max(MIN_HOP_PX / hop, labeled)
@@ -46,13 +50,13 @@ const MIN_MAIN_PICTURE_HOP_EM = { sandbox: 4, scenario: 1.9 }
 const MAIN_PICTURE_STEP_SECONDS = 4
 
 /** Returns the time that a main picture should show. It is the whole run, or in a sandbox the part played so far. */
-export function getMainDiagramTimeSpan(plan: RunPlan, playedUntil: Micros): Micros {
+export function getMainSpaceTimeDuration(plan: RunPlan, playedUntil: Micros): Micros {
   const step = msToMicros(MAIN_PICTURE_STEP_SECONDS * plan.pace)
   return isEndlessRun(plan) ? Math.max(2, Math.ceil((playedUntil * 1.1) / step)) * step : plan.endsAt
 }
 
-export function getMainDiagramZoom(plan: RunPlan, width: number, span: Micros, fontSize: number): number {
-  const hop = getMedianServerDelay(plan)
+export function getMainSpaceTimeZoom(plan: RunPlan, width: number, span: Micros, fontSize: number): number {
+  const hop = getMedianInterServerDelay(plan)
   if (hop <= 0 || width <= 0) return 1
   const scale = Math.max(
     width / span,

@@ -13,7 +13,7 @@ import {
   DIAGRAM_FADED_OPACITY,
   getDiagramIconScale,
   getVisibleMessageArrows,
-  hasRoomForLabels,
+  lanesHaveRoomForLabels,
   type SpaceTimePaintInput,
 } from './paint-input.ts'
 
@@ -161,7 +161,7 @@ function labelArrows(input: SpaceTimePaintInput, labels: LabelPlacer, shapes: re
   const { model, coords, palette, fontSize, cone } = input
   const { plan } = model
   const labeled = shapes.filter(({ arrow, isRoutine }) => !isRoutine && (!cone || cone.includesArrow(arrow)))
-  if (!hasRoomForLabels(input)) return
+  if (!lanesHaveRoomForLabels(input)) return
   // The messages of one broadcast share a label.
   const broadcasts = new Set<string>()
   for (const { arrow, points, color } of labeled) {

@@ -1,24 +1,24 @@
 import { LabelPlacer } from './label-placer.ts'
 import { paintMessageArrows } from './paint-arrows.ts'
 import { paintLanes } from './paint-lanes.ts'
-import { paintNodeEvents, placeLaneLabels } from './paint-events.ts'
+import { paintNodeEvents, placeProtocolNoteLabels } from './paint-events.ts'
 import { labelPartitionSides, paintPartitions } from './paint-partitions.ts'
-import { paintRollbacks } from './paint-rollbacks.ts'
+import { paintCheckpointRollbacks } from './paint-rollbacks.ts'
 import type { DiagramDrawingBackend } from './drawing-backend.ts'
-import { hasRoomForLabels, type SpaceTimePaintInput } from './paint-input.ts'
+import { lanesHaveRoomForLabels, type SpaceTimePaintInput } from './paint-input.ts'
 import { CanvasDrawingBackend } from './canvas-backend.ts'
 
 /** Paints the whole diagram, back to front. Labels are drawn last; those placed first win overlaps. */
 function paintSpaceTimeDiagram(pen: DiagramDrawingBackend, input: SpaceTimePaintInput): void {
   const { repeatLabelX: left, labelRight: right = input.coords.right, lanes, laneSpacing } = input.coords
   const labels = new LabelPlacer({ left, right, top: 0, bottom: lanes.length * laneSpacing })
-  placeLaneLabels(input, labels)
+  placeProtocolNoteLabels(input, labels)
   paintPartitions(pen, input)
   // In a dense view, paint arrows first so that they do not hide the lanes.
   if (input.isDense) paintMessageArrows(pen, input, labels)
   paintLanes(pen, input, labels)
   if (!input.isDense) paintMessageArrows(pen, input, labels)
-  paintRollbacks(pen, input)
+  paintCheckpointRollbacks(pen, input)
   paintNodeEvents(pen, input, labels)
   labelPartitionSides(input, labels)
   labels.draw(pen, input.dirtyX)
@@ -59,7 +59,7 @@ export class SpaceTimeCanvasPainter {
     // Skip the paint if there are no new events and time has advanced by less than a pixel.
     if (input.model.step === this.step && Math.floor(previous.now * scale) === Math.floor(input.now * scale)) return
     // A new event's label may displace others anywhere in the view.
-    const mayMoveLabels = !input.isDense && hasRoomForLabels(input) && input.model.step !== this.step
+    const mayMoveLabels = !input.isDense && lanesHaveRoomForLabels(input) && input.model.step !== this.step
     const isSame = !mayMoveLabels && getSignature(input).every((part, i) => part === this.signature[i])
     const since = Math.min(previous.now, this.oldestInFlightAt)
     this.paintFrom(isSame ? Math.max(left, Math.floor(since * scale) - OVERHANG_PX) : left, input)

@@ -1,9 +1,9 @@
-import { isManualDelivery } from '../../../core/engine/manual-delivery-moves.ts'
+import { isManualDeliveryMove } from '../../../core/engine/manual-delivery-moves.ts'
 import { isUnscriptedCrash, type TraceEvent } from '../../../core/engine/trace.ts'
 import { formatRequest } from '../../../view-model/scene/format-requests.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { getLaneY, isHiddenAsRoutine } from '../../../view-model/scene/spacetime/coordinates.ts'
-import { getLaneLabel, getSpaceTimeEventLabel } from '../../../view-model/scene/spacetime/event-labels.ts'
+import { getProtocolNoteLabel, getSpaceTimeEventLabel } from '../../../view-model/scene/spacetime/event-labels.ts'
 import {
   findNamedSpaceTimeEvent,
   getNamedSpaceTimeEvents,
@@ -14,7 +14,7 @@ import type { DiagramDrawingBackend } from './drawing-backend.ts'
 import {
   DIAGRAM_FADED_OPACITY,
   getDiagramIconScale,
-  hasRoomForLabels,
+  lanesHaveRoomForLabels,
   type SpaceTimePaintInput,
 } from './paint-input.ts'
 import { strings } from './strings.ts'
@@ -22,14 +22,14 @@ import { strings } from './strings.ts'
 export function paintNodeEvents(pen: DiagramDrawingBackend, input: SpaceTimePaintInput, labels: LabelPlacer): void {
   const { model, coords, cone, palette, writeRisks, dirtyX, isDense } = input
   const { scale, right } = coords
-  const hasLabels = !isDense && hasRoomForLabels(input)
+  const hasLabels = !isDense && lanesHaveRoomForLabels(input)
   // A label can extend into the dirty area from far to its left.
   const left = hasLabels || writeRisks.size > 0 ? coords.left : dirtyX
   for (const { event, node } of model.marksBetween((left - 20) / scale, (right + 20) / scale)) {
     const y = getLaneY(coords, node)
     if (y === undefined || event.at > input.now) continue
     // The arrow or the timer's own symbol already shows a move of manual delivery.
-    if (event.kind === 'script' && isManualDelivery(model.plan, model.plan.script[event.line])) continue
+    if (event.kind === 'script' && isManualDeliveryMove(model.plan, model.plan.script[event.line])) continue
     if (isDense && !isImportant(event, input)) continue
     if (event.id !== cone?.id && isHiddenAsRoutine(event, model, coords)) continue
     const relation = cone?.relationOf(event.id)
@@ -43,14 +43,14 @@ export function paintNodeEvents(pen: DiagramDrawingBackend, input: SpaceTimePain
 }
 
 /** Places the labels from the protocol's `laneLabels`: below the lane if there is room. A first line goes above it, and has priority. */
-export function placeLaneLabels(input: SpaceTimePaintInput, labels: LabelPlacer): void {
+export function placeProtocolNoteLabels(input: SpaceTimePaintInput, labels: LabelPlacer): void {
   const { model, coords, cone, palette, fontSize, now } = input
-  if (!model.plan.protocol.laneLabels || input.isDense || !hasRoomForLabels(input)) return
+  if (!model.plan.protocol.laneLabels || input.isDense || !lanesHaveRoomForLabels(input)) return
   const style = { fontSize, color: palette.ink, weight: 600, halo: palette.bg } as const
   const { left, right, scale } = coords
   const lines = [...model.marksBetween(left / scale, Math.min(now, right / scale))].flatMap(({ event, node }) => {
     const y = getLaneY(coords, node)
-    const texts = y === undefined ? [] : getLaneLabel(event, model).split('\n')
+    const texts = y === undefined ? [] : getProtocolNoteLabel(event, model).split('\n')
     return texts.map((text, i) => ({ event, text, y: y ?? 0, isName: i < texts.length - 1 }))
   })
   // A second row of labels must not seem to belong to the next lane.

@@ -38,7 +38,7 @@ export const getVisibleMessageArrows = (
     )
 
 /** Whether the lanes are far enough apart for the labels of messages and events. */
-export const hasRoomForLabels = ({ coords, fontSize }: SpaceTimePaintInput): boolean =>
+export const lanesHaveRoomForLabels = ({ coords, fontSize }: SpaceTimePaintInput): boolean =>
   coords.laneSpacing >= fontSize * 2.6
 
 export function createSpaceTimePaintInput(

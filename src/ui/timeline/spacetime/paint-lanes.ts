@@ -7,10 +7,10 @@ import {
   type LaneRoleAndStatus,
   type LaneRoleSpan,
 } from '../../../view-model/scene/spacetime/lane-role-spans.ts'
-import { getRoundIntervals } from '../../../view-model/scene/round-intervals.ts'
+import { getSynchronousRoundIntervals } from '../../../view-model/scene/synchronous-round-intervals.ts'
 import { strings as sceneStrings } from '../../../view-model/scene/strings.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { getTickInterval } from '../pane/time-axis.ts'
+import { getAxisTickInterval } from '../pane/time-axis.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import type { DiagramPalette } from './palette.ts'
 import { lineSegment, type DiagramDrawingBackend, type StrokeStyle } from './drawing-backend.ts'
@@ -37,7 +37,7 @@ export function paintLanes(pen: DiagramDrawingBackend, input: SpaceTimePaintInpu
 function paintRounds(pen: DiagramDrawingBackend, input: SpaceTimePaintInput, labels: LabelPlacer): void {
   const { model, coords, palette, fontSize } = input
   const bottom = coords.lanes.length * coords.laneSpacing
-  for (const { from, to, label } of getRoundIntervals(model.plan)) {
+  for (const { from, to, label } of getSynchronousRoundIntervals(model.plan)) {
     const boundaries = [from, to].map((at) => lineSegment(at * coords.scale, 0, at * coords.scale, bottom))
     pen.lines(boundaries, { color: palette.border, widthPx: 1.5, dash: [4, 5] })
     const style = { fontSize, color: palette.muted, weight: 600, halo: palette.bg } as const
@@ -129,14 +129,14 @@ function paintClock(
   y: number,
 ): void {
   const [from, to] = [Math.max(0, coords.left / coords.scale), Math.min(now, coords.right / coords.scale)]
-  const ticks = model.clocks.ticks(node, from, to, getTickInterval(coords.scale))
+  const ticks = model.clocks.ticks(node, from, to, getAxisTickInterval(coords.scale))
   if (ticks.length === 0) return
   const xs = ticks.map(({ at }) => at * coords.scale)
   pen.setOpacity(1)
   const lines = xs.map((x) => lineSegment(x, y - TICK_PX, x, y + TICK_PX))
   pen.lines(lines, { color: palette.ink, widthPx: 1.25 })
   for (const [i, { wall }] of ticks.entries()) {
-    const text = formatTime(wall, model.plan, getTickInterval(coords.scale))
+    const text = formatTime(wall, model.plan, getAxisTickInterval(coords.scale))
     const style = { fontSize: fontSize - 1, color: palette.muted, weight: 400, halo: palette.bg } as const
     labels.place(text, [{ x: (xs[i] ?? 0) + 3, y: y + fontSize + 1 }], style)
   }

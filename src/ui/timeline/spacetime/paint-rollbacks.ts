@@ -1,14 +1,14 @@
 import { getLaneY } from '../../../view-model/scene/spacetime/coordinates.ts'
 import { getNamedSpaceTimeEvents } from '../../../view-model/scene/spacetime/named-textbook-events.ts'
 import type { DiagramDrawingBackend } from './drawing-backend.ts'
-import { hasRoomForLabels, type SpaceTimePaintInput } from './paint-input.ts'
+import { lanesHaveRoomForLabels, type SpaceTimePaintInput } from './paint-input.ts'
 
 const HEAD_PX = 8
 
 /** Paints each rollback as an arrow below the lane, back to the checkpoint that it restores. */
-export function paintRollbacks(pen: DiagramDrawingBackend, input: SpaceTimePaintInput): void {
+export function paintCheckpointRollbacks(pen: DiagramDrawingBackend, input: SpaceTimePaintInput): void {
   const { model, coords, palette, fontSize } = input
-  if (!hasRoomForLabels(input)) return
+  if (!lanesHaveRoomForLabels(input)) return
   const counts = new Map<string, number>()
   for (const { node, at, to } of getNamedSpaceTimeEvents(model).rollbacks) {
     const count = counts.get(node) ?? 0

@@ -6,11 +6,11 @@ import { Icon } from '../../components/Icon.tsx'
 import { useReturnFocus } from '../../hooks/useReturnFocus.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
-import { setLoopEdgeAtPlayhead, formatPlaybackLoop } from './loop-range.ts'
-import { seekUntilCondition, type SeekUntilCondition } from './run-until.ts'
+import { setLoopBoundAtPlayhead, formatPlaybackLoop } from './loop-range.ts'
+import { seekUntilCondition, type SeekUntilCondition } from './seek-until-condition.ts'
 import { strings } from './strings.ts'
 import { getNodeRoleDisplay } from '../../../view-model/scene/protocol-view-cache.ts'
-import { areCommandsNodeActions } from '../../../core/engine/applicable-settings.ts'
+import { hasNodeInitiatedCommands } from '../../../core/engine/applicable-settings.ts'
 
 /** These buttons use `aria-disabled`, not `disabled`, so that they keep focus after a click. */
 const softDisabledClass = 'text-14 aria-disabled:opacity-50'
@@ -36,7 +36,7 @@ export function EventSteppingControls() {
       <Group title={strings.runUntil()}>
         <div className="flex flex-wrap gap-2">
           {targets
-            .filter((target) => target !== 'leader' || hasEpochs || !areCommandsNodeActions(protocol))
+            .filter((target) => target !== 'leader' || hasEpochs || !hasNodeInitiatedCommands(protocol))
             .map((target) => (
               <Button
                 key={target}
@@ -111,10 +111,10 @@ function LoopGroup() {
       aside={<output className="font-mono tabular-nums">{formatPlaybackLoop(player)}</output>}
     >
       <div className="flex flex-wrap gap-2">
-        <Button variant="outline" className="px-3 text-14" onClick={() => setLoopEdgeAtPlayhead(player, 'from')}>
+        <Button variant="outline" className="px-3 text-14" onClick={() => setLoopBoundAtPlayhead(player, 'from')}>
           {strings.fromHere()}
         </Button>
-        <Button variant="outline" className="px-3 text-14" onClick={() => setLoopEdgeAtPlayhead(player, 'to')}>
+        <Button variant="outline" className="px-3 text-14" onClick={() => setLoopBoundAtPlayhead(player, 'to')}>
           {strings.toHere()}
         </Button>
         <Button className={softDisabledClass} aria-disabled={!loop} onClick={() => player.loop(null)}>

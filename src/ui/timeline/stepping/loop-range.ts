@@ -4,15 +4,15 @@ import type { PlaybackLoopInterval } from '../../../runtime/player/session.ts'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { strings } from './strings.ts'
 
-export type PlaybackLoopEdge = 'from' | 'to'
+export type PlaybackLoopBound = 'from' | 'to'
 
 /**
  * Returns the repeating playback range with its start or end moved to `at`, swapping the two if needed. Without `loop`,
  * starts from the whole run. Returns `null` if the range would be empty.
  */
-export function moveLoopRangeBound(
+export function movePlaybackLoopBound(
   loop: PlaybackLoopInterval | undefined,
-  edge: PlaybackLoopEdge,
+  edge: PlaybackLoopBound,
   at: Micros,
   endsAt: Micros,
 ): PlaybackLoopInterval | null {
@@ -20,9 +20,9 @@ export function moveLoopRangeBound(
   return from === to ? null : { from: Math.min(from, to), to: Math.max(from, to) }
 }
 
-export function setLoopEdgeAtPlayhead(player: Player, edge: PlaybackLoopEdge): void {
+export function setLoopBoundAtPlayhead(player: Player, edge: PlaybackLoopBound): void {
   const { at, loop } = player.getState()
-  const interval = moveLoopRangeBound(loop, edge, at, player.run().plan.endsAt)
+  const interval = movePlaybackLoopBound(loop, edge, at, player.run().plan.endsAt)
   if (interval) player.loop(interval)
 }
 

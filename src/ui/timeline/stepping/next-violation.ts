@@ -10,7 +10,7 @@ import {
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'
-import { runInterruptibly } from '../../state/time-slicing.ts'
+import { runOrRetryAsLongTask } from '../../state/time-slicing.ts'
 
 /** Returns the next moment at which another guarantee is violated, if any. Simulates the run to its end. */
 export function findNextViolation(run: Run, now: RunMoment): RunMoment | undefined {
@@ -29,7 +29,7 @@ export function findNextIdleOrViolation(run: Run, now: RunMoment): RunMoment | u
 
 /** Steps to the next or previous event that is not routine (like a heartbeat), or to a violation on the way. */
 export const stepToSignificantEvent = (player: Player, direction: 1 | -1): void =>
-  runInterruptibly(() => stepNow(player, direction))
+  runOrRetryAsLongTask(() => stepNow(player, direction))
 
 function stepNow(player: Player, direction: 1 | -1): void {
   const run = player.run()

@@ -7,7 +7,7 @@ import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { openInspector } from '../../state/inspector-actions.ts'
 import { useExerciseKind } from '../../state/useExerciseKind.ts'
-import { useIsPanelDocked } from '../../state/useIsPanelDocked.ts'
+import { useIsPanelBelowStage } from '../../state/useIsPanelBelowStage.ts'
 import { usePlayer, usePlayerState, useWorkspace } from '../../state/usePlayer.ts'
 import { stepToSignificantEvent } from '../stepping/next-violation.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
@@ -32,7 +32,7 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
   const isPlaying = status === 'playing'
   const view = useUiStore((ui) => ui.timeView)
   const isExpanded = useUiStore((ui) => ui.isTimeViewExpanded)
-  const isDocked = useIsPanelDocked()
+  const isDocked = useIsPanelBelowStage()
   const isSmall = useMediaQuery(SMALL_QUERY)
   const isSmallExercise = useExerciseKind() === 'goal' && isSmall && !beside
   // A fault tool needs the graph.

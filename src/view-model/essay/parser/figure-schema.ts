@@ -3,7 +3,7 @@ import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
 import { isRecord } from '../../../core/engine/scenario-errors.ts'
 import { stageOptionsSchema } from '../../../core/engine/scenario-schema.ts'
 import {
-  lengthLimitedListSchema,
+  shortListSchema,
   objectSchema,
   booleanSchema,
   idSchema,
@@ -44,7 +44,7 @@ const recordOf = <const Item extends v.GenericSchema>(
 /** Accepts one item or a list of items, and always outputs a list. */
 const oneOrMany = <const Item extends v.GenericSchema>(item: Item) => {
   const toList = v.transform((value: v.InferOutput<Item>) => [value])
-  const [list, single] = [lengthLimitedListSchema(item), v.pipe(item, toList)]
+  const [list, single] = [shortListSchema(item), v.pipe(item, toList)]
   return v.lazy((input) => (Array.isArray(input) ? list : single))
 }
 
@@ -76,7 +76,7 @@ const numberControl = v.pipe(
 )
 
 const optionNames = v.pipe(
-  lengthLimitedListSchema(figureIdentifierSchema),
+  shortListSchema(figureIdentifierSchema),
   v.transform((names): Record<string, unknown> => Object.fromEntries(names.map((name) => [name, name]))),
 )
 const optionValues = recordOf(v.unknown())
@@ -115,14 +115,14 @@ const strip = objectSchema({
   /** Heading above the lanes that explains the bars. */
   title: v.optional(textSchema),
   /** Node status labels, such as `19 of 20 up`. A server's lane shows a bar while its status is one of these. */
-  while: v.optional(lengthLimitedListSchema(textSchema)),
+  while: v.optional(shortListSchema(textSchema)),
   /** Node ids, from top to bottom. Defaults to the clients, then the servers. */
-  lanes: v.optional(lengthLimitedListSchema(idSchema)),
+  lanes: v.optional(shortListSchema(idSchema)),
   /** Start and end of the time axis. Defaults to the start of the run and the last response. */
   fromMs: v.optional(nonNegativeMsSchema),
   toMs: v.optional(nonNegativeMsSchema),
   /** Display units for simulated time, smallest first: `[{ ms: 1, name: min }, { ms: 60, name: h }]`. */
-  units: v.optional(lengthLimitedListSchema(objectSchema({ ms: positiveNumberSchema, name: textSchema }))),
+  units: v.optional(shortListSchema(objectSchema({ ms: positiveNumberSchema, name: textSchema }))),
   /** Shows each server's queue length instead of its work in progress. */
   queues: v.optional(booleanSchema),
   /** Shows the servers twice: by their local clocks (as in their logs) and by real time. */
@@ -153,9 +153,9 @@ export const figureSchema = objectSchema({
   numbers: v.optional(recordOf(numberControl), {}),
   choices: v.optional(recordOf(choiceControl), {}),
   /** Actions that the reader can trigger, by name. Each is a list of interventions without times. */
-  acts: v.optional(recordOf(lengthLimitedListSchema(uncheckedRecordSchema)), {}),
+  acts: v.optional(recordOf(shortListSchema(uncheckedRecordSchema)), {}),
   /** The number of seeds to simulate in advance for the captions. Set it to 1 to precompute a single slow run. */
   over: v.optional(integerRangeSchema(1, untrustedInputLimits.shortListItems)),
   /** Caption rules. The first rule whose conditions hold is shown. */
-  says: v.pipe(lengthLimitedListSchema(captionRule), v.minLength(1, 'at least one sentence')),
+  says: v.pipe(shortListSchema(captionRule), v.minLength(1, 'at least one sentence')),
 })

@@ -102,7 +102,7 @@ export async function measureScenarioForTest(id: string, variant: string | undef
 }
 
 /** Returns `phrase` if `isTrue`. Otherwise returns text that no chapter contains, so that the test fails. */
-export const expectedPhraseIf = (isTrue: boolean, phrase: string): string =>
+export const expectedEssayPhraseIf = (isTrue: boolean, phrase: string): string =>
   isTrue ? phrase : `It is not so: ${phrase}`
 
 /** Marks phrases whose numbers are quoted from `_source` rather than simulated. Returns `phrases` unchanged. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { interventionStartsFault } from '../../../core/checkers/count-learner-scenario-changes.ts'
+import { interventionStartsFault } from '../../../core/checkers/learner-scenario-edits.ts'
 import { createRunPlan } from '../../../core/engine/run-plan.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
 import { toScenarioProgramFields } from '../../../core/engine/user-program-types-and-errors.ts'

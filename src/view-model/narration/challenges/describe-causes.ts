@@ -7,8 +7,8 @@ import type { OperationRecord } from '../../../core/engine/world-snapshot-types.
 import { omit } from '../../../lib/omit.ts'
 import type { FailureCause } from '../../../runtime/challenge-grading/causes/find-causes.ts'
 import {
-  getProgramVariables,
-  type RunWithSteps,
+  getStudentProgramState,
+  type RunWithServerSteps,
   type RecordedServerStep,
 } from '../../../runtime/challenge-grading/causes/record-server-steps.ts'
 import { formatList, formatTime, getNodeName } from '../../scene/format-names-and-times.ts'
@@ -37,7 +37,11 @@ function formatData(data: unknown, plan: RunPlan): string | undefined {
 const describeWrite = (write: OperationRecord, plan: RunPlan) =>
   humanizeIdsAndTimes(describeOperationRecord(write), plan)
 
-export function describeFailureCause(cause: FailureCause, causes: readonly FailureCause[], run: RunWithSteps): string {
+export function describeProgramFailureCause(
+  cause: FailureCause,
+  causes: readonly FailureCause[],
+  run: RunWithServerSteps,
+): string {
   const { plan } = run
   const server = getNodeName(plan, cause.step.event.node)
   const formatServers = (ids: readonly string[]) => formatList(ids.map((id) => getNodeName(plan, id)))
@@ -60,7 +64,7 @@ export function describeFailureCause(cause: FailureCause, causes: readonly Failu
       return cause === all.at(-1) ? `${change} ${strings.ifKept({ count: all.length })}` : change
     }
     case 'message':
-      return describeUnusualDelivery(
+      return describeLateOrDuplicateMessage(
         cause.delivery,
         cause.delivery.birth.copy > 0 ? 'duplicate' : cause.isReordered ? 'reordered' : 'late',
         run,
@@ -91,7 +95,7 @@ export function describeFailureCause(cause: FailureCause, causes: readonly Failu
   }
 }
 
-function describeTrigger({ event }: RecordedServerStep, { trace, plan }: RunWithSteps): string {
+function describeTrigger({ event }: RecordedServerStep, { trace, plan }: RunWithServerSteps): string {
   const trigger = trace[event.traceId]
   if (trigger?.kind === 'timer') return strings.whenTimerFires({ timer: trigger.name })
   return trigger?.kind === 'deliver'
@@ -100,10 +104,10 @@ function describeTrigger({ event }: RecordedServerStep, { trace, plan }: RunWith
 }
 
 /** Describes the arrival of a late, duplicated or reordered message, and the values that it changes at the receiver. */
-export function describeUnusualDelivery(
+export function describeLateOrDuplicateMessage(
   { id, birth, message }: TraceEventOf<'deliver'>,
   anomaly: 'late' | 'reordered' | 'duplicate' | 'replayed',
-  { plan, steps }: RunWithSteps,
+  { plan, steps }: RunWithServerSteps,
 ): string {
   const fields = omit(message, 'type')
   const contents = Object.keys(fields).length > 0 && birth.type !== 'request' ? formatData(fields, plan) : undefined
@@ -117,7 +121,7 @@ export function describeUnusualDelivery(
   const step = steps.find(({ event }) => event.traceId === id)
   const changes = (['disk', 'state'] as const).flatMap((store) =>
     step
-      ? listChanges(store, getProgramVariables(step.before)[store], getProgramVariables(step.after)[store], plan)
+      ? listChanges(store, getStudentProgramState(step.before)[store], getStudentProgramState(step.after)[store], plan)
       : [],
   )
   return changes.length === 0 || changes.length > MAX_CHANGES

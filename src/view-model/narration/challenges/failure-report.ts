@@ -1,5 +1,5 @@
-import { quoteValue } from '../../../core/checkers/echo-and-unique-id-checkers.ts'
-import { interventionStartsFault } from '../../../core/checkers/count-learner-scenario-changes.ts'
+import { quoteValue } from '../../../core/checkers/response-checkers.ts'
+import { interventionStartsFault } from '../../../core/checkers/learner-scenario-edits.ts'
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import { msToMicros, type Micros, type NodeState, type Protocol } from '../../../core/engine/protocol.ts'
 import { NO_PROGRAM_ERRORS_CHECK_ID } from '../../../core/engine/user-program-types-and-errors.ts'
@@ -15,17 +15,17 @@ import { formatRequest } from '../../scene/format-requests.ts'
 import { hasRandomLoss } from '../../../runtime/fault-search/random-to-scripted-loss.ts'
 import { findFailureCauses, findLeaderElectionSteps } from '../../../runtime/challenge-grading/causes/find-causes.ts'
 import {
-  findResponseStep,
+  findRespondingServerStep,
   getServerIds,
-  getProgramVariables,
-  recordRunSteps,
-  type RunWithSteps,
+  getStudentProgramState,
+  recordServerSteps,
+  type RunWithServerSteps,
   type RecordedServerStep,
 } from '../../../runtime/challenge-grading/causes/record-server-steps.ts'
 import type { GradedRun } from '../../../runtime/challenge-grading/grade.ts'
 import { shrinkFailingRun } from '../../../runtime/challenge-grading/shrink.ts'
 import { translate } from '../../../lib/i18n.ts'
-import { describeFailureCause, describeUnusualDelivery } from './describe-causes.ts'
+import { describeProgramFailureCause, describeLateOrDuplicateMessage } from './describe-causes.ts'
 import { strings } from './strings.ts'
 
 export interface ProgramFailureReport {
@@ -56,16 +56,16 @@ export const buildMinimalFailureReport = (
   protocol: Protocol,
   graded: GradedRun,
 ): ProgramFailureReport | undefined =>
-  buildFailureReport(protocol, shrinkFailingRun(challenge, protocol, graded), challenge)
+  buildProgramFailureReport(protocol, shrinkFailingRun(challenge, protocol, graded), challenge)
 
 /** Reports a failing run as it is. With `challenge`, also reruns it to find the causes of the violation. */
-export function buildFailureReport(
+export function buildProgramFailureReport(
   protocol: Protocol,
   { violation, verdicts, scenario, steps: stepCount, isMinimal = false }: GradedRun,
   challenge?: CodingChallenge,
 ): ProgramFailureReport | undefined {
   if (!violation) return undefined
-  const run = recordRunSteps(scenario, protocol)
+  const run = recordServerSteps(scenario, protocol)
   const { plan, operations } = run
   const why = translate(humanizeIdsAndTimes(violation.why, plan))
   const { causes, elections } =
@@ -80,7 +80,7 @@ export function buildFailureReport(
     ...getScriptSteps(run),
     ...operations.flatMap((record) => getRequestSteps(record, run, violation)),
 
-    ...causes.map((cause) => toTracedStep(cause.step, 'cause', describeFailureCause(cause, causes, run))),
+    ...causes.map((cause) => toTracedStep(cause.step, 'cause', describeProgramFailureCause(cause, causes, run))),
     ...elections.map((step) => getElectionStep(step, run, violation)),
   ]
     .filter(({ at }) => at <= end)
@@ -110,7 +110,7 @@ const isFault = (entry: Intervention): boolean => interventionStartsFault(entry)
 
 const BRIEF_PARTITION_MS = 3
 
-function getScriptSteps(run: RunWithSteps): readonly TracedStep[] {
+function getScriptSteps(run: RunWithServerSteps): readonly TracedStep[] {
   const { plan, trace } = run
   const firstReplay = plan.script.findIndex((intervention) => intervention.do === 'replay')
   return plan.script.flatMap((intervention, line): readonly TracedStep[] => {
@@ -120,7 +120,7 @@ function getScriptSteps(run: RunWithSteps): readonly TracedStep[] {
     const id = applied?.at === at ? applied.id : -1
     const replayed = trace.find((event) => event.kind === 'deliver' && trace[event.send]?.cause === id)
     if (intervention.do === 'replay' && replayed?.kind === 'deliver') {
-      const arrival = describeUnusualDelivery(replayed, intervention.lostOnly ? 'late' : 'replayed', run)
+      const arrival = describeLateOrDuplicateMessage(replayed, intervention.lostOnly ? 'late' : 'replayed', run)
       return [
         {
           at,
@@ -159,7 +159,7 @@ function getScriptSteps(run: RunWithSteps): readonly TracedStep[] {
 function describeTimeout(
   timeout: InterventionOf<'timeout'>,
   cause: number,
-  { plan, trace, steps }: RunWithSteps,
+  { plan, trace, steps }: RunWithServerSteps,
 ): string {
   const name = getNodeName(plan, timeout.node)
   if (!getServerIds(plan).includes(timeout.node)) return strings.clientTimesOut({ client: name })
@@ -172,7 +172,11 @@ function describeTimeout(
   return kind === 'candidate' && term !== undefined ? strings.startsElection({ action, server: name, term }) : action
 }
 
-function getRequestSteps(record: OperationRecord, run: RunWithSteps, { evidence }: Verdict): readonly TracedStep[] {
+function getRequestSteps(
+  record: OperationRecord,
+  run: RunWithServerSteps,
+  { evidence }: Verdict,
+): readonly TracedStep[] {
   const { op, calledAt, callId, returnedAt, returnId = 0, outcome, value } = record
   const { plan } = run
   const client = getNodeName(plan, record.client)
@@ -188,14 +192,18 @@ function getRequestSteps(record: OperationRecord, run: RunWithSteps, { evidence 
     op.op === 'read' || plan.protocol.operations.some((spec) => spec.op === op.op && spec.changes === false)
   const hasValue = isRead || (value !== undefined && value !== null)
   const response = hasValue ? strings.response({ client, value: quoteValue(value) }) : strings.acknowledged({ client })
-  const responder = findResponseStep(run, record)?.event.node ?? to
+  const responder = findRespondingServerStep(run, record)?.event.node ?? to
   const ok = responder === to ? response : strings.from({ response, server: getNodeName(plan, responder) })
   const summary = outcome === 'ok' ? ok : strings[outcome === 'failed' ? 'refused' : 'givesUp']({ client })
   return [call, { at: returnedAt, id: returnId, summary, kind: 'request' }]
 }
 
 /** Describes an election. If the violation is about leaders, also names the senders of the messages that it counted. */
-function getElectionStep(step: RecordedServerStep, { plan, steps }: RunWithSteps, { check }: Verdict): TracedStep {
+function getElectionStep(
+  step: RecordedServerStep,
+  { plan, steps }: RunWithServerSteps,
+  { check }: Verdict,
+): TracedStep {
   const { node, type, from } = step.event
   const server = getNodeName(plan, node)
   const { epoch: term } = plan.protocol.view(step.after)
@@ -206,7 +214,7 @@ function getElectionStep(step: RecordedServerStep, { plan, steps }: RunWithSteps
     .filter(
       ({ event, before }) => event.node === node && event.type === type && plan.protocol.view(before).epoch === term,
     )
-    .filter(({ before, after }) => getProgramVariables(before).state !== getProgramVariables(after).state)
+    .filter(({ before, after }) => getStudentProgramState(before).state !== getStudentProgramState(after).state)
     .map(({ event }) => getNodeName(plan, event.from ?? ''))
   const summary = senders.length === 0 ? leads : strings.elected({ leads, type, servers: formatList(senders) })
   return toTracedStep(step, 'leader', summary)

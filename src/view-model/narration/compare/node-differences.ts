@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { getItemTextWithVersion } from '../../../core/engine/protocol-visuals.ts'
+import { formatCollectionItemAndVersion } from '../../../core/engine/protocol-visuals.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { NodeSnapshot } from '../../../core/engine/world-snapshot-types.ts'
 import type { Run } from '../../../runtime/run.ts'
@@ -11,16 +11,16 @@ import { storedItemStateLabels } from '../../scene/strings.ts'
 import { formatTimeOffset } from '../../scene/format-duration.ts'
 import { strings } from './strings.ts'
 
-export interface RunDifference {
+export interface RunComparisonRow {
   readonly label: string
   readonly a: string
   readonly b: string
 }
 
-export interface NodeDifferences {
+export interface NodeDiffBetweenRuns {
   readonly node: NodeId
   readonly name: string
-  readonly differences: readonly RunDifference[]
+  readonly differences: readonly RunComparisonRow[]
 }
 
 export interface ComparedRun {
@@ -28,7 +28,7 @@ export interface ComparedRun {
   readonly moment: RunMoment
 }
 
-export function diffNodeStatesAcrossRuns(a: ComparedRun, b: ComparedRun): readonly NodeDifferences[] {
+export function diffNodeStatesAcrossRuns(a: ComparedRun, b: ComparedRun): readonly NodeDiffBetweenRuns[] {
   const [idsA, idsB] = [getNodeIds(a), getNodeIds(b)]
   return [...new Set([...idsA, ...idsB])].flatMap((node) => {
     const differences = diffProperties(getNodeProperties(a, node), getNodeProperties(b, node))
@@ -41,7 +41,7 @@ const getNodeIds = ({ run, moment }: ComparedRun) => run.timeline.worldAt(moment
 
 type Properties = ReadonlyMap<string, string>
 
-function diffProperties(a: Properties, b: Properties): readonly RunDifference[] {
+function diffProperties(a: Properties, b: Properties): readonly RunComparisonRow[] {
   const names = new Set([...a.keys(), ...b.keys()])
   return [...names]
     .map((label) => ({ label, a: a.get(label) ?? strings.absent(), b: b.get(label) ?? strings.absent() }))
@@ -55,7 +55,7 @@ function getNodeProperties({ run: { plan, timeline }, moment }: ComparedRun, nod
   const itemEntries = getCachedNodeCollections(plan.protocol, view.state).flatMap(({ name, items }) =>
     items.map((item, i): [string, string] => [
       strings.itemLabel({ place: translate(name), column: getNodeName(plan, String(item.at ?? i + 1)) }),
-      storedItemStateLabels[item.state ?? 'plain']({ text: getItemTextWithVersion(item) }),
+      storedItemStateLabels[item.state ?? 'plain']({ text: formatCollectionItemAndVersion(item) }),
     ]),
   )
   return new Map([

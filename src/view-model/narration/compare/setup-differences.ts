@@ -11,12 +11,12 @@ import {
   formatKnobValue,
   formatKnobValueWithUnit,
 } from '../../scene/intervention-labels.ts'
-import type { RunDifference } from './node-differences.ts'
+import type { RunComparisonRow } from './node-differences.ts'
 import { strings } from './strings.ts'
 import { appliesWithSettings, type SettingDependent } from '../../../core/engine/protocol-settings.ts'
 
 /** Returns the differences in the inputs of two runs: scenario, protocol, knobs, rules, seed and script. */
-export function diffRunSetups(a: RunPlan, b: RunPlan): readonly RunDifference[] {
+export function diffRunSetups(a: RunPlan, b: RunPlan): readonly RunComparisonRow[] {
   return [
     { label: strings.scenario(), a: translate(a.scenario.title), b: translate(b.scenario.title) },
     { label: strings.protocol(), a: translate(a.protocol.title), b: translate(b.protocol.title) },
@@ -30,7 +30,7 @@ const appliesInEither = (setting: SettingDependent, a: RunPlan, b: RunPlan): boo
   appliesWithSettings(setting, a.config) || appliesWithSettings(setting, b.config)
 
 /** Returns each protocol setting with its value in both runs, even where the values are equal. */
-export const getKnobValuesOfBothRuns = (a: RunPlan, b: RunPlan): readonly RunDifference[] =>
+export const getKnobValuesOfBothRuns = (a: RunPlan, b: RunPlan): readonly RunComparisonRow[] =>
   Object.entries(a.protocol.knobs)
     .filter(([, knob]) => appliesInEither(knob, a, b))
     .map(([id, knob]) => {
@@ -38,7 +38,7 @@ export const getKnobValuesOfBothRuns = (a: RunPlan, b: RunPlan): readonly RunDif
       return { label: getKnobName(knob), a: text(a), b: text(b) }
     })
 
-const pairRuleStates = (a: RunPlan, b: RunPlan): readonly RunDifference[] =>
+const pairRuleStates = (a: RunPlan, b: RunPlan): readonly RunComparisonRow[] =>
   a.protocol.rules
     .filter((rule) => appliesInEither(rule, a, b))
     .map(({ id, title }) => {
@@ -46,7 +46,7 @@ const pairRuleStates = (a: RunPlan, b: RunPlan): readonly RunDifference[] =>
       return { label: strings.rule({ rule: translate(title) }), a: text(a), b: text(b) }
     })
 
-function diffScripts(a: RunPlan, b: RunPlan): readonly RunDifference[] {
+function diffScripts(a: RunPlan, b: RunPlan): readonly RunComparisonRow[] {
   const uniqueTo = (plan: RunPlan, other: RunPlan) =>
     subtractInterventions(plan.script, other.script).map((intervention) => {
       const label = strings.script({ time: formatTime(msToMicros(intervention.atMs), plan) })

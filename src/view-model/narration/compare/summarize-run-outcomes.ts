@@ -5,13 +5,13 @@ import { getNodeName } from '../../scene/format-names-and-times.ts'
 import { humanizeIdsAndTimes } from '../../scene/narrate-events.ts'
 import { getUserVisibleRunState, type UserVisibleRunState } from '../counterfactual/user-visible-run-state.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from '../counterfactual/claim-types.ts'
-import { findResponseChangeBetweenRuns } from '../counterfactual/compare-responses.ts'
-import { withCostOrCauseClaims } from '../counterfactual/find-difference.ts'
-import { findStoredDataChange, findNodeLabelChange } from '../counterfactual/compare-replicas.ts'
-import { findLeaderChangeBetweenRuns } from '../counterfactual/compare-leadership.ts'
+import { findResponseDiffBetweenRuns } from '../counterfactual/compare-responses.ts'
+import { withCostOrCauseClaims } from '../counterfactual/find-edit-effect.ts'
+import { findStoredDataDiffBetweenRuns, findNodeLabelDiffBetweenRuns } from '../counterfactual/compare-replicas.ts'
+import { findLeaderDiffBetweenRuns } from '../counterfactual/compare-leadership.ts'
 import { describeCounterfactualFinding } from '../counterfactual/describe-finding.ts'
 import { findImpactMetricChange, type RunComparator } from '../counterfactual/run-comparator-helpers.ts'
-import { findLostWritesChange } from '../counterfactual/compare-writes.ts'
+import { findLostWritesDiffBetweenRuns } from '../counterfactual/compare-writes.ts'
 import { shortenGuaranteeTitle } from '../counterfactual/phrases.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
@@ -74,15 +74,17 @@ const describeWith =
 /** Ways to describe a difference, in order of importance to users. */
 const describers: readonly ((run: CheckedRun, other: CheckedRun) => OutcomeText | undefined)[] = [
   describeWith(withCostOrCauseClaims(findImpactMetricChange)),
-  describeWith(withCostOrCauseClaims(findLostWritesChange)),
+  describeWith(withCostOrCauseClaims(findLostWritesDiffBetweenRuns)),
   describeGuarantee,
-  describeWith(findLeaderChangeBetweenRuns),
-  describeWith(findResponseChangeBetweenRuns),
+  describeWith(findLeaderDiffBetweenRuns),
+  describeWith(findResponseDiffBetweenRuns),
   describeMetric,
-  ...[findStoredDataChange, findNodeLabelChange].map((find) => (run: CheckedRun, other: CheckedRun) => {
-    const outcome = describeWith(find)(run, other)
-    return outcome && ({ ...outcome, isNeutral: true } as const)
-  }),
+  ...[findStoredDataDiffBetweenRuns, findNodeLabelDiffBetweenRuns].map(
+    (find) => (run: CheckedRun, other: CheckedRun) => {
+      const outcome = describeWith(find)(run, other)
+      return outcome && ({ ...outcome, isNeutral: true } as const)
+    },
+  ),
 ]
 
 function toSummary({ isRescue = false, ...text }: OutcomeText, run: CheckedRun, other: CheckedRun): RunOutcomeSummary {

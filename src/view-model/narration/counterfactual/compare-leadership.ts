@@ -1,7 +1,7 @@
 import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
 import type { LeadershipInterval } from '../../../core/engine/role-history.ts'
 import { getNodeRoleDisplay } from '../../scene/protocol-view-cache.ts'
-import { getLeadershipsUpTo, type UserVisibleRunState } from './user-visible-run-state.ts'
+import { getLeadershipIntervalsUpTo, type UserVisibleRunState } from './user-visible-run-state.ts'
 import type { CounterfactualClaim } from './claim-types.ts'
 import { createRunComparator, type RunComparator } from './run-comparator-helpers.ts'
 import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
@@ -13,7 +13,7 @@ type RunAtMoment = Pick<UserVisibleRunState, 'run' | 'moment'>
 
 /** Returns the current leaders. A paused leader still counts until another node takes over. */
 function getLeaders({ run, moment }: RunAtMoment): readonly NodeId[] {
-  const leaders = getLeadershipsUpTo(run, moment).at(-1)?.leaders
+  const leaders = getLeadershipIntervalsUpTo(run, moment).at(-1)?.leaders
   if (leaders === undefined || leaders.length > 0) return leaders ?? []
   const paused = run.timeline.worldAt(moment).nodes.filter(({ state, client }) => !client && state.up === 'paused')
   const { protocol } = run.plan
@@ -26,7 +26,7 @@ export const getCurrentLeadersClaim = (state: RunAtMoment): CounterfactualClaim 
 })
 
 /** Checks whether two runs have different leaders, ignoring brief differences. May simulate a little ahead. */
-export const findLeaderChangeBetweenRuns = createRunComparator((run, without) => {
+export const findLeaderDiffBetweenRuns = createRunComparator((run, without) => {
   const differsAfter = (seconds: number): boolean => {
     const [inRun, inOther] = [run, without].map((state) => {
       const { timeline, plan } = state.run
@@ -70,7 +70,7 @@ const toLeaderClaim = ({ leaders, from, to }: LeadershipInterval): Counterfactua
 })
 
 /** Reports the first node that takes over as leader in the run `state` but never leads in `other`, if any. */
-export function findNewLeaderDifferences(
+export function findLeaderOnlyInOneRun(
   state: UserVisibleRunState,
   other: UserVisibleRunState,
 ): readonly CounterfactualClaim[] {

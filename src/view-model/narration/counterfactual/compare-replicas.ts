@@ -33,7 +33,7 @@ const isReadable = (values: readonly Value[]): boolean =>
   values.length < 2 || (values.length <= MAX_LISTED_VALUES && values.every((value) => typeof value === 'string'))
 
 /** Finds a server whose stored values differ between the runs, for one key or in total number. */
-export const findStoredDataChange = createRunComparator(
+export const findStoredDataDiffBetweenRuns = createRunComparator(
   (run, without) =>
     findInServers(run, without, (now, counterpart, protocol) => {
       const [inRun, inOther] = [now, counterpart].map((node) => getValuesByKey(protocol, node))
@@ -70,7 +70,7 @@ function getValuesByKey(protocol: Protocol, node: NodeState): ReadonlyMap<string
 /** Returns true if a node's status label names a role, term, epoch or view, such as `LEADER T4`. */
 const isRoleLabel = (label: string): boolean => /\b([A-Z]{3,}|[TEV]\d+)\b/.test(label)
 
-export const findNodeLabelChange = createRunComparator(
+export const findNodeLabelDiffBetweenRuns = createRunComparator(
   (run, without) =>
     findInServers(run, without, (now, counterpart, protocol) => {
       const labels = [now, counterpart].map((node) => getNodeRoleDisplay(protocol, node).label)
@@ -84,7 +84,7 @@ export const findNodeLabelChange = createRunComparator(
 )
 
 /** Finds acknowledged writes that are on more servers in one run than in the other. Picks the least replicated. */
-export const findWriteReplicationChange = createRunComparator(
+export const findReplicationDiffBetweenRuns = createRunComparator(
   (run, without) => {
     const liveReplicas = (state: UserVisibleRunState, id: string): readonly string[] =>
       state.writeStatuses.get(id)?.liveOn ?? []

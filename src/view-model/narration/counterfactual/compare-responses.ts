@@ -37,7 +37,7 @@ const findMatchingOpId = (
 }
 
 /** Finds a request that got a different response in the two runs, or a response in only one. */
-export const findResponseChangeBetweenRuns: RunComparator = createRunComparator(
+export const findResponseDiffBetweenRuns: RunComparator = createRunComparator(
   (run, without) =>
     findMatchingOpId(run, without, (inRun, inOther) => {
       const [response, other] = [getResponse(inRun), getResponse(inOther)]
@@ -71,7 +71,7 @@ export function findAddedRequestOutcome(
 }
 
 /** Finds a request whose latency differs between the runs by at least one second of playback time. */
-export const findLatencyChange: RunComparator = (run, without) => {
+export const findLatencyDiffBetweenRuns: RunComparator = (run, without) => {
   const laterBy = (inRun: OperationRecord, inOther: OperationRecord): number => {
     const [at = 0, other = at] = [inRun, inOther].map(({ late, returnedAt }) => late?.at ?? returnedAt)
     return getResponse(inRun).outcome === 'ok' ? at - other : 0

@@ -2,7 +2,7 @@ import { findWritesAtRiskFromDivergence } from '../../../core/checkers/write-dur
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
 import { getWriteDurabilityStatus, type WriteDurabilityStatus } from '../../../lib/acknowledged-write-status.ts'
-import { getWritesWithStatus, type UserVisibleRunState } from './user-visible-run-state.ts'
+import { getWritesWithDurability, type UserVisibleRunState } from './user-visible-run-state.ts'
 import type { CounterfactualWriteOutcome, CounterfactualClaim } from './claim-types.ts'
 import { createRunComparator } from './run-comparator-helpers.ts'
 
@@ -14,7 +14,7 @@ export function getWriteDurabilityClaim(
   { run, moment, world }: UserVisibleRunState,
   writer?: NodeId,
 ): WritesClaim {
-  const records = getWritesWithStatus(status, run, moment).filter(({ client }) => client === (writer ?? client))
+  const records = getWritesWithDurability(status, run, moment).filter(({ client }) => client === (writer ?? client))
   const down = world.nodes.filter(({ state, client }) => !client && state.up === 'down')
   const disks = down.map(({ state }) => ({
     id: state.id,
@@ -52,7 +52,7 @@ function getWriteOutcome(
 }
 
 /** Finds a difference between two runs in the number of acknowledged writes that are lost, or else unreachable. */
-export const findLostWritesChange = createRunComparator(
+export const findLostWritesDiffBetweenRuns = createRunComparator(
   (run, without) => {
     const field = (['lost', 'outOfReach'] as const).find((key) => run[key].length !== without[key].length)
     return field && { field, records: [...run[field], ...without[field]] }

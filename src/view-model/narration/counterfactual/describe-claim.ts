@@ -128,7 +128,7 @@ export function describeCounterfactualClaim(claim: CounterfactualClaim, context:
 }
 
 /** Describes both runs in one phrase if possible: `nine visits fail instead of eight`. */
-export function describeClaimPair(
+export function describeContrastBetweenRuns(
   claim: CounterfactualClaim,
   counterpart: CounterfactualClaim,
   context: PhrasingContext,

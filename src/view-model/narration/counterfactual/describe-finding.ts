@@ -2,7 +2,7 @@ import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { capitalize } from '../../../lib/format-text.ts'
 import { formatTime } from '../../scene/format-names-and-times.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from './claim-types.ts'
-import { describeClaimPair, describeCounterfactualClaim } from './describe-claim.ts'
+import { describeContrastBetweenRuns, describeCounterfactualClaim } from './describe-claim.ts'
 import { formatNodeNames } from './phrases.ts'
 import { findSameCounterfactualClaim } from './run-comparator-helpers.ts'
 import { strings } from './strings.ts'
@@ -16,7 +16,7 @@ export interface CounterfactualSentences {
 const MAX_WORDS = { now: 15, without: 18 }
 
 /** Removes the facts that also hold without the user's edit. They could give away the answer to an open quiz. */
-export function stripFindingSpoilers(finding: CounterfactualFinding): CounterfactualFinding {
+export function stripCounterfactualSpoilers(finding: CounterfactualFinding): CounterfactualFinding {
   const now = finding.now.filter((claim) => !findSameCounterfactualClaim(claim, finding.without))
   // No claim is specific to the edit, so describe the current state without attributing it.
   return now.length > 0 ? { ...finding, now } : { effect: 'nothing', now: finding.now.slice(0, 1), without: [] }
@@ -31,7 +31,7 @@ export function describeCounterfactualFinding(
   const { effect, now, without, original, isOpen } = finding
   const describePair = (claim: CounterfactualClaim): string | undefined => {
     const counterpart = findSameCounterfactualClaim(claim, without)
-    return counterpart && describeClaimPair(claim, counterpart, { plan, isOver })
+    return counterpart && describeContrastBetweenRuns(claim, counterpart, { plan, isOver })
   }
   const describe = (claims: readonly CounterfactualClaim[]): string =>
     claims.reduce((first, claim, i) => {

@@ -2,7 +2,7 @@ import type { Verdict } from '../../../core/checkers/verdict.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
-import { getWritesWithStatus } from './user-visible-run-state.ts'
+import { getWritesWithDurability } from './user-visible-run-state.ts'
 import { getCounterfactualPairAt } from './run-pair.ts'
 
 /** A value that differs between the displayed run and the run without its last user edit. */
@@ -46,5 +46,5 @@ export function getCounterfactualDiff(run: Run, { at }: RunMoment): Counterfactu
 
 const getCounts = (run: Run, moment: RunMoment): ReturnType<typeof metricsAt> => ({
   ...metricsAt(run, moment),
-  outOfReach: getWritesWithStatus('outOfReach', run, moment).length,
+  outOfReach: getWritesWithDurability('outOfReach', run, moment).length,
 })

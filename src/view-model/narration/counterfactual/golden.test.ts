@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { describeIntervention } from '../../scene/intervention-labels.ts'
-import { describeLastEditEffect, findLastEditEffect } from './find-difference.ts'
-import { isFindingStillTrue, refreshEditEffectCounts } from './revalidate-finding.ts'
+import { describeLastEditEffect, findLastEditEffect } from './find-edit-effect.ts'
+import { isEditEffectStillTrue, refreshEditEffectCounts } from './revalidate-finding.ts'
 import { goldenTestUserEdits } from './testing/sample-edits.ts'
 import { narrationRegressionCases } from './testing/regression-cases.ts'
 import { loadLibraryRunForTest, runWithInterventions } from '../testing/sample-runs.ts'
@@ -31,7 +31,7 @@ test('the final effect of each sample edit matches the golden file', { timeout: 
     // A finding must pass revalidation at the moment for which it was computed.
     const half = timeline.momentAt(Math.round(edit.atMs * 500 + plan.endsAt / 2))
     const finding = findLastEditEffect(run, half)
-    expect(finding && isFindingStillTrue(finding, run, half), JSON.stringify(finding?.now)).toBe(true)
+    expect(finding && isEditEffectStillTrue(finding, run, half), JSON.stringify(finding?.now)).toBe(true)
     expect(finding && refreshEditEffectCounts(finding, run, half)).toEqual(finding)
     lines.push(`${id}, ${edit.atMs} ms: ${describeIntervention(edit, plan)}`, ...describeEffectAt(run, plan.endsAt))
   }

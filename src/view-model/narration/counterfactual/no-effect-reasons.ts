@@ -55,7 +55,7 @@ const reasonByAwaitedEvent = {
 } as const satisfies Partial<Record<TraceEvent['kind'] | 'anything', EditNoEffectReason['is']>>
 
 /** Returns why an applied edit has not affected any node yet, if there is an obvious reason. */
-export function findNoEffectReason(
+export function findEditNoEffectReason(
   state: UserVisibleRunState,
   without: UserVisibleRunState,
   edit: UserScriptEdit,

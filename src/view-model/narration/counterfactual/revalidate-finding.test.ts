@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { findLastEditEffect } from './find-difference.ts'
-import { isFindingStillTrue, refreshEditEffectCounts } from './revalidate-finding.ts'
+import { findLastEditEffect } from './find-edit-effect.ts'
+import { isEditEffectStillTrue, refreshEditEffectCounts } from './revalidate-finding.ts'
 import { loadLibraryRunForTest, runWithInterventions } from '../testing/sample-runs.ts'
 
 const fault = (kind: 'crash' | 'restart' | 'pause' | 'resume', node: string, atMs: number) => ({ atMs, do: kind, node })
@@ -15,21 +15,21 @@ test('A1: a leader claim becomes false when that leader crashes', async () => {
   const { run, at } = await runWithEdits('A1', fault('crash', 'hq', 3800), fault('restart', 'hq', 3850))
   const finding = findLastEditEffect(run, at(5050))
   expect(finding?.now).toEqual([{ is: 'leaders', nodes: ['hq'] }])
-  expect([5090, 5100].map((ms) => finding && isFindingStillTrue(finding, run, at(ms)))).toEqual([true, false])
+  expect([5090, 5100].map((ms) => finding && isEditEffectStillTrue(finding, run, at(ms)))).toEqual([true, false])
 })
 
 test('C1: a claim that a guarantee holds becomes false when it is violated', async () => {
   const { run, at } = await runWithEdits('C1', fault('crash', 'spare', 6990))
   const finding = findLastEditEffect(run, at(20_700))
   expect(finding?.now[0]).toMatchObject({ is: 'guarantee', holds: true })
-  expect([20_760, 20_780].map((ms) => finding && isFindingStillTrue(finding, run, at(ms)))).toEqual([true, false])
+  expect([20_760, 20_780].map((ms) => finding && isEditEffectStillTrue(finding, run, at(ms)))).toEqual([true, false])
 })
 
 test('E3: a claim of two live copies becomes false when the third server resumes', async () => {
   const { run, at } = await runWithEdits('E3', fault('pause', 'n2', 3000), fault('resume', 'n2', 4500))
   const finding = findLastEditEffect(run, at(4000))
   expect(finding?.now).toMatchObject([{ is: 'copies', on: ['n1', 'n3'] }])
-  expect([4490, 4600].map((ms) => finding && isFindingStillTrue(finding, run, at(ms)))).toEqual([true, false])
+  expect([4490, 4600].map((ms) => finding && isEditEffectStillTrue(finding, run, at(ms)))).toEqual([true, false])
 })
 
 test('E3: returns the same finding after seeking back to an earlier moment', async () => {
@@ -44,6 +44,6 @@ test('H4: a count becomes stale as more requests are rejected, and can be refres
   const { run, at } = await runWithEdits('H4', fault('crash', 'n2', 1050))
   const finding = findLastEditEffect(run, at(1300))
   expect(finding?.now).toEqual([{ is: 'impact', count: 4 }])
-  expect([1310, 1530].map((ms) => finding && isFindingStillTrue(finding, run, at(ms)))).toEqual([true, false])
+  expect([1310, 1530].map((ms) => finding && isEditEffectStillTrue(finding, run, at(ms)))).toEqual([true, false])
   expect(finding && refreshEditEffectCounts(finding, run, at(1530)).now).toEqual([{ is: 'impact', count: 8 }])
 })

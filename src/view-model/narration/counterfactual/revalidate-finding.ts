@@ -19,7 +19,7 @@ const getStateAt = (run: Run, { at }: RunMoment): UserVisibleRunState =>
   getUserVisibleRunState(run, run.timeline.momentAt(at))
 
 /** Whether the facts that were reported about a user edit earlier are still true at `moment`. */
-export function isFindingStillTrue({ now }: CounterfactualFinding, run: Run, moment: RunMoment): boolean {
+export function isEditEffectStillTrue({ now }: CounterfactualFinding, run: Run, moment: RunMoment): boolean {
   const state = getStateAt(run, moment)
   return now.every((claim) => hasSameJsonText(recomputeClaim(claim, state), claim))
 }

@@ -99,13 +99,13 @@ export const getViolatedInvariants = ({ run, moment }: UserVisibleRunState): rea
   )
 
 /** Finds a protocol invariant that is violated in only one of the two runs. */
-export const findInvariantVerdictChange = createRunComparator((run, without) => {
+export const findInvariantDiffBetweenRuns = createRunComparator((run, without) => {
   const [inRun, inOther] = [getViolatedInvariants(run), getViolatedInvariants(without)]
   return inRun.find((id) => !inOther.includes(id)) ?? inOther.find((id) => !inRun.includes(id))
 }, getGuaranteeVerdictClaim)
 
 /** Finds any guarantee that is violated in only one of the two runs. */
-export const findGuaranteeVerdictChange = createRunComparator((run, without) => {
+export const findGuaranteeDiffBetweenRuns = createRunComparator((run, without) => {
   const others = new Map(verdictsAt(without.run, without.moment).map(({ check, holds }) => [check, holds]))
   return verdictsAt(run.run, run.moment).find(
     ({ check, holds }) => others.has(check) && (holds === false) !== (others.get(check) === false),

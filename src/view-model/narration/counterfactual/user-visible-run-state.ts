@@ -31,9 +31,9 @@ export const getUserVisibleRunState = (run: Run, moment: RunMoment, editAt: Micr
   world: run.timeline.worldAt(moment),
   impact: getImpactMetricAt(run, moment),
   writeStatuses: run.writeStatusesAt(moment),
-  lost: getWritesWithStatus('lost', run, moment),
-  outOfReach: getWritesWithStatus('outOfReach', run, moment),
-  leaderships: getLeadershipsUpTo(run, moment),
+  lost: getWritesWithDurability('lost', run, moment),
+  outOfReach: getWritesWithDurability('outOfReach', run, moment),
+  leaderships: getLeadershipIntervalsUpTo(run, moment),
 })
 
 /** Returns the scenario's measure of harm (`stakes`), such as stale reads, or null if it cannot be measured. */
@@ -61,7 +61,7 @@ const hasAddedServer = ({ plan }: Run, { nodes }: WorldSnapshot): boolean =>
   plan.scenario.stakes?.of !== undefined &&
   nodes.some(({ state, client }) => !client && !plan.nodes.some(({ id }) => id === state.id))
 
-export function getWritesWithStatus(
+export function getWritesWithDurability(
   status: WriteDurabilityStatus,
   run: Run,
   moment: RunMoment,
@@ -73,5 +73,5 @@ export function getWritesWithStatus(
 }
 
 /** Returns the leadership periods up to `moment`. Empty if the protocol never changes leaders. */
-export const getLeadershipsUpTo = ({ timeline, plan }: Run, moment: RunMoment): readonly LeadershipInterval[] =>
+export const getLeadershipIntervalsUpTo = ({ timeline, plan }: Run, moment: RunMoment): readonly LeadershipInterval[] =>
   plan.protocol.leaderTitle === null ? [] : getLeadershipIntervals(getRoleChanges(timeline, moment))

@@ -1,4 +1,4 @@
-import { countLearnerChanges } from '../../../core/checkers/count-learner-scenario-changes.ts'
+import { countLearnerScenarioEdits } from '../../../core/checkers/learner-scenario-edits.ts'
 import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros, microsToMs, type Micros, type Protocol } from '../../../core/engine/protocol.ts'
 import { createRunPlan, type RunPlan } from '../../../core/engine/run-plan.ts'
@@ -145,7 +145,7 @@ export function describeFaultSearchProgress(
 }
 
 function getHeadline(scenario: Scenario, guarantee: string): string {
-  const { faults } = countLearnerChanges(scenario, { ...scenario, script: [] })
+  const { faults } = countLearnerScenarioEdits(scenario, { ...scenario, script: [] })
   if (faults > 0) return strings.breaks({ count: faults, guarantee })
   if (hasRandomLoss(scenario)) return strings.breaksOnItsNetwork({ guarantee })
   return strings[countFaultsAndCommands(scenario) > 0 ? 'breaksByOperator' : 'breaksByItself']({ guarantee })

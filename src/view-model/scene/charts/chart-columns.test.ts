@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getAvailability } from '../../../core/checkers/service-metrics.ts'
+import { getAvailability } from '../../../core/checkers/availability-latency-metrics.ts'
 import {
   getSuccessfulCallsBetween,
   getAvailabilityUpTo,

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { stubLayoutNodes } from '../testing/world-builders.ts'
-import { adjustStageLayout } from './apply-zoom-and-dragged-nodes.ts'
+import { applyZoomAndDraggedNodes } from './apply-zoom-and-dragged-nodes.ts'
 import { intersectSegments, minPairDistance, type Point } from './geometry.ts'
 import { layOutLargeClusterOnRing } from './ring-layout.ts'
 import { applyPartitionToLayout, layOutSmallCluster } from './stage-layout.ts'
@@ -19,7 +19,7 @@ const moves = fc.array(
 test('moved nodes stay on the stage and never overlap', () => {
   fc.assert(
     fc.property(fc.constantFrom(five, forty), moves, ({ nodes, layout }, moved) => {
-      const { positions, sizes } = adjustStageLayout(layout, nodes, moved, 1)
+      const { positions, sizes } = applyZoomAndDraggedNodes(layout, nodes, moved, 1)
       expect(minPairDistance([...positions.values()])).toBeGreaterThan(2 * sizes.radius)
       for (const { x, y } of positions.values())
         expect(Math.min(x, y, box.width - x, box.height - y)).toBeGreaterThanOrEqual(sizes.radius)
@@ -28,7 +28,7 @@ test('moved nodes stay on the stage and never overlap', () => {
 })
 
 test('zooming scales the distances and enlarges the nodes, but not the text', () => {
-  const zoomed = adjustStageLayout(forty.layout, forty.nodes, [], 3)
+  const zoomed = applyZoomAndDraggedNodes(forty.layout, forty.nodes, [], 3)
   expect(zoomed.positions.get('n7')?.x).toBeCloseTo(3 * forty.layout.positions.get('n7')!.x)
   expect(zoomed.sizes.radius).toBeGreaterThan(2 * forty.layout.sizes.radius)
   expect(zoomed.sizes.small).toBe(forty.layout.sizes.small)
@@ -50,7 +50,7 @@ test('each node lies in the area of its own side of a drawn partition, wherever 
   ]
   fc.assert(
     fc.property(moves, (moved) => {
-      const adjusted = adjustStageLayout(five.layout, five.nodes, moved, 1)
+      const adjusted = applyZoomAndDraggedNodes(five.layout, five.nodes, moved, 1)
       const { areas, positions } = applyPartitionToLayout(adjusted, five.nodes, sides, along)
       for (const [id, position] of positions) {
         const around = areas.filter(({ outline }) => isInside(position, outline)).map(({ side }) => side)

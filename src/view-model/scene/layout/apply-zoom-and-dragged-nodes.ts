@@ -5,7 +5,7 @@ import { reserveSpaceAroundNodes } from './reserve-space-around-nodes.ts'
 import type { NodeLayoutInput } from './partition-side-columns.ts'
 import { getNodeCenterBounds } from './place-nodes.ts'
 import { placeRegionLabels } from './region-labels.ts'
-import { getClientNameSlots, reserveRingNameSpace, getRingSlots } from './ring-placement.ts'
+import { getClientNameSlots, reserveRingNameSpace, getRingLayoutNodeSlots } from './ring-placement.ts'
 import { toPlacedNodes, type StageLayout } from './stage-layout.ts'
 import { getRingLayoutElementSizes, getStageElementSizes } from './stage-sizes.ts'
 
@@ -16,7 +16,7 @@ const MAX_ZOOMED_RADIUS = { crowded: 46, spacious: 72 }
  * Applies the user's node positions and zoom factor to a layout. Distances grow by exactly `zoom`, but text keeps its
  * size, so that more of it fits.
  */
-export function adjustStageLayout(
+export function applyZoomAndDraggedNodes(
   layout: StageLayout,
   nodes: readonly NodeLayoutInput[],
   movedNodes: readonly DraggedNodePosition[],
@@ -33,7 +33,8 @@ export function adjustStageLayout(
   const sizes = { ...layout.sizes, ...(crowded ? getRingLayoutElementSizes : getStageElementSizes)(zoomedRadius, box) }
   const placed = toPlacedNodes(nodes, positions)
   const [firstSlot] = layout.ringSlots?.values() ?? []
-  const ringSlots = layout.ringSlots && getRingSlots(nodes, layout.ringSlots, (firstSlot?.arcLength ?? 1) * zoom, sizes)
+  const ringSlots =
+    layout.ringSlots && getRingLayoutNodeSlots(nodes, layout.ringSlots, (firstSlot?.arcLength ?? 1) * zoom, sizes)
   const slots = ringSlots
     ? reserveRingNameSpace({ sizes, positions, ringSlots })
     : crowded

@@ -11,7 +11,7 @@ export interface NodeArrangement {
 export type ClientPlacementEdge = 'left' | 'right' | 'both'
 
 /** Places servers in `area` with the clients in its corners, or else beside or below them, where there is more space. */
-export function arrangeNodes(
+export function arrangeNodesInArea(
   area: Rect,
   servers: number,
   clients: number,

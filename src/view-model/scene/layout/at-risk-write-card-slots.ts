@@ -44,7 +44,7 @@ const RANK_COST = 0.4
 const SLIDE_OFFSETS = [0.2, -0.2, 0.4, -0.4, 0.6, -0.6]
 
 /** Returns the positions to try around a client for a card of the given pixel size, best first. */
-export function getClientCardPositions(
+export function getClientCardCandidateSpots(
   node: NodePoint,
   width: number,
   height: number,
@@ -89,7 +89,7 @@ export function placeAtRiskWritesCard(
   }
   const isFree = (rect: Rect) =>
     isRectWithin(rect, getStageBounds(box)) && !taken.some((other) => rectsOverlap(rect, other))
-  return getClientCardPositions(node, width, height, sizes)
+  return getClientCardCandidateSpots(node, width, height, sizes)
     .map((rect, rank) => {
       const clippedCost = isFree(withOverhang(rect, size, sizes)) ? 0 : CLIPPED_COST
       return { rect, cost: rank * RANK_COST + countCrossingLinks(rect) * size.occlusion.cost + clippedCost }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { computeForcePositions, countLinkCrossings, type IndexedLink } from './compute-force-directed-positions.ts'
+import { computeForcePositions, countLinkCrossings, type NodeIndexPair } from './compute-force-directed-positions.ts'
 import { minPairDistance } from './geometry.ts'
 
-const linksWhere = (count: number, isLinked: (a: number, b: number) => boolean): readonly IndexedLink[] =>
-  Array.from({ length: count ** 2 }, (_, i): IndexedLink => [Math.floor(i / count), i % count]).filter(
+const linksWhere = (count: number, isLinked: (a: number, b: number) => boolean): readonly NodeIndexPair[] =>
+  Array.from({ length: count ** 2 }, (_, i): NodeIndexPair => [Math.floor(i / count), i % count]).filter(
     ([a, b]) => a < b && isLinked(a, b),
   )
 

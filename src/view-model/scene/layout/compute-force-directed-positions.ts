@@ -2,7 +2,7 @@ import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY
 import { distance, intersectSegments, type Point } from './geometry.ts'
 
 /** A link between two nodes, given by their indexes. */
-export type IndexedLink = readonly [number, number]
+export type NodeIndexPair = readonly [number, number]
 
 const LINK_LENGTH = 30
 const TICKS = 200
@@ -13,7 +13,7 @@ const RING_PREFERENCE = 1.2
  * Returns positions for a sparse graph in which linked nodes are close and few links cross. The scale is arbitrary.
  * Deterministic: the start positions are computed, and `d3-force` uses a random generator with a fixed seed.
  */
-export function computeForcePositions(count: number, links: readonly IndexedLink[]): readonly Point[] {
+export function computeForcePositions(count: number, links: readonly NodeIndexPair[]): readonly Point[] {
   const neighbors = Array.from({ length: count }, (): number[] => [])
   for (const [a, b] of links) {
     neighbors[a]?.push(b)
@@ -21,7 +21,7 @@ export function computeForcePositions(count: number, links: readonly IndexedLink
   }
   // Forces cannot untangle a bad start, so the start must suit the kind of graph.
   const lattice = startAsLattice(neighbors)
-  const isUnitLength = ([a, b]: IndexedLink) => Math.abs(distance(at(lattice, a), at(lattice, b)) - LINK_LENGTH) < 1
+  const isUnitLength = ([a, b]: NodeIndexPair) => Math.abs(distance(at(lattice, a), at(lattice, b)) - LINK_LENGTH) < 1
   const isDistinct = new Set(lattice.map(({ x, y }) => `${x},${y}`)).size === count
   // An exact grid is already at rest. Repulsion would only bend its edges.
   if (isDistinct && links.every(isUnitLength)) return lattice
@@ -32,8 +32,8 @@ export function computeForcePositions(count: number, links: readonly IndexedLink
 
 const at = (points: readonly Point[], index: number): Point => points[index] ?? { x: 0, y: 0 }
 
-export function countLinkCrossings(points: readonly Point[], links: readonly IndexedLink[]): number {
-  const crosses = ([a, b]: IndexedLink, [c, d]: IndexedLink) =>
+export function countLinkCrossings(points: readonly Point[], links: readonly NodeIndexPair[]): number {
+  const crosses = ([a, b]: NodeIndexPair, [c, d]: NodeIndexPair) =>
     a !== c &&
     a !== d &&
     b !== c &&
@@ -42,7 +42,7 @@ export function countLinkCrossings(points: readonly Point[], links: readonly Ind
   return links.reduce((sum, link, i) => sum + links.slice(i + 1).filter((other) => crosses(link, other)).length, 0)
 }
 
-function relax(start: readonly Point[], links: readonly IndexedLink[]): readonly Point[] {
+function relax(start: readonly Point[], links: readonly NodeIndexPair[]): readonly Point[] {
   const bodies = start.map(({ x, y }) => ({ x, y }))
   const springs = links.map(([source, target]) => ({ source, target }))
   forceSimulation(bodies)

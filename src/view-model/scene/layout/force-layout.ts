@@ -3,7 +3,7 @@ import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import { areNodesLinked } from '../link-model.ts'
 import { fitNodesToStage } from './fit-to-stage.ts'
-import { computeForcePositions, type IndexedLink } from './compute-force-directed-positions.ts'
+import { computeForcePositions, type NodeIndexPair } from './compute-force-directed-positions.ts'
 import { clamp, minPairDistance, type Point, type Rect } from './geometry.ts'
 import type { NodeLayoutInput } from './partition-side-columns.ts'
 import { placeRegionLabels } from './region-labels.ts'
@@ -16,7 +16,7 @@ import { getMaxNodeRadius, getRingLayoutElementSizes, type StageViewport } from 
 const getServerPoints = memoizeWeak((nodes: RunPlan['nodes'], plan: RunPlan): ReadonlyMap<NodeId, Point> => {
   const ids = nodes.flatMap(({ id, client }) => (client ? [] : id))
   const links = ids.flatMap((a, i) =>
-    ids.flatMap((b, j): IndexedLink[] => (i < j && areNodesLinked(a, b, plan) ? [[i, j]] : [])),
+    ids.flatMap((b, j): NodeIndexPair[] => (i < j && areNodesLinked(a, b, plan) ? [[i, j]] : [])),
   )
   return new Map(computeForcePositions(ids.length, links).map((point, i) => [ids[i] as NodeId, point]))
 })

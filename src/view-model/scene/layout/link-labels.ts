@@ -1,7 +1,7 @@
 import type { NetworkLinkViewModel } from '../link-model.ts'
 import { findPartitionCrossing } from './partition-crack-path.ts'
 import { lerpPoint, distance, type Point } from './geometry.ts'
-import { isRectFree, type OccupiedStageArea } from './occupied-areas.ts'
+import { isStageRectUnoccupied, type OccupiedStageArea } from './occupied-areas.ts'
 import type { StageLayout } from './stage-layout.ts'
 import { getTextSlotRect } from './reserve-space-around-nodes.ts'
 import { singleLineLabelSlot, type TextLabelSlot } from './label-slots.ts'
@@ -52,5 +52,5 @@ export function findLinkLabelSlot(
     .flatMap((offset) =>
       [preferred, iconAt, 0.35, 0.65].flatMap((along) => sides.map((side) => at(along, side, offset))),
     )
-    .find((slot) => isRectFree(getTextSlotRect(slot, sizes), occupied, box))
+    .find((slot) => isStageRectUnoccupied(getTextSlotRect(slot, sizes), occupied, box))
 }

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../core/engine/protocol.ts'
 import { stripTermNumberSuffix } from '../packet-labels.ts'
 import { getStageBounds } from './node-extents.ts'
 import { clamp, distance, lerpPoint, rectAround, type Point } from './geometry.ts'
-import { isRectFree, type OccupiedStageArea, type MeasureText } from './occupied-areas.ts'
+import { isStageRectUnoccupied, type OccupiedStageArea, type TextWidthMeasurer } from './occupied-areas.ts'
 import type { StageLayout } from './stage-layout.ts'
 import { getTextSlotRect } from './reserve-space-around-nodes.ts'
 import { LABEL_LINE_HEIGHT_EM, type TextLabelSlot } from './label-slots.ts'
@@ -35,7 +35,7 @@ export function placeNodeCaption(
   node: NodeDrawingExtent,
   occupied: readonly OccupiedStageArea[],
   { box, sizes }: Pick<StageLayout, 'box' | 'sizes'>,
-  measure: MeasureText,
+  measure: TextWidthMeasurer,
   avoided: readonly OccupiedStageArea[] = [],
 ): NodeCaption | undefined {
   const { small } = sizes
@@ -60,7 +60,7 @@ export function placeNodeCaption(
         const rect = getTextSlotRect(slot, sizes)
         // The line box is taller than its glyphs.
         const letters = { ...rect, top: rect.top + small * 0.12, bottom: rect.bottom - small * 0.12 }
-        if (isRectFree(letters, areas, box)) return { lines: lines(), slot }
+        if (isStageRectUnoccupied(letters, areas, box)) return { lines: lines(), slot }
       }
     }
   }

@@ -11,7 +11,7 @@ export const getStageBounds = ({ width, height }: StageViewport): Rect => ({
 })
 
 /** Returns the areas of the stage that the page's controls cover. */
-export const getCoveredStageAreas = ({ coveredCorner }: StageViewport): readonly Rect[] =>
+export const getStageAreasUnderControls = ({ coveredCorner }: StageViewport): readonly Rect[] =>
   coveredCorner ? [{ left: 0, top: 0, right: coveredCorner, bottom: coveredCorner }] : []
 
 /** Space above a server's circle for the crown icon that marks a leader, in multiples of `sizes.unit`. */

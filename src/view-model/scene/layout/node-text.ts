@@ -1,6 +1,6 @@
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { NodeViewModel } from '../node-model.ts'
-import type { MeasureText } from './occupied-areas.ts'
+import type { TextWidthMeasurer } from './occupied-areas.ts'
 import { doNamesFitInNodes, type StageElementSizes } from './stage-sizes.ts'
 
 /** A line of text in a server's circle. `y` is its baseline, relative to the center. */
@@ -28,8 +28,11 @@ const OUTLINE_MARGIN_PX = 3
 /** The role and the detail that are shown, from the best choice to the last resort. */
 const CHOICES: readonly (readonly Part[])[] = [['label', 'detail'], ['label'], ['detail'], []]
 
-export const nameFitsInNode = (name: string, { radius, small }: StageElementSizes, measure: MeasureText): boolean =>
-  measure(name, small) <= 2 * Math.sqrt(Math.max(0, radius ** 2 - (small * 0.5) ** 2))
+export const nameFitsInNode = (
+  name: string,
+  { radius, small }: StageElementSizes,
+  measure: TextWidthMeasurer,
+): boolean => measure(name, small) <= 2 * Math.sqrt(Math.max(0, radius ** 2 - (small * 0.5) ** 2))
 
 /** The smallest size of a server's number, relative to other small text. */
 const NUMBER_SCALE = 0.8
@@ -51,7 +54,7 @@ const getLatestLayouts = memoizeWeak(
 export function layOutNodeText(
   model: Pick<NodeViewModel, Part>,
   sizes: StageElementSizes,
-  measure: MeasureText,
+  measure: TextWidthMeasurer,
 ): NodeTextLayout {
   const layouts = getLatestLayouts(sizes)
   // The widths change when a font loads.
@@ -62,7 +65,11 @@ export function layOutNodeText(
   return layout
 }
 
-function fitNodeText(model: Pick<NodeViewModel, Part>, sizes: StageElementSizes, measure: MeasureText): NodeTextLayout {
+function fitNodeText(
+  model: Pick<NodeViewModel, Part>,
+  sizes: StageElementSizes,
+  measure: TextWidthMeasurer,
+): NodeTextLayout {
   const { radius, label } = sizes
   const isTiny = !doNamesFitInNodes(sizes)
   const small = sizes.small * (isTiny ? NUMBER_SCALE : 1)

@@ -14,7 +14,7 @@ export interface OccupiedStageArea extends Rect {
   readonly nodeId?: NodeId
 }
 
-export type MeasureText = (text: string, px: number) => number
+export type TextWidthMeasurer = (text: string, px: number) => number
 
 export const getRectCenter = ({ left, right, top, bottom }: Rect): Point => ({
   x: (left + right) / 2,
@@ -38,5 +38,8 @@ export const overlapsOccupiedArea = (rect: Rect, area: OccupiedStageArea): boole
   rectsOverlap(rect, area) &&
   (area.kind !== 'disc' || distanceToRect(rect, getRectCenter(area)) < (area.right - area.left) / 2)
 
-export const isRectFree = (rect: Rect, occupied: readonly OccupiedStageArea[], box: StageViewport): boolean =>
-  isRectWithin(rect, getStageBounds(box)) && !occupied.some((area) => overlapsOccupiedArea(rect, area))
+export const isStageRectUnoccupied = (
+  rect: Rect,
+  occupied: readonly OccupiedStageArea[],
+  box: StageViewport,
+): boolean => isRectWithin(rect, getStageBounds(box)) && !occupied.some((area) => overlapsOccupiedArea(rect, area))

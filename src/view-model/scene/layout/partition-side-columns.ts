@@ -23,7 +23,7 @@ export interface PartitionSideColumn {
 type Group = readonly NodeLayoutInput[]
 
 /** Groups nodes by their side of a network partition, in scenario order. Omits empty sides. */
-export const groupNodesBySide = (nodes: Group, sides: readonly (readonly NodeId[])[]): readonly Group[] =>
+export const groupNodesByPartitionSide = (nodes: Group, sides: readonly (readonly NodeId[])[]): readonly Group[] =>
   sides.map((side) => nodes.filter((node) => side.includes(node.id))).filter((group) => group.length > 0)
 
 /** Minimum fraction of the stage's width for each of two columns. */
@@ -35,7 +35,7 @@ export function splitStageIntoColumns(
   plannedSides: readonly (readonly NodeId[])[],
   { width }: StageViewport,
 ): readonly PartitionSideColumn[] {
-  const groups = groupNodesBySide(nodes, plannedSides)
+  const groups = groupNodesByPartitionSide(nodes, plannedSides)
   const others = nodes.filter((node) => !groups.some((group) => group.includes(node)))
   if (groups.length < 2 || others.length > 0) return [{ left: 0, right: width, nodes }]
   const weights = groups.map((group) => 2 + group.reduce((sum, node) => sum + (node.client ? 0.5 : 1), 0))

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { arrangeNodes, type ClientPlacementEdge } from './arrange-nodes.ts'
+import { arrangeNodesInArea, type ClientPlacementEdge } from './arrange-nodes.ts'
 import { CROWN_HEIGHT, getNodeRect, NODE_RIM_WIDTH } from './node-extents.ts'
 import { clamp, type Point, type Rect } from './geometry.ts'
 import type { NodeLayoutInput, PartitionSideColumn } from './partition-side-columns.ts'
@@ -16,7 +16,7 @@ export interface NodePositionsAndSizes {
   readonly positions: ReadonlyMap<NodeId, Point>
 }
 
-export function placeNodes(
+export function placeNodesInColumns(
   nodes: readonly NodeLayoutInput[],
   columns: readonly PartitionSideColumn[],
   box: StageViewport,
@@ -61,7 +61,7 @@ function arrangeColumn(
     bottom: box.height,
   }
   const edge: ClientPlacementEdge = count === 1 ? 'both' : index === 0 ? 'left' : index === count - 1 ? 'right' : 'both'
-  return arrangeNodes(area, column.nodes.length - clients, clients, edge, sizes)
+  return arrangeNodesInArea(area, column.nodes.length - clients, clients, edge, sizes)
 }
 
 /** Minimum padding at the left and right of the stage, as a fraction of its width. */

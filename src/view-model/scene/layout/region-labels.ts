@@ -3,7 +3,7 @@ import { usesRingLayout } from './ring-layout-threshold.ts'
 import { getNodeRect, getStageBounds } from './node-extents.ts'
 import { distance, distanceToRect, rectsOverlap, segmentTouchesRect, type Rect } from './geometry.ts'
 import type { NodeLayoutInput } from './partition-side-columns.ts'
-import { getNodeSlotRects, type SpaceAroundNode, type PlacedNode } from './reserve-space-around-nodes.ts'
+import { getNodeSlotRects, type ReservedSpaceAroundNode, type PlacedNode } from './reserve-space-around-nodes.ts'
 import type { StageViewport, StageElementSizes } from './stage-sizes.ts'
 
 export interface RegionLabel {
@@ -27,7 +27,7 @@ const GRID_STEP_EM = 0.75
 export function placeRegionLabels(
   nodes: readonly NodeLayoutInput[],
   placed: readonly PlacedNode[],
-  slots: ReadonlyMap<NodeId, SpaceAroundNode>,
+  slots: ReadonlyMap<NodeId, ReservedSpaceAroundNode>,
   box: StageViewport,
   sizes: StageElementSizes,
 ): readonly RegionLabel[] {

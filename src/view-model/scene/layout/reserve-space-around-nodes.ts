@@ -20,7 +20,7 @@ export interface StoredItemsLayoutSlot extends Point {
 }
 
 /** Space reserved around a node for its stored items, its text and a client's list of at-risk or lost writes. */
-export interface SpaceAroundNode {
+export interface ReservedSpaceAroundNode {
   readonly cells: StoredItemsLayoutSlot
   readonly text: TextLabelSlot
   readonly receipt?: Rect
@@ -38,7 +38,7 @@ const MAX_WIDTH_EM = 22
 const MAX_STRETCH_EM = 26
 
 /** Returns zero-size areas for a node's stored items and text, so that neither is drawn. */
-export const emptyNodeLabelAreas = ({ x, y }: Point): SpaceAroundNode => ({
+export const emptyNodeLabelAreas = ({ x, y }: Point): ReservedSpaceAroundNode => ({
   cells: { x, y, towards: 'below', width: 0, depth: 0 },
   text: emptyTextLabelSlot({ x, y }),
 })
@@ -48,7 +48,7 @@ export function reserveSpaceAroundNodes(
   nodes: readonly PlacedNode[],
   box: StageViewport,
   sizes: StageElementSizes,
-): ReadonlyMap<NodeId, SpaceAroundNode> {
+): ReadonlyMap<NodeId, ReservedSpaceAroundNode> {
   const slotsById = new Map(nodes.map((node) => [node.id, getSlotsUnder(node, nodes, box, sizes)]))
   const taken = nodes.flatMap((node) => [getNodeRect(node, sizes), ...getNodeSlotRects(slotsById.get(node.id), sizes)])
   for (const node of nodes) {
@@ -109,10 +109,10 @@ function getStretch(
 
 /** Narrows the space for a node's stored items so that it does not cross the line that shows a partition. */
 export function clipStoredItemsAtPartition(
-  slots: SpaceAroundNode,
+  slots: ReservedSpaceAroundNode,
   cracks: readonly PartitionZigzagLine[],
   sizes: StageElementSizes,
-): SpaceAroundNode {
+): ReservedSpaceAroundNode {
   const { stretch, ...cells } = slots.cells
   const row = getStoredItemsRect(cells, sizes)
   if (!stretch || !touchesPartitionLine({ ...row, ...stretch }, cracks)) return slots
@@ -127,7 +127,7 @@ export function clipStoredItemsAtPartition(
 
 /** Returns the free height from the top of the row to the next obstacle or the bottom of the stage. */
 function getDepth(
-  { cells, text }: SpaceAroundNode,
+  { cells, text }: ReservedSpaceAroundNode,
   others: readonly Rect[],
   box: StageViewport,
   sizes: StageElementSizes,
@@ -144,7 +144,7 @@ function getSlotsUnder(
   nodes: readonly PlacedNode[],
   box: StageViewport,
   sizes: StageElementSizes,
-): SpaceAroundNode {
+): ReservedSpaceAroundNode {
   const { cellHeight, small } = sizes
   const { x } = node
   const top = getSlotsTop(node, sizes)
@@ -201,7 +201,10 @@ function getAvailableWidth(
 }
 
 /** Returns the rectangles reserved around a node for its stored items, text and list of at-risk or lost writes. */
-export function getNodeSlotRects(slots: SpaceAroundNode | undefined, sizes: StageElementSizes): readonly Rect[] {
+export function getNodeSlotRects(
+  slots: ReservedSpaceAroundNode | undefined,
+  sizes: StageElementSizes,
+): readonly Rect[] {
   if (!slots) return []
   const { cells, text, receipt } = slots
   return [
@@ -226,5 +229,5 @@ export function getTextSlotRect({ x, y, anchor, lines, width }: TextLabelSlot, {
 }
 
 /** Returns the width of a row of `count` cells, each with three characters and a check mark, plus an ellipsis. */
-export const getCellRowWidth = ({ cell, unit, gap }: StageElementSizes, count: number): number =>
+export const getStoredItemRowWidth = ({ cell, unit, gap }: StageElementSizes, count: number): number =>
   cell * 1.1 + count * (cell * 1.95 + 26 * unit + gap) - gap

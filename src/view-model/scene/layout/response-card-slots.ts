@@ -2,9 +2,9 @@ import type { NodeId } from '../../../core/engine/protocol.ts'
 import { touchesPartitionLine } from './partition-crack-path.ts'
 import { getNodeRect } from './node-extents.ts'
 import { distance, segmentTouchesRect, type Point, type Rect } from './geometry.ts'
-import { isRectFree, getRectCenter, type OccupiedStageArea } from './occupied-areas.ts'
+import { isStageRectUnoccupied, getRectCenter, type OccupiedStageArea } from './occupied-areas.ts'
 import type { StageLayout } from './stage-layout.ts'
-import { getClientCardPositions } from './at-risk-write-card-slots.ts'
+import { getClientCardCandidateSpots } from './at-risk-write-card-slots.ts'
 import type { PlacedNode } from './reserve-space-around-nodes.ts'
 
 /** A possible size (`x` by `y` pixels) of the card that shows a client's last response. Lower `cost` is better. */
@@ -43,12 +43,12 @@ export function findResponseCardSlot<Shape extends ResponseCardSize>(
   }
   let best: { readonly card: Shape; readonly slot: Rect; readonly cost: number } | undefined
   for (const card of cards) {
-    for (const [rank, slot] of getClientCardPositions(node, card.x, card.y, sizes).entries()) {
+    for (const [rank, slot] of getClientCardCandidateSpots(node, card.x, card.y, sizes).entries()) {
       const baseCost = card.cost + rank * COST.rank
       if (best && best.cost <= baseCost) break
       const { left, top, right, bottom } = slot
       const padded = { left: left - PADDING, top: top - PADDING, right: right + PADDING, bottom: bottom + PADDING }
-      if (!isRectFree(padded, taken, box)) continue
+      if (!isStageRectUnoccupied(padded, taken, box)) continue
       const cost = baseCost + costOf(slot)
       if (!best || cost < best.cost) best = { card, slot, cost }
     }

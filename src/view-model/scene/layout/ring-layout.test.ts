@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { stubLayoutNodes } from '../testing/world-builders.ts'
-import { placeRingNodeDetails } from './ring-node-details.ts'
+import { placeRingNodeTextAndData } from './ring-node-text-and-data.ts'
 import { distanceToRect, isRectWithin, minPairDistance, rectAround, type Point, type Rect } from './geometry.ts'
 import { usesRingLayout } from './ring-layout-threshold.ts'
 import type { StageLayout } from './stage-layout.ts'
@@ -72,7 +72,7 @@ describe('the ring layout with any nodes, sides and stage size', () => {
         const layout = layOutLargeClusterOnRing(all, [], stage)
         const bad = all.filter((node) => {
           const [position, ringSlot] = [positionOf(layout, node), layout.ringSlots!.get(node.id)!]
-          const { rect } = placeRingNodeDetails(position, ringSlot, wanted, stage, layout.sizes)
+          const { rect } = placeRingNodeTextAndData(position, ringSlot, wanted, stage, layout.sizes)
           return !isRectWithin(rect, boundsOf(stage)) || distanceToRect(rect, position) < layout.sizes.radius
         })
         expect(bad).toEqual([])

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { distanceToRect, minPairDistance, rectsOverlap, type Point, type Rect } from './geometry.ts'
-import { groupNodesBySide, type NodeLayoutInput } from './partition-side-columns.ts'
+import { groupNodesByPartitionSide, type NodeLayoutInput } from './partition-side-columns.ts'
 import {
   emptyNodeLabelAreas,
   getTextSlotRect,
-  type SpaceAroundNode,
+  type ReservedSpaceAroundNode,
   type PlacedNode,
 } from './reserve-space-around-nodes.ts'
 import {
@@ -44,7 +44,7 @@ export function placeNodesOnRingLayout(
   plannedSides: readonly (readonly NodeId[])[],
   box: StageViewport,
 ): RingLayoutPositions {
-  const grouped = groupNodesBySide(nodes, plannedSides).flat()
+  const grouped = groupNodesByPartitionSide(nodes, plannedSides).flat()
   const ordered = [...grouped, ...nodes.filter((node) => !grouped.includes(node))]
   let [low, high] = [MIN_RADIUS, getMaxNodeRadius(box, nodes.length)]
   const best = tryRing(high, ordered, box)
@@ -71,7 +71,7 @@ function tryRing(
   if (pitch < radius * MIN_PITCH_RADII) return undefined
   const points = new Map(nodes.map(({ id }, i): [NodeId, EllipsePoint] => [id, ellipse.at(i * pitch)]))
   if (minPairDistance([...points.values()]) < radius * 2.2) return undefined
-  return { sizes, positions: points, ringSlots: getRingSlots(nodes, points, pitch, sizes) }
+  return { sizes, positions: points, ringSlots: getRingLayoutNodeSlots(nodes, points, pitch, sizes) }
 }
 
 /** Fits an ellipse into the stage, leaving space outside it for leader icons and node names. */
@@ -93,7 +93,7 @@ function fitEllipse(
 const nameWidth = ({ small }: StageElementSizes): number => small * 2.3
 
 /** Returns each node's section of the ring. If not all names fit, only every nth node gets space for one. */
-export function getRingSlots(
+export function getRingLayoutNodeSlots(
   nodes: readonly NodeLayoutInput[],
   points: ReadonlyMap<NodeId, Pick<EllipsePoint, 'inward'>>,
   pitch: number,
@@ -112,13 +112,13 @@ export function getRingSlots(
 }
 
 /** Reserves space outside the ring for the names of clients, and of servers too small to hold their name. */
-export function reserveRingNameSpace(ring: RingLayoutPositions): ReadonlyMap<NodeId, SpaceAroundNode> {
+export function reserveRingNameSpace(ring: RingLayoutPositions): ReadonlyMap<NodeId, ReservedSpaceAroundNode> {
   const { positions, ringSlots, sizes } = ring
   const { radius, small } = sizes
   const discs = [...positions.values()]
   const taken: Rect[] = []
   return new Map(
-    [...positions].map(([id, position]): [NodeId, SpaceAroundNode] => {
+    [...positions].map(([id, position]): [NodeId, ReservedSpaceAroundNode] => {
       const { inward, nameWidth: width } = ringSlots.get(id) ?? { inward: { x: 0, y: 1 }, nameWidth: 0 }
       const isBeside = Math.abs(inward.x) > 0.5
       const anchor = !isBeside ? 'middle' : inward.x > 0 ? 'end' : 'start'
@@ -139,7 +139,7 @@ export function reserveRingNameSpace(ring: RingLayoutPositions): ReadonlyMap<Nod
 export const getClientNameSlots = (
   nodes: readonly PlacedNode[],
   { client, small }: StageElementSizes,
-): ReadonlyMap<NodeId, SpaceAroundNode> =>
+): ReadonlyMap<NodeId, ReservedSpaceAroundNode> =>
   new Map(
     nodes.map((node) => {
       const text = singleLineLabelSlot(node.x + client + 6, node.y, 'start', small * 5)

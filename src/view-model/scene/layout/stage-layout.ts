@@ -4,14 +4,14 @@ import { layOutDrawnPartition } from './hand-drawn-partition.ts'
 import type { PartitionZigzagLine } from './partition-crack-path.ts'
 import { getClientNameRect } from './node-extents.ts'
 import { distance, rectsOverlap, rectAround, type Point } from './geometry.ts'
-import { placeNodes, type NodePositionsAndSizes } from './place-nodes.ts'
+import { placeNodesInColumns, type NodePositionsAndSizes } from './place-nodes.ts'
 import { splitStageIntoColumns, type NodeLayoutInput } from './partition-side-columns.ts'
 import { placeRegionLabels, type RegionLabel } from './region-labels.ts'
 import type { RingLayoutNodeSlot } from './ring-placement.ts'
 import {
   clipStoredItemsAtPartition,
   reserveSpaceAroundNodes,
-  type SpaceAroundNode,
+  type ReservedSpaceAroundNode,
   type PlacedNode,
 } from './reserve-space-around-nodes.ts'
 import { getMaxNodeRadius, type StageViewport } from './stage-sizes.ts'
@@ -21,7 +21,7 @@ export interface StageLayout {
   readonly box: StageViewport
   readonly sizes: NodePositionsAndSizes['sizes']
   readonly positions: ReadonlyMap<NodeId, Point>
-  readonly slots: ReadonlyMap<NodeId, SpaceAroundNode>
+  readonly slots: ReadonlyMap<NodeId, ReservedSpaceAroundNode>
   readonly regionLabels: readonly RegionLabel[]
   readonly areas: readonly PartitionSideArea[]
   readonly cracks: readonly PartitionZigzagLine[]
@@ -43,7 +43,7 @@ export function layOutSmallCluster(
   box: StageViewport,
 ): StageLayout {
   const columns = splitStageIntoColumns(nodes, plannedSides, box)
-  const placeWith = (radius: number): NodePositionsAndSizes => placeNodes(nodes, columns, box, radius)
+  const placeWith = (radius: number): NodePositionsAndSizes => placeNodesInColumns(nodes, columns, box, radius)
   const largest = getMaxNodeRadius(box, nodes.filter(({ client }) => !client).length)
   const spacedRadius =
     findLargestRadius((radius) => hasSpaceForMessages(placeWith(radius), nodes), MIN_RADIUS, largest) ?? MIN_RADIUS
@@ -120,7 +120,7 @@ function hasSpaceForLabels(
 ): boolean {
   const slots = reserveSpaceAroundNodes(toPlacedNodes(nodes, positions), box, sizes)
   return nodes.every(({ id, client }) => {
-    const { text, cells, receipt } = slots.get(id) as SpaceAroundNode
+    const { text, cells, receipt } = slots.get(id) as ReservedSpaceAroundNode
     return client ? text.lines > 0 || receipt !== undefined : text.lines > 0 && cells.width > 0
   })
 }

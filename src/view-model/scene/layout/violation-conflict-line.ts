@@ -2,7 +2,7 @@ import type { NodeId } from '../../../core/engine/protocol.ts'
 import { lerpPoint, distance, rectAround, type Point, type Rect } from './geometry.ts'
 import {
   circularOccupiedArea,
-  isRectFree,
+  isStageRectUnoccupied,
   overlapsOccupiedArea,
   getRectCenter,
   type OccupiedStageArea,
@@ -63,11 +63,12 @@ export function routeViolationLine(
       lerpPoint(lerpPoint(curve[0], control, fraction), lerpPoint(control, curve[2], fraction), fraction)
     for (const point of SAMPLES.map((fraction) => rectAround(at(fraction), 3, 3))) {
       const under = others.find((area) => overlapsOccupiedArea(point, area))
-      if (under?.kind === 'disc' || under?.kind === 'client' || !isRectFree(point, [], box)) cost += COST.node
+      if (under?.kind === 'disc' || under?.kind === 'client' || !isStageRectUnoccupied(point, [], box))
+        cost += COST.node
       else if (under) cost++
     }
     const icon = ICON_POSITIONS.map(at).find((position) =>
-      isRectFree((arrow?.getLabelRect ?? getViolationIconRect)(position), occupied, box),
+      isStageRectUnoccupied((arrow?.getLabelRect ?? getViolationIconRect)(position), occupied, box),
     )
     if (!icon) cost += COST.noIcon
     if (!best || cost < best.cost) best = { path: { curve, icon }, cost }

@@ -2,7 +2,7 @@ import { groupBy } from '../../../lib/lists.ts'
 import { getBoxExtentAlongLink, type MessageFlightPath } from '../message-flight-path.ts'
 import { stripTermNumberSuffix } from '../packet-labels.ts'
 import { rectAround, type Point, type Rect } from './geometry.ts'
-import { isRectFree, type MeasureText, type OccupiedStageArea } from './occupied-areas.ts'
+import { isStageRectUnoccupied, type TextWidthMeasurer, type OccupiedStageArea } from './occupied-areas.ts'
 import type { StageLayout } from './stage-layout.ts'
 
 /** Lines up the messages of manual delivery in front of their receivers, so that none covers another. */
@@ -88,7 +88,7 @@ export function placeWaitingMessages(
   messages: readonly WaitingMessageToPlace[],
   fixed: readonly OccupiedStageArea[],
   { box, sizes }: StageMetrics,
-  measure: MeasureText,
+  measure: TextWidthMeasurer,
   before?: WaitingMessageSlots,
 ): WaitingMessageSlots {
   const { pill } = sizes
@@ -106,7 +106,7 @@ export function placeWaitingMessages(
       const width = pill * MESSAGE_HOTKEY_WIDTH_EM + (text === '' ? pill * 0.3 : measure(text, pill) + pill * 0.65)
       const halfSize = { x: width / 2, y: pill * (text === '' ? 0.95 : 0.85) }
       const position = listPositions(message.path, halfSize, pill * reachEm).find((center) =>
-        isRectFree(getSlotRect(center, halfSize), occupied, box),
+        isStageRectUnoccupied(getSlotRect(center, halfSize), occupied, box),
       )
       if (!position && maxChars > 0) return undefined
       if (!position) continue
@@ -126,7 +126,7 @@ export function placeWaitingMessages(
     ([id, slot]) =>
       !advancing.has(slot.link) &&
       (slot.text === '' || !unlabeled.has(id)) &&
-      isRectFree(getSlotRect(slot, slot.halfSize), fixed, box),
+      isStageRectUnoccupied(getSlotRect(slot, slot.halfSize), fixed, box),
   )
   const steady = tryPlacing(best.attempt, new Map(kept))
   return steady && steady.slots.size >= best.slots.size ? steady : best

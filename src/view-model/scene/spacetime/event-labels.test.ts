@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runLibraryScenarioForTest } from '../../narration/testing/sample-runs.ts'
-import { getLaneLabel, getSpaceTimeEventLabel, isRoutineTimer } from './event-labels.ts'
+import { getProtocolNoteLabel, getSpaceTimeEventLabel, isRoutineTimer } from './event-labels.ts'
 
 const { timeline } = await runLibraryScenarioForTest('F2')
 
@@ -16,5 +16,5 @@ test('a protocol with lane labels labels only those notes, with names for ids', 
   const vote = timeline.trace.find((event) => event.kind === 'note' && event.note === 'voteGranted')
   const protocol = { ...timeline.plan.protocol, laneLabels: { voteGranted: '{node} votes' } }
   const source = { plan: { ...timeline.plan, protocol }, trace: timeline.trace }
-  expect(vote && [getLaneLabel(vote, source), getSpaceTimeEventLabel(vote, source)]).toEqual(['S2 votes', ''])
+  expect(vote && [getProtocolNoteLabel(vote, source), getSpaceTimeEventLabel(vote, source)]).toEqual(['S2 votes', ''])
 })

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../../core/engine/trace.ts'
 
 /** Returns the node at which an event happens, or `undefined` for network faults and undelivered messages. */
 export function getEventNode(event: TraceEvent, script: readonly Intervention[]): NodeId | undefined {
-  if (isReplayedSend(event)) return undefined
+  if (isSendFromReplayFault(event)) return undefined
   if (event.kind === 'gone') return undefined
   if (event.kind !== 'script') return event.node
   const intervention = script[event.line]
@@ -21,5 +21,5 @@ export function hasSpaceTimeMarker(event: TraceEvent, { laneLabels }: Protocol):
 }
 
 /** Returns true for the copy that a `replay` delivers. The network creates it, so it is not an event of the sender. */
-export const isReplayedSend = (event: TraceEvent): boolean =>
+export const isSendFromReplayFault = (event: TraceEvent): boolean =>
   event.kind === 'send' && event.birth.sentAt < event.at && event.arrivesAt === event.at

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
 import { isSameMessageId } from '../packet-model.ts'
-import { getEventNode, isReplayedSend } from './event-node-and-marker-lookup.ts'
+import { getEventNode, isSendFromReplayFault } from './event-node-and-marker-lookup.ts'
 
 /**
  * The happens-before relation (Lamport, CACM 21(7), 1978). An event follows the previous event on its node, and its
@@ -32,7 +32,7 @@ export class HappensBeforeRelation {
     const node = getEventNode(event, this.script)
     this.causes.push(event.cause)
     if (event.kind === 'gone') this.otherPredecessors.push(event.send)
-    else if (event.kind === 'send' && isReplayedSend(event))
+    else if (event.kind === 'send' && isSendFromReplayFault(event))
       this.otherPredecessors.push(
         this.sends.findLast(({ birth }) => isSameMessageId(birth, { ...event.birth, copy: 0 }))?.id ?? -1,
       )

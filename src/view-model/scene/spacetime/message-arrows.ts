@@ -4,7 +4,7 @@ import type { InterventionOf } from '../../../core/engine/interventions.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { isSameMessageId } from '../packet-model.ts'
 import type { MessageId, MessageLossReason, TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
-import { isReplayedSend } from './event-node-and-marker-lookup.ts'
+import { isSendFromReplayFault } from './event-node-and-marker-lookup.ts'
 
 export interface MessageArrow {
   /** Trace id of the send event. */
@@ -77,7 +77,7 @@ export class MessageArrowIndex {
     switch (event.kind) {
       case 'send': {
         const { id, birth: messageId, message, at, arrivesAt } = event
-        const sentAt = isReplayedSend(event) ? messageId.sentAt : at
+        const sentAt = isSendFromReplayFault(event) ? messageId.sentAt : at
         if (sentAt < at) this.replayed.push(this.all.length)
         this.tracedAt.push(at)
         this.indexBySendId.set(id, this.all.length)

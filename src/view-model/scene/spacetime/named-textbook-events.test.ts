@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { runLibraryScenarioForTest } from '../../narration/testing/sample-runs.ts'
-import { describeCutConsistency, findCutCrossings, getCutAfterEvents } from './cut.ts'
+import { describeCutConsistency, findMessagesCrossingCut, getCutAfterEvents } from './consistent-cut.ts'
 import {
-  describeEventOrder,
-  findMessageChain,
+  describeCausalOrder,
+  findCausalMessageChain,
   getNamedSpaceTimeEvents,
   type NamedSpaceTimeEvent,
 } from './named-textbook-events.ts'
@@ -13,7 +13,7 @@ const loadDiagram = async (id: string) => buildTestSpaceTimeDiagram((await runLi
 
 const diagram = await loadDiagram('D13')
 const events = [...getNamedSpaceTimeEvents(diagram).byStep.values()]
-const isBefore = (a: NamedSpaceTimeEvent, b: NamedSpaceTimeEvent) => findMessageChain(diagram, a, b) !== undefined
+const isBefore = (a: NamedSpaceTimeEvent, b: NamedSpaceTimeEvent) => findCausalMessageChain(diagram, a, b) !== undefined
 
 test.each([
   ['ga', 'a → g: a happened before g, through m1 and m2. Their timestamps are [1,0,0] and [2,2,2].'],
@@ -21,7 +21,7 @@ test.each([
   ['cg', 'c ∥ g: the events are concurrent'],
 ])('describes the order of the events %s', (names, text) => {
   const [a, b] = names.split('').map((name) => events.find((event) => event.name === name))
-  expect(a && b && describeEventOrder(diagram, a, b)).toContain(text)
+  expect(a && b && describeCausalOrder(diagram, a, b)).toContain(text)
 })
 
 test('8 pairs are concurrent, and 23 total orders extend the happened-before relation', () => {
@@ -35,7 +35,9 @@ test('8 pairs are concurrent, and 23 total orders extend the happened-before rel
 
 test('18 of the 36 cuts are consistent', () => {
   const cuts = [0, 1, 2, 3].flatMap((n1) => [0, 1, 2].flatMap((n2) => [0, 1, 2].map((n3) => ({ n1, n2, n3 }))))
-  expect(cuts.filter((cut) => findCutCrossings(diagram, cut).every(({ kind }) => kind !== 'orphan'))).toHaveLength(18)
+  expect(
+    cuts.filter((cut) => findMessagesCrossingCut(diagram, cut).every(({ kind }) => kind !== 'orphan')),
+  ).toHaveLength(18)
 })
 
 test.each([
@@ -47,7 +49,7 @@ test.each([
   ['cef', 'Consistent cut.', 'In transit: m2.'],
 ])('describes the cut after %s', (names, verdict, details) => {
   const cut = getCutAfterEvents(diagram, names.split(''))
-  expect(describeCutConsistency(findCutCrossings(diagram, cut))).toEqual({ verdict, details })
+  expect(describeCutConsistency(findMessagesCrossingCut(diagram, cut))).toEqual({ verdict, details })
 })
 
 test('finds the rollbacks of the domino effect and the events that they undo', async () => {

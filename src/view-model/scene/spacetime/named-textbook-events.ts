@@ -98,7 +98,7 @@ export function findNamedSpaceTimeEvent(
 }
 
 /** Returns the sends of a chain of messages from `first` to `second`, or `undefined` unless `first` happened before. */
-export function findMessageChain(
+export function findCausalMessageChain(
   diagram: SpaceTimeDiagramModel,
   first: NamedSpaceTimeEvent,
   second: NamedSpaceTimeEvent,
@@ -121,14 +121,14 @@ export function getSentMessageName({ plan, trace }: SpaceTimeDiagramModel, id: n
 }
 
 /** Returns a sentence that says whether two different events are ordered or concurrent. */
-export function describeEventOrder(
+export function describeCausalOrder(
   diagram: SpaceTimeDiagramModel,
   a: NamedSpaceTimeEvent,
   b: NamedSpaceTimeEvent,
 ): string {
   const [first, second] = a.step < b.step ? [a, b] : [b, a]
   const names = { first: first.name, second: second.name }
-  const chain = findMessageChain(diagram, first, second)?.map((id) => getSentMessageName(diagram, id))
+  const chain = findCausalMessageChain(diagram, first, second)?.map((id) => getSentMessageName(diagram, id))
   const text = !chain
     ? strings.concurrent(names)
     : chain.length === 0

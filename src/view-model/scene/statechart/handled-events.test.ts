@@ -3,7 +3,7 @@ import { scenarioIds } from '../../../content/scenario-registry.ts'
 import { getTransitionExitsAndEntries } from '../../../core/engine/statechart/traversal.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
 import { buildStatechartModel, formatTransitionTrigger, findStatechartTransition } from './statechart-model.ts'
-import { getRecentHandledEvents } from './handled-events.ts'
+import { getRecentStatechartEvents } from './handled-events.ts'
 import { loadLibraryRunForTest } from '../../narration/testing/sample-runs.ts'
 
 async function runUntil(id: string, untilMs: number) {
@@ -13,7 +13,7 @@ async function runUntil(id: string, untilMs: number) {
     const role = run.timeline.worldAt(run.timeline.momentAt(ms * 1000)).nodes.find(({ state }) => state.id === node)
     const machine = run.plan.protocol.roles[role?.state.role ?? '']?.machine
     if (!machine) throw new Error(`no ${node}`)
-    const { last, change } = getRecentHandledEvents(run.timeline, run.timeline.momentAt(ms * 1000), node, machine)
+    const { last, change } = getRecentStatechartEvents(run.timeline, run.timeline.momentAt(ms * 1000), node, machine)
     const chart = buildStatechartModel(machine)
     const summarize = (handled: typeof last) =>
       handled && {
@@ -74,7 +74,7 @@ test.each(scenarioIds)("%s: the reported transitions end in the node's actual st
     const machine = plan.protocol.roles[nodeState?.role ?? '']?.machine
     if (!nodeState || !machine) throw new Error('expected the node and its machine')
     // A transition without a target stays in the current state, even if a parent state defines it.
-    const edges = getRecentHandledEvents(timeline, moment, event.node, machine).change?.edges
+    const edges = getRecentStatechartEvents(timeline, moment, event.node, machine).change?.edges
     const last = edges?.findLast(({ target }) => target !== undefined)
     expect(last && getTransitionExitsAndEntries(last.source, last).to.id, `${event.node} at ${event.at}`).toBe(
       nodeState.leaf.id,

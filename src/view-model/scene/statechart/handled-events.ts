@@ -18,7 +18,7 @@ interface RecentEvents {
 }
 
 /** Returns the events that explain a node's state at `moment`: the last one handled, and the last state change. */
-export function getRecentHandledEvents(
+export function getRecentStatechartEvents(
   timeline: Timeline,
   moment: RunMoment,
   node: NodeId,

@@ -1,7 +1,7 @@
 import { Graph, layout, type EdgeLabel, type GraphLabel, type NodeLabel } from '@dagrejs/dagre'
 import {
   buildTransitionArrows,
-  getArrowLabelLines,
+  getTransitionArrowLabelLines,
   getTransitionLabel,
   wrapWords,
   type TransitionArrow,
@@ -170,7 +170,7 @@ function getStateSize(
 /** Returns a label size that fits every text the arrow can show. */
 function getLabelSize(arrow: TransitionArrow, maxChars: number): EdgeLabel {
   const texts = [
-    getArrowLabelLines(arrow, maxChars),
+    getTransitionArrowLabelLines(arrow, maxChars),
     ...arrow.transitions.map((transition) => wrapWords(getTransitionLabel(transition), maxChars)),
   ]
   return {

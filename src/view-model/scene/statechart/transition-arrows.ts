@@ -49,7 +49,7 @@ export const getTransitionLabel = ({ event, guard, otherwise }: DrawableTransiti
   event ?? `[${guard ?? (otherwise ? strings.else() : strings.immediately())}]`
 
 /** Returns an arrow's label: each event with its guard. Several events with the same guard are listed as that guard. */
-export function getArrowLabelLines({ transitions }: TransitionArrow, maxChars: number): readonly string[] {
+export function getTransitionArrowLabelLines({ transitions }: TransitionArrow, maxChars: number): readonly string[] {
   const labels = transitions.map((transition) => {
     const { event, guard } = transition
     const isShared = transitions.some((other) => other.guard === guard && other.event !== event)

@@ -28,7 +28,7 @@ export const stubProtocol = {
   label: (message: Message) => message as Message & MessageLabel,
 } as unknown as Protocol
 
-export const stubLeaderView = (epoch: number): Partial<NodeRoleDisplay> => ({
+export const stubLeaderRoleDisplay = (epoch: number): Partial<NodeRoleDisplay> => ({
   kind: 'leader',
   epoch,
   label: `LEADER T${epoch}`,

@@ -3,6 +3,6 @@ import { broadcastSpec } from '../definitions.ts'
 const { reliability: reliabilities, order: orders } = broadcastSpec.definitions.settings
 
 /** Every combination of a reliability and a delivery order. */
-export const allBroadcastSettings = orders.choices.flatMap((order) =>
+export const broadcastSettingCombinations = orders.choices.flatMap((order) =>
   reliabilities.choices.map((reliability) => ({ reliability, order })),
 )

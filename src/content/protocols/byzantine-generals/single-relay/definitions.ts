@@ -1,7 +1,7 @@
 import type { NodeBootInfo, NodeId } from '../../../../core/engine/protocol.ts'
 import { defineProtocolSpec } from '../../../../core/protocol-kit/protocol-spec.ts'
 import type { HandlerResult, ProtocolEventOf } from '../../../../core/protocol-kit/protocol-spec.ts'
-import type { BattlePlan } from '../order-tree.ts'
+import type { BattlePlan } from '../oral-message-tree.ts'
 
 /**
  * A simplified OM(1) for the scenario F11 and for old links. It has no rounds, so a lieutenant keeps waiting for a
@@ -49,7 +49,7 @@ export function isAttackRetreatTie({ receivedOrders }: SingleRelayState): boolea
   return plans.length > 0 && 2 * plans.filter((plan) => plan === 'attack').length === plans.length
 }
 
-export const singleRelaySpec = defineProtocolSpec({
+export const relayGeneralsSpec = defineProtocolSpec({
   types: {} as { state: SingleRelayState; messages: SingleRelayMessage },
   timers: [],
   settings: {
@@ -76,7 +76,7 @@ export const singleRelaySpec = defineProtocolSpec({
   },
 })
 
-export type SingleRelayEvent = ProtocolEventOf<typeof singleRelaySpec>
+export type SingleRelayEvent = ProtocolEventOf<typeof relayGeneralsSpec>
 export type SingleRelayEventOf<Type extends SingleRelayEvent['type']> = Extract<
   SingleRelayEvent,
   { readonly type: Type }

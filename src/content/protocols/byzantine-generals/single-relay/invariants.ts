@@ -2,7 +2,7 @@ import type { HandledNodeEvent, Invariant, Metric, NodeId, NodeState } from '../
 import { counterMetric } from '../../../../core/protocol-kit/counter-metric.ts'
 import { getCommander, getLieutenants, getBattlePlan, isSingleRelayState, ONLY_SINGLE_RELAY } from './definitions.ts'
 import type { SingleRelayState, SingleRelayMessage } from './definitions.ts'
-import type { BattlePlan } from '../order-tree.ts'
+import type { BattlePlan } from '../oral-message-tree.ts'
 
 /** A global view of the latest order: what was sent, which generals lied, and what each lieutenant decided. */
 interface OrderRound {
@@ -100,7 +100,7 @@ const consistencyCondition = (
   },
 })
 
-export const singleRelayInvariants = [
+export const relayGeneralsInvariants = [
   consistencyCondition('officers-agree', 'Agreement: all loyal lieutenants make the same decision', (round) => {
     const [first, ...others] = getLoyalDecisions(round)
     const other = others.find(([, plan]) => plan !== first?.[1])
@@ -163,4 +163,4 @@ const messagesReceived = counterMetric<SingleRelayState>({
   step: (count, { type }) => (type === 'order' || type === 'report' ? count + 1 : count),
 })
 
-export const singleRelayMetrics = [disagreeingLieutenants, messagesReceived]
+export const relayGeneralsMetrics = [disagreeingLieutenants, messagesReceived]

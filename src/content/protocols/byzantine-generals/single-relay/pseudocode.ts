@@ -3,7 +3,7 @@ import { getBattlePlan, isAttackRetreatTie } from './definitions.ts'
 import type { SingleRelayEventOf, SingleRelayState } from './definitions.ts'
 
 /** Follows the oral messages algorithm OM(m) in §3 of the paper, for m = 1. */
-export const singleRelayPseudocodeText = `
+export const relayGeneralsPseudocodeText = `
 # Round 1: the commander’s order
 commander, on a request for the order v           @ do:sendOrderToLieutenants eval:decision only:algorithm=relay
   send v to every lieutenant
@@ -30,7 +30,7 @@ lieutenant, redirect a request to the commander   @ do:redirectToCommandingGener
 
 type Step = PseudocodeHandledEvent<SingleRelayState, SingleRelayEventOf<'order' | 'report'>>
 
-export const singleRelayEvaluators = {
+export const relayGeneralsPseudocodeEvaluators = {
   decision: ({ after }: Step) => `${after.decision}`,
   received: ({ node, event: { from, message } }: Step) =>
     `v[${message.type === 'order' ? node : from}] = ${getBattlePlan(message)}`,

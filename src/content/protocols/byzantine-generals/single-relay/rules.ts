@@ -1,13 +1,13 @@
-import { getCommander, singleRelaySpec, isAttackRetreatTie, getLieutenants, getBattlePlan } from './definitions.ts'
+import { getCommander, relayGeneralsSpec, isAttackRetreatTie, getLieutenants, getBattlePlan } from './definitions.ts'
 import type {
   SingleRelayHandlerResult as Result,
   SingleRelayEvent,
   SingleRelayState as State,
   SingleRelayEventOf as EventOf,
 } from './definitions.ts'
-import type { BattlePlan } from '../order-tree.ts'
+import type { BattlePlan } from '../oral-message-tree.ts'
 
-const { note, send } = singleRelaySpec
+const { note, send } = relayGeneralsSpec
 
 export const isCommander = (general: State): boolean => getCommander(general) === general.self
 

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../../runtime/verdicts.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
-import type { BattlePlan } from '../order-tree.ts'
+import type { BattlePlan } from '../oral-message-tree.ts'
 
 // Exhaustively tests every lie that a single traitor can tell (Lamport, Shostak & Pease 1982).
 

@@ -1,23 +1,23 @@
 import type { MessageLabel, NodeState, NodeRoleDisplay } from '../../../../core/engine/protocol.ts'
 import {
-  createRowVisual,
+  createCollectionRowVisual,
   type ProtocolVisual,
   type CollectionItemStatus,
 } from '../../../../core/engine/protocol-visuals.ts'
 import type { ClientServerMessage } from '../../../../core/protocol-kit/client-messages.ts'
 import { isCommander } from './rules.ts'
 import { isAttackRetreatTie, type SingleRelayState, type SingleRelayMessage } from './definitions.ts'
-import type { BattlePlan } from '../order-tree.ts'
+import type { BattlePlan } from '../oral-message-tree.ts'
 
-export const GENERAL_DECISION_LABELS = { attack: 'ATTACKS', retreat: 'RETREATS' } as const
+export const BATTLE_DECISION_LABELS = { attack: 'ATTACKS', retreat: 'RETREATS' } as const
 
 export const viewSingleRelayGeneral = ({ context }: NodeState<SingleRelayState>): NodeRoleDisplay => ({
   kind: isCommander(context) ? 'leader' : 'follower',
-  label: context.decision === null ? 'undecided' : GENERAL_DECISION_LABELS[context.decision],
+  label: context.decision === null ? 'undecided' : BATTLE_DECISION_LABELS[context.decision],
 })
 
 export const getSingleRelayVisuals = ({ context: general }: NodeState<SingleRelayState>): readonly ProtocolVisual[] => [
-  createRowVisual(
+  createCollectionRowVisual(
     'voices',
     'Orders received',
     general.members.flatMap((id) => {

@@ -2,10 +2,10 @@ import type { Intervention } from '../../../../core/engine/interventions.ts'
 import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { makeByzantineAt } from '../../testing/intervention-builders.ts'
 
-export const declareTraitor = (node: string, strategy = 'manual'): Intervention => makeByzantineAt(0, node, strategy)
+export const traitorTestFault = (node: string, strategy = 'manual'): Intervention => makeByzantineAt(0, node, strategy)
 
 /** Makes the last general of a path, such as `n1:n3`, send an ORDER. By default, it does so early in the path's round. */
-export function sendTraitorOrder(path: string, value: string, to: string, atMs?: number): Intervention {
+export function traitorOrderTestFault(path: string, value: string, to: string, atMs?: number): Intervention {
   const ids = path.split(':')
   const node = ids.at(-1) ?? ''
   return {

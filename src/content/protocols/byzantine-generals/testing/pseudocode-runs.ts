@@ -1,6 +1,6 @@
 import { crashAndRestart } from '../../testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { createGeneralsTestScenario, declareTraitor, sendTraitorOrder } from './generals-scenario.ts'
+import { createGeneralsTestScenario, traitorTestFault, traitorOrderTestFault } from './generals-scenario.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'Q1', variant: 'fixed', untilMs: 300 },
@@ -21,8 +21,8 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
       'oral',
       4,
       1,
-      declareTraitor('n1'),
-      sendTraitorOrder('n1', 'attack', 'n2', 160),
+      traitorTestFault('n1'),
+      traitorOrderTestFault('n1', 'attack', 'n2', 160),
       { atMs: 1, do: 'op', node: 'n2', op: 'orderRetreat' },
       { atMs: 1, do: 'tamper', from: 'n2', to: 'n3', type: 'order', nth: 1, patch: { path: 7 } },
       ...crashAndRestart(200, 'n4', 220),

@@ -4,12 +4,12 @@ import type {
   CacheEvent,
   CacheEventOf as EventOf,
   CacheNodeState as State,
-  OpenCacheRequest,
+  PendingCacheRequest,
   CacheHandlerResult as Result,
 } from '../definitions.ts'
 import {
-  addOpenCacheRequest,
-  createOpenCacheRequest,
+  addPendingCacheRequest,
+  createPendingCacheRequest,
   getOriginServerId,
   respondOkToCacheClient,
   setTimerToEarliest,
@@ -27,7 +27,7 @@ export const redirectToWebServer = (state: State, { from, message }: EventOf<'re
   effects: [send(from, { type: 'redirect', id: message.id, leader: state.members[2] ?? state.self })],
 })
 
-// The database. It stores writes with the handlers in `server.ts`.
+// The database. It stores writes with the handlers in `origin-server.ts`.
 
 export function startDatabaseQuery(state: State, { from, message, mono, config }: EventOf<'read'>): Result {
   const { key, seq } = message
@@ -98,7 +98,7 @@ export function handleCacheDelete({ copies, tokens }: State, { from, message }: 
 
 // A web server. It keeps reads in memory and writes on disk, because a forgotten DELETE would leave a stale value.
 
-type Request = OpenCacheRequest
+type Request = PendingCacheRequest
 
 const getCacheId = ({ members, self }: State): NodeId => members[1] ?? self
 
@@ -111,12 +111,12 @@ function sendCurrent(state: State, { phase, key, seq, id, write }: Request): Eng
 }
 
 export function startLookAsideRead(state: State, event: EventOf<'request'>): Result {
-  const request = createOpenCacheRequest(state, event, 'get')
-  return { patch: addOpenCacheRequest(state, request), effects: sendCurrent(state, request) }
+  const request = createPendingCacheRequest(state, event, 'get')
+  return { patch: addPendingCacheRequest(state, request), effects: sendCurrent(state, request) }
 }
 
 export function startLookAsideWrite(state: State, event: EventOf<'request'>): Result {
-  const request = createOpenCacheRequest(state, event, 'write')
+  const request = createPendingCacheRequest(state, event, 'write')
   return {
     patch: { counter: request.seq, disk: { ...state.disk, unfinished: [...state.disk.unfinished, request] } },
     effects: sendCurrent(state, request),

@@ -1,7 +1,7 @@
 import type { EngineEffect, Micros, NodeId, Value } from '../../../../core/engine/protocol.ts'
 import type { ClientRequestMessage } from '../../../../core/protocol-kit/client-messages.ts'
 import { cacheSpec } from '../definitions.ts'
-import type { CacheEventOf, CacheNodeState, OpenCacheRequest, CacheWrite } from '../definitions.ts'
+import type { CacheEventOf, CacheNodeState, PendingCacheRequest, CacheWrite } from '../definitions.ts'
 
 /** Helpers for the handlers of all roles. */
 
@@ -14,11 +14,11 @@ export function toCacheWrite(request: ClientRequestMessage): CacheWrite {
   return { id, session, serial, key: getCacheRequestKey(request), value }
 }
 
-export const createOpenCacheRequest = (
+export const createPendingCacheRequest = (
   { counter }: CacheNodeState,
   { from, message, mono }: CacheEventOf<'request'>,
-  phase: OpenCacheRequest['phase'],
-): OpenCacheRequest => ({
+  phase: PendingCacheRequest['phase'],
+): PendingCacheRequest => ({
   client: from,
   id: message.id,
   key: getCacheRequestKey(message),
@@ -31,7 +31,7 @@ export const createOpenCacheRequest = (
 })
 
 /** Adds a request and forgets the same client's other ones, because a client has only one request open. */
-export const addOpenCacheRequest = ({ requests }: CacheNodeState, request: OpenCacheRequest) => ({
+export const addPendingCacheRequest = ({ requests }: CacheNodeState, request: PendingCacheRequest) => ({
   counter: request.seq,
   requests: [...requests.filter(({ client, id }) => client !== request.client || id === request.id), request],
 })

@@ -5,12 +5,12 @@ import type {
   CacheEvent,
   CacheEventOf,
   CacheNodeState,
-  OpenCacheRequest,
+  PendingCacheRequest,
   CacheHandlerResult,
 } from '../definitions.ts'
 import {
-  addOpenCacheRequest,
-  createOpenCacheRequest,
+  addPendingCacheRequest,
+  createPendingCacheRequest,
   getOriginServerId,
   getCacheRequestKey,
   respondOkToCacheClient,
@@ -53,11 +53,11 @@ export function answerFromCache(state: CacheNodeState, event: RequestEvent): Cac
 }
 
 export function fetchOnCacheMiss(state: CacheNodeState, event: RequestEvent): CacheHandlerResult {
-  const request = createOpenCacheRequest(state, event, 'read')
+  const request = createPendingCacheRequest(state, event, 'read')
   const { key, seq } = request
   const server = getOriginServerId(state)
   return {
-    patch: addOpenCacheRequest(state, request),
+    patch: addPendingCacheRequest(state, request),
     effects: [note('miss', { key, server }), send(server, { type: 'read', key, seq })],
   }
 }
@@ -71,13 +71,13 @@ const discard = ({ copies, requests }: CacheNodeState, key: string, seq: number)
 })
 
 export function writeThrough(state: CacheNodeState, event: RequestEvent): CacheHandlerResult {
-  const request = createOpenCacheRequest(state, event, 'write')
+  const request = createPendingCacheRequest(state, event, 'write')
   const write = toCacheWrite(event.message)
   const { key, seq, client } = request
   const discarded = discard(state, key, seq)
   const server = getOriginServerId(state)
   return {
-    patch: { ...discarded, ...addOpenCacheRequest({ ...state, ...discarded }, request) },
+    patch: { ...discarded, ...addPendingCacheRequest({ ...state, ...discarded }, request) },
     effects: [
       note('writesThrough', { client, key, value: formatCacheValue(write.value), server }),
       send(server, { type: 'write', ...write, seq }),
@@ -90,7 +90,7 @@ type ResponseEvent = CacheEventOf<'value' | 'written'>
 
 function cacheValue(
   state: CacheNodeState,
-  { key, sentAt, isCacheable }: OpenCacheRequest,
+  { key, sentAt, isCacheable }: PendingCacheRequest,
   value: Value,
   { message: { termMs }, mono, config }: ResponseEvent,
 ): CacheHandlerResult {

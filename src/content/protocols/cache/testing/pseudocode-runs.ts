@@ -1,6 +1,6 @@
 import { crashAndRestart } from '../../testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { cacheReadAt as read, withCacheMode, cacheWriteAt as write } from './scenarios.ts'
+import { cacheReadTestOp as read, withCacheMode, cacheWriteTestOp as write } from './scenarios.ts'
 
 const workload = [
   write(0, 1, 3, 1),

@@ -2,7 +2,7 @@ import type { Scenario, WorkloadOpSpec } from '../../../../core/engine/scenario-
 import type { CacheConfig } from '../definitions.ts'
 
 /** A read of x by client `c<client>` at server `n<server>`. */
-export const cacheReadAt = (atMs: number, client: number, server: number): WorkloadOpSpec => ({
+export const cacheReadTestOp = (atMs: number, client: number, server: number): WorkloadOpSpec => ({
   atMs,
   client: `c${client}`,
   to: `n${server}`,
@@ -10,8 +10,8 @@ export const cacheReadAt = (atMs: number, client: number, server: number): Workl
   key: 'x',
 })
 
-export const cacheWriteAt = (atMs: number, client: number, server: number, value: number): WorkloadOpSpec => ({
-  ...cacheReadAt(atMs, client, server),
+export const cacheWriteTestOp = (atMs: number, client: number, server: number, value: number): WorkloadOpSpec => ({
+  ...cacheReadTestOp(atMs, client, server),
   op: 'write',
   value,
 })

@@ -1,6 +1,6 @@
-import type { GetWaivedChecks } from '../../testing/waived-checks.ts'
+import type { WaivedChecksGetter } from '../../testing/waived-checks.ts'
 
-export const getWaivedChecks: GetWaivedChecks = ({ knobs, nodes }) => [
+export const getWaivedChecks: WaivedChecksGetter = ({ knobs, nodes }) => [
   // A reordered update is resent only if its client retries, which it may never do. Later updates wait behind it.
   ...(knobs?.['repairedBy'] === 'client' ? ['replicas-converge', 'enough-answered'] : []),
   // A single node is only the master, so there is no chain.

@@ -1,6 +1,11 @@
 import { msToMicros, microsToMs, type NodeId } from '../../../../core/engine/protocol.ts'
-import { isInOpenInterval, isInHalfOpenInterval, getPeerRingPoint, getKeyRingPoint } from '../identifier-ring.ts'
-import { rebuildRoutesOnRuleChange } from '../init-routing-table.ts'
+import {
+  isInOpenRingInterval,
+  isInHalfOpenRingInterval,
+  getPeerRingPoint,
+  getKeyRingPoint,
+} from '../identifier-ring.ts'
+import { rebuildChordRoutesOnRuleChange } from '../init-routing-table.ts'
 import { chordSpec, countLookupHops } from '../definitions.ts'
 import type { ChordHandlerResult, ChordInputEvent, ChordEventOf, ChordNodeState, ChordLookup } from '../definitions.ts'
 
@@ -21,7 +26,7 @@ export const hasLostAllSuccessors = (peer: ChordNodeState): boolean =>
 export function startChordLookup(before: ChordNodeState, event: ChordEventOf<'request'>): ChordHandlerResult {
   const { from, message, config } = event
   const { id, key = '' } = message
-  const peer = rebuildRoutesOnRuleChange(before, config)
+  const peer = rebuildChordRoutesOnRuleChange(before, config)
   const point = getKeyRingPoint(peer.ring, key)
   const { patch, effects = [] } = routeChordLookup(peer, { point, way: [peer.self], asker: from, of: id }, event)
   return { patch: { ...peer, ...patch }, effects: [note('begins', { client: from, key, point }), ...effects] }
@@ -30,7 +35,7 @@ export function startChordLookup(before: ChordNodeState, event: ChordEventOf<'re
 export function handleFindSuccessor(before: ChordNodeState, event: ChordEventOf<'find'>): ChordHandlerResult {
   const { from, message, config } = event
   const { nth, search, isLast } = message
-  const peer = clearChordPeerSuspicion(rebuildRoutesOnRuleChange(before, config), from)
+  const peer = clearChordPeerSuspicion(rebuildChordRoutesOnRuleChange(before, config), from)
   const { patch, effects = [] } = isLast ? finishLookup(peer, search) : routeChordLookup(peer, search, event)
   return { patch: { ...peer, ...patch }, effects: [send(from, { type: 'got', nth }), ...effects] }
 }
@@ -44,10 +49,11 @@ export function routeChordLookup(
   const { point } = lookup
   const { predecessor, successors } = peer
   const isOwn =
-    predecessor !== null && isInHalfOpenInterval(point, getChordIdOfPeer(peer, predecessor.id), getOwnChordId(peer))
+    predecessor !== null && isInHalfOpenRingInterval(point, getChordIdOfPeer(peer, predecessor.id), getOwnChordId(peer))
   if (isOwn || successors.length === 0) return finishLookup(peer, lookup)
   const next = getLiveSuccessor(peer)
-  const isLast = next !== undefined && isInHalfOpenInterval(point, getOwnChordId(peer), getChordIdOfPeer(peer, next))
+  const isLast =
+    next !== undefined && isInHalfOpenRingInterval(point, getOwnChordId(peer), getChordIdOfPeer(peer, next))
   const to = isLast ? next : (closestPrecedingFinger(peer, point) ?? next)
   return to === undefined ? failLookup(lookup) : sendChordRpc(peer, to, event, lookup, isLast)
 }
@@ -56,7 +62,7 @@ const closestPrecedingFinger = (peer: ChordNodeState, point: number): NodeId | u
   peer.fingers.findLast(
     (finger) =>
       isChordPeerUnsuspected(peer, finger) &&
-      isInOpenInterval(getChordIdOfPeer(peer, finger), getOwnChordId(peer), point),
+      isInOpenRingInterval(getChordIdOfPeer(peer, finger), getOwnChordId(peer), point),
   )
 
 export const withFingerTableEntry = ({ self, ring, fingers }: ChordNodeState, index: number, to: NodeId): NodeId[] =>

@@ -1,5 +1,5 @@
 import { msToMicros } from '../../../../core/engine/protocol.ts'
-import { getFingerStart, isInOpenInterval } from '../identifier-ring.ts'
+import { getFingerStart, isInOpenRingInterval } from '../identifier-ring.ts'
 import { getSuccessorListLength } from '../init-routing-table.ts'
 import { chordSpec, type ChordHandlerResult, type ChordEventOf, type ChordNodeState } from '../definitions.ts'
 import {
@@ -44,7 +44,7 @@ export function handleChordNotify(
   const isCloser =
     predecessor === null ||
     from === predecessor.id ||
-    isInOpenInterval(getChordIdOfPeer(peer, from), getChordIdOfPeer(peer, predecessor.id), getOwnChordId(peer))
+    isInOpenRingInterval(getChordIdOfPeer(peer, from), getChordIdOfPeer(peer, predecessor.id), getOwnChordId(peer))
   return {
     patch: {
       suspected: clearChordPeerSuspicion(peer, from).suspected,
@@ -74,7 +74,7 @@ export function updateSuccessorList(
   const isCloser =
     predecessor !== null &&
     isChordPeerUnsuspected(peer, predecessor) &&
-    isInOpenInterval(getChordIdOfPeer(peer, predecessor), getOwnChordId(peer), getChordIdOfPeer(peer, from))
+    isInOpenRingInterval(getChordIdOfPeer(peer, predecessor), getOwnChordId(peer), getChordIdOfPeer(peer, from))
   const candidates = [...(isCloser ? [predecessor] : []), from, ...message.successors]
   const successors = [...new Set(candidates)].filter((id) => id !== peer.self).slice(0, getSuccessorListLength(config))
   const [next = from] = successors

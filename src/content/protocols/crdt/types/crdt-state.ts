@@ -2,7 +2,7 @@ import type { ReplicaEntry, Micros, Value } from '../../../../core/engine/protoc
 import { pnCounterValue, countPnCounterEntries, joinPnCounters, listPnCounterOps } from './pn-counter.ts'
 import type { PnCounter, CrdtCounterMergeMode } from './pn-counter.ts'
 import { mergeRecordsWith } from './merge-records-with.ts'
-import { pruneSetTombstones, getOrSetElements, joinOrSets, type OrSet } from './or-set.ts'
+import { pruneOrSetTombstones, getOrSetElements, joinOrSets, type OrSet } from './or-set.ts'
 import { joinLwwRegisters, type LwwRegister } from './lww-register.ts'
 
 /** All CRDTs of a replica, by key. Also the payload of a gossip message, as a full state or a delta. */
@@ -29,13 +29,13 @@ export function joinCrdtStates(local: CrdtState, remote: CrdtState, mode: CrdtCo
 }
 
 /** Drops tombstones older than `cutoff`. Returns `state` itself if there are none. */
-export function pruneTombstones(state: CrdtState, cutoff: Micros): CrdtState {
+export function pruneCrdtTombstones(state: CrdtState, cutoff: Micros): CrdtState {
   const [sets, siblings] = [pruneSets(state.sets, cutoff), pruneSets(state.siblings, cutoff)]
   return sets === state.sets && siblings === state.siblings ? state : { ...state, sets, siblings }
 }
 
 function pruneSets(sets: CrdtState['sets'], cutoff: Micros): CrdtState['sets'] {
-  const pruned = Object.entries(sets).map(([key, set]) => [key, pruneSetTombstones(set, cutoff)] as const)
+  const pruned = Object.entries(sets).map(([key, set]) => [key, pruneOrSetTombstones(set, cutoff)] as const)
   return pruned.every(([key, set]) => set === sets[key]) ? sets : Object.fromEntries(pruned)
 }
 
@@ -54,7 +54,7 @@ export const getAllOrSets = ({ sets, siblings }: CrdtState): readonly OrSet[] =>
 
 const countDots = ({ adds, removed }: OrSet): number => Object.keys(adds).length + Object.keys(removed).length
 
-export const countTombstones = (state: CrdtState): number =>
+export const countCrdtTombstones = (state: CrdtState): number =>
   getAllOrSets(state).reduce((sum, { removed }) => sum + Object.keys(removed).length, 0)
 
 /** Lists the client operations reflected in a CRDT state, including additions that were later removed. */

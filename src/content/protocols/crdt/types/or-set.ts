@@ -52,7 +52,7 @@ export const orSetRemoveWithoutTombstones = (set: OrSet, removal: OrSet): OrSet 
 })
 
 /** Drops tombstones older than `cutoff`. Returns `set` itself if there are none. */
-export function pruneSetTombstones(set: OrSet, cutoff: Micros): OrSet {
+export function pruneOrSetTombstones(set: OrSet, cutoff: Micros): OrSet {
   const remaining = Object.entries(set.removed).filter(([, { at }]) => at >= cutoff)
   return remaining.length === Object.keys(set.removed).length ? set : { ...set, removed: Object.fromEntries(remaining) }
 }

@@ -1,9 +1,9 @@
 import { createRunPlan } from '../../../../core/engine/run-plan.ts'
-import type { GetWaivedChecks } from '../../testing/waived-checks.ts'
+import type { WaivedChecksGetter } from '../../testing/waived-checks.ts'
 import { protocol } from '../protocol.ts'
 
 /** Waives the leader election check if drones can time out between two orders, which causes endless elections. */
-export const getWaivedChecks: GetWaivedChecks = (scenario) => {
+export const getWaivedChecks: WaivedChecksGetter = (scenario) => {
   const { config, nodes } = createRunPlan(scenario, protocol)
   return protocol.configWarnings?.(config, nodes.length).length ? ['somebody-leads'] : []
 }

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 export const electCommandsAt = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
   nodes.map((node) => ({ atMs, do: 'op', node, op: 'elect' }))
 
-export const suspectCoordinatorAt = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
+export const suspectCoordinatorCommandsAt = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
   nodes.map((node) => ({ atMs, do: 'op', node, op: 'detect' }))
 
 /** Returns the fields of an election among `nodes` nodes that are 10 ms apart. */

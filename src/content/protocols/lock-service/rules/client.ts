@@ -1,11 +1,11 @@
 import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, OpOutcome, Value } from '../../../../core/engine/protocol.ts'
-import { lockServiceSpec, getLockServerId, sendLockMessage, getStorageServerId } from '../definitions.ts'
+import { lockServiceSpec, getLockServerId, sendLockServiceMessage, getStorageServerId } from '../definitions.ts'
 import type {
   LockClientState,
   LockClientHandlerResult as Decision,
-  LockInputEvent,
-  LockEventOf,
+  LockServiceEvent,
+  LockServiceEventOf,
   LockedFileEdit,
   LockAcquisition,
 } from '../definitions.ts'
@@ -18,7 +18,7 @@ const { note, reply, startTimer, stopTimer } = lockServiceSpec
 const DEFAULT_KEY = 'file'
 const NO_TOKEN = 0
 
-const createTask = ({ op, mono }: LockEventOf<'op'>): LockedFileEdit => ({
+const createTask = ({ op, mono }: LockServiceEventOf<'op'>): LockedFileEdit => ({
   op,
   key: op.key ?? DEFAULT_KEY,
   startedAt: mono,
@@ -27,27 +27,30 @@ const createTask = ({ op, mono }: LockEventOf<'op'>): LockedFileEdit => ({
   entries: [],
 })
 
-export const isReadOp = (_client: LockClientState, { op }: LockEventOf<'op'>): boolean => op.op === 'read'
+export const isReadOp = (_client: LockClientState, { op }: LockServiceEventOf<'op'>): boolean => op.op === 'read'
 
-export function readWithoutLock({ servers }: LockClientState, event: LockEventOf<'op'>): Decision {
+export function readWithoutLock({ servers }: LockClientState, event: LockServiceEventOf<'op'>): Decision {
   const task = createTask(event)
   const { key, op } = task
   const fetch = { type: 'fetch', id: op.id, key, token: NO_TOKEN, shown: false } as const
   const timer = startTimer('request', event.config.clientTimeoutMs)
-  return { patch: { task }, effects: [sendLockMessage(getStorageServerId(servers, key), fetch), timer] }
+  return { patch: { task }, effects: [sendLockServiceMessage(getStorageServerId(servers, key), fetch), timer] }
 }
 
 export const isReplyForCurrentOp = (
   { task }: LockClientState,
-  { message }: LockEventOf<'contents' | 'granted' | 'free'>,
+  { message }: LockServiceEventOf<'contents' | 'granted' | 'free'>,
 ): boolean => message.id === task?.op.id
 
-export function finishFileReadWithoutLock(client: LockClientState, { message }: LockEventOf<'contents'>): Decision {
+export function finishFileReadWithoutLock(
+  client: LockClientState,
+  { message }: LockServiceEventOf<'contents'>,
+): Decision {
   const values = message.entries.map(({ value }) => value)
   return endTask(client, 'ok', values)
 }
 
-export function startLockClientOperation(client: LockClientState, event: LockEventOf<'op'>): Decision {
+export function startLockClientOperation(client: LockClientState, event: LockServiceEventOf<'op'>): Decision {
   const task = createTask(event)
   return {
     patch: { task },
@@ -58,17 +61,17 @@ export function startLockClientOperation(client: LockClientState, event: LockEve
 const requestLock = (
   { servers }: LockClientState,
   { op, key }: LockedFileEdit,
-  { mono, config }: LockInputEvent,
+  { mono, config }: LockServiceEvent,
 ): readonly EngineEffect[] => [
-  sendLockMessage(getLockServerId(servers), { type: 'acquire', id: op.id, key, askedAt: mono }),
+  sendLockServiceMessage(getLockServerId(servers), { type: 'acquire', id: op.id, key, askedAt: mono }),
   startTimer('ask', config.askAgainMs),
 ]
 
-export const retryLockAcquire = (client: LockClientState, event: LockEventOf<'askTimeout' | 'free'>): Decision =>
+export const retryLockAcquire = (client: LockClientState, event: LockServiceEventOf<'askTimeout' | 'free'>): Decision =>
   client.task ? { effects: requestLock(client, client.task, event) } : {}
 
 /** Starts reading the file once the lock is granted. To be safe, counts the lease from when it was requested. */
-export function handleLockGranted({ servers, task }: LockClientState, event: LockEventOf<'granted'>): Decision {
+export function handleLockGranted({ servers, task }: LockClientState, event: LockServiceEventOf<'granted'>): Decision {
   const { from: service, message, config } = event
   const { id, key, token, askedAt } = message
   if (!task) return {}
@@ -77,30 +80,34 @@ export function handleLockGranted({ servers, task }: LockClientState, event: Loc
     patch: { task: { ...task, token, leaseExpiresAt: askedAt + msToMicros(config.leaseMs) } },
     effects: [
       stopTimer('ask'),
-      sendLockMessage(getStorageServerId(servers, key), { type: 'fetch', id, key, token, shown }),
+      sendLockServiceMessage(getStorageServerId(servers, key), { type: 'fetch', id, key, token, shown }),
       note('holds', { service, key, token }),
     ],
   }
 }
 
-export const isReadReplyForHeldLock = ({ task }: LockClientState, { message }: LockEventOf<'contents'>): boolean =>
-  isSameAcquisition(acquisitionOf(task), message)
+export const isReadReplyForHeldLock = (
+  { task }: LockClientState,
+  { message }: LockServiceEventOf<'contents'>,
+): boolean => isSameAcquisition(acquisitionOf(task), message)
 
-export const isReadFencedOff = ({ task }: LockClientState, { message }: LockEventOf<'refused'>): boolean =>
+export const isReadFencedOff = ({ task }: LockClientState, { message }: LockServiceEventOf<'refused'>): boolean =>
   message.request === 'fetch' && isSameAcquisition(acquisitionOf(task), message)
 
 export const startWorkUnderLock = (
   { task }: LockClientState,
-  { message, config }: LockEventOf<'contents'>,
+  { message, config }: LockServiceEventOf<'contents'>,
 ): Decision => ({
   patch: { task: task && { ...task, entries: message.entries } },
   effects: [startTimer('work', config.workMs)],
 })
 
-export const isLockLeaseExpired = ({ task }: LockClientState, { mono, config }: LockEventOf<'workTimeout'>): boolean =>
-  config.checksLease && task !== null && mono >= task.leaseExpiresAt
+export const isLockLeaseExpired = (
+  { task }: LockClientState,
+  { mono, config }: LockServiceEventOf<'workTimeout'>,
+): boolean => config.checksLease && task !== null && mono >= task.leaseExpiresAt
 
-export function reacquireLock(client: LockClientState, event: LockEventOf<'workTimeout'>): Decision {
+export function reacquireLock(client: LockClientState, event: LockServiceEventOf<'workTimeout'>): Decision {
   const { task } = client
   if (!task) return {}
   return {
@@ -112,7 +119,10 @@ export function reacquireLock(client: LockClientState, event: LockEventOf<'workT
   }
 }
 
-export function startPreWriteDelay({ task }: LockClientState, { mono, config }: LockEventOf<'workTimeout'>): Decision {
+export function startPreWriteDelay(
+  { task }: LockClientState,
+  { mono, config }: LockServiceEventOf<'workTimeout'>,
+): Decision {
   if (!task) return {}
   const wait = startTimer('prepare', config.prepareMs)
   if (!config.checksLease) return { effects: [wait] }
@@ -124,7 +134,7 @@ const roundToMs = (us: Micros): number => Math.round(microsToMs(us))
 /** Sends the write without checking the lease again. */
 export function sendWriteToStorage(
   { servers, task }: LockClientState,
-  { mono }: LockEventOf<'prepareTimeout'>,
+  { mono }: LockServiceEventOf<'prepareTimeout'>,
 ): Decision {
   if (!task) return {}
   const { op, key, token, leaseExpiresAt } = task
@@ -132,33 +142,38 @@ export function sendWriteToStorage(
   const lateMs = roundToMs(mono - leaseExpiresAt)
   return {
     effects: [
-      sendLockMessage(getStorageServerId(servers, key), { type: 'store', id: op.id, key, token, entries }),
+      sendLockServiceMessage(getStorageServerId(servers, key), { type: 'store', id: op.id, key, token, entries }),
       lateMs > 0 ? note('sendsLate', { key, token, lateMs }, 'surprising') : note('sends', { key, token }, 'routine'),
     ],
   }
 }
 
-export const isStorageWriteResponse = ({ task }: LockClientState, event: LockEventOf<'stored' | 'refused'>): boolean =>
-  isWriteResponseFor(acquisitionOf(task), event)
+export const isStorageWriteResponse = (
+  { task }: LockClientState,
+  event: LockServiceEventOf<'stored' | 'refused'>,
+): boolean => isWriteResponseFor(acquisitionOf(task), event)
 
 export const finishLockedFileWrite = (client: LockClientState): Decision => endTask(client, 'ok')
 
 export function handleFencingRejection(
   client: LockClientState,
-  { from: storage, message }: LockEventOf<'refused'>,
+  { from: storage, message }: LockServiceEventOf<'refused'>,
 ): Decision {
   const { patch = {}, effects = [] } = endTask(client, 'failed')
   return { patch, effects: [...effects, note('clientRefused', { storage, seen: message.seen })] }
 }
 
 /** Fails an operation that timed out before any write was sent. */
-export function failLockOpBeforeWrite(client: LockClientState, { mono }: LockEventOf<'requestTimeout'>): Decision {
+export function failLockOpBeforeWrite(
+  client: LockClientState,
+  { mono }: LockServiceEventOf<'requestTimeout'>,
+): Decision {
   const { patch = {}, effects = [] } = endTask(client, 'failed')
   const waitedMs = roundToMs(mono - (client.task?.startedAt ?? mono))
   return { patch, effects: [...effects, note('clientStopped', { waitedMs })] }
 }
 
-export function abandonStorageWrite(client: LockClientState, { mono }: LockEventOf<'requestTimeout'>): Decision {
+export function abandonStorageWrite(client: LockClientState, { mono }: LockServiceEventOf<'requestTimeout'>): Decision {
   const { patch = {}, effects = [] } = endTask(client, 'unknown')
   const waitedMs = roundToMs(mono - (client.task?.startedAt ?? mono))
   return {
@@ -179,7 +194,9 @@ function endTask({ servers, task }: LockClientState, outcome: OpOutcome, value?:
       stopTimer('work'),
       stopTimer('prepare'),
       stopTimer('request'),
-      ...(token === NO_TOKEN ? [] : [sendLockMessage(getLockServerId(servers), { type: 'release', id, key, token })]),
+      ...(token === NO_TOKEN
+        ? []
+        : [sendLockServiceMessage(getLockServerId(servers), { type: 'release', id, key, token })]),
       reply(id, outcome, value),
     ],
   }
@@ -187,13 +204,13 @@ function endTask({ servers, task }: LockClientState, outcome: OpOutcome, value?:
 
 export const isLateWriteResponse = (
   { unresolvedWrite }: LockClientState,
-  event: LockEventOf<'stored' | 'refused'>,
+  event: LockServiceEventOf<'stored' | 'refused'>,
 ): boolean => isWriteResponseFor(unresolvedWrite, event)
 
 /** Records the real outcome of a timed-out write in the history. The client itself has already given up. */
 export const reportLateWriteOutcome = (
   _client: LockClientState,
-  { message }: LockEventOf<'stored' | 'refused'>,
+  { message }: LockServiceEventOf<'stored' | 'refused'>,
 ): Decision => ({
   patch: { unresolvedWrite: null },
   effects: [reply(message.id, message.type === 'stored' ? 'ok' : 'failed')],
@@ -206,5 +223,7 @@ const acquisitionOf = (task: LockedFileEdit | null): LockAcquisition | null =>
 const isSameAcquisition = (held: LockAcquisition | null, { id, token }: LockAcquisition): boolean =>
   id === held?.id && token === held.token
 
-const isWriteResponseFor = (held: LockAcquisition | null, { message }: LockEventOf<'stored' | 'refused'>): boolean =>
-  isSameAcquisition(held, message) && (message.type === 'stored' || message.request === 'store')
+const isWriteResponseFor = (
+  held: LockAcquisition | null,
+  { message }: LockServiceEventOf<'stored' | 'refused'>,
+): boolean => isSameAcquisition(held, message) && (message.type === 'stored' || message.request === 'store')

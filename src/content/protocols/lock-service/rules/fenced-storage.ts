@@ -1,27 +1,33 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
-import { lockServiceSpec, sendLockMessage } from '../definitions.ts'
-import type { LockHandlerResult, FencedFile, LockEventOf, LockServerState } from '../definitions.ts'
+import { lockServiceSpec, sendLockServiceMessage } from '../definitions.ts'
+import type { LockServerHandlerResult, FencedFile, LockServiceEventOf, LockServerState } from '../definitions.ts'
 
 const { note } = lockServiceSpec
 
 // The storage server, which compares fencing tokens and knows nothing about leases (Kleppmann 2016).
 
-export function handleFencedFileRead(server: LockServerState, event: LockEventOf<'fetch'>): LockHandlerResult {
+export function handleFencedFileRead(
+  server: LockServerState,
+  event: LockServiceEventOf<'fetch'>,
+): LockServerHandlerResult {
   const { from, message, config } = event
   const { id, key, token, shown } = message
   const file = fileOf(server, key)
-  const contents = sendLockMessage(from, { type: 'contents', id, key, token, entries: file.entries })
+  const contents = sendLockServiceMessage(from, { type: 'contents', id, key, token, entries: file.entries })
   if (!shown) return { effects: [contents] }
   if (token < file.maxToken && config.rules['fencing']) return rejectStaleToken(event, file.maxToken)
   const updated = recordToken(file, token)
   return { ...(updated !== file && saveFile(server, key, updated)), effects: [contents] }
 }
 
-export function handleFencedFileWrite(server: LockServerState, event: LockEventOf<'store'>): LockHandlerResult {
+export function handleFencedFileWrite(
+  server: LockServerState,
+  event: LockServiceEventOf<'store'>,
+): LockServerHandlerResult {
   const { from: client, message, config } = event
   const { id, key, token, entries } = message
   const file = fileOf(server, key)
-  const response = sendLockMessage(client, { type: 'stored', id, key, token })
+  const response = sendLockServiceMessage(client, { type: 'stored', id, key, token })
   // A duplicate of a write that was already applied succeeds, even if its token is stale by now.
   if (file.entries.some(({ op }) => op === id)) return { effects: [response] }
   const isStale = token < file.maxToken
@@ -32,18 +38,21 @@ export function handleFencedFileWrite(server: LockServerState, event: LockEventO
   }
 }
 
-function rejectStaleToken({ from, message }: LockEventOf<'fetch' | 'store'>, seen: number): LockHandlerResult {
+function rejectStaleToken(
+  { from, message }: LockServiceEventOf<'fetch' | 'store'>,
+  seen: number,
+): LockServerHandlerResult {
   const { type: request, id, key, token } = message
   return {
     effects: [
-      sendLockMessage(from, { type: 'refused', request, id, key, token, seen }),
+      sendLockServiceMessage(from, { type: 'refused', request, id, key, token, seen }),
       note('refused', { client: from, key, token, seen }),
     ],
   }
 }
 
 function createWriteNote(
-  { from: client, message: { key, token, entries }, config }: LockEventOf<'store'>,
+  { from: client, message: { key, token, entries }, config }: LockServiceEventOf<'store'>,
   { entries: before, maxToken }: FencedFile,
   isStale: boolean,
 ): EngineEffect {
@@ -63,7 +72,7 @@ const EMPTY_FILE: FencedFile = { entries: [], maxToken: 0, lastWriteToken: 0 }
 
 const fileOf = ({ disk }: LockServerState, key: string): FencedFile => disk.files[key] ?? EMPTY_FILE
 
-const saveFile = ({ disk }: LockServerState, key: string, file: FencedFile): LockHandlerResult => ({
+const saveFile = ({ disk }: LockServerState, key: string, file: FencedFile): LockServerHandlerResult => ({
   patch: { disk: { ...disk, files: { ...disk.files, [key]: file } } },
 })
 

@@ -1,12 +1,12 @@
 import { msToMicros, type EngineEffect, type Micros, type NodeId } from '../../../../core/engine/protocol.ts'
-import { lockServiceSpec, sendLockMessage } from '../definitions.ts'
+import { lockServiceSpec, sendLockServiceMessage } from '../definitions.ts'
 import type {
-  LockHandlerResult,
-  LockInputEvent,
+  LockServerHandlerResult,
+  LockServiceEvent,
   LockHolder,
   LockState,
   LocksByKey,
-  LockEventOf,
+  LockServiceEventOf,
   LockServerState,
   LockWaiter,
 } from '../definitions.ts'
@@ -17,11 +17,17 @@ const { note, startTimerUntil, stopTimer } = lockServiceSpec
 
 export const isLockServer = ({ self, members }: LockServerState): boolean => self === members[0]
 
-export const startLockServer = ({ disk }: LockServerState, { mono }: LockEventOf<'start'>): LockHandlerResult => ({
+export const startLockServer = (
+  { disk }: LockServerState,
+  { mono }: LockServiceEventOf<'start'>,
+): LockServerHandlerResult => ({
   effects: [resetLeaseTimer(disk.locks, mono)],
 })
 
-export function handleLockAcquire(server: LockServerState, event: LockEventOf<'acquire'>): LockHandlerResult {
+export function handleLockAcquire(
+  server: LockServerState,
+  event: LockServiceEventOf<'acquire'>,
+): LockServerHandlerResult {
   const { from: client, message, mono, config } = event
   const { id, key } = message
   const current = lockOf(server, key)
@@ -34,7 +40,7 @@ export function handleLockAcquire(server: LockServerState, event: LockEventOf<'a
   if (!canAcquire(lock, client)) {
     const queued = enqueue(lock, { client, id })
     const position = queued.waiters.findIndex((waiter) => waiter.client === client) + 1
-    const wait = sendLockMessage(client, { type: 'wait', id, key, place: position })
+    const wait = sendLockServiceMessage(client, { type: 'wait', id, key, place: position })
     return saveLocks(server, { ...server.disk.locks, [key]: queued }, [...effects, wait], event)
   }
   const token = server.disk.token + 1
@@ -47,9 +53,12 @@ export function handleLockAcquire(server: LockServerState, event: LockEventOf<'a
 }
 
 const sendGrant = (key: string, { client, id, token, askedAt }: LockHolder): EngineEffect =>
-  sendLockMessage(client, { type: 'granted', id, key, token, askedAt })
+  sendLockServiceMessage(client, { type: 'granted', id, key, token, askedAt })
 
-export function handleLockRelease(server: LockServerState, event: LockEventOf<'release'>): LockHandlerResult {
+export function handleLockRelease(
+  server: LockServerState,
+  event: LockServiceEventOf<'release'>,
+): LockServerHandlerResult {
   const { from: client, message } = event
   const { key, token } = message
   const lock = lockOf(server, key)
@@ -59,7 +68,10 @@ export function handleLockRelease(server: LockServerState, event: LockEventOf<'r
   return saveLocks(server, { ...server.disk.locks, [key]: freed.lock }, [...freed.effects, released], event)
 }
 
-export function expireLocks(server: LockServerState, event: LockEventOf<'leaseTimeout'>): LockHandlerResult {
+export function expireLocks(
+  server: LockServerState,
+  event: LockServiceEventOf<'leaseTimeout'>,
+): LockServerHandlerResult {
   const locks: Record<string, LockState> = { ...server.disk.locks }
   const effects: EngineEffect[] = []
   for (const [key, lock] of Object.entries(locks)) {
@@ -77,9 +89,9 @@ export function expireLocks(server: LockServerState, event: LockEventOf<'leaseTi
 }
 
 /** Frees a lock and notifies the waiters. With `wake: 'next'`, reserves it for the first waiter for `askAgainMs`. */
-function freeAndNotify(key: string, lock: LockState, { mono, config }: LockInputEvent) {
+function freeAndNotify(key: string, lock: LockState, { mono, config }: LockServiceEvent) {
   const notices = (config.wake === 'all' ? lock.waiters : lock.waiters.slice(0, 1)).map(({ client, id }) =>
-    sendLockMessage(client, { type: 'free', id, key }),
+    sendLockServiceMessage(client, { type: 'free', id, key }),
   )
   const isReserved = config.wake === 'next' && lock.waiters.length > 0
   const waiters = config.wake === 'all' ? [] : lock.waiters
@@ -92,9 +104,9 @@ const saveLocks = (
   { disk }: LockServerState,
   locks: LocksByKey,
   effects: readonly EngineEffect[],
-  { mono }: LockInputEvent,
+  { mono }: LockServiceEvent,
   token = disk.token,
-): LockHandlerResult => ({
+): LockServerHandlerResult => ({
   patch: { disk: { ...disk, token, locks } },
   effects: [...effects, resetLeaseTimer(locks, mono)],
 })

@@ -12,10 +12,10 @@ const base: Partial<Scenario> = {
   endMs: 8000,
 }
 
-export const lockTestScenario = (overrides: Partial<Scenario>) => clusterTestScenario(protocol, base, overrides)
+export const lockServiceTestScenario = (overrides: Partial<Scenario>) => clusterTestScenario(protocol, base, overrides)
 
-export const runLockTestScenario = (overrides: Partial<Scenario>): TestRun =>
-  runTestScenario(lockTestScenario(overrides), protocol)
+export const runLockServiceTestScenario = (overrides: Partial<Scenario>): TestRun =>
+  runTestScenario(lockServiceTestScenario(overrides), protocol)
 
 export function fileEditTestOp(atMs: number, clientNumber: number, value: string): WorkloadOpSpec {
   return { atMs, client: `c${clientNumber}`, op: 'edit', key: 'file', value }

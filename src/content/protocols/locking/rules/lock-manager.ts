@@ -1,4 +1,4 @@
-import { lockingSpec, type LockingMessageOf, type LockingSiteState } from '../definitions.ts'
+import { txnLockingSpec, type TxnLockingMessageOf, type TxnLockingSiteState } from '../definitions.ts'
 import {
   getLockBlockers,
   getTxnNumber,
@@ -11,13 +11,13 @@ import {
   type LockTable,
   type LockTableEntry,
 } from '../lock-table.ts'
-import type { LockingStepBuilder } from './step-builder.ts'
+import type { TxnLockingStepBuilder } from './step-builder.ts'
 
 /** The part of a site that manages the locks on its own keys. */
 
-const { note } = lockingSpec
+const { note } = txnLockingSpec
 
-export function receiveLockRequest(step: LockingStepBuilder, request: LockingMessageOf<'lock'>): void {
+export function receiveLockRequest(step: TxnLockingStepBuilder, request: TxnLockingMessageOf<'lock'>): void {
   const { txn, key, mode } = request
   const table = withQueuedLockRequest(step.site.lockTable, request)
   const entry = table.find((other) => !step.site.lockTable.includes(other)) as LockTableEntry
@@ -27,12 +27,12 @@ export function receiveLockRequest(step: LockingStepBuilder, request: LockingMes
   grantUnblockedRequests(step, table)
 }
 
-export function receiveLockRelease(step: LockingStepBuilder, { txn, key }: LockingMessageOf<'release'>): void {
+export function receiveLockRelease(step: TxnLockingStepBuilder, { txn, key }: TxnLockingMessageOf<'release'>): void {
   step.emit(key === undefined ? note('releasesAll', { txn }, 'routine') : note('releases', { txn, key }, 'routine'))
   grantUnblockedRequests(step, withoutTxnLocks(step.site.lockTable, txn, key))
 }
 
-function grantUnblockedRequests(step: LockingStepBuilder, table: LockTable): void {
+function grantUnblockedRequests(step: TxnLockingStepBuilder, table: LockTable): void {
   const request = table.find((entry) => !entry.isHeld && getLockBlockers(table, entry).length === 0)
   if (!request) return step.update({ lockTable: table })
   const { txn, key, mode } = request
@@ -47,7 +47,7 @@ interface LockConflict {
 }
 
 /** Finds a request that has just been queued, or that has a new blocker because an upgrade has passed it. */
-export function findNewLockConflict({ lockTable }: LockingSiteState): LockConflict | undefined {
+export function findNewLockConflict({ lockTable }: TxnLockingSiteState): LockConflict | undefined {
   for (const request of lockTable) {
     const blockers = request.isHeld ? [] : getLockBlockers(lockTable, request)
     if (blockers.some((txn) => !request.handledBlockers.includes(txn))) return { request, blockers }
@@ -55,7 +55,7 @@ export function findNewLockConflict({ lockTable }: LockingSiteState): LockConfli
   return undefined
 }
 
-export function blockLockRequester(step: LockingStepBuilder, { request, blockers }: LockConflict): void {
+export function blockLockRequester(step: TxnLockingStepBuilder, { request, blockers }: LockConflict): void {
   const { txn, key } = request
   const waiting = { ...request, handledBlockers: blockers }
   step.update({ lockTable: step.site.lockTable.map((entry) => (entry === request ? waiting : entry)) })
@@ -66,7 +66,7 @@ export function blockLockRequester(step: LockingStepBuilder, { request, blockers
 // Rosenkrantz, Stearns & Lewis 1978
 
 /** A transaction may wait only for younger ones. */
-export function applyWaitDie(step: LockingStepBuilder, conflict: LockConflict): void {
+export function applyWaitDie(step: TxnLockingStepBuilder, conflict: LockConflict): void {
   const { txn, key } = conflict.request
   const older = conflict.blockers.find((blocker) => isOlderTxn(blocker, txn))
   if (older === undefined) return blockLockRequester(step, conflict)
@@ -76,7 +76,7 @@ export function applyWaitDie(step: LockingStepBuilder, conflict: LockConflict): 
 }
 
 /** A transaction aborts the younger ones that block it. It waits for the older ones, and for the aborts to complete. */
-export function applyWoundWait(step: LockingStepBuilder, conflict: LockConflict): void {
+export function applyWoundWait(step: TxnLockingStepBuilder, conflict: LockConflict): void {
   const { txn: older, key, handledBlockers } = conflict.request
   for (const txn of conflict.blockers) {
     if (!isOlderTxn(older, txn) || handledBlockers.includes(txn)) continue

@@ -7,24 +7,24 @@ import {
 } from '../../../../core/engine/protocol.ts'
 import { sampleUniform } from '../../../../core/engine/random.ts'
 import {
-  lockingSpec,
+  txnLockingSpec,
   type HomeSiteTxn,
-  type LockingConfig,
-  type LockingMessage,
-  type LockingSiteState,
-  type LockingTimerName,
+  type TxnLockingConfig,
+  type TxnLockingMessage,
+  type TxnLockingSiteState,
+  type TxnLockingTimerName,
 } from '../definitions.ts'
 import { getTxnNumber, type TxnAttemptName } from '../lock-table.ts'
 import { getTxnHomeSite } from '../parse-schedule-and-placement.ts'
 
 /** Collects the changes and effects of one action. The state that it starts from is not modified. */
-export class LockingStepBuilder {
-  site: LockingSiteState
+export class TxnLockingStepBuilder {
+  site: TxnLockingSiteState
   readonly effects: EngineEffect[] = []
-  readonly config: LockingConfig
-  readonly #event: NodeEventBase<LockingConfig>
+  readonly config: TxnLockingConfig
+  readonly #event: NodeEventBase<TxnLockingConfig>
 
-  constructor(site: LockingSiteState, event: NodeEventBase<LockingConfig>) {
+  constructor(site: TxnLockingSiteState, event: NodeEventBase<TxnLockingConfig>) {
     this.site = site
     this.config = event.config
     this.#event = event
@@ -34,7 +34,7 @@ export class LockingStepBuilder {
     return this.#event.mono
   }
 
-  update(patch: Partial<LockingSiteState>): void {
+  update(patch: Partial<TxnLockingSiteState>): void {
     this.site = { ...this.site, ...patch }
   }
 
@@ -42,12 +42,12 @@ export class LockingStepBuilder {
     this.effects.push(effect)
   }
 
-  send(to: NodeId, message: LockingMessage): void {
+  send(to: NodeId, message: TxnLockingMessage): void {
     if (to === this.site.self) this.update({ localMessages: [...this.site.localMessages, message] })
-    else this.emit(lockingSpec.send(to, message))
+    else this.emit(txnLockingSpec.send(to, message))
   }
 
-  sendToHome(txn: TxnAttemptName, message: LockingMessage): void {
+  sendToHome(txn: TxnAttemptName, message: TxnLockingMessage): void {
     this.send(getTxnHomeSite(this.site.placement, getTxnNumber(txn)), message)
   }
 
@@ -67,27 +67,27 @@ export class LockingStepBuilder {
     return min + Math.floor((max - min) * sampleUniform(this.#event.random(), name))
   }
 
-  addDeadline(timer: LockingTimerName, txnNumber: number, afterMs: number): void {
+  addDeadline(timer: TxnLockingTimerName, txnNumber: number, afterMs: number): void {
     const deadline = { timer, txnNumber, at: this.now + msToMicros(afterMs) }
     this.#setDeadlines([...this.site.deadlines, deadline].toSorted((a, b) => a.at - b.at))
   }
 
-  cancelDeadlines(txnNumber: number, ...timers: readonly LockingTimerName[]): void {
+  cancelDeadlines(txnNumber: number, ...timers: readonly TxnLockingTimerName[]): void {
     this.#setDeadlines(this.site.deadlines.filter((one) => one.txnNumber !== txnNumber || !timers.includes(one.timer)))
   }
 
   /** Removes the earliest deadline of a timer that has fired, and returns its transaction. */
-  takeDueTxn(timer: LockingTimerName): HomeSiteTxn | undefined {
+  takeDueTxn(timer: TxnLockingTimerName): HomeSiteTxn | undefined {
     const due = this.site.deadlines.find((deadline) => deadline.timer === timer)
     this.#setDeadlines(this.site.deadlines.filter((deadline) => deadline !== due))
     return this.site.transactions.find(({ number }) => number === due?.txnNumber)
   }
 
-  #setDeadlines(deadlines: LockingSiteState['deadlines']): void {
-    for (const timer of lockingSpec.definitions.timers) {
+  #setDeadlines(deadlines: TxnLockingSiteState['deadlines']): void {
+    for (const timer of txnLockingSpec.definitions.timers) {
       const [before, after] = [this.site.deadlines, deadlines].map((list) => list.find((one) => one.timer === timer))
       if (before === after) continue
-      this.emit(after ? lockingSpec.startTimerUntil(timer, after.at, this.now) : lockingSpec.stopTimer(timer))
+      this.emit(after ? txnLockingSpec.startTimerUntil(timer, after.at, this.now) : txnLockingSpec.stopTimer(timer))
     }
     this.update({ deadlines })
   }

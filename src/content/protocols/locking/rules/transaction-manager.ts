@@ -1,5 +1,5 @@
 import { msToMicros } from '../../../../core/engine/protocol.ts'
-import { lockingSpec, type HomeSiteTxn, type LockingMessageOf } from '../definitions.ts'
+import { txnLockingSpec, type HomeSiteTxn, type TxnLockingMessageOf } from '../definitions.ts'
 import {
   formatTxnOperation,
   getTxnHomeSite,
@@ -8,17 +8,21 @@ import {
   type ScheduledTxnOperation,
 } from '../parse-schedule-and-placement.ts'
 import { scheduleDeadlockProbe } from './edge-chasing.ts'
-import { getRequestedLockKey, isTxnUnfinished, type LockingStepBuilder } from './step-builder.ts'
+import { getRequestedLockKey, isTxnUnfinished, type TxnLockingStepBuilder } from './step-builder.ts'
 
 /** The home site's part: it runs a transaction's operations in order and requests their locks. */
 
-const { note } = lockingSpec
+const { note } = txnLockingSpec
 
 const NOT_WAITING = { waitsFor: [], forwardedProbes: [] } as const
 const ABORT_REASONS = { died: 'it died', wounded: 'it was wounded', victim: 'it is the victim of a deadlock detection' }
 
 /** Creates the transactions of `steps` whose home is this site, and sets a deadline for each of their steps. */
-function planTransactions(step: LockingStepBuilder, steps: readonly ScheduledTxnOperation[], firstSlot: number): void {
+function planTransactions(
+  step: TxnLockingStepBuilder,
+  steps: readonly ScheduledTxnOperation[],
+  firstSlot: number,
+): void {
   const { self, placement, transactions, highestNumber } = step.site
   const own = steps.filter(({ txnNumber }) => getTxnHomeSite(placement, txnNumber) === self)
   const planned = [...new Set(own.map(({ txnNumber }) => txnNumber))].map((number): HomeSiteTxn => ({
@@ -40,7 +44,7 @@ function planTransactions(step: LockingStepBuilder, steps: readonly ScheduledTxn
   for (const { txnNumber, slot } of own) step.addDeadline('step', txnNumber, (firstSlot + slot) * step.config.stepMs)
 }
 
-export function loadTxnSchedule(step: LockingStepBuilder): void {
+export function loadTxnSchedule(step: TxnLockingStepBuilder): void {
   const steps = parseLockSchedule(step.config.schedule)
   if (step.site.hasCrashed) return step.emit(note('lostState'))
   if ('found' in steps) return
@@ -50,7 +54,7 @@ export function loadTxnSchedule(step: LockingStepBuilder): void {
 }
 
 /** Starts the transactions that the user entered on this site. Steps without a number form a new transaction. */
-export function submitTransactions(step: LockingStepBuilder, text: string): void {
+export function submitTransactions(step: TxnLockingStepBuilder, text: string): void {
   const { self, placement, transactions, highestNumber } = step.site
   const reject = (reason: string) => step.emit(note('rejects', { reason }))
   const candidates = Array.from(
@@ -72,7 +76,7 @@ export function submitTransactions(step: LockingStepBuilder, text: string): void
   planTransactions(step, steps, 0)
 }
 
-export function issueNextTxnOperation(step: LockingStepBuilder): void {
+export function issueNextTxnOperation(step: TxnLockingStepBuilder): void {
   const due = step.takeDueTxn('step')
   const operation = due?.operations[due.issued]
   if (!due || !operation) return
@@ -85,7 +89,7 @@ export function issueNextTxnOperation(step: LockingStepBuilder): void {
 }
 
 /** Runs the issued operations, until one needs a lock that the transaction does not hold. */
-function runOperations(step: LockingStepBuilder, txn: HomeSiteTxn): void {
+function runOperations(step: TxnLockingStepBuilder, txn: HomeSiteTxn): void {
   const operation = txn.completed < txn.issued ? txn.operations[txn.completed] : undefined
   if (!operation) return
   const { name } = txn
@@ -109,7 +113,7 @@ const hasLockFor = ({ locks }: HomeSiteTxn, { action, key }: ScheduledTxnOperati
   key === undefined || locks.some((lock) => lock.key === key && (action === 'r' || lock.mode === 'exclusive'))
 
 /** Releases the locks that the safety rules no longer require. With both rules on, there are none. */
-function releaseLocksEarly(step: LockingStepBuilder, txn: HomeSiteTxn): HomeSiteTxn {
+function releaseLocksEarly(step: TxnLockingStepBuilder, txn: HomeSiteTxn): HomeSiteTxn {
   const { strict, 'two-phase': isTwoPhase } = step.config.rules
   if (strict && isTwoPhase) return txn
   const remaining = txn.operations.slice(txn.completed)
@@ -125,7 +129,7 @@ function releaseLocksEarly(step: LockingStepBuilder, txn: HomeSiteTxn): HomeSite
 }
 
 /** Returns the transaction that a `granted` or `wait` responds to, unless it has stopped waiting for that key. */
-function findRequester(step: LockingStepBuilder, message: LockingMessageOf<'granted' | 'wait'>) {
+function findRequester(step: TxnLockingStepBuilder, message: TxnLockingMessageOf<'granted' | 'wait'>) {
   const txn = step.findAttempt(message.txn)
   if (txn && txn.status !== 'running' && getRequestedLockKey(txn) === message.key) return txn
   const reason = txn ? 'is not waiting for that lock' : 'has ended'
@@ -133,7 +137,7 @@ function findRequester(step: LockingStepBuilder, message: LockingMessageOf<'gran
   return undefined
 }
 
-export function receiveLockGrant(step: LockingStepBuilder, message: LockingMessageOf<'granted'>): void {
+export function receiveLockGrant(step: TxnLockingStepBuilder, message: TxnLockingMessageOf<'granted'>): void {
   const txn = findRequester(step, message)
   if (!txn) return
   const { key, mode } = message
@@ -142,7 +146,7 @@ export function receiveLockGrant(step: LockingStepBuilder, message: LockingMessa
   runOperations(step, step.updateTxn(txn, { status: 'running', locks, ...NOT_WAITING }))
 }
 
-export function receiveLockWaitNotice(step: LockingStepBuilder, message: LockingMessageOf<'wait'>): void {
+export function receiveLockWaitNotice(step: TxnLockingStepBuilder, message: TxnLockingMessageOf<'wait'>): void {
   const requester = findRequester(step, message)
   if (!requester) return
   const { algorithm, timeoutMs } = step.config
@@ -152,21 +156,21 @@ export function receiveLockWaitNotice(step: LockingStepBuilder, message: Locking
   if (algorithm === 'edge-chasing') scheduleDeadlockProbe(step, txn)
 }
 
-export function abortTimedOutTxn(step: LockingStepBuilder): void {
+export function abortTimedOutTxn(step: TxnLockingStepBuilder): void {
   const txn = step.takeDueTxn('lockWait')
   if (!txn) return
   step.emit(note('timesOut', { txn: txn.name, key: getRequestedLockKey(txn) }))
   abortAttempt(step, txn, 'it timed out')
 }
 
-export function receiveTxnAbort(step: LockingStepBuilder, { txn: name, cause }: LockingMessageOf<'abort'>): void {
+export function receiveTxnAbort(step: TxnLockingStepBuilder, { txn: name, cause }: TxnLockingMessageOf<'abort'>): void {
   const txn = step.findAttempt(name)
   if (!txn) return step.emit(note('ignores', { message: 'ABORT', txn: name, reason: 'has ended' }))
   // The site that made the transaction die has already removed its request.
   abortAttempt(step, cause === 'died' ? { ...txn, status: 'running' } : txn, ABORT_REASONS[cause])
 }
 
-function abortAttempt(step: LockingStepBuilder, txn: HomeSiteTxn, reason: string): void {
+function abortAttempt(step: TxnLockingStepBuilder, txn: HomeSiteTxn, reason: string): void {
   const { restart } = step.config
   step.emit(note('aborts', { txn: txn.name, reason }))
   endAttempt(step, txn, restart ? 'restarting' : 'aborted')
@@ -174,13 +178,13 @@ function abortAttempt(step: LockingStepBuilder, txn: HomeSiteTxn, reason: string
   else step.emit(note('givesUp', { txn: txn.name }, 'routine'))
 }
 
-function abortForClient(step: LockingStepBuilder, txn: HomeSiteTxn): void {
+function abortForClient(step: TxnLockingStepBuilder, txn: HomeSiteTxn): void {
   step.emit(note('clientAborts', { txn: txn.name }))
   endAttempt(step, txn, 'aborted')
 }
 
 /** Aborts the transaction with the given number, or else the youngest one, as if its client had given up. */
-export function abortTxnOnCommand(step: LockingStepBuilder, txnNumber: number | undefined): void {
+export function abortTxnOnCommand(step: TxnLockingStepBuilder, txnNumber: number | undefined): void {
   const unfinished = step.site.transactions.filter(isTxnUnfinished).toSorted((a, b) => b.number - a.number)
   const txn = unfinished.find(({ number }) => number === (txnNumber ?? number))
   if (txn) abortForClient(step, txn)
@@ -189,7 +193,7 @@ export function abortTxnOnCommand(step: LockingStepBuilder, txnNumber: number | 
 }
 
 /** Sends one `release` to every site on which the attempt holds or awaits a lock. */
-function endAttempt(step: LockingStepBuilder, txn: HomeSiteTxn, status: HomeSiteTxn['status']): void {
+function endAttempt(step: TxnLockingStepBuilder, txn: HomeSiteTxn, status: HomeSiteTxn['status']): void {
   const isWaiting = txn.status === 'requesting' || txn.status === 'blocked'
   const keys = [...txn.locks.map(({ key }) => key), ...(isWaiting ? [getRequestedLockKey(txn)] : [])]
   for (const site of new Set(keys.map((key) => getSiteOfKey(step.site.placement, key))))
@@ -199,7 +203,7 @@ function endAttempt(step: LockingStepBuilder, txn: HomeSiteTxn, status: HomeSite
   step.updateTxn(txn, { status, locks: [], completed: 0, ...NOT_WAITING })
 }
 
-export function restartTransaction(step: LockingStepBuilder): void {
+export function restartTransaction(step: TxnLockingStepBuilder): void {
   const txn = step.takeDueTxn('restart')
   if (!txn) return
   const attempt = txn.attempt + 1

@@ -6,7 +6,7 @@ export const MS_PER_MODEL_YEAR = 365_250
 
 export const fiveRackYearTestScenario: Partial<Scenario> = { nodes: 5, clients: 0, endMs: MS_PER_MODEL_YEAR }
 
-export const frequentFailureOverrides = ({ seed }: KeyedRng): RandomScenarioOverrides => ({
+export const frequentRackFailureOverrides = ({ seed }: KeyedRng): RandomScenarioOverrides => ({
   nodes: 3,
   untilMs: 4000,
   endMs: 12_000,

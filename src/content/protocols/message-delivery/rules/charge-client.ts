@@ -1,5 +1,5 @@
 import { microsToMs, type EngineEffect } from '../../../../core/engine/protocol.ts'
-import { messageDeliverySpec, signPaymentRequest } from '../definitions.ts'
+import { messageDeliverySpec, signChargeRequest } from '../definitions.ts'
 import type {
   DeliveryClientState,
   DeliveryClientHandlerResult as Decision,
@@ -35,7 +35,7 @@ function sendRequest(
   return {
     patch: { disk: { ...disk, pending } },
     effects: [
-      send(to, { type: 'charge', ...fields, ...(config.signed && { seal: signPaymentRequest(fields) }) }),
+      send(to, { type: 'charge', ...fields, ...(config.signed && { seal: signChargeRequest(fields) }) }),
       startTimer('answer', config.clientTimeoutMs),
     ],
   }

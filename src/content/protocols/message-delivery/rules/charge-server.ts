@@ -1,6 +1,6 @@
 import { chunkedListPush, chunkedListSlice } from '../../../../core/engine/chunked-list.ts'
 import { msToMicros, type EngineEffect, type Micros } from '../../../../core/engine/protocol.ts'
-import { messageDeliverySpec, signPaymentRequest } from '../definitions.ts'
+import { messageDeliverySpec, signChargeRequest } from '../definitions.ts'
 import type {
   UnappliedCharge,
   ChargeRequest,
@@ -23,7 +23,7 @@ const getUnexpiredKeys = (
 ): readonly IdempotencyRecord[] => keys.filter(({ storedAt }) => mono - storedAt < msToMicros(config.keepKeyMs))
 
 export const hasInvalidChargeSignature = (_server: State, { message, config }: EventOf<'charge'>): boolean =>
-  config.signed && message.seal !== signPaymentRequest(message)
+  config.signed && message.seal !== signChargeRequest(message)
 
 /** Ignores a charge with an invalid signature, so that the client times out and resends the original. */
 export const ignoreBadlySignedCharge = (_server: State, { from }: EventOf<'charge'>): Result => ({
@@ -36,7 +36,7 @@ const findKeyRecord = ({ keys }: State, event: EventOf<'charge'>): IdempotencyRe
 export const hasKnownIdempotencyKey = (server: State, event: EventOf<'charge'>): boolean =>
   findKeyRecord(server, event) !== undefined
 
-export function replayStoredResponse(server: State, event: EventOf<'charge'>): Result {
+export function resendIdempotentResponse(server: State, event: EventOf<'charge'>): Result {
   const record = findKeyRecord(server, event)
   if (!record) return {}
   const { from, config } = event

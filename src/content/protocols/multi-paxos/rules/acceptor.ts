@@ -4,7 +4,7 @@ import type { ChosenSlotNumbers, MultiPaxosEventOf } from '../definitions.ts'
 import type { ReportedPaxosSlot } from '../log.ts'
 import { formatPaxosSlotValue, formatSlotsWithNoun, getPaxosSlot, isSlotKnownChosen, listSlotNumbers } from '../log.ts'
 import type { PaxosSlotLog, PaxosSlotValue } from '../log.ts'
-import type { MultiPaxosServer } from '../server-state.ts'
+import type { MultiPaxosServerState } from '../server-state.ts'
 import { defineMultiPaxosAction, type MultiPaxosStepBuilder } from './step-builder.ts'
 
 /** The acceptor (§2.2) and the learner (§2.3) of every slot. */
@@ -17,7 +17,7 @@ type FromProposer = 'prepare' | 'accept' | 'heartbeat'
 const MAX_SLOTS_PER_MESSAGE = 64
 
 export const isBelowPromisedBallot = (
-  { promised }: MultiPaxosServer,
+  { promised }: MultiPaxosServerState,
   { message }: MultiPaxosEventOf<FromProposer>,
 ): boolean => message.ballot < promised
 
@@ -31,7 +31,7 @@ function followBallot(step: MultiPaxosStepBuilder, ballot: number): void {
   step.emit(startTimer('election', ...step.config.electionTimeoutMs))
 }
 
-export const reportPaxosSlots = (log: PaxosSlotLog, slots: readonly number[]): readonly ReportedPaxosSlot[] =>
+export const toReportedPaxosSlots = (log: PaxosSlotLog, slots: readonly number[]): readonly ReportedPaxosSlot[] =>
   slots.flatMap((slot) => {
     const entry = getPaxosSlot(log, slot)
     return entry ? { slot, ballot: entry.ballot, value: entry.value, isChosen: entry.status !== 'accepted' } : []
@@ -41,7 +41,7 @@ export const reportPaxosSlots = (log: PaxosSlotLog, slots: readonly number[]): r
 export const promiseBallot = defineMultiPaxosAction<'prepare'>((step, { from, message: { ballot, from: slot } }) => {
   followBallot(step, ballot)
   const { log } = step.server
-  const entries = reportPaxosSlots(log, listSlotNumbers(slot, log.length))
+  const entries = toReportedPaxosSlots(log, listSlotNumbers(slot, log.length))
   const slots = formatSlotsWithNoun(entries.map((entry) => entry.slot))
   step.emit(
     send(from, { type: 'promise', ballot, from: slot, entries }),
@@ -75,7 +75,7 @@ export const handlePaxosHeartbeat = defineMultiPaxosAction<'heartbeat'>((step, {
   }
 })
 
-export function getChosenSlotNumbers({ log, firstUnchosen }: MultiPaxosServer): ChosenSlotNumbers {
+export function getChosenSlotNumbers({ log, firstUnchosen }: MultiPaxosServerState): ChosenSlotNumbers {
   const later = listSlotNumbers(firstUnchosen, Math.min(log.length, firstUnchosen + MAX_SLOTS_PER_MESSAGE))
   return { upTo: firstUnchosen - 1, also: later.filter((slot) => isSlotKnownChosen(log, slot)) }
 }
@@ -107,8 +107,8 @@ export const learnAnnouncedSlots = defineMultiPaxosAction<'accept' | 'heartbeat'
   )
 })
 
-export const answerCatchUpRequest = defineMultiPaxosAction<'catchUp'>((step, { from, message }) => {
-  const entries = reportPaxosSlots(step.server.log, message.slots).filter(({ isChosen }) => isChosen)
+export const answerPaxosCatchUp = defineMultiPaxosAction<'catchUp'>((step, { from, message }) => {
+  const entries = toReportedPaxosSlots(step.server.log, message.slots).filter(({ isChosen }) => isChosen)
   if (entries.length > 0) step.emit(send(from, { type: 'chosen', entries }))
 })
 

@@ -1,5 +1,5 @@
 import { multiPaxosSpec, type MultiPaxosMessage } from '../definitions.ts'
-import type { GroupLeaderTxn, MultiPaxosServer } from '../server-state.ts'
+import type { GroupLeaderTxn, MultiPaxosServerState } from '../server-state.ts'
 import {
   formatAccountBalances,
   formatPaxosGroupNames,
@@ -8,7 +8,7 @@ import {
 } from '../bank-transaction-model.ts'
 import type { AmountsByAccount, GroupTxn } from '../bank-transaction-model.ts'
 import { executeChosenSlots, type ApplySlotValue } from './acceptor.ts'
-import { decideTxnOutcome, finishCoordinatingTxn, repeatTxnDecision, startCoordinatingTxn } from './coordinator.ts'
+import { decideTxnOutcome, finishCoordinatingTxn, resendTxnDecision, startCoordinatingTxn } from './coordinator.ts'
 import { getGroupTxnNoteValues, findGroupLockHolder, findLoggedTxnOutcome } from './leader-transaction-helpers.ts'
 import { getNextTxnRetryTime, listOwnTxnAccounts } from './leader-transaction-helpers.ts'
 import { removeGroupLeaderTxn, setGroupLeaderTxn } from './leader-transaction-helpers.ts'
@@ -55,11 +55,11 @@ export const executeChosenTxnRecords = defineMultiPaxosAction((step) => executeC
 export const recoverTxnRecords = defineMultiPaxosAction((step) => advancePaxosLog(step, applyRecord))
 
 /** A new leader knows its group's prepared transactions and decisions only after it has executed the open slots. */
-export const hasExecutedRecoveredSlots = ({ firstUnchosen, nextSlot }: MultiPaxosServer): boolean =>
+export const hasExecutedRecoveredSlots = ({ firstUnchosen, nextSlot }: MultiPaxosServerState): boolean =>
   firstUnchosen >= nextSlot
 
 /** Returns the new balances of the group's accounts, or `undefined` if one of them would be negative. */
-function computeWrites(server: MultiPaxosServer, txn: GroupTxn): AmountsByAccount | undefined {
+function computeWrites(server: MultiPaxosServerState, txn: GroupTxn): AmountsByAccount | undefined {
   const writes = listOwnTxnAccounts(server, txn).map(
     (account) => [account, (server.shard.balances[account] ?? 0) + (txn.changes[account] ?? 0)] as const,
   )
@@ -73,7 +73,7 @@ function grantLock(step: MultiPaxosStepBuilder): void {
     const outcome = findLoggedTxnOutcome(step.server, txn)
     if (outcome) {
       removeGroupLeaderTxn(step, txn)
-      repeatTxnDecision(step, txn, outcome, txn.client)
+      resendTxnDecision(step, txn, outcome, txn.client)
     } else if (!findGroupLockHolder(step.server)) {
       const start = txn.groups[0] === step.server.group ? startCoordinatingTxn : startPreparingTxn
       start(step, txn, computeWrites(step.server, txn))
@@ -81,7 +81,7 @@ function grantLock(step: MultiPaxosStepBuilder): void {
   }
 }
 
-const getNextDeadline = ({ txns }: MultiPaxosServer): number =>
+const getNextDeadline = ({ txns }: MultiPaxosServerState): number =>
   Math.min(...txns.map(({ retryAt = Infinity, abortAt = Infinity }) => Math.min(retryAt, abortAt)))
 
 export const advanceGroupTxns = defineMultiPaxosAction((step) => {

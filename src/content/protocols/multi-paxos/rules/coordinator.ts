@@ -1,8 +1,8 @@
 import { msToMicros, type NodeId } from '../../../../core/engine/protocol.ts'
 import { multiPaxosSpec, type MultiPaxosEventOf } from '../definitions.ts'
-import type { GroupLeaderTxn, MultiPaxosServer } from '../server-state.ts'
-import { findTransferPayer, formatPaxosGroupNames, getGroupOfAccount } from '../bank-transaction-model.ts'
-import { listAccountNames, parseTransferChanges } from '../bank-transaction-model.ts'
+import type { GroupLeaderTxn, MultiPaxosServerState } from '../server-state.ts'
+import { findTransferPayer, formatPaxosGroupNames, getPaxosGroupOfAccount } from '../bank-transaction-model.ts'
+import { listAccountNames, parseBankTransfer } from '../bank-transaction-model.ts'
 import type { AmountsByAccount, GroupTxn, GroupTxnOutcome } from '../bank-transaction-model.ts'
 import { getGroupTxnNoteValues, findGroupLeaderTxn, findLoggedTxnOutcome } from './leader-transaction-helpers.ts'
 import { getNextTxnRetryTime, queueTxnForLock, rememberGroupLeader } from './leader-transaction-helpers.ts'
@@ -16,11 +16,11 @@ const { note, send } = multiPaxosSpec
 
 type Request = MultiPaxosEventOf<'request'>
 
-function parseTransfer({ groups, clients }: MultiPaxosServer, { from, message }: Request): GroupTxn | undefined {
+function parseTransfer({ groups, clients }: MultiPaxosServerState, { from, message }: Request): GroupTxn | undefined {
   const { id, session, serial, op, key = '', value = 100 } = message
-  const changes = parseTransferChanges(key, value, groups.length)
+  const changes = parseBankTransfer(key, value, groups.length)
   if (!changes || op !== 'transfer') return undefined
-  const involved = new Set(Object.keys(changes).map((account) => getGroupOfAccount(account, groups.length)))
+  const involved = new Set(Object.keys(changes).map((account) => getPaxosGroupOfAccount(account, groups.length)))
   // The clients take turns at the numbers, so that no server has to assign them.
   const number = (serial - 1) * Math.max(1, clients.length) + Math.max(0, clients.indexOf(from)) + 1
   return {
@@ -34,14 +34,15 @@ function parseTransfer({ groups, clients }: MultiPaxosServer, { from, message }:
   }
 }
 
-export const isInvalidTransfer = (server: MultiPaxosServer, event: Request): boolean => !parseTransfer(server, event)
+export const isInvalidTransfer = (server: MultiPaxosServerState, event: Request): boolean =>
+  !parseTransfer(server, event)
 
-export const rejectTransfer = defineMultiPaxosAction<'request'>((step, { from, message: { id } }) => {
+export const rejectBankTransfer = defineMultiPaxosAction<'request'>((step, { from, message: { id } }) => {
   const accounts = listAccountNames(step.server.groups.length).join(', ')
   step.emit(send(from, { type: 'response', id, outcome: 'failed' }), note('invalidTransfer', { accounts }))
 })
 
-export const isCoordinatedByOtherGroup = (server: MultiPaxosServer, event: Request): boolean =>
+export const isCoordinatedByOtherGroup = (server: MultiPaxosServerState, event: Request): boolean =>
   parseTransfer(server, event)?.groups[0] !== server.group
 
 export const redirectToCoordinatorGroup = defineMultiPaxosAction<'request'>((step, event) => {
@@ -50,11 +51,11 @@ export const redirectToCoordinatorGroup = defineMultiPaxosAction<'request'>((ste
   step.emit(send(event.from, { type: 'redirect', id: event.message.id, ...(leader !== undefined && { leader }) }))
 })
 
-export const queueTransfer = defineMultiPaxosAction<'request'>((step, event) => {
+export const queueBankTransfer = defineMultiPaxosAction<'request'>((step, event) => {
   const txn = parseTransfer(step.server, event)
   if (!txn) return
   const outcome = findLoggedTxnOutcome(step.server, txn)
-  if (outcome) repeatTxnDecision(step, txn, outcome, txn.client)
+  if (outcome) resendTxnDecision(step, txn, outcome, txn.client)
   else if (!findGroupLeaderTxn(step.server, txn)) queueTxnForLock(step, txn)
 })
 
@@ -134,7 +135,7 @@ export const countParticipantGroupAck = defineMultiPaxosAction<'ack'>((step, { f
   else setGroupLeaderTxn(step, { ...entry, waitingFor })
 })
 
-export function repeatTxnDecision(
+export function resendTxnDecision(
   step: MultiPaxosStepBuilder,
   txn: GroupTxn,
   outcome: GroupTxnOutcome,
@@ -147,10 +148,10 @@ export function repeatTxnDecision(
 }
 
 /** Aborts a transaction that an earlier leader left undecided. The abort must be chosen too: this leader may be stale. */
-export const answerDecisionRequest = defineMultiPaxosAction<'inquiry'>((step, { from, message: { txn } }) => {
+export const answerTxnDecisionRequest = defineMultiPaxosAction<'inquiry'>((step, { from, message: { txn } }) => {
   rememberGroupLeader(step, from)
   const outcome = findLoggedTxnOutcome(step.server, txn)
-  if (outcome) repeatTxnDecision(step, txn, outcome, from)
+  if (outcome) resendTxnDecision(step, txn, outcome, from)
   else if ((findGroupLeaderTxn(step.server, txn)?.phase ?? 'waiting') === 'waiting') {
     step.emit(note('abortsUnknown', { ...getGroupTxnNoteValues(step, txn), from }))
     decideTxnOutcome(step, { txn, holdsLock: false, writes: {} }, 'abort')

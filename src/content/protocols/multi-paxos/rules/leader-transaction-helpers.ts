@@ -1,6 +1,6 @@
 import { msToMicros, type Micros, type NodeId } from '../../../../core/engine/protocol.ts'
 import { multiPaxosSpec, type MultiPaxosMessage } from '../definitions.ts'
-import type { GroupLeaderTxn, MultiPaxosServer } from '../server-state.ts'
+import type { GroupLeaderTxn, MultiPaxosServerState } from '../server-state.ts'
 import { formatPaxosGroupNames, getFromGroupTxnMap } from '../bank-transaction-model.ts'
 import type { GroupTxn, GroupTxnOutcome, GroupTxnRecord } from '../bank-transaction-model.ts'
 import type { MultiPaxosStepBuilder } from './step-builder.ts'
@@ -9,17 +9,17 @@ import type { MultiPaxosStepBuilder } from './step-builder.ts'
 
 const { note, send } = multiPaxosSpec
 
-export const findGroupLeaderTxn = ({ txns }: MultiPaxosServer, { id }: GroupTxn): GroupLeaderTxn | undefined =>
+export const findGroupLeaderTxn = ({ txns }: MultiPaxosServerState, { id }: GroupTxn): GroupLeaderTxn | undefined =>
   txns.find(({ txn }) => txn.id === id)
 
-export const findLoggedTxnOutcome = ({ shard }: MultiPaxosServer, txn: GroupTxn): GroupTxnOutcome | undefined =>
+export const findLoggedTxnOutcome = ({ shard }: MultiPaxosServerState, txn: GroupTxn): GroupTxnOutcome | undefined =>
   getFromGroupTxnMap(shard.outcomes, txn)
 
-export const listOwnTxnAccounts = ({ shard }: MultiPaxosServer, { changes }: GroupTxn): readonly string[] =>
+export const listOwnTxnAccounts = ({ shard }: MultiPaxosServerState, { changes }: GroupTxn): readonly string[] =>
   Object.keys(changes).filter((account) => account in shard.balances)
 
 /** Returns the transaction that holds the group's only lock. Every transaction uses all of the group's accounts. */
-export const findGroupLockHolder = ({ txns }: MultiPaxosServer): GroupTxn | undefined =>
+export const findGroupLockHolder = ({ txns }: MultiPaxosServerState): GroupTxn | undefined =>
   txns.find(({ holdsLock }) => holdsLock)?.txn
 
 /** Returns the values for a note about a transaction. The invariants identify it by `session` and `serial`. */

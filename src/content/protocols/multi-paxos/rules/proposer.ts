@@ -5,9 +5,9 @@ import type { MultiPaxosConfig, MultiPaxosEvent, MultiPaxosEventOf } from '../de
 import type { ReportedPaxosSlot } from '../log.ts'
 import { NO_OP_SLOT_VALUE, formatPaxosSlotValue, formatSlotsWithNoun, getPaxosSlot } from '../log.ts'
 import { isSlotKnownChosen, listSlotNumbers } from '../log.ts'
-import { IDLE_PROPOSER_STATE, type MultiPaxosServer } from '../server-state.ts'
+import { IDLE_PROPOSER_STATE, type MultiPaxosServerState } from '../server-state.ts'
 import { acceptSlotValue, executeChosenSlots, getChosenSlotNumbers, learnReportedSlots } from './acceptor.ts'
-import { reportPaxosSlots, type ApplySlotValue } from './acceptor.ts'
+import { toReportedPaxosSlots, type ApplySlotValue } from './acceptor.ts'
 import { defineMultiPaxosAction, type MultiPaxosStepBuilder } from './step-builder.ts'
 
 /** The proposer of every slot (§3). These rules know only the log's `members` and a function that applies a value. */
@@ -15,10 +15,10 @@ import { defineMultiPaxosAction, type MultiPaxosStepBuilder } from './step-build
 const { note, send, startTimer, stopTimer } = multiPaxosSpec
 
 /** Returns true for the first member of a new cluster, which starts phase 1 without waiting for a timeout. */
-export const isInitialPaxosProposer = ({ self, members, disk }: MultiPaxosServer): boolean =>
+export const isInitialPaxosProposer = ({ self, members, disk }: MultiPaxosServerState): boolean =>
   members[0] === self && disk === null
 
-export const startElectionTimer = defineMultiPaxosAction((step) =>
+export const startPaxosElectionTimer = defineMultiPaxosAction((step) =>
   step.emit(startTimer('election', ...step.config.electionTimeoutMs)),
 )
 
@@ -35,12 +35,12 @@ export const startNewBallot = defineMultiPaxosAction((step) => {
 
 function requestPromises(step: MultiPaxosStepBuilder): void {
   const { self, log, promised: ballot, firstUnchosen: from } = step.server
-  step.update({ promises: [{ from: self, entries: reportPaxosSlots(log, listSlotNumbers(from, log.length)) }] })
+  step.update({ promises: [{ from: self, entries: toReportedPaxosSlots(log, listSlotNumbers(from, log.length)) }] })
   step.sendToMembers({ type: 'prepare', ballot, from })
 }
 
 export const isNewPromiseForBallot = (
-  { promised, firstUnchosen, promises }: MultiPaxosServer,
+  { promised, firstUnchosen, promises }: MultiPaxosServerState,
   { from, message }: MultiPaxosEventOf<'promise'>,
 ): boolean =>
   message.ballot === promised && message.from === firstUnchosen && promises.every((other) => other.from !== from)
@@ -49,7 +49,7 @@ export const recordPromise = defineMultiPaxosAction<'promise'>((step, { from, me
   step.update({ promises: [...step.server.promises, { from, entries }] }),
 )
 
-export const hasMajorityOfPromises = ({ promises, members }: MultiPaxosServer): boolean =>
+export const hasMajorityOfPromises = ({ promises, members }: MultiPaxosServerState): boolean =>
   promises.length >= majorityOf(members.length)
 
 /** Ends phase 1. Every open slot up to the last used one gets its highest-ballot value, or else a no-op. */
@@ -94,7 +94,7 @@ export const becomePaxosLeader = defineMultiPaxosAction((step) => {
 
 export const noteAlreadyLeader = defineMultiPaxosAction<'op'>((step) => step.emit(note('alreadyLeader')))
 
-export const isNackForBallot = ({ promised }: MultiPaxosServer, { message }: MultiPaxosEventOf<'nack'>): boolean =>
+export const isNackForBallot = ({ promised }: MultiPaxosServerState, { message }: MultiPaxosEventOf<'nack'>): boolean =>
   message.ballot === promised
 
 /** Gives up the ballot. Clients time out and retry the commands that had no slot yet. */
@@ -107,7 +107,7 @@ export const stepDownAsProposer = defineMultiPaxosAction<'prepare' | 'accept' | 
 })
 
 /** Returns the owner of the highest ballot that the server knows, unless that is the server itself. */
-export function findPresumedPaxosLeader(server: MultiPaxosServer): NodeId | undefined {
+export function findPresumedPaxosLeader(server: MultiPaxosServerState): NodeId | undefined {
   const { self, members, promised, highestSeen } = server
   const owner = members[(Math.max(1, promised, highestSeen) - 1) % members.length]
   return owner === self ? undefined : owner
@@ -125,10 +125,10 @@ export const redirectToPaxosLeader = defineMultiPaxosAction<'request'>((step, { 
 export const getPaxosWindowSize = ({ algorithm, alpha }: MultiPaxosConfig): number =>
   algorithm === 'multi-paxos' ? alpha : 1
 
-const needsOwnPhase1 = ({ hasFreshPromises }: MultiPaxosServer, { algorithm, stableLeader }: MultiPaxosConfig) =>
+const needsOwnPhase1 = ({ hasFreshPromises }: MultiPaxosServerState, { algorithm, stableLeader }: MultiPaxosConfig) =>
   algorithm === 'multi-paxos' && !stableLeader && !hasFreshPromises
 
-export const mustRepeatPhase1 = (server: MultiPaxosServer, { config }: MultiPaxosEvent): boolean =>
+export const mustRepeatPhase1 = (server: MultiPaxosServerState, { config }: MultiPaxosEvent): boolean =>
   needsOwnPhase1(server, config) && server.queue.length > 0 && server.proposals.length === 0
 
 /** Runs phase 1 again with the same ballot, which separate instances of Paxos may share. */
@@ -180,13 +180,13 @@ function proposeNextSlot(step: MultiPaxosStepBuilder): boolean {
 }
 
 export const isNewAcceptanceForBallot = (
-  { promised, proposals }: MultiPaxosServer,
+  { promised, proposals }: MultiPaxosServerState,
   { from, message }: MultiPaxosEventOf<'accepted'>,
 ): boolean =>
   message.ballot === promised &&
   proposals.some(({ slot, acceptedBy }) => slot === message.slot && !acceptedBy.includes(from))
 
-export const recordAcceptance = defineMultiPaxosAction<'accepted'>((step, { from, message }) =>
+export const recordSlotAcceptance = defineMultiPaxosAction<'accepted'>((step, { from, message }) =>
   countAcceptance(step, message.slot, from),
 )
 

@@ -4,26 +4,26 @@ import { multiPaxosSpec } from '../definitions.ts'
 import type { MultiPaxosConfig, MultiPaxosEvent, MultiPaxosEventOf, MultiPaxosMessage } from '../definitions.ts'
 import type { PaxosSlotEntry } from '../log.ts'
 import { setSparseListItem } from '../sparse-list.ts'
-import type { MultiPaxosServer } from '../server-state.ts'
+import type { MultiPaxosServerState } from '../server-state.ts'
 
 /** Collects the changes and effects of one action, so that each rule sees the result of the rules before it. */
 export class MultiPaxosStepBuilder {
-  server: MultiPaxosServer
-  patch: Partial<MultiPaxosServer> | undefined
+  server: MultiPaxosServerState
+  patch: Partial<MultiPaxosServerState> | undefined
   readonly effects: EngineEffect[] = []
   readonly config: MultiPaxosConfig
   readonly now: Micros
   /** The tier of notes about single slots. In a run with transactions, they are background. */
   readonly slotTier: NoteSignificance
 
-  constructor(server: MultiPaxosServer, { config, mono }: MultiPaxosEvent) {
+  constructor(server: MultiPaxosServerState, { config, mono }: MultiPaxosEvent) {
     this.server = server
     this.config = config
     this.now = mono
     this.slotTier = config.algorithm === 'multi-paxos' ? 'significant' : 'routine'
   }
 
-  update(patch: Partial<MultiPaxosServer>): void {
+  update(patch: Partial<MultiPaxosServerState>): void {
     if (!this.patch) this.server = { ...this.server }
     this.patch = Object.assign(this.patch ?? {}, patch)
     Object.assign(this.server, patch)
@@ -48,7 +48,7 @@ export const defineMultiPaxosAction =
   <Type extends MultiPaxosEvent['type'] = MultiPaxosEvent['type']>(
     rule: (step: MultiPaxosStepBuilder, event: MultiPaxosEventOf<Type>) => void,
   ) =>
-  (server: MultiPaxosServer, event: MultiPaxosEventOf<Type>): HandlerResult<MultiPaxosServer> => {
+  (server: MultiPaxosServerState, event: MultiPaxosEventOf<Type>): HandlerResult<MultiPaxosServerState> => {
     const step = new MultiPaxosStepBuilder(server, event)
     rule(step, event)
     const { patch, effects } = step

@@ -2,11 +2,11 @@ import { cutLinkAt, healAt } from '../../testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
 import { workloadWriteOp } from '../../testing/scenario-builders.ts'
 import {
-  createReplicatedCommitScenario,
+  createReplicated2pcScenario,
   participantFailoverScenario,
   outOfOrderSlotsScenario,
   workloadTransferOp,
-} from './runs.ts'
+} from './test-scenarios.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'F15', variant: 'fixed', untilMs: 120 },
@@ -33,11 +33,11 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
         healAt(900),
       ],
     },
-    createReplicatedCommitScenario(1, {
+    createReplicated2pcScenario(1, {
       workload: [workloadTransferOp(30, 'A>B'), workloadTransferOp(31, 'A>B', 9000, 'c2')],
     }),
     // Refused transfers, a lost vote, a lost Ack and a lost response, and then a vote timeout.
-    createReplicatedCommitScenario(2, {
+    createReplicated2pcScenario(2, {
       knobs: { clientTimeoutMs: 600, clientRetries: 1 },
       endMs: 3500,
       workload: [

@@ -1,7 +1,7 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
 import { isSameList } from '../../../../lib/lists.ts'
 import { isVersionVectorAtMost, toVersionVector } from '../causal-history.ts'
-import { compareTimestamps, maxTimestamp, type WriteTimestamp } from '../timestamps.ts'
+import { compareWriteTimestamps, maxTimestamp, type WriteTimestamp } from '../timestamps.ts'
 import { usesLogicalClock, multiWriterRegisterSpec } from '../definitions.ts'
 import type {
   RegisterConfig,
@@ -12,7 +12,7 @@ import type {
 } from '../definitions.ts'
 import {
   versionDescendsFrom,
-  isSameVersion,
+  isSameRegisterVersion,
   formatVersionClock,
   getWriteCausalHistory,
   formatRegisterValue,
@@ -42,7 +42,7 @@ export function sendAntiEntropySync(
   return { effects: [...syncs, startTimer('sync', config.syncEveryMs)] }
 }
 
-export function handleRemoteVersions(
+export function mergeRemoteRegisterVersions(
   server: RegisterServerState,
   { message, config }: RegisterEventOf<'replicate' | 'sync'>,
 ): RegisterHandlerResult {
@@ -100,7 +100,7 @@ export function mergeRegisterVersion(
   incoming: RegisterVersion,
   config: RegisterConfig,
 ): VersionMergeResult {
-  const duplicate = stored.find((version) => isSameVersion(version, incoming))
+  const duplicate = stored.find((version) => isSameRegisterVersion(version, incoming))
   if (duplicate) return { versions: stored, outcome: 'same', comparedTo: duplicate }
   const [first] = stored
   if (first === undefined) return { versions: [incoming], outcome: 'newer' }
@@ -112,14 +112,14 @@ export function mergeRegisterVersion(
 
 function lastWriteWins(stored: Versions, incoming: RegisterVersion, config: RegisterConfig): VersionMergeResult {
   const best = stored.reduce((a, b) => (wins(b, a, config) ? b : a))
-  const order = compareTimestamps(incoming.stamp, best.stamp)
+  const order = compareWriteTimestamps(incoming.stamp, best.stamp)
   const won = wins(incoming, best, config)
   const outcome = order === 0 ? (won ? 'tieWon' : 'tieLost') : won ? 'newer' : 'older'
   return { versions: [won ? incoming : best], outcome, comparedTo: best }
 }
 
 function wins(incoming: RegisterVersion, stored: RegisterVersion, { ties }: RegisterConfig): boolean {
-  const order = compareTimestamps(incoming.stamp, stored.stamp)
+  const order = compareWriteTimestamps(incoming.stamp, stored.stamp)
   if (order !== 0) return order > 0
   switch (ties) {
     case 'keep':
@@ -158,7 +158,7 @@ const supersedes = (a: RegisterVersion, b: RegisterVersion, config: RegisterConf
 const sortKey = ({ by, stamp, op }: RegisterVersion): string => `${by} ${stamp.time} ${op}`
 
 /** Formats an incoming and a stored version of a key, for the text that explains which one wins. */
-export const formatVersionPair = (key: string, incoming: RegisterVersion, stored: RegisterVersion) => ({
+export const formatCompetingVersions = (key: string, incoming: RegisterVersion, stored: RegisterVersion) => ({
   what: formatRegisterAssignment(key, incoming),
   stamp: formatVersionClock(incoming),
   held: formatRegisterAssignment(key, stored),
@@ -176,7 +176,7 @@ function getMergeNotes(
   config: RegisterConfig,
 ): readonly EngineEffect[] {
   if (comparedTo === undefined) return []
-  const values = formatVersionPair(key, incoming, comparedTo)
+  const values = formatCompetingVersions(key, incoming, comparedTo)
   const isVector = config.order === 'version vector'
   switch (outcome) {
     case 'same':

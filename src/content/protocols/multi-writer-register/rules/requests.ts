@@ -18,9 +18,14 @@ import {
   type CausalContext,
   type RegisterServerState as State,
 } from '../definitions.ts'
-import { formatVersionClock, getWriteCausalHistory, highestTimestamp, formatRegisterValue } from '../versions.ts'
+import {
+  formatVersionClock,
+  getWriteCausalHistory,
+  getHighestVersionTimestamp,
+  formatRegisterValue,
+} from '../versions.ts'
 import type { RegisterVersion } from '../versions.ts'
-import { formatVersionPair, formatRegisterAssignment, storeRegisterVersion } from './anti-entropy-and-merge.ts'
+import { formatCompetingVersions, formatRegisterAssignment, storeRegisterVersion } from './anti-entropy-and-merge.ts'
 import { ackWriteAfterCommitWait } from './commit-wait.ts'
 
 const { note, send, sendToOthers } = multiWriterRegisterSpec
@@ -49,7 +54,7 @@ export function handleRegisterRead({ disk }: State, { from, message }: EventOf<'
 
 /** Returns what a client has seen after reading `versions`: their highest timestamp and causal history. */
 const toCausalContext = (versions: readonly RegisterVersion[]): CausalContext => ({
-  stamp: highestTimestamp(versions),
+  stamp: getHighestVersionTimestamp(versions),
   history: versions
     .filter(({ stamp }) => stamp.kind === 'vector')
     .reduce((history, version) => mergeCausalHistories(history, getWriteCausalHistory(version)), emptyCausalHistory),
@@ -113,7 +118,7 @@ export function handleTimestampRequest(server: State, event: EventOf<'ask'>): Re
   }
   if (config.order === 'sequencer') return isSequencer(server) ? issueSequenceNumber(server, event) : {}
   const stored = config.after === 'servers' ? (server.disk.store[key] ?? []) : []
-  return { effects: [send(from, { type: 'tell', id, answer: 'fine', stamp: highestTimestamp(stored) })] }
+  return { effects: [send(from, { type: 'tell', id, answer: 'fine', stamp: getHighestVersionTimestamp(stored) })] }
 }
 
 /** Returns how far a timestamp is ahead of the local clock, or 0 for a counter timestamp. */
@@ -181,7 +186,7 @@ function acceptWrite(
   const { patch, effects = [] } = ackWriteAfterCommitWait(server, client, request, toCausalContext([version]), event)
   const what = formatRegisterAssignment(key, version)
   const followUp = isDropped
-    ? [note('saysOkAndDrops', { ...formatVersionPair(key, version, stored), client }, 'surprising')]
+    ? [note('saysOkAndDrops', { ...formatCompetingVersions(key, version, stored), client }, 'surprising')]
     : [
         ...sendToOthers(server, { type: 'replicate', key, version }),
         note('stamps', { client, what, stamp: formatVersionClock(version) }, 'routine'),

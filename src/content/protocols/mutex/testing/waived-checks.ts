@@ -1,7 +1,7 @@
-import type { GetWaivedChecks } from '../../testing/waived-checks.ts'
+import type { WaivedChecksGetter } from '../../testing/waived-checks.ts'
 
 /** Regeneration creates a second token whenever the first one is slow, and the basic form of Maekawa can deadlock. */
-export const getWaivedChecks: GetWaivedChecks = ({ knobs: { algorithm, regenerate, deadlockHandling } = {} }) => {
+export const getWaivedChecks: WaivedChecksGetter = ({ knobs: { algorithm, regenerate, deadlockHandling } = {} }) => {
   if (algorithm === 'token-ring' && regenerate) return ['mutual-exclusion', 'one-token']
   return algorithm === 'maekawa' && !deadlockHandling ? ['every-request-granted'] : []
 }

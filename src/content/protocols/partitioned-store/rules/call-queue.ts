@@ -1,6 +1,6 @@
 import type { EngineEffect } from '../../../../core/engine/protocol.ts'
 import { getDataPartitionHosts, getPartitionForKey } from '../membership-and-placement.ts'
-import { findUnsoldVoltRow } from '../stored-procedures.ts'
+import { findFreeVoltRow } from '../stored-procedures.ts'
 import {
   applyVoltHostUpdates,
   toVoltHandlerResult,
@@ -14,7 +14,7 @@ import {
   type VoltEventOf,
   type VoltStateWithEffects,
 } from '../definitions.ts'
-import { toProcedureCall, isVoltLeaderCaughtUp, executeAndReplicate } from './replication.ts'
+import { toProcedureCall, isVoltLeaderCaughtUp, executeAndReplicateCall } from './replication.ts'
 
 const { note, send, startTimerUntil } = partitionedStoreSpec
 
@@ -93,7 +93,7 @@ function startOrWait(host: VoltHostState, entry: QueuedProcedureCall, event: Vol
   const { calls, ...rest } = getNextSlice(entry, event.config)
   const running = { ...entry, ...rest, endsAt: event.mono + callMs * 1000 * calls }
   const replica = host.replicas[partition]
-  const found = replica && findUnsoldVoltRow(replica, call.key, event.config)
+  const found = replica && findFreeVoltRow(replica, call.key, event.config)
   if (rules['one-at-a-time'] || !client || call.procedure === 'prices' || found === undefined) return append(running)
   const { state } = append({ ...running, call: { ...call, found } })
   return { state, effects: isBusy ? [note('overlaps', { client, row: `${call.key} ${found}` })] : [] }
@@ -136,6 +136,6 @@ function finishCall(
 ): VoltStateWithEffects {
   const replica = host.replicas[partition]
   if (client === null || !replica) return { state: host, effects: [] }
-  if (call.procedure !== 'prices') return executeAndReplicate(host, partition, replica, { call, client }, event)
+  if (call.procedure !== 'prices') return executeAndReplicateCall(host, partition, replica, { call, client }, event)
   return { state: host, effects: [send(client, { type: 'response', id: call.id, outcome: 'ok' })] }
 }

@@ -1,9 +1,9 @@
 import { toVoltHandlerResult } from '../definitions.ts'
 import type { NodeId } from '../../../../core/engine/protocol.ts'
-import type { ClusterMembership } from '../membership-and-placement.ts'
+import type { VoltMembership } from '../membership-and-placement.ts'
 import type { ClusterJoinRequest } from '../messages.ts'
 import type { VoltHandlerResult, VoltInputEvent, VoltHostState, VoltEventOf } from '../definitions.ts'
-import { createJoinRequest, proposeMembership, joinClusterAndResetData } from './membership.ts'
+import { createJoinRequest, proposeVoltMembership, joinClusterAndResetData } from './membership.ts'
 
 // After a total failure, the database restarts from disk once all hosts are back. Each partition is restored from the
 // hosts of the latest epoch that had it, because earlier epochs may hold calls that never committed.
@@ -26,7 +26,7 @@ export const canRestartCluster = (host: VoltHostState): boolean =>
   host.members.every((member) => getJoinRequest(host, member) !== undefined) &&
   host.members.find((member) => getJoinRequest(host, member)?.saved) === host.self
 
-export function restartCluster(host: VoltHostState, event: VoltInputEvent): VoltHandlerResult {
+export function restoreClusterFromDisk(host: VoltHostState, event: VoltInputEvent): VoltHandlerResult {
   const { disk, members } = host
   if (!disk) return {}
   const joins = members.flatMap((member) => getJoinRequest(host, member) ?? [])
@@ -35,10 +35,10 @@ export function restartCluster(host: VoltHostState, event: VoltInputEvent): Volt
     for (const partition of saved?.partitions ?? [])
       savedIn[partition] = Math.max(savedIn[partition] ?? 0, saved?.epoch ?? 0)
   const epoch = Math.max(...joins.map(({ saved }) => saved?.epoch ?? 0))
-  const cluster: ClusterMembership = { epoch, hosts: [], catalog: disk.catalog, savedIn }
+  const cluster: VoltMembership = { epoch, hosts: [], catalog: disk.catalog, savedIn }
   const lastContactAt = Object.fromEntries(members.map((member) => [member, event.mono]))
   const hosts = joins.map((join) => join.host)
   return toVoltHandlerResult(
-    proposeMembership({ ...joinClusterAndResetData(host, cluster), lastContactAt }, hosts, event),
+    proposeVoltMembership({ ...joinClusterAndResetData(host, cluster), lastContactAt }, hosts, event),
   )
 }

@@ -1,5 +1,5 @@
 import { countWithNoun } from '../../../../lib/format-text.ts'
-import type { ClusterMembership } from '../membership-and-placement.ts'
+import type { VoltMembership } from '../membership-and-placement.ts'
 import { appendToCommandLog, snapshotDataPartitions, type VoltHostDisk } from '../snapshots-and-command-log.ts'
 import type { StoredProcedureCall } from '../stored-procedures.ts'
 import { partitionedStoreSpec } from '../definitions.ts'
@@ -35,7 +35,10 @@ export const flushCommandLog = (host: State, { commandLog }: VoltConfig): State 
     : withSaved(host, appendToCommandLog(host.disk?.saved ?? {}, host.replicas, host.unlogged))
 
 /** Takes a snapshot on the first heartbeat of each snapshot interval, so all hosts do so at about the same time. */
-export function snapshotIfDue(host: State, { mono, config }: VoltEventOf<'heartbeatTimeout'>): VoltStateWithEffects {
+export function takeVoltSnapshotIfDue(
+  host: State,
+  { mono, config }: VoltEventOf<'heartbeatTimeout'>,
+): VoltStateWithEffects {
   const { snapshotEveryMs, heartbeatMs } = config
   const isDue = snapshotEveryMs > 0 && mono % (snapshotEveryMs * 1000) < heartbeatMs * 1000
   const hasChanged = Object.entries(host.replicas).some(
@@ -50,7 +53,7 @@ export function snapshotIfDue(host: State, { mono, config }: VoltEventOf<'heartb
 }
 
 /** Saves a new cluster membership to disk, and drops the saved partitions that the host no longer has. */
-export function persistMembership(host: State, cluster: ClusterMembership, config: VoltConfig): State {
+export function persistVoltMembership(host: State, cluster: VoltMembership, config: VoltConfig): State {
   if (config.snapshotEveryMs === 0 && config.commandLog === 'off') return host
   const { disk, replicas } = flushCommandLog(host, config)
   const retained = Object.entries(disk?.saved ?? {}).filter(([partition]) => replicas[Number(partition)])

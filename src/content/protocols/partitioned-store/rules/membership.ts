@@ -5,10 +5,10 @@ import {
   assignDataPartitionsToHosts,
   createHostIncarnationId,
   coversAllDataPartitions,
-  survivesNetworkSplit,
+  isSurvivingSideOfSplit,
   hostIdToNodeId,
 } from '../membership-and-placement.ts'
-import type { ClusterMembership, HostIncarnationId } from '../membership-and-placement.ts'
+import type { VoltMembership, HostIncarnationId } from '../membership-and-placement.ts'
 import { createVoltPartitionReplica } from '../stored-procedures.ts'
 import type { ClusterJoinRequest } from '../messages.ts'
 import {
@@ -35,7 +35,7 @@ import {
   sendToHosts,
 } from './replication.ts'
 import { abortMultiPartitionCalls, resendFragmentMessages } from './multi-partition.ts'
-import { persistMembership, snapshotIfDue } from './durability.ts'
+import { persistVoltMembership, takeVoltSnapshotIfDue } from './durability.ts'
 
 const { note, startTimer, stopTimer } = partitionedStoreSpec
 
@@ -45,7 +45,7 @@ export const isBootAtTimeZero = (_host: State, { mono }: EventOf<'start'>): bool
 export function formInitialCluster({ self, members }: State, { config }: EventOf<'start'>): Result {
   const { stock, splitBy } = config
   const catalog = { homes: assignDataPartitionsToHosts(members, config), stock, ...(splitBy !== 'key' && { splitBy }) }
-  const cluster: ClusterMembership = {
+  const cluster: VoltMembership = {
     epoch: 1,
     hosts: members.map((member) => createHostIncarnationId(member, 0)),
     catalog,
@@ -55,7 +55,7 @@ export function formInitialCluster({ self, members }: State, { config }: EventOf
   const replicas = Object.fromEntries(
     getHostedPartitions(base).map((partition) => [partition, createVoltPartitionReplica(stock)]),
   )
-  const state = persistMembership({ ...base, lastContactAt, replicas }, cluster, config)
+  const state = persistVoltMembership({ ...base, lastContactAt, replicas }, cluster, config)
   return { patch: state, effects: [...sendHeartbeats(state), startHeartbeatTimer(config)] }
 }
 
@@ -69,8 +69,10 @@ function sendHeartbeats(host: State): readonly EngineEffect[] {
   return sendToHosts(getVoltHostPeers(host), { type: 'heartbeat', cluster, next: proposal, standings })
 }
 
-export function handleHeartbeatTimeout(host: State, event: EventOf<'heartbeatTimeout'>): Result {
-  const { state, effects } = applyVoltHostUpdates(snapshotIfDue(host, event), (saved) => detectFailures(saved, event))
+export function handleVoltHeartbeatTimer(host: State, event: EventOf<'heartbeatTimeout'>): Result {
+  const { state, effects } = applyVoltHostUpdates(takeVoltSnapshotIfDue(host, event), (saved) =>
+    detectFailures(saved, event),
+  )
   return { patch: state, effects: [...effects, startHeartbeatTimer(event.config)] }
 }
 
@@ -93,7 +95,7 @@ function detectFailures(host: State, event: EventOf<'heartbeatTimeout'>): VoltSt
     }
   const effects = suspects.map((peer) => note('misses', { peer, silentMs: Math.round(silentMs(peer)) }))
   return applyVoltHostUpdates({ state, effects }, () =>
-    commitCallsInLedPartitions(proposeMembership(state, hostsWithout(state, suspects), event), config),
+    commitCallsInLedPartitions(proposeVoltMembership(state, hostsWithout(state, suspects), event), config),
   )
 }
 
@@ -103,7 +105,7 @@ export const stopVoltHeartbeats = (): Result => ({ effects: [stopTimer('heartbea
 export const isHeartbeatFromOwnCluster = (host: State, { from }: EventOf<'heartbeat'>): boolean =>
   getVoltHostPeers(host).includes(from)
 
-export function handleHostHeartbeat(host: State, event: EventOf<'heartbeat'>): Result {
+export function handleVoltHeartbeat(host: State, event: EventOf<'heartbeat'>): Result {
   const { from, message, mono } = event
   const state = { ...host, lastContactAt: { ...host.lastContactAt, [from]: mono } }
   const update = applyVoltHostUpdates(catchUpEpoch(state, event), (current) =>
@@ -123,7 +125,7 @@ function catchUpEpoch(host: State, event: EventOf<'heartbeat'>): VoltStateWithEf
   if (cluster.epoch <= host.cluster.epoch) return { state: host, effects: [] }
   if (cluster.hosts.includes(host.id)) return enterEpoch(host, cluster, event)
   return isClusterMember(host)
-    ? proposeMembership(host, hostsWithout(host, cluster.hosts.map(hostIdToNodeId)), event)
+    ? proposeVoltMembership(host, hostsWithout(host, cluster.hosts.map(hostIdToNodeId)), event)
     : { state: host, effects: [] }
 }
 
@@ -136,13 +138,13 @@ const recordAllProgress = (host: State, event: EventOf<'heartbeat'>): VoltStateW
     { state: host, effects: [] },
   )
 
-const isDiskRestart = ({ savedIn }: ClusterMembership): boolean => savedIn !== undefined
+const isDiskRestart = ({ savedIn }: VoltMembership): boolean => savedIn !== undefined
 
 /**
  * Joins `cluster` and drops the host's data. If the whole cluster restarts from disk, the host keeps each partition for
  * which its disk has the latest saved epoch.
  */
-export const joinClusterAndResetData = (host: State, cluster: ClusterMembership): State => ({
+export const joinClusterAndResetData = (host: State, cluster: VoltMembership): State => ({
   ...host,
   cluster,
   replicas: Object.fromEntries(
@@ -174,7 +176,7 @@ const hostsWithout = (host: State, lost: readonly NodeId[]): readonly HostIncarn
   (host.proposal ?? host.cluster.hosts).filter((id) => !lost.includes(hostIdToNodeId(id)))
 
 /** Proposes the next cluster membership. Stops the host if the members may be a minority or lack some data. */
-export function proposeMembership(
+export function proposeVoltMembership(
   host: State,
   proposal: readonly HostIncarnationId[],
   event: VoltInputEvent,
@@ -187,7 +189,7 @@ export function proposeMembership(
   const state = { ...host, proposal, firstProposal }
   if (isClusterMember(host)) {
     // The first proposal counts too: the other hosts may already have admitted the joining host.
-    const before = [cluster.hosts, firstProposal].find((hosts) => !survivesNetworkSplit(hosts, proposal))
+    const before = [cluster.hosts, firstProposal].find((hosts) => !isSurvivingSideOfSplit(hosts, proposal))
     if (before && event.config.rules['partition-detection']) return stopAsMinority(state, before, proposal)
     if (!coversAllDataPartitions(cluster, proposal))
       return { state: { ...state, isStopped: true }, effects: [note('stopsIncomplete', {}, 'surprising')] }
@@ -225,7 +227,7 @@ function mergeProposal(
     : (proposal ?? proposed).filter((hostId) => proposed.includes(hostId))
   return proposal !== null && areSameHosts(remaining, proposal)
     ? enterIfAgreed(state, event)
-    : proposeMembership(state, remaining, event)
+    : proposeVoltMembership(state, remaining, event)
 }
 
 function enterIfAgreed(host: State, event: VoltInputEvent): VoltStateWithEffects {
@@ -236,7 +238,7 @@ function enterIfAgreed(host: State, event: VoltInputEvent): VoltStateWithEffects
 }
 
 /** Switches to a newly agreed membership. From now on, the host ignores hosts outside `cluster`. */
-function enterEpoch(host: State, cluster: ClusterMembership, event: VoltInputEvent): VoltStateWithEffects {
+function enterEpoch(host: State, cluster: VoltMembership, event: VoltInputEvent): VoltStateWithEffects {
   const { mono } = event
   const lastContactAt = Object.fromEntries(cluster.hosts.map((id) => [hostIdToNodeId(id), mono]))
   const leaderState = Object.fromEntries(
@@ -252,13 +254,13 @@ function enterEpoch(host: State, cluster: ClusterMembership, event: VoltInputEve
     lastContactAt,
     leaderState,
   }
-  const state = persistMembership(entered, cluster, event.config)
+  const state = persistVoltMembership(entered, cluster, event.config)
   return applyVoltHostUpdates({ state, effects: [membershipNote(host, cluster), ...sendHeartbeats(state)] }, (next) =>
     abortMultiPartitionCalls(next, event),
   )
 }
 
-function membershipNote(before: State, { epoch, hosts }: ClusterMembership): EngineEffect {
+function membershipNote(before: State, { epoch, hosts }: VoltMembership): EngineEffect {
   if (isDiskRestart(before.cluster)) return note('startsFromDisks', { hosts: hosts.length, epoch })
   if (!isClusterMember(before)) return note('isTakenIn', { hosts: hosts.length, epoch })
   return hosts.length === 1 ? note('goesOnAlone', { epoch }) : note('goesOn', { hosts: hosts.length, epoch })
@@ -269,12 +271,12 @@ export const canAdmitHost = ({ cluster: { hosts }, id, proposal }: State, { from
   hosts[0] === id && proposal === null && !hosts.some((hostId) => hostIdToNodeId(hostId) === from)
 
 export function admitHost(host: State, event: EventOf<'join'>): Result {
-  const update = proposeMembership(host, [...host.cluster.hosts, event.message.host], event)
+  const update = proposeVoltMembership(host, [...host.cluster.hosts, event.message.host], event)
   return { patch: update.state, effects: [note('admits', { peer: event.from }), ...update.effects] }
 }
 
 /** Restores a restarted host from disk and asks to join. The restored data is used only if all hosts restarted. */
-export function recoverHost(host: State, event: EventOf<'start'>): Result {
+export function recoverVoltHostFromDisk(host: State, event: EventOf<'start'>): Result {
   const { state, effects } = rejoinWithNewId(host, event)
   return { patch: state, effects: [...recoveryNotes(state), ...effects, startHeartbeatTimer(event.config)] }
 }

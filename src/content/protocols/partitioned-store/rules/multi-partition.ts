@@ -21,7 +21,7 @@ const { note, send } = partitionedStoreSpec
 export const isMultiPartitionCall = (_host: VoltHostState, { message, config }: VoltEventOf<'request'>): boolean =>
   message.op === 'prices' && config.priceList === 'divided'
 
-export function forwardToCoordinator(host: VoltHostState, event: VoltEventOf<'request'>): VoltHandlerResult {
+export function forwardMultiPartitionCall(host: VoltHostState, event: VoltEventOf<'request'>): VoltHandlerResult {
   const { epoch } = host.cluster
   const [leader] = getDataPartitionHosts(host.cluster, 0)
   const request = { call: toProcedureCall(event), client: event.from, askedOf: host.self }

@@ -1,7 +1,7 @@
 import type { EngineEffect, NodeId, Value } from '../../../../core/engine/protocol.ts'
 import { getDataPartitionHosts, hostIdToNodeId, getPartitionForKey } from '../membership-and-placement.ts'
 import {
-  reverseReplicaFreeRows,
+  reverseVoltFreeRowOrder,
   getVoltTableRows,
   executeProcedureCall,
   getVoltReplicaTable,
@@ -63,7 +63,7 @@ export function handleProcedureCall(host: VoltHostState, event: VoltEventOf<'req
   }
   if (!isVoltLeaderCaughtUp(host, partition)) return rejectProcedureCall(host, event)
   return toVoltHandlerResult(
-    executeAndReplicate(host, partition, replica, { call: toProcedureCall(event), client: from }, event),
+    executeAndReplicateCall(host, partition, replica, { call: toProcedureCall(event), client: from }, event),
   )
 }
 
@@ -86,7 +86,7 @@ export function toProcedureCall({ message, wall }: VoltEventOf<'request'>): Stor
   return { id, procedure, key, value, acceptedAt: wall }
 }
 
-export function executeAndReplicate(
+export function executeAndReplicateCall(
   host: VoltHostState,
   partition: number,
   replica: VoltPartitionReplica,
@@ -301,7 +301,7 @@ export const noteHostToldToHalt = (_host: VoltHostState, { from }: VoltEventOf<'
 })
 
 /** Replaces this host's copy of a partition with a newer one from another replica. */
-export function handleStateTransfer(host: VoltHostState, event: VoltEventOf<'copy'>): VoltHandlerResult {
+export function installDataPartitionCopy(host: VoltHostState, event: VoltEventOf<'copy'>): VoltHandlerResult {
   const { from, message } = event
   const { epoch, partition, copy } = message
   const isCatchingUp =
@@ -310,7 +310,7 @@ export function handleStateTransfer(host: VoltHostState, event: VoltEventOf<'cop
     return {}
   const { [partition]: _, ...unlogged } = host.unlogged
   const state = flushCommandLog(
-    withReplica({ ...host, unlogged }, partition, reverseReplicaFreeRows(copy)),
+    withReplica({ ...host, unlogged }, partition, reverseVoltFreeRowOrder(copy)),
     event.config,
   )
   return {
@@ -329,4 +329,4 @@ export const hasLostDataPartition = (host: VoltHostState): boolean =>
       ),
   )
 
-export const noteShardLostAllData = (): VoltHandlerResult => ({ effects: [note('stopsEmpty', {}, 'surprising')] })
+export const noteDataPartitionLost = (): VoltHandlerResult => ({ effects: [note('stopsEmpty', {}, 'surprising')] })

@@ -5,13 +5,13 @@ import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import { getVoltTableRows, getVoltReplicaTable } from '../stored-procedures.ts'
 import type { VoltHostState } from '../definitions.ts'
-import { isHostServing } from '../view.ts'
+import { isVoltHostServing } from '../view.ts'
 
 /** Builds a scenario with two fully replicated hosts, 10 ms apart, and a client 2 ms from each. */
 export const voltTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
   clusterTestScenario(protocol, { nodes: 2, knobs: { partitions: 1 } }, overrides)
 
-export function seatBookingTestOp(atMs: number, value = 'Ana', to = 'n1', client = 'c1'): WorkloadOpSpec {
+export function voltSeatBookingTestOp(atMs: number, value = 'Ana', to = 'n1', client = 'c1'): WorkloadOpSpec {
   return { atMs, client, op: 'order', key: 'seat', value, to }
 }
 
@@ -27,7 +27,7 @@ class PartitionedStoreTestRun extends TestRun<VoltHostState> {
         const state = node.state as NodeState<VoltHostState>
         const { hosts } = state.context.cluster
         if (state.up !== 'up') return state.up
-        return isHostServing(state) ? `serving ${hosts.length}` : state.leaf.path
+        return isVoltHostServing(state) ? `serving ${hosts.length}` : state.leaf.path
       })
   }
 

@@ -1,8 +1,8 @@
 import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import type { TestRun } from '../../../../core/engine/testing/test-run.ts'
-import { scenarioUsesOperation, type GetWaivedChecks } from '../../testing/waived-checks.ts'
+import { scenarioUsesOperation, type WaivedChecksGetter } from '../../testing/waived-checks.ts'
 
-export const getWaivedChecks: GetWaivedChecks = (scenario, replay) => [
+export const getWaivedChecks: WaivedChecksGetter = (scenario, replay) => [
   // `rejoin` discards the host's data, which is lost if there is no other replica.
   ...(scenarioUsesOperation(scenario, 'rejoin') && (scenario.nodes === 1 || scenario.knobs?.['kSafety'] === 0)
     ? ['acked-writes-survive']

@@ -1,6 +1,6 @@
 import { countWithNoun } from '../../../../lib/format-text.ts'
 import { microsToMs, type EngineEffect } from '../../../../core/engine/protocol.ts'
-import { maxCommonLogPrefix, getLogEntryEpoch, mergeLogEntries } from '../replicated-log.ts'
+import { getCommonLogPrefixBound, getLogEntryEpoch, mergeShippedLogEntries } from '../replicated-log.ts'
 import { primaryBackupSpec } from '../definitions.ts'
 import type {
   PrimaryBackupConfig,
@@ -78,8 +78,8 @@ export function appendEntriesOnBackup(
   const entries = message.type === 'ship' ? message.entries : []
   const disk = advanceEpoch(server.disk, epoch)
   const matches = getLogEntryEpoch(disk.log, length) === lastEpoch
-  const { log, removed } = matches ? mergeLogEntries(disk.log, length, entries) : { log: disk.log, removed: [] }
-  const matchLength = matches ? length + entries.length : maxCommonLogPrefix(log, length, lastEpoch)
+  const { log, removed } = matches ? mergeShippedLogEntries(disk.log, length, entries) : { log: disk.log, removed: [] }
+  const matchLength = matches ? length + entries.length : getCommonLogPrefixBound(log, length, lastEpoch)
   const commitIndex = Math.max(server.commitIndex, matches ? Math.min(message.safe, matchLength) : 0)
   // Truncated writes move to the rollback file.
   const undone = removed.filter(({ write }) => write !== null)

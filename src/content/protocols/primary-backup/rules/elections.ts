@@ -2,7 +2,7 @@ import { countWithNoun } from '../../../../lib/format-text.ts'
 import { chunkedListPush } from '../../../../core/engine/chunked-list.ts'
 import { msToMicros, type EngineEffect, type NodeId } from '../../../../core/engine/protocol.ts'
 import { getOtherMembers, majorityOf } from '../../../../core/protocol-kit/quorum.ts'
-import { getLogEnd, isSameLogEnd, isLogUpToDate, rebuildStoreFromLog } from '../replicated-log.ts'
+import { getLogEndPosition, isSameLogEnd, isLogUpToDate, rebuildStoreFromLog } from '../replicated-log.ts'
 import { primaryBackupSpec } from '../definitions.ts'
 import type {
   PrimaryBackupConfig,
@@ -28,7 +28,7 @@ type VoteRequest = EventOf<'requestVote'>
 export const isAutomaticFailover = (_server: PrimaryBackupServer, { config }: PrimaryBackupInputEvent): boolean =>
   config.failover === 'automatic'
 
-export function startPrimaryPreVote(server: PrimaryBackupServer, event: PrimaryBackupInputEvent): Result {
+export function startFailoverPreVote(server: PrimaryBackupServer, event: PrimaryBackupInputEvent): Result {
   const epoch = server.disk.epoch + 1
   const leader = server.knownPrimary ?? 'a primary'
   return {
@@ -42,7 +42,7 @@ export function startPrimaryPreVote(server: PrimaryBackupServer, event: PrimaryB
 }
 
 /** Starts a real election after a successful pre-vote. */
-export function startPrimaryElection(server: PrimaryBackupServer, { config }: PrimaryBackupInputEvent): Result {
+export function startFailoverElection(server: PrimaryBackupServer, { config }: PrimaryBackupInputEvent): Result {
   const { votes, members, disk } = server
   const values = { votes: votes.length, members: members.length, epoch: disk.epoch + 1 }
   return campaign(server, config, note('stands', values))
@@ -64,11 +64,11 @@ function campaign(server: PrimaryBackupServer, config: PrimaryBackupConfig, reas
 }
 
 function requestVotes(server: PrimaryBackupServer, epoch: number, dryRun: boolean): readonly EngineEffect[] {
-  const message = { type: 'requestVote', epoch, dryRun, ...getLogEnd(server.disk.log) } as const
+  const message = { type: 'requestVote', epoch, dryRun, ...getLogEndPosition(server.disk.log) } as const
   return sendToOthers(server, message)
 }
 
-export function handlePrimaryVoteRequest(server: PrimaryBackupServer, event: VoteRequest): Result {
+export function handleFailoverVoteRequest(server: PrimaryBackupServer, event: VoteRequest): Result {
   if (event.message.dryRun) return respondToPreVote(server, event)
   const { from, message, config } = event
   const advanced = advanceEpoch(server.disk, message.epoch)
@@ -154,7 +154,7 @@ export const hasVoteMajority = ({ votes, members }: PrimaryBackupServer): boolea
 
 const describeLogLength = ({ log }: PrimaryBackupDisk): string => countWithNoun(log.length, 'entry', 'entries')
 
-export function winPrimaryElection(server: PrimaryBackupServer, event: PrimaryBackupInputEvent): Result {
+export function winFailoverElection(server: PrimaryBackupServer, event: PrimaryBackupInputEvent): Result {
   const { disk, members, votes } = server
   const values = { votes: votes.length, members: members.length, entries: describeLogLength(disk), epoch: disk.epoch }
   return beginEpoch(server, disk.epoch, event, note('elected', values))
@@ -254,7 +254,7 @@ export const shouldResumePrimary = ({ disk }: PrimaryBackupServer, { config }: E
   disk.isPrimary && config.failover === 'manual'
 
 /** Resumes as primary after a restart under manual failover, unaware of any later promotion. */
-export const resumePrimary = (server: PrimaryBackupServer, event: EventOf<'start'>): Result =>
+export const resumeAsPrimary = (server: PrimaryBackupServer, event: EventOf<'start'>): Result =>
   becomePrimary(server, { ...server.disk }, event, note('resumed', { epoch: server.disk.epoch }))
 
 export function startAsStandby(server: PrimaryBackupServer, event: EventOf<'start'>): Result {

@@ -2,7 +2,7 @@ import { chunkedListSlice } from '../../../../core/engine/chunked-list.ts'
 import { msToMicros, microsToMs } from '../../../../core/engine/protocol.ts'
 import type { EngineEffect, Micros, NodeId } from '../../../../core/engine/protocol.ts'
 import { highestReachedByMajority } from '../../../../core/protocol-kit/quorum.ts'
-import { maxCommonLogPrefix, getLogEntryEpoch } from '../replicated-log.ts'
+import { getCommonLogPrefixBound, getLogEntryEpoch } from '../replicated-log.ts'
 import { primaryBackupSpec } from '../definitions.ts'
 import type {
   PrimaryBackupConfig,
@@ -23,7 +23,7 @@ export interface ServerActingAsPrimary extends PrimaryBackupServer {
   readonly primaryState: PrimaryVolatileState
 }
 
-export const hasPrimaryState = (server: PrimaryBackupServer): server is ServerActingAsPrimary =>
+export const isActingAsPrimary = (server: PrimaryBackupServer): server is ServerActingAsPrimary =>
   server.primaryState !== null
 
 // Log shipping. Entries that have not been shipped yet are lost if the primary fails.
@@ -45,7 +45,7 @@ export function shipLogBatch(
   server: PrimaryBackupServer,
   { config }: PrimaryBackupEventOf<'shipTimeout'>,
 ): PrimaryBackupHandlerResult {
-  if (!hasPrimaryState(server)) return {}
+  if (!isActingAsPrimary(server)) return {}
   const { primaryState, effects } = shipLogToAllBackups(server, config)
   if (shipsLogImmediately(config)) return { patch: { primaryState: { ...primaryState, isBatching: false } }, effects }
   return { patch: { primaryState }, effects: [...effects, startTimer('ship', config.shipEveryMs)] }
@@ -92,7 +92,7 @@ export function sendHeartbeatsToBackups(
   server: PrimaryBackupServer,
   { config }: PrimaryBackupEventOf<'heartbeatTimeout'>,
 ): PrimaryBackupHandlerResult {
-  if (!hasPrimaryState(server)) return {}
+  if (!isActingAsPrimary(server)) return {}
   const { disk, primaryState, commitIndex } = server
   const heartbeats = Object.entries(primaryState.backups).map(([id, { sentLength }]) => {
     const lastEpoch = getLogEntryEpoch(disk.log, sentLength)
@@ -168,7 +168,7 @@ export function fallBackToAsync(
   server: PrimaryBackupServer,
   event: PrimaryBackupEventOf<'semiSyncTimeout'>,
 ): PrimaryBackupHandlerResult {
-  if (!hasPrimaryState(server) || event.config.ack !== 'semi-sync') return {}
+  if (!isActingAsPrimary(server) || event.config.ack !== 'semi-sync') return {}
   const primaryState = { ...server.primaryState, isAsyncFallback: true }
   const { primary, effects } = advanceCommitAndAck(server, { ...server, primaryState }, event)
   const waitedMs = Math.round(microsToMs(event.mono - (primaryState.unacked[0]?.receivedAt ?? event.mono)))
@@ -186,7 +186,7 @@ export function handleLogShippingAck(
 ): PrimaryBackupHandlerResult {
   const { from, message, mono, config } = event
   const before = server.primaryState?.backups[from]
-  if (!hasPrimaryState(server) || !before || message.epoch !== server.disk.epoch) return {}
+  if (!isActingAsPrimary(server) || !before || message.epoch !== server.disk.epoch) return {}
   const peer = { ...updateProgress(server, before, message), lastAckAt: mono }
   const state = withPeer(server.primaryState, from, peer)
   const committed = advanceCommitAndAck(server, { ...server, primaryState: state }, event)
@@ -219,7 +219,7 @@ function updateProgress(
     const ackedLength = Math.max(peer.ackedLength, ack.length)
     return { ...peer, ackedLength, sentLength: Math.max(peer.sentLength, ackedLength) }
   }
-  const sentLength = maxCommonLogPrefix(disk.log, ack.length, ack.lastEpoch)
+  const sentLength = getCommonLogPrefixBound(disk.log, ack.length, ack.lastEpoch)
   return { ...peer, sentLength, ackedLength: Math.min(peer.ackedLength, sentLength) }
 }
 
@@ -268,7 +268,7 @@ export function setSyncStandbys(
 ): PrimaryBackupHandlerResult {
   const syncStandbys = parseStandbys(event.op.value, server)
   const updated = { ...server, disk: { ...server.disk, syncStandbys } }
-  const committed = hasPrimaryState(updated) ? advanceCommitAndAck(server, updated, event) : undefined
+  const committed = isActingAsPrimary(updated) ? advanceCommitAndAck(server, updated, event) : undefined
   const standbys = syncStandbys.length === 0 ? 'none' : syncStandbys.join(' and ')
   return {
     patch: { disk: updated.disk, ...(committed && toPatch(committed.primary)) },

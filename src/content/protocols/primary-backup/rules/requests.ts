@@ -11,7 +11,7 @@ import type {
 import {
   ackWriteToClient,
   getAckableLogLength,
-  hasPrimaryState,
+  isActingAsPrimary,
   advanceCommitAndAck,
   shipsLogImmediately,
   shipLogToAllBackups,
@@ -31,7 +31,7 @@ export function redirectToPrimary(
 }
 
 export function serveRequestAsPrimary(server: PrimaryBackupServer, event: Request): PrimaryBackupHandlerResult {
-  if (!hasPrimaryState(server)) return {}
+  if (!isActingAsPrimary(server)) return {}
   const { id, op, key = DEFAULT_KEY } = event.message
   if (op === 'write' || op === 'insert') return handleWrite(server, event)
   if (op !== 'read') return { effects: [send(event.from, { type: 'response', id, outcome: 'failed' })] }

@@ -7,7 +7,7 @@ import type {
   PrimaryBackupEventOf,
   PrimaryBackupServer,
 } from '../definitions.ts'
-import { hasPrimaryState } from './primary.ts'
+import { isActingAsPrimary } from './primary.ts'
 
 const { note, send, startTimer } = primaryBackupSpec
 
@@ -40,7 +40,7 @@ export function startSnapshotRestore(
 ): PrimaryBackupHandlerResult {
   const { id, key = '' } = message
   const { snapshot } = server.disk
-  if (!hasPrimaryState(server) || snapshot?.values[key] === undefined) {
+  if (!isActingAsPrimary(server) || snapshot?.values[key] === undefined) {
     return { effects: [send(from, { type: 'response', id, outcome: 'failed' }), note('noSnapshot', { key })] }
   }
   return {
@@ -63,7 +63,7 @@ export const rejectWhileRestoring = (
   id === primaryState?.pendingRestore?.id ? {} : { effects: [send(from, { type: 'response', id, outcome: 'failed' })] }
 
 export function finishKeyRestoreOnPrimary(server: PrimaryBackupServer): PrimaryBackupHandlerResult {
-  if (!hasPrimaryState(server) || server.primaryState.pendingRestore === null) return {}
+  if (!isActingAsPrimary(server) || server.primaryState.pendingRestore === null) return {}
   const { id, client, key } = server.primaryState.pendingRestore
   const value = server.disk.snapshot?.values[key] ?? null
   return {

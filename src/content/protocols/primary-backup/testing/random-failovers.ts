@@ -7,7 +7,7 @@ import { promoteToPrimaryAt } from './harness.ts'
 const FAULTS_UNTIL_MS = 3000
 
 /** Returns random test settings with two writers, primary failures, promotions and a final restart. */
-export function randomFailoverOverrides({ pick, integer }: KeyedRng): RandomScenarioOverrides {
+export function randomFailoverTestSettings({ pick, integer }: KeyedRng): RandomScenarioOverrides {
   const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, pick('size', [2, 3, 3, 3, 4, 5]))
   const leaderFaults = Array.from({ length: 3 }, (_, i): readonly Intervention[] => {
     const atMs = integer(`leader ${i}`, 0, FAULTS_UNTIL_MS)
@@ -47,7 +47,7 @@ export function randomFailoverOverrides({ pick, integer }: KeyedRng): RandomScen
 }
 
 /** Returns random failover test settings with majority acknowledgement and automatic failover. */
-export const autoFailoverOverrides = (rng: KeyedRng): RandomScenarioOverrides => {
-  const base = randomFailoverOverrides(rng)
+export const autoFailoverTestSettings = (rng: KeyedRng): RandomScenarioOverrides => {
+  const base = randomFailoverTestSettings(rng)
   return { ...base, knobs: { ...base.knobs, ack: 'majority', failover: 'automatic' }, endMs: 12_000 }
 }

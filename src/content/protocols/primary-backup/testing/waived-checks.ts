@@ -1,4 +1,4 @@
-import { scenarioUsesOperation, CONSISTENCY_CHECK_IDS, type GetWaivedChecks } from '../../testing/waived-checks.ts'
+import { scenarioUsesOperation, CONSISTENCY_CHECK_IDS, type WaivedChecksGetter } from '../../testing/waived-checks.ts'
 
 /** The checks that may fail if an operator promotes a backup while the old primary is still alive. */
 const TWO_PRIMARY_CHECK_IDS = [
@@ -9,7 +9,7 @@ const TWO_PRIMARY_CHECK_IDS = [
   'seen-writes-survive',
 ]
 
-export const getWaivedChecks: GetWaivedChecks = (scenario) => {
+export const getWaivedChecks: WaivedChecksGetter = (scenario) => {
   const { nodes, knobs = {} } = scenario
   return [
     ...(scenarioUsesOperation(scenario, 'promote') ? [...TWO_PRIMARY_CHECK_IDS, ...CONSISTENCY_CHECK_IDS] : []),

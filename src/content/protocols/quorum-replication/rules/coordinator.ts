@@ -12,7 +12,7 @@ import type {
 } from '../definitions.ts'
 import {
   isSameVersionTag,
-  mergeReplicaListCopies,
+  mergeAllVersionedLists,
   findHighestVersionCopy,
   formatQuorumValue,
   appendToVersionedList,
@@ -57,7 +57,7 @@ export const startQuorumOperation = wrapQuorumEventHandler((draft, { op: operati
 })
 
 /** Coordinates a client's request. Persists its serial number first, to detect duplicates even after a crash. */
-export const coordinateClientRequest = wrapQuorumEventHandler(
+export const coordinateQuorumRequest = wrapQuorumEventHandler(
   (draft, { from, message, config }: QuorumEventOf<'request'>) => {
     const { id, session, serial, op, key = DEFAULT_QUORUM_KEY, value = null } = message
     const { disk } = draft.node
@@ -115,7 +115,7 @@ function finishReadPhase(draft: QuorumHandlerDraft, task: InFlightQuorumOp): Quo
   const copies = task.replies.map(({ stored }) => stored)
   const { rules, lists } = draft.event.config
   const newest = rules['newest-answers'] ? findHighestVersionCopy(copies) : (copies[0] ?? null)
-  const found = lists === 'join' ? mergeReplicaListCopies(copies) : newest
+  const found = lists === 'join' ? mergeAllVersionedLists(copies) : newest
   switch (task.op) {
     case 'read':
       return read(draft, task, found)

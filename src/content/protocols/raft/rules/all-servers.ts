@@ -4,7 +4,7 @@ import { highestReachedByMajority } from '../../../../core/protocol-kit/quorum.t
 import { getRaftEntry, wasEverClusterMember, findLatestClusterConfig, type RaftLog } from '../log.ts'
 import { applyRaftCommand } from '../key-value-state-machine.ts'
 import type { CachedSessionResponse, RaftKeyValueStore } from '../key-value-state-machine.ts'
-import { getStateAtSnapshot, raftSpec } from '../definitions.ts'
+import { getRaftStateAtSnapshot, raftSpec } from '../definitions.ts'
 import type {
   RaftConfig,
   RaftHandlerResult,
@@ -189,7 +189,7 @@ export function applyLogUpTo(
 /** Rebuilds the state machine if applied entries were truncated, which can happen only when safety is violated. */
 export function rollBackStateMachine(server: RaftServerState, truncated: RaftLog, config: RaftConfig): RaftServerState {
   if (server.commitIndex <= truncated.length) return server
-  const reset = { ...server, ...getStateAtSnapshot(truncated) }
+  const reset = { ...server, ...getRaftStateAtSnapshot(truncated) }
   const { commitIndex, stateMachine } = applyLogUpTo(reset, truncated, truncated.length, config)
   return { ...server, commitIndex, stateMachine }
 }

@@ -2,7 +2,7 @@ import type { EngineEffect } from '../../../../core/engine/protocol.ts'
 import { highestReachedByMajority, isMajorityAbove } from '../../../../core/protocol-kit/quorum.ts'
 import { getTermAtLogIndex, type RaftLog } from '../log.ts'
 import { raftSpec, type RaftConfig, type RaftInputEvent, type RaftServerState } from '../definitions.ts'
-import { sendClientResponse } from './reads.ts'
+import { respondToRaftClient } from './reads.ts'
 import { broadcastAppendEntries } from './replication.ts'
 import { applyLogUpTo, type LogApplyResult } from './all-servers.ts'
 
@@ -42,10 +42,10 @@ export function advanceCommitIndex(
 /** Sends only the last response to each client, because a client waits for one operation at a time. */
 function sendLatestResponses(responses: LogApplyResult['responses']): readonly EngineEffect[] {
   const latest = responses.length < 2 ? responses : [...new Map(responses.map((r) => [r.client, r])).values()]
-  return latest.map(({ client, id, response }) => sendClientResponse(client, id, response))
+  return latest.map(({ client, id, response }) => respondToRaftClient(client, id, response))
 }
 
-export const isSingleServer = ({ members }: RaftServerState): boolean => members.length === 1
+export const isSingleServerCluster = ({ members }: RaftServerState): boolean => members.length === 1
 
 /**
  * Records that the leader itself has the log up to `index`. Does nothing in a single-server cluster, where the entry
@@ -55,8 +55,8 @@ export const withOwnMatchIndex = (
   server: RaftServerState,
   matchIndex: readonly number[],
   index: number,
-): readonly number[] => (isSingleServer(server) ? matchIndex : matchIndex.with(server.selfIndex, index))
+): readonly number[] => (isSingleServerCluster(server) ? matchIndex : matchIndex.with(server.selfIndex, index))
 
 /** Sends AppendEntries to all followers. A single-server leader instead fires its heartbeat timer now, to commit. */
 export const replicateLog = (server: RaftServerState, event: RaftInputEvent): readonly EngineEffect[] =>
-  isSingleServer(server) ? [startTimer('heartbeat', 0)] : broadcastAppendEntries(server, event)
+  isSingleServerCluster(server) ? [startTimer('heartbeat', 0)] : broadcastAppendEntries(server, event)

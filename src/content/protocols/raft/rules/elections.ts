@@ -164,7 +164,7 @@ export function notePreVoteWon(server: RaftServerState): RaftHandlerResult {
   return { effects: [note('preVoteWon', { granted, size, term: term + 1 })] }
 }
 
-export function noteNoMajority(server: RaftServerState): RaftHandlerResult {
+export function noteElectionLacksMajority(server: RaftServerState): RaftHandlerResult {
   const { granted, size, term } = getVoteCounts(server)
   return { effects: [note('noMajority', { granted, size, term })] }
 }

@@ -4,9 +4,9 @@ import { appendRaftEntry, formatRaftCommand, getLastIncludedIndex } from '../log
 import type { RaftCommand } from '../key-value-state-machine.ts'
 import { raftSpec } from '../definitions.ts'
 import type { RaftConfig, RaftHandlerResult, RaftInputEvent, RaftEventOf, RaftServerState } from '../definitions.ts'
-import { advanceCommitIndex, isSingleServer, replicateLog, withOwnMatchIndex } from './commit-index.ts'
+import { advanceCommitIndex, isSingleServerCluster, replicateLog, withOwnMatchIndex } from './commit-index.ts'
 import { advanceMembershipChange } from './membership.ts'
-import { sendClientResponse, servePendingReads, handleLeaderRead } from './reads.ts'
+import { respondToRaftClient, servePendingReads, handleLeaderRead } from './reads.ts'
 import { broadcastAppendEntries, sendAppendEntries } from './replication.ts'
 import { sendInstallSnapshot } from './snapshots.ts'
 import { resetElectionTimer, getMsSinceLeaderContact, wasRemovedFromCluster } from './all-servers.ts'
@@ -55,7 +55,7 @@ const resetHeartbeatTimer = ({ heartbeatMs }: RaftConfig): EngineEffect => start
 /** Sends AppendEntries to all followers "during idle periods to prevent election timeouts" (§5.2). */
 export function sendRaftHeartbeats(server: RaftServerState, event: RaftEventOf<'heartbeatTimeout'>): RaftHandlerResult {
   const effects = [resetHeartbeatTimer(event.config), ...broadcastAppendEntries(server, event)]
-  if (!isSingleServer(server)) return { effects }
+  if (!isSingleServerCluster(server)) return { effects }
   const decision = acknowledgeOwnLog(server, event)
   return { ...decision, effects: [...effects, ...(decision.effects ?? [])] }
 }
@@ -134,7 +134,7 @@ function handleDuplicateRequest(
   const lastResponse = stateMachine.sessions[message.session]
   if (!lastResponse || message.serial > lastResponse.serial || !config.rules['apply-once']) return null
   if (message.serial < lastResponse.serial) return {}
-  return { effects: [sendClientResponse(from, message.id, lastResponse), note('answeredAgain', { client: from })] }
+  return { effects: [respondToRaftClient(from, message.id, lastResponse), note('answeredAgain', { client: from })] }
 }
 
 /** "If command received from client: append entry to local log, respond after entry applied to state machine" (§5.3). */

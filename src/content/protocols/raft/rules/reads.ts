@@ -57,9 +57,9 @@ const hasCommittedInTerm = ({ log, commitIndex, currentTerm }: RaftServerState):
   getTermAtLogIndex(log, commitIndex) === currentTerm
 
 const respondToRead = ({ stateMachine }: RaftServerState, { client, id, key }: PendingLeaderRead): EngineEffect =>
-  sendClientResponse(client, id, { outcome: 'ok', value: readStateMachineKey(stateMachine, key) })
+  respondToRaftClient(client, id, { outcome: 'ok', value: readStateMachineKey(stateMachine, key) })
 
-export const sendClientResponse = (
+export const respondToRaftClient = (
   client: NodeId,
   id: string,
   { outcome, value }: Omit<CachedSessionResponse, 'serial'>,

@@ -1,5 +1,5 @@
 import { chunkedListSlice, toChunkedList } from '../../../../core/engine/chunked-list.ts'
-import { getStateAtSnapshot, raftSpec } from '../definitions.ts'
+import { getRaftStateAtSnapshot, raftSpec } from '../definitions.ts'
 import type { RaftEventOf, RaftHandlerResult, RaftInputEvent, RaftServerState } from '../definitions.ts'
 import { recordCompactedRaftEntries } from '../compacted-entry-history.ts'
 import { createRaftLog, findLatestClusterConfig, getEntriesAfterSnapshot, getLastIncludedIndex } from '../log.ts'
@@ -79,7 +79,7 @@ export const handleInstallSnapshot = withHigherTermAdoption((server, event: Raft
   // 8. Reset state machine using snapshot contents (and load snapshot's cluster configuration). Figure 13 skips
   // this after step 6. Here the snapshot is beyond the commit index, so loading it equals applying its entries.
   return {
-    patch: { leader, lastHeardAt, log, ...getStateAtSnapshot(log), ...adoptLatestClusterConfig(server, log, 1) },
+    patch: { leader, lastHeardAt, log, ...getRaftStateAtSnapshot(log), ...adoptLatestClusterConfig(server, log, 1) },
     effects: [...effects, note(isKept ? 'snapshotMatched' : 'snapshotInstalled', { index })],
   }
 })

@@ -10,7 +10,7 @@ export const compiledRaftStatechart = compileStatechart<RaftServerState>(machine
 
 type OutgoingMessage = Parameters<typeof raftSpec.send>[1]
 
-export const raftMemberIds = (size: number): NodeId[] => Array.from({ length: size }, (_, i) => `n${i + 1}`)
+export const createTestRaftServerIds = (size: number): NodeId[] => Array.from({ length: size }, (_, i) => `n${i + 1}`)
 
 /** Returns the default Raft settings with `overrides` applied and the safety rules in `off` disabled. */
 export function createTestRaftConfig({
@@ -43,7 +43,7 @@ export class RaftServerHarness {
 
   constructor({ size = 3, term = 0, vote = null, terms = [], config = createTestRaftConfig() }: HarnessOptions = {}) {
     const disk = { currentTerm: term, votedFor: vote, log: createRaftLogWithTerms(terms) }
-    const context = initRaftServer({ self: 'n1', members: raftMemberIds(size), disk })
+    const context = initRaftServer({ self: 'n1', members: createTestRaftServerIds(size), disk })
     this.state = { leaf: compiledRaftStatechart.initial, context }
     this.config = config
     this.dispatch({ type: 'start' })
@@ -134,9 +134,9 @@ export class RaftServerHarness {
   }
 }
 
-export const ackWholeRaftLog = (server: RaftServerHarness): RaftServerHarness =>
+export const simulateRaftFollowerAck = (server: RaftServerHarness): RaftServerHarness =>
   server.receive('n2', server.successReply(server.context.log.length))
 
 /** Creates the leader of three servers, with its no-op entry committed. */
-export const createTestLeader = (readMode: RaftConfig['readMode'] = 'log', off: string[] = []): RaftServerHarness =>
-  ackWholeRaftLog(new RaftServerHarness({ config: createTestRaftConfig({ readMode, off }) }).winElection())
+export const createTestRaftLeader = (readMode: RaftConfig['readMode'] = 'log', off: string[] = []): RaftServerHarness =>
+  simulateRaftFollowerAck(new RaftServerHarness({ config: createTestRaftConfig({ readMode, off }) }).winElection())

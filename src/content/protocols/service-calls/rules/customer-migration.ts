@@ -12,7 +12,7 @@ import { toServiceRequest, type ServiceRequestEvent } from './respond-reject-or-
 const { note, send, startTimer, stopTimer } = serviceCallsSpec
 
 /** Records a new customer. A server with too many customers starts to migrate half of them to a second one. */
-export function registerCustomer(
+export function addCustomerAndRebalance(
   server: ServiceNodeState,
   { key }: ServiceRequest,
   config: ServiceCallsProtocolConfig,

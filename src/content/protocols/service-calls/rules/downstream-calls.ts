@@ -53,7 +53,7 @@ export function dispatchDownstreamCalls(
   }
   const server = { ...before, ...patch }
   const deadline = mono + msToMicros(config.callTimeoutMs)
-  const busy = getBusyServers(open)
+  const busy = getInFlightCallTargets(open)
   const sends: EngineEffect[] = []
   const getCallCount = () => server.callCount + sends.length
   const nextOpen = open.map((entry): RequestAwaitingDownstream => {
@@ -77,13 +77,13 @@ export function dispatchDownstreamCalls(
 }
 
 /** Returns the id of the called server for each call in flight. Uses plain loops because it is a hot path. */
-export function getBusyServers(open: readonly RequestAwaitingDownstream[]): NodeId[] {
+export function getInFlightCallTargets(open: readonly RequestAwaitingDownstream[]): NodeId[] {
   const busy: NodeId[] = []
   for (const { calls } of open) for (const { callee } of calls) if (callee !== null) busy.push(callee)
   return busy
 }
 
-export const countCallsToServer = (busy: readonly NodeId[], id: NodeId): number =>
+export const countInFlightCallsTo = (busy: readonly NodeId[], id: NodeId): number =>
   busy.filter((server) => server === id).length
 
 /** Returns a call's servers, without those that are suspected or have failed this call, unless no others remain. */
@@ -127,15 +127,15 @@ function pickServer(
       return assigned !== undefined && eligible.includes(assigned) ? free.find((id) => id === assigned) : free[0]
     }
     case 'least': {
-      const least = Math.min(...free.map((id) => countCallsToServer(busy, id)))
-      const leastBusy = free.filter((id) => countCallsToServer(busy, id) === least)
+      const least = Math.min(...free.map((id) => countInFlightCallsTo(busy, id)))
+      const leastBusy = free.filter((id) => countInFlightCallsTo(busy, id) === least)
       return leastBusy[callCount % leastBusy.length]
     }
     // Mitzenmacher 2001, "The Power of Two Choices in Randomized Load Balancing". Samples with replacement.
     case 'random': {
       if (free.length === 0) return undefined
       const drawn = sampleServersForCall(call, free, choices)
-      const counts = drawn.map((id) => countCallsToServer(busy, id))
+      const counts = drawn.map((id) => countInFlightCallsTo(busy, id))
       return drawn[counts.indexOf(Math.min(...counts))]
     }
   }

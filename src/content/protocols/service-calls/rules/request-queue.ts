@@ -1,6 +1,6 @@
 import { chunkedListPush, chunkedListSlice } from '../../../../core/engine/chunked-list.ts'
 import { sampleExponential } from '../../../../core/engine/random.ts'
-import { getQueuedRequests, MISSING_KEY_VALUE, serviceCallsSpec } from '../definitions.ts'
+import { getQueuedServiceRequests, KEY_NOT_FOUND_VALUE, serviceCallsSpec } from '../definitions.ts'
 import type {
   ServiceCallsProtocolConfig,
   ServiceHandlerResult,
@@ -11,7 +11,7 @@ import type {
   ServiceNodeState,
 } from '../definitions.ts'
 import { dispatchDownstreamCalls, createDownstreamCalls } from './downstream-calls.ts'
-import { registerCustomer } from './customer-migration.ts'
+import { addCustomerAndRebalance } from './customer-migration.ts'
 import {
   toServiceRequest,
   rejectServiceRequest,
@@ -36,22 +36,22 @@ export function isRetryOfPendingRequest(
 }
 
 export const isQueueFull = (server: ServiceNodeState, { config }: ServiceInputEvent): boolean =>
-  getQueuedRequests(server).length >= config.queueMax
+  getQueuedServiceRequests(server).length >= config.queueMax
 
 export function rejectQueueFull(server: ServiceNodeState, event: ServiceRequestEvent): ServiceHandlerResult {
   const request = toServiceRequest(server, event)
-  return rejectServiceRequest(request, event, note('lineFull', { count: getQueuedRequests(server).length }))
+  return rejectServiceRequest(request, event, note('lineFull', { count: getQueuedServiceRequests(server).length }))
 }
 
-export function enqueueRequest(server: ServiceNodeState, event: ServiceRequestEvent): ServiceHandlerResult {
+export function enqueueServiceRequest(server: ServiceNodeState, event: ServiceRequestEvent): ServiceHandlerResult {
   const request = toServiceRequest(server, event)
-  const { patch, effects } = registerCustomer(server, request, event.config)
+  const { patch, effects } = addCustomerAndRebalance(server, request, event.config)
   return { patch: { ...patch, queue: [...server.queue, request] }, effects }
 }
 
 export function acceptServiceRequest(server: ServiceNodeState, event: ServiceRequestEvent): ServiceHandlerResult {
   const request = toServiceRequest(server, event)
-  const { patch, effects } = registerCustomer(server, request, event.config)
+  const { patch, effects } = addCustomerAndRebalance(server, request, event.config)
   const started = startWork({ ...server, ...patch }, request)
   return { patch: { ...patch, ...started.patch }, effects: [...effects, ...started.effects] }
 }
@@ -71,7 +71,7 @@ function getWorkMs({ disk, moving }: ServiceNodeState, size: number): number {
 
 export const hasQueuedRequests = ({ queue }: ServiceNodeState): boolean => queue.length > 0
 
-export function startNextRequest(server: ServiceNodeState): ServiceHandlerResult {
+export function startNextServiceRequest(server: ServiceNodeState): ServiceHandlerResult {
   const [next, ...queue] = server.queue
   if (!next) return {}
   const { patch, effects } = startWork(server, next)
@@ -79,7 +79,7 @@ export function startNextRequest(server: ServiceNodeState): ServiceHandlerResult
 }
 
 /** Ends the local work on the current request, then calls its dependencies or responds. */
-export function finishRequestProcessing(
+export function finishLocalServiceWork(
   server: ServiceNodeState,
   event: ServiceEventOf<'workTimeout'>,
 ): ServiceHandlerResult {
@@ -122,7 +122,7 @@ function executeLocally(
     return { patch: { ...patch, disk: { ...disk, store: { ...disk.store, [key]: value } } }, effects }
   }
   if (op !== 'pay')
-    return respondOkToServiceCall(request, disk.store[key] ?? (op === 'look' ? MISSING_KEY_VALUE : null), event)
+    return respondOkToServiceCall(request, disk.store[key] ?? (op === 'look' ? KEY_NOT_FOUND_VALUE : null), event)
   const amount = typeof value === 'number' ? value : DEFAULT_AMOUNT
   const { patch, effects } = respondOkToServiceCall(request, amount, event)
   if (event.config.rules['know-repeats'] && chunkedListSlice(disk.payments).some((payment) => payment.id === id)) {

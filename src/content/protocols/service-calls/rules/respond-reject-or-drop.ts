@@ -1,5 +1,5 @@
 import type { EngineEffect, Value } from '../../../../core/engine/protocol.ts'
-import { MISSING_KEY_VALUE, serviceCallsSpec } from '../definitions.ts'
+import { KEY_NOT_FOUND_VALUE, serviceCallsSpec } from '../definitions.ts'
 import type {
   ServiceHandlerResult,
   ServiceRequestResult,
@@ -27,7 +27,7 @@ export const respondOkToServiceCall = (
   value: Value,
   event: ServiceInputEvent,
 ): Required<ServiceHandlerResult> => ({
-  patch: recordResult(request, 'answered', event, request.op === 'look' && value === MISSING_KEY_VALUE),
+  patch: recordResult(request, 'answered', event, request.op === 'look' && value === KEY_NOT_FOUND_VALUE),
   effects: sendResponse(request, value),
 })
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
-import { hashUint32, type ShardMapEntry, type ShardingScheme } from './scheme-types.ts'
+import { hashUint32, type ShardKeyRange, type ShardingScheme } from './scheme-types.ts'
 
 /**
  * Consistent hashing: a key belongs to the first token at or after its hash on a ring of 2³² points (Karger et al.,
@@ -24,7 +24,7 @@ export const HASH_RING_SIZE = 4_294_967_296
 export const formatRingAngle = (point: number): string => `${Math.floor((360 * point) / HASH_RING_SIZE)}°`
 
 /** Returns the fraction of the ring that each shard owns, in ascending order. */
-export function getShardRingFractions(entries: readonly ShardMapEntry[]): readonly number[] {
+export function getShardRingFractions(entries: readonly ShardKeyRange[]): readonly number[] {
   const fractions = new Map<NodeId, number>()
   let from = (entries.at(-1)?.until ?? 0) - HASH_RING_SIZE
   for (const { until, shard } of entries) {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { createShardMap, getMigrationRoutes, nextShardMap, getShardForKey, type ShardMap } from './shard-map.ts'
+import { createShardMap, getShardMigrationPairs, nextShardMap, getShardForKey, type ShardMap } from './shard-map.ts'
 import { shardingSchemeIds, type ShardingSchemeId } from './scheme-types.ts'
 
 const names = (count: number, prefix = 'n'): string[] => Array.from({ length: count }, (_, i) => `${prefix}${i + 1}`)
@@ -124,7 +124,7 @@ test('keys move only along the migration routes, for any pair of placements', ()
     fc.property(shards, config, shards, config, (oldShards, oldConfig, newShards, newConfig) => {
       const before = createShardMap(oldShards, oldConfig)
       const after = nextShardMap(before, newShards, newConfig)
-      const routes = getMigrationRoutes(before, after).map(({ from, to }) => `${from}>${to}`)
+      const routes = getShardMigrationPairs(before, after).map(({ from, to }) => `${from}>${to}`)
       const moves = getMoves(before, after, keys(220)).map(({ from, to }) => `${from}>${to}`)
       expect([...new Set(moves)].filter((move) => !routes.includes(move))).toEqual([])
     }),

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../core/engine/protocol.ts'
-import type { ShardMapEntry, ShardingScheme } from './scheme-types.ts'
+import type { ShardKeyRange, ShardingScheme } from './scheme-types.ts'
 
 /**
  * Range partitioning, as in Bigtable (Chang et al., OSDI 2006, §5). A new shard takes half of the widest range, and the
@@ -17,14 +17,14 @@ export const rangeShardingScheme: ShardingScheme = {
   },
 }
 
-const extendLastRange = (entries: readonly ShardMapEntry[]): readonly ShardMapEntry[] =>
+const extendLastRange = (entries: readonly ShardKeyRange[]): readonly ShardKeyRange[] =>
   entries.map((entry, i) => (i === entries.length - 1 ? { ...entry, until: Number.MAX_SAFE_INTEGER } : entry))
 
-const splitEvenly = (shards: readonly NodeId[], keys: number): readonly ShardMapEntry[] =>
+const splitEvenly = (shards: readonly NodeId[], keys: number): readonly ShardKeyRange[] =>
   extendLastRange(shards.map((shard, i) => ({ shard, until: Math.round((keys * (i + 1)) / shards.length) })))
 
 /** Splits the widest key range in two and gives the lower half to `shard`. */
-function splitWidestRange(entries: readonly ShardMapEntry[], shard: NodeId, keys: number): readonly ShardMapEntry[] {
+function splitWidestRange(entries: readonly ShardKeyRange[], shard: NodeId, keys: number): readonly ShardKeyRange[] {
   const bounds = entries.map(({ until }, i) => {
     const from = entries[i - 1]?.until ?? 0
     const to = Math.max(from, Math.min(until, keys))

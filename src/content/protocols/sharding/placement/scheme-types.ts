@@ -5,7 +5,7 @@ export const shardingSchemeIds = ['modulo', 'ring', 'ranges', 'directory'] as co
 export type ShardingSchemeId = (typeof shardingSchemeIds)[number]
 
 /** The part of the key space that `shard` owns: from the previous entry to `until`, inclusive. Ranges wrap around. */
-export interface ShardMapEntry {
+export interface ShardKeyRange {
   readonly until: number
   readonly shard: NodeId
 }
@@ -23,7 +23,7 @@ export interface ShardMapConfig {
 export interface ShardingScheme {
   getPoint(key: string): number
   /** Assigns key ranges to `shards`. `before` is the previous assignment, and is empty at the start. */
-  entries(shards: readonly NodeId[], config: ShardMapConfig, before: readonly ShardMapEntry[]): readonly ShardMapEntry[]
+  entries(shards: readonly NodeId[], config: ShardMapConfig, before: readonly ShardKeyRange[]): readonly ShardKeyRange[]
 }
 
 export const hashUint32 = (text: string): number => hashId(text) >>> 0

@@ -4,14 +4,14 @@ import { directoryShardingScheme } from './slot-directory.ts'
 import { rangeShardingScheme } from './range-partitioning.ts'
 import { consistentHashingScheme } from './consistent-hashing.ts'
 import { hashUint32 } from './scheme-types.ts'
-import type { ShardMapEntry, ShardMapConfig, ShardingSchemeId, ShardingScheme } from './scheme-types.ts'
+import type { ShardKeyRange, ShardMapConfig, ShardingSchemeId, ShardingScheme } from './scheme-types.ts'
 
 export interface ShardMap {
   readonly epoch: number
   readonly placement: ShardingSchemeId
   readonly shards: readonly NodeId[]
   /** The key ranges and their owners, sorted by upper bound. Empty for `modulo` placement. */
-  readonly entries: readonly ShardMapEntry[]
+  readonly entries: readonly ShardKeyRange[]
   /** The seed for the shards' positions on the hash ring. It never changes, so that they never move. */
   readonly seed?: number
 }
@@ -48,11 +48,11 @@ export const getShardForKey = (map: ShardMap, key: string): NodeId | undefined =
   getOwnerAt(map, getKeySpacePosition(map, key))
 
 /** Returns the entry whose range contains `point`. A `modulo` map has no entries. */
-export const getShardMapEntryAt = ({ entries }: ShardMap, point: number): ShardMapEntry | undefined =>
+export const getShardRangeAtPosition = ({ entries }: ShardMap, point: number): ShardKeyRange | undefined =>
   entries[binarySearchPartitionPoint(entries, ({ until }) => until < point)] ?? entries[0]
 
 const getOwnerAt = (map: ShardMap, point: number): NodeId | undefined =>
-  getShardMapEntryAt(map, point)?.shard ?? map.shards[point % map.shards.length]
+  getShardRangeAtPosition(map, point)?.shard ?? map.shards[point % map.shards.length]
 
 interface ShardMigrationRoute {
   readonly from: NodeId
@@ -60,7 +60,7 @@ interface ShardMigrationRoute {
 }
 
 /** Returns the pairs of shards between which keys may move when shard map `before` is replaced by `after`. */
-export function getMigrationRoutes(before: ShardMap, after: ShardMap): readonly ShardMigrationRoute[] {
+export function getShardMigrationPairs(before: ShardMap, after: ShardMap): readonly ShardMigrationRoute[] {
   const routes = new Map<string, ShardMigrationRoute>()
   const owners =
     before.placement === after.placement

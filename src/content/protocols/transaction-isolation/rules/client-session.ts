@@ -5,8 +5,8 @@ import type {
   MvccConfig,
   MvccInputEvent,
   MvccEventOf as EventOf,
-  DbClientSession,
-  DbSessionHandlerResult as Result,
+  MvccClientSession,
+  MvccClientHandlerResult as Result,
   TxnStatementMessage,
   ClientSideTxn,
   TxnMicroOp,
@@ -24,7 +24,7 @@ import {
 const { note, reply, send, startTimer, startTimerUntil, stopTimer } = transactionIsolationSpec
 
 /** Starts a transaction on a client by sending its first statement to the database. */
-export function beginClientTxn({ self, servers, serial }: DbClientSession, event: EventOf<'op'>): Result {
+export function beginClientTxn({ self, servers, serial }: MvccClientSession, event: EventOf<'op'>): Result {
   const { op, config, mono } = event
   const current: ClientSideTxn = {
     op,
@@ -73,11 +73,11 @@ const createWholeStatement = (current: ClientSideTxn): TxnStatementMessage => ({
 })
 
 export const isAwaitedStatementReply = (
-  { current }: DbClientSession,
+  { current }: MvccClientSession,
   { message }: EventOf<'result' | 'aborted' | 'unknown'>,
 ): boolean => message.run === current?.attemptId && (message.type === 'aborted' || message.n === current.sentCount - 1)
 
-export const isCommitOrAbortResult = (session: DbClientSession, event: EventOf<'result'>): boolean =>
+export const isCommitOrAbortResult = (session: MvccClientSession, event: EventOf<'result'>): boolean =>
   isAwaitedStatementReply(session, event) &&
   session.current !== null &&
   isCommitOrAbortStep(getCurrentTxnStep(session.current))
@@ -91,33 +91,33 @@ function applyResult(current: ClientSideTxn, { message }: EventOf<'result'>) {
 /** Returns the time at which the current step is due, on the session's clock. */
 const getStepTime = (current: ClientSideTxn): Micros => msToMicros(getCurrentTxnStep(current).atMs ?? 0)
 
-export const mustDelayNextTxnStep = (session: DbClientSession, event: EventOf<'result'>): boolean =>
+export const mustDelayNextTxnStep = (session: MvccClientSession, event: EventOf<'result'>): boolean =>
   isAwaitedStatementReply(session, event) &&
   session.current !== null &&
   getStepTime(applyResult(session.current, event).next) > event.mono
 
-export function sendNextStatement({ current }: DbClientSession, event: EventOf<'result'>): Result {
+export function sendNextStatement({ current }: MvccClientSession, event: EventOf<'result'>): Result {
   if (!current) return {}
   const { next, notes } = applyResult(current, event)
   const { patch, effects } = sendStatement(next, event)
   return { patch, effects: [...notes, ...effects] }
 }
 
-export function delayNextTxnStep({ current }: DbClientSession, event: EventOf<'result'>): Result {
+export function delayNextTxnStep({ current }: MvccClientSession, event: EventOf<'result'>): Result {
   if (!current) return {}
   const { next, notes } = applyResult(current, event)
   const stepTimer = startTimerUntil('step', getStepTime(next), event.mono)
   return { patch: { current: next }, effects: [...notes, stopTimer('request'), stepTimer] }
 }
 
-export const sendDelayedStatement = ({ current }: DbClientSession, event: EventOf<'stepTimeout'>): Result =>
+export const sendDelayedStatement = ({ current }: MvccClientSession, event: EventOf<'stepTimeout'>): Result =>
   current ? sendStatement(current, event) : {}
 
-export const canRetryTxn = (session: DbClientSession, event: EventOf<'aborted'>): boolean =>
+export const canRetryTxn = (session: MvccClientSession, event: EventOf<'aborted'>): boolean =>
   isAwaitedStatementReply(session, event) && session.current !== null && session.current.retriesLeft > 0
 
 /** Restarts the transaction from its first step, because the values that it read may have changed. */
-export function retryTxn({ current }: DbClientSession, event: EventOf<'aborted'>): Result {
+export function retryTxn({ current }: MvccClientSession, event: EventOf<'aborted'>): Result {
   if (!current) return {}
   const { op, retriesLeft } = current
   const retries = event.config.runsAgain - retriesLeft + 1
@@ -151,17 +151,17 @@ const endOperation = (
   ],
 })
 
-export function finishSessionTxn({ current }: DbClientSession, { message }: EventOf<'result'>): Result {
+export function finishClientTxn({ current }: MvccClientSession, { message }: EventOf<'result'>): Result {
   if (!current) return {}
   const results = [...current.results, ...message.told]
   return endOperation({ ...current, results }, getCurrentTxnStep(current).do === 'commit' ? 'ok' : 'failed')
 }
 
-export const handleTxnAborted = ({ current }: DbClientSession): Result =>
+export const handleTxnAborted = ({ current }: MvccClientSession): Result =>
   current ? endOperation(current, 'failed') : {}
 
 /** Handles a timeout. An unanswered commit has an unknown outcome; any other statement aborts the transaction. */
-export function handleStatementTimeout({ current }: DbClientSession, { mono }: EventOf<'requestTimeout'>): Result {
+export function handleStatementTimeout({ current }: MvccClientSession, { mono }: EventOf<'requestTimeout'>): Result {
   if (!current) return {}
   const isInDoubt = getCurrentTxnStep(current).do === 'commit'
   const waitedMs = Math.round(microsToMs(mono - current.sentAt))
@@ -173,7 +173,7 @@ export function handleStatementTimeout({ current }: DbClientSession, { mono }: E
 }
 
 /** Ends a transaction that the database no longer knows, usually because it restarted. */
-export function endTxnUnknownToDatabase({ current }: DbClientSession): Result {
+export function endTxnUnknownToDatabase({ current }: MvccClientSession): Result {
   if (!current) return {}
   const isInDoubt = getCurrentTxnStep(current).do === 'commit'
   const reason = note('isForgotten', { server: current.database, txn: current.txn })

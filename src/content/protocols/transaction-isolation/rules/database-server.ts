@@ -18,7 +18,7 @@ import {
   formatRowValue,
   type MvccHandlerResult as Result,
   type MvccDatabaseDisk,
-  type DatabaseIsolationLevel,
+  type MvccIsolationLevel,
   type MvccEventOf as EventOf,
   type TxnProgress,
   type TxnAbortReason,
@@ -87,7 +87,7 @@ const createTxn = (
   number: number,
   { op, run: attemptId }: TxnStatement,
   client: string,
-  level: DatabaseIsolationLevel,
+  level: MvccIsolationLevel,
   lastActiveAt: number,
 ): ServerSideTxn => ({
   number,

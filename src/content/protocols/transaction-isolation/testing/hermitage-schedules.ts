@@ -3,7 +3,7 @@ import type { TxnSteps } from './harness.ts'
 
 /** A test case in the format of Hermitage (Kleppmann 2014): interleaved SQL statements and their results. */
 
-export interface HermitageCase {
+export interface HermitageSqlTestCase {
   readonly blocks: boolean
   readonly aborts: boolean
   readonly steps: readonly { readonly txn: string; readonly sql: string; readonly note: string }[]
@@ -22,7 +22,7 @@ export interface ScheduledSqlStatement {
 }
 
 /** Converts a SQL test case to a client workload. A statement outside a transaction runs in its own transaction. */
-export function buildHermitageSchedule({ steps }: HermitageCase) {
+export function buildHermitageSchedule({ steps }: HermitageSqlTestCase) {
   const workload: { atMs: number; client: string; op: 'txn'; txn: TxnSteps[number][] }[] = []
   const open = new Map<string, (typeof workload)[number]>()
   const sent: ScheduledSqlStatement[] = []
@@ -86,7 +86,7 @@ function parseSql(sql: string): TxnSteps {
 }
 
 /** Returns a filter for the rows that a SQL test case writes. A write with a predicate selects all rows. */
-export function getHermitageWrittenRowFilter({ steps }: HermitageCase): (row: string) => boolean {
+export function getHermitageWrittenRowFilter({ steps }: HermitageSqlTestCase): (row: string) => boolean {
   const writes = steps.flatMap(({ sql }) => parseSql(sql)).filter((step) => step.do === 'write')
   const keys = writes.map(({ key }) => key)
   return (row) => keys.includes(undefined) || keys.includes(row)

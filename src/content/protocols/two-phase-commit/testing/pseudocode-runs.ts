@@ -1,5 +1,5 @@
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { bankTransferAt, dropDecisionMessage } from './transfer-scenario.ts'
+import { bankTransferAt, createDropTxnDecisionFault } from './transfer-scenario.ts'
 import { crashAndRestart, crashAt, healAt, partitionNetworkAt, restartAt } from '../../testing/intervention-builders.ts'
 import { crashCoordinatorMidBroadcast, createThreePhaseScenario } from './three-phase-scenario.ts'
 
@@ -40,7 +40,7 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
         bankTransferAt(1200, 5000),
       ],
       script: [
-        dropDecisionMessage('n3'),
+        createDropTxnDecisionFault('n3'),
         { atMs: 200, do: 'crash', node: 'n1' },
         { atMs: 1000, do: 'restart', node: 'n1' },
       ],
@@ -49,7 +49,7 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
   },
   extraRuns: [
     ...threePhaseRuns,
-    { workload: [bankTransferAt(100, 100)], script: [dropDecisionMessage('n3')] },
+    { workload: [bankTransferAt(100, 100)], script: [createDropTxnDecisionFault('n3')] },
     {
       knobs: { inDoubtMs: 100, askOthers: true },
       workload: [bankTransferAt(100, 100)],
@@ -63,7 +63,7 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
     {
       workload: [bankTransferAt(100, 100)],
       script: [
-        dropDecisionMessage('n3'),
+        createDropTxnDecisionFault('n3'),
         { atMs: 200, do: 'crash', node: 'n3' },
         { atMs: 300, do: 'restart', node: 'n3' },
       ],

@@ -12,7 +12,7 @@ export function bankTransferAt(atMs: number, value: Value, fields: Partial<Workl
 }
 
 /** Drops the coordinator's first commit or abort message to `bank`. */
-export function dropDecisionMessage(bank: string): Intervention {
+export function createDropTxnDecisionFault(bank: string): Intervention {
   return { atMs: 115, do: 'drop', from: 'n1', to: bank, type: 'verdict', nth: 1 }
 }
 

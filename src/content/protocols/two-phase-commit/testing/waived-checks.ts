@@ -1,8 +1,8 @@
-import type { GetWaivedChecks } from '../../testing/waived-checks.ts'
+import type { WaivedChecksGetter } from '../../testing/waived-checks.ts'
 
 /**
  * Skips the check that messages eventually stop if a bank timed out waiting for a decision. That can happen without a
  * fault: an abort that overtakes its prepare request is ignored, and the bank asks only after `inDoubtMs`.
  */
-export const getWaivedChecks: GetWaivedChecks = (_scenario, replay) =>
+export const getWaivedChecks: WaivedChecksGetter = (_scenario, replay) =>
   replay().notes('wonders').length > 0 ? ['falls-silent'] : []

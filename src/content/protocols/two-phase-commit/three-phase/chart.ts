@@ -3,7 +3,7 @@
 export const threePhaseCoordinatorChart = {
   initial: 'idle',
   on: {
-    request: { actions: 'handleTransferRequest' },
+    request: { actions: 'handleBankTransferRequest' },
     done: { actions: 'recordCommitAck' },
     inquiry: { actions: 'answerOutcomeInquiry' },
     resendTimeout: { actions: 'resendUnackedCommits' },
@@ -32,7 +32,7 @@ export const threePhaseCoordinatorChart = {
     },
     asking: {
       entry: 'askParticipantsForDecision',
-      exit: 'stopAskingParticipants',
+      exit: 'stopDecisionInquiryTimer',
       always: { guard: 'haveAllParticipantsResponded', target: 'idle', actions: 'commitAfterTotalFailure' },
       on: {
         verdict: { guard: 'isForUndecidedTxn', target: 'idle', actions: 'adoptParticipantDecision' },
@@ -48,12 +48,12 @@ const whileLocked = {
   request: { actions: 'blockReadUntilDecision' },
 } as const
 
-const block = { target: '#waiting', actions: 'blockWithoutMajority' } as const
+const block = { target: '#waiting', actions: 'blockTxnWithoutMajority' } as const
 
 /** The termination protocol, on the participant whose turn it is. */
 const newCoordinatorState = {
   initial: 'collecting',
-  exit: 'stopWaitingForParticipants',
+  exit: 'stopParticipantReplyTimer',
   states: {
     collecting: {
       entry: 'requestParticipantStates',
@@ -66,7 +66,7 @@ const newCoordinatorState = {
         { guard: 'hasCommittedParticipant', target: '#free', actions: 'adoptReportedDecision' },
         { guard: 'lacksParticipantMajority', ...block },
         { guard: 'canPreCommit', target: 'awaitingAcks', actions: 'preCommitUncertainParticipants' },
-        { guard: 'canAbortWithoutPreAbort', target: '#free', actions: 'abortAllUncertain' },
+        { guard: 'canAbortWithoutPreAbort', target: '#free', actions: 'abortBecauseAllUncertain' },
         { guard: 'canPreAbort', target: 'awaitingAcks', actions: 'preAbortUncertainParticipants' },
         block,
       ],
@@ -90,7 +90,7 @@ export const threePhaseParticipantChart = {
     prepare: { actions: 'voteNo' },
     verdict: { actions: 'handleLateTxnDecision' },
     inquiry: { actions: 'answerPeerOutcomeInquiry' },
-    stateRequest: { actions: 'reportDecidedState' },
+    stateRequest: { actions: 'replyWithTxnDecision' },
   },
   states: {
     free: {
@@ -104,9 +104,9 @@ export const threePhaseParticipantChart = {
       initial: 'waiting',
       on: {
         ...whileLocked,
-        preCommit: { guard: 'canAcceptPreDecision', actions: 'acceptPreDecision' },
-        preAbort: { guard: 'canAcceptPreDecision', actions: 'acceptPreDecision' },
-        stateRequest: { guard: 'isForPreparedTxn', actions: 'reportUndecidedState' },
+        preCommit: { guard: 'canAcceptPreDecision', actions: 'acceptPreCommitOrPreAbort' },
+        preAbort: { guard: 'canAcceptPreDecision', actions: 'acceptPreCommitOrPreAbort' },
+        stateRequest: { guard: 'isForPreparedTxn', actions: 'replyWithUndecidedTxnState' },
       },
       states: {
         waiting: {
@@ -115,7 +115,7 @@ export const threePhaseParticipantChart = {
           on: {
             doubtTimeout: [
               { guard: 'isNextCoordinator', target: 'newCoordinator' },
-              { actions: 'expectNextCoordinator' },
+              { actions: 'waitForNextTxnCoordinator' },
             ],
           },
           states: {

@@ -8,7 +8,7 @@ import type {
   TwoPhaseHandlerResult as Result,
   TwoPhaseInputEvent,
 } from '../definitions.ts'
-import { abortAsCoordinator, commitAsCoordinator, getCommitResends, isTxnCoordinator } from '../rules.ts'
+import { abortAsCoordinator, commitAsCoordinator, createCommitResendEffects, isTxnCoordinator } from '../rules.ts'
 
 /** The coordinator of three-phase commit, from the last yes vote on. Voting is as in two-phase commit. */
 
@@ -102,8 +102,11 @@ export const noteTooFewPreCommitAcks = (server: TwoPhaseCommitServer): Result =>
 
 export const hasPreCommitRecord = ({ voting }: TwoPhaseCommitServer): boolean => voting !== null
 
-export const recoverPreCommitted = ({ voting, disk }: TwoPhaseCommitServer, { config }: EventOf<'start'>): Result => ({
-  effects: [note('asksAfterRestart', { txn: voting?.txn ?? 0 }), ...getCommitResends(disk, config)],
+export const recoverPreCommitCoordinator = (
+  { voting, disk }: TwoPhaseCommitServer,
+  { config }: EventOf<'start'>,
+): Result => ({
+  effects: [note('asksAfterRestart', { txn: voting?.txn ?? 0 }), ...createCommitResendEffects(disk, config)],
 })
 
 export const askParticipantsForDecision = (server: TwoPhaseCommitServer, { config }: TwoPhaseInputEvent): Result => ({
@@ -113,7 +116,7 @@ export const askParticipantsForDecision = (server: TwoPhaseCommitServer, { confi
   ],
 })
 
-export const stopAskingParticipants = (): Result => ({ effects: [stopTimer('doubt')] })
+export const stopDecisionInquiryTimer = (): Result => ({ effects: [stopTimer('doubt')] })
 
 export function adoptParticipantDecision(server: TwoPhaseCommitServer, event: EventOf<'verdict'>): Result {
   const { from, message } = event

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../../core/engine/protocol.ts'
 
 /** The messages, state and notes that three-phase commit adds to two-phase commit. */
 
-export const ONLY_THREE_PHASE_COMMIT = { algorithm: ['three-phase'] } as const
+export const THREE_PHASE_MODE_CONDITION = { algorithm: ['three-phase'] } as const
 
 /** A participant's state between uncertain and decided. `pre-aborted` exists only with majority termination. */
 export type PreCommitOrAbortState = 'pre-committed' | 'pre-aborted'

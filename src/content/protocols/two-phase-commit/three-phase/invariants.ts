@@ -1,9 +1,9 @@
 import type { Invariant, Metric, NodeId } from '../../../../core/engine/protocol.ts'
-import { getStepSends } from '../../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getMessagesSentInStep } from '../../../../core/protocol-kit/step-notes-and-sends.ts'
 import { omit } from '../../../../lib/omit.ts'
 import { counterMetric } from '../../../../core/protocol-kit/counter-metric.ts'
 import type { TwoPhaseCommitServer, TwoPhaseEventOf } from '../definitions.ts'
-import { ONLY_THREE_PHASE_COMMIT as only } from './definitions.ts'
+import { THREE_PHASE_MODE_CONDITION as only } from './definitions.ts'
 import { findTxnRecord } from '../txn-records.ts'
 
 type TxnByBank = Readonly<Record<NodeId, number>>
@@ -26,7 +26,7 @@ const noCommitWhileUncertain: Invariant<TxnByBank, TwoPhaseCommitServer> = {
     const isUncertain = up !== 'down' && !prepared?.state && (id in uncertain || (hasJustVoted && before.up !== 'down'))
     const state = withTxn(uncertain, id, isUncertain ? prepared?.txn : undefined)
     // A node that decides sends its decision in the same step.
-    for (const { message } of getStepSends<TwoPhaseEventOf<'verdict'>['message']>({ effects }, 'verdict')) {
+    for (const { message } of getMessagesSentInStep<TwoPhaseEventOf<'verdict'>['message']>({ effects }, 'verdict')) {
       const bank = message.commit && Object.keys(state).find((other) => state[other] === message.txn)
       if (!bank) continue
       const why = `${id} committed T${message.txn} while ${bank} was uncertain.`

@@ -52,7 +52,7 @@ export const canAcceptPreDecision = (server: Server, event: PreDecisionEvent): b
 const withState = (disk: TwoPhaseCommitDisk, state: PreCommitOrAbortState): TwoPhaseCommitDisk =>
   disk.prepared && !disk.prepared.state ? { ...disk, prepared: { ...disk.prepared, state } } : disk
 
-export function acceptPreDecision({ disk }: Server, event: PreDecisionEvent): Result {
+export function acceptPreCommitOrPreAbort({ disk }: Server, event: PreDecisionEvent): Result {
   const {
     from,
     message: { txn },
@@ -80,7 +80,7 @@ export function getNextTxnCoordinator(server: Server): NodeId {
 export const isNextCoordinator = (server: Server): boolean =>
   [getNextTxnCoordinator(server), getRound(server).coordinator].includes(server.self)
 
-export function expectNextCoordinator(server: Server, event: Event): Result {
+export function waitForNextTxnCoordinator(server: Server, event: Event): Result {
   const { coordinator } = getRound(server)
   const next = getNextTxnCoordinator(server)
   return {
@@ -89,7 +89,7 @@ export function expectNextCoordinator(server: Server, event: Event): Result {
   }
 }
 
-export function reportUndecidedState(server: Server, event: TwoPhaseEventOf<'stateRequest'>): Result {
+export function replyWithUndecidedTxnState(server: Server, event: TwoPhaseEventOf<'stateRequest'>): Result {
   const {
     from,
     message: { txn },
@@ -104,7 +104,7 @@ export function reportUndecidedState(server: Server, event: TwoPhaseEventOf<'sta
 }
 
 /** Reports a decision. A participant that has not voted aborts, and a recovering one does not reply. */
-export function reportDecidedState(
+export function replyWithTxnDecision(
   { disk }: Server,
   { from, message: { txn } }: TwoPhaseEventOf<'stateRequest'>,
 ): Result {
@@ -129,7 +129,7 @@ export function requestParticipantStates(server: Server, { config }: Event): Res
   }
 }
 
-export const stopWaitingForParticipants = (): Result => ({ effects: [stopTimer('votes')] })
+export const stopParticipantReplyTimer = (): Result => ({ effects: [stopTimer('votes')] })
 
 export function recordParticipantState(
   server: Server,
@@ -199,7 +199,7 @@ export function adoptReportedDecision(server: Server): Result {
   )
 }
 
-export const abortAllUncertain = (server: Server): Result =>
+export const abortBecauseAllUncertain = (server: Server): Result =>
   announceDecision(server, false, note('terminatesUncertain', describeStates(server)))
 
 function moveUncertainBanks(server: Server, { config }: Event, target: PreCommitOrAbortState): Result {
@@ -238,7 +238,7 @@ export function decideAfterTerminationAcks(server: Server): Result {
   return announceDecision(server, outcome === 'committed', note('terminates', values))
 }
 
-export const blockWithoutMajority = (server: Server, event: Event): Result => ({
+export const blockTxnWithoutMajority = (server: Server, event: Event): Result => ({
   effects: [waitForCoordinator(event), note('lacksMajority', { ...describeStates(server), size: getSize(server) })],
 })
 

@@ -1,5 +1,5 @@
 import type { PseudocodeLineEvaluation, PseudocodeHandledEvent } from '../../../../core/engine/pseudocode-types.ts'
-import { getStepNotes } from '../../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../../core/protocol-kit/step-notes-and-sends.ts'
 import type { TwoPhaseCommitServer, TwoPhaseConfig, TwoPhaseInputEvent } from '../definitions.ts'
 import { getNextTxnCoordinator } from './participant-rules.ts'
 
@@ -11,7 +11,7 @@ coordinator, on a vote                            @ do:recordYesVote | do:sendPr
     log and send PRE-COMMIT to all
   if the vote is no, send Abort to all            @ do:abortOnNoVote
 coordinator, on vote timeout, send Abort to all   @ do:abortOnVoteTimeout eval:missingVotes ${only}
-participant, on PRE-COMMIT                        @ on:preCommit do:acceptPreDecision ${only}
+participant, on PRE-COMMIT                        @ on:preCommit do:acceptPreCommitOrPreAbort ${only}
   become pre-committed, send ACK
 
 # Phase 3: commit
@@ -25,9 +25,9 @@ participant, on the decision                      @ do:applyGlobalDecision ${onl
   log the outcome, unlock the account
 
 # Termination protocol
-undecided participant, on timeout                 @ do:expectNextCoordinator | do:requestParticipantStates ${only}
+undecided participant, on timeout                 @ do:waitForNextTxnCoordinator | do:requestParticipantStates ${only}
   if it is next in order, become the coordinator, ask all for their state   @ eval:isNext
-  otherwise wait for the next participant         @ do:expectNextCoordinator
+  otherwise wait for the next participant         @ do:waitForNextTxnCoordinator
 participant, on a state request                   @ on:stateRequest send:stateReport ${only}
   if it has not voted, abort                      @ note:abortsUnprepared
   reply with its state
@@ -37,10 +37,10 @@ with all states, or on timeout                    @ eval:states ${only}
   else if any committed, commit                   @ if:hasCommittedParticipant
   else if no majority replied, block              @ if:lacksParticipantMajority only:requireMajority
   else if any is pre-committed, send PRE-COMMIT to the uncertain ones   @ do:preCommitUncertainParticipants only:!requireMajority
-  else all are uncertain: abort                   @ do:abortAllUncertain only:!requireMajority
+  else all are uncertain: abort                   @ do:abortBecauseAllUncertain only:!requireMajority
   else if any is pre-committed, and a majority is pre-committed or uncertain, send PRE-COMMIT   @ do:preCommitUncertainParticipants only:requireMajority
   else if at least half are pre-aborted or uncertain, send PRE-ABORT; else block   @ else:canAbortWithoutPreAbort only:requireMajority
-uncertain participant, on PRE-ABORT, become pre-aborted, send ACK   @ on:preAbort do:acceptPreDecision ${only} only:requireMajority
+uncertain participant, on PRE-ABORT, become pre-aborted, send ACK   @ on:preAbort do:acceptPreCommitOrPreAbort ${only} only:requireMajority
 with all ACKs, or on timeout                      @ do:decideAfterTerminationAcks | else:hasTerminationAckQuorum ${only}
   commit, send Commit to all                      @ eval:quorum only:!requireMajority
   commit if a majority is pre-committed, abort if at least half are pre-aborted   @ do:decideAfterTerminationAcks eval:quorum only:requireMajority
@@ -50,7 +50,7 @@ export const threePhaseRecoveryPseudocode = `coordinator, after a restart with P
   ask the participants for the decision           @ do:askParticipantsForDecision
   adopt the decision that one reports             @ do:adoptParticipantDecision
   commit if all have restarted without a decision @ do:commitAfterTotalFailure only:!requireMajority
-participant, after a restart with a yes vote on disk, ask all for the decision and stay out of the termination protocol   @ do:recoverInDoubt | do:handleInDoubtTimeout ${only} only:!requireMajority
+participant, after a restart with a yes vote on disk, ask all for the decision and stay out of the termination protocol   @ do:recoverInDoubtParticipant | do:handleInDoubtTimeout ${only} only:!requireMajority
 participant, on restart, resume in the logged state   @ do:rejoinUndecidedTxn ${only} only:requireMajority
 on a decision request, reply if the decision is known; a node with no record of the transaction aborts it   @ on:inquiry send:verdict ${only}`
 
@@ -67,11 +67,11 @@ export const threePhasePseudocodeEvaluators = {
   ],
   states(step: Step) {
     const names = ['adoptsDecision', 'terminatesUncertain', 'continuesCommit', 'continuesAbort', 'lacksMajority']
-    const states = getStepNotes(step, ...names)[0]?.['states']
+    const states = getNotesEmittedInStep(step, ...names)[0]?.['states']
     return states !== undefined && !step.has('else:hasTerminationAckQuorum') && String(states)
   },
   quorum(step: Step) {
-    const [values] = getStepNotes(step, 'terminates')
+    const [values] = getNotesEmittedInStep(step, 'terminates')
     return values !== undefined && `${values['state']}: ${values['count']} of ${values['size']}`
   },
 }

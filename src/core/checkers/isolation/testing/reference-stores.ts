@@ -8,7 +8,7 @@ import type { PredicateReadRow } from '../transactions.ts'
 export const testStoreIsolationLevels = ['read-committed', 'strong-snapshot-isolation', 'strict-serializable'] as const
 export type TestStoreIsolationLevel = (typeof testStoreIsolationLevels)[number]
 
-export interface TxnWorkload {
+export interface ReferenceStoreWorkload {
   readonly model: 'list-append' | 'rw-register'
   readonly clients: readonly (readonly (readonly Request[])[])[]
   /** The interleaving: each number picks the client that takes the next step. */
@@ -41,7 +41,7 @@ interface OpenTxn {
  * - strict-serializable: a transaction also aborts if a key that it read has changed.
  */
 export function runTxnsOnReferenceStore(
-  { model, clients, schedule }: TxnWorkload,
+  { model, clients, schedule }: ReferenceStoreWorkload,
   level: TestStoreIsolationLevel,
 ): OperationHistory {
   const calls: HistoryCall[] = []

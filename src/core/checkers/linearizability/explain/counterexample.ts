@@ -16,7 +16,7 @@ const TOTAL_SEARCH_LIMIT = 100_000
  * all other calls may take effect at any time, any number of times. `culprit` is the call with the impossible response,
  * and `hint` a set of calls known to conflict.
  */
-export function findMinimalCounterexample(
+export function findMinimalNonLinearizableCalls(
   problem: LinearizabilityProblem,
   culprit: HistoryCall,
   hint: readonly HistoryCall[] | null,

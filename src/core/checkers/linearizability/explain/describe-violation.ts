@@ -5,8 +5,8 @@ import { explainRegisterViolation } from './register-violation.ts'
 import {
   describeCallResponse,
   describeCallWithoutKey,
-  describeClient,
-  getCallSession,
+  formatHistoryClientName,
+  getClientSessionId,
   describeCompletionTime,
 } from '../../describe-history-calls.ts'
 import { isRejectedCasOrLockCall, isReadCall, valueAsNumber } from '../problem.ts'
@@ -55,11 +55,13 @@ function explainMutexViolation({ prefix, culprit }: NonLinearizableContext): str
       !isRejectedCasOrLockCall(call) &&
       !calls.some(
         (other) =>
-          other.kind === 'release' && getCallSession(other) === getCallSession(call) && other.start > call.start,
+          other.kind === 'release' &&
+          getClientSessionId(other) === getClientSessionId(call) &&
+          other.start > call.start,
       ),
   )
   if (holder === undefined) return null
-  return `${describeClient(holder)} had acquired the lock ${describeCompletionTime(holder)} and had not called release yet`
+  return `${formatHistoryClientName(holder)} had acquired the lock ${describeCompletionTime(holder)} and had not called release yet`
 }
 
 function explainCounterViolation({ prefix, culprit }: NonLinearizableContext): string | null {

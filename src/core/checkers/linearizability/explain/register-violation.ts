@@ -7,7 +7,7 @@ import {
   abbreviateValue,
   describeCompletionTime,
   describeInvocationTime,
-  describeWriteAction,
+  formatWriteVerbPhrase,
 } from '../../describe-history-calls.ts'
 import type { NonLinearizableContext } from '../result.ts'
 
@@ -37,7 +37,7 @@ export function explainRegisterViolation(context: NonLinearizableContext): strin
 function explainUnwritten(calls: readonly HistoryCall[], culprit: HistoryCall, seen: Value): string {
   const later = calls.find((call) => call !== culprit && writesValue(call, seen))
   if (later === undefined)
-    return `no client ever ${describeWriteAction(seen)}${seen === null ? '' : formatCallKeySuffix(culprit)}`
+    return `no client ever ${formatWriteVerbPhrase(seen)}${seen === null ? '' : formatCallKeySuffix(culprit)}`
   return `${abbreviateValue(seen)} had not been written yet: ${describeCallWithoutKey(later)} started ${describeInvocationTime(later)}`
 }
 
@@ -47,7 +47,7 @@ function explainStaleRead({ prefix: { calls }, writers, culprit, seen }: Observa
     .filter(({ start }) => writers.every(({ end }) => end < start))
   const last = lastToEnd(newer)
   if (last === undefined) return null
-  return `${describeCallWithoutKey(last)} had completed ${describeCompletionTime(last)}, before that ${nounOf(culprit)} started, and no client ${describeWriteAction(seen)} after that`
+  return `${describeCallWithoutKey(last)} had completed ${describeCompletionTime(last)}, before that ${nounOf(culprit)} started, and no client ${formatWriteVerbPhrase(seen)} after that`
 }
 
 /** Explains a new-old inversion: an earlier read had already returned a newer value. */
@@ -57,7 +57,7 @@ function explainReadInversion({ getCounterexample, writers, culprit, seen }: Obs
   )
   const newer = lastToEnd(others.filter(({ start }) => writers.every(({ end }) => end < start)))
   if (newer !== undefined)
-    return `${describeCallWithoutKey(newer)} had already returned the newer value ${abbreviateValue(newer.output)} ${describeCompletionTime(newer)}, and no client ${describeWriteAction(seen)} after that`
+    return `${describeCallWithoutKey(newer)} had already returned the newer value ${abbreviateValue(newer.output)} ${describeCompletionTime(newer)}, and no client ${formatWriteVerbPhrase(seen)} after that`
   if (writers.length > 1) return null
   for (const between of others) {
     const before = lastToEnd(
@@ -66,7 +66,7 @@ function explainReadInversion({ getCounterexample, writers, culprit, seen }: Obs
       ),
     )
     if (before !== undefined)
-      return `${describeCallWithoutKey(before)} had returned ${abbreviateValue(seen)}, then ${describeCallWithoutKey(between)} had returned the newer value ${abbreviateValue(between.output)}, and no client ${describeWriteAction(seen)} again`
+      return `${describeCallWithoutKey(before)} had returned ${abbreviateValue(seen)}, then ${describeCallWithoutKey(between)} had returned the newer value ${abbreviateValue(between.output)}, and no client ${formatWriteVerbPhrase(seen)} again`
   }
   return null
 }
@@ -83,7 +83,7 @@ function explainConsumedByCas({ prefix: { calls }, culprit, seen }: Observation,
   )
   const last = lastToEnd(consumers)
   if (last === undefined || consumers.length < times) return null
-  return `${describeCallWithoutKey(last)} had changed ${abbreviateValue(seen)} to ${abbreviateValue(getCasArgs(last)[1])} ${describeCompletionTime(last)}, and no client ${describeWriteAction(seen)} again`
+  return `${describeCallWithoutKey(last)} had changed ${abbreviateValue(seen)} to ${abbreviateValue(getCasArgs(last)[1])} ${describeCompletionTime(last)}, and no client ${formatWriteVerbPhrase(seen)} again`
 }
 
 function explainDisagreeingReads({

@@ -1,9 +1,9 @@
 import { lazy } from '../../../../lib/memoize.ts'
 import type { HistoryCall } from '../../history.ts'
 import { createWingGongChecker, createFastLinearizableCheck } from '../history-prefix-checkers.ts'
-import { isReadCall, type LinearizabilityProblem, withoutCallResponse } from '../problem.ts'
-import type { RejectedLinearizationPoint, UnexplainedViolation } from '../result.ts'
-import { findMinimalCounterexample } from './counterexample.ts'
+import { isReadCall, type LinearizabilityProblem, toPendingHistoryCall } from '../problem.ts'
+import type { RejectedLinearizationPoint, LazilyExplainedViolation } from '../result.ts'
+import { findMinimalNonLinearizableCalls } from './counterexample.ts'
 import { describeLinearizabilityViolation } from './describe-violation.ts'
 import type { Value } from '../../../engine/protocol.ts'
 import { applyCallToState, getInitialModelState, explainIllegalCall } from './replay-calls-on-model.ts'
@@ -17,10 +17,10 @@ export function buildNonLinearizableReport(
   full: LinearizabilityProblem,
   culprit: HistoryCall,
   hint: readonly HistoryCall[] | null,
-): UnexplainedViolation {
+): LazilyExplainedViolation {
   const prefix = lazy(() => getPrefix(full, culprit.end))
   const getCounterexample = lazy(() =>
-    findMinimalCounterexample(
+    findMinimalNonLinearizableCalls(
       prefix(),
       culprit,
       hint && prefix().calls.filter(({ id }) => hint.some((call) => call.id === id)),
@@ -49,7 +49,7 @@ const getPrefix = (problem: LinearizabilityProblem, until: number): Linearizabil
   ...problem,
   calls: problem.calls
     .filter(({ start }) => start < until)
-    .map((call) => (call.end <= until ? call : withoutCallResponse(call)))
+    .map((call) => (call.end <= until ? call : toPendingHistoryCall(call)))
     .filter((call) => call.outcome === 'ok' || !isReadCall(call)),
 })
 

@@ -2,7 +2,7 @@ import { ILLEGAL_MODEL_STATE, type SequentialModel } from '../models/sequential-
 import { VisitedLinearizationStates } from './visited-search-states.ts'
 import { LinearizationPruner } from './linearization-pruner.ts'
 import { PendingCallCountInterner } from './pending-call-count-interner.ts'
-import type { PendingCallGroup, LinearizationSearchInput } from './search-input.ts'
+import type { EquivalentPendingCalls, LinearizationSearchInput } from './search-input.ts'
 
 /** The result of a linearization search. Calls are identified by their index in the problem. */
 export interface LinearizationSearchResult {
@@ -125,7 +125,7 @@ class Search {
     }
     const group = -2 - move
     if (group < pending.length) {
-      const { op } = pending[group] as PendingCallGroup
+      const { op } = pending[group] as EquivalentPendingCalls
       return this.visit(from, move, this.pendingCounts.increment(countsId, group), model.step(state, op))
     }
     const op = freeOps[group - pending.length] as number
@@ -218,7 +218,7 @@ class Search {
     const { model, pending } = this.input
     const counts = this.pendingCounts.counts(countsId)
     for (let group = 0; group < pending.length; group++) {
-      const { op, starts } = pending[group] as PendingCallGroup
+      const { op, starts } = pending[group] as EquivalentPendingCalls
       const used = counts[group] as number
       if (used === starts.length || (starts[used] as number) >= this.deadline) continue
       const next = model.step(state, op)
@@ -253,7 +253,7 @@ class Search {
       const move = this.configurations.move(node)
       if (move >= 0) order.push(completed.calls[move] as number)
       else if (move <= -2) {
-        const { calls } = pending[-2 - move] as PendingCallGroup
+        const { calls } = pending[-2 - move] as EquivalentPendingCalls
         order.push(
           calls[(this.pendingCounts.counts(this.configurations.pending(node))[-2 - move] as number) - 1] as number,
         )

@@ -7,7 +7,7 @@ export interface LinearizationSearchInput {
   /** Calls that must be linearized, in invocation order. */
   readonly completed: CompletedCalls
   /** Calls that may take effect at any time after their invocation, or never. */
-  readonly pending: readonly PendingCallGroup[]
+  readonly pending: readonly EquivalentPendingCalls[]
   /** Operations that may take effect at any time and any number of times. */
   readonly freeOps: readonly number[]
 }
@@ -19,7 +19,7 @@ interface CompletedCalls {
   readonly ends: number[]
 }
 
-export interface PendingCallGroup {
+export interface EquivalentPendingCalls {
   readonly op: number
   readonly calls: readonly number[]
   readonly starts: readonly number[]

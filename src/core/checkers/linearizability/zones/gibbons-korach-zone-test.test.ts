@@ -7,7 +7,7 @@ import {
   createWingGongChecker,
   createFastLinearizableCheck,
 } from '../history-prefix-checkers.ts'
-import { createLinearizabilityProblem, type HistoryPrefixChecker } from '../problem.ts'
+import { createLinearizabilityProblem, type PrefixLinearizabilityChecker } from '../problem.ts'
 import {
   createMulberry32,
   generateLinearizableHistory,
@@ -63,7 +63,7 @@ function swapReads(calls: readonly HistoryCall[], seed: number): readonly Histor
   )
 }
 
-const verdict = (check: HistoryPrefixChecker, calls: readonly HistoryCall[]): number | 'fine' | 'undecided' => {
+const verdict = (check: PrefixLinearizabilityChecker, calls: readonly HistoryCall[]): number | 'fine' | 'undecided' => {
   const result = check(Infinity)
   if (result.holds !== false) return result.holds === true ? 'fine' : 'undecided'
   return findFirstViolatingResponse(check, result, calls)?.at ?? 'undecided'
@@ -84,7 +84,7 @@ describe.each([
           const history = generateLinearizableHistory(workload, { count: 60, clients: 5, seed, lostEvery: 9 })
           const calls = isUnmodified ? history.calls : swapReads(history.calls, seed)
           const problem = createLinearizabilityProblem(history.model, history.initial, calls)
-          const byZones = verdict(createFastLinearizableCheck(problem) as HistoryPrefixChecker, problem.calls)
+          const byZones = verdict(createFastLinearizableCheck(problem) as PrefixLinearizabilityChecker, problem.calls)
           seen.add(byZones === 'fine')
           expect(byZones).toBe(verdict(createWingGongChecker(problem, { limit: 200_000 }), problem.calls))
           expect(isUnmodified && byZones !== 'fine').toBe(false)

@@ -1,6 +1,6 @@
 import { binarySearchPartitionPoint } from '../../../../lib/lists.ts'
 import {
-  sortRegisterCallsByWrite,
+  groupCallsByWriteCluster,
   findNonLinearizableSubset,
   findRealTimeOrderInversion,
 } from './write-cluster-order.ts'
@@ -24,7 +24,7 @@ export type ZoneLinearizabilityResult =
  * The clusters can be ordered exactly if no two forward zones overlap and no backward zone is inside a forward one.
  */
 export function checkLinearizableByZones(layout: WriteClusterAssignment): ZoneLinearizabilityResult {
-  const clusters = sortRegisterCallsByWrite(layout)
+  const clusters = groupCallsByWriteCluster(layout)
   for (let cluster = 0; cluster < layout.clusterCount; cluster++) {
     const pair = findRealTimeOrderInversion(layout, clusters, cluster)
     if (pair !== null) return { conflict: findNonLinearizableSubset(layout, clusters, pair) }

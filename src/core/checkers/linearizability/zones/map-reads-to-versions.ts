@@ -6,7 +6,7 @@ import {
   ANY_VALUE_READ_VERSION,
   IMPOSSIBLE_READ_VERSION,
   INITIAL_VERSION,
-  LAST_ELEMENT_READ_OFFSET,
+  LAST_ELEMENT_READ_VERSION_BASE,
   ReadValuePrefixTree,
 } from './version-tree.ts'
 import type { VersionsByRead } from './version-tree.ts'
@@ -117,7 +117,7 @@ function decodeList({ initial, calls }: LinearizabilityProblem): VersionsByRead 
   }
   const decodeLast = (element: Value): number => {
     const writer = writers.find(element)
-    if (writer !== undefined) return LAST_ELEMENT_READ_OFFSET - writer
+    if (writer !== undefined) return LAST_ELEMENT_READ_VERSION_BASE - writer
     const lastInitial = initialValue.at(-1)
     return lastInitial !== undefined && isSameScalarOrList(lastInitial, element)
       ? INITIAL_VERSION

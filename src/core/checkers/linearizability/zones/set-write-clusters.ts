@@ -3,7 +3,7 @@ import type { HistoryCall, HistoryInitialValue } from '../../history.ts'
 import { valueAsList, isReadCall } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
 import {
-  OMITTABLE_CALL_CLUSTER,
+  OMITTABLE_CALL_CLUSTER_ID,
   ANY_VALUE_READ_CLUSTER_ID,
   CALL_KIND_UPDATE,
   CALL_KIND_READ_ALL,
@@ -24,7 +24,7 @@ export function buildSetWriteClusters(
   const values = new ValueInterner()
   const ends = Float64Array.from(calls, ({ end }) => (end > until ? Infinity : end))
   const sets = new Map<number, ReadonlySet<number>>()
-  const clusters = new Int32Array(calls.length).fill(OMITTABLE_CALL_CLUSTER)
+  const clusters = new Int32Array(calls.length).fill(OMITTABLE_CALL_CLUSTER_ID)
   for (const [read, { kind, output, end }] of calls.entries()) {
     if (kind !== 'read' || end > until) continue
     if (output === null && initial === 'any') clusters[read] = ANY_VALUE_READ_CLUSTER_ID

@@ -37,7 +37,7 @@ export const INITIAL_VERSION = 0
 export const IMPOSSIBLE_READ_VERSION = -1
 export const ANY_VALUE_READ_VERSION = -2
 /** A read that returned only a list's last element has this version, minus the index of the call that appended it. */
-export const LAST_ELEMENT_READ_OFFSET = -3
+export const LAST_ELEMENT_READ_VERSION_BASE = -3
 
 /** The version that each read returned. Requires that all written and appended values are unique. */
 export interface VersionsByRead {

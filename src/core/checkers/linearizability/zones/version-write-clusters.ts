@@ -1,7 +1,7 @@
 import type { HistoryCall } from '../../history.ts'
 import { isReadCall } from '../problem.ts'
 import {
-  OMITTABLE_CALL_CLUSTER,
+  OMITTABLE_CALL_CLUSTER_ID,
   ANY_VALUE_READ_CLUSTER_ID,
   CALL_KIND_UPDATE,
   CALL_KIND_READ_ALL,
@@ -12,7 +12,7 @@ import {
   ANY_VALUE_READ_VERSION,
   IMPOSSIBLE_READ_VERSION,
   NO_WRITER_CALL,
-  LAST_ELEMENT_READ_OFFSET,
+  LAST_ELEMENT_READ_VERSION_BASE,
 } from './version-tree.ts'
 import type { VersionsByRead } from './version-tree.ts'
 
@@ -50,7 +50,7 @@ export function buildVersionWriteClusters(
   const longest = new Int32Array(calls.length + 1).fill(-1)
   for (let read = 0; read < calls.length; read++) {
     const version = readVersions[read] as number
-    if (!isObservedRead(read) || version <= LAST_ELEMENT_READ_OFFSET) continue
+    if (!isObservedRead(read) || version <= LAST_ELEMENT_READ_VERSION_BASE) continue
     if (version === IMPOSSIBLE_READ_VERSION) return conflictOf(read)
     const cluster = versions.cluster[version] as number
     const best = longest[cluster] as number
@@ -59,7 +59,7 @@ export function buildVersionWriteClusters(
     }
   }
 
-  const clusters = new Int32Array(calls.length).fill(OMITTABLE_CALL_CLUSTER)
+  const clusters = new Int32Array(calls.length).fill(OMITTABLE_CALL_CLUSTER_ID)
   const ranks = new Int32Array(calls.length)
   const isOrdered = new Uint8Array(versions.writer.length)
   for (const read of longest) {
@@ -67,7 +67,7 @@ export function buildVersionWriteClusters(
       const writer = versions.writer[version] as number
       if (writer !== NO_WRITER_CALL) {
         const other = clusters[writer] as number
-        if (other !== OMITTABLE_CALL_CLUSTER) return conflictOf(read, longest[other] as number)
+        if (other !== OMITTABLE_CALL_CLUSTER_ID) return conflictOf(read, longest[other] as number)
         clusters[writer] = versions.cluster[version] as number
         ranks[writer] = 2 * (versions.depth[version] as number)
       }
@@ -79,13 +79,13 @@ export function buildVersionWriteClusters(
   for (let call = 0; call < calls.length && hasStarted(call); call++) {
     const version = readVersions[call] as number
     if (!isReadCall(calls[call] as HistoryCall)) {
-      if (clusters[call] === OMITTABLE_CALL_CLUSTER && ends[call] !== Infinity) clusters[call] = call + 1
+      if (clusters[call] === OMITTABLE_CALL_CLUSTER_ID && ends[call] !== Infinity) clusters[call] = call + 1
     } else if (version === ANY_VALUE_READ_VERSION && ends[call] !== Infinity) {
       clusters[call] = ANY_VALUE_READ_CLUSTER_ID
     } else if (isObservedRead(call)) {
-      if (version <= LAST_ELEMENT_READ_OFFSET) {
-        const writer = LAST_ELEMENT_READ_OFFSET - version
-        if (clusters[writer] === OMITTABLE_CALL_CLUSTER) clusters[writer] = writer + 1
+      if (version <= LAST_ELEMENT_READ_VERSION_BASE) {
+        const writer = LAST_ELEMENT_READ_VERSION_BASE - version
+        if (clusters[writer] === OMITTABLE_CALL_CLUSTER_ID) clusters[writer] = writer + 1
         clusters[call] = clusters[writer] as number
         ranks[call] = (ranks[writer] as number) + 1
       } else {
@@ -106,7 +106,7 @@ export function buildVersionWriteClusters(
     kinds: Uint8Array.from(calls, (call, i) =>
       !isReadCall(call)
         ? CALL_KIND_UPDATE
-        : (readVersions[i] as number) <= LAST_ELEMENT_READ_OFFSET
+        : (readVersions[i] as number) <= LAST_ELEMENT_READ_VERSION_BASE
           ? CALL_KIND_READ_LAST
           : CALL_KIND_READ_ALL,
     ),

@@ -26,7 +26,7 @@ export const CALL_KIND_READ_ALL = 1
 export const CALL_KIND_READ_LAST = 2
 
 /** Marks a call that belongs to no write's group, because it can be left out of the linearization. */
-export const OMITTABLE_CALL_CLUSTER = -1
+export const OMITTABLE_CALL_CLUSTER_ID = -1
 /** Marks a completed read that belongs to no write's group, because it matches any value. */
 export const ANY_VALUE_READ_CLUSTER_ID = -2
 

@@ -7,7 +7,7 @@ export interface WriteClusterMembers {
   readonly offsets: Int32Array
 }
 
-export function sortRegisterCallsByWrite({
+export function groupCallsByWriteCluster({
   clusters,
   clusterCount,
   ranks,

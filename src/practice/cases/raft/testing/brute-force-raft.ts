@@ -75,7 +75,7 @@ export const listReachableLogStates = (servers: number, termLimit: number, maxLe
   )
 
 /** Returns the prefix that all future leaders share. The first `appendingLeaders` of them may add entries. */
-export function bruteForceSafePrefix(logs: RaftLogsByServer, appendingLeaders: number): Log {
+export function bruteForceSafeRaftLogPrefix(logs: RaftLogsByServer, appendingLeaders: number): Log {
   const term = Math.max(0, ...logs.flat())
   const maxLength = Math.max(...logs.map(({ length }) => length))
   const leaders = explore({ logs, hasLeader: false, term }, term + appendingLeaders, maxLength, true).flatMap((state) =>

@@ -15,7 +15,7 @@ export const copysetsAssumptions = [
 ]
 
 /** Returns a scenario that simulates 1,000 power outages. */
-export const createPowerOutageScenario = (id: string): Scenario => ({
+export const createCopysetsOutageScenario = (id: string): Scenario => ({
   ...studyScenarioDefaults,
   id,
   title: '1,000 power outages',

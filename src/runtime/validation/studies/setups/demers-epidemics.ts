@@ -17,7 +17,7 @@ export const demersPaper = {
 
 export const demersDataSourceNote = 'The authors’ version of the paper (Xerox PARC report CSL-89-1).'
 
-export const synchronousCyclesAssumption =
+export const demersSyncCyclesAssumption =
   'All sites start their cycles at the same time. A site that receives an update in one cycle starts spreading it in the next. No messages are lost, and there is no connection limit.'
 
 const CYCLE_MS = 1000
@@ -58,7 +58,7 @@ export const demersTableColumns = {
 } as const satisfies PaperReproductionStudy['series']
 
 /** The fields shared by the studies that reproduce Tables 1 to 3 of Demers et al. */
-export const demersTableStudy = {
+export const demersStudyDefaults = {
   provenance: demersDataSourceNote,
   tolerance:
     'Three standard errors of the difference, estimated from our runs, plus half a unit in the last published digit. The paper does not state its number of runs, so we assume the same number as ours.',

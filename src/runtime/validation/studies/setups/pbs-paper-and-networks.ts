@@ -66,7 +66,7 @@ export const pbsScenario: Scenario = {
 }
 
 /** Returns interventions that delay read messages, as if each read started `delayMs` later. */
-export const buildReadDelayInterventions = (delayMs: number) =>
+export const buildPbsReadDelayScript = (delayMs: number) =>
   ['n1', 'n2', 'n3'].map((to) => ({
     atMs: 0,
     do: 'slowLink',
@@ -78,7 +78,7 @@ export const buildReadDelayInterventions = (delayMs: number) =>
   }))
 
 /** The percentage of reads that return the latest write, out of 100 reads per run. */
-export const consistentReadsSeries: StudySeries = {
+export const pbsConsistentReadsSeries: StudySeries = {
   title: 'Reads that see the write',
   unit: '%',
   measure: 'staleReads',
@@ -93,17 +93,17 @@ export const pbsAssumptions = [
 ]
 
 /** The fields shared by the studies that compare the rate of consistent reads with the paper's. */
-export const pbsConsistencyStudy = {
+export const pbsStudyDefaults = {
   provenance: pbsDataSourceNote,
   tolerance:
     'Three standard errors of the difference between our 10,000 reads and the paper’s 50,000, plus half a unit in the last published digit.',
   scenario: pbsScenario,
   seeds: 100,
-  series: { consistent: consistentReadsSeries },
+  series: { consistent: pbsConsistentReadsSeries },
 }
 
 /** Builds study points from rows that give the expected percentage of consistent reads and its tolerance. */
-export const consistentReadsStudyPoints = (
+export const toPbsStudyPoints = (
   ...rows: readonly [label: string, patch: StudySweepPoint['patch'], value: number, tolerance: number][]
 ): StudySweepPoint[] =>
   rows.map(([label, patch, value, tolerance], i) => ({

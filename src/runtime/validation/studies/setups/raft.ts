@@ -36,7 +36,7 @@ export const fiveServerRaftScenario: Scenario = {
 }
 
 /** Returns a script that elects S5, sets the election timeout to `min`–`max` ms, and sends a heartbeat. */
-export const buildElectionInterventions = (min: number, max: number) => [
+export const buildRaftStudyElectionScript = (min: number, max: number) => [
   { atMs: 0, do: 'timeout', node: 'n5', timer: 'election' },
   { atMs: RAFT_STUDY_LAST_HEARTBEAT_MS - 1, do: 'set', knob: 'electionTimeoutMs', value: [min, max] },
   { atMs: RAFT_STUDY_LAST_HEARTBEAT_MS - 1, do: 'set', knob: 'heartbeatMs', value: min / 2 },
@@ -75,12 +75,12 @@ const raftLanScenario: Scenario = {
 }
 
 /** Builds a leader crash for one curve of the Raft paper's Figure 16. S1 and S2 lag, so they cannot win. */
-export const leaderCrashSweepPoint = (min: number, max: number, durationMs: number) => ({
+export const createRaftCrashStudyPoint = (min: number, max: number, durationMs: number) => ({
   label: `${min}–${max}`,
   patch: {
     endMs: RAFT_STUDY_LAST_HEARTBEAT_MS + durationMs,
     script: [
-      ...buildElectionInterventions(min, max),
+      ...buildRaftStudyElectionScript(min, max),
       ...['n1', 'n2'].map((to) => ({
         atMs: RAFT_STUDY_LAST_HEARTBEAT_MS + 0.001,
         do: 'lossy',
@@ -95,7 +95,7 @@ export const leaderCrashSweepPoint = (min: number, max: number, durationMs: numb
 })
 
 /** The fields shared by the studies that reproduce Figure 16 (election time) of the Raft paper. */
-export const raftLanStudy = {
+export const raftElectionStudyDefaults = {
   assumptions: [
     'As in the paper, the leader crashes at a random time between two heartbeats, and the heartbeat interval is half the minimum election timeout. Two of the other four servers have logs that are too short to win an election.',
     'The paper gives only the combined time for a round trip and a disk write: roughly 15 ms. Here a message takes 0.25 to 0.75 ms. In LogCabin, the implementation that was measured, a candidate writes to disk once before it sends its requests, and a voter writes twice (the term, then its vote). We model these writes as extra message delays, which we fitted to the paper’s results.',

@@ -8,7 +8,11 @@ import { buildPartitionIntervention } from '../intervention-builders.ts'
 import { createMenuAction, createNumberFormField, type InterventionMenuAction } from './menu-action.ts'
 import { getProtocolIdentifierLabel, getNodeName } from '../../../../view-model/scene/format-names-and-times.ts'
 import { onOffNodeFaultStrings } from '../../../../view-model/scene/on-off-node-fault-strings.ts'
-import { getClientRequestActions, getAdminCommandMenuActions, getServerRequestActions } from './request-actions.ts'
+import {
+  getClientRequestMenuActions,
+  getAdminCommandMenuActions,
+  getServerRequestMenuActions,
+} from './request-actions.ts'
 import { strings } from './strings.ts'
 
 export function getNodeMenuActions(
@@ -31,7 +35,7 @@ export function getNodeMenuActions(
     ),
     ...timerActions(node, view, plan),
     ...networkActions(node, world),
-    ...getServerRequestActions(node, world, plan),
+    ...getServerRequestMenuActions(node, world, plan),
     ...commands.filter(({ isNodeOperation }) => !isNodeOperation),
     ...clockActions(node, view),
     ...diskFaultActions(node, view, hasDisk),
@@ -68,7 +72,7 @@ function clientActions(
 ): readonly InterventionMenuAction[] {
   const clockFaults: readonly string[] = plan.protocol.clientClockFaults?.(world.config) ?? []
   return [
-    ...getClientRequestActions(node, world, plan),
+    ...getClientRequestMenuActions(node, world, plan),
     ...lifecycleActions(node, view).filter(({ id }) => id === 'pause' || id === 'resume' || id === 'restart'),
     ...clockActions(node, view).filter(({ id }) => clockFaults.includes(id)),
   ]

@@ -13,10 +13,10 @@ import {
 import { canSubmitOpFromForm, nextUniqueWriteValue } from '../../../../view-model/scene/format-requests.ts'
 import type { InterventionMenuAction, FormFieldSpec } from './menu-action.ts'
 import { strings } from './strings.ts'
-import { areCommandsNodeActions } from '../../../../core/engine/applicable-settings.ts'
+import { hasNodeInitiatedCommands } from '../../../../core/engine/applicable-settings.ts'
 import { appliesWithSettings } from '../../../../core/engine/protocol-settings.ts'
 
-export function getServerRequestActions(
+export function getServerRequestMenuActions(
   server: NodeId,
   world: WorldSnapshot,
   plan: RunPlan,
@@ -31,7 +31,7 @@ export function getServerRequestActions(
   })
 }
 
-export function getClientRequestActions(
+export function getClientRequestMenuActions(
   client: NodeId,
   world: WorldSnapshot,
   plan: RunPlan,
@@ -62,7 +62,7 @@ export const getAdminCommandMenuActions = (
     .map((operation): InterventionMenuAction => {
       const form = buildOperationFields(operation, world, plan, state.id)
       const action = buildAction(operation, { do: 'op', node: state.id, op: operation.op }, form)
-      return areCommandsNodeActions(plan.protocol) ? { ...action, isNodeOperation: true } : action
+      return hasNodeInitiatedCommands(plan.protocol) ? { ...action, isNodeOperation: true } : action
     })
     .filter(({ form = [] }) => form.every((field) => field.kind !== 'choice' || field.choices.length > 0))
 
@@ -135,7 +135,7 @@ function buildOperationFields(
   const { takes, serverArgument } = operation
   // The world records only the clients' operations.
   const ops: readonly (KeyedOp & { readonly value?: Value | undefined })[] =
-    operation.by === 'operator' && areCommandsNodeActions(plan.protocol)
+    operation.by === 'operator' && hasNodeInitiatedCommands(plan.protocol)
       ? [...plan.workload, ...plan.script.filter((entry) => entry.do === 'op')].filter(({ op }) => op === operation.op)
       : world.operations.map(({ op }) => op)
   const serverField = serverArgument && buildServerField(serverArgument, world, plan, receiver)

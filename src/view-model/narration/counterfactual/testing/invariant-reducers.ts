@@ -6,7 +6,9 @@ interface InvariantReducerState {
   readonly state: unknown
 }
 
-export const createInvariantReducers = ({ invariants }: Protocol): readonly RunStepReducer<InvariantReducerState>[] =>
+export const createOracleInvariantReducers = ({
+  invariants,
+}: Protocol): readonly RunStepReducer<InvariantReducerState>[] =>
   invariants.map((invariant) => ({
     id: `witness/${invariant.id}`,
     start: (nodes, config) => ({ at: undefined, state: invariant.start(nodes, config) }),

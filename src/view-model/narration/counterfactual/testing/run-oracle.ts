@@ -15,7 +15,7 @@ import { createRunPlan, planWithInterventions, type RunPlan } from '../../../../
 import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../../../core/engine/simulation.ts'
 import type { TraceEvent, TraceEventOf } from '../../../../core/engine/trace.ts'
-import { createInvariantReducers } from './invariant-reducers.ts'
+import { createOracleInvariantReducers } from './invariant-reducers.ts'
 import { groupBy } from '../../../../lib/lists.ts'
 
 interface StateRecord {
@@ -63,7 +63,7 @@ export class ReplayedRunTestOracle {
     const plan = createRunPlan(scenario, protocol)
     this.plan = script ? planWithInterventions(plan, script, endsAt) : plan
     const trace: TraceEvent[] = []
-    const reducers = createInvariantReducers(protocol)
+    const reducers = createOracleInvariantReducers(protocol)
     const simulation = new Simulation(this.plan, { reducers: [recordStates, ...reducers], trace })
     simulation.runTo(this.plan.endsAt)
     this.trace = trace

@@ -5,28 +5,28 @@ import { describeIntervention } from '../../../scene/intervention-labels.ts'
 import { formatTime } from '../../../scene/format-names-and-times.ts'
 import type { Run } from '../../../../runtime/run.ts'
 import { verdictsAt } from '../../../../runtime/verdicts.ts'
-import { findEditEffect } from '../find-difference.ts'
+import { findEditEffect } from '../find-edit-effect.ts'
 import type { CounterfactualClaim, CounterfactualFinding } from '../claim-types.ts'
 import { describeCounterfactualFinding } from '../describe-finding.ts'
 import { getCounterfactualPairForEdit } from '../run-pair.ts'
-import { verifyFindingAgainstOracles } from './verify-finding.ts'
+import { verifyEditEffectByReplay } from './verify-edit-effect.ts'
 import type { RandomlyEditedRun, AppliedScriptEdit } from './randomly-edited-runs.ts'
 import { ReplayedRunTestOracle } from './run-oracle.ts'
-import { verifyFindingText, NARRATION_TOO_LONG_ERROR } from './verify-wording.ts'
+import { verifyEditEffectWording, NARRATION_TOO_LONG_ERROR } from './verify-wording.ts'
 
-export interface VerifiedNarrationSample {
+export interface NarrationCheckResult {
   readonly at: Micros
   readonly text: string
   readonly problems: readonly string[]
 }
 
 /** Checks the generated explanation of each user edit against fresh replays with and without that edit. */
-export function verifyEditedRunNarration(edited: RandomlyEditedRun): readonly VerifiedNarrationSample[] {
+export function verifyEditedRunNarration(edited: RandomlyEditedRun): readonly NarrationCheckResult[] {
   const { run, edits, sampleTimes } = edited
   const { plan } = run
   const oracle = new ReplayedRunTestOracle(plan.scenario, plan.protocol)
   const otherOracles = new Map<AppliedScriptEdit, ReplayedRunTestOracle>()
-  return sampleTimes.flatMap((at): readonly VerifiedNarrationSample[] =>
+  return sampleTimes.flatMap((at): readonly NarrationCheckResult[] =>
     edits.flatMap((edit) => {
       const { intervention, isRemoved } = edit
       if (Math.round(intervention.atMs * 1000) > at) return []
@@ -51,10 +51,12 @@ export function verifyEditedRunNarration(edited: RandomlyEditedRun): readonly Ve
       const isLast = edit === edits.findLast((other) => Math.round(other.intervention.atMs * 1000) <= at)
       const prefix = isLast ? '' : `of ${describeIntervention(intervention, plan)}: `
       const problems = [
-        ...verifyFindingAgainstOracles(finding, oracle, otherOracle, at, edit),
+        ...verifyEditEffectByReplay(finding, oracle, otherOracle, at, edit),
         ...findVerdictMismatches(finding, run, script, at),
         // Earlier edits are shown in a panel, where the length limit does not apply.
-        ...verifyFindingText(sentences, finding, plan).filter((error) => isLast || error !== NARRATION_TOO_LONG_ERROR),
+        ...verifyEditEffectWording(sentences, finding, plan).filter(
+          (error) => isLast || error !== NARRATION_TOO_LONG_ERROR,
+        ),
       ]
       if (wasSkipped && finding.now[0]?.is !== 'notApplied') problems.push('the text omits that the edit did not apply')
       return [{ at, text: prefix + [sentences.now, sentences.without].filter(Boolean).join(' '), problems }]

@@ -45,7 +45,7 @@ export function isRedundantEdit(run: ReplayedRunTestOracle, { intervention, isRe
   )
 }
 
-export function verifyNoEffectReason(
+export function verifyEditNoEffectReason(
   reason: EditNoEffectReason,
   { run, other, at, edit }: CounterfactualTestContext,
 ): boolean {

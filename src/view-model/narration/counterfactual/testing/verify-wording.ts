@@ -41,7 +41,7 @@ const countWords = (text: string): number => (text.replaceAll(/ = /g, '=').match
 export const NARRATION_TOO_LONG_ERROR = 'the sentence is too long'
 
 /** Checks the sentences about an edit's effect for bad grammar and wrong numbers or names. Returns the errors. */
-export function verifyFindingText(
+export function verifyEditEffectWording(
   { now, without }: CounterfactualSentences,
   finding: CounterfactualFinding,
   plan: RunPlan,

@@ -1,0 +1,103 @@
+import { Route, Switch } from 'wouter'
+import { AlgorithmsPage } from '../features/catalog/AlgorithmsPage.tsx'
+import { ChallengesPage } from '../features/catalog/ChallengesPage.tsx'
+import { CourseChapterPage } from '../features/catalog/CourseChapterPage.tsx'
+import { courseChapters, getTopLevelPage } from '../features/catalog/site-pages.ts'
+import {
+  getQuestionTypePath,
+  questionCatalog,
+  type QuestionCatalogEntry,
+} from '../practice/questions/question-catalog.ts'
+import { getChapterPath } from '../ui/browser/page-url.ts'
+import { lazyComponent } from '../ui/components/lazy-component.tsx'
+
+const TeachPage = lazyComponent(() => import('./LecturerPageRoute.tsx'), 'LecturerPageRoute')
+const GradingPage = lazyComponent(() => import('./GradingPageRoute.tsx'), 'GradingPageRoute')
+const HistoryCheckerPage = lazyComponent<'HistoryCheckerPage', { title: string; description: string }>(
+  () => import('../features/history-checker/HistoryCheckerPage.tsx'),
+  'HistoryCheckerPage',
+)
+const RecordingsPage = lazyComponent<'RecordingsPage', { title: string; description: string }>(
+  () => import('../features/recording/RecordingsPage.tsx'),
+  'RecordingsPage',
+)
+const ValidationPage = lazyComponent(() => import('../features/validation/ValidationPage.tsx'), 'ValidationPage')
+const PracticePage = lazyComponent<'PracticePage', { title: string; description: string }>(
+  () => import('../features/practice/PracticePage.tsx'),
+  'PracticePage',
+)
+const QuestionPage = lazyComponent<'QuestionPage', { entry: QuestionCatalogEntry }>(
+  () => import('../features/practice/QuestionPage.tsx'),
+  'QuestionPage',
+)
+const QuestionSheetsPage = lazyComponent<'QuestionSheetsPage', { title: string; description: string }>(
+  () => import('../features/practice/QuestionSheetsPage.tsx'),
+  'QuestionSheetsPage',
+)
+const AssignmentPage = lazyComponent<'AssignmentPage', { title: string; description: string }>(
+  () => import('../features/practice/assignment/AssignmentPage.tsx'),
+  'AssignmentPage',
+)
+const AccessibilityPage = lazyComponent(() => import('./AccessibilityPage.tsx'), 'AccessibilityPage')
+const WorksheetPage = lazyComponent(() => import('../features/worksheet/WorksheetPage.tsx'), 'WorksheetPage')
+const SearchPage = lazyComponent<'SearchPage', { isNotFound?: boolean }>(
+  () => import('../features/search/SearchPage.tsx'),
+  'SearchPage',
+)
+
+/** The routes of all pages except the simulator and the essays. */
+export const SiteRoutes = () => (
+  <Switch>
+    <Route path="/course/">
+      <CourseChapterPage />
+    </Route>
+    {courseChapters.map((chapter) => (
+      <Route key={chapter.number} path={getChapterPath(chapter)}>
+        <CourseChapterPage chapter={chapter} />
+      </Route>
+    ))}
+    <Route path="/algorithms/" component={AlgorithmsPage} />
+    <Route path="/challenges/" component={ChallengesPage} />
+    <Route path="/check/">
+      <HistoryCheckerPage {...getTopLevelPage('check')} />
+    </Route>
+    <Route path="/recordings/">
+      <RecordingsPage {...getTopLevelPage('recordings')} />
+    </Route>
+    <Route path="/practice/">
+      <PracticePage {...getTopLevelPage('practice')} />
+    </Route>
+    {questionCatalog.map((entry) => (
+      <Route key={entry.id} path={getQuestionTypePath(entry.id)}>
+        <QuestionPage entry={entry} />
+      </Route>
+    ))}
+    <Route path="/practice/sheets/">
+      <QuestionSheetsPage {...getTopLevelPage('practice/sheets')} />
+    </Route>
+    <Route path="/practice/assignment/">
+      <AssignmentPage {...getTopLevelPage('practice/assignment')} />
+    </Route>
+    <Route path="/practice/worksheet/">
+      <WorksheetPage />
+    </Route>
+    <Route path="/teach/">
+      <TeachPage />
+    </Route>
+    <Route path="/teach/grading/">
+      <GradingPage />
+    </Route>
+    <Route path="/validation/">
+      <ValidationPage />
+    </Route>
+    <Route path="/accessibility/">
+      <AccessibilityPage />
+    </Route>
+    <Route path="/search/">
+      <SearchPage />
+    </Route>
+    <Route>
+      <SearchPage isNotFound />
+    </Route>
+  </Switch>
+)

@@ -1,0 +1,216 @@
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
+import type { BatchChecksAndMetrics } from '../../runtime/batch/run-outcome.ts'
+import { getWorstRunPercentileRank } from '../../runtime/batch/plottable-metrics.ts'
+import {
+  findRunAtPercentile,
+  type SeedMetricValue,
+  type BatchMetricOrCheckRef,
+} from '../../runtime/batch/metric-sample.ts'
+import { describeValueOrLowerBound } from '../../view-model/narration/sweep-parameter-labels.ts'
+import { getMetricLabel } from '../../view-model/narration/format-metrics.ts'
+import { RadioGroup } from '../../ui/components/Select.tsx'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import type { Workspace } from '../../ui/state/workspace.ts'
+import { ViolationRateBars } from './ViolationRateBars.tsx'
+import { LineChart } from './LineChart.tsx'
+import { MetricHistograms } from './MetricHistograms.tsx'
+import type { ChartPointIndex } from './chart-layout.ts'
+import { isStageCoveredByBatchPanel, openBatchRunPair, openBatchRun, type NamedRunSeed } from './open-run.ts'
+import {
+  sweepStatsToChartPoint,
+  getSweepPointStats,
+  type PlotStatistic,
+  type SweepPointStats,
+} from './sweep-point-stats.ts'
+import { MetricPicker, type BatchMetricSelection } from './MetricPicker.tsx'
+import { useBatchStore, type BatchState, type SweepChartSpec } from './store.ts'
+import { SweepTable } from './SweepTable.tsx'
+import { strings } from './strings.ts'
+import { getCheckTitle } from './format-batch-stats.ts'
+
+interface SweepResultsProps {
+  readonly batch: BatchState
+  readonly sweep: SweepChartSpec
+  readonly columns: BatchChecksAndMetrics
+  readonly selection: BatchMetricSelection | undefined
+  readonly children: ReactNode
+}
+
+export function SweepResultsView({ batch, sweep, columns, selection, children }: SweepResultsProps) {
+  const metric = selection?.metric
+  const points = useMemo(() => getSweepPointStats(batch, sweep, metric, columns), [batch, sweep, metric, columns])
+  const selected = useBatchStore((state) => state.selectedPoint)
+  const selectedPoint = selected && points[selected.line]?.[selected.step]
+  return (
+    <>
+      {selection && (
+        <TitledSection title={strings.curve()}>
+          <MetricPicker {...selection} columns={columns} />
+          <SweepChart
+            workspace={batch.workspace}
+            sweep={sweep}
+            points={points}
+            metric={selection.metric}
+            columns={columns}
+            selected={selected}
+          />
+        </TitledSection>
+      )}
+      <InvalidPoints points={points.flat()} />
+      {selectedPoint && metric && (
+        <PointDetails workspace={batch.workspace} point={selectedPoint} metric={metric} columns={columns} />
+      )}
+      {children}
+    </>
+  )
+}
+
+interface SweepChartProps {
+  readonly workspace: Workspace
+  readonly sweep: SweepChartSpec
+  readonly points: readonly (readonly SweepPointStats[])[]
+  readonly metric: BatchMetricOrCheckRef
+  readonly columns: BatchChecksAndMetrics
+  readonly selected: ChartPointIndex | undefined
+}
+
+function SweepChart({ workspace, sweep, points, metric, columns, selected }: SweepChartProps) {
+  const [chosenStatistic, setChosenStatistic] = useState<Exclude<PlotStatistic, 'share'>>()
+  const frame = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    frame.current?.scrollIntoView({ block: 'nearest' })
+  }, [])
+  const isCheck = 'check' in metric
+  // Durations have long tails, so default to the median. For rare events only the mean is informative.
+  const statistic = isCheck ? 'share' : (chosenStatistic ?? (metric.measure.endsWith('Ms') ? 'median' : 'mean'))
+  const yLabel = isCheck
+    ? strings.violationRate({ guarantee: getCheckTitle(metric.check, columns) })
+    : getMetricLabel(metric.measure, columns.measures)
+  const lines = points.map((line, i) => ({
+    title: sweep.lines[i]?.title ?? '',
+    points: line.map((point) => sweepStatsToChartPoint(point, statistic)),
+  }))
+  const select = (next: ChartPointIndex) => {
+    useBatchStore.setState({ selectedPoint: next })
+    const point = points[next.line]?.[next.step]
+    const [typical, extreme] = point ? getNotableRuns(point, metric, workspace) : []
+    // Opening a run would close a panel that covers the stage, so leave that to the buttons below the chart.
+    if (!point?.series || !typical || isStageCoveredByBatchPanel()) return
+    if (extreme) openBatchRunPair(workspace, point.series, typical, extreme)
+    else openBatchRun(workspace, point.series, typical.seed)
+  }
+  const hint = (isStageCoveredByBatchPanel() ? strings.choosePointHint : strings.pointOpensHint)({
+    extreme: getExtremeLabel(metric, workspace),
+  })
+  const legend = [
+    isCheck ? strings.confidenceBandHelp() : strings.percentileBandsHelp(),
+    ...(points.flat().some(({ sample }) => sample?.censoredCount) ? [strings.censoredHelp()] : []),
+    ...(isCheck && points.flat().some(({ sample }) => sample?.missingCount) ? [strings.undecidedRuns()] : []),
+  ]
+  return (
+    <>
+      <div ref={frame}>
+        <LineChart
+          xLabel={sweep.xLabel}
+          yLabel={yLabel}
+          ticks={sweep.ticks}
+          lines={lines}
+          selected={selected}
+          hint={hint}
+          onSelect={select}
+        />
+      </div>
+      {statistic !== 'share' && (
+        <RadioGroup
+          label={strings.statistic()}
+          options={[
+            { id: 'median', title: strings.medianOption() },
+            { id: 'mean', title: strings.meanOption() },
+          ]}
+          value={statistic}
+          onChange={setChosenStatistic}
+        />
+      )}
+      <p className="text-13 text-muted">{legend.join(' ')}</p>
+      <SweepTable sweep={sweep} points={points} caption={yLabel} isCheck={isCheck} />
+    </>
+  )
+}
+
+/** Returns the label "worst run" if it is known whether high or low values are bad, else "highest run". */
+const getExtremeLabel = (metric: BatchMetricOrCheckRef, { origin }: Workspace): string =>
+  getWorstRunPercentileRank(metric, origin) === undefined ? strings.highestRun() : strings.worstRun()
+
+/** Returns the runs to offer for a chart point: the median run, then the worst run if it is another one. */
+function getNotableRuns(
+  { sample }: SweepPointStats,
+  metric: BatchMetricOrCheckRef,
+  workspace: Workspace,
+): readonly (NamedRunSeed & SeedMetricValue)[] {
+  const typical = sample && findRunAtPercentile(sample, 50)
+  const extreme = sample && findRunAtPercentile(sample, getWorstRunPercentileRank(metric, workspace.origin) ?? 100)
+  if (!typical || !extreme) return []
+  return [
+    { ...typical, name: strings.typicalRun() },
+    ...(extreme.seed === typical.seed ? [] : [{ ...extreme, name: getExtremeLabel(metric, workspace) }]),
+  ]
+}
+
+function InvalidPoints({ points }: { points: readonly SweepPointStats[] }) {
+  const errors = points.flatMap(({ title, error }) =>
+    error === undefined ? [] : [strings.invalidPoint({ point: title, why: error })],
+  )
+  if (errors.length === 0) return null
+  return (
+    <ul className="mb-6 border-s-[3px] border-lost ps-3 text-14 wrap-anywhere">
+      {errors.map((text) => (
+        <li key={text} className="mb-1">
+          {text}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+interface PointDetailsProps extends Pick<SweepChartProps, 'workspace' | 'metric' | 'columns'> {
+  readonly point: SweepPointStats
+}
+
+function PointDetails({ workspace, point, metric, columns }: PointDetailsProps) {
+  const { series } = point
+  const seriesList = useMemo(() => (series ? [series] : []), [series])
+  if (!series || series.outcomes.length === 0) return null
+  const check = 'check' in metric ? metric.check : undefined
+  return (
+    <>
+      <TitledSection title={point.title}>
+        <ul className="batch-runs batch-pair">
+          {getNotableRuns(point, metric, workspace).map(({ name, seed, amount }) => (
+            <li key={name}>
+              <button
+                type="button"
+                onClick={() => openBatchRun(workspace, series, seed, amount === 1 ? check : undefined)}
+              >
+                <span className="text-14 font-semibold">{strings.openNamed({ name })}</span>{' '}
+                <span className="text-13 text-muted">
+                  {strings.seedWith({
+                    seed,
+                    value: check
+                      ? amount === 1
+                        ? strings.violated()
+                        : strings.notViolated()
+                      : describeValueOrLowerBound(amount),
+                  })}
+                </span>
+              </button>
+            </li>
+          ))}
+        </ul>
+        {'measure' in metric && (
+          <MetricHistograms workspace={workspace} series={seriesList} columns={columns} measure={metric.measure} />
+        )}
+      </TitledSection>
+      <ViolationRateBars workspace={workspace} series={seriesList} columns={columns} />
+    </>
+  )
+}

@@ -1,0 +1,231 @@
+import { useState, type KeyboardEvent, type ReactNode } from 'react'
+import type { Micros } from '../../core/engine/protocol.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { codingChallenges } from '../../content/challenges/registry.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
+import { GRADING_RUN_COUNT, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
+import { getArrowKeyDirection } from '../../ui/browser/arrow-key-direction.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { openInspector } from '../../ui/state/inspector-actions.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { translate } from '../../lib/i18n.ts'
+import { openChallengeEditor } from './open-challenge-editor.ts'
+import { countPassedRuns, formatGradingSummary, countUndecidedGradedRuns } from './grader-pool.ts'
+import type { ChallengeRunResults } from './grader-pool.ts'
+import { BugSearchStatusView } from './BugSearchStatusView.tsx'
+import { GoToCodeLineButton } from './GoToCodeLineButton.tsx'
+import { findCodeLineForFailureStep } from './program-line-events.ts'
+import { ShownRunVerdictView } from './ShownRunVerdictView.tsx'
+import { showChallengeEditorPanel } from './ui-state.ts'
+import type { ChallengeGradingState, ChallengeCounterexample } from './useChallengeGrading.ts'
+import { strings } from './strings.ts'
+
+/** Shows a run of the student's program, seeking to `at` (by default, to its first message or fault). */
+type ShowRun = (scenario: Scenario, at?: Micros) => void
+
+interface GradingVerdictProps {
+  readonly challenge: CodingChallenge
+  readonly grading: ChallengeGradingState
+  readonly isStale: boolean
+  readonly onShow: ShowRun
+}
+
+/** Shows a program's grade: a headline, a dot per run and the steps of the minimal counterexample. */
+export function GradingVerdictView({ challenge, grading, isStale, onShow }: GradingVerdictProps) {
+  const { results, failure, error, undecided = [], searchKey, hasSearchFailure } = grading
+  const status = getOverallStatus(grading)
+  const count = results.filter(Boolean).length
+  return (
+    <GradingVerdictLayout
+      status={isStale ? 'open' : status}
+      headline={isStale ? strings.notGraded() : getHeadline(grading)}
+      aside={failure && !isStale && <FailureSteps failure={failure} onShow={onShow} />}
+    >
+      {/* Announce only final results, not every update while typing. */}
+      <p aria-live="polite" className="sr-only">
+        {!isStale && (failure || (status !== 'broken' && count === GRADING_RUN_COUNT) || error) && getHeadline(grading)}
+      </p>
+      <div inert={isStale} className={isStale ? 'opacity-40' : ''}>
+        <div className="clear-both flex items-center gap-x-3 max-laptop:flex-wrap">
+          <RunDots results={results} onShow={onShow} />
+          {count > 0 && <p className="grow basis-20 text-14 leading-tight">{formatGradingSummary(results)}</p>}
+        </div>
+        {error !== undefined && <p>{translate(error)}</p>}
+        {status === 'undecided' &&
+          undecided.map((reason) => (
+            <p key={reason} className="mt-1 leading-snug wrap-anywhere">
+              {reason}
+            </p>
+          ))}
+        <ShownRunVerdictView challenge={challenge} grading={grading} />
+        {hasSearchFailure && <p className="mt-1 leading-snug">{strings.foundBySearch()}</p>}
+        {failure && <FailureSummary failure={failure} />}
+        {status === 'held' && searchKey !== undefined && <BugSearchStatusView searchKey={searchKey} />}
+        {status === 'held' && <NextChallenge after={challenge} hasSearch={searchKey !== undefined} />}
+      </div>
+    </GradingVerdictLayout>
+  )
+}
+
+const hasViolation = ({ results, hasSearchFailure = false }: ChallengeGradingState): boolean =>
+  hasSearchFailure || results.some((graded) => graded?.violation)
+
+function getOverallStatus(grading: ChallengeGradingState): VerdictSectionProps['status'] {
+  const { results } = grading
+  if (hasViolation(grading)) return 'broken'
+  if (countUndecidedGradedRuns(results) > 0) return 'undecided'
+  return countPassedRuns(results) === GRADING_RUN_COUNT ? 'held' : 'open'
+}
+
+function getHeadline(grading: ChallengeGradingState): string {
+  const { results, failure, error } = grading
+  if (failure) return translate(failure.headline)
+  if (hasViolation(grading)) return error === undefined ? strings.shrinking() : strings.violated()
+  if (error !== undefined) return strings.gradingFailed()
+  if (results.includes(undefined)) return strings.grading({ count: GRADING_RUN_COUNT })
+  return countPassedRuns(results) === GRADING_RUN_COUNT
+    ? strings.passed({ count: GRADING_RUN_COUNT })
+    : strings.undecided()
+}
+
+interface VerdictSectionProps {
+  readonly status: 'open' | 'held' | 'broken' | 'undecided'
+  readonly headline: string
+  readonly children: ReactNode
+  /** Shown in a second column if there is room, otherwise below. */
+  readonly aside?: ReactNode
+}
+
+export function GradingVerdictLayout({ status, headline, children, aside }: VerdictSectionProps) {
+  const isInspectorOpen = useUiStore((ui) => ui.isInspectorOpen)
+  return (
+    <section aria-label={strings.verdict()} className="page-verdict" data-status={status}>
+      <div>
+        <Button
+          variant="link"
+          className="float-end -my-2 text-14 max-laptop:hidden"
+          aria-expanded={isInspectorOpen}
+          onClick={() =>
+            isInspectorOpen ? useUiStore.setState({ isInspectorOpen: false }) : openInspector('evidence')
+          }
+        >
+          {isInspectorOpen ? strings.closePanel() : strings.openPanel()}
+        </Button>
+        <h2 className="text-18 leading-snug font-bold">{headline}</h2>
+        {children}
+      </div>
+      {aside}
+    </section>
+  )
+}
+
+function getRunStatus(graded: GradedRun | undefined): 'waiting' | 'held' | 'broken' | 'undecided' {
+  if (!graded) return 'waiting'
+  return graded.holds === null ? 'undecided' : graded.holds ? 'held' : 'broken'
+}
+
+const dotLabels = {
+  waiting: strings.runPending,
+  held: strings.runPassed,
+  broken: strings.runFailed,
+  undecided: strings.runUndecided,
+}
+
+function moveDotFocus(event: KeyboardEvent<HTMLElement>): void {
+  const step = getArrowKeyDirection(event)
+  if (step === undefined) return
+  event.preventDefault()
+  const dots = [...event.currentTarget.querySelectorAll<HTMLElement>('button:enabled')]
+  dots.at((dots.findIndex((dot) => dot === event.target) + step) % dots.length)?.focus()
+}
+
+function RunDots({ results, onShow }: { results: ChallengeRunResults; onShow: ShowRun }) {
+  const { origin } = useWorkspace()
+  const numbered = results.map((graded, index) => ({ graded, number: index + 1 }))
+  // Roving focus: one tab stop, and the arrow keys move between dots.
+  const [focused, setFocused] = useState(1)
+  const tabStop = results[focused - 1] ? focused : results.findIndex(Boolean) + 1
+  return (
+    <div role="toolbar" tabIndex={-1} aria-label={strings.runs()} className="run-dots" onKeyDown={moveDotFocus}>
+      {numbered.map(({ graded, number }) => {
+        const name = dotLabels[getRunStatus(graded)]({ number })
+        return (
+          <button
+            key={number}
+            type="button"
+            className="run-dot"
+            data-status={getRunStatus(graded)}
+            title={name}
+            aria-label={name}
+            aria-current={graded?.scenario === origin || undefined}
+            disabled={!graded}
+            tabIndex={number === tabStop ? 0 : -1}
+            onFocus={() => setFocused(number)}
+            onClick={() => graded && onShow(graded.scenario)}
+          />
+        )
+      })}
+    </div>
+  )
+}
+
+/** The number of steps that fit beside the verdict without scrolling. */
+const VISIBLE_STEP_COUNT = 6
+
+/** States the violation. Repeats its last cause if the list of steps is too long to show it. */
+function FailureSummary({ failure: { why, steps } }: { failure: ChallengeCounterexample }) {
+  const cause = steps.slice(VISIBLE_STEP_COUNT).findLast(({ kind }) => kind === 'cause')
+  return (
+    <p className="mt-1 leading-snug">
+      {translate(why)} {cause && strings.causeAt({ time: cause.time, cause: translate(cause.summary) })}
+    </p>
+  )
+}
+
+function FailureSteps({ failure, onShow }: { failure: ChallengeCounterexample; onShow: ShowRun }) {
+  const { size, steps, scenario, run } = failure
+  const { origin } = useWorkspace()
+  const currentIndex = usePlayerSelector((player) =>
+    origin === scenario ? steps.findLastIndex(({ at }) => at <= player.getState().at) : -1,
+  )
+  const rows = steps.map((step, index) => ({ ...step, index, line: findCodeLineForFailureStep(run, step) }))
+  return (
+    <div>
+      {size !== '' && <h3 className="mt-0.5 text-14 font-semibold">{translate(size)}</h3>}
+      <ol>
+        {rows.map(({ at, time, summary, kind, index, line }) => (
+          <li key={index} className="flex items-center gap-2">
+            <button
+              type="button"
+              className="failure-step"
+              data-kind={kind}
+              aria-current={index === currentIndex ? 'step' : undefined}
+              onClick={() => onShow(scenario, at)}
+            >
+              <span className="w-[4.6em] shrink-0 font-normal whitespace-nowrap">{time}</span>{' '}
+              {kind === 'broken' ? strings.violationHere() : translate(summary)}
+            </button>
+            {line !== undefined && <GoToCodeLineButton line={line} />}
+          </li>
+        ))}
+      </ol>
+    </div>
+  )
+}
+
+function NextChallenge({ after, hasSearch }: { after: CodingChallenge; hasSearch: boolean }) {
+  const opener = useWorkspaceOpener()
+  const next = after.isCustom ? undefined : codingChallenges[after.number]
+  return (
+    <p className="mt-1 flex flex-wrap items-center gap-x-4">
+      <Button
+        variant="filled"
+        onClick={() => (next ? openChallengeEditor(opener, next.id) : showChallengeEditorPanel('programs'))}
+      >
+        {next ? strings.next({ title: translate(next.title) }) : strings.beyondChallenges()}
+      </Button>
+      {!hasSearch && <span className="text-14">{strings.noProof()}</span>}
+    </p>
+  )
+}

@@ -1,0 +1,88 @@
+import { useEffect } from 'react'
+import { findEnclosingStageTarget } from '../../ui/stage/input/element-target-map.ts'
+import type { RunPlan } from '../../core/engine/run-plan.ts'
+import { formatList, getNodeName, formatTime } from '../../view-model/scene/format-names-and-times.ts'
+import type { Player } from '../../runtime/player/player.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { usePlayerSelector } from '../../ui/state/usePlayer.ts'
+import { groupBy } from '../../lib/lists.ts'
+import { getLineEventsToHighlight } from './sync-line-highlights.ts'
+import { GoToCodeLineButton } from './GoToCodeLineButton.tsx'
+import { getProgramMessageName, type TraceEventWithCodeLine } from './program-line-events.ts'
+import { useChallengeEditorUi } from './ui-state.ts'
+import { strings } from './strings.ts'
+
+/** Describes what the program did last, or who sent the hovered message, with links to those lines of code. */
+export function ProgramStepSummaryView({ isStale }: { isStale: boolean }) {
+  useEffect(trackHoveredMessage, [])
+  // Subscribe to both, because `getLineEventsToHighlight` reads them.
+  useChallengeEditorUi(({ hoveredMessage }) => hoveredMessage)
+  useUiStore(({ selection }) => selection)
+  const step = usePlayerSelector(summarizeStep)
+  return (
+    <section aria-label={strings.step()} className="page-step">
+      {isStale && <strong>{strings.stale()}</strong>}
+      {!isStale && <span className="text-muted">{step?.time ?? strings.noStepYet()}</span>}
+      {!isStale &&
+        step?.parts.map(({ text, line }) => (
+          <span key={`${line} ${text}`}>
+            {text} <GoToCodeLineButton line={line} />
+          </span>
+        ))}
+    </section>
+  )
+}
+
+/** Tracks the hovered or focused message. Clicks cannot be used for this, because a click drops the message. */
+function trackHoveredMessage(): () => void {
+  const abort = new AbortController()
+  const onHover = ({ target }: Event) => {
+    // Keep the line button while the pointer moves from the message to it.
+    if (target instanceof Element && target.closest('.page-step')) return
+    const hovered = findEnclosingStageTarget(target)?.target
+    const hoveredMessage = hovered?.kind === 'message' ? hovered.messageId : null
+    if (hoveredMessage !== useChallengeEditorUi.getState().hoveredMessage)
+      useChallengeEditorUi.setState({ hoveredMessage })
+  }
+  for (const type of ['pointerover', 'focusin']) document.addEventListener(type, onHover, abort)
+  return () => abort.abort()
+}
+
+function summarizeStep(player: Player) {
+  const { plan } = player.run()
+  const lineEvents = getLineEventsToHighlight(player)
+  const [first] = lineEvents
+  if (!first) return undefined
+  const groups = groupBy(
+    lineEvents,
+    ({ line, event }) => `${line} ${event.kind} ${event.kind === 'send' ? event.message.type : ''}`,
+  )
+  const parts = [...groups.values()].flatMap((group) =>
+    group.slice(0, 1).map(({ line }) => ({ line, text: describeGroup(group, plan) })),
+  )
+  return { time: formatTime(first.event.at, plan), parts }
+}
+
+/** Describes in one sentence what a line of code did, such as sending one message to several nodes. */
+function describeGroup(group: readonly TraceEventWithCodeLine[], plan: RunPlan): string {
+  const event = group[0]?.event
+  if (!event || event.kind === 'script') return ''
+  const node = getNodeName(plan, event.node)
+  if (event.kind === 'start') return strings.starts({ node })
+  if (event.kind === 'timer') return strings.timerFires({ node, name: event.name })
+  if (event.kind === 'deliver') {
+    return strings.receives({
+      node,
+      name: getProgramMessageName(event.message),
+      from: getNodeName(plan, event.birth.from),
+    })
+  }
+  if (event.kind !== 'send') return strings.crashes({ node })
+  const receivers = group.flatMap((lineEvent) =>
+    lineEvent.event.kind === 'send' ? getNodeName(plan, lineEvent.event.birth.to) : [],
+  )
+  const to = formatList([...new Set(receivers)])
+  const { type } = event.message
+  if (type === 'response') return strings.replies({ node, to })
+  return type === 'redirect' ? strings.refuses({ node, to }) : strings.sends({ node, name: type, to })
+}

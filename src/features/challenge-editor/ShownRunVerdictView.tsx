@@ -1,0 +1,64 @@
+import { useEffect, useState } from 'react'
+import type { RunPlan } from '../../core/engine/run-plan.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
+import { humanizeIdsAndTimes } from '../../view-model/scene/narrate-events.ts'
+import type { GradedRun } from '../../runtime/challenge-grading/grade.ts'
+import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { translate } from '../../lib/i18n.ts'
+import { runGraderJob } from './grader-pool.ts'
+import type { ChallengeGradingState } from './useChallengeGrading.ts'
+import { strings } from './strings.ts'
+
+/** Shows whether the displayed run passed. Skips the minimal failing run, which has its own report. */
+export function ShownRunVerdictView({
+  challenge,
+  grading: { results, failure },
+}: {
+  challenge: CodingChallenge
+  grading: ChallengeGradingState
+}) {
+  const { origin, player, sharedScript } = useWorkspace()
+  const { canUndo } = usePlayerState()
+  const { plan } = player.run()
+  const number = canUndo ? 0 : results.findIndex((result) => result?.scenario === origin) + 1
+  // A link can hold a counterexample that the test runs and the search of this page do not find.
+  const isFromLink = sharedScript !== undefined && sharedScript.length > 0
+  const userRun = useGradedRun(challenge, canUndo || isFromLink ? plan : undefined)
+  const graded = results[number - 1] ?? userRun
+  if (!graded || (!canUndo && origin === failure?.scenario)) return null
+  const why = (graded.violation ?? graded.verdicts.find(({ holds }) => holds === null))?.why
+  const label = number > 0 ? strings.runNumber({ number }) : canUndo ? strings.yourRun() : strings.linkedRun()
+  return (
+    <p className="my-1 border-s-4 border-ink ps-2 leading-snug">
+      <strong>{label}</strong> {graded.holds === null && `${strings.isUndecided()} `}
+      {graded.holds || why === undefined ? strings.allHold() : translate(humanizeIdsAndTimes(why, plan))}
+      {graded.violation && (
+        <button
+          type="button"
+          className="ms-2 underline underline-offset-4"
+          onClick={() => player.seek(graded.violation?.at ?? plan.endsAt)}
+        >
+          {strings.goToViolation()}
+        </button>
+      )}
+    </p>
+  )
+}
+
+function useGradedRun(challenge: CodingChallenge, plan: RunPlan | undefined): GradedRun | undefined {
+  const [state, setState] = useState<{ readonly plan: RunPlan; readonly graded: GradedRun }>()
+  useEffect(() => {
+    if (!plan) return undefined
+    const abort = new AbortController()
+    runGraderJob(
+      (grader) => grader.gradeChallengeScenario(challenge, { ...plan.scenario, script: plan.script }),
+      abort.signal,
+    ).then(
+      (graded) => setState({ plan, graded }),
+      // On failure show no verdict. The evidence panel still shows the standard checks.
+      () => undefined,
+    )
+    return () => abort.abort()
+  }, [challenge, plan])
+  return state?.plan === plan ? state?.graded : undefined
+}

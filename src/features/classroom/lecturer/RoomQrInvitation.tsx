@@ -1,0 +1,84 @@
+import { useMemo } from 'react'
+import { hasMaxStudentResponses, countConnectedOrVotedPhones } from '../../../runtime/classroom/lecturer-inbox.ts'
+import { shortRoomCode } from '../../../runtime/classroom/room-code.ts'
+import type { LecturerSessionState } from '../../../runtime/classroom/lecturer-state-machine.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { encodeQrCode, isReachableFromPhones } from '../../qr-code/encode.ts'
+import { QrCode } from '../../qr-code/QrCode.tsx'
+import { classroomLanUrl, shareLinkDeployment } from '../../share/share-url.ts'
+import { resetStudentResponses, useLecturerRoomStore } from './room-store.ts'
+import { describeRoomProblem } from './room-errors.ts'
+import { strings } from './strings.ts'
+
+interface RoomInvitationProps {
+  readonly lecturer: LecturerSessionState
+  readonly questionId: number | undefined
+  readonly hasNobodyJoined: boolean
+}
+
+/** The URL that students open to vote. Prefers the local server, as a hosted copy would not use its broker. */
+const pageUrl = classroomLanUrl || shareLinkDeployment.url
+const joinUrl = classroomLanUrl ? `${classroomLanUrl}room` : `${pageUrl}?room`
+
+/** Shows the room's QR code and turnout. Hides the vote distribution, so that it cannot sway students. */
+export function RoomQrInvitation({ lecturer, questionId, hasNobodyJoined }: RoomInvitationProps) {
+  const { code, isOwn, content } = lecturer
+  const problem = useLecturerRoomStore(describeRoomProblem)
+  const modules = useMemo(() => encodeQrCode(`${pageUrl}?room=${code}`), [code])
+  const shortCode = shortRoomCode(code)
+  const floodedId = [questionId, content.exercise?.id].find(
+    (id) => id !== undefined && hasMaxStudentResponses(lecturer.inbox, id),
+  )
+  const isTooLong = questionId !== undefined && content.moment === undefined && lecturer.status === 'open'
+  return (
+    <>
+      {isOwn && isReachableFromPhones && (
+        <>
+          {modules && <QrCode label={strings.scan()} modules={modules} />}
+          <p dir="ltr" className="room-url">
+            {joinUrl.replace(/^https?:\/\//, '')}
+          </p>
+        </>
+      )}
+      {isOwn && (
+        <p dir="ltr" className="room-short-code">
+          <span aria-hidden="true">{shortCode}</span>
+          <span className="sr-only">{strings.code({ letters: shortCode.split('').join(' ') })}</span>
+        </p>
+      )}
+      {isOwn && <p className="text-24 font-bold tabular-nums">{formatParticipation(lecturer, questionId)}</p>}
+      <output className="text-14 leading-tight">
+        {problem ??
+          (floodedId !== undefined
+            ? strings.isFull()
+            : isTooLong
+              ? strings.tooLong()
+              : hasNobodyJoined && strings.nobodyJoined())}
+      </output>
+      {floodedId !== undefined && (
+        <Button variant="link" className="text-14" onClick={() => resetStudentResponses(floodedId)}>
+          {strings.recount()}
+        </Button>
+      )}
+      {problem === undefined && hasNobodyJoined && (
+        <Button variant="link" className="text-14" onClick={() => useUiStore.getState().openDrawer('room')}>
+          {strings.troubleshoot()}
+        </Button>
+      )}
+    </>
+  )
+}
+
+function formatParticipation({ inbox, content }: LecturerSessionState, questionId: number | undefined): string {
+  if (questionId !== undefined) {
+    return strings.voted({
+      votes: inbox.votes.get(questionId)?.size ?? 0,
+      count: countConnectedOrVotedPhones(inbox, questionId),
+    })
+  }
+  const links = content.exercise && inbox.submissions.get(content.exercise.id)
+  return links && links.size + inbox.connected.size > 0
+    ? strings.handedIn({ handedIn: links.size, count: new Set([...inbox.connected, ...links.keys()]).size })
+    : strings.phones({ count: inbox.connected.size })
+}

@@ -1,0 +1,81 @@
+import { useId, useState } from 'react'
+import { scenarioWithSetting } from '../../../core/engine/knob-or-rule-setting.ts'
+import type { ProtocolKnob } from '../../../core/engine/protocol-settings.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { ProtocolKnobFormRow } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
+import { FieldErrorMessage, textFieldClass } from '../../../ui/components/TextArea.tsx'
+import { navigate } from '../../../ui/state/navigation.ts'
+import { usePlayer } from '../../../ui/state/usePlayer.ts'
+import { findSandboxForSetting } from '../../sandbox/find-sandbox-for-setting.ts'
+import { getEditableScenario, tryChangeRunSetup } from '../../setup/change-setup.ts'
+import { toCustomScenario } from '../../setup/edits/new-scenario.ts'
+import { describeSetupError } from '../../setup/setup-error.ts'
+import { useRunSetup } from '../../setup/useRunSetup.ts'
+import { strings } from './strings.ts'
+
+/** Edits a knob that cannot change during a run. A new value restarts the run, or opens another algorithm's sandbox. */
+export function RestartRequiredKnobRow({ name, knob }: { name: string; knob: ProtocolKnob }) {
+  const player = usePlayer()
+  const { plan, replace } = useRunSetup()
+  const id = useId()
+  const [draft, setDraft] = useState<string>()
+  const [error, setError] = useState<string>()
+  const current = plan.config[name]
+  const withValue = (scenario: Scenario, value: unknown) =>
+    scenarioWithSetting(scenario, { do: 'set', knob: name, value })
+  const restartWith = (value: unknown) => {
+    const problem = value === current ? undefined : tryChangeRunSetup(player, (scenario) => withValue(scenario, value))
+    setError(problem && describeSetupError(problem, plan.protocol, name))
+    if (!problem) setDraft(undefined)
+  }
+  const choose = async (value: unknown) => {
+    const slug = await findSandboxForSetting(plan, name, value)
+    if (slug === plan.scenario.sandbox) return restartWith(value)
+    if (slug !== undefined) return navigate(`/algorithms/${slug}/`)
+    const title = translate(plan.protocol.title)
+    replace((workspace) => withValue({ ...toCustomScenario(getEditableScenario(workspace)), title }, value))
+  }
+  const notes = (
+    <div id={`${id}-notes`} className="text-13 text-muted">
+      <div role="alert">{error !== undefined && <FieldErrorMessage id={`${id}-error`} text={error} />}</div>
+      {strings.restartsRun()}
+    </div>
+  )
+  if (knob.kind !== 'text') {
+    return (
+      <ProtocolKnobFormRow knob={knob} value={current} onChange={(value) => void choose(value)}>
+        {notes}
+      </ProtocolKnobFormRow>
+    )
+  }
+  const commit = () => draft !== undefined && restartWith(draft.trim())
+  return (
+    <div className="border-b border-line py-2">
+      <label htmlFor={id} className="mb-1 block text-14">
+        {translate(knob.label)}
+      </label>
+      <textarea
+        id={id}
+        // Fallback for browsers without `field-sizing`.
+        rows={2}
+        dir="ltr"
+        spellCheck={false}
+        placeholder={knob.example === undefined ? undefined : strings.example({ text: knob.example })}
+        aria-invalid={error !== undefined}
+        aria-describedby={`${id}-notes`}
+        className={`${textFieldClass} field-sizing-content min-h-11 resize-none py-2 font-mono`}
+        value={draft ?? String(current)}
+        onChange={(event) => setDraft(event.target.value)}
+        onBlur={commit}
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter' || event.shiftKey) return
+          event.preventDefault()
+          commit()
+        }}
+      />
+      {knob.help && <p className="text-13 text-muted">{translate(knob.help)}</p>}
+      {notes}
+    </div>
+  )
+}

@@ -1,0 +1,228 @@
+import { useEffect } from 'react'
+import { translate } from '../../lib/i18n.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import { recordScenarioProgress } from './progress/store.ts'
+import { useUiStore } from '../../ui/state/ui-store.ts'
+import { usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
+import {
+  findEditedGoalAttemptIndex,
+  showGoalSolutionRun,
+  getGoalAttemptStatus,
+  startGoalAttempt,
+  type GoalAttemptStatus,
+} from './goal-attempt.ts'
+import { openInspector } from '../../ui/state/inspector-actions.ts'
+import { switchToRun } from './counterfactual/run-without-edits.ts'
+import { updateLessonState, useIsInExercise, useIsLearnerGoalShown } from './store.ts'
+import { getExerciseOrScenarioGoal, needsStudentId, type GoalWithScenario } from './exercise-or-scenario-goal.ts'
+import { strings } from './strings.ts'
+import { isFaultKind } from '../../core/engine/interventions.ts'
+import { getGoalMaxSettingChanges } from '../../core/checkers/evaluate-learner-goal.ts'
+import type { LearnerGoalSpec } from '../../core/engine/scenario-schema.ts'
+import { countLearnerScenarioEdits } from '../../core/checkers/learner-scenario-edits.ts'
+import { CaptionBox } from './caption/CaptionBox.tsx'
+
+/** Returns the text of the learner's goal, or `undefined` if the goal is not being shown. */
+export function useLearnerGoalText(): string | undefined {
+  const task = getExerciseOrScenarioGoal(useWorkspace())
+  const isGoalOpen = useIsLearnerGoalShown()
+  return isGoalOpen && task ? translate(task.say) : undefined
+}
+
+/** Shows in one line how the learner's attempt at the goal is going, with buttons such as Hint. */
+export function GoalStatusBar() {
+  const task = getExerciseOrScenarioGoal(useWorkspace())
+  const isInExercise = useIsInExercise()
+  if (useLearnerGoalText() === undefined) return null
+  return isInExercise && needsStudentId(task) ? <StudentIdPrompt /> : <GoalControls />
+}
+
+/** Asks for the id that the student's variant is derived from. The student can close the form to watch the lesson. */
+function StudentIdPrompt() {
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
+  useEffect(() => {
+    if (useUiStore.getState().drawer === null) openDrawer('handIn')
+  }, [openDrawer])
+  return (
+    <section aria-label={strings.goal()} className="goal">
+      <output>{strings.notOwnVariant()}</output>
+      <Button variant="link" className="goal-action font-semibold" onClick={() => openDrawer('handIn')}>
+        {strings.openOwnVariant()}
+      </Button>
+    </section>
+  )
+}
+
+export function GoalInspectorSection() {
+  const workspace = useWorkspace()
+  const goal = useLearnerGoalText()
+  const statusText = usePlayerSelector(() =>
+    describeStatus(getGoalAttemptStatus(workspace), getExerciseOrScenarioGoal(workspace)),
+  )
+  return (
+    goal && (
+      <TitledSection title={strings.yourTurn()}>
+        <p className="font-semibold">{goal}</p>
+        <p className="mt-1 text-muted">{statusText}</p>
+      </TitledSection>
+    )
+  )
+}
+
+const hasReached = (status: GoalAttemptStatus): boolean => status.kind === 'attempt' && status.state === 'reached'
+
+function GoalControls() {
+  const workspace = useWorkspace()
+  const { origin, isPreset } = workspace
+  const task = getExerciseOrScenarioGoal(workspace)
+  const { hint, solution, isExercise = false } = task ?? {}
+  const { narration, shown, at, canUndo } = usePlayerState()
+  const ownRun = findEditedGoalAttemptIndex(workspace)
+  const status = usePlayerSelector(() => getGoalAttemptStatus(workspace))
+  const isReached = hasReached(status)
+  useEffect(() => {
+    if (isReached && isPreset && !isExercise) recordScenarioProgress(origin.id, { reached: true })
+  }, [isReached, isPreset, isExercise, origin.id])
+  const isSolution = status.kind === 'solution'
+  const isInExercise = useIsInExercise()
+  const isEdited = status.kind === 'attempt' && !status.isUntouched
+  // The projector shows only the goal, because the status names controls on the students' screens.
+  if (isExercise && !isInExercise && status.kind === 'attempt' && status.isUntouched) return null
+  return (
+    <section aria-label={strings.goal()} className="goal">
+      <output data-reached={isReached || undefined}>{describeStatus(status, task)}</output>
+      {isInExercise && ownRun >= 0 && ownRun !== shown && (
+        <Button variant="link" className="goal-action" onClick={() => switchToRun(workspace.player, ownRun)}>
+          {strings.backToOwnRun()}
+        </Button>
+      )}
+      {isInExercise && (at > 0 || isEdited) && (
+        <Button variant="link" className="goal-action laptop:hidden" onClick={() => openInspector('evidence')}>
+          {strings.showGoal()}
+        </Button>
+      )}
+      {hint && !isReached && !isSolution && (
+        <Button
+          variant="link"
+          className="goal-action"
+          onClick={() => updateLessonState(workspace, { isHintOpen: true })}
+        >
+          {strings.hint()}
+        </Button>
+      )}
+      {/* After a reload, the student's earlier changes cannot be undone. */}
+      {(status.kind !== 'attempt' || (isInExercise && isEdited && !isReached && !canUndo)) && (
+        <Button variant="link" className="goal-action" onClick={() => startGoalAttempt(workspace)}>
+          {isEdited ? strings.startOver() : strings.begin()}
+        </Button>
+      )}
+      {solution && !isReached && !isSolution && (
+        <Button variant="link" className="goal-action" onClick={() => showGoalSolutionRun(workspace)}>
+          {strings.giveUp()}
+        </Button>
+      )}
+      {narration === 'none' && (
+        <Button
+          variant="link"
+          className="goal-action"
+          onClick={() => {
+            updateLessonState(workspace, { wantsNarration: true })
+            workspace.player.seekToStart()
+          }}
+        >
+          {strings.startNarration()}
+        </Button>
+      )}
+      {(isReached || isSolution) && !isExercise && (
+        <Button
+          variant="link"
+          className="goal-action"
+          onClick={() => updateLessonState(workspace, { isGoalOpen: false })}
+        >
+          {strings.closeGoal()}
+        </Button>
+      )}
+    </section>
+  )
+}
+
+/** Describes whether the learner reached the goal or, until that is known, the changes made and allowed. */
+function describeStatus(status: GoalAttemptStatus, task: GoalWithScenario | undefined): string {
+  if (status.kind === 'solution') return strings.isSolution()
+  if (status.kind === 'none') return ''
+  const { state, reason, isUntouched } = status
+  const par = task && countGoalSolutionFaults(task)
+  if (state === 'reached') return describeGoalReached(status.changeCount.faults, par)
+  if (state === 'disallowed') return strings.notAllowed({ why: reason })
+  if (state === 'open' || isUntouched) return describeChanges(status, task?.reached, par)
+  return strings.missed({ why: reason })
+}
+
+function describeChanges(
+  status: Extract<GoalAttemptStatus, { kind: 'attempt' }>,
+  goal: LearnerGoalSpec | undefined,
+  par: number | undefined,
+): string {
+  const { faults, settings } = status.changeCount
+  const { faultsMax, may } = goal ?? {}
+  const settingsMax = goal ? getGoalMaxSettingChanges(goal) : 0
+  const { move = [], alter = [], change = [] } = may ?? {}
+  const isMovable = !may || [...move, ...alter, ...change].some(isFaultKind)
+  const added =
+    faultsMax === undefined
+      ? strings.faultsAdded({ count: faults })
+      : faultsMax === 0 && faults === 0
+        ? strings[isMovable ? 'onlyMoved' : 'noFaults']()
+        : strings.faultsOfMax({ count: faults, max: faultsMax })
+  const isHolding = faults === 0 && goal?.faultKinds?.join() === 'hold'
+  return [
+    added,
+    par !== undefined && faultsMax !== 0 && describeParFaultCount(par),
+    isHolding && strings.holdHint(),
+    (settingsMax > 0 || settings > 0) && strings.settingsOfMax({ count: settings, max: settingsMax }),
+    settingsMax > 0 && settings === 0 && strings.settingsHint(),
+  ]
+    .filter((part) => part !== false)
+    .join(' ')
+}
+
+/** Shows the goal's hint in place of the caption until it is dismissed. */
+export function GoalHint() {
+  const workspace = useWorkspace()
+  const isReached = usePlayerSelector(() => hasReached(getGoalAttemptStatus(workspace)))
+  // Close the hint, or it would hide the message that the goal is reached.
+  useEffect(() => {
+    if (isReached) updateLessonState(workspace, { isHintOpen: false })
+  }, [isReached, workspace])
+  return (
+    <CaptionBox
+      tone="plain"
+      heading={strings.hint()}
+      text={translate(getExerciseOrScenarioGoal(workspace)?.hint ?? '')}
+      action={
+        <Button variant="outline" onClick={() => updateLessonState(workspace, { isHintOpen: false })}>
+          {strings.goBack()}
+        </Button>
+      }
+    />
+  )
+}
+
+/**
+ * Returns how many faults the author's solution to a goal adds. This is the best known count, not a proven minimum: the
+ * soak test fails if it finds a solution with fewer.
+ */
+export const countGoalSolutionFaults = ({
+  solution,
+  authored,
+}: Pick<GoalWithScenario, 'solution' | 'authored'>): number | undefined =>
+  solution && countLearnerScenarioEdits({ ...authored, script: solution }, authored).faults
+
+const describeParFaultCount = (par: number): string => (par === 0 ? strings.parZero() : strings.par({ count: par }))
+
+export function describeGoalReached(faults: number, par: number | undefined): string {
+  if (par === undefined || faults + par === 0) return strings.reached()
+  if (faults < par) return strings.belowPar({ count: par })
+  return `${strings.reached()} ${faults === par ? strings.atPar() : describeParFaultCount(par)}`
+}

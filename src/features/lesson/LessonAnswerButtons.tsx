@@ -1,0 +1,50 @@
+import type { LessonStopAnswer } from '../../runtime/player/session.ts'
+import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
+import { GlossaryText } from './glossary/GlossaryText.tsx'
+import { splitAtGlossaryTerms } from './glossary/find-terms.ts'
+import { strings } from './strings.ts'
+import './lesson.css'
+
+interface AnswerOptionsProps {
+  readonly options: readonly string[]
+  readonly onAnswer: (answer: LessonStopAnswer) => unknown
+}
+
+export function LessonAnswerButtons({ options, onAnswer }: AnswerOptionsProps) {
+  const player = usePlayer()
+  const { at } = usePlayerState()
+  return (
+    <section aria-label={strings.answers()} className="page-timeline answers">
+      <ol className="answers-list">
+        {options.map((option, index) => (
+          <li key={option}>
+            <button type="button" className="answer" onClick={() => onAnswer(index)}>
+              {option}
+            </button>
+          </li>
+        ))}
+      </ol>
+      <p className="answers-footer">
+        <span className="answers-time">{strings.stopped({ time: formatTime(at, player.run().plan) })}</span>
+        <Terms options={options} />
+        <Button variant="link" onClick={() => onAnswer('skip')}>
+          {strings.skipQuestion()}
+        </Button>
+      </p>
+    </section>
+  )
+}
+
+/** Lists the glossary terms that appear in the answer buttons, which have no room for tooltips themselves. */
+function Terms({ options }: { options: readonly string[] }) {
+  const terms = splitAtGlossaryTerms(options.join('. ')).flatMap(({ text, term }) => (term ? [text.toLowerCase()] : []))
+  return (
+    terms.length > 0 && (
+      <span className="answers-terms">
+        <GlossaryText text={strings.termsExplained({ terms: terms.join(', ') })} />
+      </span>
+    )
+  )
+}

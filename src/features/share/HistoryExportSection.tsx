@@ -1,0 +1,80 @@
+import { formatHistoryAsEdn } from '../../core/history-formats/format-history-as-edn.ts'
+import { formatHistoryAsJson } from '../../core/history-formats/format-history-as-json.ts'
+import type { Run } from '../../runtime/run.ts'
+import { getHistoryForExport } from '../../runtime/verdicts.ts'
+import { getFaultBands } from '../../view-model/scene/fault-intervals.ts'
+import { formatShiVizLog } from '../../view-model/scene/shiviz-export.ts'
+import { Button } from '../../ui/components/Button.tsx'
+import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import { useWorkspace } from '../../ui/state/usePlayer.ts'
+import { downloadText } from '../../ui/browser/download.ts'
+import { strings } from './strings.ts'
+import { runOrRetryAsLongTask } from '../../ui/state/time-slicing.ts'
+
+interface Format {
+  readonly title: () => string
+  readonly purpose: () => string
+  readonly suffix: string
+  readonly type: string
+  readonly write: (run: Run) => string
+}
+
+const formats: readonly Format[] = [
+  {
+    title: strings.json,
+    purpose: strings.jsonPurpose,
+    suffix: 'history.json',
+    type: 'application/json',
+    write: (run) => formatHistoryAsJson(historyAtEnd(run), run.plan.scenario.id),
+  },
+  {
+    title: strings.edn,
+    purpose: strings.ednPurpose,
+    suffix: 'history.edn',
+    type: 'application/edn',
+    write: (run) => formatHistoryAsEdn(historyAtEnd(run)),
+  },
+  {
+    title: strings.shiViz,
+    purpose: strings.shiVizPurpose,
+    suffix: 'shiviz.log',
+    type: 'text/plain',
+    write: ({ plan, timeline: { trace } }) => formatShiVizLog({ plan, trace }),
+  },
+]
+
+const historyAtEnd = (run: Run) => getHistoryForExport(run, getFaultBands(run, run.timeline.frontier))
+
+export function HistoryExportSection() {
+  const { player } = useWorkspace()
+  const save = ({ write, suffix, type }: Format) => {
+    // Simulate a copy to its end, so that the displayed run is unaffected.
+    const run = player.run().derive(player.run().plan.scenario)
+    runOrRetryAsLongTask(() => {
+      run.timeline.advanceTo(run.plan.endsAt)
+      downloadText(`${run.plan.scenario.id.toLowerCase()}-${suffix}`, write(run), type)
+    })
+  }
+  return (
+    <TitledSection title={strings.historyOfRun()}>
+      <ul>
+        {formats.map((format) => (
+          <li key={format.suffix} className="flex items-center justify-between gap-3 border-b border-line py-1">
+            <span className="text-14">
+              <span className="font-semibold">{format.title()}</span>{' '}
+              <span className="text-muted">{format.purpose()}</span>
+            </span>
+            <Button
+              variant="link"
+              className="text-14"
+              aria-label={strings.saveFormat({ format: format.title() })}
+              onClick={() => save(format)}
+            >
+              {strings.save()}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </TitledSection>
+  )
+}

@@ -1,0 +1,108 @@
+import {
+  NotationError,
+  parseIntegerInRange,
+  parseNotationLine,
+  splitListItems,
+  type NotationLine,
+  type NotationSource,
+} from '../notation.ts'
+import { formatRaftLogTerms, MISSING_RAFT_ENTRY, type RaftLogTerms } from './compare-and-validate-logs.ts'
+
+export interface RaftCaseServer {
+  readonly name: string
+  readonly log: RaftLogTerms
+  readonly isDown?: boolean
+}
+
+export interface RaftCase {
+  readonly servers: readonly RaftCaseServer[]
+  /** The highest term that any server has reached, if the case states it. */
+  readonly term?: number
+}
+
+const MAX_LOG_LENGTH = 20
+/** The votes grow with the square of the number of servers, and their explanation with its cube. */
+const MAX_SERVERS = 500
+const MAX_TERM = 1e15
+
+export const parseRaftNotationLine = (line: NotationLine) => parseNotationLine(line, ['down', 'term'])
+
+export const getHighestEntryTerm = ({ servers }: RaftCase): number =>
+  servers.reduce((highest, { log }) => Math.max(highest, ...log), 0)
+
+/** Returns the highest term to consider. The default allows two more leaders that only replicated older entries. */
+export const getRaftTermLimit = (parsed: RaftCase): number => parsed.term ?? getHighestEntryTerm(parsed) + 2
+
+function readLog(line: NotationLine, list: string): RaftLogTerms {
+  const items = splitListItems(list).map((item) =>
+    item === '_' ? MISSING_RAFT_ENTRY : parseIntegerInRange(line, item, 'The term of an entry', 1, MAX_TERM),
+  )
+  const log = items.slice(0, items.findLastIndex((term) => term !== MISSING_RAFT_ENTRY) + 1)
+  if (log.length <= MAX_LOG_LENGTH) return log
+  const message = `A log can have at most ${MAX_LOG_LENGTH} entries.`
+  throw new NotationError(line.number, 'range', message, 'Leave out the first entries if all logs have them.')
+}
+
+export function parseRaftCase({ kindLine, lines }: NotationSource): RaftCase {
+  const logs = new Map<string, RaftLogTerms>()
+  const down = new Map<string, number>()
+  let limit: { line: number; term: number } | undefined
+  for (const line of lines) {
+    const { number } = line
+    const statement = parseRaftNotationLine(line)
+    if (statement.type === 'other')
+      throw new NotationError(
+        number,
+        'syntax',
+        'This line is not a log or a setting.',
+        "Write a log as 'S1: 1 1 2', or use 'down S1' or 'term 4'.",
+      )
+    if (statement.type === 'row') {
+      if (logs.has(statement.name))
+        throw new NotationError(
+          number,
+          'duplicate',
+          `${statement.name} has two logs.`,
+          'Put its whole log on one line, or rename the server.',
+        )
+      if (logs.size === MAX_SERVERS)
+        throw new NotationError(number, 'range', 'The cluster is too large.', `Use at most ${MAX_SERVERS} servers.`)
+      logs.set(statement.name, readLog(line, statement.rest))
+    } else if (statement.keyword === 'down') {
+      for (const name of splitListItems(statement.rest)) down.set(name, down.get(name) ?? number)
+    } else {
+      if (limit)
+        throw new NotationError(number, 'duplicate', 'The highest term is set twice.', 'Remove one of the two lines.')
+      const [item, ...more] = splitListItems(statement.rest.replace(/^=/, ''))
+      if (item === undefined || more.length > 0)
+        throw new NotationError(number, 'syntax', "'term' takes one number.", "Write it like 'term 4'.")
+      limit = { line: number, term: parseIntegerInRange(line, item, 'The highest term', 0, MAX_TERM) }
+    }
+  }
+  if (logs.size === 0)
+    throw new NotationError(kindLine.number, 'missing', 'There is no server.', "Add a line such as 'S1: 1 1 2'.")
+  for (const [name, line] of down) {
+    if (!logs.has(name))
+      throw new NotationError(line, 'unknown-name', `There is no server ${name}.`, 'Add its log, or correct the name.')
+  }
+  const servers = Array.from(logs, ([name, log]) => ({ name, log, isDown: down.has(name) }))
+  if (!limit) return { servers }
+  const highest = getHighestEntryTerm({ servers })
+  if (limit.term < highest)
+    throw new NotationError(limit.line, 'range', `A log has an entry of term ${highest}.`, `Use at least ${highest}.`)
+  return { servers, term: limit.term }
+}
+
+export const serializeRaftServerLog = ({ name, log }: RaftCaseServer): string =>
+  `${name}: ${formatRaftLogTerms(log)}`.trim()
+
+export function serializeRaftCase({ servers, term }: RaftCase): string {
+  const down = servers.flatMap(({ name, isDown }) => (isDown ? [name] : []))
+  return [
+    'raft',
+    ...servers.map(serializeRaftServerLog),
+    ...(down.length > 0 ? [`down ${down.join(' ')}`] : []),
+    ...(term === undefined ? [] : [`term ${term}`]),
+    '',
+  ].join('\n')
+}

@@ -1,0 +1,31 @@
+import { groupBy } from '../../../lib/lists.ts'
+import { countCutEventsPerProcess, type SpaceTimeCase, type ParsedDiagramProcess } from './diagram-model.ts'
+
+function printProcess({ name, events, checkpoints }: ParsedDiagramProcess): string {
+  const checkpointAt = (count: number) => (checkpoints.includes(count) ? ' |' : '')
+  const items = events.map(({ name: event, gap, inline }, i) => {
+    const text = inline ? `${inline.verb} ${inline.message}${i + 1 < events.length ? ',' : ''}` : event
+    return `${' .'.repeat(gap)} ${text}${checkpointAt(i + 1)}`
+  })
+  return `${name}:${checkpointAt(0)}${items.join('')}`
+}
+
+/** Returns the content of each line of a diagram, by line number. */
+export function serializeSpaceTimeLines(diagram: SpaceTimeCase): Map<number, string> {
+  const lines = new Map(diagram.processes.map((process) => [process.line, printProcess(process)]))
+  const arrows = diagram.messages.filter(({ isInline }) => !isInline)
+  for (const [line, group] of groupBy(arrows, (arrow) => arrow.line))
+    lines.set(line, group.map(({ from, to, label }) => `${from} -> ${to}${label ? ` ${label}` : ''}`).join(', '))
+  for (const cut of diagram.cuts)
+    lines.set(cut.line, ['cut', ...(cut.isNumeric ? countCutEventsPerProcess(diagram, cut) : cut.events)].join(' '))
+  for (const { line, keyword, items } of diagram.settings)
+    lines.set(
+      line,
+      [keyword, ...items.map(({ process, value }) => (process ? `${process}=${value}` : value))].join(' '),
+    )
+  if (diagram.ticks) lines.set(diagram.ticks.line, `ticks ${diagram.ticks.rule}`)
+  return lines
+}
+
+export const serializeSpaceTimeCase = (diagram: SpaceTimeCase): string =>
+  ['space-time', ...serializeSpaceTimeLines(diagram).values(), ''].join('\n')

@@ -1,0 +1,29 @@
+import { microsToMs, type Micros } from '../../../core/engine/protocol.ts'
+import type { GanttChartSpec } from '../../../view-model/essay/figure-types.ts'
+import { formatNumber } from '../../../view-model/narration/format-metrics.ts'
+import { strings } from './strings.ts'
+
+interface TimeUnit {
+  readonly ms: number
+  readonly name: string
+}
+
+/** Returns the unit to show a duration in: the largest that fits at least twice, so its name is always plural. */
+export function pickTimeUnit(us: Micros, { units = [] }: GanttChartSpec): TimeUnit {
+  const smallest = units[0] ?? { ms: 1, name: strings.ms() }
+  if (units.length === 0 && us >= 1_000_000) return { ms: 1000, name: strings.s() }
+  return units.findLast(({ ms }) => microsToMs(us) >= 2 * ms) ?? smallest
+}
+
+/** Formats a duration as `400 ms` or `2.05 s`, or in the figure's own units, such as `4,021 min`. */
+export function formatGanttChartDuration(
+  us: Micros,
+  spec: GanttChartSpec,
+  { ms, name }: TimeUnit = pickTimeUnit(us, spec),
+): string {
+  const number = microsToMs(us) / ms
+  return strings.inUnits({
+    number: formatNumber(number < 100 ? Number(number.toPrecision(3)) : Math.round(number)),
+    unit: name,
+  })
+}

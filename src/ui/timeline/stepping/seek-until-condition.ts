@@ -1,0 +1,45 @@
+import type { Player } from '../../../runtime/player/player.ts'
+import { isEndlessRun } from '../../../core/engine/extend-run.ts'
+import { getRoleChanges, getTermIntervals } from '../../../core/engine/role-history.ts'
+import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { useUiStore } from '../../state/ui-store.ts'
+import { findNextViolation, findNextIdleOrViolation } from './next-violation.ts'
+import { strings } from './strings.ts'
+import { runOrRetryAsLongTask } from '../../state/time-slicing.ts'
+
+export type SeekUntilCondition = 'broken' | 'leader' | 'quiet'
+
+const targets: Readonly<
+  Record<SeekUntilCondition, { find: (run: Run, now: RunMoment) => RunMoment | undefined; notFound: () => string }>
+> = {
+  broken: { find: findNextViolation, notFound: strings.noViolationFound },
+  leader: { find: ({ timeline }, now) => findNextNewLeaderMoment(timeline, now), notFound: strings.noLeaderFound },
+  quiet: { find: findNextIdleOrViolation, notFound: strings.noQuietFound },
+}
+
+/** Seeks to the next violation, new leader or idle period, but not past a question. Shows a toast if there is none. */
+export function seekUntilCondition(player: Player, target: SeekUntilCondition): void {
+  const { showToast } = useUiStore.getState()
+  const { status, moment } = player.getState()
+  if (status === 'asking') return showToast({ text: strings.answerFirst() })
+  const { find, notFound } = targets[target]
+  const run = player.run()
+  runOrRetryAsLongTask(() => {
+    if (player.run() !== run) return
+    const found = find(run, moment)
+    if (found) player.seekToMoment(found)
+    else showToast({ text: isEndlessRun(run.plan) ? strings.notOnTimeline() : notFound() })
+  })
+}
+
+/** Returns the next moment at which a leader of a higher epoch appears, if any. Simulates the run to its end. */
+export function findNextNewLeaderMoment(timeline: Timeline, now: RunMoment): RunMoment | undefined {
+  timeline.advanceTo(timeline.plan.endsAt)
+  const [past, all] = [getRoleChanges(timeline, now), getRoleChanges(timeline, timeline.frontier)]
+  const starts = [...new Set(all.map(({ group }) => group))].flatMap((group) => {
+    const highest = Math.max(-1, ...getTermIntervals(past, group).map(({ epoch }) => epoch))
+    return getTermIntervals(all, group).find(({ epoch }) => epoch > highest)?.from ?? []
+  })
+  return starts.length > 0 ? timeline.momentAt(Math.min(...starts)) : undefined
+}

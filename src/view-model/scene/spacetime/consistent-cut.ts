@@ -1,0 +1,79 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { defineStrings } from '../../../lib/i18n.ts'
+import { formatList } from '../format-names-and-times.ts'
+import type { SpaceTimeDiagramModel } from './diagram-model.ts'
+import {
+  findNamedSpaceTimeEvent,
+  getNamedSpaceTimeEvents,
+  getSentMessageName,
+  type NamedSpaceTimeEvent,
+} from './named-textbook-events.ts'
+
+const strings = defineStrings('cut', {
+  consistent: 'Consistent cut.',
+  inconsistent: 'Inconsistent cut.',
+  orphan: '{message} (received in {receive}, but sent in {send}, outside the cut)',
+  orphans: { one: 'Orphan message: {messages}.', other: 'Orphan messages: {messages}.' },
+  inTransit: 'In transit: {messages}.',
+  noneInTransit: 'No message is in transit.',
+  lost: 'Sent and lost: {messages}.',
+})
+
+/** A cut of the space-time diagram: the number of named events that it contains on each lane. */
+export type SpaceTimeCut = Readonly<Record<NodeId, number>>
+
+/** Returns the cut just after the events with these names. It contains all events of a lane that has none of them. */
+export function getCutAfterEvents(diagram: SpaceTimeDiagramModel, names: readonly string[]): SpaceTimeCut {
+  const { byLane } = getNamedSpaceTimeEvents(diagram)
+  return Object.fromEntries(
+    diagram.lanes.map((node) => {
+      const lane = byLane.get(node) ?? []
+      return [node, lane.findLastIndex(({ name }) => names.includes(name)) + 1 || lane.length]
+    }),
+  )
+}
+
+export interface MessageCrossingCut {
+  /** The trace id of the message's send. */
+  readonly id: number
+  /** An orphan is received inside the cut and sent outside it. The others are sent inside it and not received in it. */
+  readonly kind: 'orphan' | 'inTransit' | 'lost'
+  readonly text: string
+}
+
+export function findMessagesCrossingCut(
+  diagram: SpaceTimeDiagramModel,
+  cut: SpaceTimeCut,
+): readonly MessageCrossingCut[] {
+  const isInside = (event: NamedSpaceTimeEvent | undefined) =>
+    event !== undefined && event.index < (cut[event.node] ?? 0)
+  return diagram.arrows.between(0, Infinity).flatMap(({ id, end }): MessageCrossingCut[] => {
+    const send = findNamedSpaceTimeEvent(diagram, id)
+    // A marker is not part of the computation, even if it is sent in the same step as an event.
+    if (!send || id < send.id) return []
+    const receive = end?.outcome === 'arrived' ? findNamedSpaceTimeEvent(diagram, end.id) : undefined
+    if (isInside(send) === isInside(receive)) return []
+    const message = getSentMessageName(diagram, id)
+    if (isInside(send)) return [{ id, kind: end && !receive ? 'lost' : 'inTransit', text: message }]
+    return [{ id, kind: 'orphan', text: strings.orphan({ message, send: send.name, receive: receive?.name ?? '' }) }]
+  })
+}
+
+/** Returns whether a cut is consistent, and sentences that name the messages that cross it. */
+export function describeCutConsistency(crossings: readonly MessageCrossingCut[]): {
+  readonly verdict: string
+  readonly details: string
+} {
+  const [orphans = [], inTransit = [], lost = []] = ['orphan', 'inTransit', 'lost'].map((kind) =>
+    crossings.flatMap((crossing) => (crossing.kind === kind ? crossing.text : [])),
+  )
+  const sentences = [
+    orphans.length > 0 && strings.orphans({ count: orphans.length, messages: formatList(orphans) }),
+    inTransit.length > 0 ? strings.inTransit({ messages: formatList(inTransit) }) : strings.noneInTransit(),
+    lost.length > 0 && strings.lost({ messages: formatList(lost) }),
+  ]
+  return {
+    verdict: orphans.length > 0 ? strings.inconsistent() : strings.consistent(),
+    details: sentences.filter(Boolean).join(' '),
+  }
+}

@@ -1,0 +1,23 @@
+import type { Micros } from '../../core/engine/protocol.ts'
+import { getRoundStart } from '../../core/engine/round-schedule.ts'
+import type { RunPlan } from '../../core/engine/run-plan.ts'
+import { defineStrings } from '../../lib/i18n.ts'
+
+const strings = defineStrings('rounds', { round: 'Round {number}' })
+
+interface RoundInterval {
+  readonly from: Micros
+  readonly to: Micros
+  readonly label: string
+}
+
+/** Returns the rounds of a synchronous algorithm, or an empty list for any other. */
+export function getSynchronousRoundIntervals({ protocol, config }: RunPlan): readonly RoundInterval[] {
+  const schedule = protocol.rounds?.(config)
+  if (!schedule) return []
+  return Array.from({ length: schedule.count }, (_, i) => ({
+    from: getRoundStart(schedule, i + 1),
+    to: getRoundStart(schedule, i + 2),
+    label: strings.round({ number: i + 1 }),
+  }))
+}
