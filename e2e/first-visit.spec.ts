@@ -159,6 +159,22 @@ test('a button clicked before the scripts load takes effect in the app', async (
   await expect(crack(page)).toBeVisible()
 })
 
+for (const [path, openSearch] of [
+  ['/', (page: Page) => page.locator('.site-search:visible').click()],
+  ['/course/', (page: Page) => page.keyboard.press('/')],
+  ['/search/', undefined],
+] as const) {
+  test(`a search typed on ${path} before the scripts load reaches the field`, async ({ page }) => {
+    const releaseScripts = await openWithScriptsBlocked(page, path)
+    await page.locator('.site-search:visible').waitFor()
+    await openSearch?.(page)
+    await page.keyboard.type('split brains')
+    await page.keyboard.press('Backspace')
+    releaseScripts()
+    await expect(page.getByRole('searchbox')).toHaveValue('split brain', playbackTimeout)
+  })
+}
+
 for (const chunk of ['index', 'app', 'protocol-raft']) {
   test(`shows an error if the script ${chunk} cannot be downloaded`, async ({ page }) => {
     await page.route(`**/assets/${chunk}-*.js`, (route) => route.abort())

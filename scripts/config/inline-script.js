@@ -131,8 +131,16 @@ function recordInput() {
   listen('pointermove', (event) => (event.buttons > 0 ? extendLine(event) : release(event)))
   listen('pointerup', release)
   listen('pointercancel', release)
+  /** True if the keys are text for the search field, which only the app has. */
+  let isSearching = location.pathname.endsWith('/search/')
   listen('click', (event, target) => {
-    const button = target.closest('#prerender button:not([aria-busy])')
+    // Following the link would lose the keys that are typed until the next document arrives.
+    const searchLink = event.ctrlKey || event.metaKey ? null : target.closest('#prerender .site-search')
+    if (searchLink) {
+      event.preventDefault()
+      isSearching = true
+    }
+    const button = searchLink ?? target.closest('#prerender button:not([aria-busy])')
     button?.setAttribute('aria-busy', 'true')
     if (button) early.commands.push(button)
     // A screen reader clicks without pointer events.
@@ -140,11 +148,13 @@ function recordInput() {
   })
   listen('keydown', (event, target) => {
     const { key, ctrlKey, metaKey, altKey } = event
+    if (ctrlKey || metaKey || altKey || /^F\d+$/.test(key)) return
+    if (key === 'Tab') return void (isSearching = false)
+    if (key === '/' && !target.closest('#root')) isSearching = true
     const isScrollable = document.querySelector('#prerender .site-page') !== null
     // Links and buttons work without the app, and elements that React has rendered handle their own events.
     const isHandled = target.closest('#root, a[href]') ?? (/^(Enter| )$/.test(key) && target.closest('button'))
-    if (isHandled || isScrollable || ctrlKey || metaKey || altKey || /^(Tab|F\d+)$/.test(key)) return
-    early.commands.push(consume(event))
+    if (isSearching || !(isHandled || isScrollable)) early.commands.push(consume(event))
   })
 }
 

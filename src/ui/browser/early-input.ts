@@ -29,7 +29,7 @@ export function replacePrerenderedPage(): void {
   if (input.isPressed) return void requestAnimationFrame(replacePrerenderedPage)
   const replays = input.commands.map((command) =>
     command instanceof KeyboardEvent
-      ? () => (document.activeElement ?? document.body).dispatchEvent(new KeyboardEvent(command.type, command))
+      ? () => replayKey(command)
       : createCounterpartAction(command, prerender, (button) => button.click()),
   )
   const { activeElement } = document
@@ -37,6 +37,15 @@ export function replacePrerenderedPage(): void {
   removePrerenderedPage()
   restoreFocus?.()
   for (const replay of replays) replay()
+}
+
+function replayKey(event: KeyboardEvent): void {
+  const target = document.activeElement ?? document.body
+  const isUnhandled = target.dispatchEvent(new KeyboardEvent(event.type, event))
+  if (!isUnhandled || !(target instanceof HTMLInputElement)) return
+  // A synthetic key event does not edit a field.
+  if (event.key === 'Backspace') document.execCommand('delete')
+  else if (event.key.length === 1) document.execCommand('insertText', false, event.key)
 }
 
 /** Returns a function that applies `action` to the app's control with the same label as a control of the prerendered page. */
