@@ -18,7 +18,8 @@ export function buildCheckerInput(
   const { protocol } = plan
   const servers = nodes.filter(({ client }) => !client).map(({ state }) => state)
   const replicas = servers.filter((node) => protocol.isReplica?.(node, undefined, servers) ?? true)
-  const isReplica = (id: NodeId): boolean => replicas.some((node) => node.id === id)
+  const replicaIds = new Set(replicas.map(({ id }) => id))
+  const isReplica = (id: NodeId): boolean => replicaIds.has(id)
   // A server that was added but has not joined does not count as separated.
   const partitionedSince = getPartitionStart(world, (id) => isReplica(id) || plan.nodes.some((node) => node.id === id))
   const isServer = (id: NodeId): boolean => servers.some((node) => node.id === id)

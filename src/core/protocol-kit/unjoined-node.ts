@@ -1,3 +1,4 @@
+import { memoizeWeak } from '../../lib/memoize.ts'
 import type { NodeState, Protocol, NodeKind, NodeRoleDisplay } from '../engine/protocol.ts'
 import type { ProtocolOperationSpec } from '../engine/protocol-operations.ts'
 import { defineNodeKind } from './define-node-kind.ts'
@@ -84,7 +85,7 @@ export function withUnjoinedNodeDefaults(
     isReplica: (node, key, servers) =>
       hasJoinedCluster(node) &&
       isOwnNode(node) &&
-      (protocol.isReplica?.(node, key, servers?.filter(hasJoinedCluster)) ?? true),
+      (protocol.isReplica?.(node, key, servers && getJoinedServers(servers)) ?? true),
     operations: protocol.operations.map((original) => {
       const operation: ProtocolOperationSpec = {
         ...original,
@@ -99,3 +100,6 @@ export function withUnjoinedNodeDefaults(
     }),
   }
 }
+
+/** Memoized, because `isReplica` is called with the same list for each server. */
+const getJoinedServers = memoizeWeak((servers: readonly NodeState[]) => servers.filter(hasJoinedCluster))

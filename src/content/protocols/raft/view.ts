@@ -7,6 +7,7 @@ import {
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { unjoinedNodeRoleDisplay } from '../../../core/protocol-kit/unjoined-node.ts'
 import { countQuorumVotes, majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'
 import {
   getEntriesAfterSnapshot,
@@ -108,14 +109,16 @@ export function isRaftMember(
   _key?: string,
   servers: Servers = [],
 ): boolean {
-  const newest = servers.reduce(
-    (best, { context: other }) =>
-      isCandidateLogUpToDate(best.log, getTermAtLogIndex(other.log, other.log.length), other.log.length) ? other : best,
-    context,
-  )
-  return newest.members.includes(id)
+  return (servers.length === 0 ? context : pickMoreUpToDate(context, findMostUpToDate(servers))).members.includes(id)
 }
 type Servers = readonly NodeState<RaftServerState>[]
+
+const pickMoreUpToDate = (a: RaftServerState, b: RaftServerState): RaftServerState =>
+  isCandidateLogUpToDate(a.log, getTermAtLogIndex(b.log, b.log.length), b.log.length) ? b : a
+
+const findMostUpToDate = memoizeWeak((servers: Servers) =>
+  servers.map(({ context }) => context).reduce(pickMoreUpToDate),
+)
 
 export function labelRaftMessage(message: RaftRpc | ClientServerMessage): MessageLabel | undefined {
   switch (message.type) {
