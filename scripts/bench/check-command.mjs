@@ -20,6 +20,8 @@ function timeCheck(checkout, files) {
   const startMs = performance.now()
   const { stdout, stderr, error } = spawnSync('bash', ['-c', `${check} "$@"; times`, 'bash', ...files], {
     cwd: checkout,
+    // With extra certificates, as behind some proxies, Node takes three times as long to start.
+    env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined },
     encoding: 'utf8',
   })
   const wallMs = performance.now() - startMs

@@ -50,16 +50,28 @@ function explainStaleRead({ prefix: { calls }, writers, culprit, seen }: Observa
   return `${describeCallWithoutKey(last)} had completed ${describeCompletionTime(last)}, before that ${nounOf(culprit)} started, and no client ${formatWriteVerbPhrase(seen)} after that`
 }
 
+/** The tests of `filterCounterexample` take linear time each, so it tries them on all calls only up to this many. */
+const MAX_PRETESTED_CALLS = 500
+
+/** Returns the matching calls of the counterexample. Skips the search for it if no call at all matches. */
+const filterCounterexample = (
+  { prefix: { calls }, getCounterexample }: NonLinearizableContext,
+  matches: (call: HistoryCall) => boolean,
+): readonly HistoryCall[] =>
+  calls.length > MAX_PRETESTED_CALLS || calls.some(matches) ? getCounterexample().filter(matches) : []
+
 /** Explains a new-old inversion: an earlier read had already returned a newer value. */
-function explainReadInversion({ getCounterexample, writers, culprit, seen }: Observation): string | null {
-  const others = getCounterexample().filter(
-    (call) => isReadCall(call) && call.end < culprit.start && !isSameCallValue(call.output, seen),
+function explainReadInversion(observation: Observation): string | null {
+  const { getCounterexample, writers, culprit, seen } = observation
+  const isOtherRead = (call: HistoryCall) =>
+    isReadCall(call) && call.end < culprit.start && !isSameCallValue(call.output, seen)
+  const newer = lastToEnd(
+    filterCounterexample(observation, (call) => isOtherRead(call) && writers.every(({ end }) => end < call.start)),
   )
-  const newer = lastToEnd(others.filter(({ start }) => writers.every(({ end }) => end < start)))
   if (newer !== undefined)
     return `${describeCallWithoutKey(newer)} had already returned the newer value ${abbreviateValue(newer.output)} ${describeCompletionTime(newer)}, and no client ${formatWriteVerbPhrase(seen)} after that`
   if (writers.length > 1) return null
-  for (const between of others) {
+  for (const between of filterCounterexample(observation, isOtherRead)) {
     const before = lastToEnd(
       getCounterexample().filter(
         (call) => isReadCall(call) && isSameCallValue(call.output, seen) && call.end < between.start,
@@ -86,16 +98,14 @@ function explainConsumedByCas({ prefix: { calls }, culprit, seen }: Observation,
   return `${describeCallWithoutKey(last)} had changed ${abbreviateValue(seen)} to ${abbreviateValue(getCasArgs(last)[1])} ${describeCompletionTime(last)}, and no client ${formatWriteVerbPhrase(seen)} again`
 }
 
-function explainDisagreeingReads({
-  prefix: { calls },
-  getCounterexample,
-  culprit,
-}: NonLinearizableContext): string | null {
-  const other = getCounterexample().find(
+function explainDisagreeingReads(context: NonLinearizableContext): string | null {
+  const { prefix, culprit } = context
+  const [other] = filterCounterexample(
+    context,
     (read) =>
       isReadCall(read) &&
       !isSameCallValue(read.output, culprit.output) &&
-      !calls.some(
+      !prefix.calls.some(
         (call) =>
           isUpdate(call) &&
           call.end > Math.min(read.start, culprit.start) &&
