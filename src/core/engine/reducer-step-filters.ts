@@ -8,7 +8,7 @@ export const skipAllStepsFilter = (): boolean => false
 
 export interface SameFilterReducerGroup {
   readonly filter: Reducer['filter']
-  readonly members: readonly { readonly index: number; readonly step: Reducer['step'] }[]
+  readonly members: readonly { readonly index: number; readonly reducer: Reducer; readonly step: Reducer['step'] }[]
 }
 
 /** Groups the reducers that need steps with these settings. */
@@ -25,7 +25,7 @@ export function groupReducersByFilter(
     groupBy(active, ([, { filter }]) => filter),
     ([filter, group]) => ({
       filter,
-      members: group.map(([index, reducer]) => ({ index, step: reducer.step.bind(reducer) })),
+      members: group.map(([index, reducer]) => ({ index, reducer, step: reducer.step })),
     }),
   )
 }

@@ -45,10 +45,12 @@ function createRoleReducer(protocol: Protocol): RoleChangeReducer {
   function toChange(
     { id, up, byzantine }: NodeState,
     { kind, label, epoch, group }: NodeRoleDisplay,
-    when: When,
+    { at, step, event }: When,
   ): RoleChange {
     return {
-      ...when,
+      at,
+      step,
+      event,
       node: id,
       up,
       kind,

@@ -135,9 +135,11 @@ export class SimulationState extends CheckpointedSimState {
     }
     for (const { filter, members } of this.reducerGroups) {
       if (filter && !filter(event, before, after)) continue
-      for (const { index, step } of members) {
+      for (const { index, reducer, step } of members) {
         try {
-          reducerStates[index] = step(reducerStates[index], event, before, after, config, effects)
+          const state = reducerStates[index]
+          const next = step.call(reducer, state, event, before, after, config, effects)
+          if (next !== state) reducerStates[index] = next
         } catch (error) {
           reducerStates[index] = new ReducerErrorState(error)
           this.groupedConfig = undefined

@@ -55,7 +55,8 @@ type ServiceCounter = (rack: Rack) => number
 
 const countAll: ServiceCounter = ({ context }) => getRackServices(context).length
 
-const countDown: ServiceCounter = (rack) => getDownIndexes(rack).length
+const countDown: ServiceCounter = ({ up, context }) =>
+  getRackServices(context).filter((service) => up !== 'up' || !isRackServiceUp(service)).length
 
 const countFailingOver: ServiceCounter = ({ up, context }) =>
   up === 'up' ? getRackServices(context).filter(({ movedAt }) => movedAt !== null).length : 0

@@ -196,7 +196,7 @@ function recordCommits(
     if (entry) entries = chunkedListPush(entries, { entry, term })
   }
   if (entries === state.entries) return { state }
-  const next = { ...state, entries }
+  const next = { entries, latestLeader: state.latestLeader }
   const violation = state.latestLeader && findMissingEntry(entries, state.entries.length + 1, state.latestLeader)
   return violation ? { state: next, violation } : { state: next }
 }

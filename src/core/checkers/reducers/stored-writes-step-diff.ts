@@ -96,6 +96,8 @@ function diffCopies(before: readonly ReplicaEntry[], after: readonly ReplicaEntr
 const isSame = (a: ReplicaEntry | undefined, b: ReplicaEntry | undefined): boolean =>
   a === b || (a?.op === b?.op && a?.key === b?.key && a?.state === b?.state)
 
+type StoredWrite = ReplicaEntry & { readonly op: string }
+
 /** Up to this length, searching a list is faster than building a set. */
 const SHORT_LIST = 8
 
@@ -103,10 +105,16 @@ const SHORT_LIST = 8
 export function subtractReplicaEntries(
   copies: readonly ReplicaEntry[],
   others: readonly ReplicaEntry[],
-): readonly (ReplicaEntry & { readonly op: string })[] {
+): readonly StoredWrite[] {
   if (copies.length === 0) return NONE
+  // Most steps add or commit one write.
+  if (copies.length === 1 && others.length <= 1) {
+    const op = getOpIdUnlessRolledBack(copies[0] as ReplicaEntry)
+    const isNew = op !== undefined && !(others[0] && getOpIdUnlessRolledBack(others[0]) === op)
+    return isNew ? (copies as readonly StoredWrite[]) : NONE
+  }
   const known = others.length > SHORT_LIST ? new Set(others.map(getOpIdUnlessRolledBack)) : undefined
-  return copies.filter((copy): copy is ReplicaEntry & { readonly op: string } => {
+  return copies.filter((copy): copy is StoredWrite => {
     const op = getOpIdUnlessRolledBack(copy)
     return op !== undefined && !(known?.has(op) ?? others.some((other) => getOpIdUnlessRolledBack(other) === op))
   })
