@@ -19,7 +19,7 @@ const phone = { viewport: { width: 412, height: 823 }, hasTouch: true, isMobile:
 const TIMEOUT_MS = 120_000
 
 /** @typedef {{ path: string, gesture: 'stroke' | 'play' }} Visit */
-/** @typedef {{ effectMs: number, readyMs: number, requests: number, kB: number }} Measurement */
+/** @typedef {{ effectMs: number, readyMs: number, requests: number, kB: number, requestedKB: number }} Measurement */
 
 /** Raft is the largest protocol. @type {Visit} */
 const baselineScenario = { path: '?scenario=F2', gesture: 'play' }
@@ -75,11 +75,15 @@ async function observeVisit(gesture) {
     waitForFrame(gesture === 'play' ? hasAdvanced : () => findOnScreen('svg.stage')?.querySelector('.crack')),
     waitForFrame(() => document.documentElement.hasAttribute('data-ready')),
   ])
-  const downloads = /** @type {PerformanceResourceTiming[]} */ (
+  const requested = /** @type {PerformanceResourceTiming[]} */ (
     ['navigation', 'resource'].flatMap((type) => performance.getEntriesByType(type))
   ).filter(({ startTime }) => startTime < effectMs)
-  const kB = downloads.reduce((sum, { transferSize }) => sum + transferSize / 1000, 0)
-  Reflect.get(window, 'reportVisit')({ effectMs, readyMs, requests: downloads.length, kB })
+  // The effect did not wait for a download that was still in progress.
+  const downloads = requested.filter(({ responseEnd }) => responseEnd < effectMs)
+  const [kB, requestedKB] = [downloads, requested].map((all) =>
+    all.reduce((sum, { transferSize }) => sum + transferSize / 1000, 0),
+  )
+  Reflect.get(window, 'reportVisit')({ effectMs, readyMs, requests: downloads.length, kB, requestedKB })
 }
 
 /** Returns the points that the finger touches. @param {Visit['gesture']} gesture @param {DOMRect} box */
@@ -174,12 +178,13 @@ try {
       print('  whole page is ready', median(now, 'readyMs'), 'ms')
       print('  whole page is ready, baseline', median(before, 'readyMs'), 'ms')
       print(
-        `  requests before the effect (baseline: ${median(before, 'requests')})`,
+        `  downloads before the effect (baseline: ${median(before, 'requests')})`,
         median(now, 'requests'),
         'requests',
         12,
       )
       print(`  their size (baseline: ${Math.round(median(before, 'kB'))} kB)`, median(now, 'kB'), 'kB', 250)
+      print('  including the downloads in progress', median(now, 'requestedKB'), 'kB')
     }
   }
 } finally {
