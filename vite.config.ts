@@ -3,12 +3,13 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { bookPlugin } from './scripts/config/book.js'
 import { bookChunkGroups, createChunkGroups } from './scripts/config/chunks.js'
-import { constantImportsPlugin } from './scripts/config/constant-imports.js'
+import { fastTestCodePlugin } from './scripts/config/fast-test-code.js'
 import { inlineQuickJsPlugin } from './scripts/config/inline-quickjs.js'
 import { cspPlugin } from './scripts/config/csp.js'
 import { preloadPlugin } from './scripts/config/preload.js'
 import { protocolIdsPlugin } from './scripts/config/protocol-ids.js'
 import { scenarioCardsPlugin } from './scripts/config/scenario-cards.js'
+import { toolNodeFlags } from './scripts/process.mjs'
 import { version } from './scripts/version.mjs'
 import { parseBrokerUrl, parseDeploymentUrl } from './src/features/share/url-reachability.ts'
 
@@ -40,7 +41,7 @@ export default defineConfig(({ mode }) => ({
     bookPlugin(),
     preloadPlugin(),
     cspPlugin(readEnv(parseBrokerUrl, 'FAULTLINE_BROKER')),
-    'VITEST' in process.env && [inlineQuickJsPlugin(), constantImportsPlugin()],
+    'VITEST' in process.env && [inlineQuickJsPlugin(), fastTestCodePlugin()],
   ],
   // ES module workers can split code, so that a worker loads only the protocol that it needs.
   worker: { format: 'es', plugins: () => [protocolIdsPlugin()], rolldownOptions: { checks } },
@@ -64,6 +65,7 @@ export default defineConfig(({ mode }) => ({
   test: {
     include: ['{src,scripts}/**/*.test.{ts,tsx}'],
     setupFiles: ['scripts/config/test-setup.js'],
+    execArgv: toolNodeFlags,
     maxWorkers: '100%',
     // Test files share modules and globals for speed, so each test must restore what it changes.
     isolate: false,

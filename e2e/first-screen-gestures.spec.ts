@@ -136,13 +136,18 @@ const gestures: readonly (readonly [name: string, response: RegExp, perform: (sc
 for (const [input, screen] of Object.entries({ mouse: laptop, touch: phone })) {
   test.describe(`by ${input}`, () => {
     test.use(screen)
-    for (const [name, response, perform] of gestures) {
-      test(name, async ({ page, hasTouch }) => {
-        await perform(await openFirstScreen(page, hasTouch))
-        await expect(caption(page)).toContainText(response)
-        await expect(scrubber(page)).toHaveCount(0)
-      })
-    }
+    // The gestures share a tab, in which the page loads much faster than in a new one.
+    test('every gesture gets a response', async ({ page, hasTouch }) => {
+      test.setTimeout(gestures.length * 15_000)
+      await page.addInitScript(() => sessionStorage.clear())
+      for (const [name, response, perform] of gestures) {
+        await test.step(name, async () => {
+          await perform(await openFirstScreen(page, hasTouch))
+          await expect(caption(page)).toContainText(response)
+          await expect(scrubber(page)).toHaveCount(0)
+        })
+      }
+    })
   })
 }
 

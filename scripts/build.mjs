@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { lock } from 'proper-lockfile'
 import { buildCheckCommand, buildCli } from './build-cli.mjs'
-import { root, runProcess } from './process.mjs'
+import { root, runProcess, toolNodeFlags } from './process.mjs'
 import { writeServiceWorker } from './service-worker.mjs'
 import { listFiles, hashSources } from './source-digest.mjs'
 
@@ -78,8 +78,7 @@ async function withDistLocked(isNeeded, build, onWait) {
 
 /** Runs a build script. Rejects if it fails; the script has then printed the reason. @param {string} script */
 async function runStep(script) {
-  // The steps allocate many short-lived objects.
-  const args = ['--max-semi-space-size=64', join(root, 'scripts', script)]
+  const args = [...toolNodeFlags, join(root, 'scripts', script)]
   const problem = await runProcess(process.execPath, args, { limitMinutes: 20, detached: false })
   if (problem) throw new Error(`The build failed in scripts/${script}: ${problem}.`)
 }

@@ -47,12 +47,13 @@ const sendNotFoundPage = (folder) => (error, _request, response, next) => {
  * @param {string} [options.folder] the site; `dist` by default
  * @param {(path: string) => Promise<unknown> | undefined} [options.whenBuilt] a request waits for the promise of its path
  * @param {express.Router | undefined} [options.routes] take precedence over the files
+ * @param {boolean} [options.compress] true by default
  */
-export function createSiteServer({ folder = join(root, 'dist'), whenBuilt, routes } = {}) {
+export function createSiteServer({ folder = join(root, 'dist'), whenBuilt, routes, compress = true } = {}) {
   const app = express().disable('x-powered-by')
   app.use(rejectMalformedPath)
   // A small window limits the memory that each slow client can hold.
-  app.use(compression({ brotli: { params: { [constants.BROTLI_PARAM_LGWIN]: 18 } } }))
+  if (compress) app.use(compression({ brotli: { params: { [constants.BROTLI_PARAM_LGWIN]: 18 } } }))
   app.use(async ({ path }, response, next) => {
     await Promise.allSettled([whenBuilt?.(path)])
     // The name of an asset contains a hash of its content.

@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parseArgs } from 'node:util'
 import { installBrowser } from './find-browser.mjs'
-import { runNpm, root, runProcess } from './process.mjs'
+import { runNpm, root, runProcess, toolNodeFlags } from './process.mjs'
 
 /** @typedef {{ passed: number, failed: number }} Counts */
 /** @typedef {{ file: string, seconds: number }} FileTiming */
@@ -14,10 +14,15 @@ import { runNpm, root, runProcess } from './process.mjs'
 
 /** @param {string[]} args */
 const runScript = (...args) => runNpm(['run', '--silent', ...args], { limitMinutes: 20 })
-/** @param {string[]} args */
-const runTool = (...args) => runNpm(['exec', '--silent', '--offline', '--', ...args], { limitMinutes: 2 })
 
 const { whole: isFullRun } = parseArgs({ options: { whole: { type: 'boolean', default: false } } }).values
+
+/** Runs a package's command without npm, which cannot pass V8 flags. @param {string} file @param {string[]} args */
+const runTool = (file, ...args) =>
+  runProcess(process.execPath, [...toolNodeFlags, join('node_modules', file), ...args], {
+    limitMinutes: 30,
+    env: isFullRun ? {} : { E2E: 'quick' },
+  })
 
 /** Tests that run thousands of simulations or histories. Other tests cover the same code with examples. */
 const slowTests = [
@@ -90,19 +95,26 @@ const inParallel = (tasks) => async () => {
 /** @type {Stage[]} */
 const stages = [
   { name: 'browser', start: installBrowser },
-  { name: 'format', start: () => runTool('oxfmt', '--check') },
+  { name: 'format', start: () => runScript('format', '--', '--check') },
   {
     name: 'lint with types, dead code and build',
     start: inParallel({
       lint: () => runScript('lint'),
-      'dead code': () => runTool('knip'),
+      'dead code': () => runTool('knip/bin/knip.js'),
       build: () => runScript('build'),
     }),
   },
   {
     name: 'unit and property tests',
     start: () =>
-      runScript('unit', '--', ...excludes, '--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`),
+      runTool(
+        'vitest/vitest.mjs',
+        'run',
+        ...excludes,
+        '--reporter=default',
+        '--reporter=json',
+        `--outputFile.json=${unitReport}`,
+      ),
     files: getUnitTimings,
     count: () => {
       const { numPassedTests, numFailedTests } = readReport(unitReport)
@@ -115,7 +127,7 @@ const stages = [
   },
   {
     name: 'browser tests',
-    start: () => runNpm(['run', '--silent', 'e2e'], { limitMinutes: 30, env: isFullRun ? {} : { E2E: 'quick' } }),
+    start: () => runTool('@playwright/test/cli.js', 'test', '--config', 'e2e'),
     files: getBrowserTimings,
     count: () => {
       const { expected, flaky, unexpected } = readReport(browserReport).stats

@@ -63,8 +63,9 @@ describe.each(loaded.map((one) => [one.id, one] as const))('%s:', (id, { protoco
     const isEffect = (fact: string) =>
       /^(send|note|to):/.test(fact) || (fact.startsWith('set:') && !runs.hiddenFields?.includes(fact.slice(4)))
     for (const dispatched of scenarios.flatMap((scenario) => getDispatchedEvents(scenario, protocol))) {
-      const facts = [...getPseudocodeStepTags(protocol, dispatched)]
-      const firing = evaluatePseudocodeStep(pseudocode, protocol, dispatched)
+      const tags = getPseudocodeStepTags(protocol, dispatched)
+      const firing = evaluatePseudocodeStep(pseudocode, protocol, dispatched, tags)
+      const facts = [...tags]
       for (const fact of facts) seen.facts.add(fact)
       for (const [line, { result, values = '' }] of firing.lines) {
         if (result !== 'failed') seen.lines.add(line)

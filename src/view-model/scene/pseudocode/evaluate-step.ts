@@ -68,10 +68,11 @@ export function evaluatePseudocodeStep(
   pseudocode: Pseudocode,
   protocol: Protocol,
   dispatched: DispatchedEvent,
+  facts: ReadonlySet<string> = getPseudocodeStepTags(protocol, dispatched),
 ): ExecutedPseudocodeLines {
   const { step, at, before, after, event, effects } = dispatched
-  const facts = getPseudocodeStepTags(protocol, dispatched)
   const has = (fact: string) => (fact.startsWith('!') ? !facts.has(fact.slice(1)) : facts.has(fact))
+  const hasAll = (required: readonly string[]) => required.every((fact) => fact === CLIENT || has(fact))
   const input: PseudocodeHandledEvent = {
     node: before.id,
     before: before.context,
@@ -85,8 +86,7 @@ export function evaluatePseudocodeStep(
   const reached = new Set<PseudocodeLine>()
   for (const line of getPseudocodeLines(pseudocode)) {
     const isReached = line.parent ? reached.has(line.parent) : isForRole(line, before.role)
-    if (!isReached || !isPseudocodeLineApplicable(line, event.config)) continue
-    if (!line.alternatives.some((all) => all.every((fact) => fact === CLIENT || has(fact)))) continue
+    if (!isReached || !line.alternatives.some(hasAll) || !isPseudocodeLineApplicable(line, event.config)) continue
     if (isPseudocodeLineDisabled(line, event.config)) {
       reached.add(line)
       continue

@@ -22,7 +22,10 @@ function closure({ plan }: Run, trace: readonly TraceEvent[]): readonly Readonly
           (event.kind === 'gone' && before.id === event.send) ||
           (node !== undefined && getEventNode(before, plan.script) === node),
       )
-    pasts.push(new Set(direct.flatMap(({ id }) => [id, ...(pasts[id] ?? [])])))
+    const past = new Set<number>()
+    for (const { id } of direct.toReversed())
+      if (!past.has(id)) for (const earlier of [id, ...(pasts[id] ?? [])]) past.add(earlier)
+    pasts.push(past)
   }
   return pasts
 }
