@@ -8,7 +8,10 @@ import {
   type SubmissionResult,
 } from './submission.ts'
 
-/** Everything that is needed to grade a submission. It is plain data, so it can be stored or sent to a worker. */
+/**
+ * Everything that is needed to grade a submission. It is plain data, which the grading page sends to workers and stores.
+ * A change to its fields or their values needs a migration in `upgradeGradingSession`.
+ */
 export type GradingAssignment = GoalAssignment | ChallengeAssignment | PracticeAssignment
 
 /** Grades one submission. The result depends only on the arguments. Never rejects. */
