@@ -133,9 +133,11 @@ function recordInput() {
   listen('pointercancel', release)
   /** True if the keys are text for the search field, which only the app has. */
   let isSearching = location.pathname.endsWith('/search/')
+  const hasFailed = () => document.querySelector('#load-error:not([hidden])') !== null
   listen('click', (event, target) => {
     // Following the link would lose the keys that are typed until the next document arrives.
-    const searchLink = event.ctrlKey || event.metaKey ? null : target.closest('#prerender .site-search')
+    const isPlainClick = !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey)
+    const searchLink = isPlainClick && !hasFailed() ? target.closest('#prerender .site-search') : null
     if (searchLink) {
       event.preventDefault()
       isSearching = true
@@ -148,8 +150,11 @@ function recordInput() {
   })
   listen('keydown', (event, target) => {
     const { key, ctrlKey, metaKey, altKey } = event
-    if (ctrlKey || metaKey || altKey || /^F\d+$/.test(key)) return
+    const isCommand = (ctrlKey || metaKey || altKey) && !event.getModifierState('AltGraph')
+    if (isCommand || hasFailed() || /^F\d+$/.test(key)) return
     if (key === 'Tab') return void (isSearching = false)
+    if (key === '/' && isSearching && early.commands.length === 0) return
+    if (key === 'Escape') isSearching = false
     if (key === '/' && !target.closest('#root')) isSearching = true
     const isScrollable = document.querySelector('#prerender .site-page') !== null
     // Links and buttons work without the app, and elements that React has rendered handle their own events.

@@ -25,6 +25,7 @@ export function groupReducersByFilter(
     groupBy(active, ([, { filter }]) => filter),
     ([filter, group]) => ({
       filter,
+      // oxlint-disable-next-line unbound-method -- the caller passes `reducer` as `this`, which is faster than binding
       members: group.map(([index, reducer]) => ({ index, reducer, step: reducer.step })),
     }),
   )
