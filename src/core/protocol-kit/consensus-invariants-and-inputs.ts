@@ -1,6 +1,6 @@
 import type { EngineEffect, Invariant, Metric, NodeId, NodeState } from '../engine/protocol.ts'
 import type { InvalidKnobReason } from '../engine/protocol-settings.ts'
-import { getNotesEmittedInStep } from './step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from './read-step-effects.ts'
 
 /** Single-value consensus with crash-stop failures. A node has an `input`, and emits the note `decides` with a `value`. */
 

@@ -4,7 +4,7 @@ import {
   consensusValidityInvariant,
   firstDecisionMetrics,
 } from '../../../core/protocol-kit/consensus-invariants-and-inputs.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { bivalentRoundsMetric, benOrUnivalenceInvariant } from './bivalent-rounds-metric.ts'
 

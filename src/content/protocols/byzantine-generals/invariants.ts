@@ -1,5 +1,5 @@
 import type { Invariant, InvariantViolation, Metric, NodeId, RunStepReducer } from '../../../core/engine/protocol.ts'
-import { getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { ONLY_ORAL_OR_SIGNED, type ByzantineGeneralState, type GeneralsOrderMessage } from './definitions.ts'
 import { countBattlePlans, type BattlePlan } from './oral-message-tree.ts'

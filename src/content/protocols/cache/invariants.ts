@@ -10,7 +10,7 @@ import type {
   NodeState,
 } from '../../../core/engine/protocol.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { formatCacheValue, getOriginServerValue } from './definitions.ts'
 import type { CacheConfig, CacheMessage, CacheNodeState } from './definitions.ts'

@@ -4,7 +4,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type { CacheConfig, CacheEvent, CacheEventOf, CacheMessage, CacheNodeState } from './definitions.ts'
 import { formatCacheEntry } from './view.ts'
 

@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { microsToMs, type Message } from '../../../core/engine/protocol.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { formatChainUpdate } from './definitions.ts'
 import type { ChainEventOf, ChainInputEvent, ChainMessage, ChainNodeState, ChainUpdate } from './definitions.ts'
 import { isChainTail } from './rules.ts'

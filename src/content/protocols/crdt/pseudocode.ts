@@ -5,7 +5,7 @@ import type {
 } from '../../../core/engine/pseudocode-types.ts'
 import type { Message } from '../../../core/engine/protocol.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type { CrdtEventOf, CrdtNodeState } from './definitions.ts'
 import { formatCrdtValue, readMultiValueRegister, type CrdtState } from './types/crdt-state.ts'
 import { getOrSetElements } from './types/or-set.ts'

@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type { DroneSwarmConfig, SwarmEventOf, SwarmInputEvent, SwarmMemberState } from './definitions.ts'
 
 /** Orders are leases (Gray & Cheriton 1989). Elections follow §5.2 of the Raft paper, without a log. */

@@ -10,7 +10,7 @@ import type {
   NodeId,
   NodeState,
 } from '../../../core/engine/protocol.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { ElectionConfig, ElectionMessage, ElectionNodeState, ElectionRingMessage } from './definitions.ts'
 import { isNodeInElection } from './view.ts'

@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { microsToMs, type Micros } from '../../../core/engine/protocol.ts'
 import { getPhiWindowIfReady } from './definitions.ts'
 import type { HeartbeatConfig, HeartbeatEventOf, HeartbeatInputEvent, HeartbeatState } from './definitions.ts'

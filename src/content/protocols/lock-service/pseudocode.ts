@@ -4,7 +4,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type { LockClientState, LockServiceEventOf, LockServiceEvent, LockServerState } from './definitions.ts'
 
 /** Follows Kleppmann's "How to do distributed locking". The lock-delay is from §2.4 of the Chubby paper. */

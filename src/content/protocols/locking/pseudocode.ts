@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type { TxnLockingConfig } from './definitions.ts'
 
 /** A site handles its own requests in the same step, so the lines follow its notes instead of the event's type. */

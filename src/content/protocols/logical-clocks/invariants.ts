@@ -13,7 +13,7 @@ import {
   type CausalEvent,
   type LatestEventByNode,
 } from '../../../core/protocol-kit/happened-before.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import {
   CHECKPOINT_NOTE_NAMES,

@@ -8,7 +8,7 @@ import type {
   NodeId,
   NodeState,
 } from '../../../core/engine/protocol.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { MapReduceConfig, MapReduceMessage, MapReduceState } from './definitions.ts'
 import { formatWordCounts, getInputSplits, sumCountsByWord, type WordCountPair } from './word-count.ts'

@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { chunkedListLast, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'
 import type {
   DeliveryClientState,

@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type { MultiPaxosConfig, MultiPaxosEvent, MultiPaxosEventOf } from './definitions.ts'
 import { formatPaxosSlotValue, formatSlotsWithNoun, isSlotKnownChosen } from './log.ts'
 import { findGroupLeaderTxn } from './rules/leader-transaction-helpers.ts'

@@ -5,7 +5,7 @@ import type {
 } from '../../../core/engine/pseudocode-types.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type { RegisterClientState } from './causal-context-client.ts'
 import { formatCausalHistory } from './causal-history.ts'
 import { DEFAULT_REGISTER_KEY } from './definitions.ts'

@@ -1,7 +1,7 @@
 import type { Invariant, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { happenedBefore, recordCausalEvent } from '../../../core/protocol-kit/happened-before.ts'
 import type { CausalEvent, LatestEventByNode } from '../../../core/protocol-kit/happened-before.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { omit } from '../../../lib/omit.ts'
 import type { MutexConfig, MutexNodeState, MutexRequest } from './definitions.ts'
 import {

@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type { MutexConfig, MutexEventOf, MutexNodeState, MutexRequest } from './definitions.ts'
 import { formatMutexRequest, formatNodeList } from './request-and-phase-helpers.ts'
 import { getMaekawaVotingSet } from './setup.ts'

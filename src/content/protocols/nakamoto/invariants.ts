@@ -1,6 +1,6 @@
 import { chunkedListAt, emptyChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Invariant, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { diffBlockChains, getChainTip, setValueForCoin, type ValuesByCoin } from './block-tree.ts'
 import type { MinerState, NakamotoMessage } from './definitions.ts'
 

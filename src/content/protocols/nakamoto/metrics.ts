@@ -1,5 +1,5 @@
 import { microsToMs, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { diffBlockChains, GENESIS_BLOCK_TREE, type BlockTree } from './block-tree.ts'
 import type { MinerState, NakamotoMessage } from './definitions.ts'

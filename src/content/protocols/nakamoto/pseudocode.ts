@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { countMerchantConfirmations } from './attack-rules.ts'
 import { getChainTip } from './block-tree.ts'
 import type { MinerState, NakamotoConfig, NakamotoEventOf } from './definitions.ts'

@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { getOtherVoltReplicaHosts, getPartitionLeaderState } from './definitions.ts'
 import type { VoltConfig, VoltEventOf, VoltHostState, VoltInputEvent } from './definitions.ts'
 import { getDataPartitionHosts, getPartitionForKey, hostIdToNodeId } from './membership-and-placement.ts'

@@ -7,7 +7,7 @@ import {
 } from '../../../core/engine/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { omit } from '../../../lib/omit.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { isPbftNullRequest, isSamePbftRequest } from './messages.ts'

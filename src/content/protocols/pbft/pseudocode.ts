@@ -4,7 +4,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { getMatchingPbftReplies, type PbftClientState } from './client.ts'
 import type { PbftEvent, PbftEventOf, PbftReplicaState } from './definitions.ts'
 import { formatPreparedCertificates, type PbftViewChangeMessage } from './messages.ts'

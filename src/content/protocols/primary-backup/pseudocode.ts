@@ -7,7 +7,7 @@ import { chunkedListAt, chunkedListLast } from '../../../core/engine/chunked-lis
 import type { Message } from '../../../core/engine/protocol.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type {
   PrimaryBackupConfig,
   PrimaryBackupEventOf,

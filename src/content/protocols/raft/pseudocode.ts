@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { countQuorumVotes, highestReachedByMajority, majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type { RaftConfig, RaftInputEvent, RaftEventOf, RaftRpc, RaftServerState } from './definitions.ts'
 import {
   formatRaftCommand,

@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type { ChunkserverState, GfsEventOf, GfsReadResponse } from './definitions.ts'
 import type { GfsReadSummary } from './record-counting-client.ts'
 

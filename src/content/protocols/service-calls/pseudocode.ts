@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { getQueuedServiceRequests, isDownstreamCallUnsent } from './definitions.ts'
 import type { ServiceCallMessage, ServiceEventOf, ServiceInputEvent, ServiceNodeState } from './definitions.ts'
 import {

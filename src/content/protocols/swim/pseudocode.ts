@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { getKnownSwimPeers, getSwimEntry, getSwimMessageUpdates, isSwimNeighbor } from './definitions.ts'
 import type { SwimConfig, SwimEventOf, SwimInputEvent, SwimMemberStatus, SwimNodeState } from './definitions.ts'
 

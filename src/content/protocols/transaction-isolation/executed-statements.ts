@@ -1,5 +1,5 @@
 import type { PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type { MvccIsolationLevel, MvccDatabaseState, MvccInputEvent } from './definitions.ts'
 import { getFirstTxnStepIndex, getTxnSteps, type TxnStep } from './rules/txn-steps.ts'
 

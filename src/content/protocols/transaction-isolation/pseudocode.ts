@@ -3,7 +3,7 @@ import type {
   PseudocodeLineEvaluation,
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { getLatestCommittedVersion } from './definitions.ts'
 import type { MvccIsolationLevel, MvccClientSession, MvccDatabaseState } from './definitions.ts'
 import { getExecutedTxnStatements, getTxnIsolationLevel, type MvccHandledEvent as Step } from './executed-statements.ts'

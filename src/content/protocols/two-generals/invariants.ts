@@ -1,5 +1,5 @@
 import type { Invariant, Metric, Micros, NodeId, RunStepReducer } from '../../../core/engine/protocol.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import type { TwoGeneralsMessage } from './definitions.ts'
 
 /** The messages and decisions of the current night. */

@@ -4,7 +4,7 @@ import type {
   PseudocodeHandledEvent,
 } from '../../../core/engine/pseudocode-types.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { getPrimaryOfVrView, type VrEvent, type VrEventOf, type VrReplicaState } from './definitions.ts'
 
 /** Follows Liskov and Cowling 2012, §4.1 to §4.3 and §5.2. */

@@ -11,12 +11,12 @@ import {
   describeInvocationTime,
 } from '../describe-history-calls.ts'
 import { checkEventualCounter } from './counter.ts'
-import type { MaelstromKeyResult, MaelstromCheckResult } from './result.ts'
+import type { MaelstromWorkloadVerdict, MaelstromCheckResult } from './result.ts'
 import { checkEventualSet } from './set.ts'
 
 interface Workload {
   readonly rule: string
-  readonly check: (calls: readonly HistoryCall[], initial: number) => MaelstromKeyResult
+  readonly check: (calls: readonly HistoryCall[], initial: number) => MaelstromWorkloadVerdict
 }
 
 const eventualSet: Workload = {
@@ -55,7 +55,7 @@ export function checkMaelstromWorkload({ model, initial, calls }: OperationHisto
 }
 
 /** Checks that every echo request got its own payload back. As in Maelstrom, a timeout is an error too. */
-function checkEcho(calls: readonly HistoryCall[]): MaelstromKeyResult {
+function checkEcho(calls: readonly HistoryCall[]): MaelstromWorkloadVerdict {
   const wrong = calls.filter(
     ({ outcome, input, output }) => outcome !== 'ok' || toJsonWithEdn(input) !== toJsonWithEdn(output),
   )
@@ -76,7 +76,7 @@ function checkEcho(calls: readonly HistoryCall[]): MaelstromKeyResult {
   }
 }
 
-function checkUniqueIds(calls: readonly HistoryCall[]): MaelstromKeyResult {
+function checkUniqueIds(calls: readonly HistoryCall[]): MaelstromWorkloadVerdict {
   const generated = calls.filter(({ outcome }) => outcome === 'ok')
   if (generated.length === 0) return { holds: null, why: 'No request returned an ID.', operations: [] }
   const duplicates = [...groupBy(generated, ({ output }) => toJsonWithEdn(output)).values()].filter(

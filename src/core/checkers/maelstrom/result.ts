@@ -8,4 +8,4 @@ export interface MaelstromCheckResult {
   readonly operations: readonly string[]
 }
 
-export type MaelstromKeyResult = Omit<MaelstromCheckResult, 'rule'>
+export type MaelstromWorkloadVerdict = Omit<MaelstromCheckResult, 'rule'>

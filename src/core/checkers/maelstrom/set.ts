@@ -9,7 +9,7 @@ import {
   describeCompletionTime,
   describeInvocationTime,
 } from '../describe-history-calls.ts'
-import type { MaelstromKeyResult } from './result.ts'
+import type { MaelstromWorkloadVerdict } from './result.ts'
 
 interface Element {
   readonly add: HistoryCall
@@ -24,7 +24,7 @@ interface Element {
  * Checks that an eventually consistent set loses no element: the last read must contain every element known to exist
  * before that read started. This is Jepsen's `set-full`, which Maelstrom uses for broadcast and g-set.
  */
-export function checkEventualSet(calls: readonly HistoryCall[]): MaelstromKeyResult {
+export function checkEventualSet(calls: readonly HistoryCall[]): MaelstromWorkloadVerdict {
   const { elements, unexpected } = trackElements(calls)
   const startOf = (call: HistoryCall | undefined): number => call?.start ?? -Infinity
   const missed = elements.filter(({ known, absent }) => known && known.end < startOf(absent))

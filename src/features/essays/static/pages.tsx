@@ -11,7 +11,7 @@ import type { EssayPageContextValue } from '../components/essay-page-context.ts'
 import { EssayArticle } from '../components/EssayArticle.tsx'
 import { EssayPageLayout, ChapterNav } from '../components/EssayPageLayout.tsx'
 import type { FigureKeyMomentStills } from '../components/StaticEssayFigure.tsx'
-import { ChapterEmbedSection } from '../components/ChapterEmbedSection.tsx'
+import { ChapterEmbedCode } from '../components/ChapterEmbedCode.tsx'
 import { renderFigureStills } from './render-figure-stills.ts'
 
 /** Renders the static essay pages, for the build and for `npm run dev`. */
@@ -58,7 +58,7 @@ async function renderChapterPage(
   const footer = (
     <>
       <ChapterNav current={number} />
-      <ChapterEmbedSection chapter={chapter} />
+      <ChapterEmbedCode chapter={chapter} />
     </>
   )
   const body = renderToStaticMarkup(

@@ -21,7 +21,7 @@ interface ReplicaBracket {
   readonly tone: FigureTone
 }
 
-/** Draws `count` replicas in rows, from `top` downwards. Brackets do not change the size. */
+/** Draws `count` replicas in rows, from `top` downwards. Each row reserves space for the quorums' brackets. */
 export function drawReplicaRows(
   count: number,
   layout: FigureLayoutMode,

@@ -13,7 +13,7 @@ import {
 import {
   findTrivialLinearization,
   findMisorderedHistoryOps,
-  generateRegisterHistory,
+  generateQuestionHistory,
   createHistoryOrderAnswerField,
   listLegalHistoryOrders,
   REGISTER_QUESTION_INTRO,
@@ -109,7 +109,7 @@ export const questionType: QuestionType<HistoryCase> = {
     },
   },
   generate(random, trap) {
-    const history = generateRegisterHistory(random)
+    const history = generateQuestionHistory(random)
     return history && hasTrap(history, trap) ? history : undefined
   },
   getPrompt: () => ({

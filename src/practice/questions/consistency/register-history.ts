@@ -17,7 +17,7 @@ export const REGISTER_QUESTION_INTRO =
   'Ana, Ben and Chi share a register x, which starts empty (nil). W(x)1 writes 1, and R(x)1 is a read that returns 1. Each bar runs from the call of an operation to its return. Ana.1 is Ana’s first operation.'
 
 /** Returns two writes and three or four reads. No two times are equal, and no read returns a value from its future. */
-export function generateRegisterHistory(random: SequentialRng): HistoryCase | undefined {
+export function generateQuestionHistory(random: SequentialRng): HistoryCase | undefined {
   const owners = random.shuffle([0, 0, 1, 1, 2, 2]).slice(0, random.integer(5, 6))
   const events = random.shuffle([...owners, ...owners])
   const spans = CLIENTS.flatMap((_, client) => {

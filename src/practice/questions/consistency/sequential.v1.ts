@@ -19,7 +19,7 @@ import {
   drawLegalOrderCaption,
   findTrivialLinearization,
   findMisorderedHistoryOps,
-  generateRegisterHistory,
+  generateQuestionHistory,
   createHistoryOrderAnswerField,
   listLegalHistoryOrders,
   REGISTER_QUESTION_INTRO,
@@ -117,7 +117,7 @@ export const questionType: QuestionType<HistoryCase> = {
     ]),
   ),
   generate(random, trap) {
-    const history = generateRegisterHistory(random)
+    const history = generateQuestionHistory(random)
     if (!history || findTrivialLinearization(history) || missesOwnWrite(history)) return undefined
     const { level, orders } = classify(history)
     return level === trap && orders.length <= MAX_ORDERS ? history : undefined

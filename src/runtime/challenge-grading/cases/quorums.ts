@@ -189,7 +189,7 @@ function readTwice(
 }
 
 /** Checks that request ids are not reused after a crash, since responses to old requests may still arrive. */
-export const requestIdReuseTestCase: GradingTestCase = (context) => {
+export const idsAfterRestartTestCase: GradingTestCase = (context) => {
   const order = context.servers.shuffleLeaderFirst()
   readTwice(context, context.clients.randomKey(), order, () => context.servers.crashAndRestart([order[0]]))
 }

@@ -21,7 +21,7 @@ export const testCasesById: Readonly<Record<ChallengeFaultPatternId, GradingTest
   twoWriters: quorums.concurrentWritersTestCase,
   twoAtOneServer: quorums.twoWritesAtOneServerTestCase,
   lateAnswers: quorums.staleResponsesTestCase,
-  answersAfterCrash: quorums.requestIdReuseTestCase,
+  answersAfterCrash: quorums.idsAfterRestartTestCase,
   twoHalves: quorums.rivalPartialWritesTestCase,
   slowReaders: quorums.slowWriteBackTestCase,
   writeDuringRead: quorums.writeDuringReadTestCase,

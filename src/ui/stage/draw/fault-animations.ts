@@ -6,7 +6,7 @@ import type { StageFrame } from './frame-diff.ts'
 import { LinkFaultAnimations } from './link-fault-animations.ts'
 import type { SingleAnimationRunner } from './animator.ts'
 import type { CachedSvgElement } from './cached-svg-element.ts'
-import type { StageTargetHighlighter } from '../input/highlighter.ts'
+import type { StageTargetHighlighter } from '../input/hover-and-selection.ts'
 
 interface StageParts {
   readonly linkLayer: CachedSvgElement<'g'>

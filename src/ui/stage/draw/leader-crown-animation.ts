@@ -9,7 +9,7 @@ import { lerpPoint, type Point, type Rect } from '../../../view-model/scene/layo
 import { overlapsOccupiedArea, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
 import type { NodeViewModel } from '../../../view-model/scene/node-model.ts'
-import type { StageTargetHighlighter } from '../input/highlighter.ts'
+import type { StageTargetHighlighter } from '../input/hover-and-selection.ts'
 import { roundToTenth, type CachedSvgElement } from './cached-svg-element.ts'
 import { crownGlyph } from './glyphs.ts'
 import type { SingleAnimationRunner } from './animator.ts'

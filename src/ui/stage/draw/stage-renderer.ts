@@ -41,7 +41,7 @@ import { RegionLabelLayer } from './region-label-layer.ts'
 import { ProtocolOverlayLayer } from './protocol-overlay-layer.ts'
 import { RequestCountLabelLayer } from './request-count-label-layer.ts'
 import { ChainOrShardLineLayer } from './chain-or-shard-line-layer.ts'
-import { StageTargetHighlighter } from '../input/highlighter.ts'
+import { StageTargetHighlighter } from '../input/hover-and-selection.ts'
 
 /** An extra drawing step. Draws outside the `occupied` areas and returns the areas that it covers. */
 type DrawHook = (

@@ -10,7 +10,7 @@ export interface NodeRoleTimelineBand {
   readonly role: 'leader' | 'holder' | 'candidate' | 'byzantine' | 'up' | 'paused' | 'down'
 }
 
-/** Returns, for each node, the intervals in which it was leader, candidate, up, paused or down, oldest first. */
+/** Returns, for each node, the intervals in which it had one role or status (such as leader or paused), oldest first. */
 export function getNodeRoleTimelineBands(
   changes: readonly RoleChange[],
   { leaderTitle }: Protocol,

@@ -1,5 +1,5 @@
 import type { Invariant, Metric, NodeId } from '../../../../core/engine/protocol.ts'
-import { getMessagesSentInStep } from '../../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getMessagesSentInStep } from '../../../../core/protocol-kit/read-step-effects.ts'
 import { omit } from '../../../../lib/omit.ts'
 import { counterMetric } from '../../../../core/protocol-kit/counter-metric.ts'
 import type { TwoPhaseCommitServer, TwoPhaseEventOf } from '../definitions.ts'

@@ -1,5 +1,5 @@
 import type { PseudocodeLineEvaluation, PseudocodeHandledEvent } from '../../../../core/engine/pseudocode-types.ts'
-import { getNotesEmittedInStep } from '../../../../core/protocol-kit/step-notes-and-sends.ts'
+import { getNotesEmittedInStep } from '../../../../core/protocol-kit/read-step-effects.ts'
 import type { TwoPhaseCommitServer, TwoPhaseConfig, TwoPhaseInputEvent } from '../definitions.ts'
 import { getNextTxnCoordinator } from './participant-rules.ts'
 

@@ -4,7 +4,7 @@ import { ChapterFileInput } from './EssayPageLayout.tsx'
 import { splitEssayIntoSegments } from './essay-segments.ts'
 
 /** Collapsible section with a chapter's source and the HTML for embedding it. `initEmbedCode` fills in the HTML. */
-export function ChapterEmbedSection({ chapter: { name, essay } }: { chapter: ParsedChapter }) {
+export function ChapterEmbedCode({ chapter: { name, essay } }: { chapter: ParsedChapter }) {
   const figures = splitEssayIntoSegments(essay).segments.filter(({ figure }) => figure !== undefined)
   return (
     <details className="book-teachers">
