@@ -11,7 +11,7 @@ import { root } from '../process.mjs'
 import { createSiteServer, listen } from '../server.mjs'
 import { prepareBaseline } from './baseline.mjs'
 
-const repetitions = Number(process.env['BENCH_REPETITIONS'] ?? 3)
+const repetitions = Number(process.env['BENCH_REPETITIONS'] ?? 5)
 if (!Number.isInteger(repetitions) || repetitions < 1) throw new Error('Set BENCH_REPETITIONS to a positive integer.')
 
 const network = { offline: false, latency: 170, downloadThroughput: 9e6 / 8, uploadThroughput: 1.5e6 / 8 }

@@ -116,6 +116,15 @@ async function compareClusters(name, checkout, activities, atMost) {
     const [smallMs = NaN, largeMs = NaN] = [small[i], large[i]]
     const label = `${name}, ${activity}: ${largeMs.toFixed(1)} ms ÷ ${smallMs.toFixed(1)} ms`
     console.log(JSON.stringify({ label, value: largeMs / smallMs, unit: '×', atMost }))
+    if (activity === 'zooming')
+      console.log(
+        JSON.stringify({
+          label: '  ÷ a playing frame at 5 nodes',
+          value: largeMs / (small[0] ?? NaN),
+          unit: '×',
+          atMost,
+        }),
+      )
   }
 }
 

@@ -169,6 +169,7 @@ export class StageRenderer {
     this.view = { x, y, k }
     const zoom = isInGesture && this.sizes?.crowded ? this.layoutZoom : k
     this.content.moveTo(x, y, zoom === k ? '' : ` scale(${k / zoom})`)
+    this.content.node.toggleAttribute('data-scaled', zoom !== k)
     if (zoom === this.layoutZoom) return
     this.layoutZoom = zoom
     this.updateLayout()
