@@ -11,15 +11,12 @@ import {
   waitUntilReady,
   tabTo,
   toast,
-  visitedStorageState,
 } from './pages/app-shell.ts'
 import { clickNoticeButton } from './pages/share.ts'
 import { crack, drag, node } from './pages/stage.ts'
 import { scrubber, pauseButton } from './pages/playback.ts'
 
 /** The first visit. The prerendered page is complete and usable before any script has loaded. */
-
-test.use({ storageState: visitedStorageState() })
 
 const welcome = (page: Page) => page.getByRole('region', { name: 'Welcome' }).filter({ visible: true })
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).filter({ visible: true })

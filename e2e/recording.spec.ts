@@ -12,6 +12,7 @@ import {
   waitUntilReady,
 } from './pages/app-shell.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
+import { waitForAutosave } from './pages/share.ts'
 
 test.use(laptop)
 
@@ -51,6 +52,7 @@ test('a recording that is dropped on an essay opens, and a reload restores it', 
   await waitUntilReady(page)
   await expect(heading(page)).toContainText('serializable reads')
 
+  await waitForAutosave(page)
   await page.reload()
   await waitUntilReady(page)
   await expect(heading(page)).toContainText('serializable reads')

@@ -1,6 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { guaranteeItem, inspector, openTab } from './pages/inspector.ts'
+import { setHighestSpeed } from './pages/playback.ts'
 
 test.use(laptop)
 
@@ -11,6 +12,7 @@ async function relayRetreatAsTraitor(page: Page): Promise<void> {
   const values = inspector(page)
     .getByRole('table')
     .getByRole('combobox', { name: /^value for/i })
+  await setHighestSpeed(page)
   await values.first().waitFor()
   for (const value of await values.all()) await value.selectOption({ label: 'retreat' })
   await inspector(page).getByRole('button', { name: 'Send and play' }).click()

@@ -227,7 +227,7 @@ test('rejects malicious messages from an embedding page', async ({ page, context
     document.body.append(frame)
   }, link)
   const frame = page.frameLocator('iframe')
-  await expect(frame.getByRole('button', { name: /^S1,/ })).toBeVisible()
+  await frame.getByRole('button', { name: /^S1,/ }).waitFor()
   await page.evaluate(() => {
     const self: Record<string, unknown> = { faultline: 1, type: 'intervene' }
     self['line'] = { do: 'set', value: self }

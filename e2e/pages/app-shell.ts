@@ -13,15 +13,6 @@ export const laptop = { viewport: { width: 1440, height: 900 } }
 export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true }
 export const projector = { viewport: { width: 1280, height: 720 } }
 
-/** Returns the storage state of a returning visitor, who skips the first-visit intro at `urls`. */
-export const visitedStorageState = (...urls: readonly string[]) => ({
-  cookies: [],
-  origins: urls.map((url) => ({
-    origin: new URL(url).origin,
-    localStorage: [{ name: 'faultline.visited', value: 'yes' }],
-  })),
-})
-
 /** Skips the first-visit intro on every origin. */
 export const markVisited = async (context: BrowserContext): Promise<void> =>
   void (await context.addInitScript(

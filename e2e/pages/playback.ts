@@ -72,3 +72,9 @@ export const applyFix = (page: Page): Promise<void> => fixButton(page).click()
 export const runTree = (page: Page): Locator => page.getByRole('dialog', { name: 'All runs' })
 export const timeButton = (page: Page): Locator => page.getByRole('button', { name: /^Playback options/ })
 export const timeTools = (page: Page): Locator => page.getByRole('group', { name: 'Playback options' })
+
+export async function setHighestSpeed(page: Page): Promise<void> {
+  await timeButton(page).click()
+  await timeTools(page).getByRole('slider', { name: 'Speed' }).press('End')
+  await timeButton(page).click()
+}
