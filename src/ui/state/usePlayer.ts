@@ -60,7 +60,11 @@ export function usePlayerSelector<View>(selector: (player: Player) => View): Vie
   useEffect(() => {
     renderedJson.current = JSON.stringify(view)
   })
-  useEffect(() => subscribeToPlayerThrottled(player, poll, flushSync), [player, poll])
+  useEffect(() => {
+    // The player may have moved since the render: React can delay the commit of a lazily loaded view.
+    poll()?.()
+    return subscribeToPlayerThrottled(player, poll, flushSync)
+  }, [player, poll])
 
   return view
 }

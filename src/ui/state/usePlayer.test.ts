@@ -1,0 +1,20 @@
+// @vitest-environment happy-dom
+import { createElement, useLayoutEffect } from 'react'
+import { createRoot } from 'react-dom/client'
+import { expect, onTestFinished, test } from 'vitest'
+import { usePlayer, usePlayerSelector, WorkspaceContext } from './usePlayer.ts'
+import { openPresetScenario } from './workspace.ts'
+
+function SeekingView() {
+  const player = usePlayer()
+  useLayoutEffect(() => player.seek(1000), [player])
+  return usePlayerSelector(() => player.getState().at)
+}
+
+test('a view shows a seek that happens between its first render and its subscription', async () => {
+  const container = document.createElement('div')
+  const root = createRoot(container)
+  onTestFinished(() => root.unmount())
+  root.render(createElement(WorkspaceContext, { value: await openPresetScenario('E3') }, createElement(SeekingView)))
+  await expect.poll(() => container.textContent, { timeout: 5000 }).toBe('1000')
+})
