@@ -28,6 +28,17 @@ test('keys typed while the search loads reach its field, and Back returns to the
   await expect(page.locator('.page-stage')).toBeVisible()
 })
 
+test('keys typed after a click on the title bar’s search icon reach the field', async ({ page }) => {
+  await openApp(page, 'simulator/')
+  const loading = new AbortController()
+  const typed = new Promise((resolve) => loading.signal.addEventListener('abort', resolve))
+  await page.route(/\.js$/, (route) => typed.then(() => route.continue()))
+  await page.getByRole('navigation', { name: 'Run actions' }).getByRole('link', { name: 'Search' }).click()
+  await page.keyboard.type('split brain')
+  loading.abort()
+  await expect(field(page)).toHaveValue('split brain')
+})
+
 test('defines a glossary term, and reports a query without results', async ({ page }) => {
   await openApp(page, 'search/?q=view+change')
   await expect(page.getByRole('term')).toHaveText('view change')

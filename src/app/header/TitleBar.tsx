@@ -5,6 +5,7 @@ import { useSandboxSlug, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { findChapterCardSummary } from '../../view-model/essay/chapter-card-summaries.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { handleSearchLinkClick } from '../../ui/state/open-search.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
@@ -53,6 +54,7 @@ export function TitleBar({ title }: { title: string }) {
       <nav aria-label={strings.runActions()} className="ms-auto flex shrink-0 items-center laptop:gap-1">
         <Link
           href="/search/"
+          onClick={handleSearchLinkClick}
           aria-label={strings.search()}
           className="grid size-11 place-items-center laptop:hidden [fieldset~nav>&]:hidden"
         >

@@ -4,7 +4,7 @@ import { skipToContent } from '../browser/move-focus.ts'
 import { toPageHref } from '../browser/page-url.ts'
 import { strings } from '../header-strings.ts'
 import { navigate, useNavigation } from '../state/navigation.ts'
-import { openSiteSearchPage } from '../state/open-search.ts'
+import { handleSearchLinkClick } from '../state/open-search.ts'
 import { Icon, Logo } from './Icon.tsx'
 
 const usePageLocation: BaseLocationHook = ({ ssrPath }: { ssrPath?: string }) => {
@@ -49,15 +49,7 @@ export function SiteNav() {
           </Link>
         ))}
       </nav>
-      <Link
-        href="/search/"
-        className="site-search"
-        aria-keyshortcuts="/"
-        onClick={(event) => {
-          event.preventDefault()
-          openSiteSearchPage()
-        }}
-      >
+      <Link href="/search/" className="site-search" aria-keyshortcuts="/" onClick={handleSearchLinkClick}>
         <Icon name="search" />
         <span>{strings.search()}</span>
         <kbd aria-hidden="true">/</kbd>

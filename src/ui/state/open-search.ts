@@ -38,6 +38,11 @@ export function openSiteSearchPage(): void {
   navigate('/search/')
 }
 
+export function handleSearchLinkClick(event: { preventDefault(): void }): void {
+  event.preventDefault()
+  openSiteSearchPage()
+}
+
 /** Stops recording keys, and returns what was typed since `openSiteSearchPage`. */
 export function takeBufferedSearchKeys(): TypeAhead | undefined {
   const taken = pending
