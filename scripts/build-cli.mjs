@@ -1,8 +1,7 @@
 /** Bundles the command-line tools and other code that runs in Node. */
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join, parse, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { checkCommandFile, formatCheckCommandHeader } from './check-command-cache.mjs'
 import { inlineQuickJsPlugin } from './config/inline-quickjs.js'
 import { protocolIdsPlugin } from './config/protocol-ids.js'
 import { root } from './process.mjs'
@@ -89,13 +88,14 @@ export async function buildCli() {
 }
 
 /**
- * Builds `check` as one file, which is renamed into place so that concurrent commands are safe. It must not use
- * `import.meta.glob`, whose result also depends on files that are not among its inputs.
- * @returns {Promise<string>} the file
+ * Bundles `check` as one CommonJS script. It must not use `import.meta.glob`, whose result also depends on files that
+ * are not among its inputs.
+ * @returns {Promise<{ source: string, inputs: string[], isOutdated: boolean }>} `inputs` are relative to the project.
+ *   `isOutdated` is true if a source was edited during the build.
  */
 export async function buildCheckCommand() {
   const sourcesBefore = hashSources()
-  const inputs = ['package-lock.json', 'tsconfig.json', 'scripts/build-cli.mjs']
+  const inputs = ['package-lock.json', 'tsconfig.json', 'scripts/build-cli.mjs', 'scripts/check.cjs']
   /** @type {import('vite').Plugin} */
   const listInputs = {
     name: 'list-inputs',
@@ -108,13 +108,15 @@ export async function buildCheckCommand() {
       inputs.push(file)
     },
   }
-  const folder = `${checkCommandFile}.${process.pid}`
-  await buildForNode([join(root, 'src/cli/check.ts')], folder, [listInputs], { codeSplitting: false, comments: false })
-  const built = join(folder, 'check.js')
-  const header = formatCheckCommandHeader(inputs)
-  // If a file was edited during the build, the header is omitted, so that the next command builds again.
-  if (hashSources() === sourcesBefore) writeFileSync(built, header + readFileSync(built, 'utf8'))
-  renameSync(built, checkCommandFile)
+  const folder = join(cache, `check.${process.pid}`)
+  await buildForNode([join(root, 'src/cli/check.ts')], folder, [listInputs], {
+    format: 'cjs',
+    strict: true,
+    entryFileNames: 'check.js',
+    codeSplitting: false,
+    comments: false,
+  })
+  const source = readFileSync(join(folder, 'check.js'), 'utf8')
   rmSync(folder, { recursive: true })
-  return checkCommandFile
+  return { source, inputs, isOutdated: hashSources() !== sourcesBefore }
 }

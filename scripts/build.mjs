@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { lock } from 'proper-lockfile'
-import { buildCheckCommand, buildCli } from './build-cli.mjs'
+import { buildCli } from './build-cli.mjs'
 import { root, runProcess, toolNodeFlags } from './process.mjs'
 import { writeServiceWorker } from './service-worker.mjs'
 import { listFiles, hashSources } from './source-digest.mjs'
@@ -137,7 +137,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
     const { done } = await buildSite({ force: true })
     await done
     await buildCli()
-    await buildCheckCommand()
+    await runProcess(process.execPath, ['scripts/check.cjs', '--help'], { limitMinutes: 5, onStdout: () => undefined })
   } catch (error) {
     console.error(error instanceof Error ? error.message : error)
     process.exit(2)

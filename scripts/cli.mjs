@@ -2,7 +2,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { checkCommandFile, isCheckCommandCached } from './check-command-cache.mjs'
 import { version } from './version.mjs'
 
 const [, , name = '', ...args] = process.argv
@@ -14,13 +13,14 @@ if (args.slice(0, args.includes('--') ? args.indexOf('--') : undefined).includes
 }
 
 async function buildProgram() {
+  if (name === 'check') return join(import.meta.dirname, 'check.cjs')
   // In this process, because starting Node again takes longer than many commands.
   await import('./install.mjs')
-  const { buildCheckCommand, buildCli } = await import('./build-cli.mjs')
-  return name === 'check' ? buildCheckCommand() : join(await buildCli(), `${name}.js`)
+  const { buildCli } = await import('./build-cli.mjs')
+  return join(await buildCli(), `${name}.js`)
 }
 
-const program = name === 'check' && isCheckCommandCached() ? checkCommandFile : await buildProgram()
+const program = await buildProgram()
 if (!existsSync(program)) {
   console.error(`Unknown command '${name}': src/cli/${name}.ts does not exist.`)
   process.exit(2)

@@ -23,13 +23,8 @@ export const listFiles = (folder) =>
 /** Returns a hash of every file that a build can depend on. */
 export function hashSources() {
   const inFolders = folders.flatMap((folder) => listFiles(join(root, folder)).map((file) => `${folder}/${file}`))
-  return hashFiles([...files, ...inFolders])
-}
-
-/** Returns a hash of the names and contents of files. Throws if one is missing. @param {string[]} names relative to the project */
-export function hashFiles(names) {
   const hash = createHash('sha256')
-  for (const name of names)
+  for (const name of [...files, ...inFolders])
     hash
       .update(`${name}\0`)
       .update(readFileSync(root + name))

@@ -31,6 +31,7 @@ export class JepsenEventPairer {
   private readonly altered: RawHistoryOp[] = []
   private readonly nemesis = new NemesisTracker()
   private hasInvocations = false
+  private hasAnonymousInvocations = false
   /** Completions without an invocation. Some files contain only these. */
   private readonly orphans: JepsenEvent[] = []
   private readonly origin: Origin
@@ -77,7 +78,9 @@ export class JepsenEventPairer {
           'The file has no invocation events, so each operation may have started as soon as the previous operation of the same process ended',
         ),
         ...buildHistoryImportNote(
-          unpaired.length > 0 ? [] : all.filter(({ process, number }) => process === callerName(number)),
+          unpaired.length > 0 || !this.hasAnonymousInvocations
+            ? []
+            : all.filter(({ process, number }) => process === callerName(number)),
           'A completion without a :process is paired with the earliest open invocation that matches it',
         ),
         ...buildHistoryImportNote(
@@ -94,6 +97,7 @@ export class JepsenEventPairer {
     this.hasInvocations = true
     const { process, source, at } = event
     if (process === undefined) {
+      this.hasAnonymousInvocations = true
       this.anonymous.push(event)
       return
     }

@@ -27,7 +27,8 @@ const opKinds = new Map<string, HistoryOpKind>([
   ['broadcast', 'broadcast'],
 ])
 
-const synonyms = new Map([
+const standardNames = new Map([
+  ...[...opKinds.keys()].map((name) => [name, name] as const),
   ['r', 'read'],
   ['load', 'read'],
   ['w', 'write'],
@@ -47,9 +48,7 @@ export const standardHistoryOpNames: readonly string[] = [...opKinds.keys()]
 
 /** Returns an operation's standard name (`compare-and-set` is `cas`), or `undefined` if unknown. */
 export function normalizeHistoryOpName(name: string): string | undefined {
-  if (opKinds.has(name)) return name
-  const key = name.toLowerCase().replaceAll(/[-_ ]/g, '')
-  return opKinds.has(key) ? key : synonyms.get(key)
+  return standardNames.get(name) ?? standardNames.get(name.toLowerCase().replaceAll(/[-_ ]/g, ''))
 }
 
 export const getOpKindByName = (standard: string): HistoryOpKind | undefined => opKinds.get(standard)

@@ -36,8 +36,8 @@ export function readHistoryFiles(
   files: readonly TextFile[],
   options: HistoryImportOptions = {},
 ): { readonly histories: readonly ImportedHistory[]; readonly skipped: readonly SkippedHistoryFile[] } {
-  const { parts, skipped } = readParts(files, options)
-  return { histories: parts.map(({ imported }) => imported), skipped }
+  const { parts, skipped } = readParts(files, options, (_, imported) => imported)
+  return { histories: parts, skipped }
 }
 
 /** Reads the `index`-th history in the files, and applies `options` to that history only. */
@@ -46,11 +46,16 @@ export function readNthHistoryInFiles(
   index: number,
   options: HistoryImportOptions,
 ): ImportedHistory | undefined {
-  const part = readParts(files, {}).parts[index]
-  return part && importHistory(part.raw, options)
+  const raw = readParts(files, {}, (part) => part).parts[index]
+  return raw && importHistory(raw, options)
 }
 
-function readParts(files: readonly TextFile[], options: HistoryImportOptions) {
+/** Reads every history and keeps only the result of `select`, because a raw history takes a lot of memory. */
+function readParts<Part>(
+  files: readonly TextFile[],
+  options: HistoryImportOptions,
+  select: (raw: RawHistory, imported: ImportedHistory) => Part,
+) {
   const sources = files.map(({ name, text }): NamedSourceText => ({
     name,
     text: text.replace(/^\uFEFF/, ''),
@@ -69,7 +74,7 @@ function readParts(files: readonly TextFile[], options: HistoryImportOptions) {
       )
         .flatMap((raw) => (options.model === undefined ? splitHistoryByModel(raw) : [raw]))
         .map((part) => (file === 0 ? part : { ...part, file }))
-        .map((raw) => ({ raw, imported: importHistory(raw, options) })),
+        .map((raw) => select(raw, importHistory(raw, options))),
     )
     if (!(result instanceof HistoryParseError)) return result
     const isHistory = attempt(() => looksLikeHistory(source)) === true

@@ -90,15 +90,16 @@ function locateOp(line: NamedSourceText, hasPrefix: boolean): number | undefined
 
 /** Matches a client's event, and captures its value if that is nil, an integer or a pair of integers. */
 const simpleEvent =
-  /(0|[1-9]\d{0,8})\s+:(invoke|ok|fail|info)\s+:([a-z]+)\s+(?:(?:(nil|\d{1,9})|\[(\d{1,9}) (\d{1,9})\])\r?$)?/y
+  /(0|[1-9]\d{0,8})\s+:(?:(invoke)|(ok)|(fail)|info)\s+:([a-z]+)\s+(?:(?:(nil|\d{1,9})|\[(\d{1,9}) (\d{1,9})\])\r?$)?/y
 
 /** Parses the most common kinds of line faster than `parseJepsenLogEvent`. Returns `undefined` for any other line. */
 export function parseSimpleJepsenLogEvent(line: NamedSourceText, at: number): JepsenEvent | undefined {
   simpleEvent.lastIndex = at
   const match = simpleEvent.exec(line.text)
   if (!match) return undefined
-  const { 1: process, 2: name, 3: f = '', 4: scalar, 5: first, 6: second } = match
-  const type = name as JepsenEvent['type']
+  const { 1: process, 2: invoke, 3: ok, 4: fail, 5: f = '', 6: scalar, 7: first, 8: second } = match
+  // String literals compare faster than captured text.
+  const type = invoke ? 'invoke' : ok ? 'ok' : fail ? 'fail' : 'info'
   const hasValue = (type === 'invoke' || type === 'ok') && scalar !== 'nil'
   if (hasValue && scalar === undefined && first === undefined) return undefined
   const value = hasValue ? (scalar === undefined ? [Number(first), Number(second)] : Number(scalar)) : null

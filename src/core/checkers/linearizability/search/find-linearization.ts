@@ -55,6 +55,7 @@ class Search {
   private readonly deadEnds: LinearizationPruner
   /** The search steps left to try, as pairs: the search state to start from, then the encoded step. */
   private readonly stack: number[] = []
+  private readonly freeMoves = new Map<number, readonly number[]>()
   /** The completed calls that may be linearized next, in invocation order. Those before `top` are called gaps. */
   private candidates = new Int32Array(16)
   private candidateCount = 0
@@ -193,10 +194,8 @@ class Search {
 
   /** Pushes the legal next search steps onto the stack, so that the most promising one is tried first. */
   private pushMoves(ref: number, countsId: number, state: number): void {
-    const { model, completed, pending, freeOps } = this.input
-    for (let i = 0; i < freeOps.length; i++) {
-      if (changesState(model.step(state, freeOps[i] as number), state)) this.stack.push(ref, -2 - pending.length - i)
-    }
+    const { model, completed, freeOps } = this.input
+    if (freeOps.length > 0) for (const move of this.getFreeMoves(state)) this.stack.push(ref, move)
     this.pushPendingMoves(ref, countsId, state)
     const moves: Move[] = []
     for (let i = 0; i < this.candidateCount; i++) {
@@ -212,6 +211,21 @@ class Search {
     }
     if (moves.length > 1) moves.sort(byAscendingPriority)
     for (let i = 0; i < moves.length; i++) this.stack.push(ref, (moves[i] as Move).call)
+  }
+
+  /** Returns one search step for each other state that a free operation leads to. */
+  private getFreeMoves(state: number): readonly number[] {
+    const known = this.freeMoves.get(state)
+    if (known) return known
+    const { model, pending, freeOps } = this.input
+    const movesByResult = new Map<number, number>()
+    for (let i = 0; i < freeOps.length; i++) {
+      const next = model.step(state, freeOps[i] as number)
+      if (changesState(next, state)) movesByResult.set(next, -2 - pending.length - i)
+    }
+    const moves = [...movesByResult.values()]
+    this.freeMoves.set(state, moves)
+    return moves
   }
 
   private pushPendingMoves(ref: number, countsId: number, state: number): void {

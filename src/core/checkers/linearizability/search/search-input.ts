@@ -44,7 +44,8 @@ export function buildLinearizationInput(
       continue
     }
     const op = model.pendingOp(call)
-    if (op === NO_EFFECT_MODEL_OP_ID) continue
+    // A pending call adds nothing if its operation is free anyway.
+    if (op === NO_EFFECT_MODEL_OP_ID || freeOps.includes(op)) continue
     const group = pending.get(op) ?? { op, calls: [], starts: [] }
     pending.set(op, group)
     group.calls.push(index)
