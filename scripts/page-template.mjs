@@ -33,15 +33,16 @@ export function loadPageTemplate(folder) {
   const template = read(templateFile)
   /** @type {import('./config/preload.js').Chunk[]} */
   const chunks = JSON.parse(read(chunkListFile))
-  const entryChunks = findChunksWithImports(chunks, ['src/main.ts'])
-  const entryUrl = `./${entryChunks[0]?.file}`
   const appSheets = appChunks.flatMap((name) => chunks.find((chunk) => chunk.name === name)?.css ?? [])
   const siteSheets = findChunksWithImports(chunks, ['src/app/SiteRoutes.tsx']).flatMap(({ css }) => css)
   const pageSheets = [...new Set([...appSheets, ...siteSheets])]
   // The fonts load with the app.
   const appCss = appSheets.map((sheet) => read(sheet).replaceAll(/@font-face\{[^}]*\}/g, '')).join('')
+  // The entry script is the largest download, so it comes first.
   const getUrls = (/** @type {string[]} */ modules) =>
-    findChunksWithImports(chunks, modules).flatMap((chunk) => (entryChunks.includes(chunk) ? [] : `./${chunk.file}`))
+    findChunksWithImports(chunks, ['src/main.ts', ...modules]).map(({ file }) => `./${file}`)
+
+  const [entryUrl] = getUrls([])
 
   /**
    * @param {import('./config/page-head.js').Page} page @param {string} html the prerendered markup
@@ -76,7 +77,7 @@ export function loadPageTemplate(folder) {
         (match) => `${renderMetadata(page)}${isRoot ? `<!-- ${match} -->` : ''}${links}<style>${styles}</style>`,
       ],
       // As a deferred script, the entry would delay `DOMContentLoaded`.
-      [/<script type="module"[^>]*><\/script>/, () => `<link rel="modulepreload" crossorigin href="${entryUrl}">`],
+      [/<script type="module"[^>]*><\/script>(?:\s*<link rel="modulepreload"[^>]*>)*/, () => ''],
       [/<\/body>/, (match) => `<script type="module" async crossorigin src="${entryUrl}"></script>${match}`],
       [/<body>/, () => `<body>${body}`],
     ]

@@ -56,8 +56,11 @@ function showReturningVisitorsPage() {
   show().catch(() => undefined)
 }
 
-/** Requests the scripts of the run together with the entry script. @param {Preloads} preloads */
-function preloadRun({ withoutLink, withLink }) {
+/**
+ * Requests the entry script and the scripts of the run. A `<link>` in the markup would wait for the rest of this script.
+ * @param {Preloads} preloads
+ */
+function preloadScripts({ withoutLink, withLink }) {
   const hasLink = document.documentElement.dataset['opens'] === 'run' && /#|%23/.test(location.href)
   for (const href of hasLink ? withLink : withoutLink)
     document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', crossOrigin: '', href }))
@@ -166,9 +169,9 @@ function recordInput() {
 /** @param {boolean} isHomePage @param {Preloads} preloads */
 export const renderInlineScript = (isHomePage, preloads) =>
   [
-    toInlineScript(freezeBase, hideStaleMarkup, ...(isHomePage ? [showReturningVisitorsPage] : [])),
-    `(${preloadRun.toString()})(${JSON.stringify(preloads)})`,
-    toInlineScript(reportFailedDownload, recordInput),
+    toInlineScript(freezeBase, hideStaleMarkup),
+    `(${preloadScripts.toString()})(${JSON.stringify(preloads)})`,
+    toInlineScript(...(isHomePage ? [showReturningVisitorsPage] : []), reportFailedDownload, recordInput),
   ]
     .join(';')
     // Remove the comments and the indentation.

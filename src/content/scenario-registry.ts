@@ -24,8 +24,9 @@ const scenarioFiles = indexFilePathsById(Object.keys(scenarios).map((file) => [f
 
 /** The ids of all built-in scenarios, sorted by letter and then by number: A1, A2, …, A10, B1. */
 export const scenarioIds: readonly string[] = [...scenarioFiles.keys()]
-  .map((id) => id.toUpperCase())
-  .toSorted((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1))
+  .map((id) => ({ id: id.toUpperCase(), sortKey: getSortKey(id.toUpperCase()) }))
+  .toSorted((a, b) => (a.sortKey < b.sortKey ? -1 : 1))
+  .map(({ id }) => id)
 
 /**
  * Loads a scenario or recording by its case-insensitive id, or a sandbox by an id such as `raft-5`. Throws a `ScenarioError` listing

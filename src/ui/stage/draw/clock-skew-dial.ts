@@ -1,4 +1,3 @@
-import { interpolateNumber } from 'd3-interpolate'
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { CachedSvgElement } from './cached-svg-element.ts'
 import { easedProgress, type SingleAnimationRunner } from './animator.ts'
@@ -27,10 +26,10 @@ export class ClockSkewDial {
     this.group.show(offset !== undefined)
     if (offset !== undefined) this.group.set('transform', `translate(${-cornerOffset},${cornerOffset}) scale(${unit})`)
     if (next === this.degrees) return
-    const interpolate = interpolateNumber(this.degrees, next)
+    const from = this.degrees
     this.degrees = next
     const paint = (elapsedMs: number) =>
-      this.hand.set('transform', `rotate(${Math.round(interpolate(easedProgress(elapsedMs, 0, TURN_MS)))})`)
+      this.hand.set('transform', `rotate(${Math.round(from + (next - from) * easedProgress(elapsedMs, 0, TURN_MS))})`)
     if (isLive) return this.animator.run(TURN_MS, paint)
     this.animator.stop()
     paint(TURN_MS)

@@ -1,5 +1,4 @@
 import type { DraggedNodePosition } from '../../../core/engine/dragged-node-position.ts'
-import { interpolateNumber } from 'd3-interpolate'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import type { WorldSnapshot } from '../../../core/engine/world-snapshot-types.ts'
@@ -8,7 +7,7 @@ import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts
 import { getEffectivePartition, usesForceLayout } from '../../../view-model/scene/link-model.ts'
 import { usesRingLayout } from '../../../view-model/scene/layout/ring-layout-threshold.ts'
 import { fitNodesToStage, scaleFontForNodeCount } from '../../../view-model/scene/layout/fit-to-stage.ts'
-import type { Rect } from '../../../view-model/scene/layout/geometry.ts'
+import { lerpPoint, type Rect } from '../../../view-model/scene/layout/geometry.ts'
 import {
   layOutSmallCluster,
   applyPartitionToLayout,
@@ -204,12 +203,7 @@ const getAuthoredSides = ({ authored }: RunPlan): readonly (readonly NodeId[])[]
   authored.script.find((intervention) => intervention.do === 'partition')?.sides ?? []
 
 const interpolatePositions = (from: NodePositions, to: NodePositions, progress: number): NodePositions =>
-  new Map(
-    [...to].map(([id, target]) => {
-      const { x, y } = from.get(id) ?? target
-      return [id, { x: interpolateNumber(x, target.x)(progress), y: interpolateNumber(y, target.y)(progress) }]
-    }),
-  )
+  new Map([...to].map(([id, target]) => [id, lerpPoint(from.get(id) ?? target, target, progress)]))
 
 const SHRINK_FACTOR = 0.92
 /** Server discs may shrink to this fraction of their radius before the text is made smaller. */
