@@ -9,7 +9,6 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { lock } from 'proper-lockfile'
-import { buildCli } from './build-cli.mjs'
 import { root, runProcess, toolNodeFlags } from './process.mjs'
 import { writeServiceWorker } from './service-worker.mjs'
 import { listFiles, hashSources } from './source-digest.mjs'
@@ -117,11 +116,11 @@ export async function buildSite({ force = false, log }) {
     const serviceWorker = Promise.all([book, pages]).then(() => writeServiceWorker(dist))
     const previews = pages.then(() => runStep('build-previews.mjs'))
     const grader = book.then(() => runStep('build-grader.mjs'))
-    steps = { thumbnails, book, pages, previews, serviceWorker, grader }
+    const singleFile = serviceWorker.then(() => runStep('build-single-file.mjs'))
+    steps = { thumbnails, book, pages, previews, serviceWorker, grader, singleFile }
     // If one step fails, the lock is kept until the others have ended.
     await Promise.allSettled(Object.values(steps))
     await Promise.all(Object.values(steps))
-    await runStep('build-single-file.mjs')
     recordStage(input, 'site')
   })
   /** @param {string} path */
@@ -132,12 +131,19 @@ export async function buildSite({ force = false, log }) {
   return { isComplete: !isIncomplete(), whenBuilt, done }
 }
 
+/** Builds the command-line tools by starting them. `check` has its own bundle, and the others share one. */
+async function buildCommands() {
+  for (const command of ['sim', 'check']) {
+    const args = [join(root, 'scripts/cli.mjs'), command, '--help']
+    const problem = await runProcess(process.execPath, args, { limitMinutes: 5, onStdout: () => undefined })
+    if (problem) throw new Error(`The build of the ${command} command failed: ${problem}.`)
+  }
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   try {
     const { done } = await buildSite({ force: true })
-    await done
-    await buildCli()
-    await runProcess(process.execPath, ['scripts/check.cjs', '--help'], { limitMinutes: 5, onStdout: () => undefined })
+    await Promise.all([done, buildCommands()])
   } catch (error) {
     console.error(error instanceof Error ? error.message : error)
     process.exit(2)

@@ -45,16 +45,41 @@ const evaluate = (value) =>
           .padStart(2, '0'),
     )
 
+/** Computed styles by `getStyleKey`. happy-dom computes them slowly, and the thumbnails repeat the same elements. */
+const stylesByKey = /** @type {Map<string, string[][]>} */ (new Map())
+
+/**
+ * Returns the tags and attributes that select an element's style. Siblings and children are left out, because the few
+ * rules that select by them do not affect thumbnails.
+ * @param {import('happy-dom').Element | null} element @returns {string}
+ */
+function getStyleKey(element) {
+  if (!element) return ''
+  const attributes = [...element.attributes].filter(({ name }) =>
+    /^(?:class|style|visibility|data-.*|aria-.*)$/.test(name),
+  )
+  return [
+    getStyleKey(element.parentElement),
+    element.localName,
+    ...attributes.map(({ name, value }) => `${name}=${value}`),
+  ].join(' ')
+}
+
+/** Returns the element's computed style as pairs of a name and a value. @param {import('happy-dom').Element} element */
+function getStyle(element) {
+  const key = getStyleKey(element)
+  const known = stylesByKey.get(key)
+  if (known) return known
+  const style = window.getComputedStyle(element)
+  const values = Array.from({ length: style.length }, (_, i) => [style.item(i), style.getPropertyValue(style.item(i))])
+  stylesByKey.set(key, values)
+  return values
+}
+
 /** @param {{ markup: string, unit: string, small: string }} thumbnail */
 export function toStandaloneSvg({ markup, unit, small }) {
   document.body.innerHTML = `<svg class="stage thumbnail" data-resting="" style="--u: ${unit}; --small: ${small}">${markup}</svg>`
-  const styles = [...document.querySelectorAll('svg *')].map((element) => {
-    const style = window.getComputedStyle(element)
-    return {
-      element,
-      values: Array.from({ length: style.length }, (_, i) => [style.item(i), style.getPropertyValue(style.item(i))]),
-    }
-  })
+  const styles = [...document.querySelectorAll('svg *')].map((element) => ({ element, values: getStyle(element) }))
   for (const { element, values } of styles) {
     for (const [name = '', value = ''] of values) {
       if (name === 'display' && value === 'none') element.remove()
