@@ -9,6 +9,7 @@ import { cspPlugin } from './scripts/config/csp.js'
 import { preloadPlugin } from './scripts/config/preload.js'
 import { protocolIdsPlugin } from './scripts/config/protocol-ids.js'
 import { scenarioCardsPlugin } from './scripts/config/scenario-cards.js'
+import { DomTestsLastSequencer } from './scripts/config/test-sequencer.js'
 import { toolNodeFlags } from './scripts/process.mjs'
 import { version } from './scripts/version.mjs'
 import { parseBrokerUrl, parseDeploymentUrl } from './src/features/share/url-reachability.ts'
@@ -65,7 +66,11 @@ export default defineConfig(({ mode }) => ({
   test: {
     include: ['{src,scripts}/**/*.test.{ts,tsx}'],
     setupFiles: ['scripts/config/test-setup.js'],
-    execArgv: toolNodeFlags,
+    // A worker runs for minutes, so some inlining pays off.
+    execArgv: toolNodeFlags.map((flag) =>
+      flag.replace('--no-turbo-inlining', '--max-inlined-bytecode-size-cumulative=300'),
+    ),
+    sequence: { sequencer: DomTestsLastSequencer },
     maxWorkers: '100%',
     // Test files share modules and globals for speed, so each test must restore what it changes.
     isolate: false,

@@ -14,7 +14,7 @@ export const toolNodeFlags = process.versions.node.startsWith('20.')
       '--no-turbo-inlining',
       '--no-flush-bytecode',
       '--no-parallel-scavenge',
-      '--max-semi-space-size=32',
+      '--max-semi-space-size=64',
       '--initial-old-space-size=512',
     ]
   : []

@@ -99,7 +99,8 @@ const stages = [
   {
     name: 'lint with types, dead code and build',
     start: inParallel({
-      lint: () => runScript('lint'),
+      // The type checker is written in Go. With a larger heap, it needs a fifth less time.
+      lint: () => runNpm(['run', '--silent', 'lint'], { limitMinutes: 20, env: { GOGC: '400', GOMEMLIMIT: '3GiB' } }),
       'dead code': () => runTool('knip/bin/knip.js'),
       build: () => runScript('build'),
     }),

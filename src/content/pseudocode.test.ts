@@ -58,11 +58,12 @@ describe.each(loaded.map((one) => [one.id, one] as const))('%s:', (id, { protoco
   const seen = { lines: new Set<unknown>(), facts: new Set(['client']), explainedActions: new Set<string>() }
   const unexplainedSteps = new Set<string>()
   const brokenValues = new Set<string>()
+  const tableProblems = new Set<string>()
 
   beforeAll(() => {
     const isEffect = (fact: string) =>
       /^(send|note|to):/.test(fact) || (fact.startsWith('set:') && !runs.hiddenFields?.includes(fact.slice(4)))
-    for (const dispatched of scenarios.flatMap((scenario) => getDispatchedEvents(scenario, protocol))) {
+    const observe = (dispatched: DispatchedEvent) => {
       const tags = getPseudocodeStepTags(protocol, dispatched)
       const firing = evaluatePseudocodeStep(pseudocode, protocol, dispatched, tags)
       const facts = [...tags]
@@ -77,7 +78,24 @@ describe.each(loaded.map((one) => [one.id, one] as const))('%s:', (id, { protoco
       const changes = dispatched.event.type === 'start' ? facts.filter((fact) => !fact.startsWith('to:')) : facts
       if (isServer && firing.lines.size === 0 && changes.some(isEffect)) unexplainedSteps.add(facts.join(' '))
     }
+    for (const scenario of scenarios) simulate(scenario, protocol, observe, checkStateTables)
   })
+
+  function checkStateTables(simulation: Simulation): void {
+    if (simulation.steps % 37 !== 0) return
+    const { id: scenarioId } = simulation.plan.scenario
+    const { nodes, config, at, inFlight } = simulation.world()
+    const servers = nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
+    const selected = nodes[simulation.steps % (nodes.length + 1)]?.state.id
+    const tables = stateTables?.tables({ servers, nodes, config, at, selected } as never) ?? []
+    const fields = inFlight.flatMap(({ message }) => stateTables?.messageFields?.(message as never) ?? [])
+    const broken = BROKEN_TEXT.exec(JSON.stringify([tables, fields]))
+    if (broken) tableProblems.add(`${scenarioId}: ${broken.input.slice(broken.index - 40, broken.index + 20)}`)
+    if (tables.length === 0) tableProblems.add(`${scenarioId}: no table`)
+    for (const { title, columns, rows } of tables) {
+      if (rows.some(({ cells }) => cells.length !== columns.length)) tableProblems.add(`${title}: uneven rows`)
+    }
+  }
 
   it('every action of the server chart lights a line', () => {
     const isExplained = (name: string) => seen.explainedActions.has(`do:${name}`) || runs.hiddenActions?.includes(name)
@@ -133,33 +151,20 @@ describe.each(loaded.map((one) => [one.id, one] as const))('%s:', (id, { protoco
 
   it('has well-formed state tables and message fields from time 0 on', () => {
     expect(stateTables).toBeDefined()
-    const problems = new Set<string>()
-    for (const scenario of scenarios) {
-      const simulation = new Simulation(createRunPlan(scenario, protocol))
-      do {
-        if (simulation.steps % 37 !== 0) continue
-        const { nodes, config, at, inFlight } = simulation.world()
-        const servers = nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
-        const selected = nodes[simulation.steps % (nodes.length + 1)]?.state.id
-        const tables = stateTables?.tables({ servers, nodes, config, at, selected } as never) ?? []
-        const fields = inFlight.flatMap(({ message }) => stateTables?.messageFields?.(message as never) ?? [])
-        const broken = BROKEN_TEXT.exec(JSON.stringify([tables, fields]))
-        if (broken) problems.add(`${scenario.id}: ${broken.input.slice(broken.index - 40, broken.index + 20)}`)
-        if (tables.length === 0) problems.add(`${scenario.id}: no table`)
-        for (const { title, columns, rows } of tables) {
-          if (rows.some(({ cells }) => cells.length !== columns.length)) problems.add(`${title}: uneven rows`)
-        }
-      } while (simulation.steps < MAX_STEPS_PER_RUN && simulation.step(simulation.plan.endsAt))
-    }
-    expect([...problems].slice(0, 10)).toEqual([])
+    expect([...tableProblems].slice(0, 10)).toEqual([])
   })
 })
 
-function getDispatchedEvents(scenario: Scenario, protocol: Protocol): readonly DispatchedEvent[] {
-  const events: DispatchedEvent[] = []
-  const simulation = new Simulation(createRunPlan(scenario, protocol), { onDispatch: (event) => events.push(event) })
-  while (simulation.steps < MAX_STEPS_PER_RUN && simulation.step(simulation.plan.endsAt));
-  return events
+/** Runs a scenario. Calls `onDispatch` for each event of a node, and `onStep` at time 0 and after each step. */
+function simulate(
+  scenario: Scenario,
+  protocol: Protocol,
+  onDispatch: (event: DispatchedEvent) => void,
+  onStep?: (simulation: Simulation) => void,
+): void {
+  const simulation = new Simulation(createRunPlan(scenario, protocol), { onDispatch })
+  do onStep?.(simulation)
+  while (simulation.steps < MAX_STEPS_PER_RUN && simulation.step(simulation.plan.endsAt))
 }
 
 function getServerActions({ roles }: Protocol): readonly string[] {
@@ -176,7 +181,9 @@ function getServerActions({ roles }: Protocol): readonly string[] {
 function listLitLines(scenario: Scenario, protocol: Protocol, pseudocode: Pseudocode, untilMs: number): string {
   const plan = createRunPlan(scenario, protocol)
   const marks = { ran: ' ', passed: '✓', failed: '✗' }
-  const steps = getDispatchedEvents(scenario, protocol).flatMap((dispatched) => {
+  const events: DispatchedEvent[] = []
+  simulate(scenario, protocol, (event) => events.push(event))
+  const steps = events.flatMap((dispatched) => {
     const { at, node, lines, isRoutine } = evaluatePseudocodeStep(pseudocode, protocol, dispatched)
     if (isRoutine || at > msToMicros(untilMs)) return []
     const { event } = dispatched

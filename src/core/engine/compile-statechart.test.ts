@@ -33,7 +33,8 @@ function withStubs({ config, implementations }: Machine): Machine {
   const guard = (index: number) => (context: object) =>
     Math.imul((context as Context).n + 7, 2_654_435_761 + index * 40_503) % 3 === 0
   return buildXStateMachine(
-    { ...config, options: { maxIterations: 1000 } },
+    // The stubs change the context at most four times, so a longer step never ends.
+    { ...config, options: { maxIterations: 50 } },
     Object.fromEntries(Object.keys(implementations.actions).map((name) => [name, action(name)])),
     Object.fromEntries(Object.keys(implementations.guards).map((name, index) => [name, guard(index)])),
   )
