@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { openScenario } from './pages/library.ts'
 import { violationButton, batchPanel, runBatch, batchProgress, startButton } from './pages/batch.ts'
 import { expectUsableLayout, findAxeViolations } from './pages/layout-checks.ts'

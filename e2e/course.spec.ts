@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { heading, laptop, liveRegion, openApp, press, tabTo } from './pages/app-shell.ts'
 import { chapterLinks, openParentChapter, scenarioCard } from './pages/course.ts'
 import { narration } from './pages/narration.ts'

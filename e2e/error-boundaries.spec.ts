@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { laptop, notice, openApp, press, waitUntilReady, toast } from './pages/app-shell.ts'
 import { inspector } from './pages/inspector.ts'
 import { node } from './pages/stage.ts'

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { laptop, openApp, phone, press } from './pages/app-shell.ts'
 import { scrubber } from './pages/playback.ts'
 import {
@@ -50,6 +51,20 @@ async function openFirstScreen(page: Page, hasTouch: boolean) {
 }
 
 type Screen = Awaited<ReturnType<typeof openFirstScreen>>
+
+/** Removes the faults of the previous gesture, pauses at the start, and waits until the nodes are back in place. */
+async function startOver({ page, s1, s2, s3, ana }: Screen) {
+  const button = page.getByRole('button', { name: 'Start over' })
+  if (await button.isVisible()) await button.click()
+  await expect(button).toBeHidden()
+  const pausedStage = page.locator('svg.stage[data-resting]')
+  if (!(await pausedStage.isVisible())) await press(page, 'Space')
+  await expect(pausedStage).toBeVisible()
+  await press(page, 'Home')
+  const getCenters = () => Promise.all(['S1', 'S2', 'S3', 'Ana'].map((name) => getCenter(nodeCircle(page, name))))
+  await expect.poll(getCenters, { intervals: [100] }).toEqual([s1, s2, s3, ana])
+}
+
 const missed = /Draw across the links to cut them/
 const gestures: readonly (readonly [name: string, response: RegExp, perform: (screen: Screen) => Promise<unknown>])[] =
   [
@@ -61,13 +76,13 @@ const gestures: readonly (readonly [name: string, response: RegExp, perform: (sc
         await expect(crack(page)).toBeVisible()
       },
     ],
-    ['a drag along a link replays the hint', missed, ({ draw, s1, s2 }) => draw(s1, between(s1, s2), s2)],
     [
       'a stroke that separates nothing replays the hint',
       missed,
       ({ draw, ana }) => draw(shift(ana, -42, -60), shift(ana, -42, 0)),
     ],
     ['a circle isolates the primary', /S2 and S3 get no heartbeats|two primaries/, ({ circle, s1 }) => circle(s1)],
+    ['a drag along a link replays the hint', missed, ({ draw, s1, s2 }) => draw(s1, between(s1, s2), s2)],
     ['a circle isolates a replica', /No data lost.*S1 can still reach S2\./s, ({ circle, s3 }) => circle(s3)],
     [
       'a click on a server offers to crash it, and Start over restores it',
@@ -133,16 +148,17 @@ const gestures: readonly (readonly [name: string, response: RegExp, perform: (sc
     ],
   ]
 
-for (const [input, screen] of Object.entries({ mouse: laptop, touch: phone })) {
+for (const [input, device] of Object.entries({ mouse: laptop, touch: phone })) {
   test.describe(`by ${input}`, () => {
-    test.use(screen)
-    // The gestures share a tab, in which the page loads much faster than in a new one.
+    test.use(device)
     test('every gesture gets a response', async ({ page, hasTouch }) => {
       test.setTimeout(gestures.length * 15_000)
-      await page.addInitScript(() => sessionStorage.clear())
+      const screen = await openFirstScreen(page, hasTouch)
       for (const [name, response, perform] of gestures) {
         await test.step(name, async () => {
-          await perform(await openFirstScreen(page, hasTouch))
+          await startOver(screen)
+          await expect(caption(page)).not.toContainText(response === missed ? missed : /You |data lost|partitioned/)
+          await perform(screen)
           await expect(caption(page)).toContainText(response)
           await expect(scrubber(page)).toHaveCount(0)
         })

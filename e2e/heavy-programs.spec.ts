@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { createProgramTestScenario } from '../src/core/sandbox/testing/program-scenario.ts'
 import { buildScenarioLink } from './benchmark-scenarios.ts'
 import { heading, openApp, openDrawer } from './pages/app-shell.ts'

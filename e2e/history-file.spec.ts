@@ -1,5 +1,6 @@
 import { truncate, writeFile } from 'node:fs/promises'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import {
   historyFixturePath,
   hasThirdPartyTestData,

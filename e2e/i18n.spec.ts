@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { longPseudoLocale, rtlPseudoLocale } from '../src/ui/locale/pseudo-locales.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 import { drawerNames, openApp, waitUntilReady } from './pages/app-shell.ts'

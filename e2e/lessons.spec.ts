@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { openParentChapter, scenarioCard } from './pages/course.ts'
 import { openScenario } from './pages/library.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'

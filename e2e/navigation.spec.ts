@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { formerEssayNames } from '../scripts/config/redirect-pages.js'
 import { heading, laptop, waitUntilReady } from './pages/app-shell.ts'
 import { nextEvent } from './pages/playback.ts'
@@ -13,7 +14,7 @@ test.describe.configure({ timeout: 90_000 })
 
 let host: StaticHost
 test.beforeEach(async () => {
-  host = await startStaticHost()
+  host = await startStaticHost({ cachesAssets: true })
 })
 test.afterEach(() => host.close())
 

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { heading, laptop, openApp, press, toast } from './pages/app-shell.ts'
 import { expandSection, inspector, openTab, stateTable } from './pages/inspector.ts'
 import { pause, seekToStart } from './pages/playback.ts'

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import type { Intervention } from '../src/core/engine/interventions.ts'
 import { decodeLectureLink, encodeLectureLink } from '../src/runtime/share-link/lecture-link.ts'
 import { encodeLinkFormatA } from '../src/runtime/share-link/run-link.ts'

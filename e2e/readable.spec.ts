@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { algorithmCatalog } from '../src/content/algorithms.ts'
 import type { Scenario } from '../src/core/engine/scenario-schema.ts'
 import { loadPreset, getKeyTimesMs, presetIds, presetLink } from './presets.ts'

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { heading, laptop, notice, openApp, openDrawer, phone, waitUntilReady } from './pages/app-shell.ts'
 import { getPlayheadMs, pause, pauseButton, play, seekToEnd } from './pages/playback.ts'
 import { getShareLink, linkField } from './pages/share.ts'

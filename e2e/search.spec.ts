@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { heading, openApp } from './pages/app-shell.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 

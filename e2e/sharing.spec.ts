@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { root } from '../scripts/process.mjs'
 import {
   heading,

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { blackScreen } from './pages/presentation.ts'
 

@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { openScenario } from './pages/library.ts'
 import { openApp, phone, projector, tabTo, toast } from './pages/app-shell.ts'
 import { nodeActionButton } from './pages/inspector.ts'

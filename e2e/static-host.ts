@@ -32,7 +32,8 @@ export interface StaticHost {
   readonly close: () => void
 }
 
-export async function startStaticHost(): Promise<StaticHost> {
+/** With `cachesAssets`, the browser may keep the files whose names contain a hash. */
+export async function startStaticHost({ cachesAssets = false } = {}): Promise<StaticHost> {
   let folder = distFolder
   let interceptor: RequestInterceptor | undefined
   const server = createServer((request, response) => {
@@ -40,7 +41,7 @@ export async function startStaticHost(): Promise<StaticHost> {
     const pass = () => {
       const file = pathname.slice(basePath.length).replace(/(^|\/)$/, '$1index.html')
       response.setHeader('content-type', mimeTypes[extname(file)] ?? 'text/plain')
-      response.setHeader('cache-control', 'no-cache')
+      response.setHeader('cache-control', cachesAssets && file.startsWith('assets/') ? 'max-age=3600' : 'no-cache')
       readFile(join(folder, normalize(pathname.startsWith(basePath) ? file : 'missing'))).then(
         (content) => response.end(content),
         () => response.writeHead(404, { 'content-type': 'text/html' }).end(readFileSync(join(folder, '404.html'))),

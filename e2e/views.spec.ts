@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { scenario as outages } from '../src/content/scenarios/a6-availability-mttf-and-mttr.ts'
 import { scenario as shards } from '../src/content/scenarios/k3-consistent-hashing.ts'
 import { buildScenarioLink, createRaftScenario } from './benchmark-scenarios.ts'
