@@ -2,10 +2,11 @@
  * `npm run check`. Starting the other tools takes longer than most checks, so `check` has its own bundle, which is cached
  * together with its bytecode. This file is CommonJS because Node's loader for ES modules is slower to start.
  */
-const { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } = require('node:fs')
+const { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } = require('node:fs')
 const path = require('node:path')
 const { deserialize, serialize, setFlagsFromString } = require('node:v8')
 const { Script } = require('node:vm')
+const { crc32 } = require('node:zlib')
 
 /** @typedef {{ source: string, inputs: string[], key: string, cachedData?: Buffer }} Bundle */
 
@@ -16,17 +17,34 @@ const cacheFile = path.join(root, '.cache', 'check.bin')
 const getCacheKey = (inputs) =>
   [
     process.version,
-    ...inputs.map((input) => statSync(path.join(root, input))).map(({ size, ctimeMs }) => [size, ctimeMs]),
+    ...inputs.map((input) => statSync(path.join(root, input))).map(({ size, mtimeMs }) => [size, mtimeMs]),
   ].join()
 
 /** Returns the bundle if it is up to date. It then needs no package. @returns {Bundle | undefined} */
 function readCachedBundle() {
   try {
-    const bundle = deserialize(readFileSync(cacheFile))
+    const { bytes, checksum } = deserialize(readFileSync(cacheFile))
+    // V8 crashes on damaged bytecode.
+    if (crc32(bytes) !== checksum) return undefined
+    const bundle = deserialize(bytes)
     return bundle.key === getCacheKey(bundle.inputs) ? bundle : undefined
   } catch {
     // The cache is missing or damaged, or an input was deleted.
     return undefined
+  }
+}
+
+/** The file is renamed into place, so that concurrent commands are safe. @param {Bundle} bundle */
+function writeCachedBundle(bundle) {
+  const bytes = serialize(bundle)
+  const tempFile = `${cacheFile}.${process.pid}`
+  try {
+    mkdirSync(path.dirname(cacheFile), { recursive: true })
+    writeFileSync(tempFile, serialize({ bytes, checksum: crc32(bytes) }))
+    renameSync(tempFile, cacheFile)
+  } catch {
+    // The folder is read-only or full. The command also works without the cache.
+    rmSync(tempFile, { force: true })
   }
 }
 
@@ -49,11 +67,7 @@ function compile(bundle) {
   setFlagsFromString('--no-lazy')
   const script = new Script(source, { filename: 'check.js' })
   setFlagsFromString('--lazy')
-  // The file is renamed into place, so that concurrent commands are safe.
-  const tempFile = `${cacheFile}.${process.pid}`
-  mkdirSync(path.join(root, '.cache'), { recursive: true })
-  writeFileSync(tempFile, serialize({ ...bundle, cachedData: script.createCachedData() }))
-  renameSync(tempFile, cacheFile)
+  writeCachedBundle({ ...bundle, cachedData: script.createCachedData() })
   return script
 }
 
@@ -78,4 +92,9 @@ const cachedBundle = readCachedBundle()
 if (process.argv.includes('--version'))
   void import('./version.mjs').then(({ version }) => console.log(`Faultline ${version}`))
 else if (cachedBundle) run(cachedBundle)
-else void buildBundle().then(run)
+else
+  buildBundle().then(run, (error) => {
+    console.error(error)
+    // Status 1 would mean that a history has a violation.
+    process.exitCode = 2
+  })
