@@ -58,8 +58,10 @@ async function startOver({ page, s1, s2, s3, ana }: Screen) {
   if (await button.isVisible()) await button.click()
   await expect(button).toBeHidden()
   const pausedStage = page.locator('svg.stage[data-resting]')
-  if (!(await pausedStage.isVisible())) await press(page, 'Space')
-  await expect(pausedStage).toBeVisible()
+  await expect(async () => {
+    if (!(await pausedStage.isVisible())) await press(page, 'Space')
+    await expect(pausedStage).toBeVisible({ timeout: 2000 })
+  }).toPass()
   await press(page, 'Home')
   const getCenters = () => Promise.all(['S1', 'S2', 'S3', 'Ana'].map((name) => getCenter(nodeCircle(page, name))))
   await expect.poll(getCenters, { intervals: [100] }).toEqual([s1, s2, s3, ana])

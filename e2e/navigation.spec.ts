@@ -13,10 +13,11 @@ test.use(laptop)
 test.describe.configure({ timeout: 90_000 })
 
 let host: StaticHost
-test.beforeEach(async () => {
+test.beforeAll(async () => {
   host = await startStaticHost({ cachesAssets: true })
 })
-test.afterEach(() => host.close())
+test.afterEach(() => host.intercept(undefined))
+test.afterAll(() => host.close())
 
 async function open(page: Page, path: string): Promise<void> {
   await page.goto(host.url + path)

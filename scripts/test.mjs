@@ -1,5 +1,5 @@
 /**
- * `npm test`: runs the checks in order and stops at the first failure. Takes about ten minutes on two cores. `npm
+ * `npm test`: runs the checks in order and stops at the first failure. Takes about eight minutes on two cores. `npm
  * test -- --whole` adds the slowest tests, and must pass before merging.
  */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'

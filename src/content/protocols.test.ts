@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { getCollectionVisuals } from '../core/engine/testing/format-collection-items.ts'
 import { loadProtocolById, protocolIds } from './protocol-registry.ts'
 import { createCheckerReducers } from '../core/checkers/checker-reducers.ts'
@@ -90,38 +90,39 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
     expect(counts.some((count) => count > 0) || protocol.visuals === undefined).toBe(true)
   })
 
-  it.runIf(protocol.assumes)('random runs stay inside the system model, and no node sends a message to itself', () => {
-    for (let seed = 1; seed <= 10; seed++) {
-      const trace: TraceEvent[] = []
-      const plan = createRunPlan(createRandomFaultScenario(protocol, seed), protocol)
-      const failures = getSimultaneousFailuresReducer(protocol)
-      const simulation = new Simulation(plan, { trace, reducers: failures ? [failures] : [] })
-      simulation.runTo(plan.endsAt)
-      const stateOf = simulation.getReducerState.bind(simulation)
-      const input = { protocol, plan, config: plan.config, network: plan.scenario.network, stateOf }
-      expect(
-        describeBrokenAssumption({ ...input, scriptStatuses: simulation.world().script }, Infinity),
-      ).toBeUndefined()
-      expect(trace.filter((event) => event.kind === 'send' && event.birth.to === event.node)).toEqual([])
-    }
-  })
+  describe('in ten random runs', () => {
+    const brokenAssumptions: string[] = []
+    const messagesToSelf: TraceEvent[] = []
+    const missingValues = new Set<string>()
 
-  it('every note has a template and supplies all its placeholders', () => {
-    const missing = new Set<string>()
-    for (let seed = 1; seed <= 10; seed++) {
-      const trace: TraceEvent[] = []
-      const plan = createRunPlan(createRandomFaultScenario(protocol, seed), protocol)
-      new Simulation(plan, { trace }).runTo(plan.endsAt)
-      for (const event of trace) {
-        if (event.kind !== 'note' || engineFailureNoteNames.some((note) => note === event.note)) continue
-        const placeholders = [...(protocol.noteTemplates[event.note] ?? '{words}').matchAll(/\{(\w+)\}/g)].map(
-          ([, name]) => name ?? '',
-        )
-        const known = ['node', ...Object.keys(event.values)]
-        for (const name of placeholders) if (!known.includes(name)) missing.add(`${event.note}: ${name}`)
+    beforeAll(() => {
+      for (let seed = 1; seed <= 10; seed++) {
+        const trace: TraceEvent[] = []
+        const plan = createRunPlan(createRandomFaultScenario(protocol, seed), protocol)
+        const failures = getSimultaneousFailuresReducer(protocol)
+        const simulation = new Simulation(plan, { trace, reducers: failures ? [failures] : [] })
+        simulation.runTo(plan.endsAt)
+        const stateOf = simulation.getReducerState.bind(simulation)
+        const input = { protocol, plan, config: plan.config, network: plan.scenario.network, stateOf }
+        const broken = describeBrokenAssumption({ ...input, scriptStatuses: simulation.world().script }, Infinity)
+        if (broken !== undefined) brokenAssumptions.push(broken)
+        for (const event of trace) {
+          if (event.kind === 'send' && event.birth.to === event.node) messagesToSelf.push(event)
+          if (event.kind !== 'note' || engineFailureNoteNames.some((note) => note === event.note)) continue
+          const known = ['node', ...Object.keys(event.values)]
+          for (const [, name = ''] of (protocol.noteTemplates[event.note] ?? '{words}').matchAll(/\{(\w+)\}/g))
+            if (!known.includes(name)) missingValues.add(`${event.note}: ${name}`)
+        }
       }
-    }
-    expect([...missing]).toEqual([])
+    })
+
+    it.runIf(protocol.assumes)('the faults stay inside the system model, and no node sends a message to itself', () => {
+      expect([brokenAssumptions, messagesToSelf]).toEqual([[], []])
+    })
+
+    it('every note has a template and supplies all its placeholders', () => {
+      expect([...missingValues]).toEqual([])
+    })
   })
 })
 
