@@ -20,7 +20,11 @@ async function buildProgram() {
   return join(await buildCli(), `${name}.js`)
 }
 
-const program = await buildProgram()
+const program = await buildProgram().catch((error) => {
+  console.error(error)
+  // Status 1 would mean that the command ran and a check failed.
+  process.exit(2)
+})
 if (!existsSync(program)) {
   console.error(`Unknown command '${name}': src/cli/${name}.ts does not exist.`)
   process.exit(2)
