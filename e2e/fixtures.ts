@@ -14,7 +14,7 @@ interface Tab {
   isReusable: boolean
 }
 
-/** The methods of a page or a context whose effect outlasts a navigation. */
+/** The methods of a page or a context whose effect outlasts a navigation. Playwright itself calls `addListener`. */
 const lastingMethod = /^(?:add(?!Listener)|route|expose|emulate|grant|new|on$|once$|set(?!ViewportSize))/
 
 /** Calls `onCall` before each call of a method whose name matches. */

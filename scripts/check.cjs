@@ -20,7 +20,7 @@ const getCacheKey = (inputs) =>
     ...inputs.map((input) => statSync(path.join(root, input))).map(({ size, mtimeMs }) => [size, mtimeMs]),
   ].join()
 
-/** Returns the bundle if it is up to date. It then needs no package. @returns {Bundle | undefined} */
+/** Returns the cached bundle if it is up to date. Running it needs no `node_modules`. @returns {Bundle | undefined} */
 function readCachedBundle() {
   try {
     const { bytes, checksum } = deserialize(readFileSync(cacheFile))
@@ -34,7 +34,7 @@ function readCachedBundle() {
   }
 }
 
-/** The file is renamed into place, so that concurrent commands are safe. @param {Bundle} bundle */
+/** Saves the bundle. The file is renamed into place, so that concurrent commands are safe. @param {Bundle} bundle */
 function writeCachedBundle(bundle) {
   const bytes = serialize(bundle)
   const tempFile = `${cacheFile}.${process.pid}`

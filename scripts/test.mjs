@@ -99,7 +99,7 @@ const stages = [
   {
     name: 'lint with types, dead code and build',
     start: inParallel({
-      // The type checker is written in Go. With a larger heap, it needs a fifth less time.
+      // The type checker is written in Go. With a larger heap, it spends less time on garbage collection.
       lint: () => runNpm(['run', '--silent', 'lint'], { limitMinutes: 20, env: { GOGC: '400', GOMEMLIMIT: '3GiB' } }),
       'dead code': () => runTool('knip/bin/knip.js'),
       build: () => runScript('build'),

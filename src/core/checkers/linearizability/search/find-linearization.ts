@@ -55,6 +55,7 @@ class Search {
   private readonly deadEnds: LinearizationPruner
   /** The search steps left to try, as pairs: the search state to start from, then the encoded step. */
   private readonly stack: number[] = []
+  /** The results of `getFreeMoves`, by the model's state. */
   private readonly freeMoves = new Map<number, readonly number[]>()
   /** The completed calls that may be linearized next, in invocation order. Those before `top` are called gaps. */
   private candidates = new Int32Array(16)
