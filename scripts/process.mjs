@@ -4,21 +4,6 @@ import { fileURLToPath } from 'node:url'
 
 export const root = fileURLToPath(new URL('..', import.meta.url))
 
-/**
- * V8 flags for build steps and tests. They run a lot of code a few times, so with the defaults they spend a third of their
- * CPU time on optimizing it and on garbage collection. Other versions of Node have other flags, and reject unknown ones.
- */
-export const toolNodeFlags = process.versions.node.startsWith('20.')
-  ? [
-      '--interrupt-budget=300000',
-      '--no-turbo-inlining',
-      '--no-flush-bytecode',
-      '--no-parallel-scavenge',
-      '--max-semi-space-size=64',
-      '--initial-old-space-size=512',
-    ]
-  : []
-
 const isWindows = process.platform === 'win32'
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP']
 

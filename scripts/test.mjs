@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parseArgs } from 'node:util'
 import { installBrowser } from './find-browser.mjs'
-import { runNpm, root, runProcess, toolNodeFlags } from './process.mjs'
+import { runNpm, root, runProcess } from './process.mjs'
 
 /** @typedef {{ passed: number, failed: number }} Counts */
 /** @typedef {{ file: string, seconds: number }} FileTiming */
@@ -19,7 +19,7 @@ const { whole: isFullRun } = parseArgs({ options: { whole: { type: 'boolean', de
 
 /** Runs a package's command without npm, which cannot pass V8 flags. @param {string} file @param {string[]} args */
 const runTool = (file, ...args) =>
-  runProcess(process.execPath, [...toolNodeFlags, join('node_modules', file), ...args], {
+  runProcess(process.execPath, [join('node_modules', file), ...args], {
     limitMinutes: 30,
     env: isFullRun ? {} : { E2E: 'quick' },
   })
