@@ -1,52 +1,27 @@
 /** Writes `dist/faultline.html`: the whole site as one file that needs no server. Run it after the book and the thumbnails. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { build, normalizePath } from 'vite'
+import { build } from 'vite'
 import { inlineQuickJsPlugin } from './config/inline-quickjs.js'
 import { cspHash, buildCsp, reactAriaStyleHash, wasmEvalSource } from './config/csp.js'
 import { root } from './process.mjs'
-import { listFiles } from './source-digest.mjs'
 
 const workerPattern = /new Worker\(new URL\('(\.[^']+)', import\.meta\.url\), \{ type: 'module' \}\)/
 
-const sourceFolder = join(root, 'src')
-const sharedWorkerFile = normalizePath(join(root, '.cache/single-file-worker.js'))
-
-/** Writes one script that runs the worker whose path is its `name`. The workers share most of their code. */
-function writeSharedWorker() {
-  const loaders = listFiles(sourceFolder)
-    .filter((file) => /\.tsx?$/.test(file))
-    .flatMap((file) => findWorker(readFileSync(join(sourceFolder, file), 'utf8'), join(sourceFolder, file)) ?? [])
-    .map((worker) => `'${worker}': () => import('../src/${worker}')`)
-  mkdirSync(dirname(sharedWorkerFile), { recursive: true })
-  // `reportError` fires the worker's `error` event in the page, which a rejection does not.
-  writeFileSync(sharedWorkerFile, `({ ${loaders.join(', ')} })[self.name]().catch((error) => reportError(error))`)
-}
-
-/** Returns the worker that a module starts, relative to `src`. @param {string} code @param {string} file */
-function findWorker(code, file) {
-  const worker = workerPattern.exec(code)?.[1]
-  return worker && normalizePath(relative(sourceFolder, join(dirname(file), worker)))
-}
-
 /**
- * Inlines the workers' code, because a page opened from disk cannot load other files.
+ * Inlines the worker's code, because a page opened from disk cannot load other files.
  * @type {import('vite').Plugin}
  */
-const inlineWorkers = {
-  name: 'inline-workers',
+const inlineWorker = {
+  name: 'inline-worker',
   enforce: 'pre',
-  buildStart: writeSharedWorker,
-  transform(code, id) {
-    if (!/\/src\/[^?]+$/.test(normalizePath(id)) || !code.includes('new Worker(')) return undefined
-    const worker = findWorker(code, id)
-    if (worker === undefined) throw new Error(`${id} creates a worker in a way that cannot be inlined`)
-    const inlined = code.replace(workerPattern, `new InlineWorker({ name: '${worker}' })`)
-    return {
-      code: `import InlineWorker from ${JSON.stringify(`${sharedWorkerFile}?worker&inline`)}\n${inlined}`,
+  transform: {
+    filter: { code: workerPattern },
+    handler: (code) => ({
+      code: `import InlineWorker from '${workerPattern.exec(code)?.[1]}?worker&inline'\n${code.replace(workerPattern, 'new InlineWorker()')}`,
       map: null,
-    }
+    }),
   },
 }
 
@@ -56,7 +31,7 @@ async function buildSingleFile() {
     root,
     mode: 'single-file',
     logLevel: 'warn',
-    plugins: [inlineWorkers, inlineQuickJsPlugin()],
+    plugins: [inlineWorker, inlineQuickJsPlugin()],
     worker: {
       format: 'iife',
       plugins: () => [inlineQuickJsPlugin()],

@@ -5,8 +5,8 @@ import type { ChartPointIndex, SweepChartTick } from './chart-layout.ts'
 import { mergeOutcomesBySeed, type BatchRunOutcome } from '../../runtime/batch/run-outcome.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import type { BatchRequest, BatchSliceResult, BatchRunError } from './worker.ts'
-import { runBatchInWorkers } from './worker-pool.ts'
+import type { BatchRequest, BatchSliceResult, BatchRunError } from '../../worker/batch.ts'
+import { runBatchInWorkers } from './run-batch.ts'
 import { strings } from './strings.ts'
 import { pluralCountParams } from './format-batch-stats.ts'
 import { create } from 'zustand'
@@ -63,9 +63,7 @@ export function startBatch(
       pending.push(result)
       timer ??= setTimeout(flush, FLUSH_INTERVAL_MS)
     },
-    onWorkerDied: (remaining) => {
-      flush({ workerError: describeWorkerLoss(remaining), ...(remaining === 0 && { status: 'stopped' }) })
-    },
+    onFailed: () => flush({ workerError: strings.noWorkers(), status: 'stopped' }),
     onFinished: () => {
       flush({ status: 'done' })
       const { drawer, showToast } = useUiStore.getState()
@@ -94,9 +92,6 @@ function mergeResult(batch: BatchState, { outcomes, failures }: BatchSliceResult
     })),
   }
 }
-
-const describeWorkerLoss = (remaining: number): string =>
-  remaining === 0 ? strings.noWorkers() : strings.workerLost({ count: remaining })
 
 /** One scenario of a batch, with its outcomes for all seeds. */
 export interface BatchSeries {

@@ -43,10 +43,6 @@ export const strings = defineStrings('many', {
   },
   noWorkers:
     'The remaining runs cannot be simulated because the browser stopped the background workers or could not load them. The results so far are kept.',
-  workerLost: {
-    one: 'The browser stopped a background worker. The remaining worker takes over its runs.',
-    other: 'The browser stopped a background worker. The remaining {count} workers take over its runs.',
-  },
 
   // Series names
   current: 'Current setup',

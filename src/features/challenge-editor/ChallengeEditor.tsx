@@ -17,7 +17,6 @@ import {
 } from './editing-context.ts'
 import { lintProgram, type ProgramDiagnostic } from './editor/lint.ts'
 import { challengeUrlParam } from './challenge-url-param.ts'
-import { terminateGraderWorkers } from './grader-pool.ts'
 import { findLinesSendingTypeField } from './program-line-events.ts'
 import { CodeEditor, ProgramDiagnosticList } from './CodeEditor.tsx'
 import { getStoredProgram, useStoredPrograms } from './program-storage.ts'
@@ -42,7 +41,6 @@ export function ChallengeEditor({ setWorkspace }: { setWorkspace: (workspace: Wo
       useUiStore.setState({ hasProgramEditor: false })
       showChallengeEditorPanel(null)
       challengeUrlParam.write(null)
-      terminateGraderWorkers()
     }
   }, [])
   const isStored = useStoredPrograms(({ programs }) => programs.has(context.key))

@@ -5,7 +5,7 @@ import { humanizeIdsAndTimes } from '../../view-model/scene/narrate-events.ts'
 import type { GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { translate } from '../../lib/i18n.ts'
-import { runGraderJob } from './grader-pool.ts'
+import { runInWorker } from '../../ui/browser/workers.ts'
 import type { ChallengeGradingState } from './useChallengeGrading.ts'
 import { strings } from './strings.ts'
 
@@ -50,7 +50,8 @@ function useGradedRun(challenge: CodingChallenge, plan: RunPlan | undefined): Gr
   useEffect(() => {
     if (!plan) return undefined
     const abort = new AbortController()
-    runGraderJob(
+    runInWorker(
+      'challenge',
       (grader) => grader.gradeChallengeScenario(challenge, { ...plan.scenario, script: plan.script }),
       abort.signal,
     ).then(

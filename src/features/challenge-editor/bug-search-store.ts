@@ -7,7 +7,7 @@ import {
   startBugSearch,
   type BugSearchState,
 } from '../../runtime/challenge-grading/search/bug-search.ts'
-import { runGraderJob } from './grader-pool.ts'
+import { runInWorker } from '../../ui/browser/workers.ts'
 
 /** About a tenth of a second of work, so that a worker is soon free for the test runs of an edited program. */
 const SLICE_EVENTS = 1000
@@ -65,7 +65,11 @@ export function useBugSearch(
       while (isBugSearchRunning(getProgress(key))) {
         const { search: before, untilEvents } = getProgress(key)
         const until = Math.min(untilEvents, before.events + SLICE_EVENTS)
-        const search = await runGraderJob((grader) => grader.search(challenge, text, before, until), abort.signal)
+        const search = await runInWorker(
+          'challenge',
+          (grader) => grader.search(challenge, text, before, until),
+          abort.signal,
+        )
         setProgress(key, { ...getProgress(key), search })
       }
     }

@@ -24,7 +24,7 @@ import {
   hasNoWorkloadOrScript,
   updateStoredProgram,
 } from './editing-context.ts'
-import { runGraderJob } from './grader-pool.ts'
+import { runInWorker } from '../../ui/browser/workers.ts'
 import { createProgramStorageKey, getStoredProgram, useStoredPrograms, type StoredProgram } from './program-storage.ts'
 import { createBlankProgramScenario } from './blank-program.ts'
 import { findChallengeToResume } from './find-challenge-to-resume.ts'
@@ -115,7 +115,7 @@ export async function replayWithProgram({ player }: Workspace, text: string, sig
 async function openFirstRun(challenge: CodingChallenge, text: string, signal?: AbortSignal): Promise<Workspace> {
   // Ignore failures here: the grading panel reports them.
   const grade = (abortSignal: AbortSignal) =>
-    runGraderJob((grader) => grader.gradeRun(challenge, text, 1), abortSignal).catch(() => undefined)
+    runInWorker('challenge', (grader) => grader.gradeRun(challenge, text, 1), abortSignal).catch(() => undefined)
   const graded = await (signal
     ? grade(signal)
     : runLongTask(strings.opening({ title: translate(challenge.title) }), grade))

@@ -12,12 +12,12 @@ import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { getBugSearchKey, useBugSearch } from './bug-search-store.ts'
 import {
   countPassedRuns,
-  runGraderJob,
   EMPTY_CHALLENGE_RUN_RESULTS,
   gradeAllRuns,
   prefetchFirstRunGrade,
   type ChallengeRunResults,
-} from './grader-pool.ts'
+} from './grade-runs.ts'
+import { runInWorker } from '../../ui/browser/workers.ts'
 
 export interface ChallengeCounterexample extends ProgramFailureReport {
   readonly run: Run
@@ -132,7 +132,7 @@ async function explainFailure(
   graded: GradedRun,
   signal: AbortSignal,
 ): Promise<ChallengeCounterexample | undefined> {
-  const report = await runGraderJob((worker) => worker.shrink(challenge, graded), signal)
+  const report = await runInWorker('challenge', (worker) => worker.shrink(challenge, graded), signal)
   if (!report) return undefined
   const run = createTimeSlicedRun(report.scenario, await loadProtocolFor(report.scenario))
   await runTimeSliced(() => signal.aborted || !run.timeline.advanceStep())

@@ -1,8 +1,8 @@
-import { proxy, type Remote } from 'comlink'
+import { proxy } from 'comlink'
 import { useEffect, useRef, useState } from 'react'
 import type { FaultSearchProgress } from '../../runtime/fault-search/search.ts'
-import { createWorkerClient, getWorkerCount } from '../../ui/browser/worker-client.ts'
-import type { FaultSearchWorkerApi, FaultSearchProgressListener } from './worker.ts'
+import { getWorkerCount, runInWorker, type WorkerApi } from '../../ui/browser/workers.ts'
+import type { FaultSearchProgressListener } from '../../worker/fault-search.ts'
 
 /** The state of a fault search. `runs` is the total over all workers, and is kept when a stopped search resumes. */
 export type FaultSearchState<Result> = FaultSearchProgress &
@@ -14,7 +14,7 @@ export type FaultSearchState<Result> = FaultSearchProgress &
 
 /** Runs the search in one worker. Each worker gets a different seed. */
 type SearchFn<Result> = (
-  api: Remote<FaultSearchWorkerApi>,
+  api: WorkerApi<'faultSearch'>,
   seed: number,
   report: FaultSearchProgressListener,
 ) => Promise<{ readonly found?: Result; readonly runs: number }>
@@ -40,31 +40,33 @@ export function useFaultSearch<Result>(search: SearchFn<Result>) {
     const { end: endPrevious, nextSeed } = running.current
     endPrevious()
     const size = getWorkerCount(MAX_WORKERS)
-    const workers = Array.from({ length: size }, () =>
-      createWorkerClient<FaultSearchWorkerApi>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })),
-    )
+    const controller = new AbortController()
+    const { signal } = controller
     const timer = setTimeout(stop, TIMEOUT_MS)
-    const progressByWorker = workers.map((): FaultSearchProgress => ({ runs: 0, stage: 'own' }))
+    const progressByWorker = Array.from({ length: size }, (): FaultSearchProgress => ({ runs: 0, stage: 'own' }))
     const previousRuns = state?.status === 'stopped' ? state.runs : 0
-    let [isOver, remaining] = [false, size]
+    let remaining = size
     const end = () => {
-      isOver = true
+      controller.abort()
       clearTimeout(timer)
-      for (const { terminate } of workers) terminate()
     }
     const update = (toState: (total: FaultSearchProgress) => FaultSearchState<Result>) => {
-      if (isOver) return
+      if (signal.aborted) return
       const next = toState(mergeProgress(progressByWorker, previousRuns))
       setState(next)
       if (next.status !== 'running') end()
     }
-    const runWorker = async ({ api, guard }: (typeof workers)[number], i: number) => {
+    const runWorker = async (i: number) => {
       const report: FaultSearchProgressListener = (progress) => {
         progressByWorker[i] = { runs: 0, stage: 'own', ...progressByWorker[i], ...progress }
         update((total) => ({ ...total, status: 'running' }))
       }
       try {
-        const { found, runs } = await guard(search(api, nextSeed + i, proxy(report)))
+        const { found, runs } = await runInWorker(
+          'faultSearch',
+          (api) => search(api, nextSeed + i, proxy(report)),
+          signal,
+        )
         report({ runs })
         if (found !== undefined) update((total) => ({ ...total, status: 'found', found }))
         else if (--remaining === 0) update((total) => ({ ...total, status: 'stopped' }))
@@ -75,7 +77,7 @@ export function useFaultSearch<Result>(search: SearchFn<Result>) {
     }
     running.current = { end, nextSeed: nextSeed + size }
     update((total) => ({ ...total, status: 'running' }))
-    workers.forEach((worker, i) => void runWorker(worker, i))
+    for (let i = 0; i < size; i++) void runWorker(i)
   }
   return { state, start, stop }
 }

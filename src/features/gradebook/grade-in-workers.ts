@@ -3,45 +3,24 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { GradingAssignment } from '../../grading/assignment.ts'
 import type { SubmissionRow } from '../../grading/lms/read-class-files.ts'
 import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '../../grading/submission.ts'
-import { createWorkerClient, getWorkerCount, type WorkerClient } from '../../ui/browser/worker-client.ts'
+import { getWorkerCount, runInWorker, withTimeout } from '../../ui/browser/workers.ts'
 import { strings } from './strings.ts'
-import type { GradebookWorkerApi } from './worker.ts'
 
-const MAX_WORKERS = 8
 /** The graders limit their own work, so only a worker that the browser has killed takes this long. */
 const TIMEOUT_MS = 15 * 60_000
 
-const startWorker = () =>
-  createWorkerClient<GradebookWorkerApi>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
-
 /** Reads the files in a worker, because unpacking a large archive would block the page. */
-export async function readSubmissionsInWorker(
-  ...files: Parameters<GradebookWorkerApi['read']>
-): ReturnType<GradebookWorkerApi['read']> {
-  const { api, guard, terminate } = startWorker()
-  return guard(api.read(...files)).finally(terminate)
-}
+export const readSubmissionsInWorker = (files: readonly { name: string; blob: Blob }[]) =>
+  runInWorker('gradebook', (api) => api.read(files))
 
-/** Grades one submission in a new worker. `signal` stops the worker, and the promise then rejects. */
-export function gradeSubmissionInWorker(
+/** Grades one submission. Rejects if the worker fails or `signal` aborts. */
+export const gradeSubmissionInWorker = (
   assignment: GradingAssignment,
   submission: StudentSubmission,
   signal: AbortSignal,
-): Promise<SubmissionResult> {
-  const { api, guard, terminate } = startWorker()
-  return guard(withTimeout(api.grade(assignment, submission, { seed: 0 }), signal)).finally(terminate)
-}
-
-/** Settles like `call`, but rejects after `TIMEOUT_MS` or when `signal` aborts. */
-const withTimeout = <Result>(call: Promise<Result>, signal: AbortSignal): Promise<Result> =>
-  new Promise((resolve, reject) => {
-    const timer = setTimeout(reject, TIMEOUT_MS)
-    signal.addEventListener('abort', reject)
-    void call.then(resolve, reject).finally(() => {
-      clearTimeout(timer)
-      signal.removeEventListener('abort', reject)
-    })
-  })
+  seed = 0,
+): Promise<SubmissionResult> =>
+  runInWorker('gradebook', (api) => withTimeout(api.grade(assignment, submission, { seed }), TIMEOUT_MS), signal)
 
 const hash = (value: unknown): string => bytesToHex(sha256(utf8ToBytes(JSON.stringify(value)))).slice(0, 32)
 
@@ -84,16 +63,8 @@ export function gradeClassInWebWorkers(
   const stopped = new AbortController()
 
   async function drain(): Promise<void> {
-    let worker: WorkerClient<GradebookWorkerApi> | undefined
     for (const [key, submission] of queue) {
-      let result: SubmissionResult | undefined
-      try {
-        worker ??= startWorker()
-        result = await worker.guard(withTimeout(worker.api.grade(assignment, submission, { seed }), stopped.signal))
-      } catch {
-        worker?.terminate()
-        worker = undefined
-      }
+      const result = await gradeSubmissionInWorker(assignment, submission, stopped.signal, seed).catch(() => undefined)
       if (stopped.signal.aborted) break
       // The grader also returns `not-graded` if a module fails to load, so a reload tries those rows again.
       onResult(
@@ -102,9 +73,8 @@ export function gradeClassInWebWorkers(
         result !== undefined && result.status !== 'not-graded',
       )
     }
-    worker?.terminate()
   }
 
-  for (let count = getWorkerCount(MAX_WORKERS); count > 0; count--) void drain()
+  for (let count = getWorkerCount(); count > 0; count--) void drain()
   return () => stopped.abort()
 }

@@ -2,7 +2,7 @@ import { useState, type KeyboardEvent } from 'react'
 import { isLinearizabilityModel } from '../../core/checkers/history.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
-import type { ImportedHistoryMetadata, HistoryVerdictSummary } from './history-file-checker.ts'
+import type { ImportedHistoryMetadata, HistoryVerdictSummary } from '../../worker/history.ts'
 import { checkAndShowHistory, cancelHistoryCheck, type OpenHistoryFilesState } from './store.ts'
 import { strings } from './strings.ts'
 

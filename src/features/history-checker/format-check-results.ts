@@ -7,7 +7,7 @@ import type { LinearizabilityResult } from '../../core/checkers/linearizability/
 import { toCanonicalEdn } from '../../core/checkers/edn-value-encoding.ts'
 import { translate } from '../../lib/i18n.ts'
 import { capitalize } from '../../lib/format-text.ts'
-import type { ImportedHistoryMetadata } from './history-file-checker.ts'
+import type { ImportedHistoryMetadata } from '../../worker/history.ts'
 import type { DisplayedHistoryCheck } from './store.ts'
 import { strings } from './strings.ts'
 

@@ -6,16 +6,15 @@ import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
 import type { TextFile, SkippedHistoryFile } from '../../core/history-formats/read-history.ts'
 import { translate } from '../../lib/i18n.ts'
 import { runLongTask, isAbortError } from '../../ui/state/long-task.ts'
-import { createWorkerClient, type WorkerClient } from '../../ui/browser/worker-client.ts'
+import { reserveWorker, type ReservedWorker } from '../../ui/browser/workers.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import type {
   HistoryCheckProgress,
   HistoryModelOverrides,
   ImportedHistoryMetadata,
-  HistoryFileChecker,
   HistoryFileExcerpt,
   HistoryVerdictSummary,
-} from './history-file-checker.ts'
+} from '../../worker/history.ts'
 import { strings } from './strings.ts'
 
 export interface DisplayedHistoryCheck {
@@ -54,11 +53,8 @@ export const joinFileNames = (files: readonly { readonly name: string }[]): stri
 
 const MiB = 1024 * 1024
 
-const createCheckWorker = (): WorkerClient<HistoryFileChecker> =>
-  createWorkerClient<HistoryFileChecker>(new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }))
-
 /** The worker that has parsed the open files, or `null` after it was stopped. */
-let worker: WorkerClient<HistoryFileChecker> | null = null
+let worker: ReservedWorker<'history'> | null = null
 /** The id of the latest `checkAndShowHistory` call. Errors from earlier calls are ignored. */
 let requestId = 0
 
@@ -78,7 +74,7 @@ export async function openHistoryFiles(
   const maxBytes = untrustedInputLimits.logFileBytes
   if (size > maxBytes) return onError(strings.tooLarge({ file, size: Math.ceil(size / MiB), max: maxBytes / MiB }))
   useUiStore.setState({ drawer: null, menu: null, notice: null })
-  const next = createCheckWorker()
+  const next = reserveWorker('history')
   try {
     const { files, entries, skipped } = await runLongTask(strings.reading({ file }), async () => {
       // Read on the main thread: in WebKit, a worker of a `file:` page cannot read a `File`.
@@ -92,8 +88,8 @@ export async function openHistoryFiles(
         .map(({ name }) => ({ name, why: strings.unreadable({ file: name }) }))
       return {
         files: texts,
-        entries: await next.guard(next.api.read(texts)),
-        skipped: [...(await next.guard(next.api.skipped())), ...unreadable],
+        entries: await next.api.read(texts),
+        skipped: [...(await next.api.skipped()), ...unreadable],
       }
     })
     worker?.terminate()
@@ -114,9 +110,9 @@ export async function openHistoryFiles(
   }
 }
 
-async function checkAll({ guard, api }: WorkerClient<HistoryFileChecker>, count: number): Promise<void> {
+async function checkAll({ api }: ReservedWorker<'history'>, count: number): Promise<void> {
   for (let verdicts: readonly HistoryVerdictSummary[] = []; verdicts.length < count;) {
-    verdicts = [...verdicts, ...(await guard(api.verdicts(verdicts.length)))]
+    verdicts = [...verdicts, ...(await api.verdicts(verdicts.length))]
     update({ verdicts, isChecking: verdicts.length < count })
   }
 }
@@ -130,14 +126,14 @@ export async function checkAndShowHistory(index: number, overrides: HistoryModel
   const text = strings.checking({ count: entry.calls, model: overrides.model ?? entry.model })
   try {
     const checked = await runLongTask(text, async (_, reportProgress, setText) => {
-      const { guard, api } = ensureWorker(opened)
+      const { api } = ensureWorker(opened)
       const report = (progress: HistoryCheckProgress) =>
         progress === 'violated' ? setText(strings.explaining()) : reportProgress(progress)
-      const { history, ...rest } = await guard(api.check(index, overrides, proxy(report)))
+      const { history, ...rest } = await api.check(index, overrides, proxy(report))
       const calls: HistoryCall[] = []
       let chunk: readonly HistoryCall[]
       do {
-        chunk = await guard(api.calls(calls.length))
+        chunk = await api.calls(calls.length)
         calls.push(...chunk)
       } while (chunk.length > 0)
       return { ...rest, requestId: id, index, overrides, history: { ...history, calls } }
@@ -155,14 +151,15 @@ export async function checkAndShowHistory(index: number, overrides: HistoryModel
 export async function fetchHistoryFileExcerpt(index: number, id: string): Promise<HistoryFileExcerpt | undefined> {
   const { opened } = useHistoryCheckerStore.getState()
   if (!opened) return undefined
-  const { guard, api } = ensureWorker(opened)
-  return guard(api.excerpt(index, id))
+  const { api } = ensureWorker(opened)
+  return api.excerpt(index, id)
 }
 
-function ensureWorker({ files }: OpenHistoryFilesState): WorkerClient<HistoryFileChecker> {
+function ensureWorker({ files }: OpenHistoryFilesState): ReservedWorker<'history'> {
   if (!worker) {
-    worker = createCheckWorker()
-    void worker.api.read(files)
+    worker = reserveWorker('history')
+    // If the worker fails, the next call reports it.
+    worker.api.read(files).catch(() => undefined)
   }
   return worker
 }

@@ -6,9 +6,9 @@ import { isAbortError, runLongTask } from '../../ui/state/long-task.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { translate } from '../../lib/i18n.ts'
 import { useTraceViewerStore, type OpenedShivizTrace } from './trace-store.ts'
-import type { TraceFileTextsOrLink, ParsedShivizTrace, TraceParseResult, TraceParserWorkerApi } from './worker.ts'
+import type { TraceFileTextsOrLink, ParsedShivizTrace, TraceParseResult } from '../../worker/trace.ts'
 import { strings } from './strings.ts'
-import { createWorkerClient } from '../../ui/browser/worker-client.ts'
+import { runInWorker, withTimeout } from '../../ui/browser/workers.ts'
 
 /** Time limit for parsing with a file's own regular expression, which may backtrack catastrophically. */
 const PATTERN_TIMEOUT_SECONDS = 20
@@ -128,20 +128,13 @@ function show(trace: OpenedShivizTrace): void {
  * `AbortError` if the user cancels, and `TimeoutError` after `timeoutMs`.
  */
 const parseInWorker = (source: TraceFileTextsOrLink, name: string, timeoutMs?: number): Promise<TraceParseResult> =>
-  runLongTask(strings.reading({ file: name }), async (signal) => {
-    const { api, guard, terminate } = createWorkerClient<TraceParserWorkerApi>(
-      new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
-    )
-    signal.addEventListener('abort', terminate)
-    let timer: ReturnType<typeof setTimeout> | undefined
-    const timeout = new Promise<never>((_, reject) => {
-      if (timeoutMs === undefined) return
-      timer = setTimeout(() => reject(new DOMException('Parsing timed out', 'TimeoutError')), timeoutMs)
-    })
-    try {
-      return await Promise.race([guard(api(source)), timeout])
-    } finally {
-      clearTimeout(timer)
-      terminate()
-    }
-  })
+  runLongTask(strings.reading({ file: name }), (signal) =>
+    runInWorker(
+      'trace',
+      (api) => {
+        const parsing = api.parseTraces(source)
+        return timeoutMs === undefined ? parsing : withTimeout(parsing, timeoutMs)
+      },
+      signal,
+    ),
+  )

@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { ValidationExperiment } from '../../runtime/validation/study-types.ts'
 import { mergeOutcomesBySeed, type BatchRunOutcome } from '../../runtime/batch/run-outcome.ts'
 import { applySweepPoint } from '../../runtime/batch/apply-sweep-point.ts'
-import { runBatchInWorkers } from '../batch/worker-pool.ts'
+import { runBatchInWorkers } from '../batch/run-batch.ts'
 import { strings } from './strings.ts'
 
 /** Results are written to the store at this interval, because workers report more often. */
@@ -56,9 +56,7 @@ export function runValidationExperiment(
         }
         timer ??= setTimeout(flush, FLUSH_INTERVAL_MS)
       },
-      onWorkerDied: (remaining) => {
-        if (remaining === 0) flush({ status: 'stopped', error: strings.noWorkers() })
-      },
+      onFailed: () => flush({ status: 'stopped', error: strings.noWorkers() }),
       onFinished: () => flush({ status: state.error === undefined ? 'done' : 'stopped' }),
     },
   )

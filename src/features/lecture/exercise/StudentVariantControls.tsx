@@ -1,4 +1,3 @@
-import type { Remote } from 'comlink'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
@@ -15,8 +14,7 @@ import { CommitOnBlurTextField } from '../../../ui/components/form-fields.tsx'
 import { SingleFieldForm } from '../../../ui/components/SingleFieldForm.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
-import { createBatchWorker } from '../../batch/worker-pool.ts'
-import type { BatchWorkerApi } from '../../batch/worker.ts'
+import { runInWorker, type WorkerApi } from '../../../ui/browser/workers.ts'
 import { showFileOrLinkError } from '../../share/link-trust-and-errors.ts'
 import { strings } from './strings.ts'
 
@@ -132,26 +130,24 @@ function CopyResistance({ exercise }: { exercise: ExerciseTemplate }) {
 /** The pause before a computation starts, so that typing does not start a worker for each key. */
 const START_DELAY_MS = 400
 
-/** Runs `compute` in a new worker whenever `input` changes. Returns undefined meanwhile, and null if it fails. */
+/** Runs `compute` in a worker whenever `input` changes. Returns undefined meanwhile, and null if it fails. */
 function useWorkerResult<Result>(
   input: unknown,
-  compute: (api: Remote<BatchWorkerApi>) => Promise<Result>,
+  compute: (api: WorkerApi<'batch'>) => Promise<Result>,
 ): Result | null | undefined {
   const key = JSON.stringify(input)
   const [state, setState] = useState<{ readonly key: string; readonly result: Result | null }>()
   const run = useEffectEvent(compute)
   useEffect(() => {
-    let worker: ReturnType<typeof createBatchWorker> | undefined
+    const controller = new AbortController()
     const start = async () => {
-      worker = createBatchWorker()
-      const result = await worker.guard(run(worker.api)).catch(() => null)
-      worker.terminate()
-      setState({ key, result })
+      const result = await runInWorker('batch', (api) => run(api), controller.signal).catch(() => null)
+      if (!controller.signal.aborted) setState({ key, result })
     }
     const timer = setTimeout(() => void start(), START_DELAY_MS)
     return () => {
       clearTimeout(timer)
-      worker?.terminate()
+      controller.abort()
     }
   }, [key])
   return state?.key === key ? state.result : undefined

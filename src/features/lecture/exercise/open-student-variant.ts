@@ -6,7 +6,7 @@ import { createPlayer } from '../../../runtime/player/player.ts'
 import { webStorageItem } from '../../../ui/browser/web-storage.ts'
 import { createTimeSlicedRun } from '../../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { createBatchWorker } from '../../batch/worker-pool.ts'
+import { runInWorker } from '../../../ui/browser/workers.ts'
 import { assignExerciseToWorkspace } from '../../lesson/exercise-or-scenario-goal.ts'
 import { rememberPreparedLectureRun } from '../lecturer-prepared-run.ts'
 import { strings } from './strings.ts'
@@ -17,9 +17,8 @@ export const storedStudentId = webStorageItem('sessionStorage', 'faultline.stude
 /** Opens the variant of an exercise for `studentId`. If `target` is given, attaches the exercise to it instead. */
 export async function openStudentVariant(part: LecturePart, studentId: string, target?: Workspace): Promise<Workspace> {
   const { protocol, ...exercise } = await loadGoalExercise(part)
-  const { api, guard, terminate } = createBatchWorker()
-  const { authored, say, goal, hint, transform } = await guard(api.deriveVariant(exercise, studentId)).finally(
-    terminate,
+  const { authored, say, goal, hint, transform } = await runInWorker('batch', (api) =>
+    api.deriveVariant(exercise, studentId),
   )
   const origin = { ...authored, subtitle: strings.variantFor({ id: studentId }) }
   const run = createTimeSlicedRun(origin, protocol)

@@ -1,7 +1,6 @@
 import { transfer } from 'comlink'
-import { createWorkerClient } from '../../../ui/browser/worker-client.ts'
+import { reserveWorker } from '../../../ui/browser/workers.ts'
 import { muxWebm, type WebmTrackInfo, type EncodedVideoFrame } from './webm-muxer.ts'
-import type { GifWorkerApi } from './gif-worker.ts'
 
 interface Recorder {
   /** Captures the canvas as the next frame. */
@@ -29,15 +28,14 @@ export const gifFormat: VideoFormat = {
   maxDurationMs: 15_000,
   scale: 0.75,
   open: (canvas) => {
-    const worker = new Worker(new URL('./gif-worker.ts', import.meta.url), { type: 'module' })
-    const { api, guard, terminate } = createWorkerClient<GifWorkerApi>(worker)
+    const { api, terminate } = reserveWorker('gif')
     const { width, height } = canvas
     return {
       async add() {
         const pixels = canvas.getContext('2d')?.getImageData(0, 0, width, height).data
-        if (pixels) await guard(api.add(transfer(pixels, [pixels.buffer]), GIF_FRAME_MS))
+        if (pixels) await api.add(transfer(pixels, [pixels.buffer]), GIF_FRAME_MS)
       },
-      finish: () => guard(api.finish(width, height)),
+      finish: () => api.finish(width, height),
       close: terminate,
     }
   },

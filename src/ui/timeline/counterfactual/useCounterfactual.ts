@@ -9,8 +9,8 @@ import {
   watchCounterfactual,
   type CounterfactualWatchResult,
 } from './watch-counterfactual.ts'
-import type { CounterfactualLaneDiff } from './lane-diff.ts'
-import type { CounterfactualComparison } from './worker-api.ts'
+import type { CounterfactualLaneDiff } from '../../../view-model/lanes/lane-diff.ts'
+import type { CounterfactualComparison } from '../../../worker/counterfactual.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 
 /** Returns a store that compares the run with and without the last edit. It computes only while it has subscribers. */

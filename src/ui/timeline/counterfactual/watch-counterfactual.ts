@@ -7,10 +7,10 @@ import type { CounterfactualFinding } from '../../../view-model/narration/counte
 import type { Player } from '../../../runtime/player/player.ts'
 import { getUnansweredQuestions } from '../../../runtime/player/lesson-stops.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { createWorkerClient, type WorkerClient } from '../../browser/worker-client.ts'
+import { reserveWorker, type ReservedWorker } from '../../browser/workers.ts'
 import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
-import type { counterfactualWorkerApi, CounterfactualComparison } from './worker-api.ts'
-import type { CounterfactualLaneDiff } from './lane-diff.ts'
+import type { CounterfactualComparison } from '../../../worker/counterfactual.ts'
+import type { CounterfactualLaneDiff } from '../../../view-model/lanes/lane-diff.ts'
 
 export interface CounterfactualWatchResult {
   readonly run: Run
@@ -22,11 +22,10 @@ export interface CounterfactualWatchResult {
   readonly perEdit?: readonly CounterfactualFinding[]
 }
 
-type Client = WorkerClient<typeof counterfactualWorkerApi>
+type Client = ReservedWorker<'counterfactual'>
 
 const createMainThreadClient = async (): Promise<Client> => ({
-  api: (await import('./worker-api.ts')).counterfactualWorkerApi as unknown as Client['api'],
-  guard: async (call) => call,
+  api: (await import('../../../worker/counterfactual.ts')).api as unknown as Client['api'],
   terminate: () => undefined,
 })
 
@@ -69,13 +68,11 @@ export function watchCounterfactual(player: Player, onResult: (result: Counterfa
 
   /** Loads `run` into the worker if needed, then calls `request`. Falls back to the main thread on error. */
   const query = async <Result>(run: Run, request: (target: Client) => Promise<Result>): Promise<Result> => {
-    client ??= createWorkerClient<typeof counterfactualWorkerApi>(
-      new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
-    )
+    client ??= reserveWorker('counterfactual')
     try {
       if (run !== loadedRun) {
         cached = undefined
-        await client.guard(client.api.load(run.plan.scenario, run.plan.authored))
+        await client.api.load(run.plan.scenario, run.plan.authored)
         loadedRun = run
       }
       return await request(client)
@@ -90,12 +87,12 @@ export function watchCounterfactual(player: Player, onResult: (result: Counterfa
   }
 
   const compute = (run: Run, moment: RunMoment): Promise<CounterfactualWatchResult> =>
-    query(run, async ({ api, guard }) => {
-      const comparison = await guard(api.compareAt(moment))
+    query(run, async ({ api }) => {
+      const comparison = await api.compareAt(moment)
       const { at } = getFurthestPlayedMoment(player)
       const unanswered = getUnansweredQuestions(run.plan, player.session())
       const key = `${at} ${unanswered.length}`
-      if (cached?.key !== key) cached = { key, laneDiff: await guard(api.getLaneDiff(at, unanswered)) }
+      if (cached?.key !== key) cached = { key, laneDiff: await api.getLaneDiff(at, unanswered) }
       return { run, moment, comparison, laneDiff: cached.laneDiff }
     })
 
@@ -103,7 +100,7 @@ export function watchCounterfactual(player: Player, onResult: (result: Counterfa
     const edits = getUserEditsUpTo(result.run.plan, result.moment.at)
     const perEdit: CounterfactualFinding[] = []
     for (let index = 0; index < edits.length && edits.length > 1; index++) {
-      const finding = await query(result.run, ({ api, guard }) => guard(api.findEffect(index, result.moment)))
+      const finding = await query(result.run, ({ api }) => api.findEffect(index, result.moment))
       if (!isCurrent()) return
       if (finding) perEdit.push(finding)
     }

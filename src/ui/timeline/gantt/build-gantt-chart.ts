@@ -9,7 +9,7 @@ import { getMergedDiagnosticLog } from '../../../view-model/scene/logs/merged-di
 import { getScenarioRoleName, formatRoleLabel, formatNodeStatus } from '../../../view-model/scene/node-model.ts'
 import { getLaneRoleSpans, type LaneRoleSpan } from '../../../view-model/scene/spacetime/lane-role-spans.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { getTimelineClientCalls, type TimelineClientCall } from '../lanes/lane-calls.ts'
+import { getTimelineClientCalls, type TimelineClientCall } from '../../../view-model/lanes/lane-calls.ts'
 import type { TimeAxisRange } from '../pane/time-axis.ts'
 import { formatGanttChartDuration } from './time-units.ts'
 import { strings } from './strings.ts'

@@ -1,8 +1,8 @@
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { ViolationIcon } from '../../components/Icon.tsx'
-import type { CounterfactualLaneDiff } from '../counterfactual/lane-diff.ts'
+import type { CounterfactualLaneDiff } from '../../../view-model/lanes/lane-diff.ts'
 import { ClientResponseTickMarks, NodeRoleBandsView } from './NodeTimelineRow.tsx'
-import type { TimelineLane } from './build-lanes.ts'
+import type { TimelineLane } from '../../../view-model/lanes/build-lanes.ts'
 import type { LaneAnnotationProps } from './lane-layout.ts'
 import { strings } from './strings.ts'
 

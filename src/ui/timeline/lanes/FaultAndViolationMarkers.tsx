@@ -1,7 +1,7 @@
 import { describeIntervention } from '../../../view-model/scene/intervention-labels.ts'
 import { getPartitionHealTime } from '../../../view-model/scene/fault-intervals.ts'
 import { Icon, ViolationIcon } from '../../components/Icon.tsx'
-import type { TimelineLanesModel } from './build-lanes.ts'
+import type { TimelineLanesModel } from '../../../view-model/lanes/build-lanes.ts'
 import { interventionIcons } from './intervention-icons.ts'
 import { partitionZigzagPath } from './lane-svg-paths.ts'
 import type { LaneAnnotationProps } from './lane-layout.ts'

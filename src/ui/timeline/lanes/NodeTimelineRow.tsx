@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import type { TimelineLane } from './build-lanes.ts'
+import type { TimelineLane } from '../../../view-model/lanes/build-lanes.ts'
 import { buildResponseTicksPath, buildCallDurationsPath } from './lane-svg-paths.ts'
 import type { LaneSizes } from './lane-layout.ts'
 

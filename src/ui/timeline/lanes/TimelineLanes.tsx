@@ -27,7 +27,7 @@ import { NodeTimelineRow } from './NodeTimelineRow.tsx'
 import { FaultAndViolationMarkers } from './FaultAndViolationMarkers.tsx'
 import { Playhead, UnplayedTimelineMask } from './Playhead.tsx'
 import { LARGE_LANE_SIZES, getMaxLanes, getLaneLayout, COMPACT_LANE_SIZES, DEFAULT_LANE_SIZES } from './lane-layout.ts'
-import { buildTimelineLanes, type TimelineLanesModel } from './build-lanes.ts'
+import { buildTimelineLanes, type TimelineLanesModel } from '../../../view-model/lanes/build-lanes.ts'
 import './lanes.css'
 
 const COMPACT_QUERY = '(max-width: 999px)'

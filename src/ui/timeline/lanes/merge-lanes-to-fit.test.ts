@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { mergeLanesToFit } from './merge-lanes-to-fit.ts'
-import type { TimelineLane } from './build-lanes.ts'
-import type { NodeRoleTimelineBand } from './role-bands.ts'
+import type { TimelineLane } from '../../../view-model/lanes/build-lanes.ts'
+import type { NodeRoleTimelineBand } from '../../../view-model/lanes/role-bands.ts'
 
 const server = (number: number, ...roles: readonly NodeRoleTimelineBand['role'][]): TimelineLane => ({
   node: `n${number}`,

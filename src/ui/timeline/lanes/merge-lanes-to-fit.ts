@@ -1,5 +1,5 @@
 import { groupBy } from '../../../lib/lists.ts'
-import type { TimelineLane } from './build-lanes.ts'
+import type { TimelineLane } from '../../../view-model/lanes/build-lanes.ts'
 import { strings } from './strings.ts'
 
 /**

@@ -7,7 +7,7 @@ import { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagr
 import { getLaneRoleAt, getLaneRoleSpans } from '../../../view-model/scene/spacetime/lane-role-spans.ts'
 import { getLeadershipIntervalsUpTo } from '../../../view-model/narration/counterfactual/user-visible-run-state.ts'
 import { Run } from '../../../runtime/run.ts'
-import { buildTimelineLanes } from './build-lanes.ts'
+import { buildTimelineLanes } from '../../../view-model/lanes/build-lanes.ts'
 
 const protocols = await Promise.all(protocolIds.map(loadProtocolById))
 

@@ -1,11 +1,11 @@
-import { isEndlessRun } from '../../../core/engine/extend-run.ts'
-import { getUserScriptEdits, getEditInterventions } from '../../../core/engine/user-script-edits.ts'
-import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { Intervention, InterventionKind } from '../../../core/engine/interventions.ts'
-import { getRoleChanges } from '../../../core/engine/role-history.ts'
-import { isManualDeliveryMove } from '../../../core/engine/manual-delivery-moves.ts'
-import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
-import type { Run } from '../../../runtime/run.ts'
+import { isEndlessRun } from '../../core/engine/extend-run.ts'
+import { getUserScriptEdits, getEditInterventions } from '../../core/engine/user-script-edits.ts'
+import type { Micros, NodeId } from '../../core/engine/protocol.ts'
+import type { Intervention, InterventionKind } from '../../core/engine/interventions.ts'
+import { getRoleChanges } from '../../core/engine/role-history.ts'
+import { isManualDeliveryMove } from '../../core/engine/manual-delivery-moves.ts'
+import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
+import type { Run } from '../../runtime/run.ts'
 import {
   getFaultStartAndEndEvents,
   isFaultMaskedByDowntime,
@@ -13,10 +13,10 @@ import {
   getDownOrPausedAtEvent,
   getPartitionIntervals,
   type NetworkPartitionInterval,
-} from '../../../view-model/scene/fault-intervals.ts'
-import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
-import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
-import type { SpoilerHiddenNodes } from '../../../runtime/player/spoilers.ts'
+} from '../scene/fault-intervals.ts'
+import { getNodeName } from '../scene/format-names-and-times.ts'
+import { getRunVerdictSummary } from '../narration/verdict-summary.ts'
+import type { SpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
 import { getTimelineViolationMarkers, type TimelineViolationMarker } from './violation-marks.ts'
 import { getTimelineClientCalls, type TimelineClientCall } from './lane-calls.ts'
 import { getNodeRoleTimelineBands, type NodeRoleTimelineBand } from './role-bands.ts'

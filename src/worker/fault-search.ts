@@ -1,13 +1,12 @@
-import { expose } from 'comlink'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import type { ExerciseSpec } from '../../runtime/exercise-grading/grade.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
+import { loadProtocolFor } from '../content/protocol-registry.ts'
+import type { ExerciseSpec } from '../runtime/exercise-grading/grade.ts'
 import {
   searchForViolation,
   type FaultSearchProgress,
   type FaultSearchRequest,
-} from '../../runtime/fault-search/search.ts'
-import { findSimplestGoalSolution } from '../../runtime/fault-search/goal-solver.ts'
+} from '../runtime/fault-search/search.ts'
+import { findSimplestGoalSolution } from '../runtime/fault-search/goal-solver.ts'
 
 /** Receives progress updates from the worker that searches for faults that violate a guarantee. */
 
@@ -56,7 +55,4 @@ async function findSolution(exercise: ExerciseSpec, seed: number, report: FaultS
   })
 }
 
-const api = { findViolation, findSolution }
-export type FaultSearchWorkerApi = typeof api
-
-expose(api)
+export const api = { findViolation, findSolution }

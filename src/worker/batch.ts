@@ -1,14 +1,13 @@
-import { expose } from 'comlink'
-import { InputLimitExceededError } from '../../core/engine/scenario-errors.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { InputLimitExceededError } from '../core/engine/scenario-errors.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
+import { loadProtocolFor } from '../content/protocol-registry.ts'
 import {
   deriveStudentVariant,
   sampleStudentVariants,
   type ExerciseTemplate,
-} from '../../runtime/exercise-grading/student-variant.ts'
-import { runWithSeed, type BatchRunOutcome } from '../../runtime/batch/run-outcome.ts'
-import { extendedRunBudget } from '../../core/engine/run-budget.ts'
+} from '../runtime/exercise-grading/student-variant.ts'
+import { runWithSeed, type BatchRunOutcome } from '../runtime/batch/run-outcome.ts'
+import { extendedRunBudget } from '../core/engine/run-budget.ts'
 
 /** How long the worker simulates before it returns the results so far. */
 const TIME_SLICE_MS = 80
@@ -34,13 +33,20 @@ export interface BatchRunError {
   readonly scenarioIndex: number
   readonly seed: number
   readonly reason: string
+  /** True if the run exceeded the step limit, so that the scenario's other seeds are not worth trying. */
+  readonly isOverLimit: boolean
 }
 
-/** Scenarios that exceeded the step limit, by index. Never reset, because a worker serves only one batch. */
-const abandoned = new Map<number, BatchRunError>()
-
-/** Simulates every `stride`-th seed of the batch, starting at offset `from`, for about `TIME_SLICE_MS`. */
-async function runSlice(batch: BatchRequest, from: number, stride: number): Promise<BatchSliceResult> {
+/**
+ * Simulates every `stride`-th seed of the batch, starting at offset `from`, for about `TIME_SLICE_MS`. `abandoned` has the
+ * scenarios that have exceeded the step limit, by index.
+ */
+async function runSlice(
+  batch: BatchRequest,
+  from: number,
+  stride: number,
+  abandoned: Map<number, BatchRunError>,
+): Promise<BatchSliceResult> {
   const { scenarios, firstSeed, seedCount, maxSteps = extendedRunBudget.maxSteps } = batch
   const budget = { ...extendedRunBudget, maxSteps }
   const protocol = await loadProtocolFor(scenarios[0] ?? { protocol: '' })
@@ -56,8 +62,9 @@ async function runSlice(batch: BatchRequest, from: number, stride: number): Prom
         if (known) failures.push(known)
         else outcomes[index]?.push(runWithSeed(seed, scenario, protocol, budget))
       } catch (error) {
-        const failure = { scenarioIndex: index, seed, reason: error instanceof Error ? error.message : String(error) }
-        if (error instanceof InputLimitExceededError) abandoned.set(index, failure)
+        const reason = error instanceof Error ? error.message : String(error)
+        const failure = { scenarioIndex: index, seed, reason, isOverLimit: error instanceof InputLimitExceededError }
+        if (failure.isOverLimit) abandoned.set(index, failure)
         failures.push(failure)
       }
     }
@@ -71,7 +78,4 @@ const deriveVariant = async (exercise: ExerciseTemplate, studentId: string) =>
 const sampleVariants = async (exercise: ExerciseTemplate, studentIds: readonly string[]) =>
   sampleStudentVariants(exercise, studentIds, await loadProtocolFor(exercise.authored))
 
-const api = { runSlice, deriveVariant, sampleVariants }
-export type BatchWorkerApi = typeof api
-
-expose(api)
+export const api = { runSlice, deriveVariant, sampleVariants }

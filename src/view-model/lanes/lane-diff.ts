@@ -1,10 +1,10 @@
-import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
-import { getCounterfactualPairAt } from '../../../view-model/narration/counterfactual/run-pair.ts'
-import { resolveLessonStopMoments } from '../../../runtime/player/lesson-stops.ts'
-import type { Run } from '../../../runtime/run.ts'
-import type { TimelineViolationMarker } from '../lanes/violation-marks.ts'
-import { buildTimelineLanes, type TimelineLane } from '../lanes/build-lanes.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import type { LessonStop } from '../../core/engine/scenario-schema.ts'
+import { getCounterfactualPairAt } from '../narration/counterfactual/run-pair.ts'
+import { resolveLessonStopMoments } from '../../runtime/player/lesson-stops.ts'
+import type { Run } from '../../runtime/run.ts'
+import type { TimelineViolationMarker } from './violation-marks.ts'
+import { buildTimelineLanes, type TimelineLane } from './build-lanes.ts'
 
 /** The timeline rows that would look different if the user had not made their last edit, such as a crash. */
 export interface CounterfactualLaneDiff {

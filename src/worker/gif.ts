@@ -1,10 +1,9 @@
-import { expose } from 'comlink'
 import { encode } from 'modern-gif'
 
 const frames: { data: ImageDataArray; delay: number }[] = []
 
 /** Encodes a GIF in a worker, because building the palette from all frames is slow. */
-const encoder = {
+export const api = {
   /** Adds a frame, or extends the previous one if they are identical. */
   add(data: ImageDataArray, durationMs: number): void {
     const last = frames.at(-1)
@@ -19,7 +18,3 @@ const isSame = (a: ImageDataArray, b: ImageDataArray): boolean => {
   const [pixelsA, pixelsB] = [new Uint32Array(a.buffer), new Uint32Array(b.buffer)]
   return pixelsA.every((pixel, index) => pixel === pixelsB[index])
 }
-
-export type GifWorkerApi = typeof encoder
-
-expose(encoder)

@@ -1,16 +1,12 @@
-import type { DurabilityByWrite } from '../../../core/checkers/write-durability.ts'
-import { createOpKindLookup, opKindObservesState } from '../../../core/checkers/operation-predicates.ts'
-import type { VerdictEvidence, Verdict } from '../../../core/checkers/verdict.ts'
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { OpSemantics } from '../../../core/engine/op-semantics.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import {
-  wasResponseAwaited,
-  type OperationRecord,
-  type WorldSnapshot,
-} from '../../../core/engine/world-snapshot-types.ts'
-import { getMedianInterServerDelay } from '../../../view-model/scene/median-network-delay.ts'
-import { isNoEffectResponse } from '../../../view-model/scene/format-requests.ts'
+import type { DurabilityByWrite } from '../../core/checkers/write-durability.ts'
+import { createOpKindLookup, opKindObservesState } from '../../core/checkers/operation-predicates.ts'
+import type { VerdictEvidence, Verdict } from '../../core/checkers/verdict.ts'
+import type { Micros } from '../../core/engine/protocol.ts'
+import type { OpSemantics } from '../../core/engine/op-semantics.ts'
+import type { RunPlan } from '../../core/engine/run-plan.ts'
+import { wasResponseAwaited, type OperationRecord, type WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
+import { getMedianInterServerDelay } from '../scene/median-network-delay.ts'
+import { isNoEffectResponse } from '../scene/format-requests.ts'
 
 /** Status of a call. `bad`: its write is lost or at risk, or it violated a guarantee. `none`: rejected or unknown. */
 type CallStatus = 'ok' | 'bad' | 'none' | 'waits'

@@ -1,24 +1,24 @@
-import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../../core/checkers/history.ts'
+import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../core/checkers/history.ts'
 import {
   decideHistoryConsistency,
   type HistoryCheckResult,
   type HistoryVerdict,
-} from '../../core/checkers/check-history.ts'
+} from '../core/checkers/check-history.ts'
 import {
   getVerdictSummary,
   withVerdictExplanation,
   isLazilyExplainedViolation,
-} from '../../core/checkers/linearizability/result.ts'
-import { formatImportedCall } from '../../core/checkers/imported-history-labels.ts'
-import type { InferredHistorySettings } from '../../core/history-formats/build-imported-history.ts'
-import type { SkippedHistoryLines } from '../../core/history-formats/jepsen-event.ts'
+} from '../core/checkers/linearizability/result.ts'
+import { formatImportedCall } from '../core/checkers/imported-history-labels.ts'
+import type { InferredHistorySettings } from '../core/history-formats/build-imported-history.ts'
+import type { SkippedHistoryLines } from '../core/history-formats/jepsen-event.ts'
 import {
   readHistoryFiles,
   readNthHistoryInFiles,
   type TextFile,
   type SkippedHistoryFile,
-} from '../../core/history-formats/read-history.ts'
-import type { ImportedHistory } from '../../core/history-formats/raw-history.ts'
+} from '../core/history-formats/read-history.ts'
+import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
 
 /** The user's choice of data model (such as a register) and initial value, replacing those in the file. */
 export interface HistoryModelOverrides {
@@ -174,3 +174,5 @@ export function getLinesWithContext(
       return [{ number, text: line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)} …` : line }]
     })
 }
+
+export const api = new HistoryFileChecker()

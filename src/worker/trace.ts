@@ -1,17 +1,16 @@
-import { expose } from 'comlink'
-import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
+import { untrustedInputLimits } from '../core/engine/input-limits.ts'
 import {
   countVectorClockEntries,
   inferShivizMessages,
   mergeShivizLogs,
   splitShivizRuns,
   type ShivizLog,
-} from '../../core/history-formats/read-shiviz.ts'
+} from '../core/history-formats/read-shiviz.ts'
 import {
   findImpossibleVectorClocks,
   type ImpossibleVectorClockPair,
-} from '../../core/history-formats/shiviz-clock-analysis.ts'
-import { decodeShivizLink } from '../../runtime/share-link/trace-link.ts'
+} from '../core/history-formats/shiviz-clock-analysis.ts'
+import { decodeShivizLink } from '../runtime/share-link/trace-link.ts'
 
 export interface ParsedShivizTrace {
   /** The name of the run. Absent if the files contain a single run. */
@@ -57,6 +56,4 @@ function parseFiles(texts: readonly string[]): readonly ParsedShivizTrace[] {
   }))
 }
 
-export type TraceParserWorkerApi = typeof parseTraces
-
-expose(parseTraces)
+export const api = { parseTraces }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { runGraderJob, terminateGraderWorkers } from './grader-pool.ts'
+import { reserveWorker, runInWorker } from './workers.ts'
 
 const CORES = 2
 
@@ -19,14 +19,14 @@ class FakeWorker extends EventTarget {
 const countAlive = () => workers.filter(({ terminate }) => terminate.mock.calls.length === 0).length
 
 /** Submits a job that runs until its `end` is called. */
-function submitJob(signal?: AbortSignal) {
+function submitJob(signal?: AbortSignal, service: 'challenge' | 'gradebook' = 'challenge') {
   const job = { hasStarted: false, end: (): void => undefined, status: 'open' }
   const work = () =>
     new Promise<void>((resolve) => {
       job.hasStarted = true
       job.end = resolve
     })
-  void runGraderJob(work, signal).then(
+  void runInWorker(service, work, signal).then(
     () => (job.status = 'done'),
     () => (job.status = 'rejected'),
   )
@@ -47,8 +47,8 @@ beforeEach(() => {
   vi.stubGlobal('navigator', { hardwareConcurrency: CORES })
 })
 
-afterEach(() => {
-  terminateGraderWorkers()
+afterEach(async () => {
+  await vi.runAllTimersAsync()
   vi.useRealTimers()
   vi.unstubAllGlobals()
 })
@@ -65,6 +65,7 @@ test('runs at most one job per core and reuses a freed worker', async () => {
 test('skips a job that is cancelled while queued', async () => {
   const abort = new AbortController()
   const [first, second, stale, fresh] = [submitJob(), submitJob(), submitJob(abort.signal), submitJob()]
+  await flush()
   abort.abort()
   await end(first)
   expect([stale.status, stale.hasStarted, fresh.hasStarted]).toEqual(['rejected', false, true])
@@ -74,25 +75,38 @@ test('skips a job that is cancelled while queued', async () => {
 test("terminates a cancelled job's worker only if the job outlasts the grace period", async () => {
   const abort = new AbortController()
   const [short, endless] = [submitJob(abort.signal), submitJob(abort.signal)]
+  await flush()
   abort.abort()
   await flush()
   expect([short.status, endless.status, countAlive()]).toEqual(['rejected', 'rejected', 2])
   await end(short)
-  await vi.runAllTimersAsync()
+  await vi.advanceTimersByTimeAsync(1000)
   expect(countAlive()).toBe(1)
 })
 
-test('rejects the job of a crashed worker and starts a new worker for the next job', async () => {
-  const [first, second, third] = [submitJob(), submitJob(), submitJob()]
-  workers[0]?.dispatchEvent(new Event('error'))
+test('rejects the call of a crashed worker and starts a new worker for the next job', async () => {
+  const crashed = runInWorker('worksheet', (api) => api.solve(''))
   await flush()
-  expect([first.status, third.hasStarted, workers.length, countAlive()]).toEqual(['rejected', true, 3, CORES])
-  await end(second, third)
+  workers[0]?.dispatchEvent(new Event('error'))
+  await expect(crashed).rejects.toThrow('could not be loaded')
+  const next = submitJob()
+  await flush()
+  expect([next.hasStarted, workers.length, countAlive()]).toEqual([true, 2, 1])
+  await end(next)
 })
 
-test('terminateGraders lets a busy worker finish its job, then terminates it', async () => {
-  const job = submitJob()
-  terminateGraderWorkers()
-  await end(job)
-  expect([job.status, countAlive()]).toEqual(['done', 0])
+test('a service does not wait for the jobs of another service', async () => {
+  const jobs = [submitJob(), submitJob(), submitJob(undefined, 'gradebook')]
+  await flush()
+  expect(jobs.map(({ hasStarted }) => hasStarted)).toEqual([true, true, true])
+  await end(...jobs)
+})
+
+test('terminates an idle worker eventually, unless it has been reserved', async () => {
+  const jobs = [submitJob(), submitJob()]
+  await flush()
+  await end(...jobs)
+  reserveWorker('history')
+  await vi.runAllTimersAsync()
+  expect([workers.length, countAlive()]).toEqual([2, 1])
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { getLinesWithContext, HistoryFileChecker } from './history-file-checker.ts'
+import { getLinesWithContext, HistoryFileChecker } from './history.ts'
 
 const line = (id: string, model: string, ...ops: readonly object[]) => JSON.stringify({ id, model, ops })
 const op = (call: number, f: string, rest: object) => ({ p: 0, f, k: 'x', call, ret: call + 1, ...rest })

@@ -1,21 +1,21 @@
-import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { getUserEditsUpTo } from '../../../core/engine/user-script-edits.ts'
-import type { Micros } from '../../../core/engine/protocol.ts'
-import type { Scenario, LessonStop } from '../../../core/engine/scenario-schema.ts'
-import type { RunMoment } from '../../../core/engine/timeline.ts'
-import { findLastEditEffect, findEditEffect } from '../../../view-model/narration/counterfactual/find-edit-effect.ts'
-import type { CounterfactualFinding } from '../../../view-model/narration/counterfactual/claim-types.ts'
-import { getCounterfactualPairForEdit } from '../../../view-model/narration/counterfactual/run-pair.ts'
-import { Run } from '../../../runtime/run.ts'
+import { loadProtocolFor } from '../content/protocol-registry.ts'
+import { getUserEditsUpTo } from '../core/engine/user-script-edits.ts'
+import type { Micros } from '../core/engine/protocol.ts'
+import type { Scenario, LessonStop } from '../core/engine/scenario-schema.ts'
+import type { RunMoment } from '../core/engine/timeline.ts'
+import { findLastEditEffect, findEditEffect } from '../view-model/narration/counterfactual/find-edit-effect.ts'
+import type { CounterfactualFinding } from '../view-model/narration/counterfactual/claim-types.ts'
+import { getCounterfactualPairForEdit } from '../view-model/narration/counterfactual/run-pair.ts'
+import { Run } from '../runtime/run.ts'
 import {
   getCounterfactualDiff,
   type CounterfactualDiff,
-} from '../../../view-model/narration/counterfactual/diff-verdicts-and-metrics.ts'
-import { getCounterfactualLaneDiff, type CounterfactualLaneDiff } from './lane-diff.ts'
-import { extendedRunBudget } from '../../../core/engine/run-budget.ts'
+} from '../view-model/narration/counterfactual/diff-verdicts-and-metrics.ts'
+import { getCounterfactualLaneDiff, type CounterfactualLaneDiff } from '../view-model/lanes/lane-diff.ts'
+import { extendedRunBudget } from '../core/engine/run-budget.ts'
 
 /** Worker API that replays the current run with and without a user edit, off the main thread. */
-export const counterfactualWorkerApi = {
+export const api = {
   run: undefined as Run | undefined,
 
   async load(scenario: Scenario, authored: Scenario): Promise<void> {

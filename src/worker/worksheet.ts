@@ -1,9 +1,8 @@
-import { expose } from 'comlink'
-import { loadWorksheetCase } from '../../practice/cases/kind-registry.ts'
+import { loadWorksheetCase } from '../practice/cases/kind-registry.ts'
 
-expose({
+export const api = {
   async solve(text: string) {
     const { kind, parsed } = await loadWorksheetCase(text)
     return kind.solve(parsed)
   },
-})
+}

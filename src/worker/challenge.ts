@@ -1,20 +1,18 @@
-import { expose } from 'comlink'
-import { toScenarioProgramFields, ProgramLoadError } from '../../core/engine/user-program-types-and-errors.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import type { CodingChallenge } from '../../content/challenges/challenge.ts'
-import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { gradeChallengeScenario, generateAndGradeRun, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
-import { continueBugSearch, type BugSearchState } from '../../runtime/challenge-grading/search/bug-search.ts'
-import { buildMinimalFailureReport } from '../../view-model/narration/challenges/failure-report.ts'
+import { toScenarioProgramFields, ProgramLoadError } from '../core/engine/user-program-types-and-errors.ts'
+import type { Scenario } from '../core/engine/scenario-schema.ts'
+import type { CodingChallenge } from '../content/challenges/challenge.ts'
+import { loadProtocolFor } from '../content/protocol-registry.ts'
+import { gradeChallengeScenario, generateAndGradeRun, type GradedRun } from '../runtime/challenge-grading/grade.ts'
+import { continueBugSearch, type BugSearchState } from '../runtime/challenge-grading/search/bug-search.ts'
+import { buildMinimalFailureReport } from '../view-model/narration/challenges/failure-report.ts'
 
-/** Web Worker that grades programs. It never yields, so the only way to cancel is to terminate it. */
-
-const graderApi = {
+/** Grades programs. */
+export const api = {
   gradeRun: async (challenge: CodingChallenge, text: string, run: number) =>
     generateAndGradeRun(challenge, await loadProtocolFor(toScenarioProgramFields(text)), run),
   /** Grades the program on the first test run only. Returns `undefined` if the program does not compile. */
   gradeDraft: (challenge: CodingChallenge, text: string): Promise<GradedRun | undefined> =>
-    graderApi.gradeRun(challenge, text, 1).catch((error: unknown) => {
+    api.gradeRun(challenge, text, 1).catch((error: unknown) => {
       if (error instanceof ProgramLoadError) return undefined
       throw error
     }),
@@ -25,6 +23,3 @@ const graderApi = {
   shrink: async (challenge: CodingChallenge, graded: GradedRun) =>
     buildMinimalFailureReport(challenge, await loadProtocolFor(graded.scenario), graded),
 }
-export type GraderWorkerApi = typeof graderApi
-
-expose(graderApi)

@@ -1,4 +1,0 @@
-import { expose } from 'comlink'
-import { counterfactualWorkerApi } from './worker-api.ts'
-
-expose(counterfactualWorkerApi)
