@@ -44,20 +44,12 @@ export function DrawPartitionHint() {
   const misses = useUiStore((ui) => ui.missedGestures)
   if (step !== 'invite' && step !== 'retry' && misses === 0) return null
   return (
-    <svg
-      key={misses}
-      data-replay={misses > 0 || undefined}
-      className="stroke-hint"
-      viewBox="0 0 100 100"
-      preserveAspectRatio="none"
-      aria-hidden="true"
-    >
-      <path d={hintPath} />
-      <g>
-        <path d="M0,0h0" />
-        <path d="M0,0h0" />
-      </g>
-    </svg>
+    <div key={misses} data-replay={misses > 0 || undefined} className="stroke-hint" aria-hidden="true">
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+        <path d={hintPath} />
+      </svg>
+      <div className="stroke-fingertip" />
+    </div>
   )
 }
 
