@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { build } from 'vite'
 import { renderBookDocument, inlineHeadScript, getMarkdownPath } from './config/book-page.js'
 import { cspHash, buildCsp } from './config/csp.js'
+import { loadErrorScript } from './config/load-errors.js'
 import { formerEssayNames, renderFormerBookPage } from './config/redirect-pages.js'
 import { installBlankDom } from './dom-shim.mjs'
 import { root } from './process.mjs'
@@ -51,7 +52,10 @@ async function buildScript() {
 }
 
 // Still images set their sizes in style attributes. That is safe, because we generate all of their markup.
-const csp = buildCsp({ 'script-src': `'self' ${cspHash(inlineHeadScript)}`, 'style-src-attr': "'unsafe-inline'" })
+const csp = buildCsp({
+  'script-src': `'self' ${cspHash(loadErrorScript)} ${cspHash(inlineHeadScript)}`,
+  'style-src-attr': "'unsafe-inline'",
+})
 const assetTags = await buildScript()
 
 installBlankDom()

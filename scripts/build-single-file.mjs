@@ -5,6 +5,7 @@ import { gzipSync } from 'node:zlib'
 import { build } from 'vite'
 import { inlineQuickJsPlugin } from './config/inline-quickjs.js'
 import { cspHash, buildCsp, reactAriaStyleHash, wasmEvalSource } from './config/csp.js'
+import { loadErrorScript } from './config/load-errors.js'
 import { root } from './process.mjs'
 
 const workerPattern = /new Worker\(new URL\('(\.[^']+)', import\.meta\.url\), \{ type: 'module' \}\)/
@@ -74,7 +75,7 @@ function inlineIntoHtml(html, code, css) {
   const script = escapeScript(code)
   const icon = readFileSync(join(root, 'public/icon.svg')).toString('base64')
   const directives = {
-    'script-src': `${cspHash(script)} ${wasmEvalSource}`,
+    'script-src': `${cspHash(loadErrorScript)} ${cspHash(script)} ${wasmEvalSource}`,
     'style-src': `${cspHash(css)} ${reactAriaStyleHash}`,
     'img-src': 'data: blob:',
     'font-src': 'data:',
@@ -98,7 +99,7 @@ function inlineIntoHtml(html, code, css) {
     [/<link rel="stylesheet"[^>]*>/, `<style>${css}</style>`],
     [
       /<script type="module"[^>]*><\/script>/,
-      `${inlineAsset('pictures', 'pictures.json')}${inlineAsset('book', 'book/chapters.json')}<script type="module">${script}</script>`,
+      `<script>${loadErrorScript}</script>${inlineAsset('pictures', 'pictures.json')}${inlineAsset('book', 'book/chapters.json')}<script type="module">${script}</script>`,
     ],
   ]
   return changes.reduce((page, [pattern, replacement]) => {

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { appChunks } from './config/chunks.js'
 import { cspHash } from './config/csp.js'
 import { renderInlineScript } from './config/inline-script.js'
+import { loadErrorScript } from './config/load-errors.js'
 import { getRootHref, renderMetadata } from './config/page-head.js'
 import { chunkListFile, findChunksWithImports } from './config/preload.js'
 
@@ -68,10 +69,13 @@ export function loadPageTemplate(folder) {
     /** @type {[pattern: RegExp, replace: (match: string) => string][]} */
     const changes = [
       [/\s*<meta name="description"[^>]*>/, () => ''],
-      [/script-src &#39;self&#39;/, (match) => `${match} ${cspHash(script)}`],
+      [/script-src &#39;self&#39;/, (match) => `${match} ${cspHash(loadErrorScript)} ${cspHash(script)}`],
       [/style-src &#39;self&#39;/, (match) => `${match} ${cspHash(styles)}`],
-      [/<base [^>]*>/, () => `<base href="${getRootHref(page.path)}"><script>${script}</script>`],
-      // Installed service workers and open tabs recognize the app by the title in the comment.
+      [
+        /<base [^>]*>/,
+        () => `<base href="${getRootHref(page.path)}"><script>${loadErrorScript}</script><script>${script}</script>`,
+      ],
+      // Open tabs recognize the app by the title in the comment.
       [
         /<title>Faultline<\/title>/,
         (match) => `${renderMetadata(page)}${isRoot ? `<!-- ${match} -->` : ''}${links}<style>${styles}</style>`,

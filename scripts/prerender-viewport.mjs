@@ -6,7 +6,7 @@ import { Window } from 'happy-dom'
 import { installDomGlobals } from './dom-shim.mjs'
 import { root } from './process.mjs'
 
-const TIMEOUT_MS = 20_000
+const TIMEOUT_MS = 300_000
 
 const [innerWidth = 0, innerHeight = 0, width = 0, height = 0] = process.argv.slice(2).map(Number)
 const page = readFileSync(join(root, 'dist/index.html'), 'utf8')

@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
 /** The HTML document around a book page, for both the build and the dev server. */
 import { fileURLToPath } from 'node:url'
+import { loadErrorScript } from './load-errors.js'
 import { freezeBase, getRootHref, renderMetadata, toInlineScript } from './page-head.js'
 import { formerEssayNames } from './redirect-pages.js'
 
@@ -36,6 +37,7 @@ export const renderBookDocument = ({ path, body, figureData }, sitePages, assetT
 <meta charset="utf-8">
 ${csp ? `<meta http-equiv="Content-Security-Policy" content="${csp}">` : ''}
 <base href="${getRootHref(path)}">
+<script>${loadErrorScript}</script>
 <script>${inlineHeadScript}</script>
 ${assetTags}
 <meta name="viewport" content="width=device-width, initial-scale=1">

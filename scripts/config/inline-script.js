@@ -66,19 +66,6 @@ function preloadScripts({ withoutLink, withLink }) {
     document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', crossOrigin: '', href }))
 }
 
-function reportFailedDownload() {
-  const show = () => document.getElementById('load-error')?.removeAttribute('hidden')
-  addEventListener(
-    'error',
-    ({ target }) => {
-      if (!(target instanceof HTMLScriptElement && target.type === 'module')) return
-      show()
-      addEventListener('DOMContentLoaded', show)
-    },
-    true,
-  )
-}
-
 /** Records input and shows feedback to it until the app is ready. See `EarlyInput` in `src/ui/browser/early-input.ts`. */
 function recordInput() {
   const controller = new AbortController()
@@ -136,7 +123,7 @@ function recordInput() {
   listen('pointercancel', release)
   /** True if the keys are text for the search field, which only the app has. */
   let isSearching = location.pathname.endsWith('/search/')
-  const hasFailed = () => document.querySelector('#load-error:not([hidden])') !== null
+  const hasFailed = () => 'loadError' in document.documentElement.dataset
   listen('click', (event, target) => {
     // Following the link would lose the keys that are typed until the next document arrives.
     const isPlainClick = !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey)
@@ -171,8 +158,5 @@ export const renderInlineScript = (isHomePage, preloads) =>
   [
     toInlineScript(freezeBase, hideStaleMarkup),
     `(${preloadScripts.toString()})(${JSON.stringify(preloads)})`,
-    toInlineScript(...(isHomePage ? [showReturningVisitorsPage] : []), reportFailedDownload, recordInput),
-  ]
-    .join(';')
-    // Remove the comments and the indentation.
-    .replaceAll(/^\s*(?:\/\/.*|\/\*\*.*\*\/$)?\s*/gm, '')
+    toInlineScript(...(isHomePage ? [showReturningVisitorsPage] : []), recordInput),
+  ].join(';')

@@ -54,5 +54,12 @@ export function freezeBase() {
   if (base) base.href = new URL(base.getAttribute('href') ?? '', location.href).href
 }
 
-/** Returns the text of an inline script that calls these functions. @param {(() => unknown)[]} functions */
-export const toInlineScript = (...functions) => functions.map((run) => `(${run.toString()})()`).join(';')
+/**
+ * Returns the text of an inline script that calls these functions, without their comments and indentation.
+ * @param {(() => unknown)[]} functions
+ */
+export const toInlineScript = (...functions) =>
+  functions
+    .map((run) => `(${run.toString()})()`)
+    .join(';')
+    .replaceAll(/^\s*(?:\/\/.*|\/\*\*.*\*\/$)?\s*/gm, '')

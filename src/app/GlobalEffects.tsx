@@ -8,7 +8,8 @@ import { ToastBar } from '../ui/notifications/ToastBar.tsx'
 import { syncPlayerNarrationMode } from '../features/lesson/store.ts'
 import { RunAnnouncerLiveRegion } from '../ui/live-region/RunAnnouncerLiveRegion.tsx'
 import { StageTargetMenu } from '../ui/stage/menu/StageTargetMenu.tsx'
-import { enableOfflineCache, watchForOutdatedAppVersion } from '../features/saved-work/offline/service-worker-client.ts'
+import { enableOfflineCache } from '../features/saved-work/offline/offline-cache.ts'
+import { isLoadErrorShown } from '../ui/browser/load-error.ts'
 import { trackLearnerProgress, syncProgressAcrossTabs } from '../features/lesson/progress/store.ts'
 import { persistLecturePosition } from '../features/lecture/playback/position-sync.ts'
 import { trackCurrentSlide } from '../features/lecture/playback/sync-slide-with-player.ts'
@@ -45,8 +46,7 @@ export function GlobalEffects() {
   const isTextSlide = useTextSlide(workspace) !== undefined
   useEffect(installFocusRestorer, [])
   useEffect(toastUncaughtErrors, [])
-  useEffect(enableOfflineCache, [])
-  useEffect(watchForOutdatedAppVersion, [])
+  useEffect(() => void enableOfflineCache(), [])
   useEffect(syncProgressAcrossTabs, [])
   useEffect(() => openTraitorTabOnTurn(workspace.player), [workspace])
   useEffect(() => trackCurrentSlide(workspace), [workspace])
@@ -96,6 +96,7 @@ function toastUncaughtErrors(): () => void {
   const report = (error: unknown, source = '') => {
     if (!(error instanceof Error) || !source.includes(location.origin)) return
     const text = describeError(error)
+    if (text === strings.unexpectedError() && isLoadErrorShown()) return
     if (useUiStore.getState().toast?.text !== text) useUiStore.getState().showToast({ text })
   }
   addEventListener('error', ({ error, filename }) => report(error, filename), { signal })

@@ -8,8 +8,6 @@ export const strings = defineStrings('page', {
   computing: 'Simulating the run',
   recordingRun: 'Preparing the run',
   whatIsHappening: 'Caption',
-  chunkLoadFailed: 'Part of the page failed to load. Your run is not affected.',
-  tryAgain: 'Try again',
   playbackFailed: 'The run cannot continue from here. Rewind, or undo your last change.',
   actionApplied: '{action}.',
   actionForkedRun: '{action}. This starts run {id}. The other runs are kept.',

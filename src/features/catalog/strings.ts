@@ -101,8 +101,8 @@ export const strings = defineStrings('library', {
   gradeHomework: 'Grade homework',
   setQuestions: 'Set homework or exam questions',
   elsewhere: 'Embedding and offline use',
-  elsewhereHint: 'To embed a run in your own page, open its scenario and choose Share.',
-  downloadOffline: 'Download for offline use',
+  elsewhereHint:
+    'To embed a run in your own page, open its scenario and choose Share. For offline use, save the whole site.',
 
   readEssay: 'Read the chapter',
   essayDescription: 'An introduction to the topic, with interactive figures in which you can inject faults.',

@@ -15,7 +15,7 @@ import { getTopLevelPage } from '../catalog/site-pages.ts'
 import { strings } from '../catalog/strings.ts'
 import { universityCourses, type UniversityCourse } from '../catalog/university-course-topics.ts'
 import { UnreadableSavesNotice } from '../saved-work/UnreadableSavesNotice.tsx'
-import { downloadOfflineApp } from '../share/DownloadOfflineAppSection.tsx'
+import { OfflineButtons } from '../share/DownloadOfflineAppSection.tsx'
 import { openLectureInEditor } from './editor/editor-store.ts'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
 import { UniversityCourseLectureList, LatestLectureBanner, LectureCard, LectureRow } from './LectureLists.tsx'
@@ -94,9 +94,7 @@ export function TeachPage({ hasLiveVoting, onStart }: TeachPageProps) {
         )}
         {!isSingleFileBuild && (
           <Tool title={strings.elsewhere()} hint={strings.elsewhereHint()}>
-            <button type="button" className="site-chip" onClick={() => void downloadOfflineApp()}>
-              {strings.downloadOffline()}
-            </button>
+            <OfflineButtons />
           </Tool>
         )}
         <Tool title={strings.followSyllabus()} hint={strings.followSyllabusHint()} className="basis-md">

@@ -8,8 +8,6 @@ import {
 } from '../../practice/questions/question-registry.ts'
 import type { QuestionType } from '../../practice/questions/question-type.ts'
 import { markPagePartLoading } from '../../ui/browser/page-ready-marker.ts'
-import { useUiStore } from '../../ui/state/ui-store.ts'
-import { strings as uiStrings } from '../../ui/strings.ts'
 import { useAttemptLog } from './attempt-store.ts'
 
 /** The loaded types by `<id>/<version>`. `null` marks a version that does not exist. */
@@ -23,9 +21,6 @@ async function loadIntoCache(keys: readonly string[]): Promise<void> {
       return [key, (await loadQuestionType(id, Number(version))) ?? null] as const
     })
     useTypeCache.setState(Object.fromEntries(await Promise.all(types)))
-  } catch {
-    const retry = { label: uiStrings.tryAgain(), onClick: () => void loadIntoCache(keys) }
-    useUiStore.getState().setNotice({ text: uiStrings.chunkLoadFailed(), actions: [retry] })
   } finally {
     markLoaded()
   }

@@ -13,7 +13,6 @@ import { changeProtocolSetting } from '../../ui/state/change-setting.ts'
 import { WIDE_SCREEN_QUERY } from '../../ui/state/inspector-actions.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '../../ui/state/usePlayer.ts'
-import { strings as pageStrings } from '../../ui/strings.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 import type { PseudocodeLineOutcome } from '../../view-model/scene/pseudocode/evaluate-step.ts'
 import { isPseudocodeLineDisabled, type PseudocodeLine } from '../../view-model/scene/pseudocode/parse-pseudocode.ts'
@@ -42,15 +41,9 @@ export function AlgorithmTab() {
   const [loaded, setLoaded] = useState<{ id: string; pseudocode: Pseudocode | undefined }>()
   useEffect(() => {
     let isCurrent = true
-    const load = (): void =>
-      void loadPseudocode(id)
-        .then((pseudocode) => isCurrent && setLoaded({ id, pseudocode }))
-        .catch(() => {
-          const actions = [{ label: pageStrings.tryAgain(), onClick: load }]
-          useUiStore.getState().setNotice({ text: pageStrings.chunkLoadFailed(), actions })
-        })
-        .finally(markPagePartLoading())
-    load()
+    void loadPseudocode(id)
+      .then((pseudocode) => isCurrent && setLoaded({ id, pseudocode }))
+      .finally(markPagePartLoading())
     return () => void (isCurrent = false)
   }, [id])
   return loaded?.id === id && loaded.pseudocode && <Algorithm key={id} pseudocode={loaded.pseudocode} />

@@ -15,7 +15,7 @@ import { computeRunChecksum } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { saveTabAutosaveSlot } from './tab-reload-state.ts'
 import { useSavedWork } from './saved-work-store.ts'
-import { reportStorageError } from './storage-errors.ts'
+import { hasStorageFailed, reportStorageError } from './storage-errors.ts'
 import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
 import { hasAnsweredAnyQuestion, withLearnerAnswers } from './workspace-file.ts'
 
@@ -179,6 +179,9 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
     },
     { signal },
   )
+  // Without an autosave, a reload would lose the work, so the browser asks first.
+  const isAtRisk = () => hasStorageFailed() && hasUnsavedChanges(workspace)
+  addEventListener('beforeunload', (event) => void (isAtRisk() && event.preventDefault()), { signal })
   document.addEventListener('visibilitychange', () => document.hidden && void tryWrite(), { signal })
   const unsubscribers = [
     player.subscribe(writeSoon),

@@ -1,3 +1,5 @@
+import { create } from 'zustand'
+import { cacheWholeSite, supportsServiceWorker } from '../../ui/browser/service-worker.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
@@ -5,8 +7,40 @@ import { strings as shareStrings } from './strings.ts'
 import { downloadStandalonePage, singleFileBuildUrl } from '../saved-work/offline/download-standalone-page.ts'
 import { strings } from '../saved-work/offline/strings.ts'
 
-export async function downloadOfflineApp(): Promise<void> {
+async function saveFile(): Promise<void> {
   if (!(await downloadStandalonePage('', ''))) useUiStore.getState().showToast({ text: shareStrings.pageNotSaved() })
+}
+
+/** The status of the download, which continues while its panel is closed. */
+const useStatus = create(() => '')
+
+async function saveInBrowser(): Promise<void> {
+  const report = (progress: number) =>
+    useStatus.setState(strings.downloading({ percent: 5 * Math.floor(20 * progress) }))
+  report(0)
+  useStatus.setState(
+    await cacheWholeSite(report).then(
+      () => strings.downloaded(),
+      () => strings.downloadFailed(),
+    ),
+  )
+}
+
+export function OfflineButtons() {
+  const status = useStatus()
+  return (
+    <>
+      {(import.meta.env.SSR || supportsServiceWorker()) && (
+        <Button variant="outline" onClick={() => void saveInBrowser()}>
+          {strings.saveInBrowser()}
+        </Button>
+      )}
+      <Button variant="outline" onClick={() => void saveFile()}>
+        {strings.saveFile()}
+      </Button>
+      <output className="basis-full text-14">{status}</output>
+    </>
+  )
 }
 
 export function DownloadOfflineAppSection() {
@@ -14,9 +48,9 @@ export function DownloadOfflineAppSection() {
   return (
     <TitledSection title={strings.downloadOffline()}>
       <p className="mb-2 text-14">{strings.downloadOfflineHint()}</p>
-      <Button variant="outline" onClick={() => void downloadOfflineApp()}>
-        {strings.saveFile()}
-      </Button>
+      <div className="flex flex-wrap gap-2">
+        <OfflineButtons />
+      </div>
     </TitledSection>
   )
 }

@@ -1,6 +1,4 @@
 import { useEffect, useLayoutEffect, useRef, useState, type ComponentType, type ReactNode } from 'react'
-import { useUiStore } from '../state/ui-store.ts'
-import { strings } from '../strings.ts'
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
 import { ErrorBoundary } from './error-boundary/ErrorBoundary.tsx'
 import { strings as viewNames } from './error-boundary/strings.ts'
@@ -26,17 +24,14 @@ export function lazyComponent<Name extends string, Props extends object>(
     Loaded = (await loadModule())[name]
   }
   function Lazy({ fallback, ...props }: Props & LazyProps) {
-    const [, setLoaded] = useState(Loaded !== undefined)
-    const loadAndRender = async () => {
-      try {
-        await load()
-        setLoaded(true)
-      } catch {
-        const retry = { label: strings.tryAgain(), onClick: () => void loadAndRender() }
-        useUiStore.getState().setNotice({ text: strings.chunkLoadFailed(), actions: [retry] })
-      }
-    }
-    if (!Loaded) return <Pending loadAndRender={loadAndRender}>{fallback}</Pending>
+    const [status, setStatus] = useState<'loaded' | 'failed'>()
+    // The document reports a failed download. The rest of the page must not wait for this part.
+    const loadAndRender = () =>
+      load().then(
+        () => setStatus('loaded'),
+        () => setStatus('failed'),
+      )
+    if (!Loaded) return status === 'failed' ? fallback : <Pending loadAndRender={loadAndRender}>{fallback}</Pending>
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the remaining props are the component's own
     const element = <Loaded {...(props as unknown as Props)} />
     return isView(name) ? <ErrorBoundary view={name}>{element}</ErrorBoundary> : element

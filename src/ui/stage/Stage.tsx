@@ -50,7 +50,6 @@ function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown
   ]
   let isUnmounted = false
   const loadDeferredParts = async (): Promise<void> => {
-    const markLoaded = markPagePartLoading()
     const [callout, conflictLine, faultEffects, responseCards] = await Promise.all([
       import('./draw/prediction-result-callout.ts'),
       import('./draw/conflict-line.ts'),
@@ -66,9 +65,8 @@ function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown
         callout.attachPredictionResultCallout(renderer, player),
       )
     }
-    markLoaded()
   }
-  void loadDeferredParts()
+  void loadDeferredParts().finally(markPagePartLoading())
   return () => {
     isUnmounted = true
     binding.dispose()

@@ -100,16 +100,14 @@ function createOverlayCache(player: Player, onLoad: () => void): () => readonly 
   let refreshedAt = -Infinity
   const load = async (protocol: Protocol): Promise<void> => {
     requested = protocol
-    const markLoaded = markPagePartLoading()
     await loadProtocolOverlay(protocol)
     refreshedAt = -Infinity
     onLoad()
-    markLoaded()
   }
   return () => {
     const run = player.run()
     if (!hasProtocolOverlay(run.plan.protocol)) return undefined
-    if (run.plan.protocol !== requested) void load(run.plan.protocol)
+    if (run.plan.protocol !== requested) void load(run.plan.protocol).finally(markPagePartLoading())
     const { status, moment, at } = player.getState()
     const now = performance.now()
     if (status === 'playing' && now - refreshedAt < OVERLAY_REFRESH_MS) return visuals

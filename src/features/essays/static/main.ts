@@ -2,6 +2,8 @@ import '@fontsource-variable/atkinson-hyperlegible-next'
 import '@fontsource-variable/atkinson-hyperlegible-mono'
 import '../../../ui/theme.css'
 import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { isBrowserSupported } from '../../../ui/browser/load-error.ts'
+import { registerServiceWorker } from '../../../ui/browser/service-worker.ts'
 import { skipToContent } from '../../../ui/browser/move-focus.ts'
 import { readPagePath } from '../../../ui/browser/page-url.ts'
 import { getFigureSimulatorUrl } from '../figure-simulator-url.ts'
@@ -19,10 +21,13 @@ const sizes = { figure: { width: 720, height: 720 }, chapter: { width: 1200, hei
 
 const article = document.querySelector('article')
 const figureJson = document.getElementById('cast')?.textContent
-if (article && figureJson) {
+if (article && figureJson && isBrowserSupported()) {
   const chapter = Number(article.dataset['chapter'])
   if ('embed' in document.documentElement.dataset) applyEmbedMode(article)
-  else initEssayResumeAndSearchKey(chapter)
+  else {
+    initEssayResumeAndSearchKey(chapter)
+    void registerServiceWorker()
+  }
   hydrateFigures(article, JSON.parse(figureJson) as FigureHydrationData, {
     simulatorUrl: getFigureSimulatorUrl(chapter),
     loadProtocol: ({ protocol }) => loadProtocolById(protocol),

@@ -17,12 +17,6 @@ test("does not download a captive portal's page in place of the app", async () =
   expect(click).toHaveBeenCalledOnce()
 })
 
-test('recognizes index.html by the same marker as the service worker', () => {
-  const read = (file: string) => readFileSync(new URL(`../../../../${file}`, import.meta.url), 'utf8')
-  const worker = read('scripts/service-worker.mjs')
-  const [, rootMark = ''] = /const rootMark = '(.*)'/.exec(worker) ?? []
-  const [, pageMark] = /const mark = '(.+)'/.exec(worker) ?? []
-  expect(isAppPage(read('index.html'))).toBe(true)
-  expect(isAppPage(rootMark)).toBe(true)
-  expect(rootMark).toContain(pageMark)
+test('recognizes index.html', () => {
+  expect(isAppPage(readFileSync(new URL('../../../../index.html', import.meta.url), 'utf8'))).toBe(true)
 })

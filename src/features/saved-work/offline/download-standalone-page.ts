@@ -17,5 +17,5 @@ export async function downloadStandalonePage(link: string, title: string): Promi
   }
 }
 
-/** Distinguishes the app's HTML from an error page or captive portal. The service worker uses the same check. */
+/** Distinguishes the app's HTML from an error page or captive portal. */
 export const isAppPage = (html: string): boolean => html.includes('<title>Faultline</title>')

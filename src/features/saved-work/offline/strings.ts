@@ -5,13 +5,12 @@ export const strings = defineStrings('offline', {
   intercepted:
     'This address now returns a different page, such as a Wi-Fi login page. You are seeing the copy of Faultline cached in your browser.',
   showIntercepting: 'Show the other page',
-  staleVersion:
-    'Faultline was updated after you opened this page, and parts of the old version are no longer available. Reload the page to continue.',
-  staleVersionAutosaved:
-    'Faultline was updated after you opened this page, and parts of the old version are no longer available. Reload the page to continue. Your work has been saved.',
-  reload: 'Reload',
   downloadOffline: 'Download for offline use',
   downloadOfflineHint:
-    'Download Faultline as a single file that you can open from a disk or USB drive without a network connection.',
+    'Download the whole site to use it without a connection. The file opens from a disk or USB drive.',
+  saveInBrowser: 'Save in this browser',
+  downloading: 'Downloading … {percent}%',
+  downloaded: 'Every page now opens in this browser without a connection.',
+  downloadFailed: 'The download did not finish. Check your connection and free storage, and try again.',
   saveFile: 'Save faultline.html',
 })

@@ -172,15 +172,15 @@ export class NodeLayoutController {
   /** Returns a layout module, or starts to load it and returns `undefined`. */
   private load<Name extends keyof LayoutModules>(name: Name): Partial<LayoutModules>[Name] | undefined {
     if (modules[name] || this.loading) return modules[name]
-    const markLoaded = markPagePartLoading()
-    this.loading = loaders[name]().then(async (module) => {
-      Object.assign(modules, { [name]: module })
-      this.loading = undefined
-      // Drawing again may need another module.
-      this.onLoad()
-      await (this.loading as Promise<void> | undefined)
-      return markLoaded()
-    })
+    this.loading = loaders[name]()
+      .then(async (module) => {
+        Object.assign(modules, { [name]: module })
+        this.loading = undefined
+        // Drawing again may need another module.
+        this.onLoad()
+        return this.loading as Promise<void> | undefined
+      })
+      .finally(markPagePartLoading())
     return undefined
   }
 
