@@ -1,45 +1,27 @@
 /// <reference lib="dom" />
 /**
- * Measures the time until a first gesture takes effect on a phone with a slow connection, here and in the baseline. Both
- * get the same server, gesture and test of the effect. `BENCH_REPETITIONS` sets the number of visits per case.
+ * Measures the time until a first gesture takes effect on a phone with a slow connection.
+ * `BENCH_REPETITIONS` sets the number of visits per case.
  */
-import { join } from 'node:path'
-import { chromium } from '@playwright/test'
-import { buildSite } from '../build.mjs'
-import { findBrowser } from '../find-browser.mjs'
-import { root } from '../process.mjs'
-import { createSiteServer, listen } from '../server.mjs'
-import { prepareBaseline } from './baseline.mjs'
+import { TIMEOUT_MS, withSite } from './site.mjs'
 
 const repetitions = Number(process.env['BENCH_REPETITIONS'] ?? 5)
 if (!Number.isInteger(repetitions) || repetitions < 1) throw new Error('Set BENCH_REPETITIONS to a positive integer.')
 
 const network = { offline: false, latency: 170, downloadThroughput: 9e6 / 8, uploadThroughput: 1.5e6 / 8 }
 const phone = { viewport: { width: 412, height: 823 }, hasTouch: true, isMobile: true }
-const TIMEOUT_MS = 120_000
 
 /** @typedef {{ path: string, gesture: 'stroke' | 'play' }} Visit */
 /** @typedef {{ effectMs: number, readyMs: number, requests: number, kB: number, requestedKB: number }} Measurement */
 
-/** Raft is the largest protocol. @type {Visit} */
-const baselineScenario = { path: '?scenario=F2', gesture: 'play' }
-/** @type {Visit} */
-const firstScreen = { path: '', gesture: 'stroke' }
-/** A link to F2. @type {Visit} */
-const shareLink = { path: '#ABpjBM-soWmqN', gesture: 'play' }
-
-/** @type {{ label: string, current: Visit, baseline: Visit }[]} */
-const cases = [
-  { label: 'First screen', current: firstScreen, baseline: firstScreen },
-  {
-    label: 'Scenario page',
-    current: { path: 'scenarios/raft-log-replication/', gesture: 'play' },
-    baseline: baselineScenario,
-  },
-  { label: 'Share link', current: shareLink, baseline: shareLink },
+/** Raft is the largest protocol. @type {Record<string, Visit>} */
+const visits = {
+  'First screen': { path: '', gesture: 'stroke' },
+  'Scenario page': { path: 'scenarios/raft-log-replication/', gesture: 'play' },
+  'Share link': { path: '#ABpjBM-soWmqN', gesture: 'play' },
   // A sandbox plays automatically, so the gesture is a stroke.
-  { label: 'Algorithm page', current: { path: 'algorithms/raft/', gesture: 'stroke' }, baseline: baselineScenario },
-]
+  'Algorithm page': { path: 'algorithms/raft/', gesture: 'stroke' },
+}
 
 /**
  * Runs in the page. Asks for the gesture as soon as its target is on screen. A stroke has taken effect when the stage
@@ -136,58 +118,21 @@ function median(measurements, key) {
   return ((sorted[(sorted.length - 1) >> 1] ?? NaN) + (sorted[sorted.length >> 1] ?? NaN)) / 2
 }
 
-/** @param {string} label @param {number} value @param {string} unit @param {number} [atMost] */
-const print = (label, value, unit, atMost) => console.log(JSON.stringify({ label, value, unit, atMost }))
-
-const folders = [root, prepareBaseline()]
-await (
-  await buildSite({})
-).done
-const servers = folders.map((folder) => createSiteServer({ folder: join(folder, 'dist') }))
-const ports = await Promise.all(servers.map((server) => listen(server, { port: 0, host: '127.0.0.1' })))
-const [currentSite = '', baselineSite = ''] = ports.map((port) => `http://127.0.0.1:${port}/`)
-const executablePath = await findBrowser()
-if (!executablePath) throw new Error('No Chromium or Chrome found: `npm test` installs one.')
-const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] })
-try {
+export const bench = withSite(async function* ({ browser, url }) {
   for (const slowdown of [1, 4]) {
-    /** @type {Map<string, Measurement[]>} */
-    const results = new Map()
-    for (let round = 0; round < repetitions; round++)
-      for (const { current, baseline } of cases)
-        for (const [site, visit] of /** @type {const} */ ([
-          [baselineSite, baseline],
-          [currentSite, current],
-        ])) {
-          const earlier = results.get(site + visit.path) ?? []
-          // Two cases share a baseline.
-          if (earlier.length === round)
-            results.set(site + visit.path, [...earlier, await measureVisit(browser, site, visit, slowdown)])
-        }
-    for (const { label, current, baseline } of cases) {
-      const now = results.get(currentSite + current.path) ?? []
-      const before = results.get(baselineSite + baseline.path) ?? []
-      print(
-        `${label}, CPU ×${slowdown}: time ÷ baseline`,
-        median(now, 'effectMs') / median(before, 'effectMs'),
-        '×',
-        0.5,
-      )
-      print('  gesture takes effect', median(now, 'effectMs'), 'ms')
-      print('  gesture takes effect, baseline', median(before, 'effectMs'), 'ms')
-      print('  whole page is ready', median(now, 'readyMs'), 'ms')
-      print('  whole page is ready, baseline', median(before, 'readyMs'), 'ms')
-      print(
-        `  downloads before the effect (baseline: ${median(before, 'requests')})`,
-        median(now, 'requests'),
-        'requests',
-        12,
-      )
-      print(`  their size (baseline: ${Math.round(median(before, 'kB'))} kB)`, median(now, 'kB'), 'kB', 250)
-      print('  including the downloads in progress', median(now, 'requestedKB'), 'kB')
+    for (const [name, visit] of Object.entries(visits)) {
+      const results = []
+      for (let round = 0; round < repetitions; round++) results.push(await measureVisit(browser, url, visit, slowdown))
+      const effectMs = median(results, 'effectMs')
+      yield { label: `${name}, CPU ×${slowdown}`, value: effectMs, unit: 'ms' }
+      yield {
+        label: '  over the time until the whole page is ready',
+        value: effectMs / median(results, 'readyMs'),
+        unit: '×',
+      }
+      yield { label: '  downloads before the effect', value: median(results, 'requests'), unit: 'requests', atMost: 12 }
+      yield { label: '  their size', value: median(results, 'kB'), unit: 'kB', atMost: 250 }
+      yield { label: '  including the downloads in progress', value: median(results, 'requestedKB'), unit: 'kB' }
     }
   }
-} finally {
-  await browser.close()
-  for (const server of servers) server.close()
-}
+})

@@ -1,15 +1,5 @@
-/**
- * Compares the cost of a frame at 128 nodes with the cost at 5 nodes. The cost is the CPU time of the page's main thread
- * per frame. Needs a built site in `dist`.
- */
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
-import { chromium } from '@playwright/test'
-import { runnerImport } from 'vite'
-import { findBrowser } from '../find-browser.mjs'
-import { root } from '../process.mjs'
-import { createSiteServer, listen } from '../server.mjs'
-import { BASELINE_COMMIT, prepareBaseline } from './baseline.mjs'
+/** Compares the CPU time of the page's main thread per frame with the time for five servers and the default views. */
+import { openSimulator, scenarios, withSite } from './site.mjs'
 
 /** @typedef {import('@playwright/test').Page} Page */
 /** @typedef {'playing' | 'zooming' | 'panning'} Activity */
@@ -19,10 +9,6 @@ const MAX_RATIO = 2
 const FRAMES = 60
 /** A wheel gesture ends 150 ms after its last event. */
 const GESTURE_END_MS = 250
-const LOAD_TIMEOUT_MS = 120_000
-
-/** @type {{ module: typeof import('../../e2e/benchmark-scenarios.ts') }} */
-const { module: scenarios } = await runnerImport(join(root, 'e2e/benchmark-scenarios.ts'), { root, logLevel: 'warn' })
 
 /** Makes each frame advance the page's clock by 1/60 s, so that a frame has the same work on a busy machine. */
 function fixFrameRate() {
@@ -84,58 +70,45 @@ async function measureFrameMs(page, activity) {
   return frameMs
 }
 
-/**
- * Opens busy Raft with two clients, and measures the activities in order.
- * @param {string} url @param {number} servers @param {readonly Activity[]} activities
- */
-async function measureCluster(url, servers, activities) {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' })
-  page.setDefaultTimeout(LOAD_TIMEOUT_MS)
-  await page.addInitScript(() => localStorage.setItem('faultline.visited', 'yes'))
-  // The baseline cannot open a much longer run of 128 nodes.
-  await page.goto(url + scenarios.buildScenarioLink({ ...scenarios.busyScenario, nodes: servers, endMs: 800 }, 400))
-  await page.locator('html[data-ready]').waitFor()
-  await page
-    .locator('.stage .node')
-    .nth(servers + 1)
-    .waitFor()
-  await page.evaluate(fixFrameRate)
-  const costs = []
-  for (const activity of activities) costs.push(await measureFrameMs(page, activity))
-  await page.close()
-  return costs
+/** @typedef {{ changes?: { nodes?: number, pace?: number, endMs?: number }, show?: (page: Page) => Promise<void> }} Setup */
+
+/** @type {Record<string, Setup>} */
+const views = {
+  'ten times as fast': { changes: { pace: 160, endMs: 5000 } },
+  'with the charts': { show: (page) => page.keyboard.press('g') },
+  'with the space-time diagram': { show: (page) => page.keyboard.press('t') },
+  'with the statechart': { show: (page) => page.getByRole('tab', { name: 'Node' }).click() },
+  'with the pseudocode': { show: (page) => page.getByRole('tab', { name: 'Algorithm' }).click() },
 }
 
-/** @param {string} name @param {string} checkout @param {readonly Activity[]} activities @param {number} [atMost] */
-async function compareClusters(name, checkout, activities, atMost) {
-  const server = createSiteServer({ folder: join(checkout, 'dist') })
-  const url = `http://127.0.0.1:${await listen(server, { port: 0, host: '127.0.0.1' })}/`
-  const [small, large] = [await measureCluster(url, 5, activities), await measureCluster(url, 126, activities)]
-  server.close()
-  for (const [i, activity] of activities.entries()) {
-    const [smallMs = NaN, largeMs = NaN] = [small[i], large[i]]
-    const label = `${name}, ${activity}: ${largeMs.toFixed(1)} ms ÷ ${smallMs.toFixed(1)} ms`
-    console.log(JSON.stringify({ label, value: largeMs / smallMs, unit: '×', atMost }))
-    if (activity === 'zooming')
-      console.log(
-        JSON.stringify({
-          label: '  ÷ a playing frame at 5 nodes',
-          value: largeMs / (small[0] ?? NaN),
-          unit: '×',
-          atMost,
-        }),
-      )
+export const bench = withSite(async function* (site) {
+  /** Opens busy Raft with two clients, and measures the activities in order. @param {Setup} setup @param {Activity[]} activities */
+  async function measure({ changes, show }, activities) {
+    const page = await openSimulator(
+      site,
+      scenarios.buildScenarioLink({ ...scenarios.busyScenario, endMs: 800, ...changes }, 400),
+    )
+    await show?.(page)
+    // Space must reach the page, and not the control that was clicked.
+    await page.evaluate(() => /** @type {HTMLElement} */ (document.activeElement).blur())
+    await page.evaluate(fixFrameRate)
+    const costs = []
+    for (const activity of activities) costs.push(await measureFrameMs(page, activity))
+    await page.close()
+    return costs
   }
-}
+  /** @param {string} name */
+  const compare = (name, ms = NaN, baseMs = NaN) => ({
+    label: `${name}: ${ms.toFixed(1)} ms ÷ ${baseMs.toFixed(1)} ms`,
+    value: ms / baseMs,
+    unit: '×',
+    atMost: MAX_RATIO,
+  })
 
-if (!existsSync(join(root, 'dist/index.html'))) throw new Error('There is no site in dist. Run `npm run build` first.')
-const executablePath = await findBrowser()
-if (!executablePath) throw new Error('No Chromium or Chrome found. Install one, or set CHROME_PATH.')
-const baseline = prepareBaseline()
-const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] })
-try {
-  await compareClusters('This tree', root, ['playing', 'zooming', 'panning'], MAX_RATIO)
-  await compareClusters(BASELINE_COMMIT, baseline, ['playing'])
-} finally {
-  await browser.close()
-}
+  /** @type {Activity[]} */
+  const all = ['playing', 'zooming', 'panning']
+  const [small, large] = [await measure({}, all), await measure({ changes: { nodes: 126 } }, all)]
+  for (const [i, activity] of all.entries()) yield compare(`128 nodes, ${activity}`, large[i], small[i])
+  for (const [name, setup] of Object.entries(views))
+    yield compare(name, (await measure(setup, ['playing']))[0], small[0])
+})

@@ -16,9 +16,12 @@ export function* benchSimulationSpeed(): Generator<BenchResult> {
   const invariants = raftBenchProtocol.invariants.map(createInvariantMonitor)
   const allReducers = createCheckerReducers(raftBenchProtocol).reducers
   for (const [load, writesPerSecond] of Object.entries({ idle: 0, '10 writes/s': 10 })) {
-    yield measureRun(`${load}, invariants off`, writesPerSecond, [], target)
+    const bare = measureRun(`${load}, invariants off`, writesPerSecond, [], target)
+    yield bare
     yield measureRun(`${load}, invariants on`, writesPerSecond, invariants)
-    yield measureRun(`${load}, all checks and metrics`, writesPerSecond, allReducers)
+    const checked = measureRun(`${load}, all checks and metrics`, writesPerSecond, allReducers)
+    yield checked
+    yield { label: `${load}, all checks over the bare engine`, value: bare.value / checked.value, unit: '×', atMost: 2 }
   }
 }
 

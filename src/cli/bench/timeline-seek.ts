@@ -35,8 +35,10 @@ function recordRun(nodes: number, endMs: number): Run {
 }
 
 /** Times `action` at many points of the run. Returns milliseconds in ascending order. */
-function timeSeeks({ plan }: Run, action: (at: number) => unknown): readonly number[] {
+export function timeSeeks({ timeline }: Run, action: (at: number) => unknown): readonly number[] {
   // Golden-ratio steps cover the run evenly and keep consecutive seeks far apart.
-  const targets = Array.from({ length: seeks }, (_, i) => Math.floor(((i * 0.618_033_988_75) % 1) * plan.endsAt))
+  const targets = Array.from({ length: seeks }, (_, i) =>
+    Math.floor(((i * 0.618_033_988_75) % 1) * timeline.frontier.at),
+  )
   return targets.map((at) => measureMs(() => action(at))).toSorted((a, b) => a - b)
 }

@@ -1,0 +1,44 @@
+/** The built site in a browser, for the benchmarks that need one. `src/cli/bench.ts` runs them. */
+import { join } from 'node:path'
+import { chromium } from '@playwright/test'
+import { runnerImport } from 'vite'
+import { buildSite } from '../build.mjs'
+import { findBrowser } from '../find-browser.mjs'
+import { root } from '../process.mjs'
+import { createSiteServer, listen } from '../server.mjs'
+
+/** @typedef {{ browser: import('@playwright/test').Browser, url: string }} Site */
+
+export const TIMEOUT_MS = 120_000
+
+/** @type {{ module: typeof import('../../e2e/benchmark-scenarios.ts') }} */
+export const { module: scenarios } = await runnerImport(join(root, 'e2e/benchmark-scenarios.ts'), {
+  root,
+  logLevel: 'warn',
+})
+
+/** @param {(site: Site) => AsyncGenerator<import('../../src/cli/bench/print-results.ts').BenchResult>} measure */
+export const withSite = (measure) =>
+  async function* () {
+    const executablePath = await findBrowser()
+    if (!executablePath) throw new Error('No Chromium or Chrome found. Install one, or set CHROME_PATH.')
+    const { done } = await buildSite({})
+    await done
+    const browser = await chromium.launch({ executablePath, args: ['--disable-gpu'] })
+    const server = createSiteServer()
+    try {
+      yield* measure({ browser, url: `http://127.0.0.1:${await listen(server, { port: 0, host: '127.0.0.1' })}/` })
+    } finally {
+      await browser.close()
+      server.close()
+    }
+  }
+
+/** Opens the simulator in a laptop's window. @param {Site} site @param {string} link a query or a fragment */
+export async function openSimulator({ browser, url }, link) {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' })
+  page.setDefaultTimeout(TIMEOUT_MS)
+  await page.goto(`${url}simulator/${link}`)
+  await page.locator('html[data-ready]').waitFor()
+  return page
+}
