@@ -16,7 +16,7 @@ import { root } from '../scripts/process.mjs'
 import { version } from '../scripts/version.mjs'
 
 const isWindows = process.platform === 'win32'
-const limit = { timeout: 10 * 60_000 }
+const limit = { timeout: 30 * 60_000 }
 
 /** Users keep projects in folders whose names have spaces and accents. */
 const folder = mkdtempSync(join(tmpdir(), 'Ana’s café '))
@@ -121,7 +121,7 @@ async function playWelcomeScenario(cwd, url) {
   const browser = await chromium.launch({ executablePath: (await findBrowser()) ?? '' })
   try {
     const page = await browser.newPage()
-    page.setDefaultTimeout(90_000)
+    page.setDefaultTimeout(limit.timeout)
     await page.goto(url)
     await page.locator('html[data-ready]').waitFor()
     await page.getByRole('button', { name: 'Show me' }).click()
@@ -218,20 +218,22 @@ describe('in a fresh clone', () => {
   })
 })
 
-test('a command-line tool installs the packages first, and keeps its JSON output clean', limit, async () => {
-  const { output, ended } = npm(clone('sim'), ['run', '-s', 'sim', '--', 'E3', '--json'])
-  assert.equal(await ended, 0, output.all)
-  assert.equal(JSON.parse(output.stdout).scenario, 'E3')
-})
-
-test('reports a one-line error if there is no network and no npm cache', limit, async () => {
-  const env = { npm_config_registry: 'http://127.0.0.1:9/', npm_config_cache: join(folder, 'empty') }
-  const { output, ended } = npm(clone('offline'), ['run', '-s', 'start'], env)
-  assert.equal(await ended, 2, output.all)
-  assert.match(
-    output.all,
-    /^Installing packages .*\nThe packages could not be installed: npm cannot reach its registry\. .*\n$/,
-  )
+test('the server and the tools install first, and report a missing network in one line on stderr', limit, async () => {
+  const env = {
+    npm_config_registry: 'http://127.0.0.1:9/',
+    npm_config_cache: join(folder, 'empty'),
+    npm_config_fetch_retries: '0',
+  }
+  const cwd = clone('offline')
+  for (const script of ['start', 'sim']) {
+    const { output, ended } = npm(cwd, ['run', '-s', script], env)
+    assert.equal(await ended, 2, output.all)
+    assert.match(
+      output.all,
+      /^Installing packages .*\nThe packages could not be installed: npm cannot reach its registry\. .*\n$/,
+    )
+    assert.equal(output.stdout, '')
+  }
 })
 
 test('reports a one-line error in a folder whose name Vite cannot handle', limit, async () => {

@@ -32,7 +32,6 @@ test.describe('when the app is updated while open', () => {
   }
 
   test('asks for a reload, which keeps recent edits and a draft stop @soak', async ({ page }) => {
-    test.slow()
     await expandSection(page, 'Setup', 'Pause points')
     await stopActionButton(page, 'Add a pause point here').click()
     await stopForm(page).getByLabel('Caption').fill('Nobody has noticed.')
@@ -42,8 +41,8 @@ test.describe('when the app is updated while open', () => {
     await killNode(page, 'S2')
     const atMs = await getPlayheadMs(page)
     await page.getByRole('button', { name: 'Share', exact: true }).click()
-    await expect(notice(page)).toContainText('Your work has been saved')
-    await Promise.all([page.waitForEvent('load'), clickNoticeButton(page, 'Reload')])
+    await expect(notice(page)).toContainText('may have been updated')
+    await Promise.all([page.waitForEvent('load'), clickNoticeButton(page, 'Try again')])
     await waitUntilReady(page)
     await expectDown(page, 'S2')
     expect(await getPlayheadMs(page)).toBe(atMs)
@@ -53,7 +52,6 @@ test.describe('when the app is updated while open', () => {
   })
 
   test('two tabs that reload at different times each keep their work @soak', async ({ page, context }) => {
-    test.slow()
     const other = await context.newPage()
     await other.goto(`${host.url}simulator/`)
     await waitUntilReady(other)

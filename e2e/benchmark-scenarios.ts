@@ -1,7 +1,7 @@
 import type { Scenario } from '../src/core/engine/scenario-schema.ts'
 import { encodeLinkFormatA } from '../src/runtime/share-link/run-link.ts'
 
-/** Raft scenarios for performance tests. They are not in the library. */
+/** Raft scenarios for benchmarks and browser tests. They are not in the library. */
 
 export const createRaftScenario = (overrides: Partial<Scenario>): Scenario => ({
   v: 1,

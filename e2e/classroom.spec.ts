@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { get } from 'node:http'
-import { expect as baseExpect, type Page, type WebSocketRoute } from '@playwright/test'
+import { expect, type Page, type WebSocketRoute } from '@playwright/test'
 import { connectAsync } from 'mqtt'
 import { getLecturerMqttTopic } from '../src/runtime/classroom/room-code.ts'
 import { signLecturerBroadcast } from '../src/runtime/classroom/messages.ts'
@@ -36,9 +36,6 @@ import { nextStop, seekToEnd } from './pages/playback.ts'
 
 test.use(projector)
 
-/** An `expect` with a long timeout, because several pages and a broker share the machine. */
-const expect = baseExpect.configure({ timeout: 20_000 })
-
 const QUESTION = 'Where is Ana’s write after the partition heals?'
 const GOAL = 'Lose no write, with one more fault.'
 const lecture = encodeLectureLink({
@@ -70,7 +67,6 @@ const expectVoteCounts = (page: Page, counts: readonly number[]) =>
   expect(voteBars(page).locator('.bar-count > [aria-hidden]')).toHaveText(counts.map(String))
 
 test('a phone joins by QR code and votes, and Enter reveals the results', async ({ page, browser, server }) => {
-  test.slow()
   await page.goto(`${server.localUrl}?theme=projector&scenario=E3`)
   await waitUntilReady(page)
   // Regression test: this malformed URL once crashed the server.
@@ -99,12 +95,11 @@ test('a phone joins by QR code and votes, and Enter reveals the results', async 
   await ana.context().close()
 })
 
-test('a three-phone lecture survives reloads, a broker crash and a forged message @whole', async ({
+test('a three-phone lecture survives reloads, a broker crash and a forged message', async ({
   page,
   browser,
   server,
 }) => {
-  test.setTimeout(240_000)
   await page.goto(`${server.localUrl}?theme=projector${lecture}`)
   await waitUntilReady(page)
   const code = await openRoom(page)
@@ -257,7 +252,7 @@ test('a three-phone lecture survives reloads, a broker crash and a forged messag
   for (const student of [ana, ben, cem]) await student.context().close()
 })
 
-test('without a broker, counts hands and opens no WebSocket @whole', async ({ page }) => {
+test('without a broker, counts hands and opens no WebSocket', async ({ page }) => {
   const sockets: string[] = []
   page.on('websocket', (socket) => sockets.push(socket.url()))
   await page.goto('/?theme=projector&scenario=E3')

@@ -1,24 +1,24 @@
-import { existsSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from '@playwright/test'
+import { findFirefox, findWebKit } from '../scripts/find-browser.mjs'
 import { root } from '../scripts/process.mjs'
+import type { BrowserDriver } from './cross-browser/driver.ts'
+import { mainPages, openPage, takePicture } from './cross-browser/main-pages.ts'
+import { findGrossDifference } from './cross-browser/pictures.ts'
 import { createPuppeteerLauncher } from './cross-browser/puppeteer.ts'
 import { checkHistoryInSingleFileBuild, runSmokeTest } from './cross-browser/smoke-test.ts'
 import { startErrorProxy } from './cross-browser/error-proxy.ts'
 import { launchWebKit } from './cross-browser/webkit.ts'
 import { checkProgramLinks, solveFirstChallenge } from './cross-browser/workshop.ts'
 
-/** Runs the same smoke test in every browser engine, at laptop and phone sizes. */
-
-const folders = [...(process.env['PATH'] ?? '').split(delimiter), '/Applications/Firefox.app/Contents/MacOS']
-const findExecutable = (...names: readonly string[]): string | undefined =>
-  folders.flatMap((folder) => names.map((name) => join(folder, name))).find((path) => existsSync(path))
+/** Compares the browser engines' pictures and runs, at laptop and phone sizes. */
 
 const sizes = [
-  { width: 1280, height: 720 },
+  { width: 1440, height: 900 },
   { width: 390, height: 844 },
-]
+] as const
 
 const engines = [
   {
@@ -29,25 +29,55 @@ const engines = [
   },
   {
     name: 'Firefox',
-    path: process.env['FIREFOX_PATH'] ?? findExecutable('firefox', 'firefox-esr'),
+    path: findFirefox(),
     launch: createPuppeteerLauncher('firefox'),
     packages: 'firefox-esr',
   },
   {
     name: 'WebKit',
-    path: findExecutable('xvfb-run') && findExecutable('WebKitWebDriver'),
+    path: findWebKit(),
     launch: launchWebKit,
     packages: 'webkit2gtk-driver and xvfb',
   },
 ]
 
+test.describe('Firefox and WebKit draw what Chromium draws', () => {
+  // The tests share their browsers, which are slow to start.
+  test.describe.configure({ mode: 'default' })
+  const installed = engines.filter(({ path }) => path !== undefined)
+  test.skip(installed.length < 2, 'Only Chromium is installed.')
+  const drivers = new Map<string, BrowserDriver>()
+  test.beforeAll(async () => {
+    for (const { name, path = '', launch } of installed) drivers.set(name, await launch(path, sizes[0]))
+  })
+  test.afterAll(() => Promise.all([...drivers.values()].map(({ close }) => close())))
+
+  for (const [page, path] of Object.entries(mainPages)) {
+    test(`on the ${page} page`, async ({ baseURL }) => {
+      for (const driver of drivers.values()) await openPage(driver, `${baseURL}${path}`)
+      for (const size of sizes.toReversed()) {
+        // A slow engine may still be drawing.
+        await expect(async () => {
+          let reference: Buffer | undefined
+          for (const [name, driver] of drivers) {
+            const picture = await takePicture(driver, size)
+            const file = test.info().outputPath(`${size.width}-${name}.png`)
+            writeFileSync(file, picture)
+            expect(reference && findGrossDifference(reference, picture), file).toBeUndefined()
+            reference ??= picture
+          }
+        }).toPass()
+      }
+    })
+  }
+})
+
 for (const { name, path, launch, packages } of engines) {
   if (path === undefined) {
-    test.skip(`${name} is not installed (Debian: ${packages}) @soak`, () => {})
+    test.skip(`${name} is not installed (Debian: ${packages})`, () => {})
     continue
   }
   test(`${name}: programs match the CLI, both served and in the single-file build @soak`, async ({ baseURL }) => {
-    test.setTimeout(300_000)
     const proxy = await startErrorProxy(baseURL ?? '')
     const driver = await launch(path, { width: 1280, height: 720 })
     try {
@@ -64,7 +94,6 @@ for (const { name, path, launch, packages } of engines) {
   for (const size of sizes) {
     const { width, height } = size
     test(`${name}, ${width} × ${height}: runs match the CLI, and the UI works @soak`, async ({ baseURL }) => {
-      test.setTimeout(300_000)
       const proxy = await startErrorProxy(baseURL ?? '')
       const driver = await launch(path, size)
       try {

@@ -30,7 +30,6 @@ async function collectCspViolations(page: Page): Promise<readonly string[]> {
 }
 
 test('no view, export, batch run, history check or embed violates the CSP @soak', async ({ page }) => {
-  test.slow()
   const violations = await collectCspViolations(page)
   await page.setViewportSize(laptop.viewport)
   await openApp(page)
@@ -70,8 +69,7 @@ test('no view, export, batch run, history check or embed violates the CSP @soak'
   expect(violations).toEqual([])
 })
 
-test('no kind of prerendered page violates the CSP @whole', async ({ page }) => {
-  test.slow()
+test('no kind of prerendered page violates the CSP', async ({ page }) => {
   const violations = await collectCspViolations(page)
   for (const path of ['course/consensus/', 'algorithms/', 'teach/', raftElection]) await openApp(page, path)
   await page.goto('/book/4-time.html')
@@ -83,7 +81,7 @@ test('no kind of prerendered page violates the CSP @whole', async ({ page }) => 
 test('blocks and reports injected scripts, styles, images and requests', async ({ page }) => {
   const violations = await collectCspViolations(page)
   await openApp(page)
-  const result = await page.evaluate(async () => {
+  const sent = await page.evaluate(async () => {
     const script = document.createElement('script')
     script.textContent = 'window.ran = true'
     document.body.append(script)
@@ -92,14 +90,11 @@ test('blocks and reports injected scripts, styles, images and requests', async (
     document.body.append(holder)
     const beacon = new Image()
     beacon.src = 'https://elsewhere.example/?secret'
-    const sent = await fetch('https://elsewhere.example/').catch(() => 'refused')
-    await new Promise((resolve) => {
-      setTimeout(resolve, 300)
-    })
-    return { script: 'ran' in window, sent }
+    return fetch('https://elsewhere.example/').catch(() => 'refused')
   })
-  expect(result).toEqual({ script: false, sent: 'refused' })
+  expect(sent).toBe('refused')
   for (const directive of ['script-src-elem', 'script-src-attr', 'style-src-attr', 'img-src', 'connect-src']) {
-    expect(violations.join('\n')).toContain(`${directive}: `)
+    await expect.poll(() => violations.join('\n')).toContain(`${directive}: `)
   }
+  expect(await page.evaluate(() => 'ran' in window)).toBe(false)
 })

@@ -1,18 +1,6 @@
 import { expect, test, type Page } from '@playwright/test'
 import { findAxeViolations } from './pages/layout-checks.ts'
-import {
-  drawer,
-  drawerButtons,
-  heading,
-  laptop,
-  notice,
-  openApp,
-  phone,
-  waitUntilReady,
-  tabTo,
-  toast,
-} from './pages/app-shell.ts'
-import { clickNoticeButton } from './pages/share.ts'
+import { heading, laptop, notice, openApp, phone, waitUntilReady, tabTo, toast } from './pages/app-shell.ts'
 import { crack, drag, node } from './pages/stage.ts'
 import { scrubber, pauseButton } from './pages/playback.ts'
 
@@ -20,8 +8,6 @@ import { scrubber, pauseButton } from './pages/playback.ts'
 
 const welcome = (page: Page) => page.getByRole('region', { name: 'Welcome' }).filter({ visible: true })
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).filter({ visible: true })
-/** A timeout long enough for the intro to play. */
-const playbackTimeout = { timeout: 15_000 }
 
 /** Drags along the dotted guide, but only part of the way, as real users do. */
 async function drawPartitionLine(page: Page): Promise<void> {
@@ -59,7 +45,6 @@ for (const [name, screen] of Object.entries({ laptop, phone })) {
     test.use(screen)
 
     test('a line drawn before the scripts load starts the intro, which ends in split brain', async ({ page }) => {
-      test.slow()
       const releaseScripts = await openWithScriptsBlocked(page)
       await expect(welcome(page)).toContainText('Can you make them lose it?')
       await expect(node(page, 'S1').filter({ visible: true })).toBeVisible()
@@ -70,11 +55,8 @@ for (const [name, screen] of Object.entries({ laptop, phone })) {
       await waitUntilReady(page)
       await expect(crack(page)).toBeVisible()
       await expect(scrubber(page)).toHaveCount(0)
-      await button(page, /survives?$/).click(playbackTimeout)
-      await expect(welcome(page)).toContainText(
-        /writes are lost.*This is split brain.*you assumed that an OK/s,
-        playbackTimeout,
-      )
+      await button(page, /survives?$/).click()
+      await expect(welcome(page)).toContainText(/writes are lost.*This is split brain.*you assumed that an OK/s)
       await expect(page.locator('.stage .receipt')).toHaveAttribute('data-torn', 'true')
       await expect(welcome(page).getByRole('link', { name: 'Start the course' })).toHaveAttribute('href', './course/')
       await expect(scrubber(page)).toHaveCount(0)
@@ -108,7 +90,9 @@ test('hydrates without layout shift, and a later visit skips the intro', async (
   await expect(secondTab).toHaveURL('/course/')
 })
 
-test('a line partitions the first screen before the app loads, and Start over removes it', async ({ page }) => {
+test('a line partitions the first screen before the app loads, and Start over removes it @journey', async ({
+  page,
+}) => {
   const releaseApp = await holdBackApp(page)
   await page.goto('/', { waitUntil: 'commit' })
   await playingStage(page).and(page.locator('.early-stage')).waitFor()
@@ -168,15 +152,7 @@ for (const [path, openSearch] of [
     await page.keyboard.type('split brains')
     await page.keyboard.press('Backspace')
     releaseScripts()
-    await expect(page.getByRole('searchbox')).toHaveValue('split brain', playbackTimeout)
-  })
-}
-
-for (const chunk of ['index', 'app', 'protocol-raft']) {
-  test(`shows an error if the script ${chunk} cannot be downloaded`, async ({ page }) => {
-    await page.route(`**/assets/${chunk}-*.js`, (route) => route.abort())
-    await page.goto('/algorithms/raft/')
-    await expect(notice(page)).toContainText(/reload/i)
+    await expect(page.getByRole('searchbox')).toHaveValue('split brain')
   })
 }
 
@@ -191,16 +167,15 @@ test('Space pressed before the scripts load starts the simulator', async ({ page
   await expect(heading(page)).toHaveText('The primary is cut off')
 })
 
-test('the intro works by keyboard through to the fix @whole', async ({ page }) => {
-  test.slow()
+test('the intro works by keyboard through to the fix', async ({ page }) => {
   await openApp(page, 'index.html')
   expect(await findAxeViolations(page)).toEqual([])
   for (const name of [/^Show me/, /lost$/, /^Prevent it/]) {
-    await expect(button(page, name)).toBeVisible(playbackTimeout)
+    await expect(button(page, name)).toBeVisible()
     await tabTo(page, name)
     await page.keyboard.press('Enter')
   }
-  await expect(welcome(page)).toContainText('This time no data is lost.', { timeout: 30_000 })
+  await expect(welcome(page)).toContainText('This time no data is lost.')
   await button(page, 'Open the simulator').click()
   await expect(pauseButton(page)).toBeVisible()
   await expect(scrubber(page)).toBeVisible()
@@ -216,13 +191,3 @@ for (const path of ['?scenario=F2', '%23ABpjBM-soWmqN']) {
     await expect(heading(page)).toHaveText('Raft: log replication')
   })
 }
-
-test('reports a chunk that fails to load, keeps the run and can retry @whole', async ({ page }) => {
-  await openApp(page, '?scenario=E3')
-  await page.route(/SharePanel-.*js/, (route) => route.abort())
-  await drawerButtons(page).getByText('Share').click()
-  await expect(notice(page)).toContainText('Your run is not affected')
-  await page.unroute(/SharePanel-.*js/)
-  await clickNoticeButton(page, 'Try again')
-  await expect(drawer(page, 'Share')).toBeVisible()
-})

@@ -5,8 +5,7 @@ import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
 
-test('the single-file grader runs outside the project, with the same results for any number of workers @whole', () => {
-  test.slow()
+test('the single-file grader runs outside the project, with the same results for any number of workers', () => {
   const name = 'faultline-grader.mjs'
   const cwd = mkdtempSync(join(tmpdir(), 'faultline-'))
   copyFileSync(join(root, 'dist', name), join(cwd, name))

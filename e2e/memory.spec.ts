@@ -31,7 +31,7 @@ async function measureMemory(page: Page): Promise<MemoryUsage> {
 test.use(laptop)
 
 test('memory does not grow during long looped playback @soak', async ({ page }) => {
-  test.setTimeout((MINUTES + 2) * 60_000)
+  test.setTimeout(MINUTES * 60_000 + test.info().timeout)
   await openApp(page)
   await playToEnd(page)
   await page.keyboard.press('t')

@@ -7,6 +7,7 @@ import corpus from '../src/runtime/share-link/corpus.json' with { type: 'json' }
 import { startStaticHost, createUpdatedBuild, type RequestInterceptor, type StaticHost } from './static-host.ts'
 import { checkerVerdict } from './pages/library.ts'
 import { expectPage, pageLink, raftElection } from './pages/site.ts'
+import { saveInBrowser, waitUntilCached } from './pages/offline.ts'
 import { runBatch } from './pages/batch.ts'
 import {
   dropFile,
@@ -17,7 +18,7 @@ import {
   openDrawer,
   waitUntilReady,
 } from './pages/app-shell.ts'
-import { readDownload, clickNoticeButton, download, getShareLink } from './pages/share.ts'
+import { readDownload, clickNoticeButton, download, getShareLink, waitForAutosave } from './pages/share.ts'
 import { guaranteeItem } from './pages/inspector.ts'
 import { expectDown, killNode } from './pages/stage.ts'
 import { nextEvent, getPlayheadMs, playToEnd, seekToEnd } from './pages/playback.ts'
@@ -40,7 +41,6 @@ test.describe('the single-file build', () => {
   }
 
   test('a saved page plays, runs a batch, exports an image and checks a history offline', async ({ page, browser }) => {
-    test.slow()
     await openApp(page)
     await nextEvent(page)
     const original = await getShareLink(page)
@@ -70,8 +70,7 @@ test.describe('the single-file build', () => {
     await other.context().close()
   })
 
-  test('a saved page opens the course, a scenario and an essay, with Back and reload @whole', async ({ page }) => {
-    test.slow()
+  test('a saved page opens the course, a scenario and an essay, with Back and reload', async ({ page }) => {
     const path = test.info().outputPath('saved.html')
     const html = readFileSync(join(root, 'dist/faultline.html'), 'utf8')
     writeFileSync(path, html.replace('<head>', '<head><meta name="faultline-link" content="#ABpjBM-soWmqN">'))
@@ -87,7 +86,7 @@ test.describe('the single-file build', () => {
     await expect(heading(page)).toContainText(/leader election/i)
     await page.goBack()
     await open('/course/consensus/read/')
-    await expect(page.locator('article .stage:visible').first()).toBeVisible({ timeout: 20_000 })
+    await expect(page.locator('article .stage:visible').first()).toBeVisible()
     await page.goBack()
     await expect(heading(page)).toContainText('Consensus')
     await expect(page.locator('svg.thumbnail .node').first()).toBeVisible()
@@ -107,19 +106,41 @@ test.describe('the service worker, under a subpath', () => {
   async function visit(page: Page): Promise<void> {
     await page.goto(`${host.url}simulator/`)
     await waitUntilReady(page)
-    await page.evaluate(() => navigator.serviceWorker.ready)
+    await waitUntilCached(page)
   }
   const getEntryScript = (page: Page) =>
     page.evaluate(() => document.querySelector<HTMLScriptElement>('script[type="module"]:last-of-type')?.src ?? '')
-  const countCaches = (page: Page) => page.evaluate(async () => (await window.caches.keys()).length)
 
   const loginPage = '<!doctype html><title>Welcome to our Wi-Fi</title><input type="password">'
   const html = { 'content-type': 'text/html' }
   const captivePortal = (response: Parameters<RequestInterceptor>[0]) => response.writeHead(200, html).end(loginPage)
 
-  test('opens every kind of page and runs a batch offline @whole', async ({ page, context }) => {
-    test.slow()
+  test('a minute on a scenario transfers at most 1.5 MB, and the pages used then open offline', async ({ page }) => {
+    await page.clock.install()
+    await page.goto(host.url + raftElection)
+    await waitUntilReady(page)
+    await page.clock.fastForward(60_000)
+    await killNode(page, 'S2')
+    await waitForAutosave(page)
+    await waitUntilCached(page)
+    expect(host.countSentBytes()).toBeLessThan(1_500_000)
+
+    const essay = `${host.url}course/time-and-logical-clocks/read/`
+    const openEssay = () => page.goto(essay).then(() => page.locator('figure[data-hydrated]').first().waitFor())
+    await openEssay()
+    await waitUntilCached(page)
+    host.close()
+    await page.goto(host.url + raftElection)
+    await waitUntilReady(page)
+    await expect(heading(page)).toContainText(/leader election/i)
+    await openEssay()
+    await page.goto(`${host.url}algorithms/chord/`)
+    await expect(page.getByRole('alert')).toContainText('You may be offline')
+  })
+
+  test('after Save in this browser, opens every kind of page and runs a batch offline', async ({ page, context }) => {
     await visit(page)
+    await saveInBrowser(page)
     await context.setOffline(true)
     host.close()
     await page.goto(`${host.url}book/6-consensus.html`)
@@ -140,14 +161,12 @@ test.describe('the service worker, under a subpath', () => {
   })
 
   test('opens the workshop and program links offline on first use @soak', async ({ page, context }) => {
-    test.slow()
     await visit(page)
+    await saveInBrowser(page)
     await context.setOffline(true)
     host.close()
     await page.goto(`${host.url}?workshop`)
-    await expect(page.getByRole('region', { name: 'Result' })).toContainText('Shortest counterexample', {
-      timeout: 40_000,
-    })
+    await expect(page.getByRole('region', { name: 'Result' })).toContainText('Shortest counterexample')
     const { link } = corpus.find(({ name }) => name.startsWith('a program that draws numbers')) ?? {}
     await page.goto('about:blank')
     await page.goto(`${host.url}${link}`)
@@ -156,44 +175,53 @@ test.describe('the service worker, under a subpath', () => {
     await expect(page.getByText(/S1 stopped with a runtime error on line 7/).first()).toBeVisible()
   })
 
-  test('announces an update, applies it on reload and keeps the open run @whole', async ({ page }) => {
-    test.setTimeout(300_000)
+  test('announces an update, applies it on reload and keeps the open run', async ({ page }) => {
     await visit(page)
     const before = await getEntryScript(page)
-    expect(await countCaches(page)).toBe(1)
-
-    host.serve(createUpdatedBuild())
     await nextEvent(page, 3)
     await killNode(page, 'S2')
     const atMs = await getPlayheadMs(page)
+    await waitForAutosave(page)
+    host.serve(createUpdatedBuild())
     await page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.update())
-    // The notice appears only after the whole update has been downloaded.
-    await expect(page.getByText('A new version is available')).toBeVisible({ timeout: 120_000 })
-    // The new service worker waits, so lazy chunks still come from the old version.
-    expect(await page.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration())?.waiting))).toBe(
-      true,
-    )
+    await expect(page.getByText('A new version is available')).toBeVisible()
     expect(await getPlayheadMs(page)).toBe(atMs)
-    await openDrawer(page, 'Many runs')
 
     await page.reload()
     await waitUntilReady(page)
     expect(await getEntryScript(page)).not.toBe(before)
     expect(await getPlayheadMs(page)).toBe(atMs)
     await expectDown(page, 'S2')
-    await expect
-      .poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting))
-      .toBeNull()
     await expect(page.getByText('A new version is available')).toHaveCount(0)
-    expect(await countCaches(page)).toBe(2)
+    await waitUntilCached(page)
 
     host.intercept(captivePortal)
     await page.reload()
     await waitUntilReady(page)
   })
 
+  test('keeps a saved site complete during and after an update @soak', async ({ page, context }) => {
+    await visit(page)
+    await saveInBrowser(page)
+    const before = await getEntryScript(page)
+    host.serve(createUpdatedBuild())
+    await page.evaluate(async () => (await navigator.serviceWorker.ready).update())
+    await expect
+      .poll(() => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null))
+      .toBe(true)
+    host.close()
+    await runBatch(page, '100')
+    await page.close()
+    // The update takes over at some point after the last tab has closed.
+    await expect(async () => {
+      const next = await context.newPage()
+      await next.goto(`${host.url}algorithms/chord/`)
+      await waitUntilReady(next)
+      expect(await getEntryScript(next).finally(() => next.close())).not.toBe(before)
+    }).toPass()
+  })
+
   test('serves the cached app during an outage or behind a captive portal @soak', async ({ page }) => {
-    test.slow()
     await visit(page)
     const interceptors: Readonly<Record<string, RequestInterceptor>> = {
       'a host that is down': (response) => response.writeHead(503, html).end('<title>Faultline</title>'),
@@ -243,35 +271,24 @@ test.describe('the service worker, under a subpath', () => {
     await expect(page).toHaveTitle('Another course')
   })
 
-  test('does not cache a captive portal’s responses during installation @soak', async ({ page }) => {
-    test.slow()
-    await page.goto(host.url)
+  test('reports a download that a captive portal interrupts, and caches none of its responses', async ({ page }) => {
+    await visit(page)
+    const share = await openDrawer(page, 'Share')
     await waitUntilReady(page)
-    const requested: string[] = []
-    host.intercept((response, path, pass) => {
-      requested.push(path)
-      return path.endsWith('sw.js') ? pass() : captivePortal(response)
-    })
-    await expect.poll(() => requested.length, { timeout: 30_000 }).toBeGreaterThan(100)
-    await page.waitForTimeout(1000)
+    host.intercept((response, path, pass) => (path.endsWith('sw.js') ? pass() : captivePortal(response)))
+    await share.getByRole('button', { name: 'Save in this browser' }).click()
+    await expect(share).toContainText('The download did not finish.')
+    await page.evaluate(() => Promise.all([fetch('assets/other.js'), fetch('course/'), fetch('pictures.json')]))
+    await page.reload()
+    await waitUntilReady(page)
     const logins = await page.evaluate(async () => {
-      const cached = await Promise.all(
-        (await window.caches.keys()).map(async (name) => {
-          const cache = await window.caches.open(name)
-          const responses = await Promise.all((await cache.keys()).map((request) => cache.match(request)))
-          return Promise.all(responses.map(async (response) => (await response?.text()) ?? ''))
-        }),
+      const responses = await Promise.all(
+        (await caches.keys()).map(async (name) => (await caches.open(name)).matchAll()),
       )
-      return cached.flat().filter((text) => text.includes('Wi-Fi')).length
+      const texts = await Promise.all(responses.flat().map((response) => response.text()))
+      return texts.filter((text) => text.includes('Welcome to our Wi-Fi')).length
     })
     expect(logins).toBe(0)
-    host.intercept(undefined)
-    await page.reload()
-    await waitUntilReady(page)
-    await page.evaluate(() => navigator.serviceWorker.ready)
-    host.intercept(captivePortal)
-    await page.reload()
-    await waitUntilReady(page)
   })
 
   test('the app is installable @soak', async ({ page }) => {
@@ -287,7 +304,6 @@ test.describe('the service worker, under a subpath', () => {
   test('an embed registers no service worker @soak', async ({ page }) => {
     await page.goto(`${host.url}?embed=1`)
     await waitUntilReady(page)
-    await page.waitForTimeout(2500)
     expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0)
   })
 })

@@ -33,20 +33,17 @@ for (const [build, url] of [
   ['as one file', pathToFileURL(join(root, 'dist/faultline.html')).href],
 ] as const) {
   test(`workers run a program for a batch and a fault search, ${build} @soak`, async ({ page }) => {
-    test.slow()
     await page.goto(url + buggyProgramLink)
     await waitUntilReady(page)
     await page.getByRole('region', { name: 'Result' }).getByRole('button', { name: 'Show checks' }).click()
     await expandSection(page, 'Setup', 'Safety rules')
     await inspector(page).getByRole('button', { name: 'Find a failure' }).click()
-    await expect(inspector(page).getByRole('button', { name: 'Play the counterexample' })).toBeVisible({
-      timeout: 60_000,
-    })
+    await expect(inspector(page).getByRole('button', { name: 'Play the counterexample' })).toBeVisible()
 
     await page.goto(url + endlessLoopLink)
     await waitUntilReady(page)
     await expect(heading(page)).toContainText('A loop without end')
-    await runBatch(page, '100', { limitMs: 90_000 })
+    await runBatch(page, '100')
     await expect(violationButton(page, 'No runtime errors')).toBeVisible()
   })
 }

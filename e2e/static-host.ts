@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname, join, normalize } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import { test } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
 
@@ -29,12 +30,15 @@ export interface StaticHost {
   serve(folder: string): void
   /** Sets the interceptor. `undefined` removes it. */
   intercept(interceptor: RequestInterceptor | undefined): void
+  /** Returns the size that all files served so far would have with gzip. */
+  countSentBytes(): number
   readonly close: () => void
 }
 
 /** With `cachesAssets`, the browser may keep the files whose names contain a hash. */
 export async function startStaticHost({ cachesAssets = false } = {}): Promise<StaticHost> {
   let folder = distFolder
+  const sent: Buffer[] = []
   let interceptor: RequestInterceptor | undefined
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost')
@@ -43,7 +47,7 @@ export async function startStaticHost({ cachesAssets = false } = {}): Promise<St
       response.setHeader('content-type', mimeTypes[extname(file)] ?? 'text/plain')
       response.setHeader('cache-control', cachesAssets && file.startsWith('assets/') ? 'max-age=3600' : 'no-cache')
       readFile(join(folder, normalize(pathname.startsWith(basePath) ? file : 'missing'))).then(
-        (content) => response.end(content),
+        (content) => response.end(content, () => sent.push(content)),
         () => response.writeHead(404, { 'content-type': 'text/html' }).end(readFileSync(join(folder, '404.html'))),
       )
     }
@@ -57,6 +61,7 @@ export async function startStaticHost({ cachesAssets = false } = {}): Promise<St
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${basePath}`,
     serve: (next) => (folder = next),
     intercept: (next) => (interceptor = next),
+    countSentBytes: () => sent.reduce((sum, content) => sum + gzipSync(content).length, 0),
     close: () => {
       server.closeAllConnections()
       server.close()
@@ -69,7 +74,7 @@ export function createUpdatedBuild(): string {
   const folder = test.info().outputPath('next')
   const assets = join(folder, 'assets')
   mkdirSync(folder, { recursive: true })
-  cpSync(distFolder, folder, { recursive: true, filter: (file) => !file.endsWith('faultline.html') })
+  cpSync(distFolder, folder, { recursive: true, filter: (file) => !/(faultline\.html|previews)$/.test(file) })
   const names = new Set(readdirSync(assets).filter((name) => /\.(js|css)$/.test(name)))
   const rehash = (text: string) =>
     text.replaceAll(/[\w.-]+-([\w-]{8})\.(?:js|css)\b/g, (name, hash: string) =>
@@ -82,7 +87,7 @@ export function createUpdatedBuild(): string {
   const pages = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.html'))
   for (const file of ['sw.js', ...pages]) {
     const text = rehash(readFileSync(join(folder, file), 'utf8'))
-    writeFileSync(join(folder, file), text.replace(/\("[0-9a-f]{12}"/, '("updated"'))
+    writeFileSync(join(folder, file), text.replaceAll('"revision":"', '$&new'))
   }
   return folder
 }

@@ -8,6 +8,7 @@ const plugins = VitePWA({
   srcDir: 'src',
   filename: 'sw.ts',
   manifest: false,
+  integration: { configureCustomSWViteBuild: (config) => void (config.logLevel = 'error') },
   injectManifest: {
     rollupFormat: 'iife',
     globPatterns: ['assets/*', '**/index.html', 'book/*.html', 'icon.svg', 'manifest.webmanifest', 'pictures.json'],

@@ -7,16 +7,16 @@ import { chunkListFile } from './config/preload.js'
 import { findProtocolFolder } from './config/protocol-ids.js'
 import { root } from './process.mjs'
 
-/** Budgets are in kB of 1000 bytes, gzipped. */
+/** Budgets are in kB of 1000 bytes, gzipped. Set each 10% above the actual size: it should catch a new library, not a new sentence. */
 const budgets = {
-  firstScreen: { requests: 8, kB: 223 },
-  scenarioPage: { requests: 8, kB: 228 },
-  algorithmPage: { requests: 11, kB: 235 },
-  shareLink: { requests: 9, kB: 250 },
-  sitePage: { requests: 12, kB: 245 },
-  app: { requests: 10, kB: 370 },
-  chapter: { kB: 255 },
-  editor: { kB: 450 },
+  firstScreen: { requests: 9, kB: 232 },
+  scenarioPage: { requests: 9, kB: 238 },
+  algorithmPage: { requests: 13, kB: 243 },
+  shareLink: { requests: 10, kB: 263 },
+  sitePage: { requests: 14, kB: 254 },
+  app: { requests: 10, kB: 400 },
+  chapter: { kB: 271 },
+  editor: { kB: 495 },
 }
 
 /** Modules that a first gesture does not need. */

@@ -6,8 +6,9 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { connectAsync, type IClientOptions, type MqttClient } from 'mqtt'
-import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
+import { eventually } from '../src/testing/eventually.ts'
 import { generateBase64urlSecret } from '../src/features/classroom/broker-connection.ts'
 import {
   hostVotingRoom,
@@ -28,7 +29,6 @@ import { mosquitto, startMosquitto } from './mosquitto.ts'
 
 const isMosquitto = process.env['BROKER'] === 'mosquitto'
 const PHONES = Number(process.env['PHONES'] ?? 12)
-const TIMEOUT_MS = PHONES > 100 ? 240_000 : 40_000
 
 let broker: MqttBrokerOptions = isMosquitto ? mosquitto : { url: 'ws://127.0.0.1:0/room', login: 'key' }
 let kill: () => Promise<void>
@@ -56,7 +56,6 @@ beforeAll(start)
 afterEach(() => cleanups.splice(0).forEach((cleanup) => cleanup()))
 afterAll(() => kill())
 
-const until = (check: () => void) => vi.waitFor(check, { timeout: TIMEOUT_MS, interval: 20 })
 const question = { id: 7, link: '#Cabcdefgh', options: 4 }
 const exercise = { id: 8, link: '#Cabcdefgh' }
 
@@ -82,9 +81,9 @@ function join(code: string) {
 async function openRoomWithVote() {
   const room = openRoom()
   const ana = join(room.code)
-  await until(() => expect(ana.state.status).toBe('joined'))
+  await eventually(() => expect(ana.state.status).toBe('joined'))
   ana.send({ type: 'choose', choice: 1 })
-  await until(() => expect(room.counts()).toEqual([0, 1, 0, 0]))
+  await eventually(() => expect(room.counts()).toEqual([0, 1, 0, 0]))
   return { room, ana }
 }
 
@@ -112,7 +111,7 @@ test('a phone cannot impersonate the lecturer, read votes or vote as another pho
   const received: { topic: string; text: string }[] = []
   spy.on('message', (topic, text) => received.push({ topic, text: String(text) }))
   await spy.subscribeAsync([getLecturerMqttTopic(room.code), getPhoneMqttTopic(room.code), '#']).catch(() => undefined)
-  await until(() => expect(received).not.toEqual([]))
+  await eventually(() => expect(received).not.toEqual([]))
   for (const text of ['', 'forged', received[0]?.text ?? ''])
     await tryToSend(getLecturerMqttTopic(room.code), text, true)
   await tryToSend(getPhoneMqttTopic(room.code, ana.state.id), '{"question":7,"choice":3}', false)
@@ -122,9 +121,9 @@ test('a phone cannot impersonate the lecturer, read votes or vote as another pho
   dying?.stream.destroy()
   // Any forged message that got through arrives before Ben's vote.
   const ben = join(room.code)
-  await until(() => expect(ben.state.status).toBe('joined'))
+  await eventually(() => expect(ben.state.status).toBe('joined'))
   ben.send({ type: 'choose', choice: 0 })
-  await until(() => expect(room.counts()).toEqual([1, 1, 0, 0]))
+  await eventually(() => expect(room.counts()).toEqual([1, 1, 0, 0]))
   expect(new Set(received.map(({ topic, text }) => `${topic} ${text}`)).size).toBe(1)
   expect([room.state.dropped, ana.state.dropped]).toEqual([0, 0])
 })
@@ -137,39 +136,39 @@ test('a flooding phone is blocked, and other votes are still counted', async () 
     for (let sent = 0; sent < 500 && eve.connected; sent++) eve.publish(topic, '{"isHere":true}')
   }, 5)
   cleanups.push(() => clearInterval(flooding))
-  await until(() => expect(isMosquitto ? room.state.flood !== null : !eve.connected).toBe(true))
+  await eventually(() => expect(isMosquitto ? room.state.flood !== null : !eve.connected).toBe(true))
   ana.send({ type: 'choose', choice: 2 })
   const late = join(room.code)
-  await until(() => expect(late.state.status).toBe('joined'))
+  await eventually(() => expect(late.state.status).toBe('joined'))
   late.send({ type: 'choose', choice: 3 })
-  await until(() => expect(room.counts()).toEqual([0, 0, 1, 1]))
+  await eventually(() => expect(room.counts()).toEqual([0, 0, 1, 1]))
 })
 
 test('rejects a second lecturer with the same code, and empties a closed room', async () => {
   const first = openRoom(collidingRoomCodeTestKeys[0])
-  await until(() => expect(first.state.status).toBe('open'))
+  await eventually(() => expect(first.state.status).toBe('open'))
   const second = openRoom(collidingRoomCodeTestKeys[1])
-  await until(() => expect(second.state.status).toBe('taken'))
+  await eventually(() => expect(second.state.status).toBe('taken'))
   const ana = join(first.code)
-  await until(() => expect(ana.state.status).toBe('joined'))
+  await eventually(() => expect(ana.state.status).toBe('joined'))
   first.close()
-  await until(() => expect(ana.state.status).toBe('over'))
+  await eventually(() => expect(ana.state.status).toBe('over'))
   const late = join(first.code)
-  await until(() => expect(late.state.status).toBe('noLecturer'))
+  await eventually(() => expect(late.state.status).toBe('noLecturer'))
 })
 
 test.skipIf(isMosquitto)('removes a phone that disconnects without a will message', async () => {
   const { room } = await openRoomWithVote()
   const eve = await connectRawClient()
   eve.publish(getPhoneMqttTopic(room.code, eve.options.clientId), '{"isHere":true}')
-  await until(() => expect(room.state.inbox.connected.size).toBe(2))
+  await eventually(() => expect(room.state.inbox.connected.size).toBe(2))
   eve.end()
-  await until(() => expect(room.state.inbox.connected.size).toBe(1))
+  await eventually(() => expect(room.state.inbox.connected.size).toBe(1))
 })
 
 test('reports a wrong broker password', async () => {
   const room = openRoom(generateBase64urlSecret(), { ...broker, login: { username: 'lecturer', password: 'guessed' } })
-  await until(() => expect(room.error).toBe('refused'))
+  await eventually(() => expect(room.error).toBe('refused'))
 })
 
 test.skipIf(isMosquitto)('the embedded broker rejects remote lecturers and cross-origin connections', async () => {
@@ -183,35 +182,31 @@ test.skipIf(isMosquitto)('the embedded broker rejects remote lecturers and cross
   await expect(once(new WebSocket(broker.url, { origin: 'https://other.example' }), 'open')).rejects.toThrow('hang up')
 })
 
-test(
-  `counts the votes of ${PHONES} phones, even if the broker restarts mid-vote`,
-  { timeout: 3 * TIMEOUT_MS },
-  async () => {
-    const room = openRoom()
-    const phones = Array.from({ length: PHONES }, () => join(room.code))
-    const expectAll = (choiceAt: (i: number) => number) =>
-      until(() =>
-        expect(
-          phones.filter(({ state }, i) => room.state.inbox.votes.get(7)?.get(state.id) !== choiceAt(i)).length,
-        ).toBe(0),
-      )
-    await until(() => expect(phones.filter(({ state }) => state.status === 'joined').length).toBe(PHONES))
-    phones.forEach((phone, i) => phone.send({ type: 'choose', choice: i % 4 }))
-    await expectAll((i) => i % 4)
+test(`counts the votes of ${PHONES} phones, even if the broker restarts mid-vote`, async () => {
+  const room = openRoom()
+  const phones = Array.from({ length: PHONES }, () => join(room.code))
+  const expectAll = (choiceAt: (i: number) => number) =>
+    eventually(() =>
+      expect(phones.filter(({ state }, i) => room.state.inbox.votes.get(7)?.get(state.id) !== choiceAt(i)).length).toBe(
+        0,
+      ),
+    )
+  await eventually(() => expect(phones.filter(({ state }) => state.status === 'joined').length).toBe(PHONES))
+  phones.forEach((phone, i) => phone.send({ type: 'choose', choice: i % 4 }))
+  await expectAll((i) => i % 4)
 
-    phones.forEach((phone, i) => phone.send({ type: 'choose', choice: (i + 1) % 4 }))
-    await kill()
-    phones.forEach((phone, i) =>
-      phone.send({ type: 'submit', submission: { exercise: 8, link: `#C${'x'.repeat(300)}${i}` } }),
-    )
-    await start()
-    await expectAll((i) => (i + 1) % 4)
-    await until(() =>
-      expect(phones.filter(({ state }) => state.broadcast?.receipts?.length === PHONES).length).toBe(PHONES),
-    )
-    expect([room.state.inbox.connected.size, room.state.dropped]).toEqual([PHONES, 0])
-  },
-)
+  phones.forEach((phone, i) => phone.send({ type: 'choose', choice: (i + 1) % 4 }))
+  await kill()
+  phones.forEach((phone, i) =>
+    phone.send({ type: 'submit', submission: { exercise: 8, link: `#C${'x'.repeat(300)}${i}` } }),
+  )
+  await start()
+  await expectAll((i) => (i + 1) % 4)
+  await eventually(() =>
+    expect(phones.filter(({ state }) => state.broadcast?.receipts?.length === PHONES).length).toBe(PHONES),
+  )
+  expect([room.state.inbox.connected.size, room.state.dropped]).toEqual([PHONES, 0])
+})
 
 test('getLanAddresses ranks Wi-Fi first and containers last, and omits loopback', () => {
   const ipv4 = (address: string) => [{ address, family: 'IPv4' as const, internal: address.startsWith('127.') }]

@@ -1,6 +1,6 @@
-/** Finds Chromium or Chrome for the browser tests, and installs one if necessary. */
+/** Finds the browsers for the browser tests, and installs them if necessary. */
 import { spawnSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { runNpm, runProcess } from './process.mjs'
 
@@ -10,13 +10,16 @@ const { env, platform } = process
 const HEADLESS_SHELL = 'chromium-headless-shell'
 const namesOnPath = [HEADLESS_SHELL, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome']
 
+/** @param {string[]} names */
+const listOnPath = (...names) =>
+  (env['PATH'] ?? '').split(delimiter).flatMap((folder) => names.map((name) => join(folder, name)))
+
 /**
  * Lists the usual install locations.
  * @returns {string[]} where a browser usually is; not all of them exist
  */
 function getCandidatePaths() {
-  const folders = (env['PATH'] ?? '').split(delimiter)
-  const onPath = folders.flatMap((folder) => namesOnPath.map((name) => join(folder, name)))
+  const onPath = listOnPath(...namesOnPath)
   switch (platform) {
     case 'darwin':
       return [
@@ -42,7 +45,7 @@ function getCandidatePaths() {
  * @param {string} path
  */
 const canLaunch = (path) =>
-  existsSync(path) && (platform !== 'linux' || spawnSync(path, ['--version'], { timeout: 20_000 }).status === 0)
+  existsSync(path) && (platform !== 'linux' || spawnSync(path, ['--version'], { timeout: 120_000 }).status === 0)
 
 /** @returns {Promise<string | undefined>} the path of a browser that starts */
 export async function findBrowser() {
@@ -57,6 +60,13 @@ export async function findBrowser() {
 const hasApt = () =>
   platform === 'linux' && process.getuid?.() === 0 && spawnSync('apt-get', ['--version']).status === 0
 
+/** @param {string[]} names */
+async function installPackages(...names) {
+  const options = { limitMinutes: 20, env: { DEBIAN_FRONTEND: 'noninteractive' } }
+  await runProcess('apt-get', ['update', '-qq'], options)
+  return runProcess('apt-get', ['install', '-qq', '--no-install-recommends', ...names], options)
+}
+
 /**
  * Installs a browser unless one is found, in which case no network is used.
  * @returns {Promise<string>} what went wrong, in words; empty if nothing did
@@ -65,19 +75,35 @@ export async function installBrowser() {
   if (await findBrowser()) return ''
   console.log('Chromium or Chrome was not found. Downloading Chromium (first run only) …')
   await runNpm(['exec', '--', 'playwright', 'install', '--no-shell', 'chromium'], {
-    limitMinutes: 3,
+    limitMinutes: 15,
     env: { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: '15000' },
   })
   if (await findBrowser()) return ''
   if (hasApt()) {
     console.log('The download did not provide a working browser. Installing a package instead …')
-    const options = { limitMinutes: 3, env: { DEBIAN_FRONTEND: 'noninteractive' } }
-    await runProcess('apt-get', ['update'], options)
     // Older releases have no headless-shell package.
     for (const name of [HEADLESS_SHELL, 'chromium']) {
-      await runProcess('apt-get', ['install', '-y', '--no-install-recommends', name], options)
+      await installPackages(name)
       if (await findBrowser()) return ''
     }
   }
   return 'the browser tests need a browser. Install Chromium or Google Chrome, or set CHROME_PATH to a working browser'
+}
+
+export const findFirefox = () =>
+  env['FIREFOX_PATH'] ??
+  [...listOnPath('firefox', 'firefox-esr'), '/Applications/Firefox.app/Contents/MacOS/firefox'].find(existsSync)
+
+/** Returns the path of WebKitGTK's WebDriver, if there is also a virtual display for it. */
+export const findWebKit = () =>
+  listOnPath('xvfb-run').find(existsSync) && listOnPath('WebKitWebDriver').find(existsSync)
+
+/**
+ * Installs Firefox and WebKit on Debian, as root. Elsewhere, the tests of a missing browser are reported as skipped.
+ * @returns {Promise<string>} what went wrong, in words; empty if nothing did
+ */
+export async function installOtherBrowsers() {
+  if (findFirefox() && findWebKit()) return ''
+  const canInstall = hasApt() && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'))
+  return canInstall ? installPackages('firefox-esr', 'webkit2gtk-driver', 'xvfb', 'xauth') : ''
 }

@@ -144,21 +144,17 @@ describe.each([
     },
   )
 
-  test(
-    'survives any request, without a server error and without serving a private file',
-    { timeout: 200 * numRuns },
-    async () => {
-      await fc.assert(
-        fc.asyncProperty(hostileRequest, fc.constantFrom('wait', 'wait', 'reset'), async (request, ending) => {
-          const response = await exchange(port, request, ending)
-          expect(response).not.toMatch(/^HTTP\/1.1 5/)
-          expect(response).not.toContain(SECRET)
-        }),
-        { numRuns },
-      )
-      expect((await get('/')).status).toBe(200)
-    },
-  )
+  test('survives any request, without a server error and without serving a private file', async () => {
+    await fc.assert(
+      fc.asyncProperty(hostileRequest, fc.constantFrom('wait', 'wait', 'reset'), async (request, ending) => {
+        const response = await exchange(port, request, ending)
+        expect(response).not.toMatch(/^HTTP\/1.1 5/)
+        expect(response).not.toContain(SECRET)
+      }),
+      { numRuns },
+    )
+    expect((await get('/')).status).toBe(200)
+  })
 })
 
 test('the classroom server names its broker on every page', async () => {
@@ -169,7 +165,7 @@ test('the classroom server names its broker on every page', async () => {
   stop(server)
 })
 
-test('the broker survives any MQTT packet', { timeout: 200 * numRuns }, async () => {
+test('the broker survives any MQTT packet', async () => {
   const server = await createClassroomServer({ folder })
   const port = await listen(server, { port: 0, host })
   const connectPacket = Buffer.from('\x10\x0d\x00\x04MQTT\x04\x02\x00\x3c\x00\x01a', 'latin1')

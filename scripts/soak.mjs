@@ -1,17 +1,20 @@
 /**
  * `npm run soak -- --minutes 60`: cycles through the suites that are too slow for every commit, with new seeds, while a
- * memory test plays in a browser. Exits with 1 on any failure. `--only <word>` runs each matching suite once.
+ * memory test plays in a browser. Exits with 1 on any failure. `--only <word>` runs each matching suite once,
+ * and `--list` prints the suites' names as JSON.
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { buildSite } from './build.mjs'
+import { installBrowser, installOtherBrowsers } from './find-browser.mjs'
 import { runNpm, root, runProcess } from './process.mjs'
 import { fuzzInNode, fuzzInBrowser } from './fuzz-inputs.mjs'
 import { listFiles } from './source-digest.mjs'
 
 const { values } = parseArgs({
-  options: { minutes: { type: 'string', default: '60' }, only: { type: 'string' } },
+  options: { minutes: { type: 'string', default: '60' }, only: { type: 'string' }, list: { type: 'boolean' } },
 })
 const minutes = Number(values.minutes)
 if (Number.isNaN(minutes)) throw new RangeError(`--minutes: found '${values.minutes}'; expected a number`)
@@ -20,6 +23,7 @@ const endsAt = Date.now() + (only === undefined ? minutes * 60_000 : 0)
 /** Duration of the memory test: at most the length of a lecture. */
 const playMinutes = Math.min(Math.max(minutes, 1), 60)
 
+/** Guards each suite against a hang. Its tests have no timeout of their own, because one test can run thousands of seeds. */
 const LIMIT_MINUTES = 180
 
 /** @param {string[]} args @param {Record<string, string>} env */
@@ -47,7 +51,10 @@ async function runUnitTests(files, env) {
   if (stale) return `no test file matches '${stale}'. Update scripts/soak.mjs.`
   rmSync(join(root, report), { force: true })
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`]
-  const problem = await runScript(['unit', '--', ...files, ...reporters], { PROPERTY_SEED: 'random', ...env })
+  const problem = await runScript(['unit', '--', ...files, ...reporters, '--testTimeout=0'], {
+    PROPERTY_SEED: 'random',
+    ...env,
+  })
   if (!problem || !existsSync(join(root, report))) return problem
   for (const { assertionResults } of JSON.parse(readFileSync(join(root, report), 'utf8')).testResults) {
     for (const { fullName, failureMessages } of assertionResults) {
@@ -170,7 +177,11 @@ const soakSuites = [
   },
   {
     name: 'batch expectations of all scenarios, and 200 seeds of each fixed variant',
-    start: () => runUnitTests(['src/content/scenarios.test.ts', 'src/content/scenarios'], { SEEDS: '200' }),
+    start: () =>
+      runUnitTests(
+        ['src/content/scenarios.test.ts', 'src/content/scenarios', 'shard-loss-crash-combinations.test.ts'],
+        { SEEDS: '200' },
+      ),
   },
   {
     name: 'every run of every study, against the published numbers',
@@ -246,10 +257,10 @@ const soakSuites = [
 ]
 
 const runMemoryTest = () =>
-  runScript(
-    ['e2e', '--', '--no-deps', '--retries', '0', '--reporter', 'line', '--output', '.cache/play', 'memory.spec.ts'],
-    { E2E: 'all', PLAY_MINUTES: `${playMinutes}` },
-  )
+  runScript(['e2e', '--', '--reporter', 'line', '--output', '.cache/play', 'memory.spec.ts'], {
+    E2E: 'all',
+    PLAY_MINUTES: `${playMinutes}`,
+  })
 
 /** @type {string[]} */
 const summary = []
@@ -260,10 +271,20 @@ const record = (name, problem) => {
   summary.push(`${problem ? '✗' : '✓'} ${name}${problem && `: ${problem}`}`)
 }
 
+if (values.list) {
+  console.log(JSON.stringify(soakSuites.map(({ name }) => name)))
+  process.exit()
+}
+
 const selected = soakSuites.filter(({ name }) => name.includes(only ?? ''))
 if (selected.length === 0) throw new RangeError(`--only: no suite has '${only}' in its name`)
-const buildError = await runScript(['build'], {})
-if (buildError) throw new Error(`build: ${buildError}`)
+// The memory test and the suites that use a browser need the site.
+if (selected.some(({ start }) => start === fuzzInputs || start === runBrowserTests)) {
+  const problem = (await installBrowser()) || (await installOtherBrowsers())
+  if (problem) throw new Error(problem)
+  const { done } = await buildSite({})
+  await done
+}
 const memoryTest = only === undefined ? runMemoryTest() : undefined
 for (let i = 0; i < selected.length || Date.now() < endsAt; i++) {
   const { name, start } = /** @type {typeof soakSuites[number]} */ (selected[i % selected.length])

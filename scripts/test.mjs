@@ -1,49 +1,28 @@
 /**
- * `npm test`: runs the checks in order and stops at the first failure. Takes about eight minutes on two cores. `npm
- * test -- --whole` adds the slowest tests, and must pass before merging.
+ * `npm test` runs the quick unit tests and a browser test of each main journey. With `--rest`, this script runs all the
+ * other checks of `.ci/run` instead. It stops at the first stage that fails.
  */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parseArgs } from 'node:util'
-import { installBrowser } from './find-browser.mjs'
+import { buildSite } from './build.mjs'
+import { installBrowser, installOtherBrowsers } from './find-browser.mjs'
 import { runNpm, root, runProcess } from './process.mjs'
 
 /** @typedef {{ passed: number, failed: number }} Counts */
 /** @typedef {{ file: string, seconds: number }} FileTiming */
 /** @typedef {{ name: string, start: () => Promise<string>, count?: () => Counts, files?: () => FileTiming[] }} Stage */
 
+const { values } = parseArgs({ options: { rest: { type: 'boolean' } } })
+
+/** Only a stage that hangs takes this long. */
+const limitMinutes = 120
+
+/** @param {string} name @param {string[]} args @param {Record<string, string>} env */
+const runScript = (name, args = [], env = {}) => runNpm(['run', '--silent', name, '--', ...args], { limitMinutes, env })
+
 /** @param {string[]} args */
-const runScript = (...args) => runNpm(['run', '--silent', ...args], { limitMinutes: 20 })
-
-const { whole: isFullRun } = parseArgs({ options: { whole: { type: 'boolean', default: false } } }).values
-
-/** Runs a package's command without npm, which cannot pass V8 flags. @param {string} file @param {string[]} args */
-const runTool = (file, ...args) =>
-  runProcess(process.execPath, [join('node_modules', file), ...args], {
-    limitMinutes: 30,
-    env: isFullRun ? {} : { E2E: 'quick' },
-  })
-
-/** Tests that run thousands of simulations or histories. Other tests cover the same code with examples. */
-const slowTests = [
-  'src/features/essays/interactive/lab-link.test.ts',
-  'src/features/runs/compare/fix-summary.test.ts',
-  'src/runtime/challenge-grading/search/bug-search.test.ts',
-  'src/features/share/untrusted-input.test.ts',
-  'src/content/knobs-and-rules.test.ts',
-  'src/content/{label-overlap,false-positives,manual-delivery}.test.ts',
-  'src/content/protocols/partitioned-store/disk-faults.test.ts',
-  'src/content/protocols/ben-or/{valency,mean-rounds}.test.ts',
-  'src/content/protocols/floodset/crash-patterns.test.ts',
-  'src/core/checkers/isolation/reference-stores.test.ts',
-  'src/ui/stage/input/lesson-goals-reachable.test.ts',
-  'src/core/checkers/*/*.random.test.ts',
-  'src/view-model/essay/book.{figures,numbers}*.test.ts',
-  'src/content/protocols/*/{availability-formulas,quorum-theory}.test.ts',
-  'src/view-model/narration/**/*.fuzz.test.ts',
-  'src/view-model/narration/shard-loss-crash-combinations.test.ts',
-]
-const excludes = isFullRun ? [] : slowTests.map((files) => `--exclude=${files}`)
+const runNode = (...args) => runProcess(process.execPath, args, { limitMinutes })
 
 const unitReport = '.cache/unit.json'
 const browserReport = '.cache/browser.json'
@@ -92,50 +71,63 @@ const inParallel = (tasks) => async () => {
   return problems.filter(Boolean).join('; ')
 }
 
+/** Builds the site, unless `dist` is up to date. @type {Stage} */
+const build = {
+  name: 'build',
+  start: () =>
+    buildSite({})
+      .then(({ done }) => done)
+      .then(() => '', String),
+}
+
+/** @param {'quick' | 'slow'} kind @returns {Stage} */
+const unitTests = (kind) => ({
+  name: `${kind} unit tests`,
+  start: () =>
+    runScript('unit', ['--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`], { UNIT: kind }),
+  files: getUnitTimings,
+  count: () => {
+    const { numPassedTests, numFailedTests } = readReport(unitReport)
+    return { passed: numPassedTests, failed: numFailedTests }
+  },
+})
+
+/** @param {string} name @param {string} filter @returns {Stage} */
+const browserTests = (name, filter) => ({
+  name,
+  // A failure can take a whole timeout, so a broken build must not run every test.
+  start: () => runScript('e2e', [filter, '--max-failures=5']),
+  files: getBrowserTimings,
+  count: () => {
+    const { expected, unexpected } = readReport(browserReport).stats
+    return { passed: expected, failed: unexpected }
+  },
+})
+
 /** @type {Stage[]} */
-const stages = [
-  { name: 'browser', start: installBrowser },
-  { name: 'format', start: () => runScript('format', '--', '--check') },
-  {
-    name: 'lint with types, dead code and build',
-    start: inParallel({
-      // The type checker is written in Go. With a larger heap, it spends less time on garbage collection.
-      lint: () => runNpm(['run', '--silent', 'lint'], { limitMinutes: 20, env: { GOGC: '400', GOMEMLIMIT: '3GiB' } }),
-      'dead code': () => runTool('knip/bin/knip.js'),
-      build: () => runScript('build'),
-    }),
-  },
-  {
-    name: 'unit and property tests',
-    start: () =>
-      runTool(
-        'vitest/vitest.mjs',
-        'run',
-        ...excludes,
-        '--reporter=default',
-        '--reporter=json',
-        `--outputFile.json=${unitReport}`,
-      ),
-    files: getUnitTimings,
-    count: () => {
-      const { numPassedTests, numFailedTests } = readReport(unitReport)
-      return { passed: numPassedTests, failed: numFailedTests }
-    },
-  },
-  {
-    name: 'size budget',
-    start: () => runProcess(process.execPath, ['scripts/check-bundle-size.mjs'], { limitMinutes: 1 }),
-  },
-  {
-    name: 'browser tests',
-    start: () => runTool('@playwright/test/cli.js', 'test', '--config', 'e2e'),
-    files: getBrowserTimings,
-    count: () => {
-      const { expected, flaky, unexpected } = readReport(browserReport).stats
-      return { passed: expected + flaky, failed: unexpected }
-    },
-  },
-]
+const stages = values.rest
+  ? [
+      {
+        name: 'format, lint with types, dead code and the README in a fresh clone',
+        start: inParallel({
+          format: () => runScript('format', ['--check']),
+          lint: () => runScript('lint'),
+          'dead code': () => runNode('node_modules/knip/bin/knip.js'),
+          'fresh clone': () => runNode('--test', '.ci/newcomer.mjs'),
+          'installing Firefox and WebKit': installOtherBrowsers,
+        }),
+      },
+      build,
+      { name: 'size budget', start: () => runNode('scripts/check-bundle-size.mjs') },
+      unitTests('slow'),
+      browserTests('other browser tests', '--grep-invert=@journey'),
+    ]
+  : [
+      unitTests('quick'),
+      { name: 'Chromium', start: installBrowser },
+      build,
+      browserTests('journeys', '--grep=@journey'),
+    ]
 
 /**
  * Reads a test report, or returns `fallback` if the tests did not produce one.
@@ -179,6 +171,6 @@ for (const stage of stages) {
 const slowest = files.toSorted((a, b) => b.seconds - a.seconds).slice(0, 10)
 console.log(['\nStages:', ...times, ...(slowest.length > 0 ? ['Slowest test files:'] : [])].join('\n'))
 for (const { file, seconds } of slowest) console.log(`${formatSeconds(seconds)}  ${file}`)
-if (!isFullRun) console.log('\nThe slowest tests were skipped. Run `npm test -- --whole` to include them.')
+if (!values.rest) console.log('\nBefore you open a pull request, run all checks with .ci/run.')
 console.log(`\n${total.passed} passed, ${total.failed} failed`)
 process.exitCode = total.failed > 0 ? 1 : 0

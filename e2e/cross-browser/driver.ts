@@ -14,5 +14,8 @@ export interface BrowserDriver {
     fn: (...args: Args) => Result,
     ...args: Args
   ) => Promise<Result>
+  readonly resize: (size: WindowSize) => Promise<void>
+  /** Returns the viewport as a PNG file. */
+  readonly screenshot: () => Promise<Buffer>
   readonly close: () => Promise<void>
 }

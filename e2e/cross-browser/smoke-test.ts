@@ -13,7 +13,7 @@ const links = corpus.slice(1, 4).map(({ link }) => link)
 
 /** Polls until `predicate` is true in the page. Fixed delays would be flaky, because headless engines draw slowly. */
 export const waitInPage = (driver: BrowserDriver, predicate: () => boolean): Promise<void> =>
-  expect.poll(() => driver.evaluate(predicate), { message: String(predicate), timeout: 60_000 }).toBe(true)
+  expect.poll(() => driver.evaluate(predicate), { message: String(predicate) }).toBe(true)
 
 /** Exercises the main features and checks that runs are identical in every engine and window size. */
 export async function runSmokeTest(driver: BrowserDriver, url: string): Promise<void> {

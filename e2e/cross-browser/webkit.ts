@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { expect } from '@playwright/test'
 import { root } from '../../scripts/process.mjs'
 import { findFreePort } from '../free-port.ts'
 import type { WindowSize, BrowserDriver } from './driver.ts'
@@ -18,9 +19,10 @@ async function writeCompactGtkConfig(): Promise<string> {
 }
 
 /** Launches WebKitGTK (Safari's engine) under Xvfb and controls it over WebDriver (w3.org/TR/webdriver2). */
-export async function launchWebKit(driverPath: string, { width, height }: WindowSize): Promise<BrowserDriver> {
+export async function launchWebKit(driverPath: string, size: WindowSize): Promise<BrowserDriver> {
   const port = await findFreePort()
-  const args = ['-a', '-s', '-screen 0 1600x1000x24', driverPath, `--port=${port}`, '--host=127.0.0.1']
+  // The port also serves as the display number, because two workers could choose the same one with `xvfb-run -a`.
+  const args = ['-n', `${port}`, '-s', '-screen 0 1600x1000x24', driverPath, `--port=${port}`, '--host=127.0.0.1']
   // Use a separate process group, so that Xvfb, the driver and the browser can be killed together.
   const env = { ...process.env, XDG_CONFIG_HOME: await writeCompactGtkConfig() }
   const { pid } = spawn('xvfb-run', args, { detached: true, stdio: 'ignore', env })
@@ -40,8 +42,9 @@ export async function launchWebKit(driverPath: string, { width, height }: Window
     await retry(() => request('GET', '/status'))
     const { sessionId } = await request<{ sessionId: string }>('POST', '/session', { capabilities: {} })
     const session = `/session/${sessionId}`
-    await request('POST', `${session}/timeouts`, { implicit: 30_000 })
-    await request('POST', `${session}/window/rect`, { width, height: height + TOOLBAR_HEIGHT_PX })
+    const resize = ({ width, height }: WindowSize) =>
+      request<void>('POST', `${session}/window/rect`, { width, height: height + TOOLBAR_HEIGHT_PX })
+    await resize(size)
     const find = (value: string) =>
       request<Record<string, string>>('POST', `${session}/element`, { using: 'xpath', value })
     return {
@@ -62,6 +65,8 @@ export async function launchWebKit(driverPath: string, { width, height }: Window
           script: `return (${String(fn)})(...arguments)`,
           args: fnArgs,
         }),
+      resize,
+      screenshot: async () => Buffer.from(await request<string>('GET', `${session}/screenshot`), 'base64'),
       close: async () => {
         await request('DELETE', session).finally(killProcesses)
       },
@@ -72,16 +77,4 @@ export async function launchWebKit(driverPath: string, { width, height }: Window
   }
 }
 
-async function retry(action: () => Promise<unknown>): Promise<void> {
-  let lastError: unknown
-  for (let tries = 0; tries < 100; tries++) {
-    try {
-      await action()
-      return
-    } catch (error) {
-      lastError = error
-      await new Promise((resolve) => setTimeout(resolve, 100))
-    }
-  }
-  throw new Error('The driver of WebKit does not answer', { cause: lastError })
-}
+const retry = (action: () => Promise<unknown>): Promise<void> => expect(action).toPass({ intervals: [100] })

@@ -12,16 +12,10 @@ export const batchProgress = (page: Page): Locator =>
 export const violationButton = (page: Page, guarantee: string): Locator =>
   batchPanel(page).getByRole('button', { name: new RegExp(`^${guarantee}.*current setup: violated in`) })
 
-export async function runBatch(
-  page: Page,
-  count: '100' | '1,000',
-  { isVaried = false, limitMs = 20_000 } = {},
-): Promise<void> {
+export async function runBatch(page: Page, count: '100' | '1,000', { isVaried = false } = {}): Promise<void> {
   if (!(await batchPanel(page).isVisible())) await openDrawer(page, 'Many runs')
   if (isVaried) await batchPanel(page).getByLabel('Randomize delays:').check()
   await batchPanel(page).getByText(count, { exact: true }).click()
   await startButton(page).click()
-  await expect(batchPanel(page).locator('output')).toHaveText(`${count} runs`, {
-    timeout: limitMs,
-  })
+  await expect(batchPanel(page).locator('output')).toHaveText(`${count} runs`)
 }

@@ -32,8 +32,17 @@ export async function download(page: Page, buttonName: string): Promise<Download
 }
 export const readDownload = async (file: Download): Promise<Buffer> => readFile(await file.path())
 
-/** Waits out the delay after which a paused run is saved and the URL is updated. */
-export const waitForAutosave = (page: Page): Promise<void> => page.waitForTimeout(900)
+/** Waits until the work of this many tabs has been autosaved. From then on, a tab also saves when it unloads. */
+export const waitForAutosave = (page: Page, tabs = 1): Promise<void> =>
+  expect.poll(() => page.evaluate(countAutosaves)).toBeGreaterThanOrEqual(tabs)
+
+async function countAutosaves(): Promise<number> {
+  const getResult = <Result>(request: IDBRequest<Result>) =>
+    new Promise<Result>((resolve) => request.addEventListener('success', () => resolve(request.result)))
+  if ((await indexedDB.databases()).every(({ name }) => name !== 'faultline')) return 0
+  const db = await getResult(indexedDB.open('faultline'))
+  return getResult(db.transaction('slots').objectStore('slots').count()).finally(() => db.close())
+}
 
 export async function openSavedWorkPanel(page: Page): Promise<Locator> {
   await openDrawer(page, 'Share')

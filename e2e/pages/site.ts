@@ -11,6 +11,6 @@ export const pageLink = (page: Page, path: string): Locator => page.locator(`a[h
 
 /** Waits until the app has taken over from the prerendered page at `url`. */
 export async function expectPage(page: Page, url: string | RegExp): Promise<void> {
-  await expect(page).toHaveURL(url, { timeout: 20_000 })
+  await expect(page).toHaveURL(url)
   await waitUntilReady(page)
 }

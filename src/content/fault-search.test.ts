@@ -16,16 +16,16 @@ import { Run } from '../runtime/run.ts'
 import {
   searchForViolation,
   type FaultSearchCounterexample,
-  type FaultSearchProgress,
   type FaultSearchRequest,
 } from '../runtime/fault-search/search.ts'
 import { disabledRuleUnderTest, withSettingsFixedForWholeRun } from '../runtime/fault-search/setting-under-test.ts'
+import { SIM_STEPS_PER_CPU_SECOND } from '../runtime/fault-search/trial-runner.ts'
 import { findSimplestGoalSolution } from '../runtime/fault-search/goal-solver.ts'
 import { runScenarioHeadless, verdictsAt } from '../runtime/verdicts.ts'
 import { buildCounterexampleReport } from '../view-model/narration/search/counterexample-report.ts'
 
 /**
- * Tests the fault search against every safety rule and goal. `npm test` replays the counterexamples recorded in
+ * Tests the fault search against every safety rule and goal. `.ci/run` replays the counterexamples recorded in
  * `docs/safety-rules.md`. `SEARCH=all` runs the search again, as the soak test does. Add `UPDATE_GOLDEN=1` to rewrite
  * that file, and `-t <protocol>` to select one protocol.
  */
@@ -37,8 +37,9 @@ const library = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
 const protocols = await Promise.all(protocolIds.map((id) => loadProtocolById(id)))
 const rules = protocols.flatMap((protocol) => protocol.rules.map(({ id }) => [protocol.id, id, protocol] as const))
 
-/** Half of the time after which the page stops a search, because a student's computer may be slower. */
-const SANDBOX_SEARCH_SECONDS = 30
+/** The steps that a typical laptop simulates before the page stops a search. */
+const PAGE_STEPS = 60 * SIM_STEPS_PER_CPU_SECOND
+const isUpdating = Boolean(process.env['UPDATE_GOLDEN'])
 const sandboxPlans = await Promise.all(
   (isFullSearch ? sandboxSlugs : []).map(async (slug) => {
     const scenario = await loadScenario(slug)
@@ -64,50 +65,24 @@ function getViolations(scenario: Scenario, protocol: Protocol): readonly string[
   )
 }
 
-const cpuSeconds = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1e6
-
-interface TimedResult {
-  readonly found: FaultSearchCounterexample
-  readonly runs: number
-  /** CPU time on one core until shrinking began. `shrinkSeconds` is the time after that. */
-  readonly seconds: number
-  readonly shrinkSeconds: number
-}
-
-class SearchTimeout extends Error {}
-
-/** Emulates the browser on two cores: searches with two seeds and returns the faster result. */
+/** Emulates the browser on two cores, which searches with two seeds. */
 function searchTwoSeeds(
   request: FaultSearchRequest,
   protocol: Protocol,
   scenarios: readonly Scenario[],
-  maxSeconds: number,
-  shouldStop = () => false,
-): TimedResult | undefined {
-  let best: TimedResult | undefined
-  for (const seed of [0, 1]) {
-    const startSeconds = cpuSeconds()
-    let [seconds, runs] = [0, 0]
-    const onProgress = (progress: FaultSearchProgress) => {
-      if (progress.stage === 'shrinking') return
-      ;[seconds, runs] = [cpuSeconds() - startSeconds, progress.runs]
-      if (seconds > (best?.seconds ?? maxSeconds)) throw new SearchTimeout()
-    }
-    try {
-      const { found } = searchForViolation(request, protocol, { library: scenarios, seed, onProgress, shouldStop })
-      if (found) best = { found, runs: runs + 1, seconds, shrinkSeconds: cpuSeconds() - startSeconds - seconds }
-    } catch (error) {
-      if (!(error instanceof SearchTimeout)) throw error
-    }
-  }
-  return best
+  maxSteps: number,
+): FaultSearchCounterexample | undefined {
+  // Only a counterexample that is recorded has to be the simplest one.
+  const options = { library: scenarios, maxSteps, shouldStop: () => !isUpdating }
+  const search = (seed: number) => searchForViolation(request, protocol, { ...options, seed }).found
+  return search(0) ?? search(1)
 }
 
 function recordResult(
   rule: string,
   request: FaultSearchRequest,
   protocol: Protocol,
-  { found, runs, seconds, shrinkSeconds }: TimedResult,
+  found: FaultSearchCounterexample,
 ): void {
   const { scenario } = buildCounterexampleReport(found, request, protocol)
   const { checksum } = runScenarioHeadless(scenario, protocol)
@@ -117,37 +92,27 @@ function recordResult(
   )
   const otherRulesOff = (scenario.rulesOff ?? []).filter((id) => id !== rule).join(', ')
   const { faults } = countLearnerScenarioEdits(scenario, { ...scenario, script: [] })
-  const cells = [
-    protocol.id,
-    rule,
-    found.check,
-    faults,
-    otherRulesOff,
-    runs,
-    seconds.toFixed(1),
-    shrinkSeconds.toFixed(1),
-    `[open](http://localhost:4173/${link})`,
-  ]
+  const cells = [protocol.id, rule, found.check, faults, otherRulesOff, `[open](http://localhost:4173/${link})`]
   const text = readFileSync(file, 'utf8')
   const rows = [...getRows(text).filter((row) => !isRowOf(protocol.id, rule)(row)), `| ${cells.join(' | ')} |`]
   const head = text.split('\n').filter((line) => !line.includes('[open]'))
   writeFileSync(file, `${[head.join('\n').trimEnd(), ...rows.toSorted()].join('\n')}\n`)
 }
 
-describe.runIf(isFullSearch)('full search', { timeout: 3_600_000 }, () => {
+describe.runIf(isFullSearch)('full search', () => {
   test.each(rules)('%s: finds a violation in the default cluster without %s', (_id, rule, protocol) => {
     const { only = {} } = protocol.rules.find(({ id }) => id === rule) ?? {}
     const knobs = Object.fromEntries(Object.entries(only).map(([name, [value]]) => [name, value]))
     const request = { scenario: clusterTestScenario(protocol, { knobs }), underTest: disabledRuleUnderTest(rule) }
-    const timed = searchTwoSeeds(request, protocol, library, 60)
-    expect(timed).toBeDefined()
-    if (timed && process.env['UPDATE_GOLDEN']) recordResult(rule, request, protocol, timed)
+    const found = searchTwoSeeds(request, protocol, library, PAGE_STEPS)
+    expect(found).toBeDefined()
+    if (found && isUpdating) recordResult(rule, request, protocol, found)
   })
 
   test.each(sandboxRules)('the %s sandbox: finds a violation without %s', (_slug, rule, plan) => {
     const config = { ...plan.config, rules: { ...plan.config.rules, [rule]: false } }
     const request = { scenario: withSettingsFixedForWholeRun(plan, config), underTest: disabledRuleUnderTest(rule) }
-    expect(searchTwoSeeds(request, plan.protocol, library, SANDBOX_SEARCH_SECONDS, () => true)).toBeDefined()
+    expect(searchTwoSeeds(request, plan.protocol, library, PAGE_STEPS / 2)).toBeDefined()
   })
 
   test('rediscovers nearly all rule-off violations without their faults or the library', async () => {
@@ -162,9 +127,8 @@ describe.runIf(isFullSearch)('full search', { timeout: 3_600_000 }, () => {
         script: scenario.script.filter((intervention) => !interventionStartsFault(intervention)),
       }
       const request = { scenario: faultFree, underTest: disabledRuleUnderTest(scenario.rulesOff?.[0] ?? '') }
-      const timed = searchTwoSeeds(request, await loadProtocolById(scenario.protocol), [], 5)
-      console.log(scenario.id, timed ? `${timed.found.check} after ${timed.seconds.toFixed(1)} s` : 'not within 5 s')
-      if (!timed) missed.push(scenario.id)
+      const found = searchTwoSeeds(request, await loadProtocolById(scenario.protocol), [], PAGE_STEPS / 12)
+      if (!found) missed.push(scenario.id)
     }
     expect(missed.length, missed.join()).toBeLessThanOrEqual(2)
   })

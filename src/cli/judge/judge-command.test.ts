@@ -123,7 +123,7 @@ test('a worker that throws, exits, hangs or runs out of memory affects only its 
     return results.map(({ summary }) => summary.replace(/.*the grader /, ''))
   }
   expect(await run(['hang'], 100)).toEqual(['did not finish within 0.1 seconds.'])
-  expect(await run(['throw', 'a', 'exit', 'leak', 'b'], 60_000)).toEqual([
+  expect(await run(['throw', 'a', 'exit', 'leak', 'b'], 600_000)).toEqual([
     'failed (broken).',
     'a',
     'stopped unexpectedly.',

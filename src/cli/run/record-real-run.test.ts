@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import { eventually } from '../../testing/eventually.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import { maelstromWorkloadNames, type MaelstromWorkloadName } from '../../core/recording/maelstrom-workloads.ts'
@@ -142,6 +143,6 @@ test.runIf(process.platform === 'linux')(
     expect(pids.length).toBeGreaterThan(3)
     const isAlive = (pid: string) =>
       existsSync(`/proc/${pid}`) && !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'))
-    await vi.waitFor(() => expect(pids.filter(isAlive)).toEqual([]), { timeout: 20_000 })
+    await eventually(() => expect(pids.filter(isAlive)).toEqual([]))
   },
 )

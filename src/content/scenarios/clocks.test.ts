@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { pickRandom } from '../../core/engine/random.ts'
 import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import { formatCollectionItemAndVersion } from '../../core/engine/protocol-visuals.ts'
@@ -13,8 +13,6 @@ import { scenario as d7 } from './d7-vector-clocks.ts'
 import { createScenarioRunners, withNetworkSettings } from '../protocols/testing/scenario-runners.ts'
 
 /** Verifies the claims of the scenarios in chapter 4 (time and clocks). */
-
-vi.setConfig({ testTimeout: 60_000 })
 
 const { simulate, holds, fixCost } = createScenarioRunners(protocol)
 

@@ -23,7 +23,7 @@ describe('J4', () => {
     [1000, 'roll'],
     [200, 'stamp'],
     [200, 'order'],
-  ])('deterministic replicas are equal after %i calls of `%s`', { timeout: 60_000 }, (count, op) => {
+  ])('deterministic replicas are equal after %i calls of `%s`', (count, op) => {
     const { measures, verdicts, world } = runScenarioHeadless(withCalls(fixed, count, op), protocol)
     expect(measures).toMatchObject({ ok: count, callsAlike: null })
     expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
@@ -43,7 +43,7 @@ describe('J4', () => {
         3 * Math.sqrt((probability * (1 - probability)) / matchingCalls.length),
       )
     }
-  }, 120_000)
+  })
 
   test('ORDER BY without an index scans all remaining rows; a bare LIMIT 1 reads one', () => {
     const rows = (scenario: Scenario, count: number) =>

@@ -20,7 +20,7 @@ const { simulate, fixCost } = createScenarioRunners(protocol)
 const jittery = (scenario: Scenario) => withNetworkSettings(scenario, { delayMs: [8, 15], clientDelayMs: [1, 3] })
 
 describe.each([e1, e2, e3])('$id, $title', (scenario) => {
-  test('loses acknowledged writes unless fixed, with random delays (seeds 1 to 10)', { timeout: 60_000 }, () => {
+  test('loses acknowledged writes unless fixed, with random delays (seeds 1 to 10)', () => {
     for (const seed of seedsUpTo(10)) {
       expect(simulate(jittery(scenario), seed).measures['ackedLost'], `seed ${seed}`).toBeGreaterThan(0)
       const fixed = simulate(jittery(applyScenarioVariant(scenario, 'fixed')), seed)

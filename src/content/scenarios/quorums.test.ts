@@ -95,12 +95,12 @@ describe('G3', () => {
 
   test('stays linearizable with uniform delays of 5 to 15 ms (seeds 1 to 100)', () => {
     expect(nonLinearizableSeeds(withRandomDelays([5, 15], [5, 15]), seedsUpTo(100))).toEqual([])
-  }, 30_000)
+  })
 
   test('a slow writer violates linearizability unless reads write back (seeds 1 to 100)', () => {
     const scenario = withRandomDelays([1, 100], [10, 1000])
     const found = nonLinearizableSeeds(scenario, seedsUpTo(100))
     expect(found.length).toBeGreaterThan(10)
     expect(nonLinearizableSeeds({ ...scenario, knobs: { ...g3.knobs, repair: 'before-answer' } }, found)).toEqual([])
-  }, 30_000)
+  })
 })

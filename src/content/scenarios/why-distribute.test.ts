@@ -16,8 +16,6 @@ import { scenario as a6 } from './a6-availability-mttf-and-mttr.ts'
 
 /** Verifies the claims of the scenarios in chapter 1 (why distribute). */
 
-const LONG = { timeout: 60_000 }
-
 describe('A1', () => {
   const fixed = applyScenarioVariant(a1, 'fixed')
   const longestGap = swarm.metrics.find(({ id }) => id === 'longestGapMs')
@@ -36,7 +34,7 @@ describe('A1', () => {
       expect(metricsUntil(ms)).toMatchObject({ activeDrones: 0, idleHealthyDrones: 6 })
   })
 
-  test('with elections, the longest gap is the shortest timeout plus three message delays', LONG, () => {
+  test('with elections, the longest gap is the shortest timeout plus three message delays', () => {
     const gaps = reducedTestSeeds(1000)
       .map((seed) => longestGapMs(fixed, seed))
       .toSorted((a, b) => a - b)
@@ -51,7 +49,7 @@ describe('A1', () => {
     expect(gaps.at(-1)).toBeLessThan(1160)
   })
 
-  test('with delays of 5 to 15 ms, 1 seed in 1000 has two split votes and a gap over 2 s', LONG, () => {
+  test('with delays of 5 to 15 ms, 1 seed in 1000 has two split votes and a gap over 2 s', () => {
     const varied: Scenario = { ...fixed, network: { delayMs: [5, 15] } }
     const seeds = new Set([...reducedTestSeeds(1000), 772])
     expect([...seeds].filter((seed) => longestGapMs(varied, seed) > 2000)).toEqual([772])
@@ -143,7 +141,7 @@ describe('A4', () => {
 })
 
 describe('A11', () => {
-  test('a shared queue responds faster than four separate queues (seeds 2 to 4)', LONG, () => {
+  test('a shared queue responds faster than four separate queues (seeds 2 to 4)', () => {
     const answeredAfterMs = (scenario: Scenario, seed: number) =>
       runScenarioHeadless({ ...scenario, seed, expect: [] }, services).measures['answeredAfterMs'] ?? NaN
     for (const seed of [2, 3, 4])

@@ -1,12 +1,10 @@
 import fc from 'fast-check'
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Intervention, InterventionKind } from './interventions.ts'
 import { runTestScenario, type TestRun } from './testing/test-run.ts'
 import { buildFuzzIntervention } from './testing/arbitrary-intervention.ts'
 import { counterTestProtocol } from './testing/counter-protocol.ts'
 import { busyCounterTestScenario } from './testing/busy-counter-scenario.ts'
-
-vi.setConfig({ testTimeout: 60_000 })
 
 /** Interventions that do not change links, so every message that is still sent keeps its delay and loss. */
 const kinds: InterventionKind[] = [

@@ -322,13 +322,14 @@ test('a broadcast reaches 999 nodes and respects a per-link delay', () => {
   expect(run.arrivals('n1000')).toEqual(['hello@50'])
 })
 
-test('resolves all links quickly with 10,000 link settings', () => {
-  const network = { links: Array.from({ length: 10_000 }, () => ({ from: 'n1', to: 'n2', lossPct: 1 })) }
+test('does not read all link settings again for each link', () => {
+  let reads = 0
+  const link = new Proxy({ from: 'n1', to: 'n2', lossPct: 1 }, { get: (...args) => (reads++, Reflect.get(...args)) })
+  const network = { links: Array.from({ length: 1000 }, () => link) }
   const endpoints = Array.from({ length: 128 }, (_, i) => ({ id: `n${i}`, client: false }))
-  const before = process.cpuUsage()
   const lossy = endpoints.flatMap((from) =>
     endpoints.filter((to) => getNetworkLinkParams(network, from, to).lossPct > 0),
   )
   expect(lossy.map(({ id }) => id)).toEqual(['n2'])
-  expect(process.cpuUsage(before).user).toBeLessThan(500_000)
+  expect(reads).toBeLessThan(20 * network.links.length)
 })

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { isRecord, ScenarioError } from './scenario-errors.ts'
 import { createRunPlan, planWithInterventions, type RunPlan } from './run-plan.ts'
 import type { Scenario } from './scenario-schema.ts'
@@ -9,8 +9,6 @@ import { allFieldsTestScenario } from './testing/all-fields-scenario.ts'
 import { unlimitedRunBudget } from './run-budget.ts'
 import { getThrownScenarioErrorText } from './testing/scenario-error-text.ts'
 import { createCounterTestPlan } from './testing/test-run.ts'
-
-vi.setConfig({ testTimeout: 60_000 })
 
 const planError = (overrides: object): string => getThrownScenarioErrorText(() => createCounterTestPlan(overrides))
 const ids = (plan: RunPlan): readonly string[] => plan.nodes.map((node) => node.id)

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import { propertyRuns } from '../../testing/property-runs.ts'
 import type { RunStepReducer } from './protocol.ts'
 import type { Intervention } from './interventions.ts'
 import { createRunPlan } from './run-plan.ts'
@@ -48,8 +49,7 @@ const observe = (timeline: Timeline, moment: RunMoment) => ({
   reducerState: timeline.reducerStateAt(digest, moment),
 })
 
-vi.setConfig({ testTimeout: 60_000 })
-const fewRuns = { numRuns: 15 }
+const fewRuns = { numRuns: propertyRuns(15) }
 
 describe('a run is a pure function of a scenario and its script', () => {
   test('the same seed gives the same trace and checksum, with or without recording', () => {

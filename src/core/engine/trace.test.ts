@@ -1,12 +1,10 @@
 import fc from 'fast-check'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { runTestScenario } from './testing/test-run.ts'
 import { buildFuzzIntervention } from './testing/arbitrary-intervention.ts'
 import { counterTestProtocol } from './testing/counter-protocol.ts'
 import { busyCounterTestScenario } from './testing/busy-counter-scenario.ts'
 import { isSignificantEvent, type TraceEvent } from './trace.ts'
-
-vi.setConfig({ testTimeout: 60_000 })
 
 const intervention = fc
   .array(fc.nat(), { minLength: 12, maxLength: 12 })

@@ -18,7 +18,6 @@ const protocolServing = (op: string) =>
 /** Slow, so it runs only with `LADDER=all`, like the full grading matrix in `content/challenges/registry.test.ts`. */
 it.runIf(process.env['LADDER'] === 'all')(
   'no reference solution throws or runs out of fuel in a library scenario',
-  { timeout: 600_000 },
   async () => {
     const scenarios = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
     for (const text of solutions()) {

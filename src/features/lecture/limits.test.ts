@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { encodeShareLinkBundle } from '../../runtime/share-link/link-bundle-codec.ts'
 import { encodeLinkFormatA } from '../../runtime/share-link/run-link.ts'
@@ -7,8 +7,6 @@ import { isAbortError } from '../../ui/state/long-task.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { readLectureFile } from './read-lecture-file.ts'
 import { openShareLinkBundle } from './open-link-bundle.ts'
-
-vi.setConfig({ testTimeout: 30_000 })
 
 const readFixture = (name: string) =>
   readFileSync(new URL(`../../testing/fixtures/${name}`, import.meta.url), 'utf8').trim()

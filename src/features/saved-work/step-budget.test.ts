@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { eventually } from '../../testing/eventually.ts'
 import { loadScenario } from '../../content/scenario-registry.ts'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { createRunPlan } from '../../core/engine/run-plan.ts'
@@ -17,9 +18,6 @@ import { serializeWorkspace } from './serialize.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 
 /** Checks that the step budget rejects extremely long runs from every source. */
-
-// These tests take several times longer on a busy machine.
-vi.setConfig({ testTimeout: 30_000 })
 
 const YEARS_MS = 1_000_000_000_000
 const e3 = await loadScenario('E3')
@@ -130,7 +128,7 @@ test('aborts opening a link when the user cancels or opens another one', async (
   await expect(cancelled).rejects.toSatisfy(isAbortError)
   unsubscribe()
   const superseded = openShareLinkAsWorkspace(endless)
-  await vi.waitFor(() => expect(useUiStore.getState().longTask).not.toBeNull())
+  await eventually(() => expect(useUiStore.getState().longTask).not.toBeNull())
   await Promise.all([expect(superseded).rejects.toSatisfy(isAbortError), openShareLinkAsWorkspace(link({}))])
 })
 

@@ -1,6 +1,5 @@
 import { create } from 'zustand'
 import { cacheWholeSite, supportsServiceWorker } from '../../ui/browser/service-worker.ts'
-import { Button } from '../../ui/components/Button.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { strings as shareStrings } from './strings.ts'
@@ -31,14 +30,14 @@ export function OfflineButtons() {
   return (
     <>
       {(import.meta.env.SSR || supportsServiceWorker()) && (
-        <Button variant="outline" onClick={() => void saveInBrowser()}>
+        <button type="button" className="site-chip" onClick={() => void saveInBrowser()}>
           {strings.saveInBrowser()}
-        </Button>
+        </button>
       )}
-      <Button variant="outline" onClick={() => void saveFile()}>
+      <button type="button" className="site-chip" onClick={() => void saveFile()}>
         {strings.saveFile()}
-      </Button>
-      <output className="basis-full text-14">{status}</output>
+      </button>
+      <output className="basis-full text-14 empty:absolute">{status}</output>
     </>
   )
 }

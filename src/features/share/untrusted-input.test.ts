@@ -1,5 +1,6 @@
 import * as fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
+import { propertyRuns } from '../../testing/property-runs.ts'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import corpus from '../../runtime/share-link/corpus.json'
 import { wrapShareLinkBody } from '../../runtime/share-link/envelope.ts'
@@ -13,11 +14,17 @@ import { openPresetScenario, openShareLinkAsWorkspace } from '../../ui/state/wor
 
 /** Fuzz tests: any input must open and run to its end, be rejected with a message, or be cancellable. */
 
+/** The user cancels after the app has read the clock this often. It does that about once per step. */
+const MAX_CLOCK_READS = 20_000
+
+afterEach(() => vi.unstubAllGlobals())
+
 /** Returns the checksum, the rejection message or 'stopped'. Any other error fails the test. */
 async function getOutcome(open: Promise<{ player: { run(): { timeline: { checksum(): string } } } }>) {
-  const before = process.cpuUsage()
+  let reads = 0
+  vi.stubGlobal('performance', { now: () => ++reads / 100 })
   const unsubscribe = useUiStore.subscribe(({ longTask }) => {
-    if (process.cpuUsage(before).user > 300_000) longTask?.cancel()
+    if (reads > MAX_CLOCK_READS) longTask?.cancel()
   })
   try {
     const { player } = await open
@@ -28,8 +35,7 @@ async function getOutcome(open: Promise<{ player: { run(): { timeline: { checksu
     throw error
   } finally {
     unsubscribe()
-    // Measure CPU time rather than wall time, because the machine may be busy.
-    expect(process.cpuUsage(before).user).toBeLessThan(2_500_000)
+    expect(reads).toBeLessThan(2 * MAX_CLOCK_READS)
   }
 }
 
@@ -50,9 +56,9 @@ test('handles links with mutated bytes and a valid integrity check', async () =>
       }
       expect(await getOutcome(openShareLinkAsWorkspace(wrapShareLinkBody('A', bytes)))).toMatch(/\w/)
     }),
-    { numRuns: 300 },
+    { numRuns: propertyRuns(300) },
   )
-}, 60_000)
+})
 
 const scenarios = await Promise.all(scenarioIds.map(loadScenario))
 const workspaces = await Promise.all(
@@ -98,9 +104,9 @@ test('handles files with a field replaced by an arbitrary value', async () => {
       const text = JSON.stringify(withValue(json, path, replacement)) ?? ''
       expect(await getOutcome(openWorkspaceOrScenarioText(text, 'a.json'))).toMatch(/\w/)
     }),
-    { numRuns: 500 },
+    { numRuns: propertyRuns(500) },
   )
-}, 60_000)
+})
 
 test('handles files with deleted or replaced characters', async () => {
   const texts = [...scenarios, ...workspaces].map((json) => JSON.stringify(json))
@@ -111,6 +117,6 @@ test('handles files with deleted or replaced characters', async () => {
       const edited = text.slice(0, at) + replacement + text.slice(at + cut)
       expect(await getOutcome(openWorkspaceOrScenarioText(edited, 'a.json'))).toMatch(/\w/)
     }),
-    { numRuns: 300 },
+    { numRuns: propertyRuns(300) },
   )
-}, 60_000)
+})

@@ -12,7 +12,8 @@ afterEach(() => vi.restoreAllMocks())
 
 async function getNoticeText(link: string): Promise<string | undefined> {
   await createShareLinkVerifier(await openShareLinkAsWorkspace(link))()
-  await new Promise((resolve) => setTimeout(resolve, 10))
+  // The result is reported from an earlier timer, and timers fire in order.
+  await new Promise((resolve) => setTimeout(resolve))
   const { notice, toast } = useUiStore.getState()
   return notice?.text ?? toast?.text
 }

@@ -138,6 +138,5 @@ describe.runIf(isSoak)('every goal', async () => {
       expect(gradeExerciseSolution(toExerciseSolution(variant.authored), variant, protocol).state).not.toBe('reached')
       expect(await grade(variant, id, [id])).toMatchObject({ score: 1 })
     },
-    600_000,
   )
 })

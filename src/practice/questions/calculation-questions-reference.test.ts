@@ -51,7 +51,7 @@ it('quorum: the key agrees with every number of replicas with the new value, and
   }
 })
 
-it('one-fault: exactly the right drops make the run not linearizable', { timeout: 120_000 }, async () => {
+it('one-fault: exactly the right drops make the run not linearizable', async () => {
   for (const [seed, given] of generateAll(oneFault).entries()) {
     const options = oneFault.getFields(given).flatMap((field) => ('options' in field ? field.options : []))
     // Each seed tries the four messages of one replica.

@@ -17,7 +17,6 @@ import { canSearchForBugs, continueBugSearch, startBugSearch } from './search/bu
 /** `LADDER=all` tries more files and seeds, starting at `FIRST_SEED`. */
 const isFullRun = process.env['LADDER'] === 'all'
 const firstSeed = Number(process.env['FIRST_SEED'] ?? 1)
-const timeout = 600_000
 
 const minimal = { challenge: 1, title: 'Gossip', task: 'Deliver every value.', requests: 'broadcast' }
 const parse = (fields: object) => parseChallengeFile(JSON.stringify({ ...minimal, ...fields }, null, 1), 'a.json')
@@ -40,7 +39,7 @@ describe.each(codingChallenges)('the file of challenge $number', (builtIn) => {
     expect(parseChallengeFile(formatChallengeFile(custom), 'a.json')).toEqual(custom)
   })
 
-  test.runIf(isFullRun || builtIn.number < 9)('passes the solution and fails the starter', { timeout }, async () => {
+  test.runIf(isFullRun || builtIn.number < 9)('passes the solution and fails the starter', async () => {
     for (let seed = firstSeed; seed < firstSeed + (isFullRun ? 5 : 1); seed++) {
       const { verdicts } = await grade(custom, solutions[builtIn.number - 1] as string, seed)
       expect(verdicts.filter(({ holds }) => holds !== true)).toEqual([])
@@ -131,7 +130,7 @@ function findSimilarSolution({ requests, quorum, guarantees }: CodingChallenge):
   return solutions[numbers[requests] - 1] as string
 }
 
-test('every accepted file is gradable, fails an empty program and injects only its own faults', { timeout }, () =>
+test('every accepted file is gradable, fails an empty program and injects only its own faults', () =>
   fc.assert(
     fc.asyncProperty(acceptedChallenges, async (challenge) => {
       expect((await grade(challenge, challenge.starter)).holds).toBe(false)
@@ -143,5 +142,4 @@ test('every accepted file is gradable, fails an empty program and injects only i
       expect(challenge.faults).toEqual(expect.arrayContaining(faults))
     }),
     { numRuns: isFullRun ? 150 : 4, seed: firstSeed, endOnFailure: true },
-  ),
-)
+  ))

@@ -63,6 +63,8 @@ interface SearchOptions {
   readonly seed?: number
   /** If omitted, the search continues until it finds a violation. */
   readonly maxRuns?: number
+  /** The search gives up if it has found no violation after this many simulation steps. */
+  readonly maxSteps?: number
   readonly onProgress?: (progress: FaultSearchProgress) => void
   /** Return true to accept the best counterexample so far. Using this makes the search non-deterministic. */
   readonly shouldStop?: () => boolean
@@ -85,7 +87,7 @@ const improvementSteps = ({ scenario }: FaultSearchCounterexample): number =>
 export function searchForViolation(
   request: FaultSearchRequest,
   protocol: Protocol,
-  { library, seed = 0, maxRuns = Infinity, onProgress, shouldStop }: SearchOptions,
+  { library, seed = 0, maxRuns = Infinity, maxSteps = Infinity, onProgress, shouldStop }: SearchOptions,
 ): { readonly found?: FaultSearchCounterexample; readonly runs: number } {
   const runner = new FaultSearchTrialRunner(protocol)
   const input: FaultSearchRoundInput = {
@@ -95,7 +97,7 @@ export function searchForViolation(
     seed,
   }
   let best: FaultSearchCounterexample | undefined
-  let [runs, stepLimit, triedOtherConfigs] = [0, Infinity, false]
+  let [runs, stepLimit, triedOtherConfigs] = [0, maxSteps, false]
   const isOver = () => runner.stepsUsed > stepLimit || (best !== undefined && shouldStop?.() === true)
   for (const { origin, runs: round } of generateFaultSearchRounds(runner, input)) {
     triedOtherConfigs ||= origin.is !== 'own'

@@ -38,16 +38,15 @@ test('returns the text next to each link as its label, even for a truncated link
   expect(findShareLinks(`Ana;${first};Ben;${second}`).map(({ label }) => label)).toEqual(['Ana', 'Ben'])
 })
 
-test('scans very long and pathological texts within a second', () => {
+// With backtracking, texts of this length would take hours.
+test('does not hang on very long and pathological texts', () => {
   const texts = [
-    'x'.repeat(200_000) + first,
-    `${'x'.repeat(200_000)} ${first}`,
+    'x'.repeat(2_000_000) + first,
+    `${'x'.repeat(2_000_000)} ${first}`,
     `${site}${second.slice(0, 14)}`.repeat(20_000),
     `Anna\t${site}${second.slice(0, 40)}\n`.repeat(10_000),
-    `#A${'-'.repeat(200_000)}x`,
+    `#A${'-'.repeat(2_000_000)}x`,
     `#CABC${'A'.repeat(70)}\n`.padEnd(150_000, `${'A'.repeat(70)}\n`),
   ]
-  const before = process.cpuUsage()
-  for (const text of texts) findShareLinks(text)
-  expect(process.cpuUsage(before).user).toBeLessThan(1_000_000)
+  for (const text of texts) expect(() => findShareLinks(text)).not.toThrow()
 })

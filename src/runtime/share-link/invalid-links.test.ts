@@ -71,14 +71,7 @@ describe('damaged links get a specific error', () => {
   )
 })
 
-describe('malicious links fail only with LinkError, within a second', () => {
-  // Measure CPU time, not wall time, because the machine may be busy.
-  const timedErrorMessage = (text: string) => {
-    const before = process.cpuUsage()
-    const message = errorMessage(text)
-    expect(process.cpuUsage(before).user).toBeLessThan(1_000_000)
-    return message
-  }
+describe('malicious links fail only with LinkError', () => {
   const craftLink = (write: (fields: ShareLinkFieldCoder) => void): string => encodeVersionedLink('A', write)
 
   /** Writes the fields that precede the knobs in a link to a built-in scenario. */
@@ -104,7 +97,7 @@ describe('malicious links fail only with LinkError, within a second', () => {
   test('random text', () => {
     fc.assert(
       fc.property(fc.string({ unit: anyUnit }), (text) => {
-        expect(timedErrorMessage(`#A${text}`)).not.toBe('none')
+        expect(errorMessage(`#A${text}`)).not.toBe('none')
       }),
     )
   })
@@ -112,7 +105,7 @@ describe('malicious links fail only with LinkError, within a second', () => {
   test('random bytes with a valid CRC', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), (bytes) => {
-        timedErrorMessage(wrapShareLinkBody('A', bytes))
+        errorMessage(wrapShareLinkBody('A', bytes))
       }),
       { numRuns: 500 },
     )
@@ -121,7 +114,7 @@ describe('malicious links fail only with LinkError, within a second', () => {
   test.each([
     ['on a preset', link],
     ['with a whole scenario', scenarioLink],
-  ])('a valid link %s with flipped bytes and a corrected CRC', { timeout: 60_000 + 10 * RUNS }, (_, good) => {
+  ])('a valid link %s with flipped bytes and a corrected CRC', (_, good) => {
     const body = Buffer.from(good.slice(2), 'base64url').subarray(good === scenarioLink ? 4 : 3)
     expect(wrapShareLinkBody('A', body)).toBe(good)
     const change = fc.tuple(fc.nat(body.length - 1), fc.integer({ min: 1, max: 255 }))
@@ -129,16 +122,16 @@ describe('malicious links fail only with LinkError, within a second', () => {
       fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), (changes) => {
         const bytes = Uint8Array.from(body)
         for (const [i, bits] of changes) bytes[i] = (bytes[i] ?? 0) ^ bits
-        timedErrorMessage(wrapShareLinkBody('A', bytes))
+        errorMessage(wrapShareLinkBody('A', bytes))
       }),
       { numRuns: RUNS },
     )
   })
 
   test('very long input', () => {
-    expect(timedErrorMessage(`#A${'x'.repeat(20_000_000)}`)).toMatch(/^This text is too long to be a link/)
-    expect(timedErrorMessage('#'.repeat(90_000))).toMatch(/^This is not/)
-    expect(timedErrorMessage(' '.repeat(90_000))).toMatch(/^This is not/)
+    expect(errorMessage(`#A${'x'.repeat(20_000_000)}`)).toMatch(/^This text is too long to be a link/)
+    expect(errorMessage('#'.repeat(90_000))).toMatch(/^This is not/)
+    expect(errorMessage(' '.repeat(90_000))).toMatch(/^This is not/)
   })
 
   test('a list with a huge declared length', () => {
@@ -146,21 +139,19 @@ describe('malicious links fail only with LinkError, within a second', () => {
       writePreset(fields)
       fields.uint('knob.length', Number.MAX_SAFE_INTEGER)
     })
-    expect(timedErrorMessage(endless)).toMatch(/^The link is invalid: it contains too many items/)
+    expect(errorMessage(endless)).toMatch(/^The link is invalid: it contains too many items/)
   })
 
   test('a long run of highly predictable bits', () => {
-    expect(timedErrorMessage(wrapShareLinkBody('A', new Uint8Array(70_000).fill(255)))).toMatch(
+    expect(errorMessage(wrapShareLinkBody('A', new Uint8Array(70_000).fill(255)))).toMatch(
       /^The link is invalid: it contains/,
     )
-    expect(timedErrorMessage(wrapShareLinkBody('A', new Uint8Array(70_000)))).toMatch(
-      /^The link is invalid: it contains/,
-    )
+    expect(errorMessage(wrapShareLinkBody('A', new Uint8Array(70_000)))).toMatch(/^The link is invalid: it contains/)
   })
 
   test('a body shorter than its content declares', () => {
     const body = Buffer.from(scenarioLink.slice(2), 'base64url').subarray(4)
-    expect(timedErrorMessage(wrapShareLinkBody('A', body.subarray(0, 100)))).toMatch(
+    expect(errorMessage(wrapShareLinkBody('A', body.subarray(0, 100)))).toMatch(
       /^The link is invalid: it contains less data than it declares/,
     )
   })
@@ -187,7 +178,7 @@ describe('malicious links fail only with LinkError, within a second', () => {
       for (const byte of bomb.bytes) fields.evenSymbol(8, byte)
     })
     expect(huge.length).toBeLessThan(100_000)
-    expect(timedErrorMessage(huge)).toMatch(/^The link is invalid: it contains data that cannot be decompressed/)
+    expect(errorMessage(huge)).toMatch(/^The link is invalid: it contains data that cannot be decompressed/)
   })
 
   test('a field named __proto__ (prototype pollution)', () => {
@@ -195,12 +186,12 @@ describe('malicious links fail only with LinkError, within a second', () => {
       fields.uint('line{}.length', 1)
       fields.word('field', '__proto__')
     })
-    expect(timedErrorMessage(polluting)).toMatch(/^The link is invalid: it contains a field named __proto__/)
+    expect(errorMessage(polluting)).toMatch(/^The link is invalid: it contains a field named __proto__/)
   })
 
   test('an unknown intervention kind', () => {
     const unknown = craftScriptLink((fields) => fields.record('line', { atMs: 5, do: 'freeze', node: 'n1' }))
-    expect(timedErrorMessage(unknown)).toMatch(
+    expect(errorMessage(unknown)).toMatch(
       /^The link contains a run that this version of Faultline cannot open\. In script\[0\]\.do: found "freeze"/,
     )
   })

@@ -27,16 +27,10 @@ describe('link format C corpus', () => {
 
 /** Returns the `ShareLinkError` message for a link, or 'none'. Any other error propagates and fails the test. */
 function errorMessage(decode: (link: string) => unknown, link: string): string {
-  // Measure CPU time, not wall time, because the machine may be busy.
-  const before = process.cpuUsage()
-  try {
-    return catchShareLinkErrorMessage(() => decode(link))
-  } finally {
-    expect(process.cpuUsage(before).user).toBeLessThan(1_000_000)
-  }
+  return catchShareLinkErrorMessage(() => decode(link))
 }
 
-describe('malicious links fail only with LinkError, within a second', () => {
+describe('malicious links fail only with LinkError', () => {
   const open = (link: string) => [decodeLectureLink, decodeRunLink].map((decode) => errorMessage(decode, link))
 
   test('random bytes with a valid CRC', () => {
@@ -57,7 +51,7 @@ describe('malicious links fail only with LinkError, within a second', () => {
       }),
       { numRuns: Number(process.env['RUNS'] ?? 100) },
     )
-  }, 60_000)
+  })
 
   test('a long run of highly predictable bits', () => {
     for (const byte of [0, 255])

@@ -39,7 +39,7 @@ describe.each(ids)('%s', (id) => {
     expect(runPaperReproductionStudy(experiment, protocol, 1).map(({ actual }) => actual)).toEqual(predicted)
   })
 
-  test.runIf(isFull)('matches the published values over all seeds', { timeout: 600_000 }, async () => {
+  test.runIf(isFull)('matches the published values over all seeds', async () => {
     const { experiment, protocol } = await loadExperiment(id)
     const mismatches = runPaperReproductionStudy(experiment, protocol).filter(
       (comparison) => !isStudyResultExpected(comparison),

@@ -31,15 +31,11 @@ describe.each([...validationStudies])('%s', (_id, study) => {
     expect(comparisons.map(({ actual }) => actual)).not.toContain(null)
   })
 
-  test.runIf(isFull || study.seeds === 1)(
-    'is within tolerance except for documented discrepancies',
-    { timeout: 3_600_000 },
-    async () => {
-      const comparisons = runPaperReproductionStudy(study, await loadProtocolById(study.scenario.protocol))
-      const mismatches = comparisons
-        .filter((comparison) => !isStudyResultExpected(comparison))
-        .map(({ series, point, actual, published }) => [series.title, point.label, actual, published.value])
-      expect(mismatches).toEqual([])
-    },
-  )
+  test.runIf(isFull || study.seeds === 1)('is within tolerance except for documented discrepancies', async () => {
+    const comparisons = runPaperReproductionStudy(study, await loadProtocolById(study.scenario.protocol))
+    const mismatches = comparisons
+      .filter((comparison) => !isStudyResultExpected(comparison))
+      .map(({ series, point, actual, published }) => [series.title, point.label, actual, published.value])
+    expect(mismatches).toEqual([])
+  })
 })

@@ -1,13 +1,11 @@
-import { expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import type { Player } from '../../runtime/player/player.ts'
 import { subscribeToPlayerThrottled } from './throttled-subscribe.ts'
 
-function exceedFrameBudget(): void {
-  const startedAt = performance.now()
-  while (performance.now() - startedAt < 1);
-}
+afterEach(() => vi.useRealTimers())
 
 test('during playback, runs one slow task per frame: all polls first, then the renders', async () => {
+  vi.useFakeTimers()
   const frames: (() => void)[] = []
   const player = {
     getState: () => ({ status: 'playing' }),
@@ -17,7 +15,7 @@ test('during playback, runs one slow task per frame: all polls first, then the r
   const done: string[] = []
   const slowTask = (label: string) => () => {
     done.push(label)
-    exceedFrameBudget()
+    vi.advanceTimersByTime(1)
   }
   for (const name of ['a', 'b']) {
     const [poll, render] = [slowTask(`poll ${name}`), slowTask(`render ${name}`)]

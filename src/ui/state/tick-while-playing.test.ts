@@ -8,6 +8,7 @@ const nextFrame = (now: number) => frames.splice(0).forEach((frame) => frame(now
 
 beforeEach(() => {
   frames = []
+  vi.stubGlobal('performance', { now: () => 0 })
   useUiStore.setState({ notice: null })
   vi.stubGlobal('requestAnimationFrame', (frame: (now: number) => void) => frames.push(frame))
   vi.stubGlobal('cancelAnimationFrame', () => {})
@@ -31,9 +32,8 @@ test('a frame listener that throws stops neither the clock nor other listeners',
     throw new Error('a broken frame')
   })
   player.onFrame((at) => seen.push(at))
-  const now = performance.now()
-  expect(() => nextFrame(now + 20)).toThrow('a broken frame')
-  expect(() => nextFrame(now + 40)).toThrow('a broken frame')
+  expect(() => nextFrame(20)).toThrow('a broken frame')
+  expect(() => nextFrame(40)).toThrow('a broken frame')
   expect(seen).toHaveLength(2)
   expect(player.getState().status).toBe('playing')
   expect(useUiStore.getState().notice).toBeNull()
@@ -44,7 +44,7 @@ test('pauses and shows a notice if the simulation throws', async () => {
   vi.spyOn(player.run().timeline, 'advanceTo').mockImplementationOnce(() => {
     throw new Error('a broken protocol')
   })
-  expect(() => nextFrame(performance.now() + 20)).toThrow('a broken protocol')
+  expect(() => nextFrame(20)).toThrow('a broken protocol')
   expect(player.getState().status).toBe('paused')
   expect(useUiStore.getState().notice?.text).toMatch(/cannot continue/)
 })

@@ -16,5 +16,5 @@ test('a view shows a seek that happens between its first render and its subscrip
   const root = createRoot(container)
   onTestFinished(() => root.unmount())
   root.render(createElement(WorkspaceContext, { value: await openPresetScenario('E3') }, createElement(SeekingView)))
-  await expect.poll(() => container.textContent, { timeout: 5000 }).toBe('1000')
+  await expect.poll(() => container.textContent).toBe('1000')
 })

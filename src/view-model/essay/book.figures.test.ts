@@ -41,23 +41,18 @@ function* exploreFigure(figure: EssayFigure, source: FigureScenarioAndProtocol):
 describe.each(essayChapters)('$name', async ({ markdown }) => {
   const text = await markdown()
 
-  test(
-    'opens as an untrusted file, with valid links and all precomputed captions used',
-    { timeout: 120_000 },
-    async () => {
-      const { figures } = await compileEssay(text, () => Promise.resolve())
-      for (const figure of figures.filter(({ over }) => over !== undefined)) {
-        const captions = Object.values(figure.table ?? {}).map(({ lead, rest }) => stripBold(lead + rest))
-        expect(captions).toHaveLength(getFigureControlCombinations(figure).length)
-        expect(figure.says.filter(({ say }) => !captions.some((caption) => matchesTemplate(say, caption)))).toEqual([])
-      }
-    },
-  )
+  test('opens as an untrusted file, with valid links and all precomputed captions used', async () => {
+    const { figures } = await compileEssay(text, () => Promise.resolve())
+    for (const figure of figures.filter(({ over }) => over !== undefined)) {
+      const captions = Object.values(figure.table ?? {}).map(({ lead, rest }) => stripBold(lead + rest))
+      expect(captions).toHaveLength(getFigureControlCombinations(figure).length)
+      expect(figure.says.filter(({ say }) => !captions.some((caption) => matchesTemplate(say, caption)))).toEqual([])
+    }
+  })
 
   const liveComputed = parseEssay(text).essay.figures.filter(({ over }) => over === undefined)
   test.each(liveComputed)(
     '$name always has an authored caption and uses each caption at least once',
-    { timeout: 120_000 },
     async (figure) => {
       const usedRules = new Set<FigureCaptionRule | undefined>()
       const uncaptioned: string[] = []

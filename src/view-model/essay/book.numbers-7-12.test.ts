@@ -15,7 +15,7 @@ import type { FigureTestDriver } from './testing/figure-test-driver.ts'
 /** Checks every number in the prose of chapters 7 to 12 against the simulator or a cited source. */
 
 const testChapterNumbers = (chapter: number, title: string, getPhrases: ExpectedEssayPhraseBuilder) =>
-  test(`chapter ${chapter} (${title}) has correct numbers`, { timeout: 120_000 }, async () => {
+  test(`chapter ${chapter} (${title}) has correct numbers`, async () => {
     expect(await checkProseNumbers(chapter, getPhrases)).toEqual([])
   })
 

@@ -98,7 +98,7 @@ test('shows a transaction as committed with its steps, or as rolled back', async
   ])
 })
 
-test('shows no raw JSON or node ids in any scenario', { timeout: 60_000 }, async () => {
+test('shows no raw JSON or node ids in any scenario', async () => {
   for (const id of scenarioIds) {
     const run = await runLibraryScenarioForTest(id)
     const ids = run.plan.nodes.filter(({ name, ...node }) => name !== node.id).map((node) => node.id)

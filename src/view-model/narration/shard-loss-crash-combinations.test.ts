@@ -16,7 +16,9 @@ test.each([
   const authored = Run.create(scenario, protocol)
   const all = getShardLossByCrashCombination(authored)!
   expect([all.combinations.length, all.combinations.filter(({ isFatal }) => isFatal).length]).toEqual([84, fatal])
-  for (const combination of all.combinations) {
+  // The soak test simulates every combination.
+  const sample = all.combinations.filter(({ isFatal }, i) => 'SEEDS' in process.env || isFatal || i % 12 === 0)
+  for (const combination of sample) {
     const run = authored.edit(buildCrashInterventions(all, combination))
     expect(getShardLossByCrashCombination(run)?.combinations.find(({ isCurrent }) => isCurrent)?.crashed).toEqual(
       combination.crashed,

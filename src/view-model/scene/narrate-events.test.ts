@@ -288,11 +288,10 @@ describe('formatting helpers', () => {
 
   const inDays: RunPlan = { ...plan, protocol: { ...protocol, timeUnit: 'day' } }
   test('humanizes very long numbers and ids without catastrophic backtracking', () => {
-    const digits = '1'.repeat(100_000)
-    const before = process.cpuUsage()
-    for (const text of [digits, `${digits} ms`, 'a-'.repeat(25_000), `${'a'.repeat(50_000)}@`])
-      for (const variant of [plan, inDays]) humanizeIdsAndTimes(text, variant)
-    expect(process.cpuUsage(before).user).toBeLessThan(1_000_000)
+    // With backtracking, texts of this length would take hours.
+    const digits = '1'.repeat(2_000_000)
+    for (const text of [digits, `${digits} ms`, 'a-'.repeat(1_000_000), `${'a'.repeat(2_000_000)}@`])
+      for (const variant of [plan, inDays]) expect(humanizeIdsAndTimes(text, variant)).not.toBe('')
   })
 
   test('formats times as days if a second stands for a day, also in checker messages', () => {

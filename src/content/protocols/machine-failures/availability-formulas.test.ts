@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { sampleExponential } from '../../../core/engine/random.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
@@ -6,8 +6,6 @@ import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { HOURS_PER_YEAR } from './time-scale.ts'
 import { protocol } from './protocol.ts'
 import { fiveRackYearTestScenario, MS_PER_MODEL_YEAR } from './testing/scenarios.ts'
-
-vi.setConfig({ testTimeout: 60_000 })
 
 // In theory, a machine with failure rate λ and repair time T is down for a fraction λT/(1 + λT) of the time.
 

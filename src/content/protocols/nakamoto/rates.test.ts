@@ -14,7 +14,6 @@ const isFull = process.env['RATES'] === 'all'
 const RUNS = isFull ? 10_000 : 100
 const BLOCKS = isFull ? 200_000 : 4000
 const INTERVAL_MS = 100
-const options = { timeout: 600_000 }
 
 /** Returns a function that runs the scenario with a seed until `isOver`, and returns the metric. */
 function createMeasurement(metricId: string, fields: Partial<Scenario>) {
@@ -43,7 +42,7 @@ test.each([
   [0.1, 2, 0.056],
   [0.3, 2, 0.432],
   [0.3, 5, 0.1976],
-])('a double spender with q = %f beats %i confirmations with probability %f', options, (q, confirmations, expected) => {
+])('a double spender with q = %f beats %i confirmations with probability %f', (q, confirmations, expected) => {
   const measure = createMeasurement('reversedPayments', attackWithoutDelay('double-spend', q, { confirmations }))
   let successes = 0
   for (let seed = 1; seed <= RUNS; seed++) successes += measure(seed, hasAttackEnded)
@@ -56,7 +55,7 @@ test.each([
   [0.4, 0, 0.4837],
   [1 / 3, 0, 1 / 3],
   [0.25, 0.5, 0.25],
-])('a selfish miner with α = %f and γ = %f gets %f of the chain', options, (alpha, gamma, expected) => {
+])('a selfish miner with α = %f and γ = %f gets %f of the chain', (alpha, gamma, expected) => {
   const share = createMeasurement('attackerSharePct', attackWithoutDelay('selfish', alpha, { gamma }))(1) / 100
   expect(Math.abs(share - expected)).toBeLessThan(isFull ? 0.01 : 0.05)
 })
@@ -64,7 +63,7 @@ test.each([
 test.each([
   [5, 10],
   [2, 50],
-])('%i miners that are %i ms apart fork with probability 1 − exp(−(1 − 1/k)d/I)', options, (miners, delayMs) => {
+])('%i miners that are %i ms apart fork with probability 1 − exp(−(1 − 1/k)d/I)', (miners, delayMs) => {
   const expected = 1 - Math.exp((-(1 - 1 / miners) * delayMs) / INTERVAL_MS)
   const rate = createMeasurement('forkRatePct', { nodes: miners, network: { delayMs: [delayMs, delayMs] } })(1) / 100
   expect(Math.abs(rate - expected)).toBeLessThan(3 * Math.sqrt((expected * (1 - expected)) / BLOCKS))

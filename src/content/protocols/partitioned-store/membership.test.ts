@@ -41,7 +41,6 @@ describe('network partitions', () => {
         expect([groups, states]).toEqual([groups, expected])
       }
     },
-    60_000,
   )
 
   test('every side keeps serving without partition detection', () => {

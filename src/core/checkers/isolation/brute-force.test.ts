@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
 import { satisfiesIsolationLevel, checkIsolation } from './check-isolation.ts'
@@ -32,7 +32,6 @@ const respectsSession = (first: HistoryCall, second: HistoryCall): boolean =>
   second.process !== first.process || respectsRealTime(first, second)
 const models = ['list-append', 'rw-register'] as const
 const runs = { numRuns: 500 }
-vi.setConfig({ testTimeout: 60_000 })
 
 describe('checkIsolation against brute force', () => {
   it.each(models)('agrees on %s histories with inferred version orders', (model) => {

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { OpOutcome, Value } from '../../engine/protocol.ts'
 import { satisfiesIsolationLevel, checkIsolation } from './check-isolation.ts'
 import type { RowPredicate } from '../../engine/row-predicate.ts'
@@ -7,8 +7,6 @@ import { hasSerialOrder } from './testing/brute-force.ts'
 import { generatePredicateHistory, type TestPredicateTxnPlan } from './testing/predicate-histories.ts'
 
 /** Tests predicate reads against brute force. All transactions are concurrent, so any serial order is strict. */
-
-vi.setConfig({ testTimeout: 60_000 })
 
 type StepKind = TestPredicateTxnPlan['steps'][number]['kind']
 const plans = (kind: readonly StepKind[]): fc.Arbitrary<readonly TestPredicateTxnPlan[]> =>

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { satisfiesIsolationLevel, checkIsolation } from './check-isolation.ts'
 import type { RowPredicate } from '../../engine/row-predicate.ts'
 import {
@@ -7,8 +7,6 @@ import {
   testStoreIsolationLevels,
   type ReferenceStoreWorkload,
 } from './testing/reference-stores.ts'
-
-vi.setConfig({ testTimeout: 60_000 })
 
 const rowRequest = fc.record({ isRead: fc.boolean(), key: fc.constantFrom('x', 'y', 'z') })
 const selectRequest = fc.record({

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { findShortestCycle } from './shortest-cycle.ts'
 import {
   SubgraphExtractor,
@@ -11,8 +11,6 @@ import type { TxnDependencyGraph, TxnDependencyKind } from './dependency-graph.t
 import { getStrongComponentIds, findCyclicComponents } from './graph-traversal.ts'
 
 /** Tests the cycle search against brute force on small random graphs, with and without hubs. */
-
-vi.setConfig({ testTimeout: 60_000 })
 
 const size = 6
 const { ww, wr, rw } = txnDependencyBitFlags

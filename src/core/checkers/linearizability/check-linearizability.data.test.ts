@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
 import {
   historyFixturePath,
@@ -13,8 +13,6 @@ import type { LinearizabilityViolation } from './result.ts'
 import { parseJsonlHistories } from './testing/jsonl-histories.ts'
 
 /** Histories with known verdicts: our own, Jepsen's runs of etcd, Knossos's tests, and generated histories that Porcupine checked. */
-
-vi.setConfig({ testTimeout: 60_000 })
 
 const loadHistories = (name: string) => parseJsonlHistories(readThirdPartyTestData(`linearizability/${name}.jsonl`))
 
@@ -56,7 +54,7 @@ describe.skipIf(!hasThirdPartyTestData())(titleWithSkipReason('hard.jsonl'), () 
       'fuzz-2637': false,
       'fuzz-3717': false,
     })
-  }, 10_000)
+  })
 })
 
 /** Returns the key's calls up to the violation, with those outside the counterexample made pending. */

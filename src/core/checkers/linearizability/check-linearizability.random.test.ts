@@ -1,5 +1,5 @@
 import * as fc from 'fast-check'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
 import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../history.ts'
 import { checkObjectLinearizability } from './check-linearizability.ts'
@@ -36,8 +36,6 @@ const relaxOthers = (calls: readonly HistoryCall[], counterexample: readonly str
 
 const isEmptyDequeue = ({ kind, outcome, output }: HistoryCall): boolean =>
   kind === 'dequeue' && outcome === 'ok' && output === null
-
-vi.setConfig({ testTimeout: 60_000 })
 
 /** Runs per model. The tests once passed with 20,000, but a few hundred are enough to catch a bug. */
 const RUNS = 400

@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { eventually } from '../../../testing/eventually.ts'
 import { createPresentationStore } from '../presentation-store.ts'
 import { serializeWorkspace } from '../../saved-work/serialize.ts'
 import { restoreWorkspace } from '../../saved-work/restore-workspace.ts'
@@ -71,9 +72,8 @@ class TestWindow {
   }
 }
 
-/** Retries an assertion for up to 5 s, because workspaces are packed and restored asynchronously. */
-const eventually = (assertion: () => void) => vi.waitFor(assertion, { timeout: 5000, interval: 5 })
-const settle = () => new Promise((resolve) => setTimeout(resolve, 30))
+/** Waits until the bus has delivered the messages that have been sent. */
+const flush = () => new Promise((resolve) => setImmediate(resolve))
 
 let bus: FakeBus
 let windows: TestWindow[]
@@ -117,20 +117,19 @@ describe('two windows', () => {
 
   test('syncs steps between stops in both directions', async () => {
     speaker.player.stepStop(1)
-    await settle()
-    expect(audience.shown).toMatchObject({ status: 'asking', at: 4_000_000, stop: { index: 0 } })
+    await eventually(() =>
+      expect(audience.shown).toMatchObject({ status: 'asking', at: 4_000_000, stop: { index: 0 } }),
+    )
     audience.player.stepStop(1)
-    await settle()
-    expect(speaker.shown).toEqual(audience.shown)
+    await eventually(() => expect(speaker.shown).toEqual(audience.shown))
     expect(speaker.shown).toMatchObject({ status: 'paused', stop: { index: 0, answer: 'skip' } })
   })
 
   test('syncs the answer to a question', async () => {
     speaker.player.stepStop(1)
-    await settle()
+    await inSync(speaker, audience)
     audience.player.answer(1)
-    await settle()
-    expect(speaker.shown).toMatchObject({ status: 'paused', stop: { answer: 1 } })
+    await eventually(() => expect(speaker.shown).toMatchObject({ status: 'paused', stop: { answer: 1 } }))
   })
 
   test('syncs an injected fault and the playhead', async () => {
@@ -142,8 +141,7 @@ describe('two windows', () => {
 
   test('syncs the blackout', async () => {
     speaker.store.setState({ isBlackedOut: true })
-    await settle()
-    expect(audience.store.getState().isBlackedOut).toBe(true)
+    await eventually(() => expect(audience.store.getState().isBlackedOut).toBe(true))
   })
 
   test('syncs a comparison of two runs and which of them is active', async () => {
@@ -158,22 +156,18 @@ describe('two windows', () => {
     expect(speaker.player.getState().runs[1]).toMatchObject({ name: 'Without S3', forkedAt: 1_000_000 })
 
     speaker.player.show(0)
-    await settle()
-    expect(audience.shown).toMatchObject({ shown: 0, beside: { index: 1 } })
+    await eventually(() => expect(audience.shown).toMatchObject({ shown: 0, beside: { index: 1 } }))
     speaker.player.compare(null)
-    await settle()
-    expect(audience.shown.beside).toBeUndefined()
+    await eventually(() => expect(audience.shown.beside).toBeUndefined())
     // The workspace was not sent again.
     expect(bus.sent.at(-1)).not.toHaveProperty('work')
   })
 
   test('syncs the loop in both directions', async () => {
     audience.player.loop({ from: 1_000_000, to: 2_000_000 })
-    await settle()
-    expect(speaker.shown.loop).toEqual({ from: 1_000_000, to: 2_000_000 })
+    await eventually(() => expect(speaker.shown.loop).toEqual({ from: 1_000_000, to: 2_000_000 }))
     speaker.player.loop(null)
-    await settle()
-    expect(audience.shown.loop).toBeUndefined()
+    await eventually(() => expect(audience.shown.loop).toBeUndefined())
   })
 
   test('syncs a run that is too large for a link', async () => {
@@ -185,13 +179,12 @@ describe('two windows', () => {
     await expect(createWorkspaceLink(audience.workspace as Workspace)).rejects.toThrow(Error)
     await eventually(() => expect(speaker.player.run().plan.scenario.stops).toHaveLength(9000))
     speaker.player.seek(700_000)
-    await settle()
-    expect(audience.shown).toEqual(speaker.shown)
+    await eventually(() => expect(audience.shown).toEqual(speaker.shown))
   })
 
   test('during playback, corrects a large drift and tolerates a small one', async () => {
     speaker.player.play()
-    await settle()
+    await inSync(speaker, audience)
     for (let frame = 0; frame < 40; frame++) speaker.player.tick(20)
     audience.player.tick(750)
     const before = audience.player.getState().at
@@ -210,8 +203,7 @@ describe('reconnecting windows', () => {
     audience.player.intervene({ do: 'crash', node: 'n3' })
     await inSync(speaker, audience)
     audience.leave()
-    await settle()
-    expect(speaker.sync.countPeers('audience')).toBe(0)
+    await eventually(() => expect(speaker.sync.countPeers('audience')).toBe(0))
     speaker.player.stepStop(1)
     const reopened = openWindow('audience', await openDefaultScenario())
     await inSync(reopened, speaker)
@@ -260,7 +252,7 @@ describe('reconnecting windows', () => {
 
   test("a reopened speaker window resumes at the audience's position", async () => {
     speaker.player.stepStop(1)
-    await settle()
+    await inSync(speaker, audience)
     speaker.leave()
     audience.player.stepStop(1)
     const reopened = openWindow('speaker')
@@ -272,28 +264,26 @@ describe('reconnecting windows', () => {
     const second = openWindow('audience', await openDefaultScenario())
     await inSync(second, speaker)
     second.player.stepStop(1)
-    await settle()
-    expect([audience.shown, speaker.shown]).toEqual([second.shown, second.shown])
+    await eventually(() => expect([audience.shown, speaker.shown]).toEqual([second.shown, second.shown]))
   })
 })
 
 describe('stale, concurrent and invalid messages', () => {
   test('ignores a stale state message', async () => {
     speaker.player.seek(1_000_000)
-    await settle()
+    await inSync(speaker, audience)
     const old = bus.sent.at(-1)
     speaker.player.seek(2_000_000)
-    await settle()
+    await inSync(speaker, audience)
     if (old) bus.open(() => undefined).send(old)
-    await settle()
+    await flush()
     expect(audience.shown.at).toBe(2_000_000)
   })
 
   test('concurrent changes converge in both windows', async () => {
     audience.player.seek(1_000_000)
     speaker.player.seek(2_000_000)
-    await settle()
-    expect(audience.shown).toEqual(speaker.shown)
+    await eventually(() => expect(audience.shown).toEqual(speaker.shown))
   })
 
   test('ignores an unknown message type and an invalid workspace', async () => {
@@ -303,10 +293,9 @@ describe('stale, concurrent and invalid messages', () => {
     intruder.send({ ...stateMessage, type: 'shout' } as never)
     const work = { faultline: 1, runs: 'nonsense' }
     intruder.send({ ...stateMessage, turn: 99, piece: 'elsewhere', work } as never)
-    await settle()
+    await flush()
     expect(audience.shown).toEqual(before)
     speaker.player.stepStop(1)
-    await settle()
-    expect(audience.shown.stop?.index).toBe(0)
+    await eventually(() => expect(audience.shown.stop?.index).toBe(0))
   })
 })

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { eventually } from '../../../testing/eventually.ts'
 import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
 import { connectEmbedHost, parseEmbedParams } from './post-message.ts'
 
@@ -65,7 +66,7 @@ describe('commands from the parent page', () => {
 
   test('replaces the workspace on open', async () => {
     await send({ faultline: 1, type: 'open', scenario: 'F1' })
-    await vi.waitFor(() => expect(showWorkspace).toHaveBeenCalledOnce())
+    await eventually(() => expect(showWorkspace).toHaveBeenCalledOnce())
     expect(showWorkspace.mock.calls[0]?.[0].origin.id).toBe('F1')
   })
 
@@ -89,7 +90,7 @@ describe('commands from the parent page', () => {
   ])('rejects %s with an error and no side effects', async (_label, data, pattern) => {
     const { version } = workspace.player.getState()
     await send({ faultline: 1, ...data })
-    await vi.waitFor(() => expect(posted('error')).toHaveLength(1))
+    await eventually(() => expect(posted('error')).toHaveLength(1))
     expect(posted('error')[0]).toMatchObject({ of: data['type'], message: expect.stringMatching(pattern) })
     expect(workspace.player.getState().version).toBe(version)
     expect(showWorkspace).not.toHaveBeenCalled()
@@ -109,7 +110,7 @@ test('rejects a command with a circular reference', async () => {
   const line: Record<string, unknown> = { do: 'crash' }
   line['node'] = line
   await send({ faultline: 1, type: 'intervene', line })
-  await vi.waitFor(() => expect(posted('error')).toHaveLength(1))
+  await eventually(() => expect(posted('error')).toHaveLength(1))
 })
 
 describe('sender checks', () => {

@@ -53,34 +53,30 @@ it.each(
         [5, 4, 2],
       ]
     : [[3, 4, 2]],
-)(
-  'finds a legal execution whenever %i servers can reach the logs in %i terms',
-  (servers, termLimit, maxLength) => {
-    const reachable = listReachableLogStates(servers, termLimit, maxLength)
-    const verdicts = seeds.map((seed) => {
-      const logs = generateLogs(createSequentialRng(seed, 'history'), servers, termLimit, maxLength)
-      const {
-        fields,
-        evidence: { history },
-      } = solve(logs, termLimit)
-      // An execution may need lost entries beyond the reference's limit on the length, so its witness is checked instead.
-      const execution = history?.isPossible ? history.execution : undefined
-      const isLegal =
-        execution !== undefined &&
-        String(
-          replay(
-            logs.map(() => []),
-            execution,
-          ).map((log) => `[${String(log)}]`),
-        ) === String(logs.map((log) => `[${String(log)}]`))
-      expect(execution?.at(-1)?.term ?? 0).toBeLessThanOrEqual(termLimit)
-      expect(fields.possible, JSON.stringify(logs)).toBe(isLegal || reachable.has(toSortedLogsKey(logs)))
-      return fields.possible
-    })
-    expect(new Set(verdicts)).toEqual(new Set([true, false]))
-  },
-  120_000,
-)
+)('finds a legal execution whenever %i servers can reach the logs in %i terms', (servers, termLimit, maxLength) => {
+  const reachable = listReachableLogStates(servers, termLimit, maxLength)
+  const verdicts = seeds.map((seed) => {
+    const logs = generateLogs(createSequentialRng(seed, 'history'), servers, termLimit, maxLength)
+    const {
+      fields,
+      evidence: { history },
+    } = solve(logs, termLimit)
+    // An execution may need lost entries beyond the reference's limit on the length, so its witness is checked instead.
+    const execution = history?.isPossible ? history.execution : undefined
+    const isLegal =
+      execution !== undefined &&
+      String(
+        replay(
+          logs.map(() => []),
+          execution,
+        ).map((log) => `[${String(log)}]`),
+      ) === String(logs.map((log) => `[${String(log)}]`))
+    expect(execution?.at(-1)?.term ?? 0).toBeLessThanOrEqual(termLimit)
+    expect(fields.possible, JSON.stringify(logs)).toBe(isLegal || reachable.has(toSortedLogsKey(logs)))
+    return fields.possible
+  })
+  expect(new Set(verdicts)).toEqual(new Set([true, false]))
+})
 
 it('agrees with the definitions of all other fields', () => {
   for (const seed of seeds) {
@@ -136,11 +132,11 @@ it('agrees with the definitions of all other fields', () => {
       false,
     ])
   }
-}, 120_000)
+})
 
 it('decides three servers with eight entries and seven terms', () => {
   for (const seed of seeds.slice(0, isThorough ? undefined : 10)) {
     const random = createSequentialRng(seed, 'limits')
     expect(solve(generateLogs(random, 3, random.integer(3, 7), 8), 7).hasGivenUp).toBe(false)
   }
-}, 120_000)
+})

@@ -81,7 +81,7 @@ describe('injects only the faults of the challenge', () => {
 })
 
 /** `BUG_SEARCH=all` runs the whole benchmark with the seed `FIRST_SEED`. That takes about an hour. */
-describe.runIf(process.env['BUG_SEARCH'] === 'all')('with the default budget', { timeout: 7_200_000 }, () => {
+describe.runIf(process.env['BUG_SEARCH'] === 'all')('with the default budget', () => {
   const search = async (program: BenchmarkProgram) =>
     continueBugSearch(
       ...(await load(program)),

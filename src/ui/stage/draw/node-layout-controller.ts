@@ -178,7 +178,7 @@ export class NodeLayoutController {
         this.loading = undefined
         // Drawing again may need another module.
         this.onLoad()
-        return this.loading as Promise<void> | undefined
+        return this.loading
       })
       .finally(markPagePartLoading())
     return undefined

@@ -26,7 +26,7 @@ const actionsAt = (source: Run, atMs: number, target: StageClickTarget): readonl
 
 const ids = (actions: readonly InterventionMenuAction[]) => actions.map(({ id }) => id)
 
-test.each(['E3', 'F3'])('%s: the engine applies every offered action', { timeout: 30_000 }, async (id) => {
+test.each(['E3', 'F3'])('%s: the engine applies every offered action', async (id) => {
   const base = await loadLibraryRunForTest(id)
   let tried = 0
   for (let atMs = 49; atMs < 1700; atMs += 448) {

@@ -9,11 +9,10 @@ import { getLeadershipIntervalsUpTo } from '../../../view-model/narration/counte
 import { Run } from '../../../runtime/run.ts'
 import { buildTimelineLanes } from '../../../view-model/lanes/build-lanes.ts'
 
-const protocols = await Promise.all(protocolIds.map(loadProtocolById))
-
-test('stage, lanes, diagram and narration agree on the leaders under random faults', () => {
-  fc.assert(
-    fc.property(fc.constantFrom(...protocols), fc.nat(1e6), (protocol, seed) => {
+test('stage, lanes, diagram and narration agree on the leaders under random faults', async () => {
+  await fc.assert(
+    fc.asyncProperty(fc.constantFrom(...protocolIds), fc.nat(1e6), async (protocolId, seed) => {
+      const protocol = await loadProtocolById(protocolId)
       const run = Run.create(createRandomFaultScenario(protocol, seed), protocol)
       const { timeline, plan } = run
       // Check at each fault, because a random moment would rarely catch a paused leader.
@@ -26,7 +25,9 @@ test('stage, lanes, diagram and narration agree on the leaders under random faul
           state.up === 'up' && protocol.view(state).kind === 'leader' ? [state.id] : [],
         )
         const { lanes } = buildTimelineLanes(run, moment, true)
-        expect(lanes.flatMap(({ node, bands }) => (bands.at(-1)?.role === 'leader' ? [node] : []))).toEqual(leaders)
+        // The lane of a Byzantine server shows that fault instead of its role.
+        const honest = leaders.filter((id) => servers.some(({ state }) => state.id === id && !state.byzantine))
+        expect(lanes.flatMap(({ node, bands }) => (bands.at(-1)?.role === 'leader' ? [node] : []))).toEqual(honest)
         const model = new SpaceTimeDiagramModel(timeline)
         while (!model.advance(moment));
         const spans = getLaneRoleSpans(model.roleChanges)
@@ -38,6 +39,6 @@ test('stage, lanes, diagram and narration agree on the leaders under random faul
         expect(narrated).toEqual(leaders)
       }
     }),
-    { numRuns: 20 },
+    { numRuns: 20, examples: [['pbft', 955_214]] },
   )
 })

@@ -50,7 +50,7 @@ const expectedCauses: Readonly<Record<string, RegExp>> = {
 describe.each(programs.filter(({ name }) => process.env['LADDER'] === 'all' || name in expectedCauses))(
   'the counterexample of $name',
   ({ name, challenge, text, testCase }) => {
-    test('has its cause and no step without effect', { timeout: 120_000 }, async () => {
+    test('has its cause and no step without effect', async () => {
       const protocol = await loadProtocolFor(toScenarioProgramFields(text))
       const runWithSeed = (seed: number) =>
         runGradingTestCases(challenge, protocol, seed, [testCase, challenge.finalCase])

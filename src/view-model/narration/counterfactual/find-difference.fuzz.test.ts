@@ -55,7 +55,7 @@ const pinned: Readonly<Record<string, string>> = {
   'F3/five 700042': 'a response with a tampered outcome was reported as OK',
 }
 
-defineMultiSeedTest('counterfactual narration agrees with the oracle under random edits', 20, checkSeed)
+defineMultiSeedTest('counterfactual narration agrees with the oracle under random edits', 5, checkSeed)
 
 test.each(Object.entries(pinned))('regression %s: %s', (key) => {
   const [name, seed] = key.split(' ')

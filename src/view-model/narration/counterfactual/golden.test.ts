@@ -23,7 +23,7 @@ function describeEffectAt(run: Run, at: number): readonly string[] {
   return [now, without].flatMap((text) => (text === undefined ? [] : `  ${text}`))
 }
 
-test('the final effect of each sample edit matches the golden file', { timeout: 300_000 }, async () => {
+test('the final effect of each sample edit matches the golden file', async () => {
   const lines: string[] = []
   for (const { scenario: id, before = [], edit } of goldenTestUserEdits) {
     const run = await runWithEdits(id, [...before, edit])
@@ -38,7 +38,7 @@ test('the final effect of each sample edit matches the golden file', { timeout: 
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('golden/acts.txt')
 })
 
-test('the narration of the regression cases matches the golden file', { timeout: 300_000 }, async () => {
+test('the narration of the regression cases matches the golden file', async () => {
   const lines: string[] = []
   for (const [heading, entries] of Object.entries(narrationRegressionCases)) {
     lines.push('', `${heading}:`)

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { Value } from '../../../engine/protocol.ts'
 import type { HistoryCall } from '../../history.ts'
 import {
@@ -15,8 +15,6 @@ import {
   uniqueWritesTestWorkload,
 } from '../testing/synthetic-histories.ts'
 import type { SyntheticHistoryWorkload } from '../testing/synthetic-histories.ts'
-
-vi.setConfig({ testTimeout: 60_000 })
 
 // These histories are too long for brute force, so the zone test is compared with the search.
 

@@ -18,7 +18,7 @@ export function defineMultiSeedTest(
 ): void {
   const seeds = Number(import.meta.env['SEEDS'] ?? defaultSeeds)
   const first = Number(import.meta.env['FIRST_SEED'] ?? 1)
-  test(`${name} (${seeds} seeds from ${first})`, { timeout: 120_000 + 3000 * seeds }, () => {
+  test(`${name} (${seeds} seeds from ${first})`, () => {
     const failures: string[] = []
     for (let seed = first; seed < first + seeds && failures.length < 12; seed++) failures.push(...findFailures(seed))
     expect(failures.join('\n\n')).toBe('')
