@@ -1,17 +1,20 @@
+import pLimit from 'p-limit'
 import { cacheNames, clientsClaim, type WorkboxPlugin } from 'workbox-core'
-import { addPlugins, getCacheKeyForURL, matchPrecache, precache, type PrecacheEntry } from 'workbox-precaching'
+import { PrecacheController, type PrecacheEntry } from 'workbox-precaching'
 import { registerRoute } from 'workbox-routing'
 import { CacheFirst, NetworkFirst } from 'workbox-strategies'
 
 /**
  * The service worker. It caches files as they are used. Registered as `sw.js?offline`, it downloads the whole site first,
- * and so does each of its updates. An update waits until all tabs are closed, so that an open page keeps its files.
+ * and so does each of its updates. An update waits until all tabs are closed or the user saves the site again,
+ * so that an open page keeps its files.
  */
 
 declare const self: ServiceWorkerGlobalScope
 
 /** On a slow network, the cached page is served after this long. */
 const NETWORK_TIMEOUT_SECONDS = 4
+const PARALLEL_DOWNLOADS = 8
 
 const { scope } = self.registration
 const hasWholeSite = self.location.search === '?offline'
@@ -48,22 +51,44 @@ async function isFromHost(url: string, response: Response): Promise<boolean> {
 
 /** Returns the precached file. For a page of the app, that is the home page's document without its first screen. */
 async function readPrecache(url: string): Promise<Response | undefined> {
-  if (getCacheKeyForURL(url) || !isAppPage(url)) return matchPrecache(url)
-  const home = await matchPrecache(scope)
+  if (precache.getCacheKeyForURL(url) || !isAppPage(url)) return precache.matchPrecache(url)
+  const home = await precache.matchPrecache(scope)
   const html = (await home?.text())
     ?.replace('<html', '<html data-opens="other"')
     .replace('<base href="./"', () => `<base href="${scope}"`)
   return home && new Response(html, home)
 }
 
-/** Deletes the used files of other versions, and the pages that refer to them. */
-async function pruneUsedFiles(): Promise<void> {
+/** Returns true if a file belongs to this version of the site. A page does if all its assets do. */
+async function isCurrent(url: string, response: Response | undefined): Promise<boolean> {
+  const html = isPage(url) ? await response?.clone().text() : undefined
+  return [url, ...(html?.match(/\.\/assets\/[\w.-]+/g) ?? [])].every((file) => knownUrls.has(toFileUrl(file)))
+}
+
+async function deleteOtherVersions(event: ExtendableEvent): Promise<void> {
+  await precache.activate(event)
   const cache = await caches.open(cacheNames.runtime)
-  for (const { url } of await cache.keys()) {
-    const html = isPage(url) ? await (await cache.match(url, matchOptions))?.text() : undefined
-    const needed = [url, ...(html?.match(/\.\/assets\/[\w.-]+/g) ?? []).map(toFileUrl)]
-    if (!needed.every((file) => knownUrls.has(file))) await cache.delete(url, matchOptions)
+  for (const { url } of await cache.keys())
+    if (!(await isCurrent(url, await cache.match(url, matchOptions)))) await cache.delete(url, matchOptions)
+}
+
+/** Downloads the missing files. Workbox's own `install` requests one at a time, which takes minutes on a mobile network. */
+async function fillPrecache(event: ExtendableEvent): Promise<void> {
+  const urls = precache.getCachedURLs()
+  const progress = new BroadcastChannel(`offline ${scope}`)
+  const limit = pLimit(PARALLEL_DOWNLOADS)
+  let done = 0
+  const download = async (url: string) => {
+    const request = new Request(url, { cache: isAsset(url) ? 'default' : 'reload' })
+    await precache.strategy.handle({ request, event })
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has no target origin
+    if (hasWholeSite) progress.postMessage(++done / urls.length)
   }
+  await Promise.all(urls.map((url) => limit(download, url))).finally(limit.clearQueue)
+}
+
+const onlyCurrent: WorkboxPlugin = {
+  cacheWillUpdate: async ({ request, response }) => ((await isCurrent(request.url, response)) ? response : null),
 }
 
 const onlySiteFiles: WorkboxPlugin = {
@@ -85,12 +110,8 @@ const onlyFromHost: WorkboxPlugin = {
   },
 }
 
-const precached = files.filter(({ url }) => url === scope || (hasWholeSite && !isAppPage(url)))
-const progress = new BroadcastChannel(`offline ${scope}`)
-let downloaded = 0
-// oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has no target origin
-addPlugins([onlySiteFiles, { handlerDidComplete: async () => progress.postMessage(++downloaded / precached.length) }])
-precache(precached)
+const precache = new PrecacheController({ plugins: [onlySiteFiles, onlyCurrent] })
+precache.addToCacheList(files.filter(({ url }) => url === scope || (hasWholeSite && !isAppPage(url))))
 
 const matchOptions = { ignoreVary: true }
 const plugins = [onlySiteFiles, withPrecache]
@@ -106,5 +127,6 @@ registerRoute(
 )
 
 clientsClaim()
-self.addEventListener('activate', (event) => event.waitUntil(pruneUsedFiles()))
+self.addEventListener('install', (event) => event.waitUntil(fillPrecache(event)))
+self.addEventListener('activate', (event) => event.waitUntil(deleteOtherVersions(event)))
 self.addEventListener('message', ({ data }) => void (data === 'activate' && self.skipWaiting()))

@@ -13,12 +13,18 @@ function reportLoadErrors() {
     align-items: center; justify-content: center; gap: 8px 16px; padding: 12px 16px;
     font-family: var(--font-sans, sans-serif); background: var(--ink, #111); color: var(--bg, #fff)`
   const message = notice.appendChild(document.createElement('span'))
+  const dialogObserver = new MutationObserver(moveToFront)
 
   /** @param {string} text */
   function show(text) {
     if (!document.body) return addEventListener('DOMContentLoaded', () => show(text))
     message.textContent = text
-    // Only the content of a modal dialog can be clicked while it is open.
+    moveToFront()
+    dialogObserver.observe(document.body, { subtree: true, childList: true, attributeFilter: ['open'] })
+  }
+
+  /** Only the content of a modal dialog can be clicked while it is open. */
+  function moveToFront() {
     const modals = Array.from(document.querySelectorAll('dialog[open]')).filter((dialog) => dialog.matches(':modal'))
     const parent = modals.pop() || document.body
     if (notice.parentNode !== parent) parent.appendChild(notice)
@@ -43,12 +49,19 @@ function reportLoadErrors() {
 
   // A browser may remember a failed import until the page is reloaded. Without a connection, a reload would close the app.
   addButton('Try again', () =>
-    fetch(document.baseURI, { method: 'HEAD', cache: 'no-store' }).then(
-      () => location.reload(),
-      () => show('The site still cannot be reached. Check your connection.'),
-    ),
+    fetch(document.baseURI, { cache: 'no-store' })
+      .then((response) => (response.ok ? response.text() : ''))
+      .catch(() => '')
+      .then((html) =>
+        html.includes('Faultline</title>')
+          ? location.reload()
+          : show('The site still cannot be reached. Check your connection.'),
+      ),
   )
-  addButton('Close', () => notice.remove())
+  addButton('Close', () => {
+    dialogObserver.disconnect()
+    notice.remove()
+  })
 
   function onFailure() {
     if (location.protocol === 'file:') return
@@ -57,6 +70,7 @@ function reportLoadErrors() {
   }
   // Vite dispatches this event for every failed dynamic import.
   addEventListener('vite:preloadError', onFailure)
+  addEventListener('faultline:downloadError', onFailure)
   addEventListener(
     'error',
     ({ target }) => {

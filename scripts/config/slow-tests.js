@@ -1,6 +1,6 @@
 /**
  * The unit tests that `.ci/run` runs, and `npm test` does not. Quick tests cover the same code with examples, and the
- * golden transcripts play every scenario.
+ * golden transcripts run every scenario.
  */
 export const slowTests = [
   // Random faults, histories and inputs

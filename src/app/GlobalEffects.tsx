@@ -9,7 +9,7 @@ import { syncPlayerNarrationMode } from '../features/lesson/store.ts'
 import { RunAnnouncerLiveRegion } from '../ui/live-region/RunAnnouncerLiveRegion.tsx'
 import { StageTargetMenu } from '../ui/stage/menu/StageTargetMenu.tsx'
 import { enableOfflineCache } from '../features/saved-work/offline/offline-cache.ts'
-import { isLoadErrorShown } from '../ui/browser/load-error.ts'
+import { isLoadErrorShown, reportIfDownloadError } from '../ui/browser/load-error.ts'
 import { trackLearnerProgress, syncProgressAcrossTabs } from '../features/lesson/progress/store.ts'
 import { persistLecturePosition } from '../features/lecture/playback/position-sync.ts'
 import { trackCurrentSlide } from '../features/lecture/playback/sync-slide-with-player.ts'
@@ -95,6 +95,7 @@ function toastUncaughtErrors(): () => void {
   // Ignore non-errors and errors from browser extensions.
   const report = (error: unknown, source = '') => {
     if (!(error instanceof Error) || !source.includes(location.origin)) return
+    reportIfDownloadError(error)
     const text = describeError(error)
     if (text === strings.unexpectedError() && isLoadErrorShown()) return
     if (useUiStore.getState().toast?.text !== text) useUiStore.getState().showToast({ text })

@@ -4,7 +4,7 @@ import { startTransition, StrictMode, useEffect, type ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './App.tsx'
 import { saveTabAutosaveSlot } from '../features/saved-work/tab-reload-state.ts'
-import { isLoadErrorShown } from '../ui/browser/load-error.ts'
+import { isLoadErrorShown, reportIfDownloadError } from '../ui/browser/load-error.ts'
 import { isEssayPath, readPagePath } from '../ui/browser/page-url.ts'
 import { SiteRouter } from '../ui/components/SiteLayout.tsx'
 import { BaseErrorBoundary, FatalErrorPage } from '../ui/components/error-boundary/ErrorBoundary.tsx'
@@ -55,6 +55,7 @@ export async function renderApp(
   render()
   const content = await loadPage(openWorkspace).catch((error: unknown) => {
     reportError(error)
+    reportIfDownloadError(error)
     return isLoadErrorShown() ? null : errorPage
   })
   // A transition renders in time slices, so that clicks are handled meanwhile. The frames of an early stage would starve it.

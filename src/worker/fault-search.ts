@@ -24,9 +24,6 @@ function throttle(report: FaultSearchProgressListener): FaultSearchProgressListe
   }
 }
 
-/** The time limit for simplifying a failing run. A step limit is not enough: some protocols are 3× slower. */
-const SHRINK_TIMEOUT_MS = 1400
-
 async function findViolation(
   request: FaultSearchRequest,
   library: readonly Scenario[],
@@ -34,14 +31,7 @@ async function findViolation(
   report: FaultSearchProgressListener,
 ) {
   const protocol = await loadProtocolFor(request.scenario)
-  const throttled = throttle(report)
-  let foundAt = Infinity
-  const onProgress = (progress: FaultSearchProgress) => {
-    if (progress.stage === 'shrinking') foundAt = Math.min(foundAt, performance.now())
-    throttled(progress)
-  }
-  const shouldStop = () => performance.now() - foundAt > SHRINK_TIMEOUT_MS
-  return searchForViolation(request, protocol, { library, seed, onProgress, shouldStop })
+  return searchForViolation(request, protocol, { library, seed, onProgress: throttle(report) })
 }
 
 const SOLUTION_TIMEOUT_SECONDS = 2

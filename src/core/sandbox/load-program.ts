@@ -12,11 +12,15 @@ const GZIP_MAGIC = 0x1f
 
 const decompress = async (bytes: Uint8Array) => (await import('./gunzip.ts')).gunzip(bytes)
 
+async function download(): Promise<Uint8Array<ArrayBuffer> | undefined> {
+  const response = await platformGlobals.fetch(wasmUrl)
+  return response.ok ? new Uint8Array(await response.arrayBuffer()) : undefined
+}
+
 async function load(): Promise<SandboxInterpreter> {
   try {
-    const response = await platformGlobals.fetch(wasmUrl)
-    if (!response.ok) throw new Error('The interpreter could not be loaded.')
-    const bytes = new Uint8Array(await response.arrayBuffer())
+    const bytes = await download().catch(() => undefined)
+    if (!bytes) throw new Error('The interpreter could not be downloaded.')
     return await createSandboxInterpreter(bytes[0] === GZIP_MAGIC ? await decompress(bytes) : bytes)
   } catch (error) {
     // Allow a retry once the network is back.

@@ -3,6 +3,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { GradingAssignment } from '../../grading/assignment.ts'
 import type { SubmissionRow } from '../../grading/lms/read-class-files.ts'
 import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '../../grading/submission.ts'
+import { reportIfDownloadError } from '../../ui/browser/load-error.ts'
 import { getWorkerCount, runInWorker, withTimeout } from '../../ui/browser/workers.ts'
 import { strings } from './strings.ts'
 
@@ -20,7 +21,18 @@ export const gradeSubmissionInWorker = (
   signal: AbortSignal,
   seed = 0,
 ): Promise<SubmissionResult> =>
-  runInWorker('gradebook', (api) => withTimeout(api.grade(assignment, submission, { seed }), TIMEOUT_MS), signal)
+  runInWorker(
+    'gradebook',
+    async (api) => {
+      const result = await withTimeout(api.grade(assignment, submission, { seed }), TIMEOUT_MS)
+      if (result.status !== 'not-graded') return result
+      // A worker may remember a failed import. Throwing removes it from the pool.
+      const error = new Error(result.summary, { cause: result })
+      reportIfDownloadError(error)
+      throw error
+    },
+    signal,
+  ).catch((error: Error) => (error.cause as SubmissionResult | undefined) ?? Promise.reject(error))
 
 const hash = (value: unknown): string => bytesToHex(sha256(utf8ToBytes(JSON.stringify(value)))).slice(0, 32)
 

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { translate } from '../../lib/i18n.ts'
+import { isLoadErrorShown } from '../../ui/browser/load-error.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { readLastVisitedScenario, useNavigation } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
@@ -101,6 +102,11 @@ const loadSerializer = () =>
     throw new DOMException('The module that saves your work failed to load.', 'NetworkError')
   })
 
+/** The root element has this attribute from a change until its autosave. */
+const PENDING = 'data-autosave-pending'
+const markPending = (value: boolean) => document.documentElement.toggleAttribute(PENDING, value)
+const isPending = () => document.documentElement.hasAttribute(PENDING)
+
 /**
  * Autosaves the workspace whenever playback is paused and when the page is hidden. The returned function stops
  * autosaving, and calls `onAbandoned` if there were unsaved changes.
@@ -112,6 +118,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
   let named = saved?.named ?? null
   let slot: string | undefined
   let isWritten = false
+  let changeCount = 0
   let timer: ReturnType<typeof setTimeout> | undefined
   const slotPromise = claimAutosaveSlot(saved?.slot, slotLock.signal)
   void slotPromise.then((id) => (slot = id))
@@ -152,7 +159,10 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
   async function tryWrite(): Promise<AutosaveRecord | undefined> {
     clearTimeout(timer)
     try {
-      return await write(slot ?? (await slotPromise))
+      const countBefore = changeCount
+      const record = await write(slot ?? (await slotPromise))
+      if (changeCount === countBefore && !listeners.signal.aborted) markPending(false)
+      return record
     } catch (error) {
       // Losing only quiz answers is not worth a warning.
       if (hasUserChanges(workspace)) reportStorageError(error, false)
@@ -160,6 +170,8 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
     }
   }
   function writeSoon(): void {
+    changeCount++
+    markPending(true)
     clearTimeout(timer)
     if (player.getState().status !== 'playing') timer = setTimeout(() => void writeWithChecksum(), SAVE_DELAY_MS)
   }
@@ -180,7 +192,10 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
     { signal },
   )
   // Without an autosave, a reload would lose the work, so the browser asks first.
-  const isAtRisk = () => hasStorageFailed() && hasUnsavedChanges(workspace)
+  const isAtRisk = () =>
+    (hasStorageFailed() || isLoadErrorShown()) &&
+    isPending() &&
+    (hasUnsavedChanges(workspace) || hasLessonStopDrafts(player))
   addEventListener('beforeunload', (event) => void (isAtRisk() && event.preventDefault()), { signal })
   document.addEventListener('visibilitychange', () => document.hidden && void tryWrite(), { signal })
   const unsubscribers = [
@@ -197,6 +212,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
   return () => {
     clearTimeout(preloadTimer)
     listeners.abort()
+    markPending(false)
     unsubscribers.forEach((unsubscribe) => unsubscribe())
     const finish = async () => {
       const record = await tryWrite()

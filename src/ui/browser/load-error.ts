@@ -3,3 +3,11 @@
 export const isBrowserSupported = (): boolean => document.documentElement.dataset['loadError'] !== 'browser'
 
 export const isLoadErrorShown = (): boolean => document.getElementById('load-error') !== null
+
+/** Matches our own messages, and those of Chrome, Firefox and Safari for a failed import. */
+const downloadFailure = /could not be downloaded|dynamically imported module|Importing a module script failed/
+
+/** Shows the notice for a failed download that the document cannot see: a worker's, or the interpreter's. */
+export function reportIfDownloadError(error: unknown): void {
+  if (error instanceof Error && downloadFailure.test(error.message)) dispatchEvent(new Event('faultline:downloadError'))
+}

@@ -3,6 +3,8 @@
 const SCRIPT = './sw.js'
 const OFFLINE_QUERY = '?offline'
 
+const getScope = () => new URL('./', document.baseURI).href
+
 /** Returns false in development, in the single-file build, and on a host without HTTPS. */
 export const supportsServiceWorker = (): boolean =>
   import.meta.env.PROD && import.meta.env.MODE !== 'single-file' && 'serviceWorker' in navigator
@@ -14,8 +16,7 @@ export async function registerServiceWorker(): Promise<ServiceWorkerRegistration
     const workers = navigator.serviceWorker
     const existing = await workers.getRegistration()
     // Registering again would undo a download of the whole site. A parent path may have another site's worker.
-    const registration =
-      existing?.scope === new URL('./', document.baseURI).href ? existing : await workers.register(SCRIPT)
+    const registration = existing?.scope === getScope() ? existing : await workers.register(SCRIPT)
     if (!workers.controller) void workers.ready.then(cacheEarlierFiles)
     return registration
   } catch {
@@ -42,15 +43,25 @@ function cacheEarlierFiles({ active }: ServiceWorkerRegistration): void {
  * call continues with the missing files.
  */
 export async function cacheWholeSite(onProgress: (progress: number) => void): Promise<void> {
-  const { scope, installing, waiting } = await navigator.serviceWorker.register(SCRIPT + OFFLINE_QUERY)
-  const worker = installing ?? waiting
-  if (!worker) return
-  const channel = new BroadcastChannel(`offline ${scope}`)
-  channel.addEventListener('message', ({ data }) => onProgress(data))
+  const channel = new BroadcastChannel(`offline ${getScope()}`)
+  let progress = 0
+  channel.addEventListener('message', ({ data }) => onProgress((progress = Math.max(progress, data))))
+  try {
+    // Browsers end an installation after a few minutes, so a slow network needs several.
+    for (let before = 0; !(await installWholeSite()); before = progress)
+      if (progress === before) throw new Error('The service worker could not be installed.')
+  } finally {
+    channel.close()
+  }
+}
+
+async function installWholeSite(): Promise<boolean> {
+  const { installing, waiting, active } = await navigator.serviceWorker.register(SCRIPT + OFFLINE_QUERY)
+  const worker = installing ?? waiting ?? active
+  if (!worker) return false
   while (worker.state !== 'activated' && worker.state !== 'redundant') {
     if (worker.state === 'installed') worker.postMessage('activate', [])
     await new Promise((resolve) => worker.addEventListener('statechange', resolve, { once: true }))
   }
-  channel.close()
-  if (worker.state === 'redundant') throw new Error('The service worker could not be installed.')
+  return worker.state === 'activated' && worker.scriptURL.endsWith(OFFLINE_QUERY)
 }

@@ -87,8 +87,8 @@ test("terminates a cancelled job's worker only if the job outlasts the grace per
 test('rejects the call of a crashed worker and starts a new worker for the next job', async () => {
   const crashed = runInWorker('worksheet', (api) => api.solve(''))
   await flush()
-  workers[0]?.dispatchEvent(new Event('error'))
-  await expect(crashed).rejects.toThrow('could not be loaded')
+  workers[0]?.dispatchEvent(Object.assign(new Event('error'), { message: 'out of memory' }))
+  await expect(crashed).rejects.toThrow('out of memory')
   const next = submitJob()
   await flush()
   expect([next.hasStarted, workers.length, countAlive()]).toEqual([true, 2, 1])

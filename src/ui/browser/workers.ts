@@ -1,6 +1,7 @@
 import { wrap, type Remote } from 'comlink'
 import pLimit, { type LimitFunction } from 'p-limit'
 import type { CallService, Service, ServiceName } from '../../worker/main.ts'
+import { reportIfDownloadError } from './load-error.ts'
 
 /** The page's pool of Web Workers. Any worker can run any service of `src/worker`. */
 
@@ -33,14 +34,17 @@ class PoolWorker {
   private constructor() {
     this.#worker.addEventListener('error', (event) => {
       event.preventDefault()
-      this.#crash.abort(new Error(event.message || 'A background worker could not be loaded.'))
+      this.#crash.abort(new Error(event.message || 'A background worker could not be downloaded.'))
       this.terminate()
     })
   }
 
   connect<Name extends ServiceName>(name: Name): WorkerApi<Name> {
     const call = (method: string, ...args: unknown[]) =>
-      abortable(this.#call(name, method, ...args), this.#crash.signal)
+      abortable(this.#call(name, method, ...args), this.#crash.signal).catch((error: unknown) => {
+        reportIfDownloadError(error)
+        throw error
+      })
     return new Proxy({}, { get: (_, method: string) => call.bind(null, method) }) as WorkerApi<Name>
   }
 

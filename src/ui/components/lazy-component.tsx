@@ -29,7 +29,10 @@ export function lazyComponent<Name extends string, Props extends object>(
     const loadAndRender = () =>
       load().then(
         () => setStatus('loaded'),
-        () => setStatus('failed'),
+        (error: unknown) => {
+          setStatus('failed')
+          reportError(error)
+        },
       )
     if (!Loaded) return status === 'failed' ? fallback : <Pending loadAndRender={loadAndRender}>{fallback}</Pending>
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the remaining props are the component's own

@@ -7,7 +7,7 @@ export const strings = defineStrings('offline', {
   showIntercepting: 'Show the other page',
   downloadOffline: 'Download for offline use',
   downloadOfflineHint:
-    'Download the whole site to use it without a connection. The file opens from a disk or USB drive.',
+    'Download the whole site to use it without a connection. The file faultline.html opens from a disk or USB drive.',
   saveInBrowser: 'Save in this browser',
   downloading: 'Downloading … {percent}%',
   downloaded: 'Every page now opens in this browser without a connection.',
