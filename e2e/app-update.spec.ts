@@ -45,7 +45,7 @@ test.describe('when the app is updated while open', () => {
     await Promise.all([page.waitForEvent('load'), clickNoticeButton(page, 'Try again')])
     await waitUntilReady(page)
     await expectDown(page, 'S2')
-    expect(await getPlayheadMs(page)).toBe(atMs)
+    await expect.poll(() => getPlayheadMs(page)).toBe(atMs)
     await expandSection(page, 'Setup', 'Pause points')
     await expect(stopForm(page).getByLabel('Caption')).toHaveValue('Nobody has noticed.')
     await openDrawer(page, 'Share')

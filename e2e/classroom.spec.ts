@@ -95,7 +95,7 @@ test('a phone joins by QR code and votes, and Enter reveals the results', async 
   await ana.context().close()
 })
 
-test('a three-phone lecture survives reloads, a broker crash and a forged message', async ({
+test('a three-phone lecture survives reloads, a broker crash and a forged message @soak', async ({
   page,
   browser,
   server,

@@ -1,6 +1,16 @@
 import { expect, test, type Page } from '@playwright/test'
 import { findAxeViolations } from './pages/layout-checks.ts'
-import { heading, laptop, notice, openApp, phone, waitUntilReady, tabTo, toast } from './pages/app-shell.ts'
+import {
+  heading,
+  holdDeadlines,
+  laptop,
+  notice,
+  openApp,
+  phone,
+  waitUntilReady,
+  tabTo,
+  toast,
+} from './pages/app-shell.ts'
 import { crack, drag, node } from './pages/stage.ts'
 import { scrubber, pauseButton } from './pages/playback.ts'
 
@@ -44,7 +54,9 @@ for (const [name, screen] of Object.entries({ laptop, phone })) {
   test.describe(`on a ${name}`, () => {
     test.use(screen)
 
-    test('a line drawn before the scripts load starts the intro, which ends in split brain', async ({ page }) => {
+    test(`a line drawn before the scripts load starts the intro, which ends in split brain${name === 'phone' ? '' : ' @soak'}`, async ({
+      page,
+    }) => {
       const releaseScripts = await openWithScriptsBlocked(page)
       await expect(welcome(page)).toContainText('Can you make them lose it?')
       await expect(node(page, 'S1').filter({ visible: true })).toBeVisible()
@@ -121,6 +133,7 @@ for (const path of ['/scenarios/raft-log-replication/', '/#ABpjBM-soWmqN']) {
 }
 
 test('a fault added before the app loads does not count as a different replay of the link', async ({ page }) => {
+  await holdDeadlines(page)
   const releaseApp = await holdBackApp(page)
   await page.goto('/#ABpjBM-soWmqN', { waitUntil: 'commit' })
   const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator('.early-stage').boundingBox()) ?? {}
@@ -167,7 +180,7 @@ test('Space pressed before the scripts load starts the simulator', async ({ page
   await expect(heading(page)).toHaveText('The primary is cut off')
 })
 
-test('the intro works by keyboard through to the fix', async ({ page }) => {
+test('the intro works by keyboard through to the fix @soak', async ({ page }) => {
   await openApp(page, 'index.html')
   expect(await findAxeViolations(page)).toEqual([])
   for (const name of [/^Show me/, /lost$/, /^Prevent it/]) {

@@ -37,8 +37,8 @@ const cases: readonly (readonly [path: string, files: RegExp])[] = [
   ['/course/', /\/app-.*css/],
   ['/course/consensus/read/', /\/protocol-/],
   ['/practice/lamport/', /\/lamport/],
-  ['/practice/worksheet/', /\/kind-/],
-  ['/challenges/echo/', /\/codemirror-/],
+  ['/practice/worksheet/', /\/worker-/],
+  ['/challenges/echo/', /\/quickjs.*wasm/],
   ['/teach/', /\/SiteRoutes-.*js/],
   ['/simulator/?embed=1', /\/embedded-page-/],
 ]
@@ -75,7 +75,7 @@ test('Try again keeps the page open while it is offline, and keeps the run after
   await openDrawer(page, 'Share')
 })
 
-test('Try again can be clicked while a modal dialog is open', async ({ page }) => {
+test('Try again can be clicked in a modal dialog and after it has closed', async ({ page }) => {
   await openApp(page, 'teach/')
   await page.getByRole('button', { name: 'New lecture' }).click()
   const editor = drawer(page, 'Lecture')
@@ -83,6 +83,8 @@ test('Try again can be clicked while a modal dialog is open', async ({ page }) =
   await waitUntilReady(page)
   await failDownloads(page, /\/assets\//)
   await editor.getByRole('button', { name: 'Add Lost updates', exact: true }).click()
+  await retryButton(page).click({ trial: true })
+  await page.keyboard.press('Escape')
   await recover(page)
 })
 

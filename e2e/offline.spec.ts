@@ -12,13 +12,14 @@ import { runBatch } from './pages/batch.ts'
 import {
   dropFile,
   heading,
+  holdDeadlines,
   markVisited,
   newIsolatedPage,
   openApp,
   openDrawer,
   waitUntilReady,
 } from './pages/app-shell.ts'
-import { readDownload, clickNoticeButton, download, getShareLink, waitForAutosave } from './pages/share.ts'
+import { readDownload, download, getShareLink, waitForAutosave } from './pages/share.ts'
 import { guaranteeItem } from './pages/inspector.ts'
 import { expectDown, killNode } from './pages/stage.ts'
 import { nextEvent, getPlayheadMs, playToEnd, seekToEnd } from './pages/playback.ts'
@@ -51,7 +52,7 @@ test.describe('the single-file build', () => {
 
     const other = await newIsolatedPage(browser)
     const problems = await openFromDisk(other, path)
-    expect(await getPlayheadMs(other)).toBe(await getPlayheadMs(page))
+    await expect.poll(() => getPlayheadMs(other)).toBe(await getPlayheadMs(page))
     expect((await getShareLink(other)).checksum).toBe(original.checksum)
     await playToEnd(other)
     await expect(guaranteeItem(other, 'Durability of acknowledged writes')).toContainText('violated')
@@ -70,7 +71,7 @@ test.describe('the single-file build', () => {
     await other.context().close()
   })
 
-  test('a saved page opens the course, a scenario and an essay, with Back and reload', async ({ page }) => {
+  test('a saved page opens the course, a scenario and an essay, with Back and reload @soak', async ({ page }) => {
     const path = test.info().outputPath('saved.html')
     const html = readFileSync(join(root, 'dist/faultline.html'), 'utf8')
     writeFileSync(path, html.replace('<head>', '<head><meta name="faultline-link" content="#ABpjBM-soWmqN">'))
@@ -104,12 +105,21 @@ test.describe('the service worker, under a subpath', () => {
   test.afterEach(() => host.close())
 
   async function visit(page: Page): Promise<void> {
+    await holdDeadlines(page)
     await page.goto(`${host.url}simulator/`)
     await waitUntilReady(page)
     await waitUntilCached(page)
   }
   const getEntryScript = (page: Page) =>
     page.evaluate(() => document.querySelector<HTMLScriptElement>('script[type="module"]:last-of-type')?.src ?? '')
+
+  /** If the host responds slowly, the service worker serves the cached version once more. */
+  const reloadUntilUpdated = (page: Page, oldScript: string) =>
+    expect(async () => {
+      await page.reload()
+      await waitUntilReady(page)
+      expect(await getEntryScript(page)).not.toBe(oldScript)
+    }).toPass()
 
   const loginPage = '<!doctype html><title>Welcome to our Wi-Fi</title><input type="password">'
   const html = { 'content-type': 'text/html' }
@@ -185,12 +195,10 @@ test.describe('the service worker, under a subpath', () => {
     host.serve(createUpdatedBuild())
     await page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.update())
     await expect(page.getByText('A new version is available')).toBeVisible()
-    expect(await getPlayheadMs(page)).toBe(atMs)
+    await expect.poll(() => getPlayheadMs(page)).toBe(atMs)
 
-    await page.reload()
-    await waitUntilReady(page)
-    expect(await getEntryScript(page)).not.toBe(before)
-    expect(await getPlayheadMs(page)).toBe(atMs)
+    await reloadUntilUpdated(page, before)
+    await expect.poll(() => getPlayheadMs(page)).toBe(atMs)
     await expectDown(page, 'S2')
     await expect(page.getByText('A new version is available')).toHaveCount(0)
     await waitUntilCached(page)
@@ -240,13 +248,12 @@ test.describe('the service worker, under a subpath', () => {
     host.intercept(undefined)
     host.serve(createUpdatedBuild())
     const before = await getEntryScript(page)
-    await page.reload()
-    await waitUntilReady(page)
-    expect(await getEntryScript(page)).not.toBe(before)
+    await reloadUntilUpdated(page, before)
 
     host.intercept(captivePortal)
     await page.reload()
-    await clickNoticeButton(page, 'Show the other page')
+    // The notice about a file that is not cached yet may cover this one.
+    await page.getByRole('button', { name: 'Show the other page' }).press('Enter')
     await expect(page).toHaveTitle('Welcome to our Wi-Fi')
   })
 
@@ -260,7 +267,7 @@ test.describe('the service worker, under a subpath', () => {
     await page.goto(`${host.url}course/index.html`)
     await waitUntilReady(page)
     expect(page.url()).toBe(`${host.url}course/`)
-    expect(await getEntryScript(page)).not.toBe(before)
+    await reloadUntilUpdated(page, before)
 
     host.intercept((response, path) =>
       path.endsWith('/')

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { extname, join, normalize } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { test } from '@playwright/test'
+import { cspHash } from '../scripts/config/csp.js'
 import { root } from '../scripts/process.mjs'
 
 /** A static host that serves the app under a subpath. Tests can update it, stop it or simulate a captive portal. */
@@ -86,7 +87,12 @@ export function createUpdatedBuild(): string {
   }
   const pages = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.html'))
   for (const file of ['sw.js', ...pages]) {
-    const text = rehash(readFileSync(join(folder, file), 'utf8'))
+    const original = readFileSync(join(folder, file), 'utf8')
+    const scripts = [...original.matchAll(/<script>(.*?)<\/script>/gs)]
+    const text = scripts.reduce(
+      (html, [, script = '']) => html.replace(cspHash(script), cspHash(rehash(script))),
+      rehash(original),
+    )
     writeFileSync(join(folder, file), text.replaceAll('"revision":"', '$&new'))
   }
   return folder

@@ -23,8 +23,21 @@ export const markVisited = async (context: BrowserContext): Promise<void> =>
 export const newIsolatedPage = async (browser: Browser, options: BrowserContextOptions = {}): Promise<Page> =>
   (await browser.newContext(options)).newPage()
 
+/**
+ * Stops the timers that end a toast (5 s and 8 s) and a fault search (60 s), from the next page load on. On a slow machine,
+ * they could fire before a test has seen the result.
+ */
+export async function holdDeadlines(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    window.setTimeout = new Proxy(setTimeout, {
+      apply: (target, _, args) => ([5000, 8000, 60_000].includes(args[1]) ? 0 : Reflect.apply(target, window, args)),
+    })
+  })
+}
+
 /** Opens a page. A bare query or fragment opens the simulator. */
 export async function openApp(page: Page, path = ''): Promise<void> {
+  await holdDeadlines(page)
   await page.goto(/^(?:[?#]|$)/.test(path) ? `/simulator/${path}` : `/${path}`)
   await waitUntilReady(page)
 }

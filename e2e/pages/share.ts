@@ -32,17 +32,9 @@ export async function download(page: Page, buttonName: string): Promise<Download
 }
 export const readDownload = async (file: Download): Promise<Buffer> => readFile(await file.path())
 
-/** Waits until the work of this many tabs has been autosaved. From then on, a tab also saves when it unloads. */
-export const waitForAutosave = (page: Page, tabs = 1): Promise<void> =>
-  expect.poll(() => page.evaluate(countAutosaves)).toBeGreaterThanOrEqual(tabs)
-
-async function countAutosaves(): Promise<number> {
-  const getResult = <Result>(request: IDBRequest<Result>) =>
-    new Promise<Result>((resolve) => request.addEventListener('success', () => resolve(request.result)))
-  if ((await indexedDB.databases()).every(({ name }) => name !== 'faultline')) return 0
-  const db = await getResult(indexedDB.open('faultline'))
-  return getResult(db.transaction('slots').objectStore('slots').count()).finally(() => db.close())
-}
+/** Waits until the latest change of a paused run has been autosaved. */
+export const waitForAutosave = (page: Page): Promise<void> =>
+  expect(page.locator('html')).not.toHaveAttribute('data-autosave-pending')
 
 export async function openSavedWorkPanel(page: Page): Promise<Locator> {
   await openDrawer(page, 'Share')

@@ -20,7 +20,7 @@ describe('J4', () => {
   })
 
   test.each([
-    [1000, 'roll'],
+    ['SEEDS' in process.env ? 1000 : 200, 'roll'],
     [200, 'stamp'],
     [200, 'order'],
   ])('deterministic replicas are equal after %i calls of `%s`', (count, op) => {

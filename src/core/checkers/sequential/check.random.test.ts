@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { propertyRuns } from '../../../testing/property-runs.ts'
 import type { Value } from '../../engine/protocol.ts'
 import { getClientSessionId } from '../describe-history-calls.ts'
 import type { HistoryCall, OperationHistory } from '../history.ts'
@@ -70,7 +71,7 @@ describe.each(Object.entries(kinds))('%s', (_, [model, initial, templates]) => {
         seen[`${holds}`]++
         expect(holds).toBe(bruteForce(history))
       }),
-      { numRuns: 1500 },
+      { numRuns: propertyRuns(1500) },
     )
     expect(seen.true).toBeGreaterThan(50)
     expect(seen.false).toBeGreaterThan(50)
@@ -93,7 +94,7 @@ describe.each(Object.entries(kinds))('%s', (_, [model, initial, templates]) => {
         expect(check(onlyKnown(({ end }) => end < culprit.end)).holds).toBe(true)
         expect(check(onlyKnown(({ id }) => operations.includes(id))).holds).toBe(false)
       }),
-      { numRuns: 2000, maxSkipsPerRun: 1000 },
+      { numRuns: propertyRuns(2000), maxSkipsPerRun: 1000 },
     )
   })
 
@@ -104,7 +105,7 @@ describe.each(Object.entries(kinds))('%s', (_, [model, initial, templates]) => {
         const history = isLinearizable ? withLinearizableOutputs(random, effects) : random
         expect(!checkLinearizability(history).holds || check(history).holds).toBe(true)
       }),
-      { numRuns: 500 },
+      { numRuns: propertyRuns(500) },
     )
   })
 })

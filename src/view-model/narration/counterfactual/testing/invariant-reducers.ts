@@ -1,4 +1,5 @@
 import type { RunStepReducer, Micros, Protocol } from '../../../../core/engine/protocol.ts'
+import { appliesWithSettings } from '../../../../core/engine/protocol-settings.ts'
 
 /** The time of an invariant's first violation (`undefined` if none) and the invariant's own state. */
 interface InvariantReducerState {
@@ -11,10 +12,11 @@ export const createOracleInvariantReducers = ({
 }: Protocol): readonly RunStepReducer<InvariantReducerState>[] =>
   invariants.map((invariant) => ({
     id: `witness/${invariant.id}`,
+    isActive: (config) => appliesWithSettings(invariant, config),
     start: (nodes, config) => ({ at: undefined, state: invariant.start(nodes, config) }),
-    step(progress, event, before, after, config) {
+    step(progress, event, before, after, config, effects) {
       if (progress.at !== undefined) return progress
-      const { state, violation } = invariant.step(progress.state, event, before, after, config)
+      const { state, violation } = invariant.step(progress.state, event, before, after, config, effects)
       return { at: violation && event.at, state }
     },
   }))
