@@ -62,6 +62,8 @@ const pinned: Readonly<Record<string, string>> = {
     'a response with a tampered outcome had no caption',
   '#AKJdnMAgHbrp70JVMA-VDkFf15QbFblLIwY1kc3RkjB1D6MfTNyLdiBWZGg': 'a row that was deleted was “null”',
   '#AHKvJMhQZw-QVYinMvvhWZ4VJEW--BTnRZU4wqvtwpw': 'a read that had found nothing “answered null”',
+  '#ADqT-pxmffvuSRcfRZWP79Zw': 'a wiped database had “x = null”',
+  '#AGY57Neh1dnn57R1epPNVujVzJRtmSinGU8WtxQ': 'a sentence began with a lowercase key',
 }
 
 defineMultiSeedTest('captions and verdicts agree with the oracle under random edits', 15, checkSeed)

@@ -138,7 +138,9 @@ function findStaleValue(
   )
   if (!origin || !cache || !stale) return undefined
   const { key, value } = stale
-  const why = `${cache.id} has ${key} = ${formatCacheValue(value)}, but ${origin.id} has ${key} = ${getCurrentValue(origin, key)}.`
+  const describe = (stored: typeof value) =>
+    stored === null ? `no value for ${key}` : `${key} = ${formatCacheValue(stored)}`
+  const why = `${cache.id} has ${describe(value)}, but ${origin.id} has ${describe(getOriginServerValue(origin.context, key))}.`
   return { why, nodes: [cache.id, origin.id] }
 }
 

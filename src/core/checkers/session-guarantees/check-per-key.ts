@@ -20,7 +20,7 @@ export function checkHistoryPerKey(
   const mixed = objects.find(({ kind }) => kind === null)
   if (mixed === undefined) return { holds: true, why: okMessage }
   const kinds = [...new Set(mixed.updates.map(({ kind }) => kind))].join(' and ')
-  const why = `${mixed.key || 'The object'} is updated by a mix of ${kinds} operations, so it is unknown which version a read returned.`
+  const why = `${mixed.key ? `The key ${mixed.key}` : 'The object'} is updated by a mix of ${kinds} operations, so it is unknown which version a read returned.`
   return { holds: null, why }
 }
 

@@ -293,7 +293,7 @@ describe('all four session guarantees', () => {
     for (const check of checks) {
       expect(check(history)).toEqual({
         holds: null,
-        why: 'x is updated by a mix of write and append operations, so it is unknown which version a read returned.',
+        why: 'The key x is updated by a mix of write and append operations, so it is unknown which version a read returned.',
       })
     }
   })

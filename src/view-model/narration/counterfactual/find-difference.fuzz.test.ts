@@ -53,6 +53,8 @@ const pinned: Readonly<Record<string, string>> = {
   'K8 143': 'the oracle ignored that duplicate checks were enabled mid-run',
   'F3/five 7000060': 'a write that a restart would roll back was reported as out of reach',
   'F3/five 700042': 'a response with a tampered outcome was reported as OK',
+  'M7 1798520755': 'the oracle knew no liveness guarantees',
+  'C1/patient 1798520935': 'the oracle read a lease’s tasks from a renamed field',
 }
 
 defineMultiSeedTest('counterfactual narration agrees with the oracle under random edits', 5, checkSeed)

@@ -15,7 +15,7 @@ import { createRunPlan, planWithInterventions, type RunPlan } from '../../../../
 import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../../../core/engine/simulation.ts'
 import type { TraceEvent, TraceEventOf } from '../../../../core/engine/trace.ts'
-import { createOracleInvariantReducers } from './invariant-reducers.ts'
+import { createOracleInvariantReducers, type InvariantReducerState } from './invariant-reducers.ts'
 import { groupBy } from '../../../../lib/lists.ts'
 
 interface StateRecord {
@@ -56,7 +56,7 @@ export class ReplayedRunTestOracle {
   readonly plan: RunPlan
   readonly trace: readonly TraceEvent[]
   readonly states: readonly StateRecord[]
-  private readonly violationTimes: ReadonlyMap<string, Micros | undefined>
+  private readonly invariants: ReadonlyMap<string, InvariantReducerState>
 
   /** `script` replaces the scenario's script. It may refer to nodes that only the original script adds. */
   constructor(scenario: Scenario, protocol: Protocol, script?: readonly Intervention[], endsAt?: Micros) {
@@ -67,7 +67,7 @@ export class ReplayedRunTestOracle {
     const simulation = new Simulation(this.plan, { reducers: [recordStates, ...reducers], trace })
     simulation.runTo(this.plan.endsAt)
     this.trace = trace
-    this.violationTimes = new Map(reducers.map((reducer) => [reducer.id, simulation.getReducerState(reducer).at]))
+    this.invariants = new Map(reducers.map((reducer) => [reducer.id, simulation.getReducerState(reducer)]))
     const states: StateRecord[] = []
     for (let record = simulation.getReducerState(recordStates); record; record = record.previous) states.push(record)
     this.states = states.toReversed()
@@ -167,7 +167,12 @@ export class ReplayedRunTestOracle {
   }
 
   isViolatedAt(invariantId: string, at: Micros): boolean {
-    return (this.violationTimes.get(`witness/${invariantId}`) ?? Infinity) <= at
+    return (this.invariants.get(`witness/${invariantId}`)?.at ?? Infinity) <= at
+  }
+
+  isWaitingAt(invariantId: string, at: Micros): boolean {
+    const changes = this.invariants.get(`witness/${invariantId}`)?.waitChanges ?? []
+    return changes.filter((time) => time <= at).length % 2 === 1
   }
 
   /** Returns the running leaders or, if there are none, the paused ones. */

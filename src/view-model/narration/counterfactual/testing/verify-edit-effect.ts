@@ -118,6 +118,8 @@ function verifyClaim(claim: CounterfactualClaim, context: CounterfactualTestCont
       // Only protocol invariants are verified here; other guarantees are compared with the checkers.
       if (!run.isProtocolInvariant(claim.guaranteeId)) return true
       if (claim.holds === null) return !run.isViolatedAt(claim.guaranteeId, at) || 'it is broken'
+      // A liveness guarantee does not hold while something waits. The checkers decide whether the wait is final.
+      if (run.isWaitingAt(claim.guaranteeId, at)) return !claim.holds || 'something is waiting'
       return run.isViolatedAt(claim.guaranteeId, at) !== claim.holds || 'the oracle disagrees'
     case 'leaders': {
       const [from, to] = claim.during ?? []

@@ -11,7 +11,7 @@ const sumOf = (values: readonly unknown[]): number =>
   values.reduce<number>((sum, value) => sum + (typeof value === 'number' ? value : 0), 0)
 
 interface WorkerContext {
-  readonly lease?: { readonly loans: readonly { readonly task: string; readonly term: number }[] } | null
+  readonly lease?: { readonly assignments: readonly { readonly task: string; readonly term: number }[] } | null
   readonly work: Readonly<Record<string, { readonly term: number }>>
 }
 
@@ -23,10 +23,10 @@ interface Shard {
 /** Returns the tasks that a worker has leased, has started under its current lease, and has ever worked on. */
 function getWorkerTasks({ up, context }: NodeState) {
   const { lease, work } = context as WorkerContext
-  const loans = up === 'up' ? (lease?.loans ?? []) : []
+  const assignments = up === 'up' ? (lease?.assignments ?? []) : []
   return {
-    leased: loans.map(({ task }) => task),
-    started: loans.flatMap(({ task, term }) => (work[task]?.term === term ? [task] : [])),
+    leased: assignments.map(({ task }) => task),
+    started: assignments.flatMap(({ task, term }) => (work[task]?.term === term ? [task] : [])),
     ever: Object.keys(work),
   }
 }
