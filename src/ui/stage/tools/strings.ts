@@ -24,6 +24,7 @@ export const strings = defineStrings('tools', {
   killByTouch: 'Tap a server. Tapping a crashed server restarts it.',
   skewByTouch: 'Tap a node.',
   noMessagesInFlight: 'No more messages are in flight for the rest of this run.',
+  noMessagesBeforeQuestion: 'No message is in flight now. Cancel and answer the question to continue the run.',
   cutHiddenLinks:
     'Links are hidden in this view. Draw a line across the whole cluster to partition it. Draw a second line to heal the partition.',
   noLinks: 'This scenario has no links to cut.',

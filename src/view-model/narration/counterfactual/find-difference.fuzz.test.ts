@@ -55,6 +55,7 @@ const pinned: Readonly<Record<string, string>> = {
   'F3/five 700042': 'a response with a tampered outcome was reported as OK',
   'M7 1798520755': 'the oracle knew no liveness guarantees',
   'C1/patient 1798520935': 'the oracle read a lease’s tasks from a renamed field',
+  'F11/two-tongues 1798521391': 'the oracle counted a server that had not joined as a lieutenant',
 }
 
 defineMultiSeedTest('counterfactual narration agrees with the oracle under random edits', 5, checkSeed)

@@ -116,7 +116,10 @@ const counters: Readonly<Record<string, Counter>> = {
 
   /** Counts the Byzantine generals whose decision differs from their commander's. */
   astray: (run, at) => {
-    const [commander, ...officers] = run.serversAt(at).map((node) => run.plan.protocol.view(node).label)
+    const [commander, ...officers] = run
+      .serversAt(at)
+      .filter(({ role }) => role !== 'newcomer')
+      .map((node) => run.plan.protocol.view(node).label)
     return officers.filter((label) => label !== commander).length
   },
 
