@@ -7,7 +7,7 @@ import corpus from '../src/runtime/share-link/corpus.json' with { type: 'json' }
 import { startStaticHost, createUpdatedBuild, type RequestInterceptor, type StaticHost } from './static-host.ts'
 import { checkerVerdict } from './pages/library.ts'
 import { expectPage, pageLink, raftElection } from './pages/site.ts'
-import { saveInBrowser, waitUntilCached } from './pages/offline.ts'
+import { makeAvailableOffline, waitUntilCached } from './pages/offline.ts'
 import { runBatch } from './pages/batch.ts'
 import {
   dropFile,
@@ -148,9 +148,9 @@ test.describe('the service worker, under a subpath', () => {
     await expect(page.getByRole('alert')).toContainText('You may be offline')
   })
 
-  test('after Save in this browser, opens every kind of page and runs a batch offline', async ({ page, context }) => {
+  test('after Make available offline, opens every kind of page and runs a batch offline', async ({ page, context }) => {
     await visit(page)
-    await saveInBrowser(page)
+    await makeAvailableOffline(page)
     await context.setOffline(true)
     host.close()
     await page.goto(`${host.url}book/6-consensus.html`)
@@ -172,7 +172,7 @@ test.describe('the service worker, under a subpath', () => {
 
   test('opens the workshop and program links offline on first use @soak', async ({ page, context }) => {
     await visit(page)
-    await saveInBrowser(page)
+    await makeAvailableOffline(page)
     await context.setOffline(true)
     host.close()
     await page.goto(`${host.url}?workshop`)
@@ -210,7 +210,7 @@ test.describe('the service worker, under a subpath', () => {
 
   test('keeps a saved site complete during and after an update @soak', async ({ page, context }) => {
     await visit(page)
-    await saveInBrowser(page)
+    await makeAvailableOffline(page)
     const before = await getEntryScript(page)
     host.serve(createUpdatedBuild())
     await page.evaluate(async () => (await navigator.serviceWorker.ready).update())
@@ -283,7 +283,7 @@ test.describe('the service worker, under a subpath', () => {
     const share = await openDrawer(page, 'Share')
     await waitUntilReady(page)
     host.intercept((response, path, pass) => (path.endsWith('sw.js') ? pass() : captivePortal(response)))
-    await share.getByRole('button', { name: 'Save in this browser' }).click()
+    await share.getByRole('button', { name: 'Make available offline' }).click()
     await expect(share).toContainText('The download did not finish.')
     await page.evaluate(() => Promise.all([fetch('assets/other.js'), fetch('course/'), fetch('pictures.json')]))
     await page.reload()

@@ -15,9 +15,9 @@ async function findUncached(): Promise<string[]> {
   return used.flatMap(({ name }, i) => (responses[i] ? [] : name))
 }
 
-export async function saveInBrowser(page: Page): Promise<void> {
+export async function makeAvailableOffline(page: Page): Promise<void> {
   const share = await openDrawer(page, 'Share')
-  await share.getByRole('button', { name: 'Save in this browser' }).click()
+  await share.getByRole('button', { name: 'Make available offline' }).click()
   await expect(share).toContainText('Every page now opens in this browser')
   await page.keyboard.press('Escape')
 }

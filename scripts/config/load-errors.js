@@ -10,7 +10,7 @@ function reportLoadErrors() {
   notice.id = 'load-error'
   notice.setAttribute('role', 'alert')
   notice.style.cssText = `position: fixed; z-index: 100; left: 0; right: 0; bottom: 0; display: flex; flex-wrap: wrap;
-    align-items: center; justify-content: center; gap: 8px 16px; padding: 12px 16px;
+    align-items: center; justify-content: center; gap: 8px 16px; padding: 12px 16px; text-align: center;
     font-family: var(--font-sans, sans-serif); background: var(--ink, #111); color: var(--bg, #fff)`
   const message = notice.appendChild(document.createElement('span'))
   const dialogObserver = new MutationObserver(moveToFront)

@@ -102,7 +102,7 @@ export const strings = defineStrings('library', {
   setQuestions: 'Set homework or exam questions',
   elsewhere: 'Embedding and offline use',
   elsewhereHint:
-    'To embed a run in your own page, open its scenario and choose Share. For offline use, save the whole site.',
+    'To embed a run in your own page, open its scenario and choose Share. For offline use, download the site into this browser or as one file.',
 
   readEssay: 'Read the chapter',
   essayDescription: 'An introduction to the topic, with interactive figures in which you can inject faults.',

@@ -13,7 +13,7 @@ async function saveFile(): Promise<void> {
 /** The status of the download, which continues while its panel is closed. */
 const useStatus = create(() => '')
 
-async function saveInBrowser(): Promise<void> {
+async function makeAvailableOffline(): Promise<void> {
   const report = (progress: number) =>
     useStatus.setState(strings.downloading({ percent: 5 * Math.floor(20 * progress) }))
   report(0)
@@ -30,8 +30,8 @@ export function OfflineButtons() {
   return (
     <>
       {(import.meta.env.SSR || supportsServiceWorker()) && (
-        <button type="button" className="site-chip" onClick={() => void saveInBrowser()}>
-          {strings.saveInBrowser()}
+        <button type="button" className="site-chip" onClick={() => void makeAvailableOffline()}>
+          {strings.makeAvailableOffline()}
         </button>
       )}
       <button type="button" className="site-chip" onClick={() => void saveFile()}>

@@ -7,9 +7,9 @@ export const strings = defineStrings('offline', {
   showIntercepting: 'Show the other page',
   downloadOffline: 'Download for offline use',
   downloadOfflineHint:
-    'Download the whole site to use it without a connection. The file faultline.html opens from a disk or USB drive.',
-  saveInBrowser: 'Save in this browser',
-  downloading: 'Downloading … {percent}%',
+    'Download the whole site (about 6 MB) into this browser, or save it as one file that opens from a disk or USB drive.',
+  makeAvailableOffline: 'Make available offline',
+  downloading: 'Downloading … {percent}%. Keep this tab open.',
   downloaded: 'Every page now opens in this browser without a connection.',
   downloadFailed: 'The download did not finish. Check your connection and free storage, and try again.',
   saveFile: 'Save faultline.html',
