@@ -19,7 +19,7 @@ import {
   openDrawer,
   waitUntilReady,
 } from './pages/app-shell.ts'
-import { readDownload, download, getShareLink, waitForAutosave } from './pages/share.ts'
+import { readDownload, clickNoticeButton, download, getShareLink, waitForAutosave } from './pages/share.ts'
 import { guaranteeItem } from './pages/inspector.ts'
 import { expectDown, killNode } from './pages/stage.ts'
 import { nextEvent, getPlayheadMs, playToEnd, seekToEnd } from './pages/playback.ts'
@@ -253,7 +253,8 @@ test.describe('the service worker, under a subpath', () => {
     host.intercept(captivePortal)
     await page.reload()
     // The notice about a file that is not cached yet may cover this one.
-    await page.getByRole('button', { name: 'Show the other page' }).press('Enter')
+    await page.addLocatorHandler(page.locator('#load-error').getByText('Close'), (close) => close.click())
+    await clickNoticeButton(page, 'Show the other page')
     await expect(page).toHaveTitle('Welcome to our Wi-Fi')
   })
 

@@ -62,9 +62,8 @@ export async function openFile(page: Page, path: string): Promise<void> {
   await page.getByLabel('Saved work or scenario file').setInputFiles(path)
 }
 
-/** Uses the keyboard, because a toast may cover the notice, and toasts do not expire in tests. */
 export const clickNoticeButton = (page: Page, name: string): Promise<void> =>
-  notice(page).getByRole('button', { name }).press('Enter')
+  notice(page).getByRole('button', { name }).click()
 export const dismissNotice = (page: Page): Promise<void> => clickNoticeButton(page, 'Dismiss this notice')
 
 /** Returns the labels of the listed runs. The current run has the suffix `, shown`. */
