@@ -102,7 +102,7 @@ describe.each(runs)('%s', (_name, { scenario, protocol }) => {
   it('meets its multi-seed expectations', () => {
     const expected = scenario.expect.filter(({ over }) => over !== undefined)
     const checked = expected.flatMap((expectation) => {
-      const seeds = reducedTestSeeds(expectation.over?.seeds ?? 0, scenario.seed, 12)
+      const seeds = reducedTestSeeds(expectation.over?.seeds ?? 0, scenario.seed)
       const results = seeds.map((seed) => runCached(scenario, protocol, seed))
       return checkBatchExpectations([widenForSample(expectation, results)], results)
     })
@@ -131,9 +131,7 @@ function widenForSample(expectation: ScenarioExpectation, results: readonly RunR
   const fractionDeviation = (fraction: number) => Math.sqrt((fraction * (1 - fraction)) / results.length)
   const values = 'measure' in expectation ? results.map((result) => result.measures[expectation.measure] ?? 0) : []
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length
-  const spread = Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0))
-  // A small sample of a count may miss the rare runs in which the count is one higher.
-  const meanDeviation = () => (spread || 1) / values.length
+  const meanDeviation = () => Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0)) / values.length
   return {
     ...expectation,
     over: {

@@ -15,7 +15,7 @@ import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import { unlimitedRunBudget } from '../../../core/engine/run-budget.ts'
 
 /** The number of random seeds to test. Set `SEEDS` and `FIRST_SEED` in the environment to run others. */
-const SEEDS = Number(process.env['SEEDS'] ?? 10)
+const SEEDS = Number(process.env['SEEDS'] ?? 30)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
 const MAX_FAILURES = 3
 
@@ -89,8 +89,7 @@ export function defineFaultToleranceTests(
       }
       if (failures.length > 0) throw new Error(failures.join('\n\n'))
       for (const [i, [name, [moreThan]]] of Object.entries(counts).entries()) {
-        // The average of a few runs varies too much for the exact bound.
-        expect((sums[i] ?? 0) / seeds, `${name}, average per run`).toBeGreaterThan(SEEDS < 30 ? moreThan / 2 : moreThan)
+        expect((sums[i] ?? 0) / seeds, `${name}, average per run`).toBeGreaterThan(moreThan)
       }
     })
 

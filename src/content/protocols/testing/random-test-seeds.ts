@@ -5,8 +5,8 @@ const { SEEDS } = process.env
 export const consecutiveTestSeeds = (first: number, defaultCount: number): readonly number[] =>
   Array.from({ length: Number(SEEDS ?? defaultCount) }, (_, i) => first + i)
 
-/** Returns `count / 4` consecutive seeds (at most `max`), or `count` seeds if `SEEDS` is set. */
-export const reducedTestSeeds = (count: number, first = 1, max = 100): readonly number[] => {
-  const length = SEEDS ? count : Math.min(max, Math.ceil(count / 4))
+/** Returns `count / 4` consecutive seeds (at most 100), or `count` seeds if `SEEDS` is set. */
+export const reducedTestSeeds = (count: number, first = 1): readonly number[] => {
+  const length = SEEDS ? count : Math.min(100, Math.ceil(count / 4))
   return Array.from({ length }, (_, i) => first + i)
 }
