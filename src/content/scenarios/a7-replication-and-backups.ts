@@ -93,8 +93,8 @@ export const scenario: Scenario = {
       faultsMax: 3,
       may: { break: ['acked-writes-survive'] },
     },
-    hint: 'If one disk fails, its data is restored from the other replicas. When is there no replica left to copy from?',
-    solution: [...diskFailure, ...wipeAll],
+    hint: 'If one disk fails, its data is restored from the other replicas. What if more disks fail before S2 has been restored?',
+    solution: diskFailure.toSpliced(1, 0, { atMs: 3050, do: 'wipe', node: 'n1' }),
     notes:
       'Ask who in the class has replicas but no backup: a folder that syncs to three machines also syncs deletions. In January 2017, a tired GitLab administrator deleted the data directory on the wrong database server. The replica had just been wiped, and the nightly backups had been failing silently for a long time. GitLab was saved by a snapshot that someone had taken manually six hours earlier. Also show the variant “Restoring too late”: if you keep only the latest snapshot, it soon contains the mistake.',
   },
