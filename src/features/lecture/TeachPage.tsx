@@ -93,7 +93,7 @@ export function TeachPage({ hasLiveVoting, onStart }: TeachPageProps) {
           </Tool>
         )}
         {!isSingleFileBuild && (
-          <Tool title={strings.elsewhere()} hint={strings.elsewhereHint()}>
+          <Tool title={strings.elsewhere()} hint={strings.elsewhereHint()} className="basis-xs">
             <OfflineButtons />
           </Tool>
         )}
