@@ -8,9 +8,12 @@ import { fileURLToPath } from 'node:url'
 
 const protocolsFolder = fileURLToPath(new URL('../../src/content/protocols', import.meta.url))
 
-/** Returns the first value of a property in a file. Throws if there is none. @param {string} file */
+/** Returns a property of the protocol or scenario in a file. Throws if there is none. @param {string} file */
 function readId(file, property = 'id') {
-  const id = new RegExp(`^\\s*${property}: '([\\w-]+)',`, 'm').exec(readFileSync(file, 'utf8'))?.[1]
+  const text = readFileSync(file, 'utf8')
+  // A protocol's machines and invariants come before it, and have ids too.
+  const definition = text.slice(Math.max(0, text.indexOf('export const protocol')))
+  const id = new RegExp(`^\\s*${property}: '([\\w-]+)',`, 'm').exec(definition)?.[1]
   if (id === undefined)
     throw new Error(`${file} declares no ${property}. Add the line \`${property}: 'my-protocol',\`.`)
   return id

@@ -72,7 +72,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
   })
 
   const hasClientOps = protocol.operations.some(({ by }) => by === 'client')
-  const isUsed = (name: string) => hasClientOps || !(name in defaultClientSpec.definitions.settings)
+  const isUsed = (name: string) => hasClientOps || !(name in defaultClientSpec.settings)
 
   // Whether a text is valid depends on the cluster, so each protocol tests its own text knobs.
   it.each(Object.entries(protocol.knobs).filter(([name, { kind }]) => kind !== 'text' && isUsed(name)))(
@@ -82,7 +82,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
         getTestValues(knob).some((value) => isChangedBy(scenario, { knobs: { ...scenario.knobs, [name]: value } })),
       )
       const file =
-        name in defaultClientSpec.definitions.settings
+        name in defaultClientSpec.settings
           ? '../core/protocol-kit/default-client.ts'
           : `protocols/${getProtocolFolder(id)}/definitions.ts`
       expect(hasEffect, formatNoEffect(`The knob ${name}`, file, 'or ')).toBe(true)

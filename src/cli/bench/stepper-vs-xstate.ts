@@ -25,8 +25,8 @@ export function* benchRaftStepperVsXState(): Generator<BenchResult> {
 }
 
 function* benchPlan(load: string, plan: RunPlan): Generator<BenchResult> {
-  const machine = raftBenchProtocol.roles['server']?.machine
-  const stepper = plan.steppers['server']
+  const machine = raftBenchProtocol.roles['server']?.machines[0]
+  const stepper = machine && plan.steppers.get(machine)
   if (!machine || !stepper) throw new Error('raft has no servers')
   const { initialStates, steps } = recordSteps(plan, stepper)
 
@@ -64,7 +64,9 @@ function recordSteps(plan: RunPlan, server: CompiledStatechart<unknown>) {
       return server.step(state, event)
     },
   }
-  new Simulation({ ...plan, steppers: { ...plan.steppers, server: recording } }).runTo(plan.endsAt)
+  new Simulation({ ...plan, steppers: new Map(plan.steppers).set(server.initial.machine, recording) }).runTo(
+    plan.endsAt,
+  )
   return { initialStates, steps }
 }
 

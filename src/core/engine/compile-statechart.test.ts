@@ -15,7 +15,7 @@ import {
   type BenchmarkStatechartState,
 } from './testing/benchmark-statechart.ts'
 
-type Machine = NodeKind['machine']
+type Machine = NodeKind['machines'][number]
 
 interface Context {
   readonly n: number
@@ -88,7 +88,7 @@ const protocols = await Promise.all(protocolIds.map(loadProtocolById))
 /** All machines without duplicates, since most protocols share the client machine. */
 const machines = new Map([
   ...protocols.flatMap(({ id, roles }) =>
-    Object.entries(roles).map(([role, { machine }]) => [machine, `${id}: ${role}`] as const),
+    Object.values(roles).flatMap((role) => role.machines.map((machine) => [machine, `${id}: ${machine.id}`] as const)),
   ),
   [nestedTestStatechart, 'nested states'] as const,
   [targetlessMachine, 'targetless eventless transition'] as const,

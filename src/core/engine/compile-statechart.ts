@@ -22,6 +22,7 @@ export interface StatechartLeaf {
   readonly value: StateValue
   /** The dotted state path for display, such as `candidate` or `up.leader`. */
   readonly path: string
+  readonly machine: AnyStateMachine
 }
 
 export interface StatechartSnapshot<C> {
@@ -62,17 +63,24 @@ class LeafRow implements StatechartLeaf {
   readonly id: string
   readonly value: StateValue
   readonly path: string
+  readonly #machine: AnyStateMachine
   readonly #find: (type?: string) => readonly Transition[]
   readonly #byType = new Map<string, readonly Transition[]>()
   #eventless: readonly Transition[] | undefined
 
   /** `find` looks up this state's transitions for an event type (eventless ones if omitted). It is memoized. */
-  constructor(index: number, { id, path }: XStateNodeDef, find: (type?: string) => readonly Transition[]) {
+  constructor(index: number, { id, path, machine }: XStateNodeDef, find: (type?: string) => readonly Transition[]) {
     this.index = index
     this.id = id
     this.value = toStateValue(path)
     this.path = path.join('.')
+    this.#machine = machine
     this.#find = find
+  }
+
+  /** A getter, so that a copy of a node's state for a worker or a file leaves the machine out. */
+  get machine(): AnyStateMachine {
+    return this.#machine
   }
 
   get eventless(): readonly Transition[] {
@@ -109,7 +117,7 @@ function getActionHandler({ id, implementations }: AnyStateMachine, name: unknow
 
 const NONE: readonly never[] = []
 
-/** The maximum number of eventless transitions after one event. */
+/** The maximum number of eventless transitions, and of raised events, after one event. */
 const MAX_MICROSTEPS = 1000
 
 /**
@@ -167,6 +175,7 @@ export function compileStatechart<C>(
   // Scratch state of the current step. `step` is therefore not reentrant.
   const args: GuardArgs = { context: undefined, event: { type: '' } }
   let effects: readonly StatechartEffect[] = NONE
+  const raised: StatechartEvent[] = []
   const drafts = new StatechartContextPatcher()
   const api: StatechartActionApi = {
     patchContext: (context, patch, extraPatch) => drafts.patchContext(context, patch, extraPatch),
@@ -174,6 +183,7 @@ export function compileStatechart<C>(
     emit(emitted) {
       effects = effects.length === 0 ? emitted : [...effects, ...emitted]
     },
+    raise: (event) => raised.push(event),
   }
 
   function selectTransition(candidates: readonly Transition[]): Transition | undefined {
@@ -203,6 +213,13 @@ export function compileStatechart<C>(
     throw new Error(`Statechart '${machine.id}' has not reached a stable state ${detail}`)
   }
 
+  function handle(from: LeafRow, event: StatechartEvent): LeafRow {
+    args.event = event
+    const taken = selectTransition(from.on(event.type))
+    const row = taken ? takeTransition(taken) : from
+    return row.eventless.length > 0 ? settle(row) : row
+  }
+
   return {
     leaves: rows,
     initial: rows[states.indexOf(getInitialDescendantStates(root).at(-1) ?? root)] as LeafRow,
@@ -211,12 +228,15 @@ export function compileStatechart<C>(
       const indexed = rows[leaf.index]
       const before = indexed === leaf ? indexed : getLeaf(leaf.value)
       args.context = context
-      args.event = event
       effects = NONE
-      const taken = selectTransition(before.on(event.type))
-      const row = taken ? takeTransition(taken) : before
-      const settled = row.eventless.length > 0 ? settle(row) : row
-      return { leaf: settled, context: args.context as C, effects }
+      if (raised.length > 0) raised.length = 0
+      let row = handle(before, event)
+      for (let i = 0; i < raised.length; i++) {
+        if (i === MAX_MICROSTEPS)
+          throw new Error(`Statechart '${machine.id}' raises events forever after '${event.type}'`)
+        row = handle(row, raised[i] as StatechartEvent)
+      }
+      return { leaf: row, context: args.context as C, effects }
     },
   }
 }

@@ -68,9 +68,10 @@ function getNeighbors({ nodes, scenario }: RunPlan, id: NodeId): readonly NodeId
   return topology && [...(indexNeighbors(nodes, topology).get(id.toLowerCase()) ?? [])]
 }
 
-/** Returns the state that a node has after booting from its current disk. */
+/** Gives a node the stepper of its machine, and returns the state that it has after booting from its current disk. */
 export function createNodeBootState(sim: SimulationState, node: NodeRuntime, up: NodeState['up']): NodeState {
   const role = sim.plan.protocol.roles[node.planned.role]
+  if (!role) throw new RangeError(`no role ${node.planned.role}`)
   const boot: NodeBootInfo = {
     self: node.planned.id,
     members: getInitialServerIds(sim.plan.nodes),
@@ -81,7 +82,8 @@ export function createNodeBootState(sim: SimulationState, node: NodeRuntime, up:
     run: sim.plan,
     config: sim.config,
   }
-  const context = role?.start(boot as NodeBootInfo<never>)
+  const { machine, context } = role.start(boot as NodeBootInfo<never>)
+  node.stepper = sim.plan.steppers.get(machine) as NodeRuntime['stepper']
   const state = { id: node.planned.id, role: node.planned.role, up, leaf: node.stepper.initial, context }
   return node.byzantine ? { ...state, byzantine: node.byzantine.strategy } : state
 }

@@ -36,9 +36,15 @@ export function dispatchEvent(
       ? { ...before, leaf, context }
       : { id: before.id, role: before.role, up: before.up, leaf, context }
   }
-  if (leaf !== before.leaf) {
+  const hasChosenMachine = event.type === 'start' && (sim.plan.protocol.roles[before.role]?.machines.length ?? 0) > 1
+  if (leaf !== before.leaf || hasChosenMachine) {
     const { traceCount: id, at, steps: step } = sim
-    sim.trace?.push({ id, at, step, cause, kind: 'state', node: before.id, from: before.leaf.path, to: leaf.path })
+    const [from, to] = [before.leaf.path, leaf.path]
+    sim.trace?.push(
+      hasChosenMachine
+        ? { id, at, step, cause, kind: 'state', node: before.id, from, to, machine: leaf.machine.id }
+        : { id, at, step, cause, kind: 'state', node: before.id, from, to },
+    )
     sim.traceCount++
   }
   const sends = node.byzantine && chooseByzantineSends(sim, node, node.byzantine, event, effects as EngineEffect[])

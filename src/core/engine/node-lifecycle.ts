@@ -19,14 +19,9 @@ const FRESH_NODE = {
   removed: false,
 }
 
-function getStepper({ plan }: SimulationState, { role }: RunPlanNode): NodeRuntime['stepper'] {
-  const stepper = plan.steppers[role]
-  if (!stepper) throw new RangeError(`no role ${role}`)
-  return stepper
-}
-
 export function createNodeRuntime(sim: SimulationState, planned: RunPlanNode): NodeRuntime {
-  const stepper = getStepper(sim, planned)
+  // A placeholder: the node gets its own machine when it boots.
+  const stepper = sim.plan.steppers.values().next().value as NodeRuntime['stepper']
   const node: NodeRuntime = {
     index: sim.nodes.length,
     planned,
@@ -91,7 +86,7 @@ export function restartNode(sim: SimulationState, node: NodeRuntime, causeId: nu
 /** Adds and starts a node. If the id was used before, the old node's disk, clock and faults are reset. */
 export function addSimNode(sim: SimulationState, planned: RunPlanNode, causeId: number): void {
   const node = sim.findNode(planned.id) ?? createNodeRuntime(sim, planned)
-  Object.assign(node, FRESH_NODE, { planned, stepper: getStepper(sim, planned) })
+  Object.assign(node, FRESH_NODE, { planned })
   node.clock = createNodeClock(0, 0)
   node.state = createNodeBootState(sim, node, 'down')
   restartNode(sim, node, causeId)

@@ -114,10 +114,14 @@ export interface NodeBootInfo<C = Config> {
   readonly config: C
 }
 
+/** The XState machine of a node. */
+export type NodeMachine = AnyStateMachine
+
 export interface NodeKind {
-  readonly machine: AnyStateMachine
-  /** Returns the initial context of a booting node. Only its `disk` field survives a crash. */
-  start(boot: NodeBootInfo<never>): unknown
+  /** The machines that a node of this kind can run: one for each role or algorithm. */
+  readonly machines: readonly NodeMachine[]
+  /** Returns the machine and the initial context of a booting node. Only the context's `disk` field survives a crash. */
+  start(boot: NodeBootInfo<never>): { readonly machine: NodeMachine; readonly context: unknown }
   /**
    * The schema of the `disk` that a scenario gives to `node`. It must reject contents that the protocol would ignore or cannot have written.
    * `serverId` accepts the id or name of a server and returns its id. If omitted, any `disk` is rejected.
@@ -322,7 +326,7 @@ export interface Protocol {
   /** Returns the rounds of a synchronous algorithm, which the timeline draws. */
   rounds?(this: void, config: Config): RoundSchedule | undefined
   readonly timers: readonly string[]
-  /** Display names of message types, timers, states and guards. Default: the id, split into words. */
+  /** Display names of message types, timers, states (also machines) and guards. Default: the id, split into words. */
   readonly idLabels?: Readonly<Partial<Record<'messages' | 'timers' | 'states' | 'guards', DisplayNamesById>>>
   readonly operations: readonly ProtocolOperationSpec[]
   /** The faults under which, in any combination, the invariants hold if all safety rules are on. */

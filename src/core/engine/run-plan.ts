@@ -1,3 +1,4 @@
+import type { AnyStateMachine } from 'xstate'
 import { indexNodesByDisplayName, toNodeSpecs, getNodeDisplayName } from './node-display-names.ts'
 import { compileStatechart, type CompiledStatechart } from './compile-statechart.ts'
 import { msToMicros, type Config, type Micros, type NodeId, type Protocol } from './protocol.ts'
@@ -46,7 +47,7 @@ export interface RunPlan {
   readonly quietUs: Micros
   /** Virtual milliseconds per real second at 1× speed. */
   readonly pace: number
-  readonly steppers: Readonly<Record<string, CompiledStatechart<unknown>>>
+  readonly steppers: ReadonlyMap<AnyStateMachine, CompiledStatechart<unknown>>
   readonly budget: RunBudget
 }
 
@@ -111,7 +112,7 @@ export function createRunPlan(
     endsAt: msToMicros(scenario.endMs),
     quietUs: msToMicros(scenario.quietMs ?? DEFAULT_QUIET_MS),
     pace: scenario.pace ?? getDefaultPace(scenario, nodes),
-    steppers: compileRoles(protocol),
+    steppers: compileMachines(protocol),
     budget,
   }
 }
@@ -183,8 +184,13 @@ export const createAddedRunPlanNode = (id: NodeId, role: string): RunPlanNode =>
 export const sortInterventionsByTime = (script: readonly Intervention[]): readonly Intervention[] =>
   script.toSorted((a, b) => a.atMs - b.atMs)
 
-const compileRoles = memoizeWeak(({ roles }: Protocol): RunPlan['steppers'] =>
-  Object.fromEntries(Object.entries(roles).map(([role, { machine }]) => [role, compileStatechart<unknown>(machine)])),
+/** Returns the machines of all roles, the servers' first. */
+export const getMachines = ({ roles }: Pick<Protocol, 'roles'>): readonly AnyStateMachine[] =>
+  Object.values(roles).flatMap(({ machines }) => machines)
+
+const compileMachines = memoizeWeak(
+  ({ roles }: Protocol): RunPlan['steppers'] =>
+    new Map(getMachines({ roles }).map((machine) => [machine, compileStatechart<unknown>(machine)])),
 )
 
 export const getDefaultServerKind = (protocol: Protocol): string =>
@@ -302,7 +308,7 @@ function validateGoal({ lesson }: Scenario, scope: NodeReferenceScope): void {
 function validateExtraDelays(link: NetworkSpec | NetworkLinkSpec, path: string, protocol: Protocol): void {
   for (const [i, { type }] of (link.extraDelays ?? []).entries()) {
     if (type === undefined) continue
-    const handled = new Set(Object.values(protocol.roles).flatMap(({ machine }) => machine.events))
+    const handled = new Set(getMachines(protocol).flatMap(({ events }) => events))
     const types = [...handled].filter((candidate) => candidate !== 'start' && !candidate.endsWith('Timeout'))
     if (!handled.has(type) && !handled.has('*')) throw invalidValueError(`${path}.extraDelays[${i}].type`, type, types)
   }

@@ -81,7 +81,14 @@ export type TraceEvent = TraceEventBase &
         readonly values: Readonly<Record<string, string | number>>
         readonly tier: NoteSignificance
       }
-    | { readonly kind: 'state'; readonly node: NodeId; readonly from: string; readonly to: string }
+    | {
+        readonly kind: 'state'
+        readonly node: NodeId
+        readonly from: string
+        readonly to: string
+        /** The machine that a starting node runs, if its role has several. `from` and `to` may then be equal. */
+        readonly machine?: string
+      }
     | { readonly kind: 'persist'; readonly node: NodeId }
     | ({ readonly kind: 'clock'; readonly node: NodeId } & ClockAdjustment)
     /** An intervention that was applied, or skipped for a `reason`. `line` is its index in the script. */

@@ -22,7 +22,7 @@ export interface ClientResponseMessage {
   readonly key?: string
 }
 /** Rejects a request and points the client to the `leader`, if known. */
-interface RedirectMessage {
+export interface RedirectMessage {
   readonly type: 'redirect'
   readonly id: string
   readonly attempt?: number

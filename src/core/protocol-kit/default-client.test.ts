@@ -5,7 +5,7 @@ import { createDefaultClientKind, type DefaultClientState } from './default-clie
 import type { ClientRequestMessage } from './client-messages.ts'
 
 const clientRole = createDefaultClientKind()
-const stepper = compileStatechart<DefaultClientState>(clientRole.machine)
+const stepper = compileStatechart<DefaultClientState>(clientRole.machines[0]!)
 
 /** A client without a cluster. Tests feed it server messages and inspect its effects. */
 class TestClient {
@@ -21,7 +21,7 @@ class TestClient {
     const boot = { self: 'c1', members, clients: ['c1'], disk: undefined, config: undefined as never }
     this.state = {
       leaf: stepper.initial,
-      context: clientRole.start({ ...boot, run: { seed: 1 } }) as DefaultClientState,
+      context: clientRole.start({ ...boot, run: { seed: 1 } }).context as DefaultClientState,
     }
     this.dispatch('start')
   }

@@ -1,20 +1,10 @@
 import * as v from 'valibot'
 import { microsToMs } from '../engine/protocol.ts'
-import type {
-  NodeBootInfo,
-  EngineEffect,
-  NodeEventBase,
-  Micros,
-  NodeId,
-  NodeState,
-  Op,
-  NodeKind,
-  NodeRoleDisplay,
-} from '../engine/protocol.ts'
-import type { ClientServerMessage, ClientRequestMessage, ClientResponseMessage } from './client-messages.ts'
-import { defineNodeKind } from './define-node-kind.ts'
-import { defineProtocolSpec } from './protocol-spec.ts'
-import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from './protocol-spec.ts'
+import type { NodeEventBase, Micros, NodeId, NodeState, Op, NodeKind, NodeRoleDisplay } from '../engine/protocol.ts'
+import type { ClientResponseMessage, RedirectMessage } from './client-messages.ts'
+import { createNodeKind } from './node-kind.ts'
+import { ProtocolNode, setup, type StateOf } from './node.ts'
+import { defineSpec, message, type EventOf } from './spec.ts'
 
 /**
  * The default client. Runs one operation at a time, sends it to the server that it believes is the leader, and follows
@@ -26,20 +16,6 @@ const MAX_UNKNOWN_OPS = 16
 
 /** Limit on consecutive redirects, so that two servers that point at each other cannot cause an endless loop. */
 const MAX_REDIRECTS = 5
-
-export interface DefaultClientState {
-  readonly self: NodeId
-  readonly servers: readonly NodeId[]
-  readonly session: string
-  readonly serial: number
-  /** The presumed leader. Requests go here unless the operation names a server. */
-  readonly leaderHint: NodeId
-  readonly pending: PendingRequest | null
-  /** Recent operations that ended as `unknown`. A late response to one is still recorded in the history. */
-  readonly unknownOpIds: readonly string[]
-  /** Protocol-specific state, managed by the `DefaultClientHooks`. */
-  readonly memory?: unknown
-}
 
 interface PendingRequest {
   readonly op: Op
@@ -67,8 +43,8 @@ export interface DefaultClientHooks<Memory, R extends ClientResponseMessage, C =
 // oxlint-disable-next-line no-explicit-any -- each protocol has its own state type
 type AnyHooks = DefaultClientHooks<any, any, any>
 
-export const defaultClientSpec = defineProtocolSpec({
-  types: {} as { state: DefaultClientState; messages: ClientServerMessage },
+export const defaultClientSpec = defineSpec({
+  messages: { response: message<ClientResponseMessage>('response'), redirect: message<RedirectMessage>('redirect') },
   timers: ['request'],
   settings: {
     clientTimeoutMs: {
@@ -103,253 +79,230 @@ export const defaultClientSpec = defineProtocolSpec({
   },
 })
 
-const { note, reply, send, startTimer, stopTimer } = defaultClientSpec
+type On<Type> = EventOf<typeof defaultClientSpec, Type>
+export type DefaultClientState = StateOf<DefaultClient>
 
-type Config = ProtocolConfigOf<typeof defaultClientSpec>
-type Event = ProtocolEventOf<typeof defaultClientSpec>
-type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-type Decision = HandlerResult<DefaultClientState>
+class DefaultClient extends ProtocolNode<typeof defaultClientSpec> {
+  readonly self = this.boot.self
+  readonly servers = (this.boot.disk as readonly NodeId[] | undefined) ?? this.boot.members
+  session = ''
+  serial = 0
+  /** The presumed leader. Requests go here unless the operation names a server. */
+  leaderHint = this.servers[0] ?? this.self
+  pending: PendingRequest | null = null
+  /** Recent operations that ended as `unknown`. A late response to one is still recorded in the history. */
+  unknownOpIds: readonly string[] = []
+  /** The state of the protocol's hooks. Unset if they keep none. */
+  declare memory?: unknown
 
-const startSession = (context: DefaultClientState, { mono }: On<'start'>): Decision => ({
-  patch: { session: `${context.self}#${mono}` },
-})
+  constructor() {
+    super()
+    this.remember(this.hooks?.memory)
+  }
 
-const startRequest =
-  (hooks?: AnyHooks) =>
-  (context: DefaultClientState, event: On<'op'>): Decision => {
-    const { op, mono, config } = event
-    const { memory, ...extra } = hooks?.onRequest?.(context.memory, op, event) ?? {}
-    const pending: PendingRequest = {
+  protected get hooks(): AnyHooks | undefined {
+    return undefined
+  }
+
+  private remember(memory: unknown) {
+    if (memory !== undefined) this.memory = memory
+  }
+
+  startSession() {
+    this.session = `${this.self}#${this.now}`
+  }
+
+  startRequest(event: On<'op'>) {
+    const { op } = event
+    const { memory, ...extra } = this.hooks?.onRequest?.(this.memory, op, event) ?? {}
+    this.remember(memory)
+    this.serial += 1
+    this.sendAttempt({
       op,
       ...extra,
       attempts: 0,
-      server: op.to ?? context.leaderHint,
-      sentAt: mono,
+      server: op.to ?? this.leaderHint,
+      sentAt: this.now,
       redirects: 0,
-      retriesLeft: config.clientRetries,
+      retriesLeft: this.config.clientRetries,
       isRejected: false,
       isInDoubt: false,
-    }
-    const { patch, effects = [] } = sendAttempt({ ...context, serial: context.serial + 1 }, pending, config)
-    return { patch: { ...patch, ...memoryPatch(memory) }, effects }
+    })
   }
 
-const memoryPatch = (memory: unknown): Pick<DefaultClientState, 'memory'> => (memory === undefined ? {} : { memory })
-
-/** Sends the request and starts the timeout. Retries reuse the same id and serial. */
-function sendAttempt({ session, serial }: DefaultClientState, before: PendingRequest, config: Config): Decision {
-  const pending = { ...before, attempts: before.attempts + 1 }
-  const { op, server, attempts, extraFields } = pending
-  const request: ClientRequestMessage = {
-    type: 'request',
-    id: op.id,
-    session,
-    serial,
-    attempt: attempts,
-    op: op.op,
-    ...(op.key !== undefined && { key: op.key }),
-    ...(op.value !== undefined && { value: op.value }),
-    ...extraFields,
+  /** Sends the request and starts the timeout. Retries reuse the same id and serial. */
+  private sendAttempt(request: PendingRequest) {
+    this.pending = { ...request, attempts: request.attempts + 1 }
+    const { op, server, attempts, extraFields } = this.pending
+    this.send(server, {
+      type: 'request',
+      id: op.id,
+      session: this.session,
+      serial: this.serial,
+      attempt: attempts,
+      op: op.op,
+      ...(op.key !== undefined && { key: op.key }),
+      ...(op.value !== undefined && { value: op.value }),
+      ...extraFields,
+    })
+    this.startTimer('request', this.config.clientTimeoutMs)
   }
-  return { patch: { serial, pending }, effects: [send(server, request), startTimer('request', config.clientTimeoutMs)] }
+
+  // Responses
+
+  isPendingResponse({ message: { id } }: On<'response'>) {
+    return id === this.pending?.op.id
+  }
+
+  /** Completes the pending operation. Accepts a response to any of its attempts. */
+  handleResponse(event: On<'response'>) {
+    if (this.pending) this.remember(this.hooks?.onResponse(this.memory, this.pending.op, event.message, event))
+    this.pending = null
+    this.leaderHint = event.from
+    this.stopTimer('request')
+    this.complete(event.message)
+  }
+
+  isLateResponse({ message: { id } }: On<'response'>) {
+    return this.unknownOpIds.includes(id)
+  }
+
+  /** Records a response that arrives after the timeout. The outcome that the client saw stays `unknown`. */
+  handleLateResponse({ message: response }: On<'response'>) {
+    this.unknownOpIds = this.unknownOpIds.filter((id) => id !== response.id)
+    this.complete(response)
+  }
+
+  // Redirects
+
+  /** Returns true if the redirect is for the current attempt, and not for an abandoned one or a duplicate. */
+  isCurrentRedirect({ from, message: { id, attempt } }: On<'redirect'>) {
+    const { pending } = this
+    if (pending?.op.id !== id || from !== pending.server) return false
+    return pending.isInDoubt || attempt === undefined || attempt === pending.attempts
+  }
+
+  canFollowRedirect(event: On<'redirect'>) {
+    const { leader } = event.message
+    const isUsable = leader !== undefined && leader !== event.from && (this.pending?.redirects ?? 0) < MAX_REDIRECTS
+    return this.isCurrentRedirect(event) && isUsable
+  }
+
+  followRedirect({ from, message: { leader } }: On<'redirect'>) {
+    const { pending } = this
+    if (!pending || leader === undefined) return
+    this.leaderHint = leader
+    this.sendAttempt({ ...pending, server: leader, sentAt: this.now, redirects: pending.redirects + 1 })
+    this.note('clientFollows', { server: from, leader }, 'routine')
+  }
+
+  shouldWaitToRetry(event: On<'redirect'>) {
+    return this.isCurrentRedirect(event) && this.hasRetries()
+  }
+
+  /** Defers the retry of a rejected request until the timeout, which gives the cluster time to elect a leader. */
+  waitToRetry() {
+    this.pending &&= { ...this.pending, isRejected: true }
+  }
+
+  handleRejection() {
+    this.abandon(true)
+  }
+
+  // Timeouts
+
+  hasRetries() {
+    return (this.pending?.retriesLeft ?? 0) > 0
+  }
+
+  retry() {
+    const { pending } = this
+    if (!pending) return
+    const next = (this.leaderHint = this.serverAfter(pending.server))
+    this.sendAttempt({
+      ...pending,
+      server: next,
+      sentAt: this.now,
+      redirects: 0,
+      retriesLeft: pending.retriesLeft - 1,
+      isRejected: false,
+      isInDoubt: pending.isInDoubt || !pending.isRejected,
+    })
+    const values = { server: pending.server, op: pending.op.op, next }
+    if (pending.isRejected) this.note('clientAsksAnother', values)
+    else this.note('clientAsksAgain', { ...values, waitedMs: this.waitedMs(pending) })
+  }
+
+  handleTimeout() {
+    this.abandon(this.pending?.isRejected ?? false)
+  }
+
+  /** Reports `failed` if every attempt was rejected, otherwise `unknown`. Later requests go to the next server. */
+  private abandon(isRejected: boolean) {
+    const { pending } = this
+    if (!pending) return
+    const { op, server } = pending
+    const hasFailed = isRejected && !pending.isInDoubt
+    this.pending = null
+    this.leaderHint = this.serverAfter(server)
+    if (!hasFailed) this.unknownOpIds = [...this.unknownOpIds, op.id].slice(-MAX_UNKNOWN_OPS)
+    this.stopTimer('request')
+    this.complete({ id: op.id, outcome: hasFailed ? 'failed' : 'unknown' })
+    if (isRejected) this.note(hasFailed ? 'clientTurnedAway' : 'clientInDoubt', { server, op: op.op })
+    else this.note('clientGaveUp', { server, op: op.op, waitedMs: this.waitedMs(pending) })
+  }
+
+  private waitedMs({ sentAt }: PendingRequest) {
+    return Math.round(microsToMs(this.now - sentAt))
+  }
+
+  private serverAfter(server: NodeId) {
+    return this.servers[(this.servers.indexOf(server) + 1) % this.servers.length] ?? server
+  }
 }
-
-/** Completes the pending operation. Accepts a response to any of its attempts. */
-const handleResponse =
-  (hooks?: AnyHooks) =>
-  ({ pending, memory }: DefaultClientState, event: On<'response'>): Decision => {
-    const { from, message } = event
-    return {
-      patch: {
-        pending: null,
-        leaderHint: from,
-        ...(pending && memoryPatch(hooks?.onResponse(memory, pending.op, message, event))),
-      },
-      effects: [stopTimer('request'), replyWithResponse(message)],
-    }
-  }
-
-const replyWithResponse = ({ id, outcome, value, key }: ClientResponseMessage): EngineEffect => ({
-  type: 'reply',
-  params: { id, outcome, ...(value !== undefined && { value }), ...(key !== undefined && { key }) },
-})
-
-/** Records a response that arrives after the timeout. The outcome that the client saw stays `unknown`. */
-const handleLateResponse = ({ unknownOpIds }: DefaultClientState, { message }: On<'response'>): Decision => ({
-  patch: { unknownOpIds: unknownOpIds.filter((id) => id !== message.id) },
-  effects: [replyWithResponse(message)],
-})
-
-function followRedirect(context: DefaultClientState, { from, message, mono, config }: On<'redirect'>): Decision {
-  const { pending } = context
-  const { leader } = message
-  if (!pending || leader === undefined) return {}
-  const redirected = { ...pending, server: leader, sentAt: mono, redirects: pending.redirects + 1 }
-  const { patch, effects = [] } = sendAttempt(context, redirected, config)
-  return {
-    patch: { ...patch, leaderHint: leader },
-    effects: [...effects, note('clientFollows', { server: from, leader }, 'routine')],
-  }
-}
-
-/** Defers the retry of a rejected request until the timeout, which gives the cluster time to elect a leader. */
-const waitToRetry = ({ pending }: DefaultClientState): Decision => ({
-  patch: { pending: pending && { ...pending, isRejected: true } },
-})
-
-const handleRejection = (context: DefaultClientState, { mono }: On<'redirect'>) => abandonRequest(context, mono, true)
-
-const handleTimeout = (context: DefaultClientState, { mono }: On<'requestTimeout'>) =>
-  abandonRequest(context, mono, context.pending?.isRejected ?? false)
-
-/** Reports `failed` if every attempt was rejected, otherwise `unknown`. Later requests go to the next server. */
-function abandonRequest(context: DefaultClientState, mono: Micros, isRejected: boolean): Decision {
-  const { pending } = context
-  if (!pending) return {}
-  const failed = isRejected && !pending.isInDoubt
-  const values = { server: pending.server, op: pending.op.op }
-  return {
-    patch: {
-      pending: null,
-      leaderHint: nextServer(pending.server, context.servers),
-      ...(!failed && { unknownOpIds: [...context.unknownOpIds, pending.op.id].slice(-MAX_UNKNOWN_OPS) }),
-    },
-    effects: [
-      stopTimer('request'),
-      reply(pending.op.id, failed ? 'failed' : 'unknown'),
-      failed
-        ? note('clientTurnedAway', values)
-        : isRejected
-          ? note('clientInDoubt', values)
-          : note('clientGaveUp', { ...values, waitedMs: waitedMs(pending, mono) }),
-    ],
-  }
-}
-
-function retry(context: DefaultClientState, { mono, config }: On<'requestTimeout'>): Decision {
-  const { pending } = context
-  if (!pending) return {}
-  const next = nextServer(pending.server, context.servers)
-  const retried: PendingRequest = {
-    ...pending,
-    server: next,
-    sentAt: mono,
-    redirects: 0,
-    retriesLeft: pending.retriesLeft - 1,
-    isRejected: false,
-    isInDoubt: pending.isInDoubt || !pending.isRejected,
-  }
-  const { patch, effects = [] } = sendAttempt(context, retried, config)
-  const values = { server: pending.server, op: pending.op.op, next }
-  const retryNote = pending.isRejected
-    ? note('clientAsksAnother', values)
-    : note('clientAsksAgain', { ...values, waitedMs: waitedMs(pending, mono) })
-  return { patch: { ...patch, leaderHint: next }, effects: [...effects, retryNote] }
-}
-
-const waitedMs = ({ sentAt }: PendingRequest, mono: Micros): number => Math.round(microsToMs(mono - sentAt))
-
-function nextServer(server: NodeId, servers: readonly NodeId[]): NodeId {
-  return servers[(servers.indexOf(server) + 1) % servers.length] ?? server
-}
-
-const isPendingResponse = ({ pending }: DefaultClientState, { message }: On<'response'>): boolean =>
-  message.id === pending?.op.id
-
-const isLateResponse = ({ unknownOpIds }: DefaultClientState, { message }: On<'response'>): boolean =>
-  unknownOpIds.includes(message.id)
-
-/** Returns true if the redirect is for the current attempt and not for an abandoned one. */
-const isCurrentRedirect = ({ pending }: DefaultClientState, { from, message }: On<'redirect'>): boolean =>
-  pending !== null && message.id === pending.op.id && from === pending.server && !isDuplicateRedirect(pending, message)
-
-/** Returns true if a redirect answers an earlier attempt that was already answered, so it is a duplicate. */
-const isDuplicateRedirect = ({ attempts, isInDoubt }: PendingRequest, message: On<'redirect'>['message']): boolean =>
-  !isInDoubt && message.attempt !== undefined && message.attempt !== attempts
-
-const hasUsableLeader = ({ pending }: DefaultClientState, { from, message }: On<'redirect'>): boolean =>
-  message.leader !== undefined && message.leader !== from && (pending?.redirects ?? 0) < MAX_REDIRECTS
-
-const hasRetries = ({ pending }: DefaultClientState): boolean => (pending?.retriesLeft ?? 0) > 0
-
-const canFollowRedirect = (context: DefaultClientState, event: On<'redirect'>): boolean =>
-  isCurrentRedirect(context, event) && hasUsableLeader(context, event)
-
-const shouldWaitToRetry = (context: DefaultClientState, event: On<'redirect'>): boolean =>
-  isCurrentRedirect(context, event) && hasRetries(context)
-
-const createRules = (hooks?: AnyHooks) => ({
-  startSession,
-  startRequest: startRequest(hooks),
-  handleResponse: handleResponse(hooks),
-  handleLateResponse,
-  followRedirect,
-  waitToRetry,
-  handleRejection,
-  handleTimeout,
-  retry,
-  isPendingResponse,
-  isLateResponse,
-  isCurrentRedirect,
-  canFollowRedirect,
-  shouldWaitToRetry,
-  hasRetries,
-})
 
 /** Schema of the list of servers that a client may contact. Without a list, it may contact all of them. */
 const serverListSchema = (nodeId: v.GenericSchema<string>) => v.pipe(v.array(nodeId), v.minLength(1))
 
-const createInitialState =
-  (hooks?: AnyHooks) =>
-  ({ self, members, disk }: NodeBootInfo<Config>): DefaultClientState => {
-    const servers = (disk as readonly NodeId[] | undefined) ?? members
-    return {
-      self,
-      servers,
-      session: '',
-      serial: 0,
-      leaderHint: servers[0] ?? self,
-      pending: null,
-      unknownOpIds: [],
-      ...memoryPatch(hooks?.memory),
+/** Creates the `NodeKind` of the default client, with optional protocol-specific hooks. */
+export function createDefaultClientKind(hooks?: AnyHooks): NodeKind {
+  class Client extends DefaultClient {
+    protected override get hooks() {
+      return hooks
     }
   }
-
-/** Creates the `NodeKind` of the default client, with optional protocol-specific hooks. */
-export const createDefaultClientKind = (hooks?: AnyHooks): NodeKind =>
-  defineNodeKind(defaultClientSpec, createRules(hooks), {
-    start: createInitialState(hooks),
-    diskSchema: serverListSchema,
-    chart: {
-      initial: 'idle',
-      states: {
-        idle: {
-          on: {
-            start: { actions: 'startSession' },
-            op: { target: 'waiting', actions: 'startRequest' },
-            response: { guard: 'isLateResponse', actions: 'handleLateResponse' },
-          },
+  const machine = setup(defaultClientSpec, Client).createMachine({
+    id: 'client',
+    initial: 'idle',
+    states: {
+      idle: {
+        on: {
+          start: { actions: 'startSession' },
+          op: { target: 'waiting', actions: 'startRequest' },
+          response: { guard: 'isLateResponse', actions: 'handleLateResponse' },
         },
-        waiting: {
-          on: {
-            response: [
-              { guard: 'isPendingResponse', target: 'idle', actions: 'handleResponse' },
-              { guard: 'isLateResponse', actions: 'handleLateResponse' },
-            ],
-            redirect: [
-              { guard: 'canFollowRedirect', actions: 'followRedirect' },
-              { guard: 'shouldWaitToRetry', actions: 'waitToRetry' },
-              { guard: 'isCurrentRedirect', target: 'idle', actions: 'handleRejection' },
-            ],
-            requestTimeout: [
-              { guard: 'hasRetries', actions: 'retry' },
-              { target: 'idle', actions: 'handleTimeout' },
-            ],
-          },
+      },
+      waiting: {
+        on: {
+          response: [
+            { guard: 'isPendingResponse', target: 'idle', actions: 'handleResponse' },
+            { guard: 'isLateResponse', actions: 'handleLateResponse' },
+          ],
+          redirect: [
+            { guard: 'canFollowRedirect', actions: 'followRedirect' },
+            { guard: 'shouldWaitToRetry', actions: 'waitToRetry' },
+            { guard: 'isCurrentRedirect', target: 'idle', actions: 'handleRejection' },
+          ],
+          requestTimeout: [
+            { guard: 'hasRetries', actions: 'retry' },
+            { target: 'idle', actions: 'handleTimeout' },
+          ],
         },
       },
     },
   })
+  return createNodeKind(machine, { diskSchema: serverListSchema })
+}
 
 export const getDefaultClientRoleDisplay = ({ leaf }: NodeState): NodeRoleDisplay => ({
   kind: 'client',

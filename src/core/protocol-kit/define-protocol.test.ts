@@ -3,7 +3,7 @@ import type { Invariant, NodeState, NodeRoleDisplay } from '../engine/protocol.t
 import { runTestScenario } from '../engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../../content/protocols/testing/scenario-builders.ts'
-import { defineProtocol } from './define-protocol.ts'
+import { defineProtocol } from './define-handler-protocol.ts'
 import { defineProtocolSpec, type ProtocolConfigOf, type HandlerResult, type ProtocolEventOf } from './protocol-spec.ts'
 
 // A toy protocol: a lamp that stays lit for a while after a request, and persists how often it was lit.

@@ -1,15 +1,16 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { NodeState, Protocol, NodeKind, NodeRoleDisplay } from '../engine/protocol.ts'
 import type { ProtocolOperationSpec } from '../engine/protocol-operations.ts'
-import { defineNodeKind } from './define-node-kind.ts'
-import { defineProtocolSpec, type HandlerResult, type ProtocolEventOf } from './protocol-spec.ts'
+import { createNodeKind } from './node-kind.ts'
+import { ProtocolNode, setup } from './node.ts'
+import { defineSpec, type EventOf } from './spec.ts'
 
 /**
  * A server that was added at run time and has not joined the cluster. It takes no part in the protocol: if it counted
  * itself as a member, its majorities might not overlap with those of the real members.
  */
-export const unjoinedNodeSpec = defineProtocolSpec({
-  types: {} as { state: object; messages: never },
+export const unjoinedNodeSpec = defineSpec({
+  messages: {},
   timers: [],
   settings: {},
   safety: {},
@@ -19,34 +20,33 @@ export const unjoinedNodeSpec = defineProtocolSpec({
     newcomerOrdered: '{node} has not joined a cluster yet, so the command has no effect.',
   },
 })
-const { note, send } = unjoinedNodeSpec
 
-type On<Type extends string> = Extract<ProtocolEventOf<typeof unjoinedNodeSpec>, { readonly type: Type }>
-type Decision = HandlerResult<object>
+class Newcomer extends ProtocolNode<typeof unjoinedNodeSpec> {
+  stayIdle() {
+    this.note('belongsNowhere')
+  }
 
-const rules = {
-  noteUnjoined: (): Decision => ({ effects: [note('belongsNowhere')] }),
-  rejectRequest: (_state: object, { from, message }: On<'request'>): Decision => ({
-    effects: [send(from, { type: 'redirect', id: message.id }), note('newcomerAsked', { client: from })],
-  }),
-  ignoreCommand: (): Decision => ({ effects: [note('newcomerOrdered')] }),
+  rejectRequest({ from, message }: EventOf<typeof unjoinedNodeSpec, 'request'>) {
+    this.send(from, { type: 'redirect', id: message.id })
+    this.note('newcomerAsked', { client: from })
+  }
+
+  ignoreCommand() {
+    this.note('newcomerOrdered')
+  }
 }
 
-export const unjoinedNodeKind: NodeKind = defineNodeKind(unjoinedNodeSpec, rules, {
-  start: () => ({}),
-  chart: {
+export const unjoinedNodeKind: NodeKind = createNodeKind(
+  setup(unjoinedNodeSpec, Newcomer).createMachine({
+    id: 'newcomer',
     initial: 'outside',
     states: {
       outside: {
-        on: {
-          start: { actions: 'noteUnjoined' },
-          request: { actions: 'rejectRequest' },
-          op: { actions: 'ignoreCommand' },
-        },
+        on: { start: { actions: 'stayIdle' }, request: { actions: 'rejectRequest' }, op: { actions: 'ignoreCommand' } },
       },
     },
-  },
-})
+  }),
+)
 
 export const unjoinedNodeRoleDisplay: NodeRoleDisplay = { kind: 'other', label: 'not in a cluster' }
 

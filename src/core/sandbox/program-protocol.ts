@@ -2,7 +2,7 @@ import type { NodeBootInfo, ReplicaEntry, Message, NodeState } from '../engine/p
 import type { ProtocolOperationSpec } from '../engine/protocol-operations.ts'
 import type { UserProgramProtocol } from '../engine/checker-data-requirement-types.ts'
 import { PROGRAM_PROTOCOL_ID } from '../engine/user-program-types-and-errors.ts'
-import { defineProtocol } from '../protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../protocol-kit/define-handler-protocol.ts'
 import type { ProgramStateFields } from './guest-output.ts'
 import { getProgramOptionalChecks, noProgramErrorsInvariant, programElectionSafety } from './built-in-program-checks.ts'
 import { createProgramCheckabilityReducer } from './program-checkability-reducer.ts'

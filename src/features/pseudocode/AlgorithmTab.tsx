@@ -14,7 +14,7 @@ import { WIDE_SCREEN_QUERY } from '../../ui/state/inspector-actions.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '../../ui/state/usePlayer.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
-import type { PseudocodeLineOutcome } from '../../view-model/scene/pseudocode/evaluate-step.ts'
+import type { PseudocodeLineOutcome } from '../../core/engine/pseudocode-types.ts'
 import { isPseudocodeLineDisabled, type PseudocodeLine } from '../../view-model/scene/pseudocode/parse-pseudocode.ts'
 import { getPseudocodeOutline } from '../../view-model/scene/pseudocode/pseudocode-outline.ts'
 import {

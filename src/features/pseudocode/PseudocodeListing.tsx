@@ -3,7 +3,7 @@ import type { NodeId } from '../../core/engine/protocol.ts'
 import type { Pseudocode } from '../../core/engine/pseudocode-types.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { usePlayerSelector } from '../../ui/state/usePlayer.ts'
-import type { PseudocodeLineOutcome } from '../../view-model/scene/pseudocode/evaluate-step.ts'
+import type { PseudocodeLineOutcome } from '../../core/engine/pseudocode-types.ts'
 import type { PseudocodeLine } from '../../view-model/scene/pseudocode/parse-pseudocode.ts'
 import type {
   PseudocodeHandler,

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { SwitchableSafetyRule } from '../../core/engine/protocol-settings.ts'
 import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import type { PseudocodeLineOutcome } from '../../view-model/scene/pseudocode/evaluate-step.ts'
+import type { PseudocodeLineOutcome } from '../../core/engine/pseudocode-types.ts'
 import type { PseudocodeLine } from '../../view-model/scene/pseudocode/parse-pseudocode.ts'
 import { strings } from './strings.ts'
 

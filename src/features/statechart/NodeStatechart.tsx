@@ -17,20 +17,16 @@ import { transitionExitsState } from '../../view-model/scene/statechart/handled-
 import {
   buildStatechartModel,
   formatTransitionTrigger,
-  getReachableStatechart,
   type StatechartModel,
   type StatechartTransition,
 } from '../../view-model/scene/statechart/statechart-model.ts'
 
 export function NodeStatechart({ node }: { node: string }) {
   const status = usePlayerSelector((player) => getStatechartStatus(player, node))
-  const { protocol } = usePlayer().run().plan
-  const machine = status && protocol.roles[status.role]?.machine
-  const algorithmState = status?.algorithmState
-  const chart = useMemo(() => {
-    const whole = machine && buildStatechartModel(machine, protocol)
-    return whole && algorithmState !== undefined ? getReachableStatechart(whole, algorithmState) : whole
-  }, [machine, protocol, algorithmState])
+  const player = usePlayer()
+  const { protocol } = player.run().plan
+  const machine = status && player.world().nodes.find(({ state }) => state.id === status.node)?.state.leaf.machine
+  const chart = machine && buildStatechartModel(machine, protocol)
   const layout = useMemo(() => chart && layOutStatechart(chart), [chart])
   const [isEnlarged, setEnlarged] = useState(false)
   if (!status || !chart || !layout) return null

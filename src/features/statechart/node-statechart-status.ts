@@ -16,8 +16,7 @@ import {
   getRecentStatechartEvents,
 } from '../../view-model/scene/statechart/handled-events.ts'
 import { formatDuration } from '../../view-model/scene/format-duration.ts'
-import { getAlgorithmKnobNames } from '../../core/engine/applicable-settings.ts'
-import type { NodeRoleDisplay, NodeId, NodeState } from '../../core/engine/protocol.ts'
+import type { NodeRoleDisplay, NodeId } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { NodeSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import type { Player } from '../../runtime/player/player.ts'
@@ -27,13 +26,10 @@ import { strings } from './strings.ts'
 export interface StatechartStatus {
   readonly node: NodeId
   readonly name: string
-  readonly role: string
   readonly up: 'up' | 'down' | 'paused'
   readonly kind: NodeRoleDisplay['kind']
   /** Ids of the active states, innermost first. */
   readonly activeStates: readonly string[]
-  /** The id of the top-level state that the node's algorithm and role select, if the protocol has several algorithms. */
-  readonly algorithmState: string | undefined
   readonly last: StatechartEventSummary | undefined
   /** The last event that changed the node's state. */
   readonly change: StatechartEventSummary | undefined
@@ -60,34 +56,22 @@ export function getStatechartStatus(player: Player, nodeId: NodeId | undefined):
   const { plan, timeline } = player.run()
   const { nodes } = player.world()
   const view = nodes.find(({ state }) => state.id === nodeId) ?? nodes[0]
-  const machine = view && plan.protocol.roles[view.state.role]?.machine
-  if (!machine) return undefined
+  if (!view) return undefined
   const { state } = view
+  const { machine } = state.leaf
   const { at, moment } = player.getState()
   const chart = buildStatechartModel(machine, plan.protocol)
   const { last, change } = getRecentStatechartEvents(timeline, moment, state.id, machine)
   return {
     node: state.id,
     name: getNodeName(plan, state.id),
-    role: state.role,
     up: state.up,
     kind: plan.protocol.view(state).kind,
     activeStates: getStateAndAncestors(chart, state.leaf.id),
-    algorithmState: findAlgorithmState(player, chart, state),
     last: last && summarizeEvent(last, chart, plan),
     change: change && summarizeEvent(change, chart, plan),
     timers: state.up === 'down' ? [] : view.timers.map((timer) => getRunningTimer(timer, at, plan)),
   }
-}
-
-function findAlgorithmState(player: Player, chart: StatechartModel, { id, up, leaf }: NodeState): string | undefined {
-  const { plan, timeline } = player.run()
-  if (getAlgorithmKnobNames(plan.protocol).length === 0) return undefined
-  // A crashed node is back in its initial state, so use the state that it entered when it first started.
-  const started = up === 'down' && timeline.trace.find((event) => event.kind === 'start' && event.node === id)
-  const first =
-    started && timeline.worldAt(timeline.momentOfStep(started.step)).nodes.find(({ state }) => state.id === id)
-  return getStateAndAncestors(chart, (first ? first.state.leaf : leaf).id).at(-1)
 }
 
 function summarizeEvent(

@@ -15,6 +15,7 @@ export const strings = defineStrings('narrate', {
   clientRequest: '{node} makes a request: {request}.',
   operatorRequest: 'An operator sends {node} a command: {request}.',
   nodeOperation: '{node} starts an operation: {request}.',
+  machineStart: '{node} starts the state machine “{machine}”.',
   stateChange: '{node} changes from {from} to {to}.',
   stalls: 'A message from {from} to {to} waits on its link.',
   stepsForward: '{node} sets its clock forward by {time}.',

@@ -177,6 +177,8 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
     case 'note':
       return narrateNote(event, plan)
     case 'state':
+      if (event.machine !== undefined)
+        return strings.machineStart({ node: name(event.node), machine: formatStateName(event.machine, plan) })
       return strings.stateChange({
         node: name(event.node),
         from: formatStateName(event.from, plan),

@@ -1,5 +1,5 @@
 import { validateConsensusInputs } from '../../../core/protocol-kit/consensus-invariants-and-inputs.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { benOrSpec, initBenOrNode } from './definitions.ts'
 import { benOrInvariants, benOrMetrics } from './invariants.ts'

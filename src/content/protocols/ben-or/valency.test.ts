@@ -19,7 +19,7 @@ interface Cluster {
   readonly messages: readonly UndeliveredBenOrMessage[]
 }
 
-const chart = compileStatechart<BenOrState>((protocol.roles['server'] as NodeKind).machine)
+const chart = compileStatechart<BenOrState>((protocol.roles['server'] as NodeKind).machines[0]!)
 
 function handleEvent(cluster: Cluster, id: string, event: { readonly type: string }): Cluster {
   const node = cluster.nodes.find(({ context }) => context.self === id)

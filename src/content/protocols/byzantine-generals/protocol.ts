@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
 import type { SystemAssumptions, RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import {

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { cacheSpec, initCacheNode, type CacheNodeState } from './definitions.ts'
 import { cacheInvariants, cacheMetrics } from './invariants.ts'

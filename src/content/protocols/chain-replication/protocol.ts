@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { chainInvariants } from './invariants.ts'
 import * as rules from './rules.ts'
 import { initChainNode, chainReplicationSpec } from './definitions.ts'

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { chandyLamportInvariants, chandyLamportMetrics } from './invariants.ts'
 import * as rules from './rules.ts'
 import { initChandyLamportNode, chandyLamportSpec } from './definitions.ts'

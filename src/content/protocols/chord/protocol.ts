@@ -1,6 +1,6 @@
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { validateChordRing } from './identifier-ring.ts'
 import { initChordNode } from './init-routing-table.ts'
 import { chordInvariants, chordMetrics } from './invariants.ts'

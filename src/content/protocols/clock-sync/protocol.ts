@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { clockSyncSpec, initClockSyncNode, type ClockSyncState } from './definitions.ts'
 import { clockSyncInvariants, clockSyncMetrics } from './invariants.ts'

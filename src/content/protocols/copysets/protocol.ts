@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { copysetsMetrics } from './metrics.ts'
 import * as rules from './rules.ts'
 import { initCopysetsCluster, copysetsSpec } from './definitions.ts'

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { droneSwarmInvariants, droneSwarmMetrics } from './invariants.ts'
 import * as rules from './rules.ts'

@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { SystemAssumptions } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import * as bullyRules from './bully-rules.ts'
 import { electionSpec, initElectionNode, type ElectionConfig } from './definitions.ts'

@@ -1,5 +1,5 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { epidemicMetrics } from './metrics.ts'
 import * as rules from './rules.ts'
 import { initEpidemicSite, epidemicSpec, type EpidemicSiteState } from './definitions.ts'

@@ -1,5 +1,5 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { defineNodeKind } from '../../../core/protocol-kit/define-node-kind.ts'
 import { lockServiceInvariants, lockServiceMetrics } from './invariants.ts'
 import * as clientRules from './rules/client.ts'

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { initMapReduceNode, mapReduceSpec, MAX_MAP_TASKS, type MapReduceState } from './definitions.ts'
 import { mapReduceInvariants, mapReduceMetrics } from './invariants.ts'

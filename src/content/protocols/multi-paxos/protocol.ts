@@ -1,5 +1,5 @@
 import type { RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { ONLY_REPLICATED_2PC, ONLY_PLAIN_MULTI_PAXOS, multiPaxosSpec, type MultiPaxosConfig } from './definitions.ts'
 import { multiPaxosLogInvariants, multiPaxosLogMetrics } from './invariants.ts'

@@ -1,5 +1,5 @@
 import { getDefaultClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { causalContextClientHooks } from './causal-context-client.ts'
 import { multiWriterInvariants, multiWriterMetrics } from './invariants.ts'
 import * as merging from './rules/anti-entropy-and-merge.ts'

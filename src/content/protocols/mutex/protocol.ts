@@ -1,5 +1,5 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import * as centralRules from './central-rules.ts'
 import { mutexSpec, type MutexNodeState } from './definitions.ts'

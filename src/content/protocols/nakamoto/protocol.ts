@@ -1,5 +1,5 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import * as attackRules from './attack-rules.ts'
 import { byzantineMinerCapabilities } from './byzantine-miner-capabilities.ts'
 import { initMiner, nakamotoSpec, type MinerState } from './definitions.ts'

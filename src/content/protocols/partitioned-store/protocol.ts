@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { voltInvariants, voltMetrics } from './invariants.ts'
 import * as replication from './rules/replication.ts'

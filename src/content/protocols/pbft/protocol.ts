@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { getPbftForgeryForms, getPbftForgeableFields, PBFT_FORGEABLE_FIELD_TYPES } from './byzantine-message-forms.ts'
 import { initPbftByzantineMemory, updatePbftByzantineMemory } from './byzantine-memory.ts'

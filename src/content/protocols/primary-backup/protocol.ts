@@ -1,5 +1,5 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { rowIdCachingClientHooks, viewClientWithLastRowBadge } from './row-id-caching-client.ts'
 import { primaryBackupInvariants, isPrimaryServer, primaryBackupMetrics } from './invariants.ts'
 import * as elections from './rules/elections.ts'

@@ -225,7 +225,7 @@ export const quorumSpec = defineProtocolSpec({
       label: 'Anti-entropy interval',
       help: 'How often a server sends all its data to the other replicas (0 disables this). A shorter interval costs more messages, even when nothing changes.',
     },
-    clientTimeoutMs: defaultClientSpec.definitions.settings.clientTimeoutMs,
+    clientTimeoutMs: defaultClientSpec.settings.clientTimeoutMs,
   },
   safety: {
     'newest-stays': {

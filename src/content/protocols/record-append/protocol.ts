@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { gfsInvariants, gfsMetrics } from './invariants.ts'
 import { gfsReaderClientHooks } from './record-counting-client.ts'
 import * as rules from './rules.ts'

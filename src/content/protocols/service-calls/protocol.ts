@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { serviceInvariants, serviceMetrics } from './invariants.ts'
 import * as calls from './rules/downstream-calls.ts'
 import * as addressCache from './rules/address-cache.ts'

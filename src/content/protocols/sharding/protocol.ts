@@ -1,5 +1,5 @@
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { shardInvariants, shardMetrics } from './invariants.ts'
 import * as rules from './rules.ts'
 import { initShardServer, shardingSpec, type ShardServerState } from './definitions.ts'

@@ -1,5 +1,5 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { swimInvariants, swimMetrics } from './invariants.ts'
 import * as rules from './rules.ts'
 import { getChangedSwimEntries, initSwimNode, swimSpec, type SwimNodeState } from './definitions.ts'

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { defineNodeKind } from '../../../core/protocol-kit/define-node-kind.ts'
 import { mvccInvariants, mvccMetrics } from './invariants.ts'
 import * as rules from './rules/database-server.ts'

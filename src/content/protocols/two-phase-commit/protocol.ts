@@ -1,5 +1,5 @@
 import type { SystemAssumptions } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { twoPhaseInvariants, twoPhaseMetrics } from './invariants.ts'
 import * as reads from './balance-reads.ts'

@@ -24,12 +24,13 @@ interface Context {
   readonly disk: readonly ReplicaEntry[]
 }
 
-const leafOf = (path: string): StatechartLeaf => ({
-  index: ['follower', 'leader'].indexOf(path),
-  id: path,
-  value: path,
-  path,
-})
+const leafOf = (path: string) =>
+  ({
+    index: ['follower', 'leader'].indexOf(path),
+    id: path,
+    value: path,
+    path,
+  }) as StatechartLeaf
 export const fakeFollowerState = leafOf('follower')
 export const fakeLeaderState = leafOf('leader')
 

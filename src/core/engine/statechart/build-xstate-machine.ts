@@ -10,6 +10,8 @@ export interface StatechartActionApi {
   /** Returns a copy of `context` with one or two patches applied. */
   patchContext(context: object, patch: object, extraPatch?: object): object
   emit(effects: readonly StatechartEffect[]): void
+  /** Queues an event that the machine handles in the same step, after its eventless transitions. */
+  raise(event: StatechartEvent): void
 }
 
 export interface StatechartEvent {
@@ -48,6 +50,7 @@ const toXStateAction = (handler: StatechartAction) =>
       const next = handler(context, event, {
         patchContext: (...parts) => Object.assign({}, ...parts),
         emit: (emitted) => effects.push(...emitted),
+        raise: (raised) => enqueue.raise(raised),
       })
       if (next !== context) enqueue.assign(() => next)
       for (const effect of effects) enqueue(effect)

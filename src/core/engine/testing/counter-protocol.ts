@@ -156,20 +156,22 @@ export const counterTestProtocol: Protocol = {
   title: 'A counter with copies',
   roles: {
     server: {
-      machine: server,
-      start: ({ self, members, disk }: NodeBootInfo<CounterConfig>): ServerContext => ({
-        self,
-        others: members[0] === self ? members.slice(1) : [],
-        disk: (disk as ServerContext['disk'] | undefined) ?? { count: 0 },
+      machines: [server],
+      start: ({ self, members, disk }: NodeBootInfo<CounterConfig>) => ({
+        machine: server,
+        context: {
+          self,
+          others: members[0] === self ? members.slice(1) : [],
+          disk: (disk as ServerContext['disk'] | undefined) ?? { count: 0 },
+        } satisfies ServerContext,
       }),
       disk: () => v.strictObject({ count: v.number() }),
     },
     client: {
-      machine: client,
-      start: ({ self, members }: NodeBootInfo<CounterConfig>): ClientContext => ({
-        self,
-        server: members[0] ?? '',
-        openOpId: '',
+      machines: [client],
+      start: ({ self, members }: NodeBootInfo<CounterConfig>) => ({
+        machine: client,
+        context: { self, server: members[0] ?? '', openOpId: '' } satisfies ClientContext,
       }),
     },
   },

@@ -91,15 +91,18 @@ const machine = buildXStateMachine(
 )
 
 const role = {
-  machine,
-  start: ({ self, members, clients, disk }: NodeBootInfo): ScriptedContext => ({
-    self,
-    members,
-    clients,
-    disk: disk as ScriptedNodeDisk | undefined,
-    seen: [],
-    handlers: {},
-    view: { kind: 'other' },
+  machines: [machine],
+  start: ({ self, members, clients, disk }: NodeBootInfo) => ({
+    machine,
+    context: {
+      self,
+      members,
+      clients,
+      disk: disk as ScriptedNodeDisk | undefined,
+      seen: [],
+      handlers: {},
+      view: { kind: 'other' },
+    } satisfies ScriptedContext,
   }),
   disk: () => v.strictObject({ data: v.optional(v.string()), commands: v.optional(v.array(v.any())) }),
 }

@@ -109,7 +109,7 @@ function initialDisk({ id, role }: NodeState, plan: RunPlan, { config }: WorldSn
   if (plan.protocol.source !== undefined) return undefined
   const idsOf = (areClients: boolean) => plan.nodes.flatMap((node) => (node.client === areClients ? node.id : []))
   const boot = { self: id, members: idsOf(false), clients: idsOf(true), disk: undefined, run: plan, config }
-  const context = plan.protocol.roles[role]?.start(boot as never)
+  const context = plan.protocol.roles[role]?.start(boot as never).context
   return isRecord(context) ? context['disk'] : undefined
 }
 

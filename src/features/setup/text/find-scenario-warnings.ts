@@ -8,6 +8,7 @@ import { isScenarioClient, isSameNodeId, expandNodeCounts } from '../edits/node-
 import { locateJsonPath } from './parse-json.ts'
 import { toScenarioTextProblem, type ScenarioTextProblem } from './parse-scenario.ts'
 import { strings } from './strings.ts'
+import { getMachines } from '../../../core/engine/run-plan.ts'
 import { getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
 
 interface Warning {
@@ -124,7 +125,7 @@ function checkRecipient({ to, node }: Pick<WorkloadOpSpec, 'to' | 'node'>, path:
 
 export function getHandledMessageTypes({ roles, timers, source }: Protocol): readonly string[] {
   const nonMessages = new Set(['*', 'start', 'op', ...timers.map((timer) => `${timer}Timeout`)])
-  const states = Object.values(roles).flatMap(({ machine }) => [machine.root, ...getDescendantStates(machine.root)])
+  const states = getMachines({ roles }).flatMap(({ root }) => [root, ...getDescendantStates(root)])
   const handled = new Set(states.flatMap(({ transitions }) => [...transitions.keys()]))
   // A student program's statechart accepts any event, so read the types from its handlers.
   for (const handler of Object.keys(source?.handlers ?? {})) {

@@ -119,8 +119,12 @@ export class CounterfactualRunner {
         return result === 'ignore' ? { leaf: before.leaf, context: before.context, effects: [] } : result
       },
     })
-    const steppers = Object.fromEntries(
-      Object.entries(plan.steppers).map(([role, stepper]) => [role, role === 'client' ? stepper : overridden(stepper)]),
+    const clients = plan.protocol.roles['client']?.machines ?? []
+    const steppers = new Map(
+      [...plan.steppers].map(([machine, stepper]) => [
+        machine,
+        clients.includes(machine) ? stepper : overridden(stepper),
+      ]),
     )
     const { reducers } = getGradingCheckerSuite(plan.protocol)
     const simulation = new Simulation({ ...plan, steppers }, { reducers, trace })

@@ -20,7 +20,7 @@ const tracker = getPseudocodeTracker(timeline, pseudocode)
 
 const firings: ExecutedPseudocodeLines[] = []
 new Simulation(plan, {
-  onDispatch: (dispatched) => firings.push(evaluatePseudocodeStep(pseudocode, protocol, dispatched)),
+  onDispatch: (dispatched) => firings.push(evaluatePseudocodeStep(pseudocode, dispatched)),
 }).runTo(plan.endsAt)
 
 const steps = fc.integer({ min: 0, max: timeline.frontier.step })

@@ -23,7 +23,7 @@ class PseudocodeTracker {
 
   constructor(timeline: Timeline, pseudocode: Pseudocode) {
     this.timeline = timeline
-    this.evaluate = memoizeWeak((dispatched) => evaluatePseudocodeStep(pseudocode, timeline.plan.protocol, dispatched))
+    this.evaluate = memoizeWeak((dispatched) => evaluatePseudocodeStep(pseudocode, dispatched))
   }
 
   /** Returns the last `count` firings up to and including `step` that match `filter`, the latest first. */

@@ -11,7 +11,7 @@ async function runUntil(id: string, untilMs: number) {
   run.timeline.advanceTo(untilMs * 1000)
   const at = (ms: number, node: string) => {
     const role = run.timeline.worldAt(run.timeline.momentAt(ms * 1000)).nodes.find(({ state }) => state.id === node)
-    const machine = run.plan.protocol.roles[role?.state.role ?? '']?.machine
+    const machine = role?.state.leaf.machine
     if (!machine) throw new Error(`no ${node}`)
     const { last, change } = getRecentStatechartEvents(run.timeline, run.timeline.momentAt(ms * 1000), node, machine)
     const chart = buildStatechartModel(machine)
@@ -59,19 +59,19 @@ test.each(scenarioIds)("%s: the reported transitions end in the node's actual st
   // Check each distinct state change once.
   const changes = new Map<string, TraceEventOf<'state'>>()
   for (const event of timeline.trace) {
-    if (event.kind !== 'state') continue
+    if (event.kind !== 'state' || event.from === event.to) continue
     const cause = timeline.trace[event.cause]
     const trigger = cause?.kind === 'deliver' ? cause.message.type : cause?.kind
     changes.set(`${event.from} → ${event.to} by ${trigger}`, event)
   }
   // The textbook gives some algorithms no states, so their charts have only one.
   const [server] = Object.values(plan.protocol.roles)
-  const hasOneState = Object.keys(server?.machine.states ?? {}).length === 1
+  const hasOneState = server?.machines.every(({ states }) => Object.keys(states).length === 1)
   expect(changes.size > 0 || hasOneState).toBe(true)
   for (const event of changes.values()) {
     const moment = timeline.momentOfStep(event.step)
     const nodeState = timeline.worldAt(moment).nodes.find((view) => view.state.id === event.node)?.state
-    const machine = plan.protocol.roles[nodeState?.role ?? '']?.machine
+    const machine = nodeState?.leaf.machine
     if (!nodeState || !machine) throw new Error('expected the node and its machine')
     // A transition without a target stays in the current state, even if a parent state defines it.
     const edges = getRecentStatechartEvents(timeline, moment, event.node, machine).change?.edges

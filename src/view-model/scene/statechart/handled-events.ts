@@ -1,4 +1,4 @@
-import type { NodeKind, NodeId } from '../../../core/engine/protocol.ts'
+import type { NodeMachine, NodeId } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import { compileStatechart, type StatechartLeaf } from '../../../core/engine/compile-statechart.ts'
 import {
@@ -22,7 +22,7 @@ export function getRecentStatechartEvents(
   timeline: Timeline,
   moment: RunMoment,
   node: NodeId,
-  machine: NodeKind['machine'],
+  machine: NodeMachine,
 ): RecentEvents {
   const { trace } = timeline
   let last: HandledStatechartEvent | undefined
@@ -78,14 +78,14 @@ export const transitionExitsState = ({ source, target, reenter }: XStateTransiti
 const DISK_FULL_NOTES: ReadonlySet<string> = new Set<EngineFailureNoteName>(['outOfDisk', 'notStored'])
 
 /** Returns an interpreter for `machine` that records each transition it tries in `tried`. */
-const getTracingStepper = memoizeWeak((machine: NodeKind['machine']) => {
+const getTracingStepper = memoizeWeak((machine: NodeMachine) => {
   const tried: { readonly edge: XStateTransitionDef; readonly isTaken: boolean }[] = []
   return { tried, stepper: compileStatechart(machine, (edge, isTaken) => tried.push({ edge, isTaken })) }
 })
 
 /** Replays an event to find the transitions that it triggered. Guesses them if the replay ends in a different state. */
 const replayEvent = memoizeWeak(
-  (event: MachineEvent, timeline: Timeline, machine: NodeKind['machine']): HandledStatechartEvent => {
+  (event: MachineEvent, timeline: Timeline, machine: NodeMachine): HandledStatechartEvent => {
     const atStep = (step: number) => {
       const { nodes, config } = timeline.worldAt(timeline.momentOfStep(step))
       return { config, view: nodes.find(({ state }) => state.id === event.node) }

@@ -8,7 +8,9 @@ import { layOutStatechart, statechartPixelSizes } from './layout.ts'
 
 const protocols = await Promise.all(protocolIds.map(loadProtocolById))
 const protocolMachines = protocols.flatMap((protocol) =>
-  Object.entries(protocol.roles).map(([role, { machine }]) => [`${protocol.id}: ${role}`, machine, protocol] as const),
+  Object.values(protocol.roles).flatMap(({ machines }) =>
+    machines.map((machine) => [`${protocol.id}: ${machine.id}`, machine, protocol] as const),
+  ),
 )
 const machines = [...protocolMachines, ['nested states', nestedTestStatechart, {}] as const]
 
@@ -105,7 +107,7 @@ test.each(protocolMachines)(
 )
 
 test('labels an arrow with its event and guard, or with all its events and shared guards', () => {
-  const server = protocols.find(({ id }) => id === 'raft')?.roles['server']?.machine
+  const server = protocols.find(({ id }) => id === 'raft')?.roles['server']?.machines[0]
   if (!server) throw new Error('no Raft')
   const { arrows } = layOutStatechart(buildStatechartModel(server))
   const labelOf = (from: string, to: string) => {

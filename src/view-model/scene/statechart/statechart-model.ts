@@ -1,4 +1,4 @@
-import type { NodeKind } from '../../../core/engine/protocol.ts'
+import type { NodeMachine } from '../../../core/engine/protocol.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import { getInitialDescendantStates, getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
@@ -51,15 +51,13 @@ export interface DrawableStatechart extends Pick<StatechartModel, 'states' | 'in
 }
 
 const getModelBuilder = memoizeWeak((protocol: ProtocolLabelSource) =>
-  memoizeWeak((machine: NodeKind['machine']) => createModel(machine, protocol)),
+  memoizeWeak((machine: NodeMachine) => createModel(machine, protocol)),
 )
 
-export const buildStatechartModel = (
-  machine: NodeKind['machine'],
-  protocol: ProtocolLabelSource = {},
-): StatechartModel => getModelBuilder(protocol)(machine)
+export const buildStatechartModel = (machine: NodeMachine, protocol: ProtocolLabelSource = {}): StatechartModel =>
+  getModelBuilder(protocol)(machine)
 
-function createModel({ root }: NodeKind['machine'], protocol: ProtocolLabelSource): StatechartModel {
+function createModel({ root }: NodeMachine, protocol: ProtocolLabelSource): StatechartModel {
   const all = getDescendantStates(root)
   const idOf = (state: XStateNodeDef | undefined) => (!state || state === root ? null : state.id)
   const transitions = [root, ...all].flatMap((state) =>
@@ -86,33 +84,6 @@ function createModel({ root }: NodeKind['machine'], protocol: ProtocolLabelSourc
       const [target] = getInitialDescendantStates(state)
       return target ? [{ parent: idOf(state), target: target.id }] : []
     }),
-  }
-}
-
-/**
- * Returns the part of a chart that a node can use if its initial state selects an algorithm or a role for the whole run:
- * the initial state, and the states that are connected to `stateId` without it.
- */
-export function getReachableStatechart(chart: StatechartModel, stateId: string): StatechartModel {
-  const topOf = (id: string | null) => (id === null ? undefined : getStateAndAncestors(chart, id).at(-1))
-  const initial = chart.initials.find(({ parent }) => parent === null)?.target
-  const connected = new Set([topOf(stateId)])
-  // `undefined` stands for any state, which is connected to all.
-  const links = chart.transitions.flatMap(({ from, to }) =>
-    to === null || from === initial ? [] : [[topOf(from), topOf(to)]],
-  )
-  for (const id of connected) for (const link of links) if (link.includes(id)) link.forEach((end) => connected.add(end))
-  if (connected.has(initial) || links.some(([from]) => from === undefined)) return chart
-  const isKept = (id: string | null) => id === null || id === initial || connected.has(topOf(id))
-  const kept = chart.transitions.filter(({ from, to }) => isKept(from) && isKept(to))
-  return {
-    states: chart.states.filter(({ id }) => isKept(id)),
-    transitions: kept.map((transition, i) => ({
-      ...transition,
-      otherwise:
-        transition.otherwise && kept[i - 1]?.from === transition.from && kept[i - 1]?.event === transition.event,
-    })),
-    initials: chart.initials.filter(({ parent }) => isKept(parent)),
   }
 }
 

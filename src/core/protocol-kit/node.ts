@@ -1,0 +1,274 @@
+import { msToMicros } from '../engine/protocol.ts'
+import type { EngineEffect, Message, Micros, NodeBootInfo, NodeEventBase, NodeId } from '../engine/protocol.ts'
+import type { ClientOpOutcomeParams, NodeMachine, NoteSignificance, SendMessageParams } from '../engine/protocol.ts'
+import type { PseudocodeReporter } from '../engine/pseudocode-types.ts'
+import { getRoundStart } from '../engine/round-schedule.ts'
+import { buildXStateMachine, type StatechartAction } from '../engine/statechart/build-xstate-machine.ts'
+import type { StatechartActionApi } from '../engine/statechart/build-xstate-machine.ts'
+import type { RoundSchedule } from '../engine/system-model.ts'
+import type { ClientServerMessage } from './client-messages.ts'
+import { deduplicateRequests, keepDedupStateOnRestart } from './deduplicate-requests.ts'
+import type { MachineConfig } from './machine-config.ts'
+import { getOtherMembers, type ClusterMember } from './quorum.ts'
+import type { ConfigOf, MessageOf, NoteArgs, Spec } from './spec.ts'
+
+/** The fields of a node class, or of the class of a machine. The engine, the invariants and the views see only these. */
+export type StateOf<T> = T extends { readonly Node: new () => infer Node } ? FieldsOf<Node> : FieldsOf<T>
+
+type FieldsOf<Node> = {
+  readonly [Name in keyof Node as Node[Name] extends (...args: never) => unknown ? never : Name]: Node[Name]
+}
+
+type Event = NodeEventBase & { readonly type: string; readonly report?: PseudocodeReporter }
+
+/** The initializer, action or guard that is running. They do not nest, so all nodes share this object. */
+const current = {
+  boot: undefined as unknown,
+  before: undefined as unknown,
+  event: undefined as unknown as Event,
+  /** Undefined in a guard, which must have no effects. */
+  effects: undefined as EngineEffect[] | undefined,
+  api: undefined as StatechartActionApi | undefined,
+}
+
+/**
+ * The base class of a node. Its fields are the node's state, and its public methods are the actions and guards of its
+ * XState machine. An action runs on a private copy of the state, so it can assign to a field. It must not change the
+ * object or array in a field, because earlier states share it. A guard must not assign at all.
+ */
+// oxlint-disable-next-line no-unnecessary-type-parameters -- subclasses pass their spec
+export class ProtocolNode<S extends Spec> {
+  /** The node's id, its cluster, its disk and the settings at boot. For field initializers only. */
+  protected get boot(): NodeBootInfo<ConfigOf<S>> {
+    return current.boot as NodeBootInfo<ConfigOf<S>>
+  }
+
+  /** The fields as they were when the current action began. */
+  protected get before(): this {
+    return current.before as this
+  }
+
+  /** The current settings. For actions and guards only. */
+  protected get config(): ConfigOf<S> {
+    return current.event.config as ConfigOf<S>
+  }
+
+  /** The time on the node's monotonic clock. */
+  protected get now(): Micros {
+    return current.event.mono
+  }
+
+  /** The time on the node's wall clock, which includes its skew. */
+  protected get wallTime(): Micros {
+    return current.event.wall
+  }
+
+  /** Returns true if the safety rule is on. */
+  protected rule(id: keyof S['safety'] & string): boolean {
+    return current.event.config.rules[id] !== false
+  }
+
+  /**
+   * Tests the condition of a line of pseudocode, which then shows the result and `values`. If `name` is a safety rule
+   * that is off, the test always passes.
+   */
+  protected check(name: string, holds: boolean, values?: () => string): boolean {
+    current.event.report?.(name, { result: holds ? 'passed' : 'failed', ...(values && { values: values() }) })
+    return holds || !this.rule(name)
+  }
+
+  /** Lights a line of pseudocode. `values` is called only while the page shows the pseudocode. */
+  protected line(name: string, values?: () => string): void {
+    current.event.report?.(name, { result: 'ran', ...(values && { values: values() }) })
+  }
+
+  protected emit(effect: EngineEffect): void {
+    if (!current.effects) throw new Error(`A guard cannot have the effect '${effect.type}'. Move it to an action.`)
+    current.effects.push(effect)
+  }
+
+  protected send(
+    to: NodeId,
+    message: MessageOf<S> | ClientServerMessage,
+    options?: Omit<SendMessageParams, 'to' | 'message'>,
+  ): void {
+    this.emit({ type: 'send', params: options ? { to, message, ...options } : { to, message } })
+  }
+
+  /** Sends a message to the other servers. The node needs the fields `self` and `members`. */
+  protected sendToOthers(this: this & ClusterMember, message: MessageOf<S>): void {
+    for (const to of getOtherMembers(this)) this.send(to, message)
+  }
+
+  /**
+   * Delivers a message to this node without the network, as a raised event. The machine handles raised events in the
+   * same step, in order, after its eventless transitions. The node needs the field `self`.
+   */
+  protected raise(this: this & { readonly self: NodeId }, message: MessageOf<S>): void {
+    if (!current.effects) throw new Error('A guard cannot raise an event. Move it to an action.')
+    const event = { ...current.event, type: (message as Message).type, from: this.self, message }
+    current.api?.raise(event)
+  }
+
+  /** Starts or restarts a timer of `ms`, or of a random duration in `[ms, maxMs]`. */
+  protected startTimer(name: S['timers'][number], ms: number, maxMs = ms): void {
+    this.emit({ type: 'startTimer', params: { name, range: [msToMicros(ms), msToMicros(maxMs)] } })
+  }
+
+  /** Starts a timer that fires at `until` on the node's monotonic clock, or at once if that time has passed. */
+  protected startTimerUntil(name: S['timers'][number], until: Micros): void {
+    const us = Math.max(0, until - this.now)
+    this.emit({ type: 'startTimer', params: { name, range: [us, us] } })
+  }
+
+  /**
+   * Starts a timer that fires after any message that arrives at the same time. Synchronous algorithms need this, because
+   * their timeouts equal the longest round trip.
+   */
+  protected startDeadline(name: S['timers'][number], ms: number): void {
+    this.emit({ type: 'startTimer', params: { name, range: [msToMicros(ms), msToMicros(ms)], isDeadline: true } })
+  }
+
+  /**
+   * Starts the deadline `round`, which fires when `round` begins on the node's wall clock. Clock skew and slow links
+   * therefore break synchrony, as in a real system.
+   */
+  protected awaitRound(schedule: RoundSchedule, round: number): void {
+    const us = Math.max(0, getRoundStart(schedule, round) - this.wallTime)
+    this.emit({ type: 'startTimer', params: { name: 'round', range: [us, us], isDeadline: true } })
+  }
+
+  protected stopTimer(name: S['timers'][number]): void {
+    this.emit({ type: 'stopTimer', params: { name } })
+  }
+
+  /** Completes an operation. For clients only. */
+  protected complete({ id, outcome, value, key }: Loose<ClientOpOutcomeParams>): void {
+    const params = { id, outcome, ...(value !== undefined && { value }), ...(key !== undefined && { key }) }
+    this.emit({ type: 'reply', params })
+  }
+
+  /** Explains a decision with one of the spec's `sentences`. */
+  protected note<Name extends keyof S['sentences'] & string>(name: Name, ...args: NoteArgs<S['sentences'][Name]>): void
+  protected note(note: string, values = {}, tier: NoteSignificance = 'significant'): void {
+    this.emit({ type: 'note', params: { note, values, tier } })
+  }
+
+  /**
+   * Returns what must survive a crash, or `undefined` to write nothing. If an action changes it, it becomes the field
+   * `disk` and is written before that action's messages are sent.
+   */
+  protected durableState(): unknown {
+    return (this as { readonly disk?: unknown }).disk
+  }
+}
+
+/** Like `T`, but an optional field may also be `undefined`. */
+type Loose<T> = { readonly [Name in keyof T]: T[Name] | (undefined extends T[Name] ? undefined : never) }
+
+/** An XState machine, with the class that implements its actions and guards. */
+export type Machine<Node extends object = object> = NodeMachine & { readonly Node: new () => Node }
+
+/** Like XState's `setup`, with the methods of `Node` as the actions and guards. */
+export const setup = <S extends Spec, Node extends ProtocolNode<S>>(_spec: S, Node: new () => Node) => ({
+  createMachine(config: MachineConfig<S, Node>): Machine<Node> {
+    const getDraft = createDraftCache(Node)
+    const methods = [...getMethods(Node.prototype)]
+    const actions = methods.map(([name, method]) => [name, toAction(method, getDraft)])
+    const guards = methods.map(([name, method]) => [name, toGuard(method, getDraft)])
+    return Object.assign(buildXStateMachine(config, Object.fromEntries(actions), Object.fromEntries(guards)), { Node })
+  },
+})
+
+/** Returns the state of a node that has just booted. */
+export function bootNode<Node extends object>(
+  Node: new () => Node,
+  boot: Partial<NodeBootInfo<unknown>>,
+): FieldsOf<Node> {
+  current.boot = boot
+  const node = new Node()
+  current.boot = undefined
+  return { ...node, ...keepDedupStateOnRestart(boot.previousContext) }
+}
+
+type Fields = Record<string, unknown>
+type Method = (this: object, event: object) => unknown
+
+/** Returns the methods of a subclass of `ProtocolNode` by name, including the inherited ones. */
+function getMethods(prototype: object): Map<string, Method> {
+  if (prototype === ProtocolNode.prototype) return new Map()
+  const methods = getMethods(Object.getPrototypeOf(prototype) as object)
+  for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(prototype))) {
+    if (typeof value === 'function' && name !== 'constructor') methods.set(name, value as Method)
+  }
+  return methods
+}
+
+/** A node whose fields equal those of `context`. It is reused for the node's next step, which saves a copy. */
+interface Draft {
+  readonly node: Fields & { durableState(): unknown }
+  context: object | undefined
+}
+
+/** Each node that is being stepped needs one draft. */
+const MAX_DRAFTS = 32
+
+function createDraftCache(Node: new () => object): (context: object) => Draft {
+  const drafts: Draft[] = []
+  let oldest = 0
+  return (context) => {
+    for (let i = 0; i < drafts.length; i++) if (drafts[i]?.context === context) return drafts[i] as Draft
+    // Creates an instance without running the field initializers.
+    const node = Object.assign(Reflect.construct(ProtocolNode, [], Node), context) as unknown as Draft['node']
+    return (drafts[oldest++ % MAX_DRAFTS] = { node, context })
+  }
+}
+
+const toGuard = (method: Method, getDraft: (context: object) => Draft) => (context: object, event: object) => {
+  current.before = context
+  current.event = event as Event
+  current.effects = undefined
+  return method.call(getDraft(context).node, event)
+}
+
+const NO_FIELDS = {}
+
+function toAction(method: Method, getDraft: (context: object) => Draft): StatechartAction {
+  // An action tends to change the same field each time, so that field is compared first.
+  let likelyField = ''
+  function differs(node: Fields, context: Fields): boolean {
+    if (likelyField !== '' && node[likelyField] !== context[likelyField]) return true
+    for (const name in node) {
+      if (node[name] === context[name]) continue
+      likelyField = name
+      return true
+    }
+    return false
+  }
+
+  return (context, event, api) => {
+    const draft = getDraft(context)
+    const { node } = draft
+    const effects: EngineEffect[] = []
+    current.before = context
+    current.event = event as Event
+    current.effects = effects
+    current.api = api
+    // If the action throws or is discarded, its draft must not be used again.
+    draft.context = undefined
+    method.call(node, event)
+    const patch = differs(node, context as Fields) ? NO_FIELDS : undefined
+    const result = deduplicateRequests(context, event, patch ? { patch, effects } : { effects })
+    if (!result.effects) return context
+    if (result.patch) {
+      if (result.patch !== NO_FIELDS) Object.assign(node, result.patch)
+      const disk = node.durableState()
+      if (disk !== undefined && disk !== (context as Fields)['disk']) {
+        node['disk'] = disk
+        api.emit([{ type: 'persist', params: { disk } }])
+      }
+    }
+    api.emit(result.effects)
+    return (draft.context = result.patch ? { ...node } : context)
+  }
+}
