@@ -23,7 +23,7 @@ export const createMutexSandboxSetup = (
 
 /** If no node can make a request, returns `n1`, which then explains why it refuses. */
 export function getReleasedMutexNodes({ nodes }: WorldSnapshot): readonly string[] {
-  const ids = nodes.flatMap(({ state }) => (state.up === 'up' && state.leaf.path.endsWith('.released') ? state.id : []))
+  const ids = nodes.flatMap(({ state }) => (state.up === 'up' && state.leaf.path === 'released' ? state.id : []))
   return ids.length > 0 ? ids : ['n1']
 }
 

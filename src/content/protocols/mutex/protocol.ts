@@ -1,281 +1,168 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
+import type { NodeBootInfo, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
+import type { RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import * as centralRules from './central-rules.ts'
-import { mutexSpec, type MutexNodeState } from './definitions.ts'
-import { mutexInvariants } from './invariants.ts'
-import * as maekawaRules from './maekawa-rules.ts'
-import { mutexMetrics } from './metrics.ts'
-import * as sharedRules from './rules.ts'
-import { getMutexConfigWarnings, initMutexNode, validateMutexSetup } from './setup.ts'
-import * as timestampRules from './lamport-ricart-agrawala-rules.ts'
-import * as tokenRingRules from './token-ring-rules.ts'
-import { getMutexVisuals, labelMutexMessage, viewMutexNode } from './view.ts'
-import { getMutexRandomRunSetup } from './random-run-setup.ts'
+import { centralProcess, coordinator } from './central.ts'
+import { getPermissionsNeeded, getPhase, invariants, metrics, type State } from './invariants.ts'
+import { lamport } from './lamport.ts'
+import { maekawa } from './maekawa.ts'
+import { formatRequest } from './process.ts'
+import { ricartAgrawala } from './ricart-agrawala.ts'
+import { getCoordinator, getResource, getWarnings, validateSetup } from './settings.ts'
+import { formatToken, spec, type Config } from './spec.ts'
+import { resource, ringProcess } from './token-ring.ts'
 
-const rules = { ...sharedRules, ...centralRules, ...tokenRingRules, ...timestampRules, ...maekawaRules }
+const machines = [centralProcess, coordinator, ringProcess, resource, lamport, ricartAgrawala, maekawa]
 
-const canRequest = ({ context }: NodeState<MutexNodeState>): boolean => context.job === 'process' && !context.request
+function select(boot: NodeBootInfo<Config>) {
+  const { algorithm } = boot.config
+  if (algorithm === 'central') return boot.self === getCoordinator(boot) ? coordinator : centralProcess
+  if (algorithm === 'token-ring') return boot.self === getResource(boot) ? resource : ringProcess
+  return { lamport, 'ricart-agrawala': ricartAgrawala, maekawa }[algorithm]
+}
+
+const KIND_BY_PHASE = { released: 'follower', wanted: 'candidate', held: 'holder' } as const
+
+function view(state: NodeState<State>): NodeRoleDisplay {
+  const { context: node } = state
+  if (node.kind === 'resource') return { kind: 'other', label: 'resource' }
+  if (node.kind === 'coordinator')
+    return { kind: 'other', label: 'coordinator', detail: node.disk.holder ? `holder ${node.disk.holder}` : 'free' }
+  const phase = getPhase(state)
+  const shared = { kind: KIND_BY_PHASE[phase], label: phase.toUpperCase(), timer: phase === 'held' ? 'exit' : 'token' }
+  if (node.kind === 'central') return shared
+  if (node.kind === 'token-ring') return { ...shared, ...(node.successor !== null && { successor: node.successor }) }
+  const needed = getPermissionsNeeded(node)
+  return {
+    ...shared,
+    ...(phase === 'wanted' && { badge: `${node.permissions.length}/${needed.length}` }),
+    ...(node.kind === 'maekawa'
+      ? { detail: node.votedFor ? `voted ${node.votedFor.node}` : 'vote free', related: needed }
+      : { detail: node.request ? formatRequest(node.request) : `clock ${node.clock}` }),
+  }
+}
+
+function visuals({ context: node }: NodeState<State>): readonly ProtocolVisual[] {
+  if (node.kind === 'token-ring' || node.kind === 'resource') {
+    const items = node.kind === 'resource' || node.token === null ? [] : [{ text: formatToken(node.token), at: 1 }]
+    return [createCollectionRowVisual('token', 'Token', items)]
+  }
+  const waiting =
+    node.kind === 'coordinator'
+      ? node.disk.queue
+      : node.kind === 'central'
+        ? []
+        : node.queue.map((request) => request.node)
+  const items = waiting.map((id, i) => ({ text: id, at: i + 1, description: `${id} is number ${i + 1} in the queue.` }))
+  return [createCollectionRowVisual('queue', node.kind === 'ricart-agrawala' ? 'Deferred' : 'Queue', items)]
+}
+
+const BURSTS = 3
+
+/** Generated runs have bursts of requests, so that requests compete and timestamps tie, and a few application messages. */
+const getTypicalCluster = ({ algorithm }: Config): RandomWorkloadGenerator => ({
+  sizes: algorithm === 'maekawa' ? [7, 2, 3, 4, 5, 9] : [3, 2, 4, 5],
+  clients: 0,
+  createWorkload: ({ servers }, untilMs, rng) =>
+    Array.from({ length: BURSTS }, (_, burst) => rng.scope(burst))
+      .flatMap(({ integer, pick, chance }) => {
+        const startMs = integer('start', 0, Math.floor(untilMs / 2))
+        const spreadMs = Math.min(pick('spread', [0, 10, 60]), Math.floor(untilMs / 3))
+        return servers.flatMap((node): WorkloadOpSpec[] => {
+          const atMs = startMs + integer(`at ${node}`, 0, spreadMs)
+          const to = pick(`to ${node}`, servers)
+          const request = chance(`timed ${node}`, 0.3)
+            ? { op: 'requestFor', value: integer(`for ${node}`, 1, 60) }
+            : { op: 'request' }
+          return [
+            ...(chance(`requests ${node}`, 0.7) ? [{ atMs, node, ...request }] : []),
+            ...(to !== node && chance(`sends ${node}`, 0.2) ? [{ atMs, node, op: 'send', key: to }] : []),
+          ]
+        })
+      })
+      .toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)),
+})
+
+const canRequest = ({ leaf }: NodeState): boolean => leaf.path === 'released'
 
 /** Five algorithms for distributed mutual exclusion. In each, a process is in state RELEASED, WANTED or HELD. */
-export const protocol = defineProtocol(mutexSpec, rules, {
-  id: 'mutex',
-  version: 1,
-  title: 'Distributed mutual exclusion',
-  leaderTitle: null,
-  idLabels: {
-    messages: {
-      request: 'REQUEST',
-      grant: 'GRANT',
-      release: 'RELEASE',
-      token: 'TOKEN',
-      write: 'WRITE',
-      ack: 'ACK',
-      reply: 'REPLY',
-      failed: 'FAILED',
-      inquire: 'INQUIRE',
-      relinquish: 'RELINQUISH',
-      app: 'APP',
+export const protocol = defineProtocol(
+  spec,
+  { machines, select },
+  {
+    id: 'mutex',
+    version: 1,
+    title: 'Distributed mutual exclusion',
+    leaderTitle: null,
+    idLabels: {
+      timers: { exit: 'critical section' },
+      states: {
+        released: 'RELEASED',
+        wanted: 'WANTED',
+        held: 'HELD',
+        lamport: 'Lamport',
+        ricartAgrawala: 'Ricart–Agrawala',
+        maekawa: 'Maekawa',
+      },
     },
-    timers: { exit: 'critical section' },
-    states: { released: 'RELEASED', wanted: 'WANTED', held: 'HELD', ricartAgrawala: 'Ricart–Agrawala' },
+    laneLabels: {
+      multicasts: 'request {timestamp}',
+      enters: 'enter',
+      exits: 'exit',
+      regenerates: 'token {generation}',
+    },
+    operations: [
+      {
+        op: 'request',
+        label: 'Request the critical section',
+        by: 'operator',
+        takes: [],
+        template: 'request the critical section',
+        isOffered: canRequest,
+      },
+      {
+        op: 'requestFor',
+        label: 'Request for a given time (ms)',
+        by: 'operator',
+        takes: ['value'],
+        exampleValue: '50',
+        template: 'request the critical section for {value} ms',
+        isOffered: canRequest,
+      },
+      {
+        op: 'requestWithTimestamp',
+        label: 'Request with a given timestamp',
+        by: 'operator',
+        takes: ['value'],
+        exampleValue: '41',
+        template: 'request the critical section with timestamp {value}',
+        only: { algorithm: ['lamport', 'ricart-agrawala', 'maekawa'] },
+        isOffered: (node: NodeState<State>) => canRequest(node) && 'hasClock' in node.context && node.context.hasClock,
+      },
+      {
+        op: 'send',
+        label: 'Send an application message',
+        by: 'operator',
+        takes: ['key'],
+        template: 'send an application message to {key}',
+        serverArgument: { in: 'key', label: 'Recipient', except: 'asked' },
+      },
+    ],
+    assumes: ({ algorithm, rules: { 'fifo-links': isFifo } }) => ({
+      tolerates: DELAY_ONLY_FAULTS,
+      reliable: true,
+      fifo: algorithm === 'maekawa' || (algorithm === 'lamport' && isFifo),
+    }),
+    usesDisk: ({ context }) => context.kind === 'coordinator',
+    typicalCluster: getTypicalCluster,
+    validateSetup,
+    configWarnings: getWarnings,
+    invariants,
+    metrics,
+    view,
+    visuals,
+    replicates: false,
   },
-  laneLabels: { multicasts: 'request {timestamp}', enters: 'enter', exits: 'exit', regenerates: 'token {generation}' },
-  operations: [
-    {
-      op: 'request',
-      label: 'Request the critical section',
-      by: 'operator',
-      takes: [],
-      template: 'request the critical section',
-      isOffered: canRequest,
-    },
-    {
-      op: 'requestFor',
-      label: 'Request for a given time (ms)',
-      by: 'operator',
-      takes: ['value'],
-      exampleValue: '50',
-      template: 'request the critical section for {value} ms',
-      isOffered: canRequest,
-    },
-    {
-      op: 'requestWithTimestamp',
-      label: 'Request with a given timestamp',
-      by: 'operator',
-      takes: ['value'],
-      exampleValue: '41',
-      template: 'request the critical section with timestamp {value}',
-      only: { algorithm: ['lamport', 'ricart-agrawala', 'maekawa'] },
-      isOffered: (node: NodeState<MutexNodeState>) => canRequest(node) && node.context.hasClock,
-    },
-    {
-      op: 'send',
-      label: 'Send an application message',
-      by: 'operator',
-      takes: ['key'],
-      template: 'send an application message to {key}',
-      serverArgument: { in: 'key', label: 'Recipient', except: 'asked' },
-    },
-  ],
-  assumes: ({ algorithm, rules: { 'fifo-links': isFifo } }) => ({
-    tolerates: DELAY_ONLY_FAULTS,
-    reliable: true,
-    fifo: algorithm === 'maekawa' || (algorithm === 'lamport' && isFifo),
-  }),
-  usesDisk: ({ context }) => context.job === 'coordinator',
-  typicalCluster: getMutexRandomRunSetup,
-  validateSetup: validateMutexSetup,
-  configWarnings: getMutexConfigWarnings,
-  invariants: mutexInvariants,
-  metrics: mutexMetrics,
-  view: viewMutexNode,
-  label: labelMutexMessage,
-  visuals: getMutexVisuals,
-  replicates: false,
-  start: initMutexNode,
-  chart: {
-    initial: 'starting',
-    on: {
-      op: [{ guard: 'isAppSendCommand', actions: 'sendAppMessage' }, { actions: 'rejectMutexCommand' }],
-      app: { actions: ['advanceLamportClock', 'receiveAppMessage'] },
-      grant: { actions: 'ignoreUnexpectedMessage' },
-      release: { actions: 'ignoreUnexpectedMessage' },
-      reply: { actions: 'ignoreUnexpectedMessage' },
-    },
-    states: {
-      starting: {
-        on: {
-          start: [
-            { guard: 'isMutexCoordinator', target: 'coordinator', actions: 'recoverMutexCoordinator' },
-            { guard: 'usesCentralMutex', target: 'central' },
-            { guard: 'isSharedResource', target: 'resource' },
-            { guard: 'usesTokenRing', target: 'tokenRing', actions: 'startTokenRingNode' },
-            { guard: 'usesLamportMutex', target: 'lamport' },
-            { guard: 'usesMaekawa', target: 'maekawa' },
-            { target: 'ricartAgrawala' },
-          ],
-        },
-      },
-
-      central: {
-        initial: 'released',
-        states: {
-          released: {
-            on: {
-              op: {
-                guard: 'isValidMutexCommand',
-                target: 'wanted',
-                actions: ['createMutexRequest', 'requestLockFromCoordinator'],
-              },
-            },
-          },
-          wanted: { on: { grant: { target: 'held' } } },
-          held: {
-            entry: 'enterCriticalSection',
-            on: { exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'releaseLockToCoordinator'] } },
-          },
-        },
-      },
-      coordinator: {
-        initial: 'free',
-        states: {
-          free: {
-            on: { request: { actions: 'grantMutexRequest' } },
-            always: { guard: 'isMutexHeld', target: 'granted' },
-          },
-          granted: {
-            on: {
-              request: { actions: 'queueMutexRequest' },
-              release: { guard: 'isFromMutexHolder', actions: 'grantNextMutexRequest' },
-            },
-            always: { guard: 'isMutexFree', target: 'free' },
-          },
-        },
-      },
-
-      tokenRing: {
-        initial: 'released',
-        on: {
-          token: [
-            { guard: 'isTokenFencedOff', actions: 'discardStaleToken' },
-            { guard: 'hasRingToken', actions: 'passDuplicateToken' },
-            { actions: 'receiveToken' },
-          ],
-          tokenTimeout: { actions: 'createRingToken' },
-        },
-        states: {
-          released: {
-            on: {
-              op: {
-                guard: 'isValidMutexCommand',
-                target: 'wanted',
-                actions: ['createMutexRequest', 'noteWaitingForToken'],
-              },
-            },
-            always: { guard: 'canPassToken', actions: 'passToken' },
-          },
-          wanted: { always: { guard: 'hasRingToken', target: 'held' } },
-          held: {
-            entry: ['enterCriticalSection', 'writeToSharedResource'],
-            on: { exitTimeout: { target: 'released', actions: 'exitCriticalSection' } },
-          },
-        },
-      },
-      resource: {
-        on: {
-          write: [{ guard: 'isTokenFencedOff', actions: 'rejectFencedWrite' }, { actions: 'acceptResourceWrite' }],
-        },
-      },
-
-      lamport: {
-        initial: 'released',
-        on: {
-          request: { actions: ['advanceLamportClock', 'enqueueAndAckMutexRequest', 'recordLamportMutexPermission'] },
-          ack: { actions: ['advanceLamportClock', 'receiveMutexAck', 'recordLamportMutexPermission'] },
-          release: { actions: ['advanceLamportClock', 'dequeueReleasedMutexRequest', 'recordLamportMutexPermission'] },
-          app: { actions: ['advanceLamportClock', 'receiveAppMessage', 'recordLamportMutexPermission'] },
-        },
-        states: {
-          released: {
-            on: {
-              op: {
-                guard: 'isValidMutexCommand',
-                target: 'wanted',
-                actions: [
-                  'createMutexRequest',
-                  'enqueueOwnMutexRequest',
-                  'multicastMutexRequest',
-                  'recordLamportMutexPermission',
-                ],
-              },
-            },
-          },
-          wanted: { always: { guard: 'canEnterLamportMutex', target: 'held', actions: 'noteLamportMutexEntry' } },
-          held: {
-            entry: 'enterCriticalSection',
-            on: { exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'multicastMutexRelease'] } },
-          },
-        },
-      },
-
-      ricartAgrawala: {
-        initial: 'released',
-        on: { request: { actions: ['advanceLamportClock', 'sendMutexReply'] } },
-        states: {
-          released: {
-            on: {
-              op: {
-                guard: 'isValidMutexCommand',
-                target: 'wanted',
-                actions: ['createMutexRequest', 'multicastMutexRequest'],
-              },
-            },
-          },
-          wanted: {
-            on: {
-              request: { guard: 'isOwnRequestOlder', actions: ['advanceLamportClock', 'deferMutexReply'] },
-              reply: { guard: 'isNewMutexReply', actions: ['advanceLamportClock', 'recordMutexReply'] },
-            },
-            always: { guard: 'hasAllMutexReplies', target: 'held' },
-          },
-          held: {
-            entry: 'enterCriticalSection',
-            on: {
-              request: { actions: ['advanceLamportClock', 'deferMutexReply'] },
-              exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'sendDeferredMutexReplies'] },
-            },
-          },
-        },
-      },
-
-      maekawa: {
-        initial: 'released',
-        on: {
-          request: { actions: ['advanceLamportClock', 'handleMaekawaMessage'] },
-          grant: { actions: 'handleMaekawaMessage' },
-          release: { actions: 'handleMaekawaMessage' },
-          failed: { actions: 'handleMaekawaMessage' },
-          inquire: { actions: 'handleMaekawaMessage' },
-          relinquish: { actions: 'handleMaekawaMessage' },
-        },
-        states: {
-          released: {
-            on: {
-              op: {
-                guard: 'isValidMutexCommand',
-                target: 'wanted',
-                actions: ['createMutexRequest', 'requestMaekawaVotes'],
-              },
-            },
-          },
-          wanted: { always: { guard: 'hasAllMaekawaVotes', target: 'held' } },
-          held: {
-            entry: 'enterCriticalSection',
-            on: { exitTimeout: { target: 'released', actions: ['exitCriticalSection', 'releaseMaekawaVotes'] } },
-          },
-        },
-      },
-    },
-  },
-})
+)

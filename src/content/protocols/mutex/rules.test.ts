@@ -4,9 +4,9 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
-import type { MutexConfig } from './definitions.ts'
+import type { Config } from './spec.ts'
 import { protocol } from './protocol.ts'
-import { getMutexConfigWarnings, getMaekawaVotingSet } from './setup.ts'
+import { getWarnings, getVotingSet } from './settings.ts'
 import { maekawaSandersScenario, requestMutexAt } from './testing/runs.ts'
 
 /** The message delay. A node stays in the critical section for 30 ms. */
@@ -28,7 +28,7 @@ function simulate(algorithm: string, nodes: number, workload: Scenario['workload
 }
 
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
-const getConfig = (knobs: Scenario['knobs']) => resolveInitialConfig({ knobs }, protocol) as MutexConfig
+const getConfig = (knobs: Scenario['knobs']) => resolveInitialConfig({ knobs }, protocol) as Config
 
 describe('central server', () => {
   test.each([3, 6])('n = %i: 3 messages per entry, and both delays are 2T', (n) => {
@@ -132,7 +132,7 @@ describe('Maekawa', () => {
   test('any two default voting sets intersect, and each contains its own node', () => {
     const config = getConfig({ algorithm: 'maekawa' })
     for (const nodes of upTo(32).map((n) => upTo(n).map((i) => `n${i}`))) {
-      const sets = nodes.map((id) => getMaekawaVotingSet(id, nodes, config))
+      const sets = nodes.map((id) => getVotingSet(id, nodes, config))
       expect(sets.every((a, i) => a.includes(`n${i + 1}`) && sets.every((b) => a.some((id) => b.includes(id))))).toBe(
         true,
       )
@@ -160,7 +160,7 @@ describe('Maekawa', () => {
 
   test('runs with typed sets that do not intersect, and warns about them', () => {
     const knobs = { algorithm: 'maekawa', votingSets: 'V1 = {1, 2}, V2 = {2, 3}, V3 = {3}' }
-    expect(getMutexConfigWarnings(getConfig(knobs))[0]).toMatch(/^Voting sets 1 and 3 /)
+    expect(getWarnings(getConfig(knobs))[0]).toMatch(/^Voting sets 1 and 3 /)
     expect(simulate('maekawa', 3, requestMutexAt(0, 1, 3), { knobs }).verdict('mutual-exclusion')?.holds).toBe(false)
   })
 })

@@ -4,7 +4,7 @@ import { maekawaSandersScenario, requestMutexAt } from './runs.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: maekawaSandersScenario, untilMs: 300 },
-  hiddenActions: ['startTokenRingNode'],
+  hiddenActions: ['startTokenTimer'],
   extraRuns: [
     { knobs: { algorithm: 'lamport' }, workload: [...requestMutexAt(0, 1, 2), { node: 'n1', op: 'send', key: 'n1' }] },
     { knobs: { algorithm: 'maekawa' }, rulesOff: ['one-vote'], workload: requestMutexAt(0, 1, 2) },

@@ -1,9 +1,14 @@
 import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
-import type { MutexConfig, MutexNodeState } from './definitions.ts'
-import { getNodeNumber, shortenNodeId } from './request-and-phase-helpers.ts'
+import type { Config } from './spec.ts'
 
 /** Reads and validates the settings that a user types: the coordinator, the ring, the voting sets and the clocks. */
+
+/** Returns the number at the end of a node's id or name, or `NaN`. */
+export const getNodeNumber = (name: string): number => Number(/\d+$/.exec(name)?.[0])
+
+/** Returns `3` for `n3`, and any other id unchanged. */
+export const shortenNodeId = (id: NodeId): string => id.replace(/^n(?=\d+$)/, '')
 
 const splitWords = (text: string): readonly string[] => text.split(/[\s,;{}()[\]]+/).filter((word) => word !== '')
 
@@ -32,7 +37,7 @@ const VOTING_SET_OFFSETS: Readonly<Record<number, readonly number[]>> = {
   31: [0, 1, 3, 8, 12, 18],
 }
 
-export function getMaekawaVotingSet(self: NodeId, nodes: readonly NodeId[], config: MutexConfig): readonly NodeId[] {
+export function getVotingSet(self: NodeId, nodes: readonly NodeId[], config: Config): readonly NodeId[] {
   const index = nodes.indexOf(self)
   const typed = splitVotingSets(config.votingSets)[index]
   if (typed !== undefined) return findNodes(typed, nodes)
@@ -45,53 +50,37 @@ export function getMaekawaVotingSet(self: NodeId, nodes: readonly NodeId[], conf
   return nodes.filter((_, i) => i % width === index % width || (intersects && isInRow(i)))
 }
 
-function getRing({ resource, ringOrder }: MutexConfig, nodes: readonly NodeId[]): readonly NodeId[] {
+function getRing({ resource, ringOrder }: Config, nodes: readonly NodeId[]): readonly NodeId[] {
   const members = nodes.filter((id) => id !== findNodes(resource, nodes)[0])
   const typed = findNodes(ringOrder, members)
   return typed.length > 0 ? typed : members
 }
 
-const usesClocks = ({ algorithm, deadlockHandling }: MutexConfig): boolean =>
+export const usesClocks = ({ algorithm, deadlockHandling }: Config): boolean =>
   algorithm === 'lamport' || algorithm === 'ricart-agrawala' || (algorithm === 'maekawa' && deadlockHandling)
 
-export function initMutexNode(boot: NodeBootInfo<MutexConfig>): MutexNodeState {
-  const { self, members, config } = boot
-  const { algorithm } = config
-  const ring = algorithm === 'token-ring' ? getRing(config, members) : []
-  const resource = (algorithm === 'token-ring' && findNodes(config.resource, members)[0]) || null
-  const coordinator = (algorithm === 'central' && (findNodes(config.coordinator, members)[0] ?? members[0])) || null
-  const disk = config.rules['durable-coordinator'] ? (boot.disk as MutexNodeState['disk'] | undefined) : undefined
-  const isRestarted = boot.previousContext !== undefined
-  const hasClock = usesClocks(config)
-  return {
-    self,
-    members,
-    others: members.filter((id) => id !== self),
-    algorithm,
-    job: self === coordinator ? 'coordinator' : self === resource ? 'resource' : 'process',
-    isRestarted,
-    hasClock,
-    clock: hasClock ? Number(splitWords(config.initialClocks)[members.indexOf(self)] ?? 0) : 0,
-    request: null,
-    durationMs: 0,
-    queue: [],
-    permissions: [],
-    coordinator,
-    disk: disk ?? { holder: null, queue: [] },
-    successor: (ring.includes(self) && ring.length > 1 && ring[(ring.indexOf(self) + 1) % ring.length]) || null,
-    resource,
-    createsTokens: self === (findNodes(config.tokenStart, ring)[0] ?? ring[0]),
-    token: null,
-    highestGeneration: 0,
-    latest: {},
-    votingSet: algorithm === 'maekawa' ? getMaekawaVotingSet(self, members, config) : [],
-    votedFor: null,
-    failedAt: [],
-    inquirers: [],
-  }
+type Boot = NodeBootInfo<Config>
+
+export const getInitialClock = ({ self, members, config }: Boot): number =>
+  Number(splitWords(config.initialClocks)[members.indexOf(self)] ?? 0)
+
+export const getCoordinator = ({ self, members, config }: Boot): NodeId =>
+  findNodes(config.coordinator, members)[0] ?? members[0] ?? self
+
+export const getResource = ({ members, config }: Boot): NodeId | null => findNodes(config.resource, members)[0] ?? null
+
+export function getInitialTokenHolder({ members, config }: Boot): NodeId | undefined {
+  const ring = getRing(config, members)
+  return findNodes(config.tokenStart, ring)[0] ?? ring[0]
 }
 
-export function validateMutexSetup(config: MutexConfig, nodes: readonly NodeId[]): InvalidKnobReason | undefined {
+/** Returns the next node on the ring, or null if there is no other node. */
+export function getSuccessor({ self, members, config }: Boot): NodeId | null {
+  const ring = getRing(config, members)
+  return (ring.includes(self) && ring.length > 1 && ring[(ring.indexOf(self) + 1) % ring.length]) || null
+}
+
+export function validateSetup(config: Config, nodes: readonly NodeId[]): InvalidKnobReason | undefined {
   type TextKnob = 'coordinator' | 'resource' | 'ringOrder' | 'tokenStart' | 'votingSets' | 'initialClocks'
   const check = (knob: TextKnob, isValid: boolean, expected: string): InvalidKnobReason | undefined =>
     isValid || config[knob].trim() === '' ? undefined : { knob, found: JSON.stringify(config[knob]), expected }
@@ -136,7 +125,7 @@ function findDisjointVotingSets(text: string): readonly [number, number] | undef
   return undefined
 }
 
-export function getMutexConfigWarnings(config: MutexConfig): readonly string[] {
+export function getWarnings(config: Config): readonly string[] {
   if (config.algorithm === 'token-ring' && config.regenerate) {
     return ['A timeout cannot distinguish a lost token from a slow one, so regeneration can create a second token.']
   }

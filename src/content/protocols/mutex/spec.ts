@@ -1,78 +1,28 @@
-import type { NodeId } from '../../../core/engine/protocol.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-
-/** `timestamp` is the sender's Lamport clock. It is missing if the algorithm has no clocks. */
-export type MutexMessage =
-  | { readonly type: 'request'; readonly timestamp?: number }
-  | { readonly type: 'release'; readonly timestamp?: number }
-  | { readonly type: 'grant' }
-  | { readonly type: 'token'; readonly generation: number }
-  /** A write to the shared resource by the holder of the token with this generation. */
-  | { readonly type: 'write'; readonly generation: number }
-  | { readonly type: 'ack'; readonly timestamp: number }
-  /** `request` is the timestamp of the request that the reply answers. */
-  | { readonly type: 'reply'; readonly timestamp: number; readonly request: number }
-  | { readonly type: 'failed' }
-  | { readonly type: 'inquire' }
-  | { readonly type: 'relinquish' }
-  /** An application message. It is not part of the algorithm, but it can make one request happen before another. */
-  | { readonly type: 'app'; readonly timestamp?: number }
-
-export interface MutexRequest {
-  readonly node: NodeId
-  /** 0 if the algorithm has no clocks. */
-  readonly timestamp: number
-}
-
-export interface MutexNodeState {
-  readonly self: NodeId
-  readonly members: readonly NodeId[]
-  readonly others: readonly NodeId[]
-  readonly algorithm: MutexConfig['algorithm']
-  /** Only a `process` competes for the critical section. */
-  readonly job: 'process' | 'coordinator' | 'resource'
-  readonly isRestarted: boolean
-  readonly hasClock: boolean
-  readonly clock: number
-  /** The node's own request, while it is in state WANTED or HELD, and how long it stays in the critical section. */
-  readonly request: MutexRequest | null
-  readonly durationMs: number
-  /** The waiting requests, first to last. In Ricart–Agrawala, those whose reply the node has deferred. */
-  readonly queue: readonly MutexRequest[]
-  /** The nodes that have replied to the node's request, or whose votes it holds. */
-  readonly permissions: readonly NodeId[]
-
-  // Central server
-  readonly coordinator: NodeId | null
-  readonly disk: { readonly holder: NodeId | null; readonly queue: readonly NodeId[] }
-
-  // Token ring
-  readonly successor: NodeId | null
-  readonly resource: NodeId | null
-  readonly createsTokens: boolean
-  /** The generation of the token that the node holds. */
-  readonly token: number | null
-  readonly highestGeneration: number
-
-  // Lamport
-  /** The timestamp of the latest message from each node. */
-  readonly latest: Readonly<Record<NodeId, number>>
-
-  // Maekawa
-  readonly votingSet: readonly NodeId[]
-  readonly votedFor: MutexRequest | null
-  /** As a requester: the voters that have sent FAILED or got their vote back, and have not sent GRANT since. */
-  readonly failedAt: readonly NodeId[]
-  /** As a requester: the voters whose INQUIRE is not answered yet. */
-  readonly inquirers: readonly NodeId[]
-}
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 
 const LAMPORT = 'Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System'
 const MAEKAWA = 'Maekawa 1985, A √N Algorithm for Mutual Exclusion in Decentralized Systems'
 
-export const mutexSpec = defineProtocolSpec({
-  types: {} as { state: MutexNodeState; messages: MutexMessage },
+export const formatToken = (generation: number): string => (generation === 1 ? 'TOKEN' : `TOKEN ${generation}`)
+
+export const spec = defineSpec({
+  // `timestamp` is the sender's Lamport clock. It is missing if the algorithm has no clocks.
+  messages: {
+    request: message<{ timestamp?: number }>('REQUEST'),
+    grant: message('GRANT'),
+    release: message<{ timestamp?: number }>('RELEASE'),
+    token: message<{ generation: number }>('TOKEN', ({ generation }) => formatToken(generation)),
+    /** A write to the shared resource by the holder of the token with this generation. */
+    write: message<{ generation: number }>('WRITE', ({ generation }) => `WRITE, token ${generation}`),
+    ack: message<{ timestamp: number }>('ACK'),
+    /** `request` is the timestamp of the request that the reply answers. */
+    reply: message<{ timestamp: number; request: number }>('REPLY', () => 'REPLY'),
+    failed: message('FAILED'),
+    inquire: message('INQUIRE'),
+    relinquish: message('RELINQUISH'),
+    /** An application message. It is not part of the algorithm, but it can make one request happen before another. */
+    app: message<{ timestamp?: number }>('APP'),
+  },
   timers: ['exit', 'token'],
   settings: {
     algorithm: {
@@ -288,7 +238,6 @@ export const mutexSpec = defineProtocolSpec({
   },
 })
 
-export type MutexConfig = ProtocolConfigOf<typeof mutexSpec>
-export type MutexEvent = ProtocolEventOf<typeof mutexSpec>
-export type MutexEventOf<Type extends MutexEvent['type']> = Extract<MutexEvent, { readonly type: Type }>
-export type MutexHandlerResult = HandlerResult<MutexNodeState>
+export type Config = ConfigOf<typeof spec>
+export type Message = MessageOf<typeof spec>
+export type On<Type = string> = EventOf<typeof spec, Type>
