@@ -117,8 +117,11 @@ function getActionHandler({ id, implementations }: AnyStateMachine, name: unknow
 
 const NONE: readonly never[] = []
 
-/** The maximum number of eventless transitions, and of raised events, after one event. */
+/** The maximum number of eventless transitions after one event. */
 const MAX_MICROSTEPS = 1000
+
+/** The maximum number of raised events in one step. One deadlock search on a single site can need 5,000. */
+const MAX_RAISED_EVENTS = 20_000
 
 /**
  * Compiles a machine into a transition table that gives the same results as XState's `transition()`, about 50 times
@@ -232,7 +235,7 @@ export function compileStatechart<C>(
       if (raised.length > 0) raised.length = 0
       let row = handle(before, event)
       for (let i = 0; i < raised.length; i++) {
-        if (i === MAX_MICROSTEPS)
+        if (i === MAX_RAISED_EVENTS)
           throw new Error(`Statechart '${machine.id}' raises events forever after '${event.type}'`)
         row = handle(row, raised[i] as StatechartEvent)
       }

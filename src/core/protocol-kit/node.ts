@@ -63,6 +63,11 @@ export class ProtocolNode<S extends Spec> {
     return current.event.wall
   }
 
+  /** Returns a number in [0, 1) that is fixed for the current event. `random.ts` derives several choices from it. */
+  protected random(): number {
+    return current.event.random()
+  }
+
   /** Returns true if the safety rule is on. */
   protected rule(id: keyof S['safety'] & string): boolean {
     return current.event.config.rules[id] !== false
