@@ -2,7 +2,7 @@ import { expect } from 'vitest'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import { getLiveSwimPeers, type SwimNodeState } from './definitions.ts'
+import { getLivePeers, type State } from './member.ts'
 
 const options: FaultToleranceTestOptions = {
   protocol,
@@ -17,8 +17,8 @@ const options: FaultToleranceTestOptions = {
 defineFaultToleranceTests('every membership list is complete again after the faults end', {
   ...options,
   assertRun({ world }) {
-    const members = world.nodes.filter(({ client }) => !client).map(({ state }) => state.context as SwimNodeState)
-    expect(members.map((member) => [member.self, getLiveSwimPeers(member).length + 1])).toEqual(
+    const members = world.nodes.filter(({ client }) => !client).map(({ state }) => state.context as State)
+    expect(members.map((member) => [member.self, getLivePeers(member).length + 1])).toEqual(
       members.map(({ self }) => [self, members.length]),
     )
   },
