@@ -1,113 +1,99 @@
-import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { defineNodeKind } from '../../../core/protocol-kit/define-node-kind.ts'
-import type { HandlerResult } from '../../../core/protocol-kit/protocol-spec.ts'
-import { pbftSpec, type PbftEventOf } from './definitions.ts'
-import type { PbftReplyMessage, PbftRequest } from './messages.ts'
-import { getPbftFaultBound, getPrimaryOfPbftView } from './replica-state-helpers.ts'
+import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
+import { ProtocolNode, setup } from '../../../core/protocol-kit/node.ts'
+import { getFaultBound, getPrimary, spec, type On, type Reply, type Request } from './spec.ts'
 
-/** §4.1: the client. */
-
-const { note, reply, send, startTimer, stopTimer } = pbftSpec
-
-export interface PbftClientState {
-  readonly self: NodeId
-  readonly members: readonly NodeId[]
-  readonly view: number
+/** The client (§4.1). */
+class Client extends ProtocolNode<typeof spec> {
+  readonly self = this.boot.self
+  readonly members = this.boot.members
+  view = 0
   /** The latest request. Its timestamp survives a restart, as one taken from a clock would. */
-  readonly request: PbftRequest
-  readonly opId: string
+  request: Request = (this.boot.previousContext as { request: Request } | undefined)?.request ?? {
+    client: this.self,
+    timestamp: 0,
+    operation: '',
+  }
+  opId = ''
   /** The latest reply of each replica to `request`. */
-  readonly replies: readonly PbftReplyMessage[]
-}
+  replies: readonly Reply[] = []
 
-type Result = HandlerResult<PbftClientState>
-
-const initClient = ({ self, members, previousContext }: NodeBootInfo<unknown>): PbftClientState => ({
-  self,
-  members,
-  view: 0,
-  request: (previousContext as PbftClientState | undefined)?.request ?? { client: self, timestamp: 0, operation: '' },
-  opId: '',
-  replies: [],
-})
-
-function sendRequest(client: PbftClientState, { op, config }: PbftEventOf<'op'>): Result {
-  const timestamp = client.request.timestamp + 1
-  const request = { client: client.self, timestamp, operation: String(op.value ?? `op${timestamp}`) }
-  return {
-    patch: { request, opId: op.id, replies: [] },
-    effects: [
-      send(getPrimaryOfPbftView(client, client.view), { type: 'request', request }),
-      startTimer('retry', config.clientTimeoutMs),
-    ],
+  sendRequest({ op }: On<'op'>) {
+    const timestamp = this.request.timestamp + 1
+    const request = { client: this.self, timestamp, operation: String(op.value ?? `op${timestamp}`) }
+    const primary = getPrimary(this, this.view)
+    this.request = request
+    this.opId = op.id
+    this.replies = []
+    this.line('request', () => `m = ${request.operation}, to ${primary}`)
+    this.send(primary, { type: 'request', request })
+    this.startTimer('retry', this.config.clientTimeoutMs)
   }
-}
 
-const resendToAll = ({ members, request }: PbftClientState, { config }: PbftEventOf<'retryTimeout'>): Result => ({
-  effects: [
-    note('retries', { request: request.operation, timeoutMs: config.clientTimeoutMs }),
-    ...members.map((to) => send(to, { type: 'request', request, isResent: true })),
-    startTimer('retry', config.clientTimeoutMs),
-  ],
-})
+  resendToAll() {
+    const { request } = this
+    this.note('retries', { request: request.operation, timeoutMs: this.config.clientTimeoutMs })
+    for (const to of this.members) this.send(to, { type: 'request', request, isResent: true })
+    this.startTimer('retry', this.config.clientTimeoutMs)
+  }
 
-const isForCurrentRequest = ({ request }: PbftClientState, { message }: PbftEventOf<'reply'>): boolean =>
-  message.timestamp === request.timestamp
+  isForCurrentRequest({ message: { timestamp } }: On<'reply'>) {
+    return timestamp === this.request.timestamp
+  }
 
-const addReply = ({ replies }: PbftClientState, message: PbftReplyMessage) => [
-  ...replies.filter(({ replica }) => replica !== message.replica),
-  message,
-]
+  logReply({ message }: On<'reply'>) {
+    this.replies = this.repliesWith(message)
+  }
 
-const logReply = (client: PbftClientState, { message }: PbftEventOf<'reply'>): Result => ({
-  patch: { replies: addReply(client, message) },
-})
+  private repliesWith(reply: Reply) {
+    return [...this.replies.filter(({ replica }) => replica !== reply.replica), reply]
+  }
 
-/** Returns the replies with the same result as `message`, including `message` itself. */
-export const getMatchingPbftReplies = (client: PbftClientState, message: PbftReplyMessage) =>
-  addReply(client, message).filter(({ result }) => result === message.result)
+  /** Returns the replies with the same result as `reply`, including `reply` itself. */
+  private matchingReplies(reply: Reply) {
+    return this.repliesWith(reply).filter(({ result }) => result === reply.result)
+  }
 
-const hasEnoughReplies = (client: PbftClientState, event: PbftEventOf<'reply'>): boolean =>
-  isForCurrentRequest(client, event) &&
-  (!event.config.rules['matching-replies'] ||
-    getMatchingPbftReplies(client, event.message).length > getPbftFaultBound(client.members.length))
+  hasEnoughReplies(event: On<'reply'>) {
+    if (!this.isForCurrentRequest(event)) return false
+    const { message } = event
+    const count = this.matchingReplies(message).length
+    const needed = getFaultBound(this.members.length) + 1
+    return this.check(
+      'matching-replies',
+      count >= needed,
+      () => `${count} of ${needed} with the result ${message.result}`,
+    )
+  }
 
-function acceptResult(client: PbftClientState, { message, config }: PbftEventOf<'reply'>): Result {
-  const matching = getMatchingPbftReplies(client, message)
-  const values = { request: client.request.operation, result: message.result }
-  const replicas = matching.map(({ replica }) => replica).join(', ')
-  return {
+  acceptResult({ message }: On<'reply'>) {
+    const matching = this.matchingReplies(message)
+    const values = { request: this.request.operation, result: message.result }
     // A faulty replica may report any view, so trust only the lowest.
-    patch: { view: Math.max(client.view, Math.min(...matching.map(({ view }) => view))) },
-    effects: [
-      config.rules['matching-replies']
-        ? note('acceptsResult', { ...values, replicas, needed: matching.length })
-        : note('acceptsFirstResult', { ...values, replica: message.replica }),
-      stopTimer('retry'),
-      reply(client.opId, 'ok', message.result),
-    ],
+    this.view = Math.max(this.view, Math.min(...matching.map(({ view }) => view)))
+    if (this.rule('matching-replies')) {
+      const replicas = matching.map(({ replica }) => replica).join(', ')
+      this.note('acceptsResult', { ...values, replicas, needed: matching.length })
+    } else this.note('acceptsFirstResult', { ...values, replica: message.replica })
+    this.stopTimer('retry')
+    this.complete({ id: this.opId, outcome: 'ok', value: message.result })
   }
 }
 
-export const pbftClientNodeKind = defineNodeKind(
-  pbftSpec,
-  { sendRequest, resendToAll, isForCurrentRequest, logReply, hasEnoughReplies, acceptResult },
-  {
-    start: initClient,
-    chart: {
-      initial: 'idle',
-      states: {
-        idle: { on: { op: { target: 'waiting', actions: 'sendRequest' } } },
-        waiting: {
-          on: {
-            reply: [
-              { guard: 'hasEnoughReplies', target: 'idle', actions: 'acceptResult' },
-              { guard: 'isForCurrentRequest', actions: 'logReply' },
-            ],
-            retryTimeout: { actions: 'resendToAll' },
-          },
-        },
+const machine = setup(spec, Client).createMachine({
+  id: 'client',
+  initial: 'idle',
+  states: {
+    idle: { on: { op: { target: 'waiting', actions: 'sendRequest' } } },
+    waiting: {
+      on: {
+        reply: [
+          { guard: 'hasEnoughReplies', target: 'idle', actions: 'acceptResult' },
+          { guard: 'isForCurrentRequest', actions: 'logReply' },
+        ],
+        retryTimeout: { actions: 'resendToAll' },
       },
     },
   },
-)
+})
+
+export const client = createNodeKind(machine)

@@ -10,14 +10,13 @@ import type { EngineEffect, Invariant, Metric, Micros, NodeId, NodeState } from 
 import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { omit } from '../../../lib/omit.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { isPbftNullRequest, isSamePbftRequest } from './messages.ts'
-import type { PbftMessage, PbftReplyMessage, PbftRequest } from './messages.ts'
+import { isNullRequest, isSameRequest, type Message, type Reply, type Request } from './spec.ts'
 
 /** The invariants judge the executions, requests and replies of a run. They never read a replica's log. */
 
 interface Execution {
   readonly seq: number
-  readonly request: PbftRequest
+  readonly request: Request
   readonly replica: NodeId
   readonly isDisputed?: true
 }
@@ -38,9 +37,9 @@ function getExecutions({ id, byzantine }: NodeState, effects: readonly EngineEff
 }
 
 /** Returns the new request that a client sent in this step. */
-const findSubmittedRequest = (eventType: string, effects: readonly EngineEffect[] = []): PbftRequest | undefined =>
+const findSubmittedRequest = (eventType: string, effects: readonly EngineEffect[] = []): Request | undefined =>
   eventType === 'op'
-    ? getMessagesSentInStep<Extract<PbftMessage, { type: 'request' }>>({ effects }, 'request')[0]?.message.request
+    ? getMessagesSentInStep<Extract<Message, { type: 'request' }>>({ effects }, 'request')[0]?.message.request
     : undefined
 
 const findAcceptedResult = (effects: readonly EngineEffect[] = []) =>
@@ -52,8 +51,8 @@ interface ExecutionHistory {
   readonly disputedCount: number
 }
 
-function describeRequest(request: PbftRequest, other: PbftRequest): string {
-  if (isPbftNullRequest(request)) return 'the null request'
+function describeRequest(request: Request, other: Request): string {
+  if (isNullRequest(request)) return 'the null request'
   const { client, timestamp, operation } = request
   return operation === other.operation ? `${client}’s ${operation} with timestamp ${timestamp}` : operation
 }
@@ -72,7 +71,7 @@ const agreement = {
       while (first.length < seq) first = chunkedListPush(first, null)
       const earlier = chunkedListAt(first, seq - 1)
       if (!earlier) first = chunkedListReplace(first, seq - 1, execution)
-      if (!earlier || earlier.isDisputed || isSamePbftRequest(earlier.request, request)) continue
+      if (!earlier || earlier.isDisputed || isSameRequest(earlier.request, request)) continue
       first = chunkedListReplace(first, seq - 1, { ...earlier, isDisputed: true })
       disputedCount++
       violation ??= {
@@ -96,7 +95,7 @@ const validity: Invariant<Readonly<Record<NodeId, ChunkedList<string>>>> = {
     if (sent) return { state: { ...submitted, [after.id]: chunkedListPush(getOperations(after.id), sent.operation) } }
     const forged = getExecutions(after, effects).find(
       ({ request }) =>
-        !isPbftNullRequest(request) &&
+        !isNullRequest(request) &&
         chunkedListAt(getOperations(request.client), request.timestamp - 1) !== request.operation,
     )
     if (!forged) return { state: submitted }
@@ -105,7 +104,7 @@ const validity: Invariant<Readonly<Record<NodeId, ChunkedList<string>>>> = {
   },
 }
 
-interface OpenRequest extends PbftRequest {
+interface OpenRequest extends Request {
   readonly since: Micros
   /** The results that correct replicas have sent. */
   readonly results: readonly number[]
@@ -126,7 +125,7 @@ const trackOpenRequests: Metric<OpenRequests>['step'] = (open, { type, at }, _be
   }
   if (after.byzantine !== undefined || !hasNote(effects)) return open
   let known = open
-  for (const { to, message } of getMessagesSentInStep<PbftReplyMessage>({ effects }, 'reply')) {
+  for (const { to, message } of getMessagesSentInStep<Reply>({ effects }, 'reply')) {
     const request = known[to]
     if (request?.timestamp === message.timestamp) known = addResult(known, request, message.result)
   }
@@ -163,7 +162,7 @@ const requestsComplete: Invariant<OpenRequests> = {
   },
 }
 
-export const pbftInvariants = [agreement, validity, correctResults, requestsComplete]
+export const invariants = [agreement, validity, correctResults, requestsComplete]
 
 const disputedNumbers: Metric<ExecutionHistory> = {
   id: 'disputedNumbers',
@@ -210,7 +209,7 @@ const PURPOSES = {
   retransmissionMessages: 'STATUS, STATE and resent messages',
 }
 
-function getPurpose({ type, isResent }: PbftMessage): keyof typeof PURPOSES {
+function getPurpose({ type, isResent }: Message): keyof typeof PURPOSES {
   if (isResent || type === 'status' || type === 'state') return 'retransmissionMessages'
   if (type === 'checkpoint') return 'checkpointMessages'
   return type === 'viewChange' || type === 'newView' ? 'viewChangeMessages' : 'normalCaseMessages'
@@ -223,11 +222,10 @@ const messageCounts = Object.entries(PURPOSES).map(([id, title]): Metric<number>
     unit: 'messages',
     step: (count, _event, _before, _after, _config, effects = []) =>
       effects.reduce(
-        (sum, { type, params }) =>
-          type === 'send' && getPurpose(params.message as PbftMessage) === id ? sum + 1 : sum,
+        (sum, { type, params }) => (type === 'send' && getPurpose(params.message as Message) === id ? sum + 1 : sum),
         count,
       ),
   }),
 )
 
-export const pbftMetrics = [longestLatency, highestView, disputedNumbers, ...messageCounts]
+export const metrics = [longestLatency, highestView, disputedNumbers, ...messageCounts]

@@ -10,18 +10,15 @@ import {
   partitionNetworkAt,
 } from '../testing/intervention-builders.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
-import type { PbftConfig, PbftReplicaState } from './definitions.ts'
-import { formatPbftProposals, type PbftViewChangeMessage } from './messages.ts'
-import { computeNewViewPrePrepares } from './compute-new-view.ts'
 import { protocol } from './protocol.ts'
-import { getPbftQuorumSize } from './replica-state-helpers.ts'
-import { INITIAL_STABLE_CHECKPOINT } from './replicated-state-machine.ts'
+import { computePrePrepares, type State } from './replica.ts'
+import { formatProposals, getQuorumSize, INITIAL_CHECKPOINT, type Config, type ViewChange } from './spec.ts'
 import { sendByzantineMessageAt, createPbftTestScenario, lyingNewPrimaryScenario } from './testing/pbft-runs.ts'
 
 const run = (...fields: readonly Partial<Scenario>[]) =>
   runTestScenario(clusterTestScenario(protocol, ...fields), protocol)
 
-const getReplica = (result: TestRun, id: string, ms?: number) => result.node(id, ms).state.context as PbftReplicaState
+const getReplica = (result: TestRun, id: string, ms?: number) => result.node(id, ms).state.context as State
 
 function countSends(result: TestRun) {
   const counts: Record<string, number> = {}
@@ -53,10 +50,8 @@ describe('normal case', () => {
   })
 
   test('a quorum has ⌈(n + f + 1)/2⌉ replicas', () => {
-    const config = { rules: { 'large-quorums': true } } as PbftConfig
-    const sizes = [4, 5, 6, 7, 10].map((length) =>
-      getPbftQuorumSize({ members: Array.from({ length }, String) }, config),
-    )
+    const config = { rules: { 'large-quorums': true } } as Config
+    const sizes = [4, 5, 6, 7, 10].map((length) => getQuorumSize({ members: Array.from({ length }, String) }, config))
     expect(sizes).toEqual([3, 4, 4, 5, 7])
   })
 
@@ -120,11 +115,11 @@ describe('view change', () => {
   })
 
   test('O has the request from the highest view, and the null request in each gap', () => {
-    const report = (...prepared: readonly (readonly [number, number, string])[]): PbftViewChangeMessage => ({
+    const report = (...prepared: readonly (readonly [number, number, string])[]): ViewChange => ({
       type: 'viewChange',
       view: 3,
       replica: 'n1',
-      checkpoint: INITIAL_STABLE_CHECKPOINT,
+      checkpoint: INITIAL_CHECKPOINT,
       prepared: prepared.map(([view, seq, operation]) => ({
         view,
         seq,
@@ -132,9 +127,9 @@ describe('view change', () => {
         backups: [],
       })),
     })
-    const afterCheckpoint = { ...report(), checkpoint: { ...INITIAL_STABLE_CHECKPOINT, seq: 4 } }
+    const afterCheckpoint = { ...report(), checkpoint: { ...INITIAL_CHECKPOINT, seq: 4 } }
     const reports = [report([0, 2, 'A'], [0, 5, 'B']), report([2, 5, 'C'], [1, 7, 'D']), afterCheckpoint]
-    expect(formatPbftProposals(computeNewViewPrePrepares(3, reports))).toBe('#5 C, #6 ∅, #7 D')
+    expect(formatProposals(computePrePrepares(3, reports))).toBe('#5 C, #6 ∅, #7 D')
   })
 
   test('the timeout doubles after each view change that fails', () => {

@@ -17,5 +17,16 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
       makeByzantineAt(0, 'n1', 'honest'),
       sendByzantineMessageAt(110, 'n1', 'prePrepare', { view: 0, seq: 1, request: '∅' }, 'n2'),
     ),
+    createPbftTestScenario(
+      'A',
+      makeByzantineAt(0, 'n2', 'honest'),
+      sendByzantineMessageAt(
+        100,
+        'n2',
+        'newView',
+        { view: 1, viewChanges: 'n2', prePrepares: 'none', checkpoint: 0, prepared: 'none' },
+        'n3',
+      ),
+    ),
   ],
 }
