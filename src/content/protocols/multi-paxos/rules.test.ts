@@ -6,9 +6,8 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario, type TestRun } from '../../../core/engine/testing/test-run.ts'
 import { crashAt, fireTimerAt, restartAt } from '../testing/intervention-builders.ts'
 import { clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'
-import { formatPaxosSlotValue } from './log.ts'
-import { protocol } from './protocol.ts'
-import type { MultiPaxosServerState } from './server-state.ts'
+import { formatValue } from './log.ts'
+import { protocol, type State } from './protocol.ts'
 import { UNIFORM_DELAY_SCENARIO, createReplicated2pcScenario, workloadTransferOp } from './testing/test-scenarios.ts'
 
 const simulate = (fields: Partial<Scenario>) =>
@@ -24,12 +23,10 @@ function countMessages(run: TestRun, fromMs = 0): Record<string, number> {
   return counts
 }
 
-const getServer = (run: TestRun, id: string, ms?: number) => run.node(id, ms).state.context as MultiPaxosServerState
+const getServer = (run: TestRun, id: string, ms?: number) => run.node(id, ms).state.context as State
 
 const getExecutedLog = (run: TestRun, id: string) =>
-  chunkedListSlice(getServer(run, id).log).map(
-    (entry) => entry?.status === 'executed' && formatPaxosSlotValue(entry.value),
-  )
+  chunkedListSlice(getServer(run, id).log).map((entry) => entry?.status === 'executed' && formatValue(entry.value))
 
 /** Slot i writes x = i in ballot 1. Each slot is chosen (`c`), accepted (`a`) or empty. */
 const createDisk = (slots: string) => ({

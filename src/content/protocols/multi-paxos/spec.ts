@@ -1,58 +1,69 @@
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { PaxosSlotValue, ReportedPaxosSlot } from './log.ts'
-import type { MultiPaxosServerState } from './server-state.ts'
-import type { GroupTxn, GroupTxnOutcome } from './bank-transaction-model.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import { formatSlots, formatValue, type Outcome, type ReportedSlot, type SlotValue, type Txn } from './log.ts'
 
 /** The slots that the leader knows to be chosen: all up to `upTo`, and those in `also`. */
-export interface ChosenSlotNumbers {
+export interface ChosenSlots {
   readonly upTo: number
   readonly also: readonly number[]
 }
 
-export type MultiPaxosMessage =
-  /** Phase 1a for every slot from `from` on. */
-  | { readonly type: 'prepare'; readonly ballot: number; readonly from: number }
-  | {
-      readonly type: 'promise'
-      readonly ballot: number
-      readonly from: number
-      readonly entries: readonly ReportedPaxosSlot[]
-    }
-  | {
-      readonly type: 'accept'
-      readonly ballot: number
-      readonly slot: number
-      readonly value: PaxosSlotValue
-      readonly chosen: ChosenSlotNumbers
-    }
-  | { readonly type: 'accepted'; readonly ballot: number; readonly slot: number }
-  | { readonly type: 'nack'; readonly ballot: number; readonly promised: number }
-  | {
-      readonly type: 'heartbeat'
-      readonly ballot: number
-      readonly chosen: ChosenSlotNumbers
-      readonly nextSlot: number
-    }
-  /** Asks for the values of chosen slots. The response is `chosen`. */
-  | { readonly type: 'catchUp'; readonly slots: readonly number[] }
-  | { readonly type: 'chosen'; readonly entries: readonly ReportedPaxosSlot[] }
-  // Two-phase commit, between the leaders of different groups
-  | { readonly type: 'txnPrepare'; readonly txn: GroupTxn }
-  | { readonly type: 'vote'; readonly txn: GroupTxn; readonly yes: boolean }
-  | { readonly type: 'decision'; readonly txn: GroupTxn; readonly outcome: GroupTxnOutcome }
-  | { readonly type: 'ack'; readonly txn: GroupTxn }
-  | { readonly type: 'inquiry'; readonly txn: GroupTxn }
-
-export const ONLY_PLAIN_MULTI_PAXOS = { only: { algorithm: ['multi-paxos'] } } as const
-export const ONLY_REPLICATED_2PC = { only: { algorithm: ['two-phase-commit'] } } as const
+export const ONLY_SINGLE_LOG = { only: { algorithm: ['multi-paxos'] } } as const
+export const ONLY_2PC = { only: { algorithm: ['two-phase-commit'] } } as const
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const lamport = (section: string) => `Lamport 2001, Paxos Made Simple, ${section}`
 const spanner = 'Corbett et al. 2012, Spanner, §4.2.1'
 
-export const multiPaxosSpec = defineProtocolSpec({
-  types: {} as { state: MultiPaxosServerState; messages: MultiPaxosMessage },
+const formatEntrySlots = (entries: readonly ReportedSlot[]): string => formatSlots(entries.map(({ slot }) => slot))
+
+export const spec = defineSpec({
+  messages: {
+    /** Phase 1a for every slot from `from` on. */
+    prepare: message<{ ballot: number; from: number }>(
+      'PREPARE',
+      ({ ballot, from }) => `PREPARE(${ballot}, from ${from})`,
+    ),
+    promise: message<{ ballot: number; from: number; entries: readonly ReportedSlot[] }>(
+      'PROMISE',
+      ({ ballot, entries }) =>
+        entries.length > 0 ? `PROMISE(${ballot}, ${formatEntrySlots(entries)})` : `PROMISE(${ballot})`,
+    ),
+    accept: message<{ ballot: number; slot: number; value: SlotValue; chosen: ChosenSlots }>(
+      'ACCEPT',
+      ({ ballot, slot, value }) => {
+        const text = 'txn' in value ? formatValue(value) : `${ballot}, slot ${slot}, ${formatValue(value)}`
+        return { text: `ACCEPT(${text})`, routine: false, ...(value.kind === 'write' && { carries: [value.id] }) }
+      },
+    ),
+    accepted: message<{ ballot: number; slot: number }>(
+      'ACCEPTED',
+      ({ ballot, slot }) => `ACCEPTED(${ballot}, slot ${slot})`,
+    ),
+    nack: message<{ ballot: number; promised: number }>(
+      'NACK',
+      ({ ballot, promised }) => `NACK(${ballot}, promised ${promised})`,
+    ),
+    heartbeat: message<{ ballot: number; chosen: ChosenSlots; nextSlot: number }>('HEARTBEAT', ({ ballot }) => ({
+      text: `HEARTBEAT(${ballot})`,
+      routine: true,
+    })),
+    /** Asks for the values of chosen slots. The response is `chosen`. */
+    catchUp: message<{ slots: readonly number[] }>('CATCH-UP', ({ slots }) => `CATCH-UP(${formatSlots(slots)})`),
+    chosen: message<{ entries: readonly ReportedSlot[] }>(
+      'CHOSEN',
+      ({ entries }) => `CHOSEN(${formatEntrySlots(entries)})`,
+    ),
+
+    // Two-phase commit, between the leaders of different groups
+    txnPrepare: message<{ txn: Txn }>('Prepare (2PC)', ({ txn }) => `${txn.name}: Prepare`),
+    vote: message<{ txn: Txn; yes: boolean }>('Vote', ({ txn, yes }) => `${txn.name}: Vote ${yes ? 'yes' : 'no'}`),
+    decision: message<{ txn: Txn; outcome: Outcome }>(
+      'Decision',
+      ({ txn, outcome }) => `${txn.name}: ${outcome === 'commit' ? 'Commit' : 'Abort'}`,
+    ),
+    ack: message<{ txn: Txn }>('Ack', ({ txn }) => ({ text: `${txn.name}: Ack`, routine: true })),
+    inquiry: message<{ txn: Txn }>('Decision request', ({ txn }) => `${txn.name}: Decision?`),
+  },
   timers: ['election', 'heartbeat', 'resend', 'transaction'],
   settings: {
     algorithm: {
@@ -64,7 +75,7 @@ export const multiPaxosSpec = defineProtocolSpec({
       label: 'Algorithm',
     },
     groups: {
-      ...ONLY_REPLICATED_2PC,
+      ...ONLY_2PC,
       kind: 'number',
       default: 3,
       min: 1,
@@ -75,7 +86,7 @@ export const multiPaxosSpec = defineProtocolSpec({
       help: 'The servers are divided into this many groups, in order. G1 stores the account A, G2 stores B, and so on. A single group stores A and B.',
     },
     alpha: {
-      ...ONLY_PLAIN_MULTI_PAXOS,
+      ...ONLY_SINGLE_LOG,
       kind: 'number',
       default: 8,
       min: 1,
@@ -85,7 +96,7 @@ export const multiPaxosSpec = defineProtocolSpec({
       help: 'Once slots 1 to i are chosen, the leader may propose up to slot i + α. A larger α allows more commands at once, but a crash can leave a gap of up to α − 1 slots.',
     },
     stableLeader: {
-      ...ONLY_PLAIN_MULTI_PAXOS,
+      ...ONLY_SINGLE_LOG,
       kind: 'flag',
       default: true,
       label: 'Stable leader',
@@ -111,14 +122,14 @@ export const multiPaxosSpec = defineProtocolSpec({
       help: 'A leader that makes no progress for this long resends its requests. A timeout below the round-trip time causes needless messages.',
     },
     voteTimeoutMs: {
-      ...ONLY_REPLICATED_2PC,
+      ...ONLY_2PC,
       ...duration,
       default: 1000,
       label: 'Vote timeout',
       help: 'The coordinator aborts if a vote is still missing after this time. This also ends a deadlock. With a longer timeout, the other groups hold their locks for longer.',
     },
     txnRetryMs: {
-      ...ONLY_REPLICATED_2PC,
+      ...ONLY_2PC,
       ...duration,
       default: 300,
       label: 'Retry interval between groups',
@@ -137,31 +148,31 @@ export const multiPaxosSpec = defineProtocolSpec({
       source: lamport('§2.5'),
     },
     'fill-gaps': {
-      ...ONLY_PLAIN_MULTI_PAXOS,
+      ...ONLY_SINGLE_LOG,
       title: 'A new leader fills the gaps in the log with no-ops',
       why: 'No value is proposed for the gap, so the commands after it are never executed.',
       source: lamport('§3'),
     },
     'execute-in-order': {
-      ...ONLY_PLAIN_MULTI_PAXOS,
+      ...ONLY_SINGLE_LOG,
       title: 'Execute a slot only after all earlier slots',
       why: 'Servers learn the chosen slots in different orders, so their states can diverge.',
       source: lamport('§3'),
     },
     'replicate-before-voting': {
-      ...ONLY_REPLICATED_2PC,
+      ...ONLY_2PC,
       title: 'A participant votes yes only after its PREPARE record is chosen',
       why: 'The group’s next leader may have no record of the vote, so the group never applies its part of a committed transfer.',
       source: spanner,
     },
     'replicate-before-announcing': {
-      ...ONLY_REPLICATED_2PC,
+      ...ONLY_2PC,
       title: 'The coordinator announces its decision only after the record is chosen',
       why: 'The group’s next leader may have no record of the commit, so it can abort a transfer that another group has committed.',
       source: spanner,
     },
     'restore-locks': {
-      ...ONLY_REPLICATED_2PC,
+      ...ONLY_2PC,
       title: 'A new leader restores the locks of prepared transactions',
       why: 'A second transfer can read a balance that a prepared transfer is about to change, so one of the two updates is lost.',
       source: 'Corbett et al. 2012, Spanner',
@@ -227,6 +238,6 @@ export const multiPaxosSpec = defineProtocolSpec({
   },
 })
 
-export type MultiPaxosConfig = ProtocolConfigOf<typeof multiPaxosSpec>
-export type MultiPaxosEvent = ProtocolEventOf<typeof multiPaxosSpec>
-export type MultiPaxosEventOf<Type extends MultiPaxosEvent['type']> = Extract<MultiPaxosEvent, { readonly type: Type }>
+export type Config = ConfigOf<typeof spec>
+export type Message = MessageOf<typeof spec>
+export type On<Type> = EventOf<typeof spec, Type>
