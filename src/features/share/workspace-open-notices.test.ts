@@ -30,8 +30,15 @@ test("reports whether a link's checksum and protocol version match", async () =>
   expect(await getNoticeText(createLink(300))).toMatch(/^This link was created with version 300 of /)
 })
 
-test('shows no notice for a link with protocol version 1', async () => {
+test('shows no notice for a link without a checksum', async () => {
   expect(await getNoticeText(createLink(1))).toBeUndefined()
+})
+
+test('compares the checksum of a protocol that still has version 1', async () => {
+  const getNotice = (checksum: string) =>
+    getNoticeText(encodeLinkFormatA({ base: { preset: 'Q1' }, edits: {}, protocolVersion: 1, checksum }))
+  expect(await getNotice('AAAA')).toBeUndefined()
+  expect(await getNotice('K7QX')).toMatch(/^This run differs from the one that was shared/)
 })
 
 test('a link whose disks name a deleted server opens with a notice, and can be shared again', async () => {

@@ -43,7 +43,7 @@ export interface RunToShare extends RunFingerprint {
 export interface RunOpenedFromLink extends Omit<RunToShare, keyof RunFingerprint | 'hasStaleText'> {
   /** The version of the scenario that the captions and lesson stops describe. */
   readonly authored: Scenario
-  /** The sender's checksum and protocol version. Absent for version 1, whose checksums are not comparable. */
+  /** The sender's checksum and protocol version. Absent if the link has no checksum that can be compared. */
   readonly shared?: RunFingerprint
   readonly handedIn?: StudentNameAndExplanation
   /** True if the run differs from the authored one, so that the scenario's expectations do not apply. */
@@ -124,13 +124,20 @@ export async function openShareLink(text: string, loader: ScenarioLoader): Promi
       ...(movedNodes && { movedNodes }),
       ...(handedIn && { handedIn }),
       isEdited,
-      ...(protocolVersion > 1 && { shared: { protocolVersion, checksum } }),
+      ...(hasComparableChecksum(document, protocol) && { shared: { protocolVersion, checksum } }),
     }
   } catch (error) {
     if (error instanceof RecordingEditError) throw new ShareLinkError('The link edits a recording.', error.message)
     throw toShareLinkError(error)
   }
 }
+
+/**
+ * A link without a checksum has version 1 and `AAAA`. Version 1 of a protocol that now has a later version may have
+ * computed its checksums differently.
+ */
+const hasComparableChecksum = ({ protocolVersion, checksum }: RunFingerprint, { version }: Protocol): boolean =>
+  protocolVersion > 1 || (version === 1 && checksum !== 'AAAA')
 
 /**
  * Returns true if a link contains text that is not in the built-in scenario: a whole scenario, a new title or stop, or
