@@ -75,17 +75,6 @@ test('Raft: a tampered command violates Log Matching', async () => {
   ).toMatch(/^violated: n1 and n2 .* one was “write x = 1” from term 1 and the other was “write x = 9”/)
 })
 
-test('Byzantine generals: a commander that lost its disk is not reported as a traitor', async () => {
-  const workload = [
-    { atMs: 100, op: 'attack' },
-    { atMs: 500, op: 'retreat' },
-  ]
-  const overrides = { nodes: 4, workload, script: [wipeAt(300, 'n1')] }
-  expect(await describeVerdict('generals', 'order-obeyed', overrides)).toMatch(
-    /^violated: n1 gave the order to retreat, but n\d decided to attack/,
-  )
-})
-
 describe('chain replication', () => {
   const write = workloadWriteOp(100, 1, { to: 'n2' })
   const chainVerdict = (check: string, overrides: Partial<Scenario>) =>

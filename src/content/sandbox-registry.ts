@@ -25,18 +25,15 @@ export async function loadAlgorithmSandbox(slug: string): Promise<AlgorithmSandb
   return load()
 }
 
-/**
- * These pages first had other sandboxes, and links still use those ids. The runs now open on the page that is given
- * here, and the ids of the current sandboxes end in `suffix`.
- */
-const movedSandboxes: Readonly<Record<string, Readonly<Record<'page' | 'scenario' | 'suffix', string>>>> = {
-  'lamport-clocks': { page: 'last-write-wins', scenario: 'D6', suffix: 'events' },
-  'vector-clocks': { page: 'version-vectors', scenario: 'D7', suffix: 'events' },
-  'byzantine-generals': { page: 'byzantine-generals', scenario: 'F11', suffix: 'rounds' },
+/** Links name these sandboxes with a suffix. The id without it named a different cluster, so it must stay unknown. */
+const ID_SUFFIXES: Readonly<Record<string, string>> = {
+  'lamport-clocks': 'events',
+  'vector-clocks': 'events',
+  'byzantine-generals': 'rounds',
 }
 
 export const getSandboxScenarioId = (slug: string, size: number, topology?: AlgorithmSandboxTopology): string =>
-  [slug, size, movedSandboxes[slug]?.suffix ?? topology].filter((part) => part !== undefined).join('-')
+  [slug, size, ID_SUFFIXES[slug] ?? topology].filter((part) => part !== undefined).join('-')
 
 /** Loads the sandbox that `id` names, or returns `undefined`. A slug alone names the default cluster. */
 export async function loadSandboxScenario(
@@ -45,18 +42,9 @@ export async function loadSandboxScenario(
 ): Promise<Scenario | undefined> {
   const [, slug = '', sizeText, suffix, from] = /^([a-z-]+?)(?:-(\d+)(?:-([a-z]+))?|-from-(\w\d+))?$/.exec(id) ?? []
   if (!sandboxSlugs.includes(slug)) return undefined
-  const moved = movedSandboxes[slug]
-  if (from !== undefined)
-    return convertToSandbox(await loadScenario(from), moved?.scenario === from.toUpperCase() ? moved.page : slug)
-  if (moved && sizeText !== undefined && suffix === undefined) {
-    if (slug === 'vector-clocks') return loadSandboxScenario(`${moved.page}-${sizeText}`, loadScenario)
-    const { sizes, setup } =
-      slug === 'lamport-clocks'
-        ? (await import('./legacy-lamport-sandbox.ts')).legacyLamportSandbox
-        : (await import('./generals-sandbox.ts')).legacyGeneralsSandbox
-    return sizes.includes(Number(sizeText)) ? createSandboxScenario(id, moved.page, setup(Number(sizeText))) : undefined
-  }
-  const shape = suffix === moved?.suffix ? undefined : suffix
+  if (from !== undefined) return convertToSandbox(await loadScenario(from), slug)
+  if (sizeText !== undefined && slug in ID_SUFFIXES && suffix !== ID_SUFFIXES[slug]) return undefined
+  const shape = slug in ID_SUFFIXES ? undefined : suffix
   const sandbox = await loadAlgorithmSandbox(slug)
   const size = sizeText === undefined ? sandbox.defaultSize : Number(sizeText)
   const topology = sandbox.topologies?.find((candidate) => shape === undefined || candidate === shape)

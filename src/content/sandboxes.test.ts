@@ -40,23 +40,6 @@ it('every sandbox plays as it did when its links were created', async () => {
   await expect(lines.join('')).toMatchFileSnapshot('sandboxes/golden/checksums.txt')
 })
 
-it.each([
-  ['lamport-clocks-3', 'last-write-wins', 'RC03'],
-  ['lamport-clocks-7', 'last-write-wins', 'SY4E'],
-  ['lamport-clocks-from-D6', 'last-write-wins', 'SCAP'],
-  ['vector-clocks-3', 'version-vectors', 'D53K'],
-  ['vector-clocks-5', 'version-vectors', 'S6QF'],
-  ['vector-clocks-from-D7', 'version-vectors', '31KM'],
-])('the earlier id %s opens the same run on the page %s', async (id, page, checksum) => {
-  const { plan, timeline } = (await openPlayer(id)).run()
-  expect([plan.protocol.id, plan.scenario.sandbox, timeline.checksum()]).toEqual(['register', page, checksum])
-})
-
-it('the earlier id byzantine-generals-4 opens the same run, with a single relay', async () => {
-  const { plan, timeline } = (await openPlayer('byzantine-generals-4')).run()
-  expect([plan.config['algorithm'], timeline.checksum()]).toEqual(['relay', 'WM8J'])
-})
-
 describe.each(sandboxSlugs)('the sandbox %s', (slug) => {
   it('runs without a violation at every size and topology', async () => {
     const { sizes, defaultSize, topologies = [undefined] } = await loadAlgorithmSandbox(slug)
@@ -107,9 +90,7 @@ describe.each(sandboxSlugs)('the sandbox %s', (slug) => {
     for (const id of algorithmCatalog.find((algorithm) => algorithm.slug === slug)?.scenarios ?? []) {
       const [original, sandbox] = await Promise.all([loadScenario(id), loadScenario(`${slug}-from-${id}`)])
       const { scenario } = createRunPlan(sandbox, await loadProtocolFor(sandbox))
-      // D6 runs on the register, so it needs the register's request buttons.
-      const page = id === 'D6' ? 'last-write-wins' : slug
-      expect(scenario).toMatchObject({ sandbox: page, script: [], nodes: original.nodes })
+      expect(scenario).toMatchObject({ sandbox: slug, script: [], nodes: original.nodes })
       expect([scenario.rulesOff, scenario.stops, scenario.lesson]).toEqual([undefined, undefined, undefined])
     }
   })

@@ -17,7 +17,7 @@ export const scenario: Scenario = {
     },
   ],
   model:
-    'Eli is the commander, and the others are his lieutenants. Each lieutenant waits for a message from every other general; in the paper, a missing message counts as “retreat”. A lie is modeled by altering a message in flight. The liar otherwise behaves like a loyal general, and the guarantees do not cover its decision.',
+    'Eli is the commander, and the others are his lieutenants. They run the oral messages algorithm OM(1): Eli sends his order in round 1, and the lieutenants relay it to each other in round 2. A round lasts 1 s, and a message takes 0.9 s. You can see who the traitor is, but the generals cannot. The guarantees do not cover a traitor’s decision.',
   card: {
     minutes: 7,
     needs: ['F1'],
@@ -25,21 +25,22 @@ export const scenario: Scenario = {
     topics: ['byzantine'],
   },
   protocol: 'generals',
+  knobs: { algorithm: 'oral', m: 1, roundMs: 1000 },
   nodes: [
     { id: 'n1', name: 'Eli', at: [0.5, 0.22] },
     { id: 'n2', name: 'Ana', at: [0.28, 0.64] },
     { id: 'n3', name: 'Ben', at: [0.72, 0.64] },
   ],
-  clients: [{ id: 'c1', name: 'King', at: [0.14, 0.22] }],
-  network: { delayMs: [1000, 1000], clientDelayMs: [100, 100] },
+  clients: 0,
+  network: { delayMs: [900, 900] },
   seed: 1,
-  endMs: 4000,
-  pace: 500,
-  workload: [{ atMs: 500, client: 'c1', op: 'attack', to: 'n1' }],
-  script: [{ atMs: 5, do: 'tamper', from: 'n3', to: 'n2', type: 'report', nth: 1, patch: { plan: 'retreat' } }],
+  endMs: 2500,
+  pace: 300,
+  workload: [{ atMs: 10, node: 'n1', op: 'orderAttack' }],
+  script: [{ atMs: 0, do: 'byzantine', node: 'n3', strategy: 'retreat' }],
   stops: [
     {
-      when: 2505,
+      when: 1855,
       say: 'The commander, Eli, has ordered Ana to attack. Ben’s message is about to reach her. It says that Eli ordered him to retreat.',
       ask: 'Ana has only these two messages. Can she tell who is lying?',
       options: [
@@ -52,45 +53,39 @@ export const scenario: Scenario = {
         'If Ben is lying, Ana gets these two messages. If Eli gave Ben a different order, she gets exactly the same two, so she cannot distinguish the cases. A node that sends false or conflicting messages has a Byzantine fault.',
     },
     {
-      when: { note: 'cannotTell' },
+      when: { note: 'findsNoMajority' },
       say: 'Ana has one “attack” and one “retreat”. The agreed default for a tie is to retreat. So Ana retreats although Eli is loyal, and he attacks without her.',
     },
   ],
   beats: [
-    { atMs: 600, say: 'Eli orders Ana and Ben to attack.' },
-    { atMs: 1600, say: 'Both receive “attack”, but Ben relays “retreat” to Ana.' },
-    { atMs: 2600, say: 'Ana’s two messages conflict, so she retreats. Eli attacks without her.', isBroken: true },
+    { atMs: 50, say: 'Eli orders Ana and Ben to attack.' },
+    { atMs: 1050, say: 'Both receive “attack”, but Ben relays “retreat” to Ana.' },
+    { atMs: 2050, say: 'Ana’s two messages conflict, so she retreats. Eli attacks without her.', isBroken: true },
   ],
   stakes: {
-    measure: 'astray',
-    now: [
-      'every lieutenant makes the same decision as Eli',
-      'one lieutenant does not follow Eli',
-      '{count} lieutenants do not follow Eli',
-    ],
+    measure: 'retreating',
+    now: ['no loyal lieutenant retreats', 'one loyal lieutenant retreats', '{count} loyal lieutenants retreat'],
   },
   lesson: {
     textbook: 'The Byzantine generals problem',
     principle:
       'Without signed messages, three nodes cannot tolerate one Byzantine node. Tolerating f Byzantine nodes requires at least 3f + 1 nodes.',
-    goal: 'Remove Ben’s lie. Then alter one other message so that Eli attacks and both lieutenants retreat.',
+    goal: 'Remove Ben’s fault, so that he is loyal. Then make another general the traitor, so that both lieutenants retreat.',
     reached: {
-      expect: [
-        { measure: 'astray', min: 2, missed: 'Lieutenants not following Eli: {came}.' },
-        { check: 'officers-agree', holds: true, missed: 'The two lieutenants made different decisions.' },
-      ],
-      faultsMax: 0,
-      may: { change: ['tamper'] },
+      expect: [{ measure: 'retreating', min: 2, missed: 'Loyal lieutenants that retreat: {came}.' }],
+      faultsMax: 1,
+      faultKinds: ['byzantine'],
+      may: { change: ['byzantine', 'send'] },
     },
     hint: 'Each lieutenant relays the order that they received. Whose lie would a loyal lieutenant pass on?',
-    solution: [{ atMs: 5, do: 'tamper', from: 'n1', to: 'n2', type: 'order', nth: 1, patch: { plan: 'retreat' } }],
+    solution: [{ atMs: 0, do: 'byzantine', node: 'n1', strategy: 'split' }],
     notes:
-      'Act out Ana’s situation with three people and two slips of paper, and let the class accuse someone. Then solve the exercise: now Eli lies, and Ben, who is loyal, holds the same two slips that Ana held before. That is the idea of the impossibility proof, although the paper warns against trusting such informal arguments. A different tie-breaking rule does not help: if lieutenants obey the commander on a tie, a lying commander can split them, as one variant shows. One more lieutenant does help: with four generals, one traitor cannot make the loyal ones disagree. In general, tolerating f traitors requires 3f + 1 generals or unforgeable signatures.',
+      'Act out Ana’s situation with three people and two slips of paper, and let the class accuse someone. Then solve the exercise with the strategy “Split the lieutenants”: now Eli lies and Ben is loyal, but Ana holds the same two slips as before. That is the idea of the impossibility proof, although the paper warns against trusting such informal arguments. Trusting the commander does not help: if the lieutenants simply obey him, as in OM(0), he can split them. One variant shows this. One more lieutenant does help: with four generals, one traitor cannot make the loyal ones disagree. In general, tolerating f traitors requires 3f + 1 generals or unforgeable signatures.',
   },
   expect: [
-    { check: 'order-obeyed', holds: false },
-    { measure: 'astray', min: 1, max: 1 },
-    { measure: 'wordsHeard', min: 4, max: 4 },
+    { check: 'commander-obeyed', holds: false },
+    { measure: 'retreating', min: 1, max: 1 },
+    { measure: 'messagesSent', min: 4, max: 4 },
   ],
   variants: [
     {
@@ -105,35 +100,39 @@ export const scenario: Scenario = {
         ],
         stops: [
           {
-            when: { note: 'follows', nth: 2 },
+            when: { note: 'followsMajority', nth: 2 },
             say: 'Ben tells Ana the same lie, but Chi correctly relays “attack”. The majority is two to one, so Ana attacks.',
           },
         ],
       },
       expect: [
-        { check: 'order-obeyed', holds: true },
-        { check: 'officers-agree', holds: true },
-        { measure: 'astray', max: 0 },
-        { measure: 'wordsHeard', min: 9, max: 9 },
+        { check: 'commander-obeyed', holds: true },
+        { check: 'lieutenants-agree', holds: true },
+        { measure: 'retreating', max: 0 },
+        { measure: 'messagesSent', min: 9, max: 9 },
       ],
-      price: { measure: 'wordsHeard', says: 'The fix needs one more lieutenant and 9 messages instead of 4.' },
+      price: { measure: 'messagesSent', says: 'The fix needs one more lieutenant and 9 messages instead of 4.' },
     },
     {
       id: 'two-tongues',
-      title: 'Lieutenants obey Eli on a tie, but Eli lies',
+      title: 'Lieutenants simply obey Eli, but Eli lies',
       patch: {
-        knobs: { tie: 'obey' },
-        script: [{ atMs: 5, do: 'tamper', from: 'n1', to: 'n2', type: 'order', nth: 1, patch: { plan: 'retreat' } }],
+        model:
+          'Eli is the commander, and the others are his lieutenants. They run OM(0), which has only one round: each lieutenant obeys the order that it receives from Eli.',
+        knobs: { m: 0 },
+        endMs: 1500,
+        script: [{ atMs: 0, do: 'byzantine', node: 'n1', strategy: 'split' }],
         stops: [
           {
-            when: { note: 'believes', nth: 2 },
-            say: 'Eli ordered Ana to retreat and Ben to attack. Each of them sees a tie and breaks it by obeying Eli, so two loyal lieutenants make different decisions.',
+            when: { note: 'usesOnlyValue', nth: 2 },
+            say: 'Eli ordered Ana to attack and Ben to retreat. Each of them obeys Eli without asking the other, so two loyal lieutenants make different decisions.',
           },
         ],
       },
       expect: [
-        { check: 'officers-agree', holds: false },
-        { measure: 'astray', min: 1, max: 1 },
+        { check: 'lieutenants-agree', holds: false },
+        { measure: 'attacking', min: 1, max: 1 },
+        { measure: 'retreating', min: 1, max: 1 },
       ],
     },
   ],

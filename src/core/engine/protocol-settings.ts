@@ -21,25 +21,7 @@ export type ProtocolKnob =
 interface KnobChoices {
   readonly choices: readonly string[]
   readonly choiceLabels?: DisplayNamesById
-  /** Set if `default` exists only so that old links replay unchanged. It is then not offered, and this replaces it. */
-  readonly defaultForNewRuns?: string
 }
-
-export const getOfferedKnobChoices = (knob: KnobChoices & { readonly default: string }): readonly string[] =>
-  knob.choices.filter((choice) => knob.defaultForNewRuns === undefined || choice !== knob.default)
-
-/** Returns the values that a new run must use in place of those in `values` that exist only for old links. */
-export const getDeprecatedKnobReplacements = (
-  knobs: Readonly<Record<string, ProtocolKnob>>,
-  values: Readonly<Record<string, unknown>>,
-): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    Object.entries(knobs).flatMap(([name, knob]) =>
-      knob.kind === 'choice' && knob.defaultForNewRuns && (values[name] ?? knob.default) === knob.default
-        ? [[name, knob.defaultForNewRuns]]
-        : [],
-    ),
-  )
 
 type KnobSpec<Kind, V, Extra> = Extra &
   SettingDependent & {

@@ -35,8 +35,8 @@ test.each<[string, string, readonly Intervention[], boolean | string]>([
     'No read quorum was guaranteed to overlap the write quorum of an acknowledged write.',
   ],
   ['G2 fixed', 'quorums-meet', [], true],
-  ['F11 fixed', 'order-obeyed', [], true],
-  ['F11 two-tongues', 'order-obeyed', [], 'n1 lied.'],
+  ['F11 fixed', 'commander-obeyed', [], true],
+  ['F11 two-tongues', 'commander-obeyed', [], 'The commander is faulty.'],
 ])('%s, %s: is vacuous only if its precondition was never met', async (name, check, interventions, expected) => {
   expect(await getVerdict(name, check, interventions)).toBe(expected)
 })

@@ -1,8 +1,6 @@
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { convertToSandbox, getSandboxScenarioId } from '../../content/sandbox-registry.ts'
+import { convertToSandbox } from '../../content/sandbox-registry.ts'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { getDeprecatedKnobReplacements } from '../../core/engine/protocol-settings.ts'
-import { getInitialServerIds } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { createPlayer, type Player } from '../../runtime/player/player.ts'
 import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
@@ -60,12 +58,7 @@ export async function switchSandboxCluster(player: Player, id: string): Promise<
 
 /** Opens the cluster of the shown scenario, which must be built in, in the sandbox of the algorithm `slug`. */
 export async function openScenarioInSandbox(player: Player, slug: string): Promise<Workspace> {
-  const { scenario, protocol, config, nodes } = player.run().plan
-  // The scenario runs a simplified algorithm, so the sandbox keeps only its size.
-  if (Object.keys(getDeprecatedKnobReplacements(protocol.knobs, config)).length > 0) {
-    const id = getSandboxScenarioId(slug, getInitialServerIds(nodes).length)
-    return openSandbox(await loadScenario(id).catch(() => loadScenario(slug)))
-  }
+  const { scenario } = player.run().plan
   const origin = convertToSandbox(await loadScenario(scenario.id), slug)
   return openSandbox(origin, { ...convertToSandbox(scenario, slug), endMs: origin.endMs })
 }

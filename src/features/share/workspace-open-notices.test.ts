@@ -50,3 +50,36 @@ test('a link whose disks name a deleted server opens with a notice, and can be s
   expect(await getNoticeText(link)).toMatch(/deleted servers: db, shop2\./)
   expect(await getNoticeText(await reshare(link))).toMatch(/deleted servers: db, shop2\./)
 })
+
+// These links were created while the generals had a mode with a single relay, which was their default.
+
+test.each([
+  ['byzantine-generals-4-rounds', '#AGj-A5GOKH4rdMPDcJhWpKpjYCoqMyb6OZ7y9opg'],
+  ['lamport-clocks-3-events', '#AF8av5FUfxE8HzjFbkvdK5xyrJqdvK992_Vg'],
+  ['vector-clocks-3-events', '#AFkUD5FH31OZYA7yzvdK5xyrJqdvK992_Ow'],
+  ['Q1', '#ABtf6SXZAiXC2'],
+  ['signed-messages-4 with the algorithm set to oral', '#AH5F25D8SwB8nxSHHFEfIcJmF8UWGmajJ83Yi7dXpQh7_Zw'],
+])('a link to %s replays the same run', async (_name, link) => {
+  expect(await getNoticeText(link)).toMatch(/^This run matches the shared run/)
+})
+
+test.each([
+  ['F11', '#ABywEppV1aQoRag'],
+  ['byzantine-generals-from-F11', '#AGlhr5GOKH4rdMPDcJhWpKpjYCivSAgMX7l7uQ-0'],
+])('a link to %s with the single relay says that the run differs', async (_name, link) => {
+  expect(await getNoticeText(link)).toMatch(/^This run differs from the one that was shared/)
+})
+
+test.each(['byzantine-generals-4', 'lamport-clocks-3', 'vector-clocks-3'])(
+  'a link to the deleted sandbox %s is rejected',
+  async (preset) => {
+    const link = encodeLinkFormatA({ base: { preset }, edits: {}, protocolVersion: 2, checksum: 'K7QX' })
+    await expect(openShareLinkAsWorkspace(link)).rejects.toThrow(`this version of Faultline does not have: "${preset}"`)
+  },
+)
+
+test('a link that sets the algorithm to the single relay is rejected', async () => {
+  const edits = { knobs: { algorithm: 'relay' } }
+  const link = encodeLinkFormatA({ base: { preset: 'Q1' }, edits, protocolVersion: 1, checksum: 'K7QX' })
+  await expect(openShareLinkAsWorkspace(link)).rejects.toThrow('In knobs.algorithm: found "relay"')
+})

@@ -1,4 +1,4 @@
-import { getOfferedKnobChoices, type ProtocolKnob } from '../../core/engine/protocol-settings.ts'
+import type { ProtocolKnob } from '../../core/engine/protocol-settings.ts'
 import { isRecord, ScenarioError } from '../../core/engine/scenario-errors.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
@@ -82,7 +82,7 @@ function knobParameters(name: string, knob: ProtocolKnob, plan: RunPlan): readon
   const current = last?.do === 'set' ? last.value : plan.config[name]
   const targetFor = (part: RangePart): ParameterTarget => ({ kind: 'knob', knob, part, isSetInScript })
   if (knob.kind === 'range') return rangeParameters(name, name, current as Range, knob, targetFor, toPatch)
-  const choices = knob.kind === 'choice' ? getOfferedKnobChoices(knob) : [false, true]
+  const choices = knob.kind === 'choice' ? knob.choices : [false, true]
   const domain = knob.kind === 'number' ? knobScale(knob, Number(current), plan) : choices
   const parameter = { id: name, target: targetFor('whole'), conflictKey: name, domain }
   return [{ ...parameter, current: current as SweepParameterValue, settingAt: identity, patchAt: toPatch }]

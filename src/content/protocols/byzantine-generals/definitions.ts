@@ -55,20 +55,16 @@ export function initByzantineGeneral({
   }
 }
 
-export const ONLY_ORAL_OR_SIGNED = { algorithm: ['oral', 'signed'] } as const
-
 export const generalsSpec = defineProtocolSpec({
   types: {} as { state: ByzantineGeneralState; messages: GeneralsOrderMessage },
   timers: ['round'],
   settings: {
     algorithm: {
       kind: 'choice',
-      choices: ['oral', 'signed', 'relay'],
-      choiceLabels: { oral: 'oral, OM(m)', signed: 'signed, SM(m)', relay: 'one relay, without rounds' },
-      default: 'relay',
-      defaultForNewRuns: 'oral',
+      choices: ['oral', 'signed'],
+      choiceLabels: { oral: 'oral, OM(m)', signed: 'signed, SM(m)' },
+      default: 'oral',
       isFixed: true,
-      only: ONLY_ORAL_OR_SIGNED,
       label: 'Messages',
     },
     m: {
@@ -78,7 +74,6 @@ export const generalsSpec = defineProtocolSpec({
       max: 3,
       step: 1,
       isFixed: true,
-      only: ONLY_ORAL_OR_SIGNED,
       label: 'Relay rounds, m',
       help: 'The algorithm takes m + 1 rounds and is designed for m traitors. With oral messages, it also needs more than 3m generals.',
     },
@@ -90,7 +85,6 @@ export const generalsSpec = defineProtocolSpec({
       step: 1,
       unit: 'ms',
       isFixed: true,
-      only: ONLY_ORAL_OR_SIGNED,
       label: 'Round length',
       help: 'Must be at least the longest message delay. An ORDER that arrives after its round is discarded.',
     },

@@ -47,12 +47,6 @@ defineFaultToleranceTests('SM(m) satisfies IC1 and IC2 with m traitors among any
   minAverages: { attackers: [0.3, ({ getMetric }) => getMetric('attacking')] },
 })
 
-defineFaultToleranceTests('the single relay satisfies IC1 and IC2 under loss, delays and crashes if no general lies', {
-  protocol,
-  overrides: () => ({ knobs: { algorithm: 'relay' }, untilMs: 500, network: { delayMs: [1, 10], lossPct: 2 } }),
-  minAverages: { 'orders and reports': [20, ({ getMetric }) => getMetric('wordsHeard')] },
-})
-
 describe('each safety rule is necessary', () => {
   test('if two of seven generals always say retreat', () => {
     const run = createGeneralsTestScenario(

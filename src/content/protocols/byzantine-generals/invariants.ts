@@ -1,9 +1,8 @@
 import type { Invariant, InvariantViolation, Metric, NodeId, RunStepReducer } from '../../../core/engine/protocol.ts'
 import { getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { ONLY_ORAL_OR_SIGNED, type ByzantineGeneralState, type GeneralsOrderMessage } from './definitions.ts'
+import type { ByzantineGeneralState, GeneralsOrderMessage } from './definitions.ts'
 import { countBattlePlans, type BattlePlan } from './oral-message-tree.ts'
-import { isSingleRelayState } from './single-relay/definitions.ts'
 
 /** The loyal generals and their decisions. A general is loyal unless it was made Byzantine or has crashed. */
 interface LoyalGenerals {
@@ -46,7 +45,6 @@ function describeUndecided(loyal: LoyalGenerals): InvariantViolation | undefined
 const checkLoyalGenerals = (
   findViolation: (loyal: LoyalGenerals) => InvariantViolation | undefined,
 ): Omit<Invariant<LoyalGenerals, ByzantineGeneralState>, 'id' | 'title'> => ({
-  only: ONLY_ORAL_OR_SIGNED,
   start: (nodes, config) => trackLoyalGenerals.start(nodes, config),
   step(previous, ...step) {
     const state = trackLoyalGenerals.step(previous, ...step)
@@ -105,7 +103,6 @@ const countLoyalDecisions = (id: string, plan: BattlePlan): Metric<LoyalGenerals
   id,
   title: `Loyal lieutenants that ${plan}`,
   unit: 'lieutenants',
-  only: ONLY_ORAL_OR_SIGNED,
   value: ({ lieutenants }) => lieutenants.filter(({ decision }) => decision === plan).length,
 })
 
@@ -114,7 +111,6 @@ const dissentingLieutenants: Metric<LoyalGenerals, ByzantineGeneralState> = {
   id: 'dissenting',
   title: 'Loyal lieutenants that disagree with the others',
   unit: 'lieutenants',
-  only: ONLY_ORAL_OR_SIGNED,
   value: ({ lieutenants }) =>
     Math.min(...Object.values(countBattlePlans(lieutenants.flatMap(({ decision }) => decision ?? [])))),
 }
@@ -134,7 +130,6 @@ const composedOrders = counterMetric<ByzantineGeneralState>({
   id: 'composedOrders',
   title: 'ORDERs sent by hand',
   unit: 'messages',
-  only: ONLY_ORAL_OR_SIGNED,
   step: (count, { type }, _before, _after, _config, effects = []) =>
     type === 'byzantineSend' ? count + effects.length : count,
 })
@@ -143,14 +138,11 @@ const lastRoundOrders = counterMetric<ByzantineGeneralState>({
   id: 'lastRoundOrders',
   title: 'ORDERs of the last round',
   unit: 'messages',
-  only: ONLY_ORAL_OR_SIGNED,
-  step: (count, _event, _before, { context }, { m }, effects = []) =>
-    isSingleRelayState(context)
-      ? count
-      : count +
-        getMessagesSentInStep<GeneralsOrderMessage>({ effects }, 'order').filter(
-          ({ message }) => message.path.length - 1 === m,
-        ).length,
+  step: (count, _event, _before, _after, { m }, effects = []) =>
+    count +
+    getMessagesSentInStep<GeneralsOrderMessage>({ effects }, 'order').filter(
+      ({ message }) => message.path.length - 1 === m,
+    ).length,
 })
 
 export const generalsMetrics = [

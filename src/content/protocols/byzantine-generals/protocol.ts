@@ -2,44 +2,17 @@ import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
 import type { SystemAssumptions, RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
 import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import {
   countOralMessagesByRound,
   generalsSpec,
   getGeneralsRoundSchedule,
   initByzantineGeneral,
-  ONLY_ORAL_OR_SIGNED,
 } from './definitions.ts'
-import type { GeneralsConfig, ByzantineGeneralState, GeneralsOrderMessage } from './definitions.ts'
+import type { GeneralsConfig } from './definitions.ts'
 import { generalsMetrics, interactiveConsistencyInvariants } from './invariants.ts'
 import * as rules from './rules.ts'
-import {
-  initSingleRelayGeneral,
-  isSingleRelayState,
-  ONLY_SINGLE_RELAY,
-  relayGeneralsSpec,
-} from './single-relay/definitions.ts'
-import type { SingleRelayMessage, SingleRelayState } from './single-relay/definitions.ts'
-import { relayGeneralsInvariants, relayGeneralsMetrics } from './single-relay/invariants.ts'
-import * as singleRelayRules from './single-relay/rules.ts'
-import { getSingleRelayVisuals, labelSingleRelayMessage, viewSingleRelayGeneral } from './single-relay/view.ts'
 import { traitorousGeneralCapabilities } from './traitor-capabilities.ts'
 import { getByzantineGeneralVisuals, labelGeneralsOrderMessage, viewByzantineGeneral } from './view.ts'
-
-/** A node has only one of the two states, but the statechart's type must admit the handlers of both. */
-type EitherState = ByzantineGeneralState & SingleRelayState
-type SingleRelayMessageOf<Type> = Extract<SingleRelayMessage, { readonly type: Type }>
-
-const spec = defineProtocolSpec({
-  ...generalsSpec.definitions,
-  types: {} as {
-    state: EitherState
-    messages: (GeneralsOrderMessage & SingleRelayMessageOf<'order'>) | SingleRelayMessageOf<'report'>
-  },
-  settings: { ...generalsSpec.definitions.settings, ...relayGeneralsSpec.definitions.settings },
-  sentences: { ...generalsSpec.definitions.sentences, ...relayGeneralsSpec.definitions.sentences },
-})
 
 const MAX_ORAL_MESSAGES = 20_000
 
@@ -58,37 +31,21 @@ function validateGeneralsSetup(
 }
 
 function getAssumptions({ algorithm, m, roundMs }: GeneralsConfig, n: number): SystemAssumptions {
-  // The single relay models a lie as an altered message.
-  if (algorithm === 'relay') return { tolerates: [...DEFAULT_TOLERATED_FAULTS, 'tamper'] }
   // By Lemma 1, OM(m) tolerates k ≤ m traitors if n > 2k + m. For k = m, that is the bound n > 3m.
   const maxFaulty = algorithm === 'signed' ? m : Math.max(0, Math.min(m, Math.floor((n - m - 1) / 2)))
   return { tolerates: ['byzantine', 'crash', 'restart'], reliable: true, maxDelayMs: roundMs, maxFaulty }
 }
 
-const getTypicalCluster = ({ algorithm }: GeneralsConfig): RandomWorkloadGenerator =>
-  algorithm === 'relay'
-    ? {
-        sizes: [3, 4, 7],
-        clients: 1,
-        createWorkload: ({ clients }, untilMs) =>
-          clients.flatMap((client) =>
-            ['attack', 'retreat'].map((op) => ({ client, op, poissonPerSecond: 10, untilMs })),
-          ),
-      }
-    : {
-        sizes: [4, 3, 5, 7],
-        clients: 0,
-        createWorkload: ({ servers }, _untilMs, { chance }) =>
-          servers
-            .slice(0, 1)
-            .map((node) => ({ atMs: 0, node, op: chance('attacks', 0.7) ? 'orderAttack' : 'orderRetreat' })),
-      }
+const getTypicalCluster = (): RandomWorkloadGenerator => ({
+  sizes: [4, 3, 5, 7],
+  clients: 0,
+  createWorkload: ({ servers }, _untilMs, { chance }) =>
+    servers.slice(0, 1).map((node) => ({ atMs: 0, node, op: chance('attacks', 0.7) ? 'orderAttack' : 'orderRetreat' })),
+})
 
-const CLIENT_OPERATION = { by: 'client', takes: [], only: ONLY_SINGLE_RELAY } as const
 const COMMANDER_OPERATION = {
   by: 'operator',
   takes: [],
-  only: ONLY_ORAL_OR_SIGNED,
   isOffered: ({ leaf, byzantine }: NodeState) => leaf.path.endsWith('.commander') && !byzantine,
 } as const
 
@@ -115,119 +72,92 @@ const sharedStates = {
  * The oral messages algorithm OM(m) and the signed messages algorithm SM(m) (Lamport, Shostak & Pease, "The Byzantine
  * Generals Problem", 1982).
  */
-export const protocol = defineProtocol(
-  spec,
-  { ...rules, ...singleRelayRules },
-  {
-    id: 'generals',
-    version: 1,
-    title: 'Byzantine generals',
-    idLabels: {
-      messages: { order: 'ORDER', report: 'relay' },
-      states: { oral: 'OM(m)', signed: 'SM(m)', officer: 'lieutenant' },
-    },
-    leaderTitle: null,
-    operations: [
-      { ...CLIENT_OPERATION, op: 'attack', label: 'Order an attack', template: 'order an attack' },
-      { ...CLIENT_OPERATION, op: 'retreat', label: 'Order a retreat', template: 'order a retreat' },
-      { ...COMMANDER_OPERATION, op: 'orderAttack', label: 'Order an attack', template: 'order an attack' },
-      { ...COMMANDER_OPERATION, op: 'orderRetreat', label: 'Order a retreat', template: 'order a retreat' },
-    ],
-    assumes: getAssumptions,
-    validateSetup: validateGeneralsSetup,
-    configWarnings: ({ algorithm, m }, n) =>
-      algorithm === 'oral' && n <= 3 * m
-        ? [`OM(${m}) needs at least ${3 * m + 1} generals to tolerate ${m === 1 ? 'one traitor' : `${m} traitors`}.`]
-        : algorithm === 'relay' && m !== 1
-          ? ['The single relay ignores m. Set “algorithm” to “oral” or “signed”.']
-          : [],
-    typicalCluster: getTypicalCluster,
-    rounds: (config) => (config.algorithm === 'relay' ? undefined : getGeneralsRoundSchedule(config)),
-    byzantine: traitorousGeneralCapabilities,
-    invariants: [...relayGeneralsInvariants, ...interactiveConsistencyInvariants],
-    metrics: [...relayGeneralsMetrics, ...generalsMetrics],
-    view: (node) => (isSingleRelayState(node.context) ? viewSingleRelayGeneral : viewByzantineGeneral)(node),
-    visuals: (node: NodeState<EitherState>) =>
-      (isSingleRelayState(node.context) ? getSingleRelayVisuals : getByzantineGeneralVisuals)(node),
-    label: (message) => ('path' in message ? labelGeneralsOrderMessage(message) : labelSingleRelayMessage(message)),
-    replicates: false,
-    start: (boot) =>
-      (boot.config.algorithm === 'relay'
-        ? initSingleRelayGeneral(boot as never)
-        : initByzantineGeneral(boot)) as EitherState,
-    chart: {
-      initial: 'booting',
-      states: {
-        booting: {
-          on: {
-            start: [
-              { guard: 'usesOralMessages', target: 'oral' },
-              { guard: 'usesSignedMessages', target: 'signed' },
-              { guard: 'isCommander', target: 'singleRelay.commander' },
-              { target: 'singleRelay' },
-            ],
-          },
+export const protocol = defineProtocol(generalsSpec, rules, {
+  id: 'generals',
+  version: 1,
+  title: 'Byzantine generals',
+  idLabels: {
+    messages: { order: 'ORDER' },
+    states: { oral: 'OM(m)', signed: 'SM(m)' },
+  },
+  leaderTitle: null,
+  operations: [
+    { ...COMMANDER_OPERATION, op: 'orderAttack', label: 'Order an attack', template: 'order an attack' },
+    { ...COMMANDER_OPERATION, op: 'orderRetreat', label: 'Order a retreat', template: 'order a retreat' },
+  ],
+  assumes: getAssumptions,
+  validateSetup: validateGeneralsSetup,
+  configWarnings: ({ algorithm, m }, n) =>
+    algorithm === 'oral' && n <= 3 * m
+      ? [`OM(${m}) needs at least ${3 * m + 1} generals to tolerate ${m === 1 ? 'one traitor' : `${m} traitors`}.`]
+      : [],
+  typicalCluster: getTypicalCluster,
+  rounds: getGeneralsRoundSchedule,
+  byzantine: traitorousGeneralCapabilities,
+  invariants: interactiveConsistencyInvariants,
+  metrics: generalsMetrics,
+  view: viewByzantineGeneral,
+  visuals: getByzantineGeneralVisuals,
+  label: (message) => (message.type === 'order' ? labelGeneralsOrderMessage(message) : undefined),
+  replicates: false,
+  start: initByzantineGeneral,
+  chart: {
+    initial: 'booting',
+    states: {
+      booting: {
+        on: {
+          start: [
+            { guard: 'usesOralMessages', target: 'oral' },
+            { guard: 'usesSignedMessages', target: 'signed' },
+          ],
         },
-        oral: {
-          initial: 'starting',
-          on: { op: { actions: 'ignoreBattleCommand' } },
-          states: {
-            ...sharedStates,
-            lieutenant: {
-              on: {
-                order: [
-                  discardIfMalformed,
-                  discardIfLate,
-                  { guard: 'hasOrderForRelayPath', actions: 'discardRepeatedOralOrder' },
-                  { actions: 'recordOralOrder' },
-                ],
-                roundTimeout: [
-                  {
-                    guard: 'isLastRelayRound',
-                    target: 'decided',
-                    actions: ['assumeRetreatForMissingOrders', 'decideByTreeMajority'],
-                  },
-                  { actions: ['assumeRetreatForMissingOrders', 'relayOralOrders', 'startNextGeneralsRound'] },
-                ],
-              },
+      },
+      oral: {
+        initial: 'starting',
+        on: { op: { actions: 'ignoreBattleCommand' } },
+        states: {
+          ...sharedStates,
+          lieutenant: {
+            on: {
+              order: [
+                discardIfMalformed,
+                discardIfLate,
+                { guard: 'hasOrderForRelayPath', actions: 'discardRepeatedOralOrder' },
+                { actions: 'recordOralOrder' },
+              ],
+              roundTimeout: [
+                {
+                  guard: 'isLastRelayRound',
+                  target: 'decided',
+                  actions: ['assumeRetreatForMissingOrders', 'decideByTreeMajority'],
+                },
+                { actions: ['assumeRetreatForMissingOrders', 'relayOralOrders', 'startNextGeneralsRound'] },
+              ],
             },
           },
         },
-        signed: {
-          initial: 'starting',
-          on: { op: { actions: 'ignoreBattleCommand' } },
-          states: {
-            ...sharedStates,
-            lieutenant: {
-              on: {
-                order: [
-                  discardIfMalformed,
-                  discardIfLate,
-                  { guard: 'hasSignedOrder', actions: 'ignoreKnownSignedOrder' },
-                  { actions: 'acceptSignedOrder' },
-                ],
-                roundTimeout: [
-                  { guard: 'isLastRelayRound', target: 'decided', actions: 'decideBySignedOrders' },
-                  { actions: ['relaySignedOrders', 'startNextGeneralsRound'] },
-                ],
-              },
-            },
-          },
-        },
-        singleRelay: {
-          initial: 'officer',
-          states: {
-            commander: { on: { request: { actions: 'sendOrderToLieutenants' } } },
-            officer: {
-              on: {
-                order: { actions: 'relayCommanderOrder' },
-                report: { actions: 'recordReceivedBattlePlan' },
-                request: { actions: 'redirectToCommandingGeneral' },
-              },
+      },
+      signed: {
+        initial: 'starting',
+        on: { op: { actions: 'ignoreBattleCommand' } },
+        states: {
+          ...sharedStates,
+          lieutenant: {
+            on: {
+              order: [
+                discardIfMalformed,
+                discardIfLate,
+                { guard: 'hasSignedOrder', actions: 'ignoreKnownSignedOrder' },
+                { actions: 'acceptSignedOrder' },
+              ],
+              roundTimeout: [
+                { guard: 'isLastRelayRound', target: 'decided', actions: 'decideBySignedOrders' },
+                { actions: ['relaySignedOrders', 'startNextGeneralsRound'] },
+              ],
             },
           },
         },
       },
     },
   },
-)
+})

@@ -18,12 +18,11 @@ import {
   type BattlePlan,
 } from './oral-message-tree.ts'
 import { hasSignedOrder, hasOrderForRelayPath, isLastRelayRound } from './rules.ts'
-import { relayGeneralsPseudocodeEvaluators, relayGeneralsPseudocodeText } from './single-relay/pseudocode.ts'
 
 /** Follows §3 and §4 of the paper. The recursion of OM(m) is unrolled into rounds, with the path in each message. */
 const text = `
 # Commander C
-in round 1, with the order v                     @ do:sendCommanderOrder eval:order only:algorithm=oral,signed
+in round 1, with the order v                     @ do:sendCommanderOrder eval:order
   send ORDER(C, v) to every lieutenant           @ only:algorithm=oral
   sign v; send v:C to every lieutenant           @ only:algorithm=signed
 
@@ -56,11 +55,11 @@ at the end of round r                            @ do:relaySignedOrders | do:dec
     otherwise retreat                            @ !note:obeysSigned
 
 ## Other events
-discard an ORDER that arrives after its round    @ note:discardsLate only:algorithm=oral,signed
-discard an ORDER unless its path leads from C to its sender   @ note:discardsMalformed only:algorithm=oral,signed
-before round 1, C can choose v; the default is attack   @ on:op only:algorithm=oral,signed
-start round 1 at the agreed time                 @ do:awaitFirstGeneralsRound | do:startNextGeneralsRound eval:isFirstRound routine only:algorithm=oral,signed
-after a crash, take no further part              @ do:abstainAsRestartedGeneral only:algorithm=oral,signed
+discard an ORDER that arrives after its round    @ note:discardsLate
+discard an ORDER unless its path leads from C to its sender   @ note:discardsMalformed
+before round 1, C can choose v; the default is attack   @ on:op
+start round 1 at the agreed time                 @ do:awaitFirstGeneralsRound | do:startNextGeneralsRound eval:isFirstRound routine
+after a crash, take no further part              @ do:abstainAsRestartedGeneral
 `
 
 type Step = PseudocodeHandledEvent<ByzantineGeneralState, GeneralsEventOf<'order'>>
@@ -104,13 +103,6 @@ const evaluators = {
 
 function describeModel({ algorithm, m, roundMs }: GeneralsConfig): ReturnType<Pseudocode['model']> {
   const links = 'reliable; the receiver knows the sender, but messages are not signed'
-  if (algorithm === 'relay') {
-    return {
-      timing: 'synchronous in the paper; here a lieutenant waits for a missing message forever',
-      links,
-      failures: 'Byzantine; OM(1) tolerates one traitor among n ≥ 4 generals',
-    }
-  }
   const timing = `synchronous; ${m === 0 ? 'one round' : `m + 1 = ${m + 1} rounds`} of ${roundMs} ms`
   const traitors = ['no traitor', 'one traitor'][m] ?? `${m} traitors`
   const among = algorithm === 'oral' && m > 0 ? ` among n ≥ ${3 * m + 1} generals` : ''
@@ -121,8 +113,4 @@ function describeModel({ algorithm, m, roundMs }: GeneralsConfig): ReturnType<Ps
   }
 }
 
-export const pseudocode: Pseudocode = {
-  model: describeModel,
-  text: text + relayGeneralsPseudocodeText,
-  evaluators: { ...evaluators, ...relayGeneralsPseudocodeEvaluators },
-}
+export const pseudocode: Pseudocode = { model: describeModel, text, evaluators }

@@ -13,8 +13,6 @@ import { countOralMessagesByRound, formatSignedOrder } from './definitions.ts'
 import type { GeneralsConfig, ByzantineGeneralState, GeneralsOrderMessage } from './definitions.ts'
 import { formatRelayPath, getVoteOfLieutenant, listOralTreeValues } from './oral-message-tree.ts'
 import type { BattlePlan, OralMessageTree, RelayPath } from './oral-message-tree.ts'
-import type { SingleRelayMessage } from './single-relay/definitions.ts'
-import { getSingleRelayStateTable } from './single-relay/state-tables.ts'
 
 type Input = StateTableInput<ByzantineGeneralState, GeneralsConfig>
 type General = NodeState<ByzantineGeneralState>
@@ -144,7 +142,7 @@ function getOrderTreeGraphs({ servers, selected, config }: Input): readonly Stat
 }
 
 function getMessageCost({ servers: { length: n }, config: { algorithm, m } }: Input): MessageComplexity | undefined {
-  if (algorithm === 'relay' || n < 2) return undefined
+  if (n < 2) return undefined
   const counts = countOralMessagesByRound(n, algorithm === 'signed' ? Math.min(m, 1) : m)
   const total = counts.reduce((sum, count) => sum + count)
   const formula = m === 0 ? 'n − 1' : algorithm === 'signed' ? '(n − 1)²' : counts.join(' + ')
@@ -159,28 +157,14 @@ function getMessageCost({ servers: { length: n }, config: { algorithm, m } }: In
   }
 }
 
-function getMessageFields(message: GeneralsOrderMessage | SingleRelayMessage): readonly MessageCardField[] | undefined {
-  if ('path' in message) {
-    const path = [message.path].flat()
-    return [
-      message.isSigned ? ['signatures', path.join(':')] : ['path', formatRelayPath(path)],
-      ['value', message.value],
-    ]
-  }
-  return 'plan' in message
-    ? [
-        ['v', message.plan],
-        ['order number', String(message.number)],
-      ]
-    : undefined
+function getMessageFields(message: GeneralsOrderMessage): readonly MessageCardField[] | undefined {
+  if (!('path' in message)) return undefined
+  const path = [message.path].flat()
+  return [message.isSigned ? ['signatures', path.join(':')] : ['path', formatRelayPath(path)], ['value', message.value]]
 }
 
 export const stateTables: StateTableDefinition = {
-  tables(input: Input) {
-    const { algorithm } = input.config
-    if (algorithm === 'relay') return [getSingleRelayStateTable(input as never)]
-    return [algorithm === 'signed' ? getOrderSetTable(input) : getVectorTable(input)]
-  },
+  tables: (input: Input) => [input.config.algorithm === 'signed' ? getOrderSetTable(input) : getVectorTable(input)],
   graphs: getOrderTreeGraphs,
   messageCost: getMessageCost,
   messageFields: getMessageFields,

@@ -6,11 +6,9 @@ import type {
   ByzantineStrategy,
 } from '../../../core/engine/byzantine-types.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { formatSignedOrder, ONLY_ORAL_OR_SIGNED } from './definitions.ts'
+import { formatSignedOrder } from './definitions.ts'
 import type { GeneralsConfig, ByzantineGeneralState, GeneralsOrderMessage, RelayedBattleOrder } from './definitions.ts'
 import { formatRelayPath, listRelayPaths, type BattlePlan, type RelayPath } from './oral-message-tree.ts'
-import { isSingleRelayState, type SingleRelayMessage } from './single-relay/definitions.ts'
-import { getSingleRelayTraitorForm } from './single-relay/traitor-message-form.ts'
 
 /** The signed orders that a traitor can quote, by their notation. It is empty with oral messages. */
 type KnownSignatures = Readonly<Record<string, RelayPath>>
@@ -55,7 +53,6 @@ function buildOrder(
 
 function getOrderForms(knowledge: Knowledge): readonly ForgeableMessageSpec[] {
   const { id, context } = knowledge.node
-  if (isSingleRelayState(context)) return [getSingleRelayTraitorForm(context)]
   const paths = new Map(listOwnPaths(knowledge).map((path) => [path.join(':'), path]))
   if (paths.size === 0) return []
   const choices = [...paths].map(([value, path]) => ({
@@ -87,7 +84,6 @@ const createLyingStrategy = (
 ): ByzantineStrategy<ByzantineGeneralState, KnownSignatures, GeneralsConfig> => ({
   label,
   help: `${help} If that needs a signature that it cannot forge, it sends nothing.`,
-  only: ONLY_ORAL_OR_SIGNED,
   getSends: (step) =>
     step.intended.flatMap((send) => {
       const { path, value: truth } = send.message as GeneralsOrderMessage
@@ -117,9 +113,8 @@ export const traitorousGeneralCapabilities: ByzantineCapabilities<
   start: ({ context }) => (context.isSigned ? context.signedOrders.reduce(learnSignatures, {}) : {}),
   observe: observeSignatures,
   getForms: getOrderForms,
-  partTypes: { order: { path: 'string', value: 'string', plan: 'string' }, report: { plan: 'string' } },
-  toParts: (message: GeneralsOrderMessage | SingleRelayMessage) =>
-    'path' in message ? { path: message.path.join(':'), value: message.value } : { plan: message.plan ?? 'retreat' },
+  partTypes: { order: { path: 'string', value: 'string' } },
+  toParts: ({ path, value }: GeneralsOrderMessage) => ({ path: path.join(':'), value }),
   strategies: {
     retreat: createLyingStrategy('Always say retreat', 'Puts “retreat” in every message.', () => 'retreat'),
     opposite: createLyingStrategy('Say the opposite', 'Inverts the value of every message.', (truth) =>

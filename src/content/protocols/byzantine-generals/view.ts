@@ -2,7 +2,8 @@ import type { MessageLabel, NodeRoleDisplay, NodeState } from '../../../core/eng
 import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import { formatSignedOrder, type ByzantineGeneralState, type GeneralsOrderMessage } from './definitions.ts'
 import { formatRelayPath } from './oral-message-tree.ts'
-import { BATTLE_DECISION_LABELS } from './single-relay/view.ts'
+
+const BATTLE_DECISION_LABELS = { attack: 'ATTACKS', retreat: 'RETREATS' } as const
 
 export function viewByzantineGeneral({ context, byzantine }: NodeState<ByzantineGeneralState>): NodeRoleDisplay {
   const { self, commander, decision, hasCrashed } = context

@@ -1,5 +1,4 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { getDeprecatedKnobReplacements } from '../../../core/engine/protocol-settings.ts'
 import { toScenarioProgramFields } from '../../../core/engine/user-program-types-and-errors.ts'
 import type { Scenario, ScenarioNodeSpec } from '../../../core/engine/scenario-schema.ts'
 import { expandNodeCounts, getServerKinds } from './node-spec-queries.ts'
@@ -41,8 +40,7 @@ type Knobs = NonNullable<Scenario['knobs']>
  * Creates a scenario with the protocol's typical cluster. The default is three servers (in different roles, if there
  * are several) and one idle client.
  */
-export function createStarterScenario(protocol: Protocol, overrides: Knobs = {}): Scenario {
-  const knobs = { ...overrides, ...getDeprecatedKnobReplacements(protocol.knobs, overrides) }
+export function createStarterScenario(protocol: Protocol, knobs: Knobs = {}): Scenario {
   const nodes = [0, 1, 2].map((i) => ({ id: `n${i + 1}`, ...getRoleField(protocol, i) }))
   return {
     v: 1,
@@ -71,14 +69,13 @@ export function switchScenarioProtocol(scenario: Scenario, protocol: Protocol): 
   const { nodes, clients } = expandNodeCounts(scenario)
   const { id, title, sandbox, network = {}, seed, endMs, pace } = scenario
   const links = network.links?.map((link) => omit(link, 'extraDelays'))
-  const starter = createStarterScenario(protocol)
   const typical = getTypicalCluster(
     protocol,
-    starter.knobs ?? {},
+    {},
     nodes.map((node) => omit(node, 'role', 'disk')),
   )
   return {
-    ...omit(starter, 'pace'),
+    ...omit(createStarterScenario(protocol), 'pace'),
     ...(id === CUSTOM_ID && { title }),
     ...(sandbox !== undefined && { sandbox: CUSTOM_SANDBOX_ID }),
     ...(pace !== undefined && { pace }),

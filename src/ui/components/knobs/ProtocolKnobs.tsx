@@ -1,11 +1,7 @@
 import { useId, useState, type ReactNode } from 'react'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import type { Config } from '../../../core/engine/protocol.ts'
-import {
-  getOfferedKnobChoices,
-  type ProtocolKnob,
-  type SwitchableSafetyRule,
-} from '../../../core/engine/protocol-settings.ts'
+import type { ProtocolKnob, SwitchableSafetyRule } from '../../../core/engine/protocol-settings.ts'
 import { translate } from '../../../lib/i18n.ts'
 import { strings } from './strings.ts'
 
@@ -57,7 +53,7 @@ function KnobInput({ id, knob, value, onChange }: KnobRowProps & { id: string })
           value={String(value)}
           onChange={(event) => onChange(event.target.value)}
         >
-          {getOfferedKnobChoices(knob).map((choice) => (
+          {knob.choices.map((choice) => (
             <option key={choice} value={choice}>
               {translate(knob.choiceLabels?.[choice] ?? choice)}
             </option>

@@ -40,7 +40,6 @@ const pinned: Readonly<Record<string, string>> = {
   'C8 1797798744': 'a guarantee was said to hold without mentioning a lost write',
   'I6 77100360': 'the oracle treated an undecidable guarantee as decided',
   'K2 770000003': 'empty responses were counted before they were delivered',
-  'F11/two-tongues 64115': 'lieutenants were said to disobey an order that was still in flight',
   'I6/ask-the-other 88108': 'late responses were reported as unchanged',
   'C5/fixed 770000031': 'naming six servers exceeded the word limit',
   'E5 31138': 'a long title exceeded the word limit; the oracle misread rolled-back rows',
@@ -55,7 +54,6 @@ const pinned: Readonly<Record<string, string>> = {
   'F3/five 700042': 'a response with a tampered outcome was reported as OK',
   'M7 1798520755': 'the oracle knew no liveness guarantees',
   'C1/patient 1798520935': 'the oracle read a lease’s tasks from a renamed field',
-  'F11/two-tongues 1798521391': 'the oracle counted a server that had not joined as a lieutenant',
 }
 
 defineMultiSeedTest('counterfactual narration agrees with the oracle under random edits', 5, checkSeed)

@@ -29,13 +29,6 @@ test('describes pages that never arrive as abandoned rather than late', async ()
   ])
 })
 
-test('counts lieutenants blocked by a cut link as not following the commander', async () => {
-  const cut = { atMs: 1200, do: 'cut', from: 'n2', to: 'n3' } as const
-  expect(await describeEffectAt('#AB0wpppV1nF1eyQ', cut, 4)).toEqual([
-    'So two lieutenants do not follow Eli instead of one.',
-  ])
-})
-
 test('reports that both runs have no leader after split votes', async () => {
   expect(await describeEffectAt('#AB77JM-QxEuP8MQ', { atMs: 1000, do: 'crash', node: 'n1' }, 2)).toEqual([
     'No node is the leader anyway: S2, S3 and S4 are competing candidates.',

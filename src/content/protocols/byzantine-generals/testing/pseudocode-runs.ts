@@ -6,13 +6,6 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'Q1', variant: 'fixed', untilMs: 300 },
   extraRuns: [
     {
-      network: { duplicatePct: 100 },
-      workload: [
-        { atMs: 100, op: 'attack', to: 'n2' },
-        { atMs: 500, op: 'retreat' },
-      ],
-    },
-    {
       ...createGeneralsTestScenario('oral', 4, 2),
       rulesOff: ['majority-at-every-level'],
       network: { duplicatePct: 100 },

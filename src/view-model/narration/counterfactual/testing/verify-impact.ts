@@ -114,15 +114,6 @@ const counters: Readonly<Record<string, Counter>> = {
     return count
   },
 
-  /** Counts the Byzantine generals whose decision differs from their commander's. */
-  astray: (run, at) => {
-    const [commander, ...officers] = run
-      .serversAt(at)
-      .filter(({ role }) => role !== 'newcomer')
-      .map((node) => run.plan.protocol.view(node).label)
-    return officers.filter((label) => label !== commander).length
-  },
-
   /** Counts the `recover` requests that returned something other than the server's current value. */
   olderGivenBack: (run, at) =>
     getSentResponses(run, at).filter(({ id, outcome, value, event }) => {
