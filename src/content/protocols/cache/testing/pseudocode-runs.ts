@@ -1,4 +1,4 @@
-import { crashAndRestart } from '../../testing/intervention-builders.ts'
+import { crashAndRestart, cutLinkAt } from '../../testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
 import { cacheReadTestOp as read, withCacheMode, cacheWriteTestOp as write } from './scenarios.ts'
 
@@ -24,7 +24,13 @@ const script = [
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: withCacheMode('leases', { workload, script }), untilMs: 2000 },
-  extraRuns: (['ttl', 'callbacks', 'leases', 'look-aside'] as const).map((mode) =>
-    withCacheMode(mode, { workload, script }),
-  ),
+  extraRuns: [
+    ...(['ttl', 'callbacks', 'leases', 'look-aside'] as const).map((mode) => withCacheMode(mode, { workload, script })),
+    withCacheMode('look-aside', {
+      workload: [write(0, 1, 3, 1)],
+      script: [cutLinkAt(0, 'n3', 'n1'), ...crashAndRestart(100, 'n3', 110)],
+    }),
+  ],
+  hiddenActions: ['start'],
+  hiddenFields: ['hasStarted'],
 }

@@ -1,5 +1,5 @@
 import type { Scenario, WorkloadOpSpec } from '../../../../core/engine/scenario-schema.ts'
-import type { CacheConfig } from '../definitions.ts'
+import type { Config } from '../spec.ts'
 
 /** A read of x by client `c<client>` at server `n<server>`. */
 export const cacheReadTestOp = (atMs: number, client: number, server: number): WorkloadOpSpec => ({
@@ -16,7 +16,7 @@ export const cacheWriteTestOp = (atMs: number, client: number, server: number, v
   value,
 })
 
-export const withCacheMode = (mode: CacheConfig['mode'], fields: Partial<Scenario>): Partial<Scenario> => ({
+export const withCacheMode = (mode: Config['mode'], fields: Partial<Scenario>): Partial<Scenario> => ({
   ...fields,
   knobs: { mode, ...fields.knobs },
 })

@@ -1,9 +1,10 @@
-import type { Micros, NodeBootInfo, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import type { Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
+import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 
 /** A client's write. The server recognizes a retry by `session` and `serial`. */
-export interface CacheWrite {
+export interface Write {
   readonly id: string
   readonly session: string
   readonly serial: number
@@ -12,54 +13,32 @@ export interface CacheWrite {
 }
 
 /** A key and the number of a request for it. Each cache and web server numbers its requests in ascending order. */
-interface Numbered {
+export interface Numbered {
   readonly key: string
   readonly seq: number
 }
 
 /** How long the receiver may cache a value, in ms. 0 means not at all, and null means until it is invalidated. */
-export type CacheLeaseDurationMs = number | null
+export type Term = number | null
 
-export type CacheMessage =
-  | (Numbered & { readonly type: 'read' })
-  | (Numbered & { readonly type: 'invalidate' })
-  | (Numbered & { readonly type: 'ack' })
-  | (Numbered & { readonly type: 'get' })
-  | (Numbered & { readonly type: 'wait' })
-  | (Numbered & { readonly type: 'value'; readonly value: Value; readonly termMs: CacheLeaseDurationMs })
-  | (Numbered & CacheWrite & { readonly type: 'write' })
-  /** `isObsolete` means that the client has written again since, so the server cannot tell the outcome. */
-  | (Numbered & { readonly type: 'written'; readonly termMs: CacheLeaseDurationMs; readonly isObsolete: boolean })
-  | (Numbered & { readonly type: 'hit'; readonly value: Value })
-  | (Numbered & { readonly type: 'miss'; readonly token: number | null })
-  | { readonly type: 'set'; readonly key: string; readonly value: Value; readonly token: number | null }
-  | (Numbered & { readonly type: 'delete'; readonly id: string })
+export interface Entry {
+  readonly key: string
+  readonly value: Value
+}
 
 /** A cache that has a lease or a callback for a key. `seq` is the number of its latest request that got one. */
-export interface CacheLeaseHolder extends Numbered {
+export interface Holder extends Numbered {
   readonly cache: NodeId
   /** The end of the lease, including the drift margin. Null for a callback. */
   readonly expiresAt: Micros | null
   readonly invalidatedAt: Micros | null
 }
 
-export interface WaitingCacheWrite extends CacheWrite {
-  readonly from: NodeId
-  /** Null if a client sent the write directly. */
-  readonly seq: number | null
-}
-
-export interface CachedCopy {
-  readonly key: string
-  readonly value: Value
-  readonly expiresAt: Micros | null
-}
-
 /** A client's request that a cache or a web server is working on. */
-export interface PendingCacheRequest extends Numbered {
+export interface PendingRequest extends Numbered {
   readonly client: NodeId
   readonly id: string
-  readonly write: CacheWrite | null
+  readonly write: Write | null
   /** The type of the last message that was sent for the request, or `wait` between two GETs. */
   readonly phase: 'read' | 'write' | 'get' | 'wait' | 'delete'
   readonly sentAt: Micros
@@ -70,73 +49,70 @@ export interface PendingCacheRequest extends Numbered {
   readonly token: number | null
 }
 
-interface CacheDisk {
-  readonly data: readonly Pick<CacheWrite, 'id' | 'key' | 'value'>[]
+export interface Disk {
+  readonly data: readonly Pick<Write, 'id' | 'key' | 'value'>[]
   /** The serial number of the last stored write of each client session. */
   readonly lastSerials: Readonly<Record<string, number>>
-  readonly callbacks: readonly CacheLeaseHolder[]
+  readonly callbacks: readonly Holder[]
   /** The longest term of any lease that the server has granted. */
   readonly maxTermMs: number
   /** A web server's writes whose DELETE has not been acknowledged yet. */
-  readonly unfinished: readonly PendingCacheRequest[]
+  readonly unfinished: readonly PendingRequest[]
 }
 
-type CacheRole = 'server' | 'cache' | 'database' | 'lookAsideCache' | 'webServer'
+export const EMPTY_DISK: Disk = { data: [], lastSerials: {}, callbacks: [], maxTermMs: 0, unfinished: [] }
 
-export interface CacheNodeState {
-  readonly self: NodeId
-  readonly members: readonly NodeId[]
-  readonly mode: 'ttl' | 'callbacks' | 'leases' | 'look-aside'
-  readonly role: CacheRole
-  readonly disk: CacheDisk
-  readonly holders: readonly CacheLeaseHolder[]
-  readonly waiting: readonly WaitingCacheWrite[]
-  readonly recoversAt: Micros
-  readonly queries: readonly (Numbered & { readonly from: NodeId; readonly value: Value; readonly dueAt: Micros })[]
-  readonly copies: readonly CachedCopy[]
-  readonly tokens: readonly { readonly key: string; readonly token: number; readonly issuedAt: Micros }[]
-  readonly requests: readonly PendingCacheRequest[]
-  /** The last request number or fill token. It is never reused, as if it included the time of the last boot. */
-  readonly counter: number
+export const getStoredValue = ({ data }: Disk, key: string): Value =>
+  data.find((item) => item.key === key)?.value ?? null
+
+export const withoutKey = <Item extends { readonly key: string }>(items: readonly Item[], key: string): Item[] =>
+  items.filter((item) => item.key !== key)
+
+export const getKey = ({ key = 'x' }: ClientRequestMessage): string => key
+
+export function toWrite(request: ClientRequestMessage): Write {
+  const { id, session, serial, value = null } = request
+  return { id, session, serial, key: getKey(request), value }
 }
 
-const getRole = (index: number, mode: CacheNodeState['mode']): CacheRole =>
-  mode === 'look-aside'
-    ? ((['database', 'lookAsideCache'] as const)[index] ?? 'webServer')
-    : index === 0
-      ? 'server'
-      : 'cache'
+export const formatValue = (value: Value): string => (Array.isArray(value) ? JSON.stringify(value) : String(value))
 
-export function initCacheNode({ self, members, config, ...boot }: NodeBootInfo<CacheConfig>): CacheNodeState {
-  const empty: CacheDisk = { data: [], lastSerials: {}, callbacks: [], maxTermMs: 0, unfinished: [] }
-  const disk = (boot.disk as CacheDisk | undefined) ?? empty
-  return {
-    self,
-    members,
-    mode: config.mode,
-    role: getRole(members.indexOf(self), config.mode),
-    disk,
-    holders: disk.callbacks.map((holder) => ({ ...holder, invalidatedAt: null })),
-    waiting: [],
-    recoversAt: 0,
-    queries: [],
-    copies: [],
-    tokens: [],
-    requests: [],
-    counter: (boot.previousContext as CacheNodeState | undefined)?.counter ?? 0,
-  }
-}
+export const formatEntry = ({ key, value }: Entry): string => `${key} = ${formatValue(value)}`
 
-export const formatCacheValue = (value: Value): string => (Array.isArray(value) ? JSON.stringify(value) : String(value))
+export const formatDuration = (ms: number): string =>
+  ms >= 1000 ? `${Number((ms / 1000).toFixed(2))} s` : `${Math.round(ms)} ms`
 
-export const getOriginServerValue = ({ disk }: CacheNodeState, key: string): Value =>
-  disk.data.find((item) => item.key === key)?.value ?? null
+const formatToken = (token: number | null): string => (token === null ? '' : `, token ${token}`)
+
+/** Returns the values for a note about an entry. */
+export const describeEntry = ({ key, value }: Entry) => ({ key, value: formatValue(value) })
 
 const duration = { kind: 'number', max: 3_600_000, unit: 'ms' } as const
 const GRAY_AND_CHERITON = 'Gray & Cheriton 1989, Leases'
 
-export const cacheSpec = defineProtocolSpec({
-  types: {} as { state: CacheNodeState; messages: CacheMessage },
+export const spec = defineSpec({
+  messages: {
+    read: message<Numbered>('READ', ({ key }) => `READ ${key}`),
+    value: message<Numbered & { value: Value; termMs: Term }>(
+      'VALUE',
+      ({ termMs, ...entry }) => `VALUE ${formatEntry(entry)}${termMs ? `, ${formatDuration(termMs)}` : ''}`,
+    ),
+    write: message<Numbered & Write>('WRITE', (write) => ({
+      text: `WRITE ${formatEntry(write)}`,
+      routine: false,
+      carries: [write.id],
+    })),
+    /** `isObsolete` means that the client has written again since, so the server cannot tell the outcome. */
+    written: message<Numbered & { termMs: Term; isObsolete: boolean }>('WRITE-OK', () => 'WRITE-OK'),
+    invalidate: message<Numbered>('INVALIDATE', ({ key }) => `INVALIDATE ${key}`),
+    ack: message<Numbered>('ACK', () => 'ACK'),
+    get: message<Numbered>('GET', ({ key }) => `GET ${key}`),
+    hit: message<Numbered & Entry>('HIT', (entry) => `HIT ${formatEntry(entry)}`),
+    miss: message<Numbered & { token: number | null }>('MISS', ({ token }) => `MISS${formatToken(token)}`),
+    wait: message<Numbered>('WAIT', () => 'WAIT'),
+    set: message<Entry & { token: number | null }>('SET', (set) => `SET ${formatEntry(set)}${formatToken(set.token)}`),
+    delete: message<Numbered & { id: string }>('DELETE', ({ key }) => `DELETE ${key}`),
+  },
   timers: ['expiry', 'recovery', 'retry', 'query'],
   settings: {
     mode: {
@@ -260,7 +236,24 @@ export const cacheSpec = defineProtocolSpec({
   },
 })
 
-export type CacheConfig = ProtocolConfigOf<typeof cacheSpec>
-export type CacheEvent = ProtocolEventOf<typeof cacheSpec>
-export type CacheEventOf<Type extends CacheEvent['type']> = Extract<CacheEvent, { readonly type: Type }>
-export type CacheHandlerResult = HandlerResult<CacheNodeState>
+export type Config = ConfigOf<typeof spec>
+export type Message = MessageOf<typeof spec>
+export type On<Type> = EventOf<typeof spec, Type>
+
+/** What the nodes of all roles share. */
+export class CachingNode extends ProtocolNode<typeof spec> {
+  isWrite({ message: { op } }: On<'request'>) {
+    return op === 'write'
+  }
+
+  protected respond(client: NodeId, id: string, value?: Value) {
+    this.send(client, { type: 'response', id, outcome: 'ok', ...(value !== undefined && { value }) })
+  }
+
+  /** Sets a timer to the earliest deadline, or stops it if there is none. */
+  protected setTimerToEarliest(timer: (typeof spec.timers)[number], deadlines: readonly (Micros | null)[]) {
+    const earliest = Math.min(...deadlines.map((deadline) => deadline ?? Infinity))
+    if (earliest === Infinity) this.stopTimer(timer)
+    else this.startTimerUntil(timer, earliest)
+  }
+}
