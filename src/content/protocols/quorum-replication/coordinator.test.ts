@@ -4,7 +4,7 @@ import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
-import type { QuorumNodeState } from './definitions.ts'
+import type { State } from './coordinator.ts'
 import { protocol } from './protocol.ts'
 import { runQuorumScenario } from './testing/harness.ts'
 
@@ -70,7 +70,7 @@ describe('versions (Lynch & Shvartsman 1997)', () => {
       knobs: { clientTimeoutMs: 100 },
     })
     expect(run.outcomes()).toEqual(['ok@44', 'unknown@100', 'ok@44', 'ok 3@24'])
-    const by = ['n1', 'n2'].map((id) => (run.node(id).state.context as QuorumNodeState).disk?.copies['x']?.version.by)
+    const by = ['n1', 'n2'].map((id) => (run.node(id).state.context as State).disk?.copies['x']?.version.by)
     expect(by).toEqual(['n1#260000', 'n1#260000'])
   })
 })

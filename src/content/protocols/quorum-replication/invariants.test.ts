@@ -1,19 +1,18 @@
 import { expect, test } from 'vitest'
 import type { HandledNodeEvent, NodeState } from '../../../core/engine/protocol.ts'
-import { quorumInvariants } from './invariants.ts'
-import { initQuorumServer, type QuorumNodeState } from './definitions.ts'
+import { invariants } from './invariants.ts'
+import type { State } from './coordinator.ts'
 
 /** No safety rule can be disabled to violate `one-write-per-version`, so these tests build the states by hand. */
 
-function server(id: string, op?: string, number = 1): NodeState<QuorumNodeState> {
-  const boot = { self: id, members: ['n1', 'n2'], clients: [], config: undefined as never }
+function server(id: string, op?: string, number = 1): NodeState<State> {
   const copies = op === undefined ? {} : { x: { version: { number, by: 'n1#0' }, value: 1, op } }
-  const context = initQuorumServer({ ...boot, run: { seed: 1 }, disk: { copies, hints: {}, lastSerials: {} } })
+  const context = { disk: { copies, hints: {}, lastSerials: {} } } as State
   return { id, role: 'server', up: 'up', leaf: { path: 'serving.replica' } as NodeState['leaf'], context }
 }
 
-function violationOf(...servers: readonly NodeState<QuorumNodeState>[]) {
-  const invariant = quorumInvariants.find(({ id }) => id === 'one-write-per-version')
+function violationOf(...servers: readonly NodeState<State>[]) {
+  const invariant = invariants.find(({ id }) => id === 'one-write-per-version')
   if (!invariant) throw new RangeError('no such invariant')
   let state = invariant.start([], undefined as never) as never
   for (const after of servers) {

@@ -1,21 +1,27 @@
-import type {
-  HandledNodeEvent,
-  Invariant,
-  NodeId,
-  NodeState,
-  InvariantViolation,
-} from '../../../core/engine/protocol.ts'
+import {
+  chunkedListPush,
+  chunkedListSlice,
+  emptyChunkedList,
+  type ChunkedList,
+} from '../../../core/engine/chunked-list.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
+import type { HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import { hashId } from '../../../core/engine/random.ts'
+import { pausedTimeMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
 import { omit } from '../../../lib/omit.ts'
-import type { CompletedQuorumOp, QuorumNodeState } from './definitions.ts'
-import { isNewerVersionTag, type VersionTag } from './versioned-values.ts'
+import type { CompletedOp, State, Task } from './coordinator.ts'
+import type { Message } from './spec.ts'
+import { isNewer, type VersionTag } from './versioned-values.ts'
 
-type QuorumNode = NodeState<QuorumNodeState>
+type Node = NodeState<State>
 
-export const getNewlyCompletedQuorumOps = (before: QuorumNode, after: QuorumNode): readonly CompletedQuorumOp[] =>
+const getNewlyCompleted = (before: Node, after: Node): readonly CompletedOp[] =>
   after.context.completed === before.context.completed ? [] : after.context.completed
 
-const monotonicVersions: Invariant<null, QuorumNodeState> = {
+// Invariants
+
+const monotonicVersions: Invariant<null, State> = {
   id: 'versions-never-go-back',
   title: 'Monotonic versions: a replica’s version never decreases',
   start: () => null,
@@ -25,7 +31,7 @@ const monotonicVersions: Invariant<null, QuorumNodeState> = {
     if (!old || old === current || type === 'wipe') return { state }
     for (const [key, { version, value }] of Object.entries(old)) {
       const copy = current?.[key]
-      if (copy && !isNewerVersionTag(version, copy.version)) continue
+      if (copy && !isNewer(version, copy.version)) continue
       const entry = `${key} = ${String(value)}`
       const why =
         type === 'crash'
@@ -49,7 +55,7 @@ type WriteIndex = readonly (readonly FirstHolder[])[]
 
 const BUCKETS = 64
 
-const oneWritePerVersion: Invariant<WriteIndex, QuorumNodeState> = {
+const oneWritePerVersion: Invariant<WriteIndex, State> = {
   id: 'one-write-per-version',
   title: 'Unique versions: no two writes share a version',
   start: () => Array.from({ length: BUCKETS }, () => []),
@@ -94,7 +100,7 @@ interface OverlapState {
  * Quorum intersection (Gifford 1979): a write to `w` replicas and a later read of `r` overlap if r + w > N. Uses the
  * replicas that actually replied, not the configured R and W.
  */
-const quorumsOverlap: Invariant<OverlapState, QuorumNodeState> = {
+const quorumsOverlap: Invariant<OverlapState, State> = {
   id: 'quorums-meet',
   title: 'Quorum intersection: if R + W > N, a read sees every acknowledged write',
   start: (nodes) => ({
@@ -105,13 +111,11 @@ const quorumsOverlap: Invariant<OverlapState, QuorumNodeState> = {
   }),
   step(state, event, before, after) {
     // Skip a client's record of a delegated operation, which lists no replicas.
-    const completed = getNewlyCompletedQuorumOps(before, after).filter(
-      ({ readFrom, acks }) => readFrom.length + acks.length > 0,
-    )
+    const completed = getNewlyCompleted(before, after).filter(({ readFrom, acks }) => readFrom.length + acks.length > 0)
     const tracked = trackNewReads(state, before, after)
     if (completed.length === 0) return { state: tracked }
     const missed = completed.find((op) =>
-      getRequiredVersions(state, op).some((required) => isNewerVersionTag(required, op.version ?? undefined)),
+      getRequiredVersions(state, op).some((required) => isNewer(required, op.version ?? undefined)),
     )
     const isTested = state.isTested || completed.some((op) => getRequiredVersions(state, op).length > 0)
     const ackedAtStart = omit(tracked.ackedAtStart, ...completed.map(({ id }) => id))
@@ -122,7 +126,7 @@ const quorumsOverlap: Invariant<OverlapState, QuorumNodeState> = {
     isTested ? undefined : 'No read quorum was guaranteed to overlap the write quorum of an acknowledged write.',
 }
 
-function trackNewReads(state: OverlapState, before: QuorumNode, after: QuorumNode): OverlapState {
+function trackNewReads(state: OverlapState, before: Node, after: Node): OverlapState {
   const [old, current] = [before.context.tasks, after.context.tasks]
   if (old === current) return state
   const fresh = Object.values(current).filter(
@@ -136,7 +140,7 @@ function trackNewReads(state: OverlapState, before: QuorumNode, after: QuorumNod
 /** Returns the versions that a read must see: those whose write quorum is large enough to overlap its read quorum. */
 function getRequiredVersions(
   { replicas, acknowledged, ackedAtStart }: OverlapState,
-  { id, op, key, outcome, readFrom }: CompletedQuorumOp,
+  { id, op, key, outcome, readFrom }: CompletedOp,
 ): readonly VersionTag[] {
   if (op !== 'read' || outcome !== 'ok') return []
   const minVersions = (ackedAtStart[id] ?? acknowledged)[key] ?? []
@@ -145,20 +149,205 @@ function getRequiredVersions(
   )
 }
 
-function recordAck(state: OverlapState, { key, outcome, version, acks }: CompletedQuorumOp): OverlapState {
+function recordAck(state: OverlapState, { key, outcome, version, acks }: CompletedOp): OverlapState {
   if (outcome !== 'ok' || version === null || acks.length === 0) return state
   const known = state.acknowledged[key] ?? []
   const minVersions = Array.from({ length: Math.max(known.length, acks.length + 1) }, (_, copies) => {
     const floor = known[copies]
-    return copies === acks.length && isNewerVersionTag(version, floor) ? version : floor
+    return copies === acks.length && isNewer(version, floor) ? version : floor
   })
   return { ...state, acknowledged: { ...state.acknowledged, [key]: minVersions } }
 }
 
-const toViolation = ({ key, readFrom }: CompletedQuorumOp, { node }: HandledNodeEvent) => ({
+const toViolation = ({ key, readFrom }: CompletedOp, { node }: HandledNodeEvent) => ({
   why: `${node} read ${key} from ${[...new Set(readFrom)].join(', ')} and missed an acknowledged write, although the response counts satisfied R + W > N.`,
   nodes: [...new Set([node, ...readFrom])],
   entries: [key],
 })
 
-export const quorumInvariants = [monotonicVersions, oneWritePerVersion, quorumsOverlap]
+export const invariants = [monotonicVersions, oneWritePerVersion, quorumsOverlap]
+
+// Metrics
+
+interface ClientStep {
+  readonly event: HandledNodeEvent
+  readonly client: NodeId
+  readonly started: readonly Task[]
+  readonly completed: readonly CompletedOp[]
+}
+
+/** Creates a metric over the operations that start and complete at clients, regardless of the coordinator. */
+const clientMetric = <S>(
+  id: string,
+  title: string,
+  unit: string,
+  start: S,
+  step: (state: S, step: ClientStep) => S,
+  value: (state: S) => number | null,
+): Metric<S, State> => ({
+  id,
+  title,
+  unit,
+  start: () => start,
+  step(state, event, before, after) {
+    if (after.role !== 'client' || before.context === after.context) return state
+    const completed = getNewlyCompleted(before, after)
+    const started = event.type === 'op' ? getStartedTasks(before, after) : []
+    return started.length + completed.length === 0
+      ? state
+      : step(state, { event, client: after.id, started, completed })
+  },
+  value,
+})
+
+const getStartedTasks = (before: Node, after: Node): readonly Task[] =>
+  Object.values(after.context.tasks).filter(({ id }) => !(id in before.context.tasks))
+
+const isSuccessfulRead = ({ op, outcome }: CompletedOp): boolean => op === 'read' && outcome === 'ok'
+
+interface Latencies {
+  readonly startedAt: Readonly<Record<NodeId, Micros>>
+  readonly latencies: ChunkedList<Micros>
+}
+
+const readLatencyMs = clientMetric<Latencies>(
+  'readLatencyMs',
+  'Read latency',
+  'ms',
+  { startedAt: {}, latencies: emptyChunkedList() },
+  ({ startedAt, latencies }, { event: { at }, client, started, completed }) => ({
+    startedAt: started.length > 0 ? { ...startedAt, [client]: at } : startedAt,
+    latencies: completed.some(isSuccessfulRead)
+      ? chunkedListPush(latencies, at - (startedAt[client] ?? at))
+      : latencies,
+  }),
+  ({ latencies }) => medianMs(chunkedListSlice(latencies)),
+)
+
+function medianMs(latencies: readonly Micros[]): number | null {
+  const sorted = latencies.toSorted((a, b) => a - b)
+  const [lower, upper] = [sorted[Math.ceil(latencies.length / 2) - 1], sorted[Math.floor(latencies.length / 2)]]
+  return lower === undefined || upper === undefined ? null : microsToMs((lower + upper) / 2)
+}
+
+interface AckedState {
+  readonly acknowledged: Readonly<Record<string, VersionTag>>
+  /** For each key, a version that wrongly survived a later write, because that write got a lower number. */
+  readonly replaced: Readonly<Record<string, VersionTag>>
+}
+
+interface Freshness extends AckedState {
+  /** The acknowledged writes at the start of each client's current operation. */
+  readonly ackedAtCall: Readonly<Record<NodeId, AckedState>>
+  readonly stale: number
+}
+
+const NONE_ACKED: AckedState = { acknowledged: {}, replaced: {} }
+
+const toAckedState = ({ acknowledged, replaced }: AckedState): AckedState => ({ acknowledged, replaced })
+
+/** The number of reads that missed a write that was acknowledged before they started. */
+export const staleReadCountMetric = clientMetric<Freshness>(
+  'staleReads',
+  'Stale reads',
+  'reads',
+  { ...NONE_ACKED, ackedAtCall: {}, stale: 0 },
+  (state, { client, started, completed }) => {
+    const ackedAtCall = started.length > 0 ? { ...state.ackedAtCall, [client]: toAckedState(state) } : state.ackedAtCall
+    const before = ackedAtCall[client] ?? NONE_ACKED
+    return {
+      ...completed.reduce((known, op) => recordWrite(known, op, before), toAckedState(state)),
+      ackedAtCall,
+      stale: state.stale + completed.filter((op) => isSuccessfulRead(op) && isStaleRead(op, before)).length,
+    }
+  },
+  ({ stale }) => stale,
+)
+
+function isStaleRead({ key, version }: CompletedOp, { acknowledged, replaced }: AckedState): boolean {
+  const [floor, superseded] = [acknowledged[key], replaced[key]]
+  if (floor !== undefined && isNewer(floor, version ?? undefined)) return true
+  return superseded !== undefined && version !== null && !isNewer(version, superseded)
+}
+
+function recordWrite(known: AckedState, { op, key, outcome, version }: CompletedOp, before: AckedState): AckedState {
+  if (op === 'read' || outcome !== 'ok' || version === null) return known
+  const { acknowledged, replaced } = known
+  const floor = before.acknowledged[key]
+  return {
+    acknowledged: isNewer(version, acknowledged[key]) ? { ...acknowledged, [key]: version } : acknowledged,
+    replaced: floor !== undefined && isNewer(floor, version) ? { ...replaced, [key]: floor } : replaced,
+  }
+}
+
+/** The mean number of messages between coordinators and replicas per read, including read repair. */
+const messagesPerRead: Metric<{ readonly reads: number; readonly messages: number }, State> = {
+  id: 'messagesPerRead',
+  unit: 'messages',
+  start: () => ({ reads: 0, messages: 0 }),
+  step(traffic, { message, type }, before, after) {
+    if (isReadMessage(message as Message | undefined)) return { ...traffic, messages: traffic.messages + 1 }
+    if (type !== 'op' && type !== 'request') return traffic
+    const started = getStartedTasks(before, after).filter(({ op, phase }) => op === 'read' && phase !== 'delegated')
+    return started.length === 0 ? traffic : { ...traffic, reads: traffic.reads + started.length }
+  },
+  value: ({ reads, messages }) => (reads === 0 ? null : messages / reads),
+}
+
+function isReadMessage(message: Message | undefined): boolean {
+  if (message?.type === 'get' || message?.type === 'got') return message.op === 'read'
+  return (message?.type === 'put' || message?.type === 'kept') && message.why === 'repair'
+}
+
+type RequestCounts = Readonly<Record<NodeId, { readonly total: number; readonly ok: number }>>
+
+/** The lowest success rate of any client. CAP availability requires every live node to respond. */
+const minSuccessRate = clientMetric<RequestCounts>(
+  'leastAnsweredShare',
+  'Lowest success rate of any client',
+  'share',
+  {},
+  (counts, { client, completed }) => {
+    if (completed.length === 0) return counts
+    const known = counts[client] ?? { total: 0, ok: 0 }
+    const ok = completed.filter(({ outcome }) => outcome === 'ok').length
+    return { ...counts, [client]: { total: known.total + completed.length, ok: known.ok + ok } }
+  },
+  (counts) => {
+    const shares = Object.values(counts).map(({ total, ok }) => ok / total)
+    return shares.length === 0 ? null : Math.min(...shares)
+  },
+)
+
+/** The number of successful compare-and-sets, by the version that they replaced. */
+type Winners = Readonly<Record<string, number>>
+
+/** The highest number of compare-and-sets that replaced one version. More than one violates atomicity. */
+const casWinners: Metric<Winners, State> = {
+  id: 'casWinners',
+  title: 'Successful compare-and-sets on the same version',
+  unit: 'operations',
+  start: () => ({}),
+  step(winners, _event, before, after) {
+    return getNewlyCompleted(before, after).filter(isSuccessfulCas).reduce(countWinner, winners)
+  },
+  value: (winners) => Math.max(0, ...Object.values(winners)),
+}
+
+/** Returns true for a successful compare-and-set, but only on the node that coordinated it. */
+const isSuccessfulCas = ({ op, outcome, value, acks }: CompletedOp): boolean =>
+  op === 'cas' && outcome === 'ok' && value === true && acks.length > 0
+
+function countWinner(winners: Winners, { key, replaced }: CompletedOp): Winners {
+  const version = `${key} ${replaced?.number ?? 0} ${replaced?.by ?? ''}`
+  return { ...winners, [version]: (winners[version] ?? 0) + 1 }
+}
+
+export const metrics = [
+  readLatencyMs,
+  staleReadCountMetric,
+  messagesPerRead,
+  minSuccessRate,
+  casWinners,
+  pausedTimeMetric('Total server pause time', ({ role }) => role !== 'client'),
+]

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { healAt, cutLinkAt } from '../testing/intervention-builders.ts'
-import type { QuorumNodeState } from './definitions.ts'
+import type { State } from './coordinator.ts'
 import { runQuorumScenario } from './testing/harness.ts'
 
 describe('list values', () => {
@@ -22,7 +22,7 @@ describe('list values', () => {
       script: [cutLinkAt(0, 'n1', 'n3'), healAt(300)],
     })
     const listsAt = (ms: number) =>
-      ['n1', 'n2', 'n3'].map((id) => (run.node(id, ms).state.context as QuorumNodeState).disk?.copies['guests']?.value)
+      ['n1', 'n2', 'n3'].map((id) => (run.node(id, ms).state.context as State).disk?.copies['guests']?.value)
     expect(listsAt(400)).toEqual([[1], [1], undefined])
     for (const list of listsAt(1000)) expect(list).toEqual([2, 1])
   })

@@ -1,71 +1,272 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
-import { defineNodeKind } from '../../../core/protocol-kit/define-node-kind.ts'
-import { quorumInvariants } from './invariants.ts'
-import { quorumMetrics } from './metrics.ts'
-import * as coordinator from './rules/coordinator.ts'
-import * as replicaRules from './rules/replica-and-repair.ts'
-import { initQuorumClient, initQuorumServer, quorumSpec, type QuorumNodeState } from './definitions.ts'
-import { formatQuorumValue } from './versioned-values.ts'
+import type { Config, NodeId, NodeRoleDisplay, NodeState, ReplicaEntry, Value } from '../../../core/engine/protocol.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
+import { setup } from '../../../core/protocol-kit/node.ts'
+import { omit } from '../../../lib/omit.ts'
+import { clientMachine, Coordinator, toRequest, type Disk, type State, type Task } from './coordinator.ts'
+import { invariants, metrics } from './invariants.ts'
+import { spec, type On, type PutReason } from './spec.ts'
 import {
-  labelQuorumMessage,
-  getQuorumVisuals,
-  getWritesLostToReadRepair,
-  getQuorumReplicaEntries,
-  viewQuorumNode,
-} from './view.ts'
+  formatValue,
+  formatVersion,
+  isNewer,
+  isSameVersion,
+  mergeLists,
+  type VersionedValue,
+} from './versioned-values.ts'
 
-const rules = { ...coordinator, ...replicaRules }
+const NEW_DISK: Disk = { copies: {}, hints: {}, lastSerials: {} }
 
-const client = defineNodeKind(quorumSpec, rules, {
-  start: initQuorumClient,
-  chart: {
-    initial: 'idle',
-    on: {
-      got: { actions: 'handleReplicaGetResponse' },
-      kept: { actions: 'handleReplicaPutAck' },
-      deadlineTimeout: { actions: 'expireOverdueQuorumOps' },
-      againTimeout: { actions: 'retryReplicaRequests' },
-    },
-    states: {
-      idle: { on: { start: { actions: 'startQuorumNode' }, op: { target: 'asked', actions: 'startQuorumOperation' } } },
-      asked: {
-        always: [
-          { guard: 'isAwaitingCoordinator', target: 'waiting' },
-          { guard: 'isInReadPhase', target: 'gathering' },
-          { guard: 'isInWritePhase', target: 'storing' },
+const STORE_NOTES = { write: 'keeps', repair: 'isRepaired', handoff: 'catchesUp' } as const
+
+/** A server is a replica, and the coordinator of the requests that clients send to it. */
+class Server extends Coordinator {
+  disk = (this.boot.disk as Disk | undefined) ?? NEW_DISK
+
+  protected override durableState() {
+    return this.rule('stored-before-ack') ? this.disk : undefined
+  }
+
+  startRepairTimers() {
+    const { handoffEveryMs, scrubEveryMs } = this.config
+    if (this.hasHints() && handoffEveryMs > 0) this.startTimer('handoff', handoffEveryMs)
+    if (scrubEveryMs > 0) this.startTimer('scrub', scrubEveryMs)
+  }
+
+  // Replica
+
+  onGet({ from, message: { task, op, key } }: On<'get'>) {
+    const stored = this.getOwnCopy(key)
+    this.send(from, { type: 'got', task, op, key, stored })
+    this.note('shows', { from, key, value: formatValue(stored?.value) }, 'routine')
+  }
+
+  /** Stores a value if it is newer than the replica's own, and acknowledges it either way. */
+  onPut({ from, message: { task, key, stored, why } }: On<'put'>) {
+    const own = this.getOwnCopy(key)
+    this.store(key, stored)
+    this.send(from, { type: 'kept', task, key, version: stored.version, why })
+
+    const kept = this.getOwnCopy(key)
+    const values = { from, key, value: formatValue(stored.value), own: formatValue(own?.value) }
+    this.line(kept === own && why === 'handoff' ? 'backgroundPut' : 'put')
+    if (kept === own) this.note('isNewer', values, 'routine')
+    else if (own && this.config.lists === 'join') this.note('joins', { ...values, all: formatValue(kept?.value) })
+    else this.note(isNewer(stored.version, own?.version) ? STORE_NOTES[why] : 'takesOlder', values)
+  }
+
+  private store(key: string, copy: VersionedValue) {
+    const own = this.getOwnCopy(key)
+    if (own && this.config.lists === 'join') return this.storeUnion(key, own, copy)
+    const values = () => `own: ${own ? formatVersion(own.version) : 'none'}; received: ${formatVersion(copy.version)}`
+    if (this.rule('newest-stays') && this.check('isNotNewer', !isNewer(copy.version, own?.version), values)) return
+    if (copy !== own) this.setOwnCopy(key, copy)
+  }
+
+  private storeUnion(key: string, own: VersionedValue, other: VersionedValue) {
+    const union = mergeLists(own, other)
+    const isUnchanged = isSameVersion(union.version, own.version) && union.addedBy?.length === own.addedBy?.length
+    if (!isUnchanged) this.setOwnCopy(key, union)
+  }
+
+  protected override getOwnCopy(key: string) {
+    return this.disk.copies[key] ?? null
+  }
+
+  private setOwnCopy(key: string, copy: VersionedValue) {
+    this.disk = { ...this.disk, copies: { ...this.disk.copies, [key]: copy } }
+  }
+
+  // Coordinator. Its own copy counts toward a quorum at once, without a message.
+
+  isDuplicateRequest({ message: { session, serial } }: On<'request'>) {
+    return this.rule('serve-once') && serial <= (this.disk.lastSerials[session] ?? 0)
+  }
+
+  ignoreRequest({ from, message: { op } }: On<'request'>) {
+    this.note('recognises', { from, op })
+  }
+
+  /** Persists the request's serial number first, to detect duplicates even after a crash. */
+  onRequest({ from, message }: On<'request'>) {
+    this.disk = { ...this.disk, lastSerials: { ...this.disk.lastSerials, [message.session]: message.serial } }
+    this.coordinate(toRequest(message, from))
+    this.updateTimers()
+  }
+
+  protected override sendGets(task: Task) {
+    super.sendGets(task)
+    this.collectReply(task, { from: this.self, stored: this.getOwnCopy(task.key) })
+  }
+
+  protected override sendPuts(task: Task, stored: VersionedValue, why: PutReason) {
+    super.sendPuts(task, stored, why)
+    this.store(task.key, stored)
+    this.collectAck(task, this.self)
+  }
+
+  protected override repair(replica: NodeId, task: Task, stored: VersionedValue) {
+    if (replica === this.self) this.store(task.key, stored)
+    else super.repair(replica, task, stored)
+  }
+
+  hasOpenOperations() {
+    return Object.keys(this.tasks).length > 0
+  }
+
+  hasNoOperations() {
+    return !this.hasOpenOperations()
+  }
+
+  // Hinted handoff (DeCandia et al. 2007, §4.6): a coordinator records which replicas missed a write, and resends its
+  // own copy (that write or a newer one) until they acknowledge it.
+
+  protected override get keepsHints() {
+    return this.config.handoffEveryMs > 0
+  }
+
+  private hasHints() {
+    return Object.keys(this.disk.hints).length > 0
+  }
+
+  protected override stopAwaitingAcks(task: Task) {
+    super.stopAwaitingAcks(task)
+    const missing = this.members.filter((id) => !task.acks.includes(id))
+    if (!this.keepsHints || missing.length === 0) return
+    if (!this.hasHints()) this.startTimer('handoff', this.config.handoffEveryMs)
+    for (const replica of missing) this.addHint(replica, task.key)
+    this.line('hints', () => Object.keys(this.disk.hints).join(', '))
+  }
+
+  private addHint(replica: NodeId, key: string) {
+    const keys = this.disk.hints[replica] ?? []
+    if (!keys.includes(key)) this.disk = { ...this.disk, hints: { ...this.disk.hints, [replica]: [...keys, key] } }
+  }
+
+  handOff() {
+    if (!this.keepsHints || !this.hasHints()) return
+    for (const [to, keys] of Object.entries(this.disk.hints)) {
+      for (const key of keys) {
+        const stored = this.getOwnCopy(key)
+        if (stored) this.send(to, { type: 'put', task: stored.op, key, stored, why: 'handoff' })
+      }
+    }
+    this.startTimer('handoff', this.config.handoffEveryMs)
+  }
+
+  isHandoffAck({ message: { why } }: On<'kept'>) {
+    return why === 'handoff'
+  }
+
+  deleteHint({ from, message: { key, version } }: On<'kept'>) {
+    const keys = this.disk.hints[from] ?? []
+    const own = this.getOwnCopy(key)
+    if (!keys.includes(key) || (own && isNewer(own.version, version))) return
+    const remaining = keys.filter((other) => other !== key)
+    const others = omit(this.disk.hints, from)
+    this.disk = { ...this.disk, hints: remaining.length === 0 ? others : { ...others, [from]: remaining } }
+    this.note('handedOff', { to: from, key })
+  }
+
+  // Anti-entropy (DeCandia et al. 2007, §4.7)
+
+  /** Sends every copy to all other replicas. Unlike hinted handoff, this also repairs a replica that lost its disk. */
+  runAntiEntropy() {
+    if (this.config.scrubEveryMs === 0) return
+    for (const [key, stored] of Object.entries(this.disk.copies))
+      this.sendToOthers({ type: 'put', task: stored.op, key, stored, why: 'handoff' })
+    this.startTimer('scrub', this.config.scrubEveryMs)
+  }
+}
+
+const machine = setup(spec, Server).createMachine({
+  id: 'quorum',
+  initial: 'booting',
+  states: {
+    booting: { on: { start: { target: 'serving', actions: ['startIncarnation', 'startRepairTimers'] } } },
+    serving: {
+      initial: 'replica',
+      on: {
+        request: [{ guard: 'isDuplicateRequest', actions: 'ignoreRequest' }, { actions: 'onRequest' }],
+        get: { actions: 'onGet' },
+        put: { actions: 'onPut' },
+        got: [{ guard: 'isAwaitedReply', actions: 'onGetReply' }, { actions: 'onLateReply' }],
+        kept: [
+          { guard: 'isHandoffAck', actions: 'deleteHint' },
+          { guard: 'isAwaitedAck', actions: 'onPutAck' },
+          { actions: 'onLateAck' },
         ],
+        deadlineTimeout: { actions: 'expireOperations' },
+        againTimeout: { actions: 'resendRequests' },
+        handoffTimeout: { actions: 'handOff' },
+        scrubTimeout: { actions: 'runAntiEntropy' },
       },
-      waiting: {
-        on: { response: { actions: 'finishDelegatedQuorumOp' } },
-        always: { guard: 'areAllQuorumOpsDone', target: 'idle' },
+      states: {
+        replica: { always: { guard: 'hasOpenOperations', target: 'coordinator' } },
+        coordinator: { always: { guard: 'hasNoOperations', target: 'replica' } },
       },
-      gathering: {
-        always: [
-          { guard: 'isInWritePhase', target: 'storing' },
-          { guard: 'areAllQuorumOpsDone', target: 'idle' },
-        ],
-      },
-      storing: { always: { guard: 'areAllQuorumOpsDone', target: 'idle' } },
     },
   },
 })
+
+function view({ role, leaf, context: { tasks } }: NodeState<State>): NodeRoleDisplay {
+  const active = Object.values(tasks).find(({ phase }) => phase !== 'linger')
+  const badge = active && progressBadge(active)
+  return {
+    kind: role === 'client' ? 'client' : 'other',
+    label: leaf.path.replace('serving.', ''),
+    ...(badge !== undefined && { badge }),
+  }
+}
+
+/** Formats how many replicas have responded to an operation so far, such as `2 replies` or `1 ack`. */
+function progressBadge({ phase, replies, acks }: Task): string | undefined {
+  if (phase === 'gather') return `${replies.length} ${replies.length === 1 ? 'reply' : 'replies'}`
+  return phase === 'store' ? `${acks.length} ${acks.length === 1 ? 'ack' : 'acks'}` : undefined
+}
+
+const sortedCopies = ({ disk }: State) => Object.entries(disk?.copies ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1))
+
+function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
+  const items = sortedCopies(context).map(([key, { value, version, op }]) => {
+    const text = formatValue(value)
+    const description = `${key} = ${text}, version ${version.number}.`
+    return { at: key, text, version: `v${version.number}`, description, op }
+  })
+  return [createCollectionRowVisual('store', 'Store', items)]
+}
+
+const getReplicaEntries = ({ context }: NodeState<State>): readonly ReplicaEntry[] =>
+  sortedCopies(context).flatMap(([key, { value, op, addedBy }]) =>
+    addedBy
+      ? addedBy.map((by, i) => ({ key, value: (value as readonly Value[])[i] ?? null, op: by, state: 'stored' }))
+      : [{ key, value, op, state: 'stored' }],
+  )
+
+/** Returns the ids of the writes that read repair would overwrite, because another replica has a newer version. */
+function getWritesLostToReadRepair(servers: readonly NodeState<State>[], config: Config): readonly string[] {
+  if (config['repair'] === 'none') return []
+  const stores = servers.map(({ context }) => context.disk?.copies ?? {})
+  const isOutdated = ([key, { version, addedBy }]: readonly [string, VersionedValue]): boolean =>
+    !addedBy && stores.some((store) => store[key] && isNewer(store[key].version, version))
+  return stores.flatMap((store) => Object.entries(store).filter(isOutdated)).map(([, { op }]) => op)
+}
 
 /**
  * Leaderless quorum replication: a coordinator contacts all replicas and waits for R or W of them. With R + W > N this
  * is Gifford's weighted voting, as used in Dynamo; with majorities and write-back it is the atomic register of Attiya,
  * Bar-Noy and Dolev (ABD).
  */
-export const protocol = defineProtocol(quorumSpec, rules, {
+export const protocol = defineProtocol(spec, machine, {
   id: 'quorum',
   version: 2,
   title: 'Read and write quorums',
   idLabels: {
-    messages: { got: 'get reply', kept: 'put ack' },
     timers: { again: 'retry', handoff: 'hinted handoff', scrub: 'anti-entropy' },
-    states: { asked: 'starting', gathering: 'read phase', storing: 'write phase' },
+    states: { gathering: 'read phase', storing: 'write phase' },
   },
-  client,
+  client: createNodeKind(clientMachine),
   operations: [
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
     { op: 'add', label: 'Add to a list', by: 'client', takes: ['key', 'value'], semantics: 'add' },
@@ -73,47 +274,20 @@ export const protocol = defineProtocol(quorumSpec, rules, {
     { op: 'cas', label: 'Compare-and-set', by: 'client', takes: ['key', 'value'], semantics: 'cas' },
   ],
   clientsPickServer: ({ coordination }) => coordination === 'client',
-  invariants: quorumInvariants,
+  invariants,
   optionalChecks: [{ check: 'enough-answered' }],
-  metrics: quorumMetrics,
+  metrics,
   /** Warns unless R + W > N, which guarantees that read and write quorums overlap (Gifford 1979). */
   configWarnings: ({ readQuorum: r, writeQuorum: w }, n) =>
     r + w > n ? [] : [`R + W = ${r} + ${w} is not greater than N = ${n}, so a read may miss the latest write.`],
   // A step copies the keys, and its note contains a value as text.
-  estimateStepCost: ({ context }: NodeState<QuorumNodeState>) =>
+  estimateStepCost: ({ context }: NodeState<State>) =>
     Object.values(context.disk?.copies ?? {}).reduce(
-      (cost, { value }) => cost + (20 + formatQuorumValue(value).length) / 250,
+      (cost, { value }) => cost + (20 + formatValue(value).length) / 250,
       1,
     ),
-  view: viewQuorumNode,
-  visuals: getQuorumVisuals,
-  replica: getQuorumReplicaEntries,
+  view,
+  visuals,
+  replica: getReplicaEntries,
   repairOverwrites: getWritesLostToReadRepair,
-  label: labelQuorumMessage,
-  start: initQuorumServer,
-  persistent: (_node, { disk }, { rules: on }) => (on['stored-before-ack'] ? disk : undefined),
-  chart: {
-    initial: 'booting',
-    states: {
-      booting: { on: { start: { target: 'serving', actions: 'startQuorumNode' } } },
-      serving: {
-        initial: 'replica',
-        on: {
-          request: { actions: 'coordinateQuorumRequest' },
-          get: { actions: 'handleReplicaGet' },
-          put: { actions: 'handleReplicaPut' },
-          got: { actions: 'handleReplicaGetResponse' },
-          kept: { actions: 'handleReplicaPutAck' },
-          deadlineTimeout: { actions: 'expireOverdueQuorumOps' },
-          againTimeout: { actions: 'retryReplicaRequests' },
-          handoffTimeout: { actions: 'sendHintedHandoffs' },
-          scrubTimeout: { actions: 'runAntiEntropy' },
-        },
-        states: {
-          replica: { always: { guard: 'hasOpenQuorumOps', target: 'coordinator' } },
-          coordinator: { always: { guard: 'hasNoQuorumOps', target: 'replica' } },
-        },
-      },
-    },
-  },
 })

@@ -5,7 +5,7 @@ import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { staleReadCountMetric } from './metrics.ts'
+import { staleReadCountMetric } from './invariants.ts'
 import { runQuorumScenario } from './testing/harness.ts'
 
 /** Compares the simulation with quorum theory and with published results. */

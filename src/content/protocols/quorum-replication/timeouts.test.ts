@@ -4,7 +4,7 @@ import type { NodeSnapshot } from '../../../core/engine/world-snapshot-types.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart, healAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
-import type { QuorumNodeState } from './definitions.ts'
+import type { State } from './coordinator.ts'
 import { protocol } from './protocol.ts'
 import { runQuorumScenario } from './testing/harness.ts'
 
@@ -95,7 +95,7 @@ describe('quorum timeout', () => {
 })
 
 describe('hinted handoff (DeCandia et al. 2007, §4.6)', () => {
-  const hintsOf = ({ state }: NodeSnapshot) => (state.context as QuorumNodeState).disk?.hints
+  const hintsOf = ({ state }: NodeSnapshot) => (state.context as State).disk?.hints
   const knobs = { handoffEveryMs: 100, withoutQuorum: 'answer' } as const
   const workload = [workloadWriteOp(100, 1), workloadWriteOp(600, 2)]
   const base = { knobs, clients: 3, workload, script: [partition, heal] }

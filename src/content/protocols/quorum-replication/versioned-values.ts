@@ -34,7 +34,7 @@ const toListValue = (entries: readonly ListEntry[]): Required<Pick<VersionedValu
  * Returns the list with one more entry. A previous non-list value becomes the first entry. In `join` mode the list is
  * always sorted, so that replicas that copy it agree with replicas that merge it.
  */
-export function appendToVersionedList(
+export function appendToList(
   before: VersionedValue | null,
   { op, value }: Pick<VersionedValue, 'op' | 'value'>,
   lists: 'replace' | 'join',
@@ -47,34 +47,37 @@ export function appendToVersionedList(
 const asList = (stored: VersionedValue): VersionedValue => ({ ...stored, value: [stored.value], addedBy: [stored.op] })
 
 /** Returns the union of two lists, with the newer version. If either is not a list, returns the newer copy. */
-export function mergeVersionedLists(a: VersionedValue, b: VersionedValue): VersionedValue {
-  if (!a.addedBy || !b.addedBy) return isNewerVersionTag(a.version, b.version) ? a : b
+export function mergeLists(a: VersionedValue, b: VersionedValue): VersionedValue {
+  if (!a.addedBy || !b.addedBy) return isNewer(a.version, b.version) ? a : b
   const all = new Map([...getListEntries(a), ...getListEntries(b)])
-  return { ...(isNewerVersionTag(a.version, b.version) ? a : b), ...toListValue(sortByOpId(all)) }
+  return { ...(isNewer(a.version, b.version) ? a : b), ...toListValue(sortByOpId(all)) }
 }
 
-export function isNewerVersionTag(version: VersionTag, other: VersionTag | undefined): boolean {
+export function isNewer(version: VersionTag, other: VersionTag | undefined): boolean {
   if (other === undefined) return true
   return version.number === other.number ? version.by > other.by : version.number > other.number
 }
 
-export const isSameVersionTag = (version: VersionTag | undefined, other: VersionTag | undefined): boolean =>
+export const isSameVersion = (version: VersionTag | undefined, other: VersionTag | undefined): boolean =>
   version?.number === other?.number && version?.by === other?.by
 
-export const mergeAllVersionedLists = (copies: readonly (VersionedValue | null)[]): VersionedValue | null =>
-  copies.reduce((all, copy) => (all && copy ? mergeVersionedLists(all, copy) : (all ?? copy)), null)
+export const mergeAllLists = (copies: readonly (VersionedValue | null)[]): VersionedValue | null =>
+  copies.reduce((all, copy) => (all && copy ? mergeLists(all, copy) : (all ?? copy)), null)
 
-export function findHighestVersionCopy(copies: readonly (VersionedValue | null)[]): VersionedValue | null {
+export function findNewest(copies: readonly (VersionedValue | null)[]): VersionedValue | null {
   let newest: VersionedValue | null = null
-  for (const copy of copies) if (copy && isNewerVersionTag(copy.version, newest?.version)) newest = copy
+  for (const copy of copies) if (copy && isNewer(copy.version, newest?.version)) newest = copy
   return newest
 }
 
-export function formatQuorumValue(value: Value | undefined): string {
+export function formatValue(value: Value | undefined): string {
   if (value === undefined || value === null) return 'nothing'
   if (!Array.isArray(value)) return String(value)
   return value.length === 1 ? '1 entry' : `${value.length} entries`
 }
 
 /** Formats a version as its number and its writer, without the writer's boot time: `(3, c1)`. */
-export const formatVersionTag = ({ number, by }: VersionTag): string => `(${number}, ${by.split('#')[0]})`
+export const formatVersion = ({ number, by }: VersionTag): string => `(${number}, ${by.split('#')[0]})`
+
+export const formatCopy = (copy: VersionedValue | null | undefined): string =>
+  copy ? `${formatValue(copy.value)} at version ${formatVersion(copy.version)}` : 'nothing'

@@ -1,151 +1,48 @@
-import type { NodeBootInfo, Micros, NodeId, OpOutcome, Value } from '../../../core/engine/protocol.ts'
-import type { ClientRequestMessage, ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { labelClientMessage, type ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { defaultClientSpec } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { VersionedValue, VersionTag } from './versioned-values.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import { formatValue, type VersionedValue, type VersionTag } from './versioned-values.ts'
 
-export interface QuorumDisk {
-  readonly copies: Readonly<Record<string, VersionedValue>>
-  /** Hinted handoff: for each replica, the keys whose writes it may have missed. */
-  readonly hints: Readonly<Record<NodeId, readonly string[]>>
-  /** The highest request serial number served for each client session. */
-  readonly lastSerials: Readonly<Record<string, number>>
-}
+export type OpName = 'read' | 'write' | 'cas' | 'add'
 
-export interface QuorumNodeState {
-  readonly self: NodeId
-  readonly members: readonly NodeId[]
-  /** The writer id used in version tags. Changes on every restart, so that no tag is used for two values. */
-  readonly incarnation: string
-  /** The highest version number or, on a client, request serial number that this node has issued. */
-  readonly counter: number
-  /** The reads and writes that this node has in progress, by operation id. */
-  readonly tasks: Readonly<Record<string, InFlightQuorumOp>>
-  /** The operations that the last step completed. Read by invariants and metrics. */
-  readonly completed: readonly CompletedQuorumOp[]
-  /** `null` on a client, which is not a replica. */
-  readonly disk: QuorumDisk | null
-  /** The server that a client contacts if the operation does not name one. */
-  readonly defaultServer: NodeId
-}
+export const DEFAULT_KEY = 'x'
 
-export type QuorumOpName = 'read' | 'write' | 'cas' | 'add'
+/** Why a replica is asked to store a value. `handoff` covers both hinted handoff and anti-entropy. */
+export type PutReason = 'write' | 'repair' | 'handoff'
 
-export interface QuorumClientRequest {
-  readonly id: string
-  readonly op: QuorumOpName
-  readonly key: string
-  /** The value to write. For a compare-and-set, the pair `[expected, next]`. */
-  readonly value: Value
-  /** The client to respond to, or `null` if the client coordinates the operation itself. */
-  readonly client: NodeId | null
-}
-
-export interface InFlightQuorumOp extends QuorumClientRequest {
-  /**
-   * The progress of the operation:
-   * - `delegated`: the client waits for a server that coordinates the operation.
-   * - `gather`: waiting for the copies of R replicas.
-   * - `store`: waiting for W replicas to acknowledge `storing`.
-   * - `linger`: completed, but collecting late replies for read repair or hinted handoff.
-   */
-  readonly phase: 'delegated' | 'gather' | 'store' | 'linger'
-  readonly replies: readonly GetReply[]
-  readonly storing: VersionedValue | null
-  readonly acks: readonly NodeId[]
-  /** Whether the operation timed out and continues without a quorum. Such a read does not write its value back. */
-  readonly isDegraded: boolean
-  readonly deadline: Micros
-  /** The time to resend to replicas that have not replied. Absent if retries are off. */
-  readonly retryAt?: Micros
-}
-
-interface GetReply {
-  readonly from: NodeId
-  readonly stored: VersionedValue | null
-}
-
-/** The result of an operation, with the replicas that it was read from and that acknowledged it. */
-export interface CompletedQuorumOp extends Pick<QuorumClientRequest, 'id' | 'op' | 'key'> {
-  readonly outcome: OpOutcome
-  readonly value: Value
-  /** The version that was read or written, or `null` if the key is empty or the version is unknown. */
-  readonly version: VersionTag | null
-  /** The version that a successful `cas` replaced. `null` if the key was empty, and for all other operations. */
-  readonly replaced: VersionTag | null
-  readonly readFrom: readonly NodeId[]
-  readonly acks: readonly NodeId[]
-}
-
-const NEW_DISK: QuorumDisk = { copies: {}, hints: {}, lastSerials: {} }
-
-export const initQuorumServer = ({ self, members, disk }: NodeBootInfo<never>): QuorumNodeState => ({
-  ...newNode(self, members),
-  disk: (disk as QuorumDisk | undefined) ?? NEW_DISK,
-})
-
-/** Returns the initial state of a client, which stores no data but can coordinate its own operations. */
-export const initQuorumClient = ({ self, members, clients }: NodeBootInfo<never>): QuorumNodeState => ({
-  ...newNode(self, members),
-  defaultServer: members[clients.indexOf(self) % members.length] ?? members[0] ?? self,
-})
-
-const newNode = (self: NodeId, members: readonly NodeId[]): QuorumNodeState => ({
-  self,
-  members,
-  defaultServer: self,
-  incarnation: self,
-  counter: 0,
-  tasks: {},
-  completed: [],
-  disk: null,
-})
-
-export const DEFAULT_QUORUM_KEY = 'x'
-
-/** Asks a replica for its copy of a key, for the operation `task`. A write uses this to learn the version. */
-interface GetRequest {
-  readonly type: 'get'
-  readonly task: string
-  readonly op: QuorumOpName
-  readonly key: string
-}
-
-export interface ReplicaGetResponse extends Omit<GetRequest, 'type'> {
-  readonly type: 'got'
-  readonly stored: VersionedValue | null
-}
-
-/** Asks a replica to store a value. `why: 'handoff'` covers both hinted handoff and anti-entropy. */
-export interface ReplicaPutRequest {
-  readonly type: 'put'
-  readonly task: string
-  readonly key: string
-  readonly stored: VersionedValue
-  readonly why: 'write' | 'repair' | 'handoff'
-}
-
-/** A replica's acknowledgement that it has this version or a newer one. */
-interface PutAck extends Pick<ReplicaPutRequest, 'task' | 'key' | 'why'> {
-  readonly type: 'kept'
-  readonly version: VersionTag
-}
-
-interface VersionedResponse extends ClientResponseMessage {
-  readonly version?: VersionTag
-}
-
-type ReplicaMessage = GetRequest | ReplicaGetResponse | ReplicaPutRequest | PutAck
-export type QuorumMessage = ReplicaMessage | ClientRequestMessage | VersionedResponse
+const PUT_LABELS = { write: 'put', repair: 'repair', handoff: 'sync' } as const
 
 const quorumSize = { kind: 'number', default: 2, min: 1, max: 7, step: 1 } as const
 const duration = { kind: 'number', max: 60_000, unit: 'ms' } as const
 
 const abd = 'Attiya, Bar-Noy & Dolev 1995, Sharing Memory Robustly in Message-Passing Systems'
 
-export const quorumSpec = defineProtocolSpec({
-  types: {} as { state: QuorumNodeState; messages: QuorumMessage },
+export const spec = defineSpec({
+  messages: {
+    /** Asks a replica for its copy of a key, for the operation `task`. A write uses this to learn the version. */
+    get: message<{ task: string; op: OpName; key: string }>('get', ({ op, key }) =>
+      op === 'write' ? `get version(${key})` : `get ${key}`,
+    ),
+    got: message<{ task: string; op: OpName; key: string; stored: VersionedValue | null }>(
+      'get reply',
+      ({ op, key, stored }) =>
+        op === 'write' ? `version ${stored?.version.number ?? 0}` : `${key} = ${formatValue(stored?.value)}`,
+    ),
+    put: message<{ task: string; key: string; stored: VersionedValue; why: PutReason }>(
+      'put',
+      ({ key, stored, why }) => ({
+        text: `${PUT_LABELS[why]} ${key} = ${formatValue(stored.value)}`,
+        routine: false,
+        carries: [stored.op],
+      }),
+    ),
+    /** A replica's acknowledgement that it has this version or a newer one. */
+    kept: message<{ task: string; key: string; version: VersionTag; why: PutReason }>('put ack', () => ({
+      text: 'ack',
+      routine: true,
+    })),
+    response: message<ClientResponseMessage & { version?: VersionTag }>('response', labelClientMessage),
+  },
   timers: ['deadline', 'again', 'handoff', 'scrub'],
   settings: {
     readQuorum: {
@@ -288,7 +185,6 @@ export const quorumSpec = defineProtocolSpec({
   },
 })
 
-export type QuorumConfig = ProtocolConfigOf<typeof quorumSpec>
-export type QuorumInputEvent = ProtocolEventOf<typeof quorumSpec>
-export type QuorumEventOf<Type extends QuorumInputEvent['type']> = Extract<QuorumInputEvent, { readonly type: Type }>
-export type QuorumHandlerResult = HandlerResult<QuorumNodeState>
+export type Config = ConfigOf<typeof spec>
+export type Message = MessageOf<typeof spec>
+export type On<Type> = EventOf<typeof spec, Type>
