@@ -11,19 +11,19 @@ import {
 import type { NodeId } from '../../../core/engine/protocol.ts'
 
 /** A transaction that gives one coin to `to`. A coin can be spent only once, and only by its first owner, `from`. */
-export interface CoinPayment {
+export interface Payment {
   readonly coin: number
   readonly from: NodeId
   readonly to: NodeId
 }
 
-export interface MinedBlock {
+export interface Block {
   /** Stands for the block's hash. It is the height and the miner's letter, such as `7B`. */
   readonly id: string
   readonly height: number
   readonly parent: string
   readonly miner: NodeId
-  readonly payments: readonly CoinPayment[]
+  readonly payments: readonly Payment[]
   /** Set if an attacker mined the block in secret. Honest miners use it only to model γ. */
   readonly wasWithheld?: true
 }
@@ -40,14 +40,14 @@ export function setValueForCoin<T>(table: ValuesByCoin<T>, coin: number, value: 
 /** The valid blocks that a miner knows, and the branch that it follows. */
 export interface BlockTree {
   /** All blocks, by height. */
-  readonly blocks: ChunkedList<readonly MinedBlock[]>
+  readonly blocks: ChunkedList<readonly Block[]>
   /** The miner's branch, from the genesis block to the tip. */
-  readonly chain: ChunkedList<MinedBlock>
+  readonly chain: ChunkedList<Block>
   /** The blocks on any branch that spend each coin. */
-  readonly spends: ValuesByCoin<readonly MinedBlock[]>
+  readonly spends: ValuesByCoin<readonly Block[]>
 }
 
-const GENESIS: MinedBlock = { id: '0', height: 0, parent: '', miner: '', payments: [] }
+const GENESIS: Block = { id: '0', height: 0, parent: '', miner: '', payments: [] }
 
 export const GENESIS_BLOCK_TREE: BlockTree = {
   blocks: toChunkedList([[GENESIS]]),
@@ -55,30 +55,30 @@ export const GENESIS_BLOCK_TREE: BlockTree = {
   spends: emptyChunkedList(),
 }
 
-export const getChainTip = ({ chain }: Pick<BlockTree, 'chain'>): MinedBlock => chunkedListLast(chain) ?? GENESIS
+export const getChainTip = ({ chain }: Pick<BlockTree, 'chain'>): Block => chunkedListLast(chain) ?? GENESIS
 
-export const findBlockById = ({ blocks }: BlockTree, id: string): MinedBlock | undefined =>
+export const findBlockById = ({ blocks }: BlockTree, id: string): Block | undefined =>
   chunkedListAt(blocks, Number.parseInt(id, 10))?.find((block) => block.id === id)
 
-export const isBlockInChain = ({ chain }: Pick<BlockTree, 'chain'>, { id, height }: MinedBlock): boolean =>
+export const isBlockInChain = ({ chain }: Pick<BlockTree, 'chain'>, { id, height }: Block): boolean =>
   chunkedListAt(chain, height)?.id === id
 
 /** Returns the number of blocks from `block` to the tip, including both. */
-export const countConfirmations = ({ chain }: BlockTree, block: MinedBlock): number => chain.length - block.height
+export const countConfirmations = ({ chain }: BlockTree, block: Block): number => chain.length - block.height
 
 /** Returns `tip` and its ancestors that are not in the chain, oldest first. */
-export function getBlocksSinceFork(tree: BlockTree, tip: MinedBlock): readonly MinedBlock[] {
-  const branch: MinedBlock[] = []
-  let block: MinedBlock | undefined = tip
+export function getBlocksSinceFork(tree: BlockTree, tip: Block): readonly Block[] {
+  const branch: Block[] = []
+  let block: Block | undefined = tip
   for (; block && !isBlockInChain(tree, block); block = findBlockById(tree, block.parent)) branch.push(block)
   return branch.toReversed()
 }
 
-export const findBlockSpendingCoin = (tree: BlockTree, coin: number): MinedBlock | undefined =>
+export const findBlockSpendingCoin = (tree: BlockTree, coin: number): Block | undefined =>
   chunkedListAt(tree.spends, coin)?.find((block) => isBlockInChain(tree, block))
 
 /** Returns true if `tip` or one of its ancestors spends the coin. `tip` must be in the tree. */
-export function isCoinSpentOnBranch(tree: BlockTree, coin: number, tip: MinedBlock): boolean {
+export function isCoinSpentOnBranch(tree: BlockTree, coin: number, tip: Block): boolean {
   const spends = chunkedListAt(tree.spends, coin)
   if (!spends) return false
   const branch = getBlocksSinceFork(tree, tip)
@@ -89,7 +89,7 @@ export function isCoinSpentOnBranch(tree: BlockTree, coin: number, tip: MinedBlo
 }
 
 /** Returns a coin that the block spends twice, or that an ancestor has already spent. */
-export function findCoinSpentTwice(tree: BlockTree, { parent, payments }: MinedBlock): number | undefined {
+export function findCoinSpentTwice(tree: BlockTree, { parent, payments }: Block): number | undefined {
   return payments.find(
     ({ coin }, index) =>
       payments.findIndex((other) => other.coin === coin) < index ||
@@ -98,7 +98,7 @@ export function findCoinSpentTwice(tree: BlockTree, { parent, payments }: MinedB
 }
 
 /** Adds a block whose parent is in the tree. The chain stays as it is. */
-export function addBlockToTree<Tree extends BlockTree>(tree: Tree, block: MinedBlock): Tree {
+export function addBlockToTree<Tree extends BlockTree>(tree: Tree, block: Block): Tree {
   const rivals = chunkedListAt(tree.blocks, block.height)
   const blocks = rivals
     ? chunkedListReplace(tree.blocks, block.height, [...rivals, block])
@@ -118,7 +118,10 @@ export function diffBlockChains(before: BlockTree['chain'], after: BlockTree['ch
 }
 
 /** Returns `3B`, `3B and 4C`, or `3B to 9A`. */
-export function formatBlockRange(blocks: readonly MinedBlock[]): string {
+export function formatBlockRange(blocks: readonly Block[]): string {
   const ends = new Set([blocks[0]?.id, blocks.at(-1)?.id])
   return [...ends].join(blocks.length > 2 ? ' to ' : ' and ')
 }
+
+export const formatPayments = (payments: readonly Payment[]): string =>
+  payments.map(({ coin, to }) => `coin ${coin} to ${to}`).join(', ')

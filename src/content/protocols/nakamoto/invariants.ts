@@ -1,10 +1,19 @@
 import { chunkedListAt, emptyChunkedList } from '../../../core/engine/chunked-list.ts'
-import type { Invariant, NodeId, NodeState } from '../../../core/engine/protocol.ts'
+import {
+  microsToMs,
+  type Invariant,
+  type Metric,
+  type Micros,
+  type NodeId,
+  type NodeState,
+} from '../../../core/engine/protocol.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
-import { diffBlockChains, getChainTip, setValueForCoin, type ValuesByCoin } from './block-tree.ts'
-import type { MinerState, NakamotoMessage } from './definitions.ts'
+import { diffBlockChains, GENESIS_BLOCK_TREE, getChainTip, setValueForCoin } from './block-tree.ts'
+import type { BlockTree, ValuesByCoin } from './block-tree.ts'
+import type { Message, State } from './miner.ts'
 
-type Miner = NodeState<MinerState>
+type Miner = NodeState<State>
 type ByMiner<T> = Readonly<Record<NodeId, T>>
 
 /** Returns how a step changed an honest miner's chain, or undefined if it did not. */
@@ -14,7 +23,7 @@ function findChainChange(before: Miner, after: Miner) {
 }
 
 /** Keeps its own record of the block that spends each coin in each miner's chain. */
-const noCoinSpentTwice: Invariant<ByMiner<ValuesByCoin<string>>, MinerState> = {
+const noCoinSpentTwice: Invariant<ByMiner<ValuesByCoin<string>>, State> = {
   id: 'no-coin-spent-twice',
   title: 'Validity: no coin is spent twice in an honest miner’s chain',
   start: () => ({}),
@@ -47,7 +56,7 @@ interface Deliveries {
 }
 
 /** A block from an honest sender is valid, so its receiver's chain must be at least as high once it has the ancestors. */
-const forksResolve: Invariant<Deliveries, MinerState> = {
+const forksResolve: Invariant<Deliveries, State> = {
   id: 'forks-resolve',
   title: 'Convergence: an honest miner does not stay on a shorter branch',
   start: () => ({ attackers: [], complete: {} }),
@@ -55,7 +64,7 @@ const forksResolve: Invariant<Deliveries, MinerState> = {
     const { attackers, complete } = state
     if (type === 'byzantine') return { state: { complete, attackers: [...new Set([...attackers, node])] } }
     if (after.up === 'down') return { state: { attackers, complete: { ...complete, [node]: [] } } }
-    const received = message as NakamotoMessage | undefined
+    const received = message as Message | undefined
     if (received?.type !== 'block' || after.byzantine || attackers.includes(from)) return { state }
     const { id, parent, height } = received.block
     const known = complete[node] ?? []
@@ -69,7 +78,7 @@ const forksResolve: Invariant<Deliveries, MinerState> = {
 }
 
 /** The coins that each merchant has accepted. */
-const acceptedPaymentsStay: Invariant<ByMiner<ValuesByCoin<true>>, MinerState> = {
+const acceptedPaymentsStay: Invariant<ByMiner<ValuesByCoin<true>>, State> = {
   id: 'accepted-payments-stay',
   title: 'Finality: an accepted payment stays in the chain',
   isGuaranteed: () => false,
@@ -104,7 +113,7 @@ interface WaitingPayments {
   readonly faulty: readonly NodeId[]
 }
 
-const paymentsAreAccepted: Invariant<WaitingPayments, MinerState> = {
+const paymentsAreAccepted: Invariant<WaitingPayments, State> = {
   id: 'payments-accepted',
   title: 'Liveness: a payment between honest miners is eventually accepted',
   start: () => ({ waiting: [], faulty: [] }),
@@ -133,4 +142,143 @@ const paymentsAreAccepted: Invariant<WaitingPayments, MinerState> = {
   },
 }
 
-export const nakamotoInvariants = [noCoinSpentTwice, forksResolve, paymentsAreAccepted, acceptedPaymentsStay]
+export const invariants = [noCoinSpentTwice, forksResolve, paymentsAreAccepted, acceptedPaymentsStay]
+
+// Metrics
+
+/** The longest chain that any honest miner has had, and who found its blocks. */
+interface LongestChain {
+  readonly chain: BlockTree['chain']
+  readonly inChain: ByMiner<number>
+  readonly found: ByMiner<number>
+  readonly attackers: readonly NodeId[]
+}
+
+const trackLongestChain: Pick<Metric<LongestChain, State>, 'start' | 'step'> = {
+  start: () => ({ chain: GENESIS_BLOCK_TREE.chain, inChain: {}, found: {}, attackers: [] }),
+  step(state, { node, type }, _before, { context, byzantine }) {
+    if (byzantine) return state.attackers.includes(node) ? state : { ...state, attackers: [...state.attackers, node] }
+    const { chain } = context.disk
+    const found = type === 'miningTimeout' ? { ...state.found, [node]: context.issued.blocks } : state.found
+    if (chain.length <= state.chain.length) return found === state.found ? state : { ...state, found }
+    const { removed, added } = diffBlockChains(state.chain, chain)
+    const inChain = { ...state.inChain }
+    for (const { miner } of removed) inChain[miner] = (inChain[miner] ?? 0) - 1
+    for (const { miner } of added) inChain[miner] = (inChain[miner] ?? 0) + 1
+    return { chain, inChain, found, attackers: state.attackers }
+  },
+}
+
+const sumFor = (miners: readonly NodeId[], counts: ByMiner<number>): number =>
+  miners.reduce((sum, miner) => sum + (counts[miner] ?? 0), 0)
+
+const chainMetrics: readonly Metric<LongestChain, State>[] = [
+  {
+    ...trackLongestChain,
+    id: 'staleBlocks',
+    title: 'Stale blocks of honest miners',
+    unit: 'blocks',
+    value({ found, inChain, attackers }) {
+      const honest = Object.keys(found).filter((miner) => !attackers.includes(miner))
+      return sumFor(honest, found) - sumFor(honest, inChain)
+    },
+  },
+  {
+    ...trackLongestChain,
+    id: 'attackerBlocks',
+    title: 'Attackers’ blocks in the longest chain',
+    unit: 'blocks',
+    value: ({ inChain, attackers }) => (attackers.length > 0 ? sumFor(attackers, inChain) : null),
+  },
+  {
+    ...trackLongestChain,
+    id: 'attackerSharePct',
+    title: 'Attackers’ share of the longest chain, %',
+    unit: '%',
+    value: ({ chain, inChain, attackers }) =>
+      attackers.length > 0 && chain.length > 1 ? (100 * sumFor(attackers, inChain)) / (chain.length - 1) : null,
+  },
+]
+
+const chainHeight = counterMetric<State>({
+  id: 'chainHeight',
+  title: 'Height of the longest chain',
+  unit: 'blocks',
+  step: (height, _event, _before, { context, byzantine }) =>
+    byzantine ? height : Math.max(height, context.disk.chain.length - 1),
+})
+
+const MAX_TRACKED = 50
+
+interface Propagation {
+  readonly blocks: number
+  readonly forked: number
+  /** The blocks that some miners have not received, unless one of those miners has found a block since. */
+  readonly spreading: readonly { readonly id: string; readonly unaware: readonly NodeId[] }[]
+}
+
+/** The share of honest blocks for which another honest miner found a block before it received them. */
+const forkRate: Metric<Propagation, State> = {
+  id: 'forkRatePct',
+  title: 'Fork rate, %',
+  unit: '%',
+  start: () => ({ blocks: 0, forked: 0, spreading: [] }),
+  step(state, { node, type, message }, _before, { context, byzantine }, _config, effects = []) {
+    const { blocks, forked, spreading } = state
+    const received = message as Message | undefined
+    if (received?.type === 'block') {
+      const remaining = spreading.map((entry) =>
+        entry.id === received.block.id ? { id: entry.id, unaware: entry.unaware.filter((id) => id !== node) } : entry,
+      )
+      return { blocks, forked, spreading: remaining.filter(({ unaware }) => unaware.length > 0) }
+    }
+    if (type !== 'miningTimeout' || byzantine) return state
+    const [found] = getNotesEmittedInStep({ effects }, 'findsBlock', 'findsBlockWithPayments')
+    const unchallenged = spreading.filter(({ unaware }) => !unaware.includes(node))
+    const entry = { id: `${found?.['block']}`, unaware: context.members.filter((id) => id !== node) }
+    return {
+      blocks: blocks + 1,
+      forked: forked + spreading.length - unchallenged.length,
+      spreading: [...unchallenged.slice(-MAX_TRACKED), entry],
+    }
+  },
+  value: ({ blocks, forked }) => (blocks > 0 ? (100 * forked) / blocks : null),
+}
+
+const reversedPayments = counterMetric<State>({
+  id: 'reversedPayments',
+  title: 'Accepted payments that were reversed',
+  unit: 'payments',
+  step: (count, _event, before, { context, byzantine }, _config, effects = []) =>
+    byzantine || context.disk.accepted === before.context.disk.accepted
+      ? count
+      : count + getNotesEmittedInStep({ effects }, 'paymentLost', 'paymentUnconfirmed').length,
+})
+
+interface PaymentTimes {
+  readonly open: readonly { readonly coin: unknown; readonly at: Micros }[]
+  readonly count: number
+  readonly total: Micros
+}
+
+const acceptanceTime: Metric<PaymentTimes, State> = {
+  id: 'acceptanceMs',
+  title: 'Mean time until a payment is accepted',
+  unit: 'ms',
+  start: () => ({ open: [], count: 0, total: 0 }),
+  step(state, { at }, before, { context }, _config, effects = []) {
+    const [was, is] = [before.context.disk, context.disk]
+    if (is.accepted === was.accepted && is.pool.length <= was.pool.length) return state
+    const paid = getNotesEmittedInStep({ effects }, 'pays').map(({ coin }) => ({ coin, at }))
+    const coins = new Set<unknown>(getNotesEmittedInStep({ effects }, 'acceptsPayment').map(({ coin }) => coin))
+    const accepted = state.open.filter(({ coin }) => coins.has(coin))
+    return {
+      open: [...state.open.filter(({ coin }) => !coins.has(coin)), ...paid].slice(-MAX_TRACKED),
+      count: state.count + accepted.length,
+      total: accepted.reduce((sum, payment) => sum + at - payment.at, state.total),
+    }
+  },
+  value: ({ count, total }) => (count > 0 ? microsToMs(Math.round(total / count)) : null),
+}
+
+export const metrics = [chainHeight, ...chainMetrics, forkRate, reversedPayments, acceptanceTime]

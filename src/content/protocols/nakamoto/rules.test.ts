@@ -5,10 +5,9 @@ import type { NodeState } from '../../../core/engine/protocol.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart, healAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
-import { buildBlockTreeGraph } from './block-tree-graph.ts'
-import type { MinerState } from './definitions.ts'
-import { countToleratedFaultyMiners, getHashPowerPercentages, validateHashPower } from './hash-power.ts'
-import { protocol } from './protocol.ts'
+import { getHashPowerPercentages, type State } from './miner.ts'
+import { stateTables } from './panels.ts'
+import { countToleratedFaultyMiners, protocol, validateHashPower } from './protocol.ts'
 import {
   createScriptedMiningScenario,
   mineBlocksInTurn,
@@ -19,7 +18,7 @@ import {
 
 function run(...fields: Parameters<typeof createScriptedMiningScenario>) {
   const result = runScenarioHeadless(clusterTestScenario(protocol, createScriptedMiningScenario(...fields)), protocol)
-  const miners = result.world.nodes.map(({ state }) => state as NodeState<MinerState>)
+  const miners = result.world.nodes.map(({ state }) => state as NodeState<State>)
   const chains = miners.map(({ context }) =>
     chunkedListSlice(context.disk.chain, 1)
       .map(({ id }) => id)
@@ -139,7 +138,8 @@ test('the miners that are not listed split the remaining hash power', () => {
 
 test('the block tree keeps a distant fork and its payments in view', () => {
   const { miners } = run({}, startMinerAttackAt(0, 'double-spend'), mineBlocksInTurn(50, `BA${'C'.repeat(15)}`))
-  const { vertices, edges } = buildBlockTreeGraph(miners, 2)
+  const graph = stateTables.graphs?.({ servers: miners, config: { confirmations: 2 } } as never)[0]
+  const { vertices = [], edges = [] } = graph ?? {}
   expect(vertices.slice(0, 3)).toMatchObject([
     { id: '1B', status: 'sure' },
     { id: '2C', column: 1, tags: ['1→n2'] },

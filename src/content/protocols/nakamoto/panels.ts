@@ -1,0 +1,289 @@
+import { chunkedListAt, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import type { NodeState } from '../../../core/engine/protocol.ts'
+import type { CollectionItemStatus } from '../../../core/engine/protocol-visuals.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
+import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
+import type { StateTableGraph, StateTableGraphVertex } from '../../../core/engine/state-table-types.ts'
+import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import {
+  countConfirmations,
+  findBlockById,
+  formatPayments,
+  getChainTip,
+  isBlockInChain,
+  type Block,
+} from './block-tree.ts'
+import type { Config, Message, On, State } from './miner.ts'
+import { formatHashPower } from './protocol.ts'
+
+/** The honest miner follows Nakamoto's §5. */
+const listing = `
+# Honest miner
+to pay, broadcast TX(coin, payee)           @ do:pay show:payment
+on TX                                       @ on:tx
+  if neither pool nor chain spends its coin   @ line:isUnspent
+    add it to the pool
+search for a proof of work                  @ do:startMiningTimer show:hashPower routine
+on finding a proof of work                  @ do:broadcastNewBlock
+  b := a block on the tip, with the pool    @ show:newBlock
+  tip := b; broadcast BLOCK(b)
+on BLOCK(b)                                 @ on:block
+  if b is known, ignore it                  @ if:isKnownBlock
+  if its parent is unknown                  @ line:isOrphan
+    keep b; send GET-BLOCK to the sender    @ show:missing
+  otherwise, for b and its kept descendants   @ do:receiveBlock
+    reject a block that spends a coin twice   @ note:rejectsBlock show:rejected rule:validate-blocks
+    if it is higher than the tip            @ line:isHigher
+      if it extends the chain, tip := it    @ note:extendsChain show:extends
+      otherwise switch to its branch        @ note:reorganizes show:switches rule:longest-chain
+    in a tie, keep the first block seen     @ note:keepsFirstSeen
+    but take an attacker’s with probability γ   @ note:takesAttackersBlock only:gamma
+on GET-BLOCK(id), send that block           @ on:getBlock line:hasBlock
+
+# Payments
+on a switch, payments return to the pool    @ note:resendsPayment | note:paymentUnconfirmed | note:paymentLost
+  the payer broadcasts its TX again         @ note:resendsPayment
+  unless the new chain spends the coin      @ note:paymentLost show:lost
+accept a payment with z confirmations       @ note:acceptsPayment show:accepted
+
+## Attacker: private branch
+on a new strategy, drop the private branch  @ on:strategyChange show:strategy
+on finding a proof of work, withhold the block   @ do:withholdNewBlock show:withheld
+  in a double spend, pay the coin to itself   @ note:withholdsRefund show:refund
+on a command, publish the withheld blocks   @ do:publishWithheldBlocks | do:rejectPublishCommand show:published
+
+## Attacker: double spending
+after the first private block, pay the merchant   @ do:payMerchant show:payment
+after each block                            @ in:mining.racing on:block | in:mining.racing on:miningTimeout
+  if the payment has z confirmations and the private branch is longer   @ line:canReverse
+    publish the private branch              @ show:published
+  if it is too far behind, give up          @ line:isTooFarBehind
+
+## Attacker: selfish mining
+when the public chain grows                 @ if:isPrivateBranchBehind | if:isPrivateBranchTied | if:hasPrivateLeadShrunkToOne | if:hasPrivateLeadShrunk line:heights
+  if behind, adopt the public chain         @ if:isPrivateBranchBehind
+  if level, publish to create a tie         @ do:publishToTie show:published
+  if one ahead, publish all and win         @ do:publishToWin show:published
+  if further ahead, publish up to the public height   @ do:publishToMatch show:published
+on finding a block in a tie, publish it     @ do:winTie show:published
+
+## Attacker: invalid blocks
+broadcast a block that spends a coin twice  @ do:broadcastInvalidBlock
+`
+
+type Step<Type = string> = PseudocodeHandledEvent<State, On<Type>>
+type NoteValues = ReturnType<typeof getNotesEmittedInStep>[number]
+
+/** Formats the values of the notes with these names that a step emitted. */
+const fromNote =
+  (names: string, describe: (values: NoteValues, step: Step) => string) =>
+  (step: Step): string | undefined =>
+    getNotesEmittedInStep(step, ...names.split(' '))
+      .map((values) => describe(values, step))
+      .join('; ') || undefined
+
+export const pseudocode: Pseudocode = {
+  model: ({ blockIntervalMs }: Config) => ({
+    timing: `synchronous: a message takes at most the mean block interval, ${blockIntervalMs} ms; the shorter the delay, the fewer forks`,
+    links: 'between every pair of miners, so blocks are not relayed; they may duplicate and reorder messages',
+    failures: 'Byzantine or crashed miners with less than half of the hash power; proof of work cannot be forged',
+  }),
+  text: listing,
+  values: {
+    payment: fromNote('pays', ({ coin, to }) => `coin ${coin} to ${to}`),
+    hashPower: ({ after }: Step) => `with ${formatHashPower(after)} of the hash power`,
+    newBlock: fromNote(
+      'findsBlock findsBlockWithPayments',
+      ({ block, parent, payments = 'no payments' }) => `${block} on block ${parent}, ${payments}`,
+    ),
+    missing: fromNote('requestsParent', ({ missing, from }) => `GET-BLOCK(${missing}) to ${from}`),
+    rejected: fromNote('rejectsBlock', ({ block, coin }) => `coin ${coin} in ${block}`),
+    extends: fromNote('extendsChain', ({ block }) => `tip is ${block}`),
+    switches: fromNote('reorganizes', ({ block, removed }) => `tip is ${block}, ${removed} abandoned`),
+    lost: fromNote('paymentLost', ({ coin, to }) => `it pays coin ${coin} to ${to}`),
+    accepted: fromNote(
+      'acceptsPayment',
+      ({ coin, confirmations }, { event }) => `coin ${coin} has ${confirmations}, z is ${event.config.confirmations}`,
+    ),
+    strategy: ({ event }: Step<'strategyChange'>) => event.strategy,
+    withheld: fromNote('withholdsBlock withholdsRefund', ({ block }) => `${block}`),
+    refund: fromNote('withholdsRefund', ({ coin }) => `coin ${coin}`),
+    published: fromNote(
+      'publishes publishesDoubleSpend publishesToTie publishesToWin publishesToMatch winsTie hasNothingToPublish',
+      ({ blocks = 'there are none' }) => `${blocks}`,
+    ),
+  },
+}
+
+// The block tree
+
+type Miner = NodeState<State>
+
+/** Blocks further below the highest one are never drawn. */
+const SEARCHED_HEIGHTS = 48
+const MAX_COLUMNS = 7
+const MAX_TAGS = 3
+
+const getMiningTip = ({ context }: Miner): Block => context.privateTip ?? getChainTip(context.disk)
+
+/** Returns the recent blocks that any miner has, by id. */
+function collectRecentBlocks(miners: readonly Miner[]): ReadonlyMap<string, Block> {
+  const honestTop = Math.max(...miners.map(({ context }) => context.disk.blocks.length))
+  const blocks = miners.flatMap(({ up, context: { disk, withheld } }) => [
+    ...chunkedListSlice(disk.blocks, honestTop - SEARCHED_HEIGHTS).flat(),
+    // A crash loses the withheld blocks.
+    ...(up === 'down' ? [] : withheld.slice(-SEARCHED_HEIGHTS)),
+  ])
+  return new Map(blocks.map((block) => [block.id, block]))
+}
+
+/** Returns `tip` and its recent ancestors, newest first. */
+function getAncestry(blocks: ReadonlyMap<string, Block>, tip: Block): readonly Block[] {
+  const ancestry: Block[] = []
+  for (let block = blocks.get(tip.id); block; block = blocks.get(block.parent)) ancestry.push(block)
+  return ancestry
+}
+
+/** Prefers the tips, then the forks between them, then the payments after those forks, then the newest heights. */
+function chooseHeights(blocks: readonly Block[], branches: readonly (readonly Block[])[]): readonly number[] {
+  const idSets = branches.map((branch) => new Set(branch.map(({ id }) => id)))
+  const disputed = branches.map((branch) => branch.filter(({ id }) => idSets.some((ids) => !ids.has(id))))
+  const firstDisputed = disputed.flatMap((branch) => branch.at(-1)?.height ?? [])
+  const newest = blocks.map(({ height }) => height).toSorted((a, b) => b - a)
+  const preferred = [
+    ...branches.flatMap(([tip]) => tip?.height ?? []).toSorted((a, b) => b - a),
+    ...firstDisputed.flatMap((height) => [height, height - 1]),
+    ...disputed.flat().flatMap(({ height, payments }) => (payments.length > 0 ? height : [])),
+    ...newest,
+  ]
+  const columns = (newest[0] ?? 0) < 100 ? MAX_COLUMNS : MAX_COLUMNS - 1
+  const existing = [...new Set(preferred)].filter((height) => newest.includes(height))
+  return existing.slice(0, columns).toSorted((a, b) => a - b)
+}
+
+const limitTags = (tags: readonly string[], max: number): readonly string[] =>
+  tags.length > max ? [...tags.slice(0, max - 1), `+${tags.length - max + 1}`] : tags
+
+/** Draws all miners' blocks as one tree. It has room for only a few heights, so it leaves out the dull ones. */
+function buildBlockTreeGraph(miners: readonly Miner[], confirmations: number): StateTableGraph {
+  const blocks = collectRecentBlocks(miners)
+  const running = miners.filter(({ up }) => up !== 'down')
+  const shown = running.length > 0 ? running : miners
+  const honest = miners.filter(({ byzantine }) => !byzantine)
+  const tips = new Map(shown.map(getMiningTip).map((tip) => [tip.id, tip]))
+  const branches = [...tips.values()].map((tip) => getAncestry(blocks, tip))
+  const live = new Set(branches.flat().map(({ id }) => id))
+  const heights = chooseHeights(
+    [...blocks.values()],
+    branches.filter(({ length }) => length > 0),
+  )
+
+  const isByAttacker = ({ miner }: Block) => miners.some(({ id, byzantine }) => id === miner && byzantine)
+  function getStatus(block: Block): CollectionItemStatus {
+    const trees = honest.map(({ context }) => context.disk)
+    if (isByAttacker(block) && !trees.some((tree) => findBlockById(tree, block.id))) return 'open'
+    if (!live.has(block.id)) return 'out'
+    const isConfirmed = shown.some(
+      ({ context: { disk }, byzantine }) =>
+        !byzantine && isBlockInChain(disk, block) && countConfirmations(disk, block) >= confirmations,
+    )
+    return isConfirmed ? 'sure' : 'plain'
+  }
+  function toVertex(block: Block): StateTableGraphVertex {
+    const { id, height, miner, payments } = block
+    const minersHere = running.filter((other) => getMiningTip(other).id === id).map((other) => other.id)
+    const minerTags = minersHere.length === miners.length ? ['all'] : limitTags(minersHere, MAX_TAGS)
+    const sentences = [
+      height === 0 ? 'The genesis block.' : `Block ${id}, found by ${miner} on top of block ${block.parent}.`,
+      ...payments.map(({ coin, from, to }) => `${from} pays coin ${coin} to ${to}.`),
+      ...(minersHere.length > 0 ? [`Mining on it: ${minersHere.join(', ')}.`] : []),
+    ]
+    return {
+      id,
+      text: id,
+      column: heights.indexOf(height),
+      status: getStatus(block),
+      isFaulty: isByAttacker(block),
+      description: sentences.join(' '),
+      tags: [
+        ...limitTags(
+          payments.map(({ coin, to }) => `${coin}→${to}`),
+          2,
+        ),
+        ...minerTags.map((tag) => `▲${tag}`),
+      ],
+    }
+  }
+
+  // The first child continues its parent's row, so the chain of the first honest miner is drawn straight.
+  const mainChain = (honest.find(({ up }) => up !== 'down') ?? miners[0])?.context.disk.chain
+  function getRank({ id, height }: Block) {
+    if (mainChain && chunkedListAt(mainChain, height)?.id === id) return 0
+    return live.has(id) ? 1 : 2
+  }
+  const drawn = [...blocks.values()]
+    .filter(({ height }) => heights.includes(height))
+    .toSorted((a, b) => a.height - b.height || getRank(a) - getRank(b))
+  const example = drawn.findLast(({ height }) => height > 0)
+  return {
+    title: 'Block tree',
+    layout: 'tree',
+    vertices: drawn.map(toVertex),
+    edges: drawn.flatMap((block) => {
+      const ancestor = getAncestry(blocks, block).find(
+        ({ height }) => height < block.height && heights.includes(height),
+      )
+      return ancestor ? { from: ancestor.id, to: block.id, label: ancestor.id === block.parent ? '' : '…' } : []
+    }),
+    legend: { sure: `≥ ${confirmations} deep`, open: 'private', out: 'stale' },
+    footnote: [
+      example ? `${example.id} is ${example.miner}’s block at height ${example.height}.` : '0 is the genesis block.',
+      '▲ marks who mines on a block.',
+      ...drawn
+        .flatMap(({ payments }) => payments.map(({ coin, to }) => `${coin}→${to} pays coin ${coin} to ${to}.`))
+        .slice(0, 1),
+    ].join(' '),
+  }
+}
+
+// Tables
+
+type Input = StateTableInput<State, Config>
+
+const getMinerTable = ({ servers }: Input): StateTable => ({
+  title: 'Miners',
+  columns: ['hash power', 'mines on', 'pool', 'withheld'].map((label) => ({ label })),
+  rows: servers.map((miner) => {
+    const { disk, withheld, privateTip } = miner.context
+    return {
+      label: miner.id,
+      cells: [
+        formatHashPower(miner.context),
+        miner.up === 'down' ? null : getMiningTip(miner).id,
+        disk.pool.length > 1 ? `${disk.pool.length} coins` : (disk.pool.map(({ coin }) => `coin ${coin}`)[0] ?? null),
+        miner.up === 'down' ? null : privateTip && `${withheld.length}`,
+      ],
+    }
+  }),
+})
+
+export const stateTables: StateTableDefinition = {
+  tables: (input: Input) => [getMinerTable(input)],
+  graphs: ({ servers, config }: Input) => [buildBlockTreeGraph(servers, config.confirmations)],
+  messageFields: defineMessageCards<Message>({
+    tx: ({ payment: { coin, from, to } }) => ({ coin, payer: from, payee: to }),
+    block: ({ block: { id, height, parent, miner, payments } }) => ({
+      block: id,
+      height,
+      parent,
+      'found by': miner,
+      payments: formatPayments(payments) || 'none',
+    }),
+    getBlock: ({ id }) => ({ block: id }),
+  }),
+  messageCost({ servers }: Input) {
+    const broadcast = `n − 1 = ${servers.length - 1}`
+    return { per: 'per broadcast', byType: { tx: broadcast, block: broadcast }, total: broadcast }
+  },
+}
