@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { BenOrState } from './definitions.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
 import { expectViolationWithoutRule, defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
+import type { State } from './server.ts'
 
 // The faults come within 100 ms, because most runs have decided soon after that.
 const withCoins = (...coins: readonly string[]): FaultToleranceTestOptions => ({
@@ -25,7 +25,7 @@ const withCoins = (...coins: readonly string[]): FaultToleranceTestOptions => ({
 
 const decidesWithinOneRound: Pick<Parameters<typeof defineFaultToleranceTests>[1], 'assertRun' | 'minAverages'> = {
   assertRun({ world, getMetric }) {
-    const rounds = world.nodes.flatMap(({ state }) => (state.context as BenOrState).decision?.round ?? [])
+    const rounds = world.nodes.flatMap(({ state }) => (state.context as State).decision?.round ?? [])
     expect(Math.max(...rounds)).toBeLessThanOrEqual(getMetric('decidingRound') + 1)
   },
   minAverages: { rounds: [1.2, ({ getMetric }) => getMetric('decidingRound')] },

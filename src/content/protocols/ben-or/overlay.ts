@@ -1,10 +1,8 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
-import { bivalentRoundsMetric, type BivalentRoundCount } from './bivalent-rounds-metric.ts'
-import type { BenOrConfig, BenOrState } from './definitions.ts'
-import { summarizeBenOrValency } from './manual-delivery-hints.ts'
-import { explainUnknownValency } from './valency.ts'
+import type { Config, State } from './server.ts'
+import { bivalentRoundsMetric, explainUnknownValency, summarizeValency, type BivalentRoundCount } from './valency.ts'
 
 const REASONS = {
   crash: 'Rounds after a crash do not count.',
@@ -23,14 +21,14 @@ function explainCount({ complete, finished, endedBy }: BivalentRoundCount): stri
  * delivery, the bar above the stage already shows the valency.
  */
 export function overlay({ world, getReducerState, ...input }: ProtocolOverlayInput): readonly ProtocolVisual[] {
-  const [servers, config] = [input.servers as readonly NodeState<BenOrState>[], world.config as BenOrConfig]
+  const [servers, config] = [input.servers as readonly NodeState<State>[], world.config as Config]
   const figure = (text: string, description: string) => [{ is: 'figure', key: 'valency', text, description } as const]
   if (explainUnknownValency(servers, config) === undefined) {
     const count = getReducerState(bivalentRoundsMetric)
     const rounds = `${count.complete} ${count.complete === 1 ? 'round' : 'rounds'}`
     const outcome = `stayed bivalent.${explainCount(count)}`
     if (world.isManual) return figure(rounds, outcome)
-    const { name, meaning } = summarizeBenOrValency({ ...world, servers, config })
+    const { name, meaning } = summarizeValency({ ...world, servers, config })
     return figure(name, `${meaning} ${rounds} ${outcome}`)
   }
   const correct = servers.flatMap(({ context, byzantine }) => (byzantine || context.hasCrashed ? [] : context))

@@ -1,25 +1,46 @@
-import { validateConsensusInputs } from '../../../core/protocol-kit/consensus-invariants-and-inputs.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
+import type { NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import * as consensus from '../../../core/protocol-kit/consensus-invariants-and-inputs.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { benOrSpec, initBenOrNode } from './definitions.ts'
-import { benOrInvariants, benOrMetrics } from './invariants.ts'
-import * as rules from './rules.ts'
-import { getBenOrVisuals, labelBenOrMessage, viewBenOrNode } from './view.ts'
+import { getPhaseMessages, machine, spec, type State } from './server.ts'
+import { bivalentRoundsMetric, univalenceInvariant } from './valency.ts'
 
-const onMessage = [
-  { guard: 'shouldIgnoreBenOrMessage', actions: 'ignoreBenOrMessage' },
-  { actions: 'storeBenOrMessage' },
-] as const
+function view({ context, byzantine }: NodeState<State>): NodeRoleDisplay {
+  const { decision, round, awaits, estimate, hasCrashed } = context
+  if (byzantine) return { kind: 'other', label: 'faulty' }
+  if (decision) return { kind: 'other', label: `decided ${decision.value}`, tint: 'done' }
+  if (hasCrashed) return { kind: 'other', label: 'stopped' }
+  const label = awaits ? `round ${round}` : 'idle'
+  return { kind: 'other', label, detail: `x = ${estimate}`, isDetailEssential: true }
+}
+
+function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
+  const noun = context.awaits === 'propose' ? 'proposal' : 'report'
+  const text = getPhaseMessages(context).map(({ value }) => value)
+  const items = text.length > 0 ? [{ text: `${noun}${text.length > 1 ? 's' : ''} ${text.join(' ')}` }] : []
+  return [createCollectionRowVisual('counted', 'Messages counted in this phase', items)]
+}
+
+const coinFlips = counterMetric({
+  id: 'coinFlips',
+  title: 'Random coin flips',
+  unit: 'flips',
+  step: (count, _event, _before, _after, _config, effects = []) =>
+    count + getNotesEmittedInStep({ effects }, 'flipsCoin').length,
+})
 
 /**
  * Binary consensus in an asynchronous system (Ben-Or, "Another Advantage of Free Choice", 1983), in the crash-fault form
  * of Aguilera and Toueg (2012). With a coin that always gives 0 it is deterministic, and shows the FLP impossibility.
  */
-export const protocol = defineProtocol(benOrSpec, rules, {
+export const protocol = defineProtocol(spec, machine, {
   id: 'ben-or',
   version: 1,
   title: 'Ben-Or and FLP',
-  idLabels: { messages: { report: 'REPORT', propose: 'PROPOSE' }, states: { phase1: 'phase 1', phase2: 'phase 2' } },
+  idLabels: { states: { benOr: 'Ben-Or', phase1: 'phase 1', phase2: 'phase 2' } },
   leaderTitle: null,
   operations: [],
   laneLabels: {
@@ -34,48 +55,21 @@ export const protocol = defineProtocol(benOrSpec, rules, {
   assumes: ({ f }) => ({ tolerates: [...DELAY_ONLY_FAULTS, 'crash', 'duplicate'], reliable: true, maxCrashes: f }),
   validateSetup: ({ f, inputs }, { length }) =>
     length > 2 * f && Number.isInteger(f)
-      ? validateConsensusInputs(inputs, length, 1)
+      ? consensus.validateConsensusInputs(inputs, length, 1)
       : { knob: 'f', found: String(f), expected: `a whole number below half of the ${length} nodes` },
   typicalCluster: ({ f }) => ({
     sizes: [1, 2, 3].map((extra) => 2 * Math.max(f, 1) + extra),
     clients: 0,
     createWorkload: () => [],
   }),
-  invariants: benOrInvariants,
-  metrics: benOrMetrics,
-  view: viewBenOrNode,
-  label: labelBenOrMessage,
-  visuals: getBenOrVisuals,
+  invariants: [
+    consensus.consensusAgreementInvariant,
+    consensus.consensusValidityInvariant,
+    consensus.consensusTerminationInvariant,
+    univalenceInvariant,
+  ],
+  metrics: [...consensus.firstDecisionMetrics, bivalentRoundsMetric, coinFlips],
+  view,
+  visuals,
   replicates: false,
-  start: initBenOrNode,
-  chart: {
-    initial: 'idle',
-    on: { report: onMessage, propose: onMessage },
-    states: {
-      idle: {
-        on: {
-          start: [
-            { guard: 'isFirstBenOrBoot', target: 'phase1' },
-            { target: 'halted', actions: 'abstainFromBenOr' },
-          ],
-        },
-      },
-      phase1: {
-        entry: 'broadcastBenOrEstimate',
-        always: [
-          { guard: 'canProposeValue', target: 'phase2', actions: 'proposeBenOrValue' },
-          { guard: 'hasBenOrQuorum', target: 'phase2', actions: 'proposeNoBenOrValue' },
-        ],
-      },
-      phase2: {
-        always: [
-          { guard: 'hasBenOrNodeDecided', target: 'halted', actions: 'haltAfterDeciding' },
-          { guard: 'canDecideValue', target: 'phase1', actions: 'decideBenOrValue' },
-          { guard: 'canAdoptValue', target: 'phase1', actions: 'adoptBenOrValue' },
-          { guard: 'hasBenOrQuorum', target: 'phase1', actions: 'adoptCoinFlip' },
-        ],
-      },
-      halted: {},
-    },
-  },
 })

@@ -1,25 +1,22 @@
 import { describe, expect, test } from 'vitest'
 import { compileStatechart, type StatechartSnapshot } from '../../../core/engine/compile-statechart.ts'
 import { createKeyedRng } from '../../../core/engine/keyed-rng.ts'
-import type { EngineEffect, NodeKind, NodeState } from '../../../core/engine/protocol.ts'
+import type { EngineEffect, NodeState } from '../../../core/engine/protocol.ts'
 import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import type { InFlightMessage } from '../../../core/engine/world-snapshot-types.ts'
+import { bootNode } from '../../../core/protocol-kit/node.ts'
 import { consecutiveTestSeeds } from '../testing/random-test-seeds.ts'
-import { getBenOrPhaseIndex, initBenOrNode } from './definitions.ts'
-import type { BenOrConfig, BenOrMessage, BenOrState } from './definitions.ts'
 import { protocol } from './protocol.ts'
-import { getBenOrDeliveryHint, summarizeBenOrValency } from './manual-delivery-hints.ts'
-import type { UndeliveredBenOrMessage } from './valency.ts'
-
-/** Compares the valency with a search that delivers single messages to the real statechart, in every order. */
+import { getPhaseIndex, machine, type Config, type Message, type State } from './server.ts'
+import { getDeliveryHint, summarizeValency, type UndeliveredMessage } from './valency.ts'
 
 interface Cluster {
-  readonly config: BenOrConfig
-  readonly nodes: readonly StatechartSnapshot<BenOrState>[]
-  readonly messages: readonly UndeliveredBenOrMessage[]
+  readonly config: Config
+  readonly nodes: readonly StatechartSnapshot<State>[]
+  readonly messages: readonly UndeliveredMessage[]
 }
 
-const chart = compileStatechart<BenOrState>((protocol.roles['server'] as NodeKind).machines[0]!)
+const chart = compileStatechart<State>(machine)
 
 function handleEvent(cluster: Cluster, id: string, event: { readonly type: string }): Cluster {
   const node = cluster.nodes.find(({ context }) => context.self === id)
@@ -27,23 +24,23 @@ function handleEvent(cluster: Cluster, id: string, event: { readonly type: strin
   const after = chart.step(node, Object.assign({ config: cluster.config }, event))
   if (after.context === node.context) return cluster
   const sent = (after.effects as EngineEffect[]).flatMap(({ type, params }) =>
-    type === 'send' ? { ...(params.message as BenOrMessage), from: id, to: params.to } : [],
+    type === 'send' ? { ...(params.message as Message), from: id, to: params.to } : [],
   )
   const nodes = cluster.nodes.map((other) => (other === node ? after : other))
   return { ...cluster, nodes, messages: [...cluster.messages, ...sent] }
 }
 
-function deliver(cluster: Cluster, delivered: UndeliveredBenOrMessage): Cluster {
+function deliver(cluster: Cluster, delivered: UndeliveredMessage): Cluster {
   const { from, to, ...message } = delivered
   const messages = cluster.messages.filter((other) => other !== delivered)
   return handleEvent({ ...cluster, messages }, to, Object.assign({ type: message.type }, { from, message }))
 }
 
 function startCluster(inputs: string, knobs: object = {}): Cluster {
-  const config = resolveInitialConfig({ knobs: { coin: 'fixed', inputs, ...knobs } }, protocol) as BenOrConfig
+  const config = resolveInitialConfig({ knobs: { coin: 'fixed', inputs, ...knobs } }, protocol) as Config
   const members = inputs.split(' ').map((_, i) => `n${i + 1}`)
   const boot = { members, config, clients: [], disk: undefined, run: { seed: 1 } }
-  const nodes = members.map((self) => ({ leaf: chart.initial, context: initBenOrNode({ ...boot, self }) }))
+  const nodes = members.map((self) => ({ leaf: chart.initial, context: bootNode(machine.Node, { ...boot, self }) }))
   return members.reduce<Cluster>((before, id) => handleEvent(before, id, { type: 'start' }), {
     config,
     nodes,
@@ -54,21 +51,21 @@ function startCluster(inputs: string, knobs: object = {}): Cluster {
 const toAdviceInput = ({ config, nodes, messages }: Cluster) => ({
   config,
   nodes: [],
-  servers: nodes as readonly NodeState<BenOrState>[],
+  servers: nodes as readonly NodeState<State>[],
   inFlight: messages.map(
     ({ from, to, ...message }, sendId) => ({ message, messageId: { from, to }, sendId }) as unknown as InFlightMessage,
   ),
 })
 
-const getValency = (cluster: Cluster) => summarizeBenOrValency(toAdviceInput(cluster)).decisions?.join('')
+const getValency = (cluster: Cluster) => summarizeValency(toAdviceInput(cluster)).decisions?.join('')
 
 /** The walks stay in the first two rounds, and a value that can be decided at all can be decided two rounds later. */
 const LAST_SEARCHED_ROUND = 4
 const searched = new Map<string, number>()
 
-const formatMessages = (messages: readonly (BenOrMessage & { readonly from: string; readonly to?: string })[]) =>
+const formatMessages = (messages: readonly (Message & { readonly from: string; readonly to?: string })[]) =>
   messages
-    .map((one) => `${one.from}${one.to}${getBenOrPhaseIndex(one)}${one.value}`)
+    .map((one) => `${one.from}${one.to}${getPhaseIndex(one)}${one.value}`)
     .toSorted()
     .join()
 
@@ -116,7 +113,7 @@ describe('valency', () => {
       for (let i = 0; i < 6; i++) {
         const [type, to] = [i < 3 ? 'report' : 'propose', `n${(i % 3) + 1}`]
         const candidates = cluster.messages.filter((one) => one.type === type && one.to === to && one.round === 1)
-        cluster = deliver(cluster, candidates[(choices >> i) & 1] as UndeliveredBenOrMessage)
+        cluster = deliver(cluster, candidates[(choices >> i) & 1] as UndeliveredMessage)
       }
       return getValency(cluster)
     })
@@ -154,7 +151,7 @@ describe('valency', () => {
     ['0 1 1', { coin: 'local' }, 'Valency is not computed for random coins.'],
     ['0 0 1 1 1 1', {}, 'Valency is not computed for more than 5 nodes.'],
   ])('is not computed for the inputs %s with %o', (inputs, knobs, status) => {
-    expect(getBenOrDeliveryHint(toAdviceInput(startCluster(inputs, knobs))).status).toBe(status)
+    expect(getDeliveryHint(toAdviceInput(startCluster(inputs, knobs))).status).toBe(status)
   })
 })
 
@@ -168,7 +165,7 @@ test.each([
     let cluster = startCluster(inputs)
     for (let step = 0; cluster.messages.some(({ round }) => round <= (walks > 1 ? 3 : 1)); step++) {
       const before = cluster
-      const { deliveries } = getBenOrDeliveryHint(toAdviceInput(cluster))
+      const { deliveries } = getDeliveryHint(toAdviceInput(cluster))
       const advised = cluster.messages.map((message, i) => ({ message, kind: deliveries.get(i)?.kind }))
       const safe = advised.filter(({ kind }) => kind === 'recommended' || kind === 'irrelevant')
       const unmarked = advised.filter(({ kind }) => kind === undefined)

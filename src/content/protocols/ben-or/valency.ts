@@ -1,13 +1,17 @@
-import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getBenOrPhaseIndex, getBenOrQuorumSize } from './definitions.ts'
-import type { BenOrBit, BenOrConfig, BenOrState, BenOrValue, ReceivedBenOrMessage } from './definitions.ts'
+import type { Invariant, Metric, NodeId, NodeState, RunStepReducer } from '../../../core/engine/protocol.ts'
+import type { ManualDeliveryHint, ManualDeliveryHintInput } from '../../../core/engine/state-table-types.ts'
+import type { InFlightMessage } from '../../../core/engine/world-snapshot-types.ts'
+import { getPhaseIndex, getQuorumSize, isUnneeded } from './server.ts'
+import type { Bit, Config, Message, ReceivedMessage, State, Value } from './server.ts'
 
-export type UndeliveredBenOrMessage = ReceivedBenOrMessage & { readonly to: NodeId }
+// The valency of a configuration (Fischer, Lynch and Paterson 1985)
+
+export type UndeliveredMessage = ReceivedMessage & { readonly to: NodeId }
 
 /** A "configuration" in FLP's terms: the states of the nodes that still take part, and the undelivered messages. */
-export interface BenOrGlobalState {
-  readonly nodes: readonly BenOrState[]
-  readonly undelivered: readonly UndeliveredBenOrMessage[]
+interface Configuration {
+  readonly nodes: readonly State[]
+  readonly undelivered: readonly UndeliveredMessage[]
 }
 
 /** The search grows exponentially with the number of nodes, and runs once for each hint. */
@@ -17,8 +21,8 @@ const MAX_PHASES_AHEAD = 100
 
 /** Returns the end of the sentence "Valency is not computed …", or undefined if it can be computed. */
 export function explainUnknownValency(
-  servers: readonly NodeState<BenOrState>[],
-  { coin, rules }: BenOrConfig,
+  servers: readonly NodeState<State>[],
+  { coin, rules }: Config,
 ): string | undefined {
   if (coin !== 'fixed') return 'for random coins'
   if (servers.some(({ context }) => context.members.length > MAX_NODES)) return `for more than ${MAX_NODES} nodes`
@@ -28,7 +32,7 @@ export function explainUnknownValency(
 }
 
 /** The value that each node sends in one phase, or null if it sends nothing that is not sent already. */
-type Broadcasts = readonly (BenOrValue | null)[]
+type Broadcasts = readonly (Value | null)[]
 
 /**
  * Returns the values that some schedule can still decide, if the coin always gives 0. Two values mean "bivalent".
@@ -36,17 +40,17 @@ type Broadcasts = readonly (BenOrValue | null)[]
  * A node's future depends only on which messages it counts in each phase. So the search takes one phase at a time, and
  * keeps the set of all possible broadcasts. It ends when that set repeats.
  */
-export function findReachableBenOrDecisions(configuration: BenOrGlobalState, config: BenOrConfig): readonly BenOrBit[] {
+function findReachableDecisions(configuration: Configuration, config: Config): readonly Bit[] {
   const { nodes, undelivered } = configuration
   const decisions = new Set(nodes.flatMap(({ decision }) => (decision ? [decision.value] : [])))
   if (decisions.size > 0) return [...decisions]
-  const phases = nodes.map(({ awaits, round }) => (awaits ? getBenOrPhaseIndex({ type: awaits, round }) : 0))
-  const known = [...undelivered, ...nodes.flatMap(({ received }) => received)].map(getBenOrPhaseIndex)
+  const phases = nodes.map(({ awaits, round }) => (awaits ? getPhaseIndex({ type: awaits, round }) : 0))
+  const known = [...undelivered, ...nodes.flatMap(({ received }) => received)].map(getPhaseIndex)
   const lastKnownPhase = Math.max(0, ...known.filter((phase) => phase < Math.max(...phases) + MAX_PHASES_AHEAD))
   const seen = new Set<string>()
   let possible: readonly Broadcasts[] = [nodes.map(({ round, input }) => (round === 0 ? input : null))]
   for (let phase = Math.min(...phases); nodes.length > 0 && possible.length > 0 && decisions.size < 2; phase++) {
-    const isInPhase = (message: ReceivedBenOrMessage) => getBenOrPhaseIndex(message) === phase
+    const isInPhase = (message: ReceivedMessage) => getPhaseIndex(message) === phase
     const inboxes = nodes.map((node) => getInbox(node, undelivered, isInPhase))
     // After the last message that already exists, all rounds are alike and the order of the nodes does not matter.
     const isAfterKnown = phase >= lastKnownPhase
@@ -55,10 +59,10 @@ export function findReachableBenOrDecisions(configuration: BenOrGlobalState, con
       const choices = nodes.map(({ members }, i) => {
         const [own = null, { counted = [], available = [] } = {}] = [sent[i], inboxes[i]]
         if (own === null && phases[i] !== phase) return [null]
-        const others = sent.filter((value, k): value is BenOrValue => value !== null && k !== i)
-        const quorum = getBenOrQuorumSize(members.length, config)
+        const others = sent.filter((value, k): value is Value => value !== null && k !== i)
+        const quorum = getQuorumSize(members.length, config)
         const tallies = listTallies(own === null ? counted : [own, ...counted], [...available, ...others], quorum)
-        const results = tallies.map(({ value, count }): BenOrValue => {
+        const results = tallies.map(({ value, count }): Value => {
           if (phase % 2 === 0) return 2 * count > members.length ? value : '?'
           if (count > config.f) decisions.add(value)
           return value
@@ -80,9 +84,9 @@ export function findReachableBenOrDecisions(configuration: BenOrGlobalState, con
 
 /** Returns the values of one phase that the node has already counted, and those that it can still receive. */
 function getInbox(
-  { self, received }: BenOrState,
-  undelivered: readonly UndeliveredBenOrMessage[],
-  isInPhase: (message: ReceivedBenOrMessage) => boolean,
+  { self, received }: State,
+  undelivered: readonly UndeliveredMessage[],
+  isInPhase: (message: ReceivedMessage) => boolean,
 ) {
   const counted = received.filter(isInPhase)
   const bySender = new Map(
@@ -94,13 +98,12 @@ function getInbox(
   return { counted: counted.map(({ value }) => value), available: [...bySender.values()] }
 }
 
-const countOf = (values: readonly BenOrValue[], wanted: BenOrValue): number =>
-  values.filter((value) => value === wanted).length
+const countOf = (values: readonly Value[], wanted: Value): number => values.filter((value) => value === wanted).length
 
 /** Returns the more frequent bit and its count for each way to fill the quorum. Without any bit it is 0, like the coin. */
-function listTallies(counted: readonly BenOrValue[], available: readonly BenOrValue[], quorum: number) {
+function listTallies(counted: readonly Value[], available: readonly Value[], quorum: number) {
   const missing = Math.max(0, quorum - counted.length)
-  const tallies: { readonly value: BenOrBit; readonly count: number }[] = []
+  const tallies: { readonly value: Bit; readonly count: number }[] = []
   for (let moreZeros = 0; moreZeros <= countOf(available, 0); moreZeros++) {
     for (let moreOnes = 0; moreOnes <= countOf(available, 1) && moreZeros + moreOnes <= missing; moreOnes++) {
       if (missing - moreZeros - moreOnes > countOf(available, '?')) continue
@@ -116,3 +119,187 @@ const listCombinations = (choices: readonly Broadcasts[]): readonly Broadcasts[]
     (prefixes, options) => prefixes.flatMap((prefix) => options.map((option) => prefix.concat([option]))),
     [[]],
   )
+
+// Rounds that stay bivalent
+
+/** Counts the rounds for which a fair scheduler has kept the configuration bivalent, without a crash. */
+export interface BivalentRoundCount {
+  readonly servers: readonly NodeState<State>[]
+  /** The messages that were sent and not delivered. A dropped message stays here, so its round is never complete. */
+  readonly undelivered: readonly UndeliveredMessage[]
+  /** The rounds that all nodes have finished, and after which the configuration was still bivalent. */
+  readonly finished: number
+  /** The finished rounds whose messages have all been delivered. */
+  readonly complete: number
+  /** Why no more rounds can count. */
+  readonly endedBy: 'crash' | 'unfairDelivery' | 'univalence' | 'settings' | null
+}
+
+/** Returns true if a proposal of round r + 1 would overtake a message of round r, and so could start round r + 2. */
+const isUnfairDelivery = (message: Message, undelivered: readonly Message[]): boolean =>
+  message.type === 'propose' && undelivered.some(({ round }) => round < message.round)
+
+const startCount = (servers: readonly NodeState[]): BivalentRoundCount => ({
+  servers: servers as readonly NodeState<State>[],
+  undelivered: [],
+  finished: 0,
+  complete: 0,
+  endedBy: null,
+})
+
+const stepCount: RunStepReducer<BivalentRoundCount>['step'] = (
+  count,
+  event,
+  _before,
+  after,
+  settings,
+  effects = [],
+) => {
+  if (count.endedBy !== null && count.complete === count.finished) return count
+  const [config, message] = [settings as Config, event.message as Message | undefined]
+  const servers = count.servers.map((server) => (server.id === after.id ? (after as typeof server) : server))
+  const end = (endedBy: BivalentRoundCount['endedBy']) => ({ ...count, finished: count.complete, endedBy })
+  if (event.type === 'crash') return end('crash')
+  if (explainUnknownValency(servers, config) !== undefined) return end('settings')
+  if (message && isUnfairDelivery(message, count.undelivered)) return end('unfairDelivery')
+  const isDelivered = ({ from, to, type, round, value }: UndeliveredMessage) =>
+    from === event.from &&
+    to === after.id &&
+    type === message?.type &&
+    round === message.round &&
+    value === message.value
+  const undelivered = [
+    ...count.undelivered.filter((other) => !isDelivered(other)),
+    ...effects.flatMap(({ type, params }) =>
+      type === 'send' ? { ...(params.message as Message), from: after.id, to: params.to } : [],
+    ),
+  ]
+  const nodes = servers.map(({ context }) => context)
+  let { finished, endedBy } = count
+  if (endedBy === null && nodes.every(({ round }) => round > finished + 1)) {
+    if (findReachableDecisions({ nodes, undelivered }, config).length === 2) finished++
+    else endedBy = 'univalence'
+  }
+  const complete = Math.min(finished, ...undelivered.map(({ round }) => round - 1))
+  return { servers, undelivered, finished, complete, endedBy }
+}
+
+const only = { coin: ['fixed'] }
+
+export const bivalentRoundsMetric: Metric<BivalentRoundCount> = {
+  id: 'bivalentRounds',
+  title: 'Fair rounds that stayed bivalent',
+  unit: 'rounds',
+  only,
+  start: startCount,
+  step: stepCount,
+  value: ({ complete }) => complete,
+}
+
+const ROUNDS_TO_WIN = 3
+
+/** The user, who plays the scheduler, wins by violating this property. */
+export const univalenceInvariant: Invariant<BivalentRoundCount> = {
+  id: 'univalent-within-three-rounds',
+  title: `A fair run without crashes is univalent after ${ROUNDS_TO_WIN} rounds`,
+  only,
+  isGuaranteed: () => false,
+  start: startCount,
+  step(previous, ...step) {
+    if (previous.complete >= ROUNDS_TO_WIN) return { state: previous }
+    const state = stepCount(previous, ...step)
+    if (state.complete < ROUNDS_TO_WIN) return { state }
+    const why = `The configuration was still bivalent after ${ROUNDS_TO_WIN} rounds, although all their messages were delivered and no node crashed.`
+    return { state, violation: { why, nodes: state.servers.map(({ id }) => id) } }
+  },
+  whyUndecided({ complete, endedBy }) {
+    if (endedBy === 'settings') return 'Valency was not computed for this run.'
+    return endedBy === null ? `${complete} of ${ROUNDS_TO_WIN} rounds have stayed bivalent so far.` : undefined
+  },
+}
+
+// Hints for manual delivery
+
+type Input = Pick<ManualDeliveryHintInput<State, Config>, 'servers' | 'nodes' | 'inFlight' | 'config'>
+
+const toUndelivered = ({ message, messageId: { from, to } }: InFlightMessage): UndeliveredMessage => ({
+  ...(message as Message),
+  from,
+  to,
+})
+
+/** Returns the configuration in which a message has arrived. The search takes the steps that the message enables. */
+const withArrival = (
+  { nodes, undelivered }: Configuration,
+  message: UndeliveredMessage,
+  config: Config,
+): Configuration => ({
+  undelivered,
+  nodes: nodes.map((node) =>
+    node.self !== message.to || isUnneeded(node, message, config)
+      ? node
+      : { ...node, received: [...node.received, message] },
+  ),
+})
+
+function getConfiguration({ servers, nodes, inFlight, config }: Input): Configuration {
+  // A paused or slow node will handle the messages in its inbox in order, so they are no longer the scheduler's choice.
+  const arrived = nodes.flatMap(({ state, inbox }) =>
+    inbox.map((message, i) => Object.assign({ from: `inbox ${i}`, to: state.id }, message as Message)),
+  )
+  return arrived.reduce<Configuration>((before, message) => withArrival(before, message, config), {
+    nodes: servers.flatMap(({ context }) => (context.hasCrashed ? [] : context)),
+    undelivered: inFlight.filter(({ isBlocked }) => !isBlocked).map(toUndelivered),
+  })
+}
+
+interface ValencySummary {
+  /** The values that can still be decided. Undefined if they are not computed. */
+  readonly decisions?: readonly Bit[]
+  readonly name: string
+  readonly meaning: string
+}
+
+export function summarizeValency(input: Input): ValencySummary {
+  const unknown = explainUnknownValency(input.servers, input.config)
+  if (unknown !== undefined) return { name: 'Unknown valency', meaning: `Valency is not computed ${unknown}.` }
+  const decisions = findReachableDecisions(getConfiguration(input), input.config)
+  const [value] = decisions
+  if (value === undefined) return { decisions, name: 'Blocked', meaning: 'No schedule leads to another decision.' }
+  return decisions.length === 2
+    ? { decisions, name: 'Bivalent', meaning: 'Both 0 and 1 can still be decided.' }
+    : { decisions, name: `${value}-valent`, meaning: `Only ${value} can be decided.` }
+}
+
+export function getDeliveryHint(input: Input): ManualDeliveryHint {
+  const { inFlight, config } = input
+  const { decisions, name, meaning } = summarizeValency(input)
+  const configuration = getConfiguration(input)
+  const findReceiver = ({ to }: UndeliveredMessage) => configuration.nodes.find(({ self }) => self === to)
+  const owed = configuration.undelivered.filter(findReceiver)
+  const oldestRound = Math.min(...owed.map(({ round }) => round))
+  const advise = (message: UndeliveredMessage) => {
+    const receiver = findReceiver(message)
+    if (!receiver) return { kind: 'irrelevant', why: `${message.to} has crashed.` } as const
+    if (isUnfairDelivery(message, owed)) {
+      const why = `A fair scheduler withholds no message forever. Deliver the rest of round ${oldestRound} first.`
+      return { kind: 'forbidden', why } as const
+    }
+    if (isUnneeded(receiver, message, config))
+      return { kind: 'irrelevant', why: `${message.to} no longer needs this message.` } as const
+    const staysBivalent =
+      decisions?.length === 2 &&
+      findReachableDecisions(withArrival(configuration, message, config), config).length === 2
+    return staysBivalent ? ({ kind: 'recommended', why: 'The configuration stays bivalent.' } as const) : undefined
+  }
+  return {
+    status: decisions ? `${name}. ${meaning}` : meaning,
+    hintLabel: 'Mark the deliveries that stay bivalent',
+    deliveries: new Map(
+      inFlight.flatMap((message) => {
+        const advice = advise(toUndelivered(message))
+        return advice ? [[message.sendId, advice] as const] : []
+      }),
+    ),
+  }
+}
