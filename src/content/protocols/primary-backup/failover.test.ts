@@ -173,7 +173,7 @@ describe('automatic failover', () => {
     const workload = [1500, 2500, 4500].map((atMs, i) => workloadWriteOp(atMs, i + 1, { to: 'n1' }))
     const run = runPrimaryBackupTest({ knobs, script, workload })
     expect(run.notes('steppedDown')).toEqual(['steppedDown n1@1920'])
-    expect(run.server('n1', 1920).primaryState).toBeNull()
+    expect(run.server('n1', 1920).backups).toEqual({})
     expect(run.outcomes()).toEqual(['ok@4', 'failed@4', 'ok@8'])
     expect(run.rollback('n1')).toEqual([1])
   })

@@ -3,12 +3,12 @@ import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import type { PrimaryLogEntry } from './replicated-log.ts'
-import type { PrimaryBackupServer } from './definitions.ts'
+import type { Entry } from './replicated-log.ts'
+import type { State } from './server.ts'
 import { autoFailoverTestSettings, randomFailoverTestSettings } from './testing/random-failovers.ts'
 
 /** Returns the positions at which logs have different entries of the same epoch, which implies two primaries. */
-function findConflicts(logs: readonly (readonly PrimaryLogEntry[])[]): string[] {
+function findConflicts(logs: readonly (readonly Entry[])[]): string[] {
   const written = new Map<string, string | undefined>()
   return logs.flatMap((log) =>
     log.flatMap(({ epoch, write }, i) => {
@@ -24,7 +24,7 @@ defineFaultToleranceTests('keeps one primary per epoch and matching logs without
   overrides: randomFailoverTestSettings,
   assertRun({ world }) {
     const servers = world.nodes.filter(({ client }) => !client)
-    const logs = servers.map(({ state }) => chunkedListSlice((state.context as PrimaryBackupServer).disk.log))
+    const logs = servers.map(({ state }) => chunkedListSlice((state.context as State).disk.log))
     expect(findConflicts(logs)).toEqual([])
     for (const log of logs) {
       const ids = log.flatMap(({ write }) => (write ? [write.id] : []))

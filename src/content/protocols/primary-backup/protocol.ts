@@ -1,53 +1,234 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
-import { rowIdCachingClientHooks, viewClientWithLastRowBadge } from './row-id-caching-client.ts'
-import { primaryBackupInvariants, isPrimaryServer, primaryBackupMetrics } from './invariants.ts'
-import * as elections from './rules/elections.ts'
-import * as backup from './rules/backup.ts'
-import * as primary from './rules/primary.ts'
-import * as requests from './rules/requests.ts'
-import * as snapshots from './rules/snapshots.ts'
-import { initPrimaryBackupServer, primaryBackupSpec, type PrimaryBackupServer } from './definitions.ts'
-import {
-  labelPrimaryBackupMessage,
-  getPrimaryBackupVisuals,
-  primaryBackupReplicaAccessors,
-  viewPrimaryBackupNode,
-} from './view.ts'
+import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import { microsToMs, type Metric, type Micros, type NodeId, type NodeState } from '../../../core/engine/protocol.ts'
+import type { NodeRoleDisplay, ReplicaChange, ReplicaEntry, Value } from '../../../core/engine/protocol.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import type { CollectionItemStatus, CollectionVisualItem } from '../../../core/engine/protocol-visuals.ts'
+import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+import { getDefaultClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
+import type { DefaultClientState, DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
+import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica-accessors.ts'
+import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
+import { formatFlatValue } from '../../../lib/format-text.ts'
+import { sum } from '../../../lib/lists.ts'
+import { isRowId, type Entry } from './replicated-log.ts'
+import { machine, type Snapshot, type State } from './server.ts'
+import { spec } from './spec.ts'
 
-/** The state transitions of a backup or candidate that has heard from no primary for too long. */
-const onDetectTimeout = [
-  { guard: 'canSelfPromote', target: '#primary', actions: 'selfPromoteToPrimary' },
-  { guard: 'isAutomaticFailover', target: '#dryRun', actions: 'startFailoverPreVote' },
-  { target: '#backup', actions: 'suspectPrimaryAndWait' },
-] as const
+// Client
 
-const onOperator = [
-  { guard: 'isSetSyncStandbysCommand', actions: 'setSyncStandbys' },
-  { guard: 'isForcedPromotion', target: '#primary', actions: 'promoteByOperator' },
-  { guard: 'isPromoteCommand', target: '#election', actions: 'forceFailoverElection' },
-] as const
+/** The row ids that a client keeps after inserts, as a cache or a link outside the database would. */
+interface ClientState {
+  /** The inserted values, by row id. */
+  readonly rows: Readonly<Record<string, Value>>
+  /** The row that the client most recently inserted or read back. */
+  readonly lastRow: { readonly id: string; readonly value: Value }
+}
 
-const rejectStale = { guard: 'hasStaleEpoch', actions: 'rejectStalePrimary' } as const
+const client: DefaultClientHooks<ClientState | undefined, ClientResponseMessage> = {
+  memory: undefined,
+  onResponse(memory, { op, key = '', value = null }, response) {
+    const rows = memory?.rows ?? {}
+    if (op === 'insert' && response.key !== undefined) {
+      return { rows: { ...rows, [response.key]: value }, lastRow: { id: response.key, value } }
+    }
+    if (op !== 'read' || !Object.hasOwn(rows, key)) return memory
+    return { rows, lastRow: { id: key, value: response.value ?? null } }
+  },
+}
 
-/** A primary's transitions on a message from another primary. */
-const onRivalPrimary = [
-  { guard: 'hasHigherEpoch', target: 'backup', actions: ['yieldToHigherEpoch', 'appendEntriesOnBackup'] },
-  rejectStale,
-] as const
+function clientView(node: NodeState): NodeRoleDisplay {
+  const { memory } = node.context as DefaultClientState & { readonly memory?: ClientState }
+  if (!memory) return getDefaultClientRoleDisplay(node)
+  const { id, value } = memory.lastRow
+  const isBadgeError = JSON.stringify(value) !== JSON.stringify(memory.rows[id])
+  return { ...getDefaultClientRoleDisplay(node), badge: `${id} ${String(value ?? '–')}`, isBadgeError }
+}
 
-const rules = { ...elections, ...backup, ...primary, ...requests, ...snapshots }
+// Invariants and metrics
+
+const isPrimary = ({ leaf }: NodeState): boolean => leaf.path === 'primary'
+
+const onePrimaryPerEpoch = electionSafetyInvariant<State>({
+  id: 'one-primary-per-epoch',
+  title: 'Election Safety: each term has at most one primary',
+  getClaimedTerm: (before, after) =>
+    after.leaf !== before.leaf && isPrimary(after) ? after.context.disk.epoch : undefined,
+  verbPhrase: 'been primary in term',
+  prefix: 'E',
+  isResolved: ({ entries }, before, after) =>
+    entries?.[0] === `E${before.context.disk.epoch}` &&
+    isPrimary(before) &&
+    (!isPrimary(after) || after.context.disk.epoch !== before.context.disk.epoch),
+})
+
+const rolledBack: Metric<Readonly<Record<NodeId, number>>> = {
+  id: 'rolledBack',
+  title: 'Writes rolled back',
+  unit: 'writes',
+  start: () => ({}),
+  step(counts, _event, _before, after) {
+    const count = (after.context as Partial<State>).disk?.rollback?.length ?? 0
+    return count === (counts[after.id] ?? 0) ? counts : { ...counts, [after.id]: count }
+  },
+  value: (counts) => sum(Object.values(counts)),
+}
+
+/** The number of times that a snapshot restored a value that had since been overwritten or lost. */
+const snapshotRestores = counterMetric({
+  id: 'olderGivenBack',
+  title: 'Values recovered from a snapshot',
+  unit: 'times',
+  step(count, { type }, before) {
+    const { pendingRestore, database, disk } = before.context as Partial<State>
+    if (type !== 'unpackTimeout' || !pendingRestore) return count
+    const { key } = pendingRestore
+    return disk?.snapshot?.values[key] === database?.values[key] ? count : count + 1
+  },
+})
+
+/** Tracks how long two servers appear to be primary at once, by the wall-clock times in their logs. */
+interface OverlapState {
+  readonly lastServedAt: Readonly<Record<NodeId, Micros>>
+  readonly takeover?: { readonly node: NodeId; readonly wall: Micros }
+  readonly longest: Micros
+  /** Whether any primary's clock was wrong. The apparent overlap of primaries is reported only then. */
+  readonly hasSkew: boolean
+}
+
+/** The longest time for which two servers appear to be primary at once, according to their own clocks. */
+const overlapByClocksMs: Metric<OverlapState> = {
+  id: 'overlapByClocksMs',
+  title: 'Apparent overlap of two primaries (by log timestamps)',
+  unit: 'ms',
+  start: () => ({ lastServedAt: {}, longest: 0, hasSkew: false }),
+  step(state, { type, at, wall }, before, after) {
+    if (!isPrimary(after)) return state
+    const hasSkew = state.hasSkew || wall !== at
+    if (!isPrimary(before)) return updateLongest({ ...state, hasSkew, takeover: { node: after.id, wall } })
+    return type === 'request'
+      ? updateLongest({ ...state, hasSkew, lastServedAt: { ...state.lastServedAt, [after.id]: wall } })
+      : state
+  },
+  value: ({ longest, hasSkew }) => (hasSkew ? microsToMs(longest) : null),
+}
+
+function updateLongest(state: OverlapState): OverlapState {
+  const { takeover, lastServedAt } = state
+  const overlaps = Object.entries(lastServedAt).flatMap(([node, last]) =>
+    takeover && node !== takeover.node ? [last - takeover.wall] : [],
+  )
+  return { ...state, longest: Math.max(state.longest, ...overlaps) }
+}
+
+const failovers: Metric<number, State> = {
+  id: 'takeovers',
+  title: 'Failovers',
+  unit: 'times',
+  start: () => 0,
+  step: (latest, _event, before, after) =>
+    after.leaf === before.leaf || !isPrimary(after) ? latest : Math.max(latest, after.context.disk.epoch),
+  value: (latest) => Math.max(0, latest - 1),
+}
+
+// Views
+
+function view({ leaf, context: { disk, votes, members } }: NodeState<State>): NodeRoleDisplay {
+  const { epoch } = disk
+  if (leaf.path === 'primary') return { kind: 'leader', epoch, label: `PRIMARY E${epoch}` }
+  if (!leaf.path.startsWith('candidate.')) return { kind: 'follower', epoch, label: `replica E${epoch}` }
+  const role = leaf.path === 'candidate.dryRun' ? 'pre-candidate' : 'candidate'
+  return {
+    kind: 'candidate',
+    epoch,
+    label: `${role} E${epoch}`,
+    badge: `${votes.length}/${majorityOf(members.length)}`,
+  }
+}
+
+function visuals({ context: { disk, commitIndex } }: NodeState<State>): readonly ProtocolVisual[] {
+  const log = chunkedListSlice(disk.log)
+  const stateOf = (i: number): CollectionItemStatus => (i < commitIndex ? 'sure' : 'open')
+  const latest = new Map<string, CollectionVisualItem>()
+  log.forEach(({ epoch, write }, i) => {
+    if (!write) return
+    const [text, state] = [formatFlatValue(write.value), stateOf(i)]
+    const description = `${write.key} = ${text}, written by entry ${i + 1} (term ${epoch}); ${describeState(state)}.`
+    latest.set(write.key, { at: write.key, text, state, description, op: write.id })
+  })
+  const logItems = log.map((entry, i) => logItem(entry, i + 1, stateOf(i)))
+  const undone = disk.rollback.map((entry, i) => logItem(entry, i + 1, 'out'))
+  return [
+    createCollectionRowVisual('log', 'Log', logItems),
+    { is: 'place', key: 'rollback', as: 'box', name: 'Rollback file', items: undone },
+    createCollectionRowVisual('store', 'Store', [...latest.values()]),
+    ...(disk.snapshot ? [snapshotBox(disk.snapshot)] : []),
+  ]
+}
+
+const snapshotBox = ({ takenAt, values }: Snapshot): ProtocolVisual => ({
+  is: 'place',
+  key: 'snapshot',
+  as: 'box',
+  name: `Snapshot at ${(microsToMs(takenAt) / 1000).toFixed(1)} s`,
+  items: Object.entries(values).map(([key, value]) => ({ text: `${key} = ${formatFlatValue(value)}` })),
+})
+
+const describeState = (state: CollectionItemStatus): string => {
+  if (state === 'out') return 'rolled back, no longer visible to clients'
+  return state === 'sure' ? 'committed' : 'stored, not known to be committed'
+}
+
+function logItem({ epoch, write }: Entry, at: number, state: CollectionItemStatus): CollectionVisualItem {
+  const summary = write ? `${write.key} = ${formatFlatValue(write.value)} (term ${epoch})` : `start of term ${epoch}`
+  return {
+    at,
+    text: write ? `${write.key}${isRowId(write.key) ? '' : ' ='} ${formatFlatValue(write.value)}` : '',
+    version: `term ${epoch}`,
+    state,
+    description: `${state === 'out' ? '' : `Entry ${at}: `}${summary}; ${describeState(state)}.`,
+    ...(write && { op: write.id }),
+  }
+}
+
+/**
+ * Returns every write in the log or the rollback file. Log entries are keyed by position (`x[3]` is the third entry, a
+ * write to x), so that a write that is in no log counts as lost rather than overwritten.
+ */
+const logReplica = createLogReplicaAccessors({
+  getLog: ({ disk }: State) => disk.log,
+  countCommitted: ({ commitIndex }) => commitIndex,
+  toEntry: ({ write }, state, i) =>
+    write ? { key: `${write.key}[${i + 1}]`, value: write.value, op: write.id, state } : undefined,
+})
+
+const getRolledBackEntries = ({ context }: NodeState<State>): readonly ReplicaEntry[] =>
+  context.disk.rollback.flatMap(({ write }) =>
+    write ? { key: write.key, value: write.value, op: write.id, state: 'undone' } : [],
+  )
+
+/** The writes in the log, followed by those that were rolled back. */
+const replicaAccessors = {
+  replica: (node: NodeState<State>) => logReplica.replica(node).concat(getRolledBackEntries(node)),
+  replicaChange(before: NodeState<State>, after: NodeState<State>): ReplicaChange | undefined {
+    const change = logReplica.replicaChange(before, after)
+    if (!change && before.context.disk.rollback === after.context.disk.rollback) return undefined
+    const [old, current] = change ?? [[], []]
+    return [old.concat(getRolledBackEntries(before)), current.concat(getRolledBackEntries(after))]
+  },
+}
 
 /**
  * Primary-backup replication: one primary accepts writes and ships its log to the backups. Manual failover models MySQL
  * and PostgreSQL; automatic failover models MongoDB replica sets.
  */
-export const protocol = defineProtocol(primaryBackupSpec, rules, {
+export const protocol = defineProtocol(spec, machine, {
   id: 'primary-backup',
   version: 3,
   title: 'Primary-backup replication',
   idLabels: {
-    messages: { ship: 'replicate', shipAck: 'replication ack', requestVote: 'vote request' },
     timers: {
       detect: 'failure detection',
       ship: 'replication',
@@ -58,8 +239,8 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
     states: { dryRun: 'pre-vote' },
   },
   leaderTitle: 'primary',
-  client: rowIdCachingClientHooks,
-  clientView: viewClientWithLastRowBadge,
+  client,
+  clientView,
   operations: [
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
     { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
@@ -83,108 +264,26 @@ export const protocol = defineProtocol(primaryBackupSpec, rules, {
         in: 'value',
         label: 'Synchronous replicas',
         except: 'asked',
-        candidates: ({ context }: NodeState<PrimaryBackupServer>) => context.disk.syncStandbys ?? context.members,
+        candidates: ({ context }: NodeState<State>) => context.disk.syncStandbys ?? context.members,
       },
     },
   ],
-  invariants: primaryBackupInvariants,
+  invariants: [onePrimaryPerEpoch],
   optionalChecks: [
     { check: 'somebody-leads' },
     { check: 'copies-catch-up' },
     { check: 'seen-writes-survive' },
     { check: 'enough-answered' },
   ],
-  metrics: primaryBackupMetrics,
-  view: viewPrimaryBackupNode,
-  label: labelPrimaryBackupMessage,
-  visuals: getPrimaryBackupVisuals,
-  ...primaryBackupReplicaAccessors,
-  acceptsWrites: (node) => node.up === 'up' && isPrimaryServer(node),
-  clusterOf: (node) => (isPrimaryServer(node) ? node.id : undefined),
-  start: initPrimaryBackupServer,
-  chart: {
-    initial: 'booting',
-    on: { snapshotTimeout: { actions: 'takePrimaryBackupSnapshot' } },
-    states: {
-      booting: {
-        exit: 'scheduleSnapshot',
-        on: {
-          start: [
-            { guard: 'isInitialPrimary', target: 'primary', actions: 'startAsInitialPrimary' },
-            { guard: 'shouldResumePrimary', target: 'primary', actions: 'resumeAsPrimary' },
-            { target: 'backup', actions: 'startAsStandby' },
-          ],
-        },
-      },
-      backup: {
-        id: 'backup',
-        entry: 'becomeBackup',
-        on: {
-          ship: [rejectStale, { actions: 'appendEntriesOnBackup' }],
-          heartbeat: [rejectStale, { actions: 'appendEntriesOnBackup' }],
-          requestVote: { actions: 'handleFailoverVoteRequest' },
-          detectTimeout: onDetectTimeout,
-          request: { actions: 'redirectToPrimary' },
-          op: onOperator,
-        },
-      },
-      candidate: {
-        initial: 'dryRun',
-        on: {
-          ship: [rejectStale, { target: 'backup', actions: 'appendEntriesOnBackup' }],
-          heartbeat: [rejectStale, { target: 'backup', actions: 'appendEntriesOnBackup' }],
-          requestVote: [
-            { guard: 'hasHigherEpoch', target: 'backup', actions: 'handleFailoverVoteRequest' },
-            { actions: 'handleFailoverVoteRequest' },
-          ],
-          vote: { guard: 'hasHigherEpoch', target: 'backup', actions: 'adoptEpoch' },
-          detectTimeout: onDetectTimeout,
-          request: { actions: 'redirectToPrimary' },
-          op: onOperator,
-        },
-        states: {
-          dryRun: {
-            id: 'dryRun',
-            on: {
-              vote: { guard: 'isFailoverPreVoteGranted', actions: 'recordFailoverVote' },
-              requestVote: { guard: 'shouldWithdrawCandidacy', target: '#backup', actions: 'withdrawCandidacy' },
-            },
-            always: { guard: 'hasVoteMajority', target: 'election', actions: 'startFailoverElection' },
-          },
-          election: {
-            id: 'election',
-            on: { vote: { guard: 'isVoteGranted', actions: 'recordFailoverVote' } },
-            always: { guard: 'hasVoteMajority', target: '#primary', actions: 'winFailoverElection' },
-          },
-        },
-      },
-      primary: {
-        id: 'primary',
-        exit: 'stopPrimaryTimers',
-        on: {
-          ship: onRivalPrimary,
-          heartbeat: onRivalPrimary,
-          shipAck: [
-            { guard: 'hasHigherEpoch', target: 'backup', actions: ['yieldToHigherEpoch', 'adoptEpoch'] },
-            { actions: 'handleLogShippingAck' },
-          ],
-          requestVote: [
-            { guard: 'hasHigherEpoch', target: 'backup', actions: ['yieldToHigherEpoch', 'handleFailoverVoteRequest'] },
-            { actions: 'handleFailoverVoteRequest' },
-          ],
-          heartbeatTimeout: { actions: 'sendHeartbeatsToBackups' },
-          shipTimeout: { actions: 'shipLogBatch' },
-          stepDownTimeout: { guard: 'isAutomaticFailover', target: 'backup', actions: 'stepDownAsPrimary' },
-          semiSyncTimeout: { actions: 'fallBackToAsync' },
-          unpackTimeout: { actions: 'finishKeyRestoreOnPrimary' },
-          request: [
-            { guard: 'isRestoringSnapshot', actions: 'rejectWhileRestoring' },
-            { guard: 'isSnapshotRestoreRequest', actions: 'startSnapshotRestore' },
-            { actions: 'serveRequestAsPrimary' },
-          ],
-          op: { guard: 'isSetSyncStandbysCommand', actions: 'setSyncStandbys' },
-        },
-      },
-    },
-  },
+  metrics: [rolledBack, snapshotRestores, overlapByClocksMs, failovers],
+  view,
+  // An insert has no key until the primary assigns a row id.
+  label: (message) =>
+    message.type === 'request' && message.op === 'insert'
+      ? { text: `insert ${formatFlatValue(message.value ?? null)}`, routine: false, carries: [message.id] }
+      : undefined,
+  visuals,
+  ...replicaAccessors,
+  acceptsWrites: (node) => node.up === 'up' && isPrimary(node),
+  clusterOf: (node) => (isPrimary(node) ? node.id : undefined),
 })

@@ -2,21 +2,20 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { toChunkedList, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import {
-  getCommonLogPrefixBound,
+  getCommonPrefixBound,
   getLogEndPosition,
-  getLogEntryEpoch,
+  getEpochAt,
   isLogUpToDate,
-  mergeShippedLogEntries,
-  rebuildStoreFromLog,
+  mergeEntries,
+  rebuildDatabase,
 } from './replicated-log.ts'
-import type { PrimaryLogEntry, PrimaryLog } from './replicated-log.ts'
+import type { Entry, Log } from './replicated-log.ts'
 
-const entry = (epoch: number, id: string): PrimaryLogEntry => ({
+const entry = (epoch: number, id: string): Entry => ({
   epoch,
   write: { id, session: 's', serial: 1, key: 'x', value: id },
 })
-const logOf = (...epochs: number[]): PrimaryLog =>
-  toChunkedList(epochs.map((epoch, i) => entry(epoch, `${epoch}.${i}`)))
+const logOf = (...epochs: number[]): Log => toChunkedList(epochs.map((epoch, i) => entry(epoch, `${epoch}.${i}`)))
 
 describe('§5.4.1 up-to-date log comparison', () => {
   test.each([
@@ -31,21 +30,21 @@ describe('§5.4.1 up-to-date log comparison', () => {
   })
 })
 
-describe('mergeShippedLogEntries', () => {
+describe('mergeEntries', () => {
   const log = logOf(1, 1, 1)
 
   test('leaves the log unchanged if it already has the entries', () => {
-    expect(mergeShippedLogEntries(log, 0, chunkedListSlice(log, 0, 2))).toEqual({ log, removed: [] })
-    expect(mergeShippedLogEntries(log, 0, chunkedListSlice(log, 0, 2)).log).toBe(log)
+    expect(mergeEntries(log, 0, chunkedListSlice(log, 0, 2))).toEqual({ log, removed: [] })
+    expect(mergeEntries(log, 0, chunkedListSlice(log, 0, 2)).log).toBe(log)
   })
 
   test('appends new entries', () => {
-    const { log: merged, removed } = mergeShippedLogEntries(log, 2, [entry(1, '1.2'), entry(1, '1.3')])
+    const { log: merged, removed } = mergeEntries(log, 2, [entry(1, '1.2'), entry(1, '1.3')])
     expect([merged, removed]).toEqual([logOf(1, 1, 1, 1), []])
   })
 
   test('truncates the log from the first conflicting entry', () => {
-    const { log: merged, removed } = mergeShippedLogEntries(log, 1, [entry(2, '2.1')])
+    const { log: merged, removed } = mergeEntries(log, 1, [entry(2, '2.1')])
     expect([merged, removed]).toEqual([logOf(1, 2), chunkedListSlice(log, 1)])
   })
 })
@@ -61,19 +60,19 @@ test('finds the common prefix of two logs in at most one round per epoch', () =>
       const [primary, backup] = [logOf(...primaryEpochs), logOf(...backupEpochs)]
       let sent = primary.length
       let rounds = 0
-      while (getLogEntryEpoch(backup, sent) !== getLogEntryEpoch(primary, sent) || sent > backup.length) {
-        const hint = getCommonLogPrefixBound(backup, sent, getLogEntryEpoch(primary, sent))
-        sent = getCommonLogPrefixBound(primary, hint, getLogEntryEpoch(backup, hint))
+      while (getEpochAt(backup, sent) !== getEpochAt(primary, sent) || sent > backup.length) {
+        const hint = getCommonPrefixBound(backup, sent, getEpochAt(primary, sent))
+        sent = getCommonPrefixBound(primary, hint, getEpochAt(backup, hint))
         rounds++
       }
       expect(rounds).toBeLessThanOrEqual(6)
-      const { log } = mergeShippedLogEntries(backup, sent, chunkedListSlice(primary, sent))
+      const { log } = mergeEntries(backup, sent, chunkedListSlice(primary, sent))
       expect(chunkedListSlice(log, sent, primary.length)).toEqual(chunkedListSlice(primary, sent))
     }),
   )
 })
 
 test('replaying a log keeps the last write of each key and session', () => {
-  const log = toChunkedList<PrimaryLogEntry>([entry(1, 'a'), { epoch: 2, write: null }, entry(2, 'b')])
-  expect(rebuildStoreFromLog(log)).toEqual({ values: { x: 'b' }, sessions: { s: { serial: 1, length: 3 } } })
+  const log = toChunkedList<Entry>([entry(1, 'a'), { epoch: 2, write: null }, entry(2, 'b')])
+  expect(rebuildDatabase(log)).toEqual({ values: { x: 'b' }, sessions: { s: { serial: 1, length: 3 } } })
 })

@@ -4,8 +4,8 @@ import { toChunkedList } from '../../../core/engine/chunked-list.ts'
 import { workloadWriteOp } from '../testing/scenario-builders.ts'
 import { crashAndRestart, partitionNetworkAt, crashAt, healAt } from '../testing/intervention-builders.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { getReplicatedLogLength } from './rules/primary.ts'
-import type { PrimaryBackupConfig } from './definitions.ts'
+import { getReplicatedLogLength } from './server.ts'
+import type { Config } from './spec.ts'
 import { runPrimaryBackupTest, promoteToPrimaryAt } from './testing/harness.ts'
 
 /** Runs a scenario in which the client writes once, at 100 ms. */
@@ -13,7 +13,7 @@ const runOneWrite = (overrides: Partial<Scenario>) =>
   runPrimaryBackupTest({ workload: [workloadWriteOp(100, 1)], ...overrides })
 
 describe('acknowledgement modes', () => {
-  test.each<[PrimaryBackupConfig['ack'], string, string]>([
+  test.each<[Config['ack'], string, string]>([
     ['async', 'ok@4', 'the primary has stored the write'],
     ['semi-sync', 'ok@24', 'the nearest backup has the write'],
     ['majority', 'ok@24', 'two of three servers have the write'],
@@ -58,7 +58,7 @@ test('§5.4.2 commits entries of older epochs only through an entry of the curre
   const log = toChunkedList([entry(1), entry(1), entry(2)])
   const reached = (ackedLength: number) => {
     const backups = { n2: { ackedLength }, n3: { ackedLength: 0 } }
-    return getReplicatedLogLength({ disk: { epoch: 2, log }, primaryState: { backups } } as never, 'majority')
+    return getReplicatedLogLength({ disk: { epoch: 2, log }, backups } as never, 'majority')
   }
   expect([reached(1), reached(2), reached(3)]).toEqual([0, 0, 3])
 })
@@ -107,7 +107,7 @@ describe('log shipping', () => {
     expect(
       run.events('deliver').filter(({ birth, at }) => birth.type === 'shipAck' && birth.from === 'n2' && at > 1e6),
     ).toHaveLength(1)
-    expect(run.server('n1').primaryState?.backups['n2']?.ackedLength).toBe(0)
+    expect(run.server('n1').backups['n2']?.ackedLength).toBe(0)
   })
 
   test('a restarted backup catches up', () => {
@@ -124,7 +124,7 @@ describe('log shipping', () => {
     const workload = [{ ...workloadWriteOp(0, 1), every: 30, untilMs: 1800 }, workloadWriteOp(4000, 2)]
     const run = runPrimaryBackupTest({ knobs: { ack: 'sync' }, script, workload })
     expect(run.log('n2')).toEqual(run.log('n1'))
-    const ackedAt = (ms: number) => run.server('n1', ms).primaryState?.backups['n2']?.ackedLength
+    const ackedAt = (ms: number) => run.server('n1', ms).backups['n2']?.ackedLength
     expect([ackedAt(2050), ackedAt(2100), ackedAt(5000)]).toEqual([60, 0, 61])
   })
 

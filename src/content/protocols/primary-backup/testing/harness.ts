@@ -4,7 +4,7 @@ import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
-import type { PrimaryBackupServer } from '../definitions.ts'
+import type { State } from '../server.ts'
 
 export const runPrimaryBackupTest = (overrides: Partial<Scenario> = {}): PrimaryBackupTestRun =>
   new PrimaryBackupTestRun(runTestScenario(clusterTestScenario(protocol, overrides), protocol).timeline)
@@ -16,7 +16,7 @@ export const promoteToPrimaryAt = (atMs: number, node: string): Intervention => 
   node,
 })
 
-export class PrimaryBackupTestRun extends TestRun<PrimaryBackupServer> {
+export class PrimaryBackupTestRun extends TestRun<State> {
   /** Returns a server's role and epoch, such as `primary E2`. */
   role(id: string, ms?: number): string {
     const { leaf } = this.node(id, ms).state

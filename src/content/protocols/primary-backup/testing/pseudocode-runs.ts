@@ -14,6 +14,8 @@ const failover: Partial<Scenario> = {
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: failover, untilMs: 1200 },
+  // No client sends an operation that the primary does not know.
+  hiddenActions: ['rejectRequest'],
   extraRuns: [
     {
       knobs: { failover: 'automatic' },

@@ -1,8 +1,6 @@
-import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
-import type { NodeBootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { PrimaryBackupDatabase, PrimaryLogEntry, PrimaryLog, LogEndPosition } from './replicated-log.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import { formatFlatValue } from '../../../lib/format-text.ts'
+import type { Entry, LogEndPosition } from './replicated-log.ts'
 
 /**
  * The fields of every message from the primary. `length` and `lastEpoch` identify the entry before the shipped ones
@@ -13,35 +11,22 @@ interface PrimaryHeader extends LogEndPosition {
   readonly safe: number
 }
 
-interface ShipEntries extends PrimaryHeader {
-  readonly type: 'ship'
-  readonly entries: readonly PrimaryLogEntry[]
-}
-
-/** A heartbeat from the primary, which also serves as a log consistency check. */
-interface Heartbeat extends PrimaryHeader {
-  readonly type: 'heartbeat'
-}
-
 /**
  * A backup's response to the primary. `answer` is `has` if the backup has the first `length` entries, `differs` if the
  * logs match for at most `length` entries, or `refused` if the primary's epoch is stale.
  */
-export interface LogShippingAck extends LogEndPosition {
-  readonly type: 'shipAck'
+interface Ack extends LogEndPosition {
   readonly epoch: number
   readonly answer: 'has' | 'differs' | 'refused'
 }
 
-/** A vote request. With `dryRun` it is a pre-vote, which only asks whether an election would succeed. */
-interface RequestVote extends LogEndPosition {
-  readonly type: 'requestVote'
+/** With `dryRun` it is a pre-vote, which only asks whether an election would succeed. */
+interface VoteRequest extends LogEndPosition {
   readonly epoch: number
   readonly dryRun: boolean
 }
 
 interface Vote {
-  readonly type: 'vote'
   readonly epoch: number
   readonly granted: boolean
   /** The epoch for which the vote was requested. */
@@ -49,92 +34,35 @@ interface Vote {
   readonly dryRun: boolean
 }
 
-export type PrimaryBackupMessage = ShipEntries | Heartbeat | LogShippingAck | RequestVote | Vote
-
-export interface PrimaryBackupDisk {
-  /** The highest epoch that this server has seen. `votedFor` is its vote in that epoch. */
-  readonly epoch: number
-  readonly votedFor: NodeId | null
-  /** Whether this server is the primary of `epoch`. With manual failover it resumes that role after a restart. */
-  readonly isPrimary: boolean
-  readonly log: PrimaryLog
-  /** Writes that were truncated because they conflicted with a later primary's log. Shown, but never served. */
-  readonly rollback: readonly PrimaryLogEntry[]
-  /** The backups that must acknowledge each write in `sync` mode, as set by an operator. `null` means all. */
-  readonly syncStandbys: readonly NodeId[] | null
-  readonly snapshot: Snapshot | null
-}
-
-/** A copy of all values at `takenAt`, on the server's own clock. */
-interface Snapshot {
-  readonly takenAt: Micros
-  readonly values: PrimaryBackupDatabase['values']
-}
-
-export interface PrimaryBackupServer {
-  readonly self: NodeId
-  /** All servers, including this one. */
-  readonly members: readonly NodeId[]
-  readonly disk: PrimaryBackupDisk
-  readonly knownPrimary: NodeId | null
-  /** The time of the last message from a primary, on this server's clock. */
-  readonly lastHeardAt: Micros
-  /** The number of log entries known to be on enough servers for the `ack` setting (a majority for `async`). */
-  readonly commitIndex: number
-  /** Candidate only: the servers that granted their vote. */
-  readonly votes: readonly NodeId[]
-  readonly primaryState: PrimaryVolatileState | null
-}
-
-/** A primary's volatile state, discarded when it steps down or crashes. */
-export interface PrimaryVolatileState {
-  readonly database: PrimaryBackupDatabase
-  readonly backups: Readonly<Record<NodeId, BackupReplicationProgress>>
-  /** Writes that have not been acknowledged to their clients, in log order. */
-  readonly unacked: readonly UnackedWrite[]
-  /** Whether new log entries wait for the next batch instead of being sent to the backups at once. */
-  readonly isBatching: boolean
-  /** Whether semi-synchronous replication timed out and fell back to asynchronous. */
-  readonly isAsyncFallback: boolean
-  readonly pendingRestore: { readonly id: string; readonly client: NodeId; readonly key: string } | null
-}
-
-export interface BackupReplicationProgress {
-  /** The number of entries shipped to this backup. The rest of the log is its send queue. */
-  readonly sentLength: number
-  readonly ackedLength: number
-  readonly lastAckAt: Micros
-}
-
-export interface UnackedWrite {
-  readonly id: string
-  readonly client: NodeId
-  /** The log length up to and including this write. */
-  readonly length: number
-  readonly receivedAt: Micros
-  /** The id of the new row, for an insert. */
-  readonly key?: string
-}
-
-const NEW_DISK: PrimaryBackupDisk = {
-  epoch: 0,
-  votedFor: null,
-  isPrimary: false,
-  log: emptyChunkedList(),
-  rollback: [],
-  syncStandbys: null,
-  snapshot: null,
-}
-
-export function initPrimaryBackupServer({ self, members, disk: saved }: NodeBootInfo<never>): PrimaryBackupServer {
-  const disk = (saved as PrimaryBackupDisk | undefined) ?? NEW_DISK
-  return { self, members, disk, knownPrimary: null, lastHeardAt: 0, commitIndex: 0, votes: [], primaryState: null }
+function describeEntries(entries: readonly Entry[]): string {
+  const [first] = entries
+  if (entries.length > 1 || !first) return `${entries.length} entries`
+  return first.write ? `${first.write.key} = ${formatFlatValue(first.write.value)}` : 'no-op'
 }
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 
-export const primaryBackupSpec = defineProtocolSpec({
-  types: {} as { state: PrimaryBackupServer; messages: PrimaryBackupMessage },
+export const spec = defineSpec({
+  messages: {
+    ship: message<PrimaryHeader & { entries: readonly Entry[] }>('replicate', ({ entries, epoch }) => ({
+      text: `replicate ${describeEntries(entries)}, term ${epoch}`,
+      routine: false,
+      carries: entries.flatMap(({ write }) => write?.id ?? []),
+    })),
+    heartbeat: message<PrimaryHeader>('heartbeat', ({ epoch }) => ({
+      text: `heartbeat, term ${epoch}`,
+      routine: true,
+    })),
+    shipAck: message<Ack>('replication ack', ({ answer, length, epoch }) => {
+      if (answer === 'has') return { text: `ack ${length}`, routine: true }
+      return answer === 'differs' ? `mismatch after ${length}` : `rejected, term ${epoch}`
+    }),
+    requestVote: message<VoteRequest>(
+      'vote request',
+      ({ dryRun, epoch }) => `${dryRun ? 'pre-vote' : 'vote request'}, term ${epoch}`,
+    ),
+    vote: message<Vote>('vote', ({ granted, asked }) => `vote ${granted ? 'granted' : 'denied'}, term ${asked}`),
+  },
   timers: ['detect', 'heartbeat', 'ship', 'stepDown', 'semiSync', 'snapshot', 'unpack'],
   settings: {
     ack: {
@@ -269,10 +197,6 @@ export const primaryBackupSpec = defineProtocolSpec({
   },
 })
 
-export type PrimaryBackupConfig = ProtocolConfigOf<typeof primaryBackupSpec>
-export type PrimaryBackupInputEvent = ProtocolEventOf<typeof primaryBackupSpec>
-export type PrimaryBackupEventOf<Type extends PrimaryBackupInputEvent['type']> = Extract<
-  PrimaryBackupInputEvent,
-  { readonly type: Type }
->
-export type PrimaryBackupHandlerResult = HandlerResult<PrimaryBackupServer>
+export type Config = ConfigOf<typeof spec>
+export type Message = MessageOf<typeof spec>
+export type On<Type> = EventOf<typeof spec, Type>
