@@ -1,6 +1,17 @@
 import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
-import { ProtocolNode, setup } from '../../../core/protocol-kit/node.ts'
+import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getFaultBound, getPrimary, spec, type On, type Reply, type Request } from './spec.ts'
+
+export type ClientState = StateOf<Client>
+
+const addReply = (replies: readonly Reply[], reply: Reply): readonly Reply[] => [
+  ...replies.filter(({ replica }) => replica !== reply.replica),
+  reply,
+]
+
+/** Returns the replies with the same result as `reply`, including `reply` itself. */
+export const getMatchingReplies = ({ replies }: ClientState, reply: Reply): readonly Reply[] =>
+  addReply(replies, reply).filter(({ result }) => result === reply.result)
 
 /** The client (§4.1). */
 class Client extends ProtocolNode<typeof spec> {
@@ -41,32 +52,17 @@ class Client extends ProtocolNode<typeof spec> {
   }
 
   logReply({ message }: On<'reply'>) {
-    this.replies = this.repliesWith(message)
+    this.replies = addReply(this.replies, message)
   }
 
-  private repliesWith(reply: Reply) {
-    return [...this.replies.filter(({ replica }) => replica !== reply.replica), reply]
-  }
-
-  /** Returns the replies with the same result as `reply`, including `reply` itself. */
-  private matchingReplies(reply: Reply) {
-    return this.repliesWith(reply).filter(({ result }) => result === reply.result)
-  }
-
-  hasEnoughReplies(event: On<'reply'>) {
+  hasEnoughReplies(event: On<'reply'>): boolean {
     if (!this.isForCurrentRequest(event)) return false
-    const { message } = event
-    const count = this.matchingReplies(message).length
-    const needed = getFaultBound(this.members.length) + 1
-    return this.check(
-      'matching-replies',
-      count >= needed,
-      () => `${count} of ${needed} with the result ${message.result}`,
-    )
+    if (!this.rule('matching-replies')) return true
+    return getMatchingReplies(this, event.message).length > getFaultBound(this.members.length)
   }
 
   acceptResult({ message }: On<'reply'>) {
-    const matching = this.matchingReplies(message)
+    const matching = getMatchingReplies(this, message)
     const values = { request: this.request.operation, result: message.result }
     // A faulty replica may report any view, so trust only the lowest.
     this.view = Math.max(this.view, Math.min(...matching.map(({ view }) => view)))

@@ -4,6 +4,7 @@ import type { MessageComplexity, StateTable, StateTableCell } from '../../../cor
 import type { StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
 import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
 import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getMatchingReplies, type ClientState } from './client.ts'
 import { describeSlot, hasVisibleLog } from './protocol.ts'
 import { getMatchingVoters, getSlot, type State } from './replica.ts'
 import { formatCertificates, formatProposals, getFaultBound, getHighWaterMark, getQuorumSize } from './spec.ts'
@@ -14,8 +15,8 @@ const listing = `
 # Client
 send REQUEST(m) to the primary              @ client on:op line:request
 on a timeout, resend it to all replicas     @ client on:retryTimeout
-on REPLY(result)                            @ client in:waiting on:reply show:otherRequest
-  wait for f + 1 matching replies           @ check:matching-replies
+on REPLY(result)                            @ client in:waiting on:reply
+  wait for f + 1 matching replies           @ holds:if:hasEnoughReplies show:replies rule:matching-replies
     accept the result                       @ return:ok
 
 # Normal case
@@ -110,8 +111,11 @@ export const pseudocode: Pseudocode = {
   }),
   text: listing,
   values: {
-    otherRequest: ({ has }: Step) =>
-      has('else:isForCurrentRequest') ? 'this reply is for another request' : undefined,
+    replies({ before, event: { message }, has }: PseudocodeHandledEvent<ClientState, On<'reply'>>) {
+      if (has('else:isForCurrentRequest')) return 'this reply is for another request'
+      const count = getMatchingReplies(before, message).length
+      return `${count} of ${getFaultBound(before.members.length) + 1} with the result ${message.result}`
+    },
     assigned: formatNotes(formatSlot, 'assigns'),
     viewAndWaterMarks({ before, event: { message, config } }: Step<'prePrepare' | 'prepare' | 'commit'>) {
       const low = before.stable.seq

@@ -8,8 +8,8 @@ const listing = `
 when night falls                            @ do:beginNight
   set a timer for dawn                      @ show:dawn
   the first general sends ATTACK            @ send:attack show:copies
-on message i (ATTACK is message 1)          @ on:attack | on:ack show:late
-  if it is new and arrives before dawn      @ line:isNew show:name
+on message i (ATTACK is message 1)          @ on:attack | on:ack
+  if it is new and arrives before dawn      @ holds:set:received show:name
     if i < k                                @ line:isNotLast show:number
       send ACK i                            @ show:copies
 
@@ -34,10 +34,9 @@ export const pseudocode: Pseudocode = {
   values: {
     dawn: ({ event }: Step) => `in ${event.config.nightMs} ms`,
     copies: ({ event: { config } }: Step) => (config.copies === 1 ? undefined : `${config.copies} copies`),
-    late: ({ has, event }: Step) =>
-      has('do:ignoreLateMessage') ? `${getMessageName(event.message.number)} is too late` : undefined,
     name({ has, event }: Step) {
       const name = getMessageName(event.message.number)
+      if (has('do:ignoreLateMessage')) return `${name} is too late`
       return has('note:ignoresCopy') ? `${name} has arrived before` : name
     },
     number: ({ event }: Step) => `i is ${event.message.number}, k is ${event.config.messages}`,

@@ -127,7 +127,7 @@ class General extends ProtocolNode<typeof spec> {
 
   receive({ message: { number } }: MessageEvent) {
     const name = getMessageName(number)
-    if (!this.check('isNew', number > this.received)) return this.note('ignoresCopy', { name }, 'routine')
+    if (number <= this.received) return this.note('ignoresCopy', { name }, 'routine')
     this.received = number
     const knowledge = describeKnowledge(this)
     if (!this.check('isNotLast', number < this.config.messages)) return this.note('receivesLast', { name, knowledge })
