@@ -3,7 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { marked, type Token } from 'marked'
 import { describe, expect, test } from 'vitest'
-import { getProtocolFolder, protocolIds, loadProtocolFor } from '../src/content/protocol-registry.ts'
+import { algorithmCatalog } from '../src/content/algorithms.ts'
+import { getProtocolFolder, protocolIds, loadProtocolById, loadProtocolFor } from '../src/content/protocol-registry.ts'
+import { scenarioCards } from '../src/content/scenario-cards.ts'
+import { loadScenario } from '../src/content/scenario-registry.ts'
 import { interventionKinds } from '../src/core/engine/interventions.ts'
 import { applyScenarioVariant, parseScenario } from '../src/core/engine/parse-scenario.ts'
 import { scenarioSchema } from '../src/core/engine/scenario-schema.ts'
@@ -151,12 +154,23 @@ describe('the scenario format', () => {
     const mentioned = new Set(inlineCode(page))
     expect([...names].filter((name) => !mentioned.has(name))).toEqual([])
   })
+})
 
-  test('lists every protocol with its folder', () => {
-    const table = tokensOf(page, 'table').find(({ header }) => header[1]?.text === 'Folder')
-    const listed = table?.rows.map((row) => row.slice(0, 2).map(({ text }) => text.replaceAll('`', '')))
-    expect(listed).toEqual(protocolIds.map((id) => [id, getProtocolFolder(id)]))
-  })
+// To update the page, run `npx vitest run scripts/docs.test.ts -u`.
+test('docs/protocols.md lists every protocol', async () => {
+  const sandboxes = await Promise.all(algorithmCatalog.map(({ slug }) => loadScenario(slug)))
+  const rows = await Promise.all(
+    protocolIds.map(async (id) => {
+      const algorithms = algorithmCatalog.filter((_, i) => sandboxes[i]?.protocol === id).map(({ name }) => name)
+      const { title, operations } = await loadProtocolById(id)
+      const ops = operations.map(({ op, by }) => (by === 'operator' ? `${op}\\*` : op))
+      const scenarios = [...scenarioCards.values()].flatMap((card) => (card.protocol === id ? card.id : []))
+      const lists = [algorithms, ops, scenarios].map((names) => names.join(', ') || 'none')
+      return `| \`${id}\` | \`${getProtocolFolder(id)}\` | ${title} | ${lists.join(' | ')} |\n`
+    }),
+  )
+  const [head] = read('docs/protocols.md').split(/^\| `/m)
+  await expect(head + rows.join('')).toMatchFileSnapshot('../docs/protocols.md')
 })
 
 test.each(['docs/scenario-format.md', 'docs/program-api.md'])(

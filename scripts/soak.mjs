@@ -114,25 +114,12 @@ async function runOnMosquitto() {
   return runProcess('unshare', [...unshareArgs, ...vitest], { limitMinutes: LIMIT_MINUTES, env })
 }
 
-const classicalProtocols = [
-  'ben-or',
-  'broadcast',
-  'byzantine-generals',
-  'cache',
-  'clock-sync',
-  'election',
-  'floodset',
-  'locking',
-  'logical-clocks',
-  'mapreduce',
-  'multi-paxos',
-  'mutex',
-  'nakamoto',
-  'pbft',
-  'two-generals',
-  'two-phase-commit/three-phase',
-  'viewstamped-replication',
-]
+/** The random tests of the protocols that declare a system model, and those of Raft's snapshots. */
+const systemModelTests = testFiles.filter((file) => {
+  const folder = /^(src\/content\/protocols\/[^/]+)\/.*faults\.test\.ts$/.exec(file)?.[1]
+  const declaresModel = () => /^  assumes\b/m.test(readFileSync(join(root, `${folder}/protocol.ts`), 'utf8'))
+  return folder !== undefined && (file.endsWith('raft/snapshot-faults.test.ts') || declaresModel())
+})
 
 /**
  * `start` resolves to an error message, '' on success, or `null` if the suite cannot run on this machine.
@@ -162,14 +149,7 @@ const soakSuites = [
   },
   {
     name: '10,000 random runs inside the system model of each classical algorithm',
-    start: (firstSeed) =>
-      runUnitTests(
-        [
-          ...classicalProtocols.map((folder) => `src/content/protocols/${folder}/faults.test.ts`),
-          'src/content/protocols/raft/snapshot-faults.test.ts',
-        ],
-        { SEEDS: '10000', FIRST_SEED: `${firstSeed}` },
-      ),
+    start: (firstSeed) => runUnitTests(systemModelTests, { SEEDS: '10000', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'Nakamoto consensus: the rates of double spending, selfish mining and forks',

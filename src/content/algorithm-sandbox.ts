@@ -2,6 +2,42 @@ import type { InterventionOf } from '../core/engine/interventions.ts'
 import type { Scenario, WorkloadOpSpec } from '../core/engine/scenario-schema.ts'
 import type { WorldSnapshot } from '../core/engine/world-snapshot-types.ts'
 
+/** The groups of the Algorithms page, in order. */
+export const algorithmGroupTitles = [
+  'Consensus and commit',
+  'Byzantine faults',
+  'Time and order',
+  'Broadcast',
+  'Mutual exclusion and election',
+  'Replication',
+  'Caching',
+  'Failure and membership',
+  'Storage and processing',
+  'Locking and deadlock',
+  'Transactions and services',
+] as const
+
+/**
+ * How the catalog, the search and the glossary list an algorithm. `sandboxes/<slug>.ts` exports it as `algorithm`. The
+ * build reads it from the source text, so it must have only literals.
+ */
+export interface Algorithm {
+  /** The textbook name. */
+  readonly name: string
+  readonly group: (typeof algorithmGroupTitles)[number]
+  /** The position in the group, lowest first. */
+  readonly order: number
+  /** Other names and subtopics, shown next to the name. */
+  readonly keywords: string
+  readonly summary: string
+  /** The ids of the scenarios that teach the algorithm, in teaching order. */
+  readonly scenarios: readonly string[]
+  /** Further names under which the search finds the algorithm. They rank as high as its name. */
+  readonly aliases?: readonly string[]
+  /** Glossary entries: each term, spelled as it appears in a sentence, with a short definition. */
+  readonly terms?: Readonly<Record<string, string>>
+}
+
 /** An algorithm's sandbox, exported as `sandbox` from `sandboxes/<slug>.ts`. All safety rules are on. */
 export interface AlgorithmSandbox {
   /** The authors and year, such as `Ongaro and Ousterhout, 2014`. */

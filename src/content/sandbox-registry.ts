@@ -13,10 +13,7 @@ import { createTopologyLinks } from './sandbox-topologies.ts'
 
 const files = import.meta.glob<AlgorithmSandbox>(['./sandboxes/*.ts', '!./sandboxes/*.test.ts'], { import: 'sandbox' })
 
-/** The slugs of the algorithms that have a sandbox. */
-export const sandboxSlugs: readonly string[] = algorithmCatalog
-  .map(({ slug }) => slug)
-  .filter((slug) => `./sandboxes/${slug}.ts` in files)
+export const sandboxSlugs: readonly string[] = algorithmCatalog.map(({ slug }) => slug)
 
 /** Throws a `ScenarioError` if the algorithm has no sandbox. */
 export async function loadAlgorithmSandbox(slug: string): Promise<AlgorithmSandbox> {

@@ -25,10 +25,6 @@ const getViolations = (player: Player) =>
     holds === false && !isNotGuaranteed ? why : [],
   )
 
-it('every algorithm has a sandbox', () => {
-  expect(sandboxSlugs).toEqual(algorithmCatalog.map(({ slug }) => slug))
-})
-
 // A link holds only a sandbox's id, so a change to a sandbox changes the runs of existing links.
 it('every sandbox plays as it did when its links were created', async () => {
   const lines = await Promise.all(

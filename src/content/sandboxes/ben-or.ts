@@ -1,4 +1,18 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Ben-Or',
+  group: 'Consensus and commit',
+  order: 120,
+  keywords: 'randomized consensus',
+  summary:
+    'A node that receives no proposed value flips a coin, so the nodes decide with probability 1 without any timeout.',
+  scenarios: ['P3'],
+  aliases: ['BenOr', 'randomized consensus', 'randomised consensus', 'common coin'],
+  terms: {
+    'randomized consensus': 'consensus in which nodes flip coins, so that they decide with probability 1',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ben-Or, 1983',

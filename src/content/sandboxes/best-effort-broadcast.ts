@@ -1,4 +1,19 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createBroadcastSandbox } from '../broadcast-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Best-effort broadcast',
+  group: 'Broadcast',
+  order: 10,
+  keywords: 'basic multicast',
+  summary: 'The sender sends one copy to each node. If it crashes, only some nodes may deliver the message.',
+  scenarios: ['M1'],
+  aliases: ['basic multicast', 'B-multicast', 'BEB'],
+  terms: {
+    'best-effort broadcast':
+      'a broadcast that is guaranteed to reach all correct nodes only if the sender does not crash',
+  },
+}
 
 export const sandbox = createBroadcastSandbox({
   source: 'Cachin, Guerraoui and Rodrigues, 2011',

@@ -1,5 +1,19 @@
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Bully algorithm',
+  group: 'Mutual exclusion and election',
+  order: 70,
+  keywords: 'election by timeouts',
+  summary: 'A node sends ELECTION to all higher ids. If none of them answers in time, it becomes the coordinator.',
+  scenarios: ['N10', 'N11'],
+  aliases: ['bully', 'bully election', 'Garcia-Molina'],
+  terms: {
+    'bully algorithm':
+      'an election algorithm in which a node becomes the coordinator if no node with a higher id answers in time',
+  },
+}
 
 interface BullyNode {
   readonly self: string

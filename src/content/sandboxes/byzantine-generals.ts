@@ -1,5 +1,26 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import { createGeneralsSandboxSetup, generalsSandboxRequests } from '../generals-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Byzantine generals',
+  group: 'Byzantine faults',
+  order: 10,
+  keywords: 'oral messages, OM(m)',
+  summary: 'With unsigned messages, agreement despite f faulty nodes takes at least 3f\u00A0+\u00A01 nodes.',
+  scenarios: ['F11', 'Q1', 'Q2'],
+  aliases: [
+    'Byzantine agreement',
+    'Byzantine fault tolerance',
+    'BFT',
+    'oral messages',
+    'interactive consistency',
+    'EIG',
+  ],
+  terms: {
+    'oral message': 'a message without a signature, so a node that relays it can change it unnoticed',
+    'interactive consistency': 'all loyal lieutenants obey the same order (IC1), and they obey a loyal commander (IC2)',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, Shostak and Pease, 1982',

@@ -1,3 +1,14 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createCacheSandbox } from '../cache-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Cache invalidation',
+  group: 'Caching',
+  order: 20,
+  keywords: 'callbacks, write-through',
+  summary: 'The server records which caches hold a value and invalidates their copies before it stores a write.',
+  scenarios: ['K6'],
+  aliases: ['callbacks', 'cache coherence', 'cache consistency', 'write-through cache', 'write-invalidate'],
+}
 
 export const sandbox = createCacheSandbox('Howard et al., 1988', { mode: 'callbacks', resendMs: 250 })

@@ -1,4 +1,15 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createBroadcastSandbox } from '../broadcast-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Causal broadcast',
+  group: 'Broadcast',
+  order: 50,
+  keywords: 'Birman–Schiper–Stephenson',
+  summary: 'A vector in each message lets a node hold it back until its causes are delivered.',
+  scenarios: ['M5', 'M4'],
+  aliases: ['causal multicast', 'causal order broadcast', 'causally ordered multicast', 'CBCAST'],
+}
 
 export const sandbox = createBroadcastSandbox({
   source: 'Birman, Schiper and Stephenson, 1991',

@@ -1,3 +1,18 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createTxnLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Central deadlock detection',
+  group: 'Locking and deadlock',
+  order: 30,
+  keywords: 'global wait-for graph',
+  summary: 'One site merges the wait-for graphs of all sites and aborts a transaction in each cycle.',
+  scenarios: ['I10'],
+  aliases: ['centralized deadlock detection', 'phantom deadlock', 'false deadlock'],
+  terms: {
+    'phantom deadlock':
+      'a cycle that a detector finds in information from different times, although its edges never existed together',
+  },
+}
 
 export const sandbox = createTxnLockingSandbox('central', 'Ho and Ramamoorthy, 1982', createDeadlockRingSchedule)

@@ -1,5 +1,22 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import { allNodesMutexSandboxRequest, createMutexSandboxSetup, singleMutexSandboxRequest } from '../mutex-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Central server mutual exclusion',
+  group: 'Mutual exclusion and election',
+  order: 10,
+  keywords: 'coordinator, lock queue',
+  summary: 'A coordinator grants the critical section to one node at a time and queues the other requests.',
+  scenarios: ['N1'],
+  aliases: [
+    'mutual exclusion',
+    'distributed mutual exclusion',
+    'mutex',
+    'critical section',
+    'centralized mutual exclusion',
+    'central server algorithm',
+  ],
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Coulouris et al., 2011',

@@ -1,5 +1,19 @@
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Chain replication',
+  group: 'Replication',
+  order: 20,
+  keywords: 'head and tail',
+  summary: 'Writes enter at the head of a chain of servers, and the tail answers reads.',
+  scenarios: ['E9'],
+  terms: {
+    'chain replication':
+      'a replication method in which writes pass along a chain of servers from the head to the tail, and the tail serves reads',
+    tail: 'the last server in a replication chain',
+  },
+}
 
 /** Returns the running head or tail, or else the master, which redirects the client. */
 const findChainEnd = ({ nodes }: WorldSnapshot, end: 'head' | 'tail'): string =>

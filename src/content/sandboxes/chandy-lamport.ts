@@ -1,5 +1,19 @@
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Chandy–Lamport',
+  group: 'Time and order',
+  order: 100,
+  keywords: 'distributed snapshots',
+  summary: 'Marker messages record a consistent global state while the system keeps running.',
+  scenarios: ['D11'],
+  aliases: ['distributed snapshots', 'global snapshots', 'global state'],
+  terms: {
+    'distributed snapshot':
+      'a consistent record of the state of every server and of the messages in flight between them',
+  },
+}
 
 const getRunningBanks = ({ nodes }: WorldSnapshot): readonly string[] =>
   nodes.flatMap(({ state, client }) => (!client && state.role !== 'newcomer' && state.up === 'up' ? state.id : []))

@@ -1,5 +1,19 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import { pickRunningServer } from '../pick-running-server.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Chang–Roberts',
+  group: 'Mutual exclusion and election',
+  order: 60,
+  keywords: 'ring election',
+  summary: 'Ids travel around a one-way ring. Only the highest id returns to its node, which becomes the leader.',
+  scenarios: ['N8', 'N9'],
+  aliases: ['ring election', 'ring algorithm', 'ring-based election', 'LCR'],
+  terms: {
+    'ring election':
+      'an election in which ids travel around a ring of nodes, and the node with the highest id becomes the leader',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Chang and Roberts, 1979',

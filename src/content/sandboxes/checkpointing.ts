@@ -1,10 +1,25 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import {
   createLogicalClocksSandboxSetup,
   createLogicalClocksRequest,
   LOGICAL_CLOCKS_SANDBOX_SIZES,
 } from '../logical-clocks-sandbox.ts'
 import { pickRunningServer } from '../pick-running-server.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Checkpointing',
+  group: 'Time and order',
+  order: 110,
+  keywords: 'rollback recovery',
+  summary: 'Processes save their states, and roll back to a consistent set of checkpoints after a crash.',
+  scenarios: ['D14'],
+  aliases: ['domino effect', 'recovery line', 'coordinated checkpointing', 'uncoordinated checkpointing'],
+  terms: {
+    'domino effect':
+      'a cascade in which one process’s rollback forces other rollbacks, possibly back to the initial state',
+    'recovery line': 'the latest set of checkpoints, one per process, that forms a consistent cut',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Randell, 1975; Elnozahy et al., 2002',

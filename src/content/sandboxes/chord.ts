@@ -1,5 +1,19 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import { pickRunningServer } from '../pick-running-server.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Chord',
+  group: 'Storage and processing',
+  order: 20,
+  keywords: 'distributed hash table',
+  summary: 'Finger tables find the owner of a key in O(log N) hops.',
+  scenarios: ['K12'],
+  aliases: ['DHT', 'distributed hash table', 'finger table', 'peer-to-peer', 'P2P'],
+  terms: {
+    'distributed hash table':
+      'a key-value table spread over many nodes, in which any node can route a lookup to the node that holds the key',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Stoica et al., 2001',

@@ -1,6 +1,19 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import { pickRunningServer } from '../pick-running-server.ts'
 import { createRegisterSandboxSetup, createRegisterSandboxWrite as write } from '../register-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Commit wait',
+  group: 'Time and order',
+  order: 80,
+  keywords: 'TrueTime, Spanner',
+  summary: 'A server delays acknowledging a write until its clock uncertainty interval has passed.',
+  scenarios: ['D10'],
+  aliases: ['TrueTime'],
+  terms: {
+    'commit wait': 'delaying the acknowledgement of a write until its timestamp is guaranteed to be in the past',
+  },
+}
 
 /** All clock errors are below ε = 50 ms. */
 const CLOCK_OFFSETS_MS = [45, -45, 0, 20, -20]

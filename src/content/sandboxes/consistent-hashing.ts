@@ -1,7 +1,21 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { pickRunningServer } from '../pick-running-server.ts'
 import type { ShardServerState } from '../protocols/sharding/definitions.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Consistent hashing',
+  group: 'Storage and processing',
+  order: 10,
+  keywords: 'sharding',
+  summary: 'Keys and servers hash onto a ring, so adding a server moves only a small share of the keys.',
+  scenarios: ['K3', 'K5'],
+  aliases: ['hash ring', 'virtual nodes'],
+  terms: {
+    'consistent hashing': 'a way to assign keys to servers so that few keys move when a server joins or leaves',
+    'virtual node': 'one of several positions on a hash ring that belong to the same server',
+  },
+}
 
 const KEYS = 12
 const getKey = (count: number): string => `k${((count - 1) % KEYS) + 1}`

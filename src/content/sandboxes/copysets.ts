@@ -1,4 +1,16 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Copysets',
+  group: 'Storage and processing',
+  order: 30,
+  keywords: 'replica placement',
+  summary: 'Using fewer distinct replica sets makes data loss rarer, but each loss is larger.',
+  scenarios: ['A8'],
+  terms: {
+    copyset: 'a set of servers that together hold all replicas of a piece of data',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Cidon et al., 2013',

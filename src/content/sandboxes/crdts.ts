@@ -1,5 +1,18 @@
-import type { AlgorithmSandbox, AlgorithmSandboxRequest } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox, AlgorithmSandboxRequest } from '../algorithm-sandbox.ts'
 import { pickRunningServer } from '../pick-running-server.ts'
+
+export const algorithm: Algorithm = {
+  name: 'CRDTs',
+  group: 'Replication',
+  order: 40,
+  keywords: 'eventual consistency',
+  summary: 'Replicas accept updates independently and converge when they merge their states.',
+  scenarios: ['G8'],
+  aliases: ['conflict-free replicated data types', 'G-Counter', 'PN-Counter', 'OR-Set'],
+  terms: {
+    CRDT: 'conflict-free replicated data type, a data type whose replicas can be merged in any order with the same result',
+  },
+}
 
 /** Returns a request that the two clients and the running replicas take turns to handle. */
 const createRequest = (

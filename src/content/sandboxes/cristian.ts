@@ -1,3 +1,17 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createClockSyncSandbox } from '../clock-sync-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Cristian’s algorithm',
+  group: 'Time and order',
+  order: 20,
+  keywords: 'clock synchronization',
+  summary: 'A client sets its clock to a time server’s time plus half the round-trip time.',
+  scenarios: ['D15'],
+  aliases: ['Cristian', 'Christian', 'clock synchronization', 'time server', 'external synchronization'],
+  terms: {
+    'Cristian’s algorithm': 'a client sets its clock to a time server’s time plus half the round-trip time',
+  },
+}
 
 export const sandbox = createClockSyncSandbox('Cristian, 1989', 3, { algorithm: 'cristian', minDelayMs: 10 })

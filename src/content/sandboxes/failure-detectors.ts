@@ -1,5 +1,15 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import { pickRunningServer } from '../pick-running-server.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Failure detectors',
+  group: 'Failure and membership',
+  order: 10,
+  keywords: 'heartbeats, leases',
+  summary: 'A node suspects a peer whose heartbeats stop. The peer may only be slow.',
+  scenarios: ['C1', 'C2', 'C3'],
+  aliases: ['failure detection', 'heartbeats'],
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Chandra and Toueg, 1996',

@@ -1,5 +1,19 @@
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Locks and fencing tokens',
+  group: 'Failure and membership',
+  order: 40,
+  keywords: 'leases',
+  summary: 'The storage server rejects a write whose token is lower than one it has already seen.',
+  scenarios: ['E11'],
+  aliases: ['distributed locks', 'lock service'],
+  terms: {
+    'fencing token':
+      'a number that increases each time a lock is granted, so that the storage service can reject writes from a previous lock holder',
+  },
+}
 
 /** Returns the clients in turn, and skips one that is busy, paused or crashed if the other is not. */
 function pickClient(count: number, { nodes }: WorldSnapshot): string {

@@ -1,4 +1,15 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createBroadcastSandbox } from '../broadcast-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'FIFO broadcast',
+  group: 'Broadcast',
+  order: 40,
+  keywords: 'hold-back queue',
+  summary: 'Sequence numbers make every node deliver each sender’s messages in the order they were sent.',
+  scenarios: ['M4'],
+  aliases: ['FIFO multicast', 'FIFO ordering'],
+}
 
 export const sandbox = createBroadcastSandbox({
   source: 'Hadzilacos and Toueg, 1994',

@@ -1,4 +1,18 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'FloodSet',
+  group: 'Consensus and commit',
+  order: 100,
+  keywords: 'synchronous consensus, f + 1 rounds',
+  summary:
+    'Nodes exchange all the values they know for f\u00A0+\u00A01 synchronous rounds, and then decide the minimum.',
+  scenarios: ['P1'],
+  aliases: ['flood set', 'flooding consensus', 'synchronous consensus', 'round lower bound'],
+  terms: {
+    FloodSet: 'a consensus algorithm in which nodes exchange all known values for f + 1 synchronous rounds',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lynch, 1996',

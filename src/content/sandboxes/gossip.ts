@@ -1,5 +1,18 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import { pickRunningServer } from '../pick-running-server.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Gossip',
+  group: 'Failure and membership',
+  order: 30,
+  keywords: 'anti-entropy',
+  summary: 'Nodes pass updates to random peers until every node has them.',
+  scenarios: ['G1'],
+  aliases: ['epidemic protocols', 'anti-entropy'],
+  terms: {
+    gossip: 'a protocol in which each server periodically sends its information to a few randomly chosen servers',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Demers et al., 1987',

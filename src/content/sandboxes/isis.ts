@@ -1,4 +1,19 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createBroadcastSandbox } from '../broadcast-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Total order: ISIS',
+  group: 'Broadcast',
+  order: 80,
+  keywords: 'proposed and agreed priorities',
+  summary: 'Every node proposes a priority for a message, and the highest proposal fixes its place in the order.',
+  scenarios: ['M8'],
+  aliases: ['ISIS', 'ISIS algorithm', 'ABCAST', 'total order broadcast', 'total order multicast'],
+  terms: {
+    'ISIS algorithm':
+      'a total order broadcast in which every node proposes a priority for a message and the highest proposal wins',
+  },
+}
 
 export const sandbox = createBroadcastSandbox({
   source: 'Birman and Joseph, 1987',

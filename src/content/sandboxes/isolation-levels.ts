@@ -1,5 +1,14 @@
 import type { Op } from '../../core/engine/protocol.ts'
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Isolation levels',
+  group: 'Transactions and services',
+  order: 10,
+  keywords: 'write skew, phantoms',
+  summary: 'Each isolation level prevents some anomalies of concurrent transactions and allows others.',
+  scenarios: ['I1', 'I2', 'I3', 'I4', 'I5', 'J7'],
+}
 
 type Steps = NonNullable<Op['txn']>
 

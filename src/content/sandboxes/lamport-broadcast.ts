@@ -1,4 +1,15 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createBroadcastSandbox } from '../broadcast-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Total order: Lamport',
+  group: 'Broadcast',
+  order: 70,
+  keywords: 'timestamps, acknowledgements',
+  summary: 'Nodes deliver messages in timestamp order, once no earlier message can still arrive.',
+  scenarios: ['M7'],
+  aliases: ['total order broadcast', 'totally ordered multicast'],
+}
 
 export const sandbox = createBroadcastSandbox({
   source: 'Lamport, 1978',

@@ -1,9 +1,23 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import {
   createLogicalClocksSandboxSetup,
   LOGICAL_CLOCKS_SANDBOX_SIZES,
   logicalClocksSandboxRequests,
 } from '../logical-clocks-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Lamport clocks',
+  group: 'Time and order',
+  order: 50,
+  keywords: 'happens-before',
+  summary: 'A counter on each node gives every event a higher timestamp than its causes.',
+  scenarios: ['D12', 'D6'],
+  aliases: ['Lamport timestamps', 'logical clocks', 'logical time', 'happens-before', 'happened-before'],
+  terms: {
+    'Lamport clock':
+      'a counter that a node increments on each event and advances past any timestamp it receives, so a cause always has a lower timestamp than its effect',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, 1978',

@@ -1,5 +1,15 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import { allNodesMutexSandboxRequest, createMutexSandboxSetup, singleMutexSandboxRequest } from '../mutex-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Lamport’s mutual exclusion',
+  group: 'Mutual exclusion and election',
+  order: 30,
+  keywords: 'request queue',
+  summary: 'Every node keeps a copy of the request queue, sorted by Lamport timestamp.',
+  scenarios: ['N4'],
+  aliases: ['Lamport mutual exclusion', 'Lamport mutex'],
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, 1978',

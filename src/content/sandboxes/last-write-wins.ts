@@ -1,9 +1,22 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import {
   createRegisterSandboxSetup,
   createRegisterSandboxWrite as write,
   requestsForRegisterSandbox,
 } from '../register-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Last write wins',
+  group: 'Time and order',
+  order: 10,
+  keywords: 'clock skew, tombstones',
+  summary: 'Each replica keeps the write with the highest timestamp and discards the others.',
+  scenarios: ['D1', 'D2', 'D3', 'A3', 'D6'],
+  aliases: ['LWW', 'last writer wins'],
+  terms: {
+    'last write wins': 'a conflict resolution rule that keeps the write with the highest timestamp',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Johnson and Thomas, 1975',

@@ -1,4 +1,17 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Load balancing',
+  group: 'Transactions and services',
+  order: 40,
+  keywords: 'queues, tail latency',
+  summary: 'A load balancer spreads requests over servers. Its policy affects queue lengths and latency.',
+  scenarios: ['K1', 'K2', 'K7', 'A11'],
+  aliases: ['load balancer', 'round robin', 'least connections'],
+  terms: {
+    'load balancing': 'distributing requests across several servers that can all handle them',
+  },
+}
 
 const CUSTOMERS = ['A', 'B', 'C', 'D']
 const REQUESTS_PER_SECOND = 32

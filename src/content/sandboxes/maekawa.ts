@@ -1,5 +1,19 @@
-import type { AlgorithmSandbox, AlgorithmSandboxRequest } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox, AlgorithmSandboxRequest } from '../algorithm-sandbox.ts'
 import { createMutexSandboxSetup, getReleasedMutexNodes, singleMutexSandboxRequest } from '../mutex-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Maekawa',
+  group: 'Mutual exclusion and election',
+  order: 50,
+  keywords: 'voting sets',
+  summary: 'A node needs the votes of only about √n nodes, because any two voting sets intersect.',
+  scenarios: ['N7'],
+  aliases: ['Maekawa’s algorithm', 'quorum-based mutual exclusion', 'voting sets'],
+  terms: {
+    'voting set':
+      'in Maekawa’s algorithm, the nodes whose votes a node needs to enter the critical section; any two voting sets intersect',
+  },
+}
 
 /**
  * At every size, the nodes 1, 2 and 5 (or the last one) need each other's votes, and each votes for itself first. If the

@@ -1,4 +1,25 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'MapReduce',
+  group: 'Storage and processing',
+  order: 50,
+  keywords: 'shuffle, backup tasks',
+  summary:
+    'Map tasks turn input splits into key-value pairs, and reduce tasks combine the values of each key. Lost work runs again.',
+  scenarios: ['K13', 'K14'],
+  aliases: ['map reduce', 'word count', 'combiner', 'speculative execution'],
+  terms: {
+    MapReduce:
+      'a way to process data in parallel: map tasks emit key-value pairs, and reduce tasks combine the values of each key',
+    combiner: 'in MapReduce, a function that merges a map task’s pairs with the same key before they are shuffled',
+    'map task': 'in MapReduce, a task that turns one split of the input into key-value pairs',
+    'reduce task': 'in MapReduce, a task that combines the values of each key in its share of the keys',
+    shuffle:
+      'in MapReduce, the transfer of each map task’s pairs to the reduce tasks that are responsible for their keys',
+    'backup tasks': 'duplicate copies of slow tasks that run on other workers; the first result to arrive is used',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Dean and Ghemawat, 2004',

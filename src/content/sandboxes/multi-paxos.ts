@@ -1,4 +1,18 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Multi-Paxos',
+  group: 'Consensus and commit',
+  order: 40,
+  keywords: 'stable leader, replicated log',
+  summary: 'A leader runs phase 1 of Paxos once for all slots of a log, and then only phase 2 for each command.',
+  scenarios: ['F14', 'F15'],
+  aliases: ['MultiPaxos', 'multi-decree Paxos'],
+  terms: {
+    'Multi-Paxos':
+      'a replicated log with one instance of Paxos per slot, in which a leader runs phase 1 once for all slots',
+  },
+}
 
 const CLIENTS = ['c1', 'c2']
 

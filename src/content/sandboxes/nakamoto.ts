@@ -1,5 +1,29 @@
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import type { AlgorithmSandbox, AlgorithmSandboxRequest } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox, AlgorithmSandboxRequest } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Nakamoto consensus',
+  group: 'Byzantine faults',
+  order: 40,
+  keywords: 'Bitcoin, proof of work',
+  summary:
+    'Miners add blocks at random times and follow the longest chain. A payment gets safer with each block, but is never final.',
+  scenarios: ['Q7', 'Q8', 'Q9'],
+  aliases: ['Bitcoin', 'blockchain', 'Nakamoto', 'proof of work', 'longest chain', 'mining', '51% attack'],
+  terms: {
+    blockchain: 'a sequence of blocks of transactions, in which each block contains the hash of the one before it',
+    'double spending': 'paying with the same coin twice, for example by replacing the blocks with the first payment',
+    fork: 'in a blockchain, two blocks with the same parent, which start competing branches',
+    'hash power':
+      'the rate at which a miner can search for a proof of work; its share is its chance to find the next block',
+    'longest-chain rule': 'every miner extends the longest valid chain that it knows',
+    'Nakamoto consensus': 'agreement on a blockchain by proof of work and the longest-chain rule, as in Bitcoin',
+    'proof of work': 'a solution to a puzzle that is expensive to find and cheap to check; each block needs one',
+    reorganization: 'a miner’s switch to a longer branch, which undoes the blocks of its old branch',
+    'selfish mining': 'withholding blocks and publishing them later, so that other miners waste their work',
+    'stale block': 'a valid block that is not in the longest chain',
+  },
+}
 
 /** A block's id ends in its miner's letter, so the names follow the alphabet. */
 const NAMES = ['Ana', 'Ben', 'Chi', 'Dana', 'Eli', 'Fay', 'Gus', 'Hana']

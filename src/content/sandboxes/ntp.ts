@@ -1,4 +1,20 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createClockSyncSandbox } from '../clock-sync-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'NTP',
+  group: 'Time and order',
+  order: 30,
+  keywords: 'offset and delay, slewing',
+  summary:
+    'Four timestamps give a clock’s offset and an error bound. The client uses the recent sample with the least delay.',
+  scenarios: ['D16'],
+  aliases: ['Network Time Protocol', 'SNTP', 'clock synchronization', 'clock filter'],
+  terms: {
+    NTP: 'the Network Time Protocol, which estimates a clock’s offset and the network delay from four timestamps',
+    'clock filter': 'in NTP, the rule that a client uses the sample with the least delay among its last eight',
+  },
+}
 
 export const sandbox = createClockSyncSandbox('Mills and others, RFC 5905, 2010', 3, {
   algorithm: 'ntp',

@@ -1,5 +1,22 @@
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Paxos',
+  group: 'Consensus and commit',
+  order: 30,
+  keywords: 'single-decree',
+  summary: 'Proposers and acceptors choose one value in two phases: Prepare and Accept.',
+  scenarios: ['F13', 'F7'],
+  aliases: ['consensus', 'Synod', 'basic Paxos', 'single-decree Paxos'],
+  terms: {
+    Paxos: 'a consensus protocol that lets servers agree on one value despite crashes and lost messages',
+    acceptor:
+      'in Paxos, a server that votes on proposals; a value is chosen once a majority of acceptors accept the same proposal',
+    ballot: 'in Paxos, a proposal number; no two proposers use the same one, and a higher ballot overrides a lower one',
+    proposer: 'in Paxos, a server that proposes a value and tries to get a majority of acceptors to accept it',
+  },
+}
 
 const VALUES = ['green', 'yellow', 'purple', 'orange', 'pink']
 

@@ -1,4 +1,23 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'PBFT',
+  group: 'Byzantine faults',
+  order: 30,
+  keywords: 'practical Byzantine fault tolerance',
+  summary: 'Three phases of signed votes let 3f\u00A0+\u00A01 replicas order requests, even if f of them lie.',
+  scenarios: ['Q4', 'Q5', 'Q6'],
+  aliases: ['practical BFT', 'Castro and Liskov', 'water marks'],
+  terms: {
+    PBFT: 'Practical Byzantine Fault Tolerance, a protocol in which 3f + 1 replicas order requests even if f of them are Byzantine',
+    'pre-prepare': 'in PBFT, the primary’s message that assigns a sequence number to a request',
+    'prepared certificate':
+      'in PBFT, a PRE-PREPARE and 2f matching PREPAREs, which prove that no other request prepared with that sequence number in that view',
+    'stable checkpoint': 'in PBFT, a checkpoint whose digest 2f + 1 replicas have signed',
+    'water mark':
+      'in PBFT, a bound on the sequence numbers that a replica accepts; both bounds advance with each stable checkpoint',
+  },
+}
 
 /** The opening requests are A to D. X is left out, because it names a forged request. */
 const LETTERS = 'EFGHIJKLMNOPQRSTUVWYZ'

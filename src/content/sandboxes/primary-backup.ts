@@ -1,4 +1,14 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Primary-backup',
+  group: 'Replication',
+  order: 10,
+  keywords: 'failover, split brain',
+  summary: 'One primary accepts writes and copies them to backups, which can take over.',
+  scenarios: ['E1', 'E2', 'E3', 'E4', 'E5', 'E6', 'C4', 'A7'],
+  aliases: ['primary-backup replication', 'passive replication', 'single-leader replication', 'master-slave'],
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Alsberg and Day, 1976; elections as in MongoDB',

@@ -1,4 +1,14 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Quorums',
+  group: 'Replication',
+  order: 30,
+  keywords: 'Dynamo, N/R/W, CAP',
+  summary: 'A write waits for W of N replicas and a read for R. If R + W > N, the two sets overlap.',
+  scenarios: ['G2', 'G3', 'G4', 'G6', 'H1', 'H4', 'H6', 'A13', 'C8'],
+  aliases: ['quorum replication', 'leaderless replication', 'Dynamo'],
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Gifford, 1979; Attiya, Bar-Noy and Dolev, 1995',

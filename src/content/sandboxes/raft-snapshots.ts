@@ -1,4 +1,20 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Raft snapshots',
+  group: 'Consensus and commit',
+  order: 20,
+  keywords: 'log compaction, InstallSnapshot',
+  summary:
+    'Each server replaces its applied log entries with a snapshot. The leader sends its snapshot to a follower that is far behind.',
+  scenarios: ['F16'],
+  aliases: ['log compaction', 'InstallSnapshot'],
+  terms: {
+    InstallSnapshot:
+      'the Raft message in which a leader sends its snapshot to a follower that needs discarded log entries',
+    'log compaction': 'replacing old log entries with a snapshot of the state they produced',
+  },
+}
 
 const writeValue = (value: number) => ({ op: 'write', key: 'x', value })
 

@@ -1,4 +1,25 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Raft',
+  group: 'Consensus and commit',
+  order: 10,
+  keywords: 'leader election, log replication',
+  summary: 'Servers elect a leader, and the leader replicates a log to a majority.',
+  scenarios: ['F12', 'F1', 'F2', 'F3', 'F5', 'F6'],
+  aliases: ['Raft consensus', 'AppendEntries', 'RequestVote', 'election restriction'],
+  terms: {
+    Raft: 'a consensus protocol in which an elected leader replicates a log to the other servers',
+    'commit rule':
+      'in Raft, the rule that a leader may commit an entry by counting its replicas only if the entry is from the leader’s current term',
+    'leader completeness': 'the Raft guarantee that a committed entry is in the log of every leader of a later term',
+    'log matching': 'if two logs have an entry with the same index and term, they are identical up to that entry',
+    'pre-vote': 'a Raft extension in which a server checks that it could win before it starts an election',
+    'joint consensus':
+      'a phase of a Raft membership change in which decisions need a majority of both the old and the new configuration',
+    'state machine safety': 'the Raft guarantee that no two servers ever apply different entries at the same log index',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ongaro and Ousterhout, 2014',

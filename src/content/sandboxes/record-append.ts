@@ -1,4 +1,18 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Record append',
+  group: 'Storage and processing',
+  order: 40,
+  keywords: 'GFS',
+  summary: 'Clients append records at least once, so replicas can contain duplicates and padding.',
+  scenarios: ['K8'],
+  aliases: ['GFS', 'Google File System'],
+  terms: {
+    'record append':
+      'an operation that atomically appends a record to a file, even while other clients are appending to it',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ghemawat, Gobioff and Leung, 2003',

@@ -1,4 +1,19 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createBroadcastSandbox } from '../broadcast-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Reliable broadcast',
+  group: 'Broadcast',
+  order: 20,
+  keywords: 'eager relaying, agreement',
+  summary: 'Every node relays each new message, so that all correct nodes deliver it or none does.',
+  scenarios: ['M2', 'M1'],
+  aliases: ['reliable multicast', 'R-multicast', 'eager reliable broadcast'],
+  terms: {
+    'reliable broadcast':
+      'a broadcast in which all correct nodes deliver a message if any correct node does, even if the sender crashes',
+  },
+}
 
 export const sandbox = createBroadcastSandbox({
   source: 'Cachin, Guerraoui and Rodrigues, 2011',

@@ -1,5 +1,18 @@
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Two-phase commit over Paxos',
+  group: 'Consensus and commit',
+  order: 80,
+  keywords: 'replicated coordinator, as in Spanner',
+  summary: 'The coordinator and the participants are Paxos groups, so one crashed server does not block a transaction.',
+  scenarios: ['I15'],
+  aliases: ['replicated two-phase commit', '2PC over Paxos', 'Paxos groups'],
+  terms: {
+    'Paxos group': 'the replicas of one shard, which agree on their own log with Multi-Paxos and have their own leader',
+  },
+}
 
 type Position = [x: number, y: number]
 

@@ -1,4 +1,14 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Retries and idempotency',
+  group: 'Transactions and services',
+  order: 30,
+  keywords: 'RPC',
+  summary: 'A sender retries until it gets a response, so the receiver must handle duplicates.',
+  scenarios: ['B1', 'B2', 'B6'],
+  aliases: ['RPC', 'remote procedure call', 'idempotence'],
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Birrell and Nelson, 1984; Helland, 2012',

@@ -1,5 +1,15 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import { allNodesMutexSandboxRequest, createMutexSandboxSetup, singleMutexSandboxRequest } from '../mutex-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Ricart–Agrawala',
+  group: 'Mutual exclusion and election',
+  order: 40,
+  keywords: 'mutual exclusion',
+  summary: 'A node enters once all other nodes have replied. A node with an older request defers its reply.',
+  scenarios: ['N5', 'N6'],
+  aliases: ['Ricart and Agrawala', 'Ricart–Agarwala'],
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Ricart and Agrawala, 1981',

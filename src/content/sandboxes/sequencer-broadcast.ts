@@ -1,4 +1,25 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createBroadcastSandbox } from '../broadcast-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Total order: sequencer',
+  group: 'Broadcast',
+  order: 60,
+  keywords: 'atomic broadcast',
+  summary: 'One node numbers all messages, and every node delivers them in that order.',
+  scenarios: ['M6', 'M5'],
+  aliases: [
+    'sequencer',
+    'total order broadcast',
+    'total order multicast',
+    'totally ordered multicast',
+    'atomic broadcast',
+    'atomic multicast',
+  ],
+  terms: {
+    sequencer: 'a server that assigns sequence numbers to put all messages or writes in a single order',
+  },
+}
 
 export const sandbox = createBroadcastSandbox({
   source: 'Coulouris et al., 2011',

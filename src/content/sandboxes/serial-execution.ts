@@ -1,4 +1,17 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Serial execution',
+  group: 'Transactions and services',
+  order: 20,
+  keywords: 'VoltDB',
+  summary: 'Each shard runs one transaction at a time, so it needs no locks.',
+  scenarios: ['J1', 'J2', 'J3', 'J4', 'J5', 'J6', 'J8', 'H2', 'H3'],
+  terms: {
+    VoltDB: 'an in-memory database that runs one transaction at a time on each shard',
+    'K-safety': 'a cluster is K-safe if any K servers can fail without data being lost',
+  },
+}
 
 const TABLES = ['seat', 'room', 'car', 'bike']
 const getTable = (count: number) => TABLES[count % TABLES.length] ?? 'seat'

@@ -1,5 +1,16 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import { createGeneralsSandboxSetup, generalsSandboxRequests } from '../generals-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Signed messages',
+  group: 'Byzantine faults',
+  order: 20,
+  keywords: 'SM(m)',
+  summary:
+    'With signatures that cannot be forged, any number of generals tolerate m traitors in m\u00A0+\u00A01 rounds.',
+  scenarios: ['Q3'],
+  aliases: ['authenticated Byzantine agreement', 'written messages'],
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, Shostak and Pease, 1982',

@@ -1,5 +1,17 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import { pickRunningServer } from '../pick-running-server.ts'
+
+export const algorithm: Algorithm = {
+  name: 'SWIM',
+  group: 'Failure and membership',
+  order: 20,
+  keywords: 'membership',
+  summary: 'Members probe each other, directly and indirectly, and spread the results by gossip.',
+  scenarios: ['C5'],
+  terms: {
+    'indirect probe': 'asking other servers to ping a server that did not respond to a direct ping',
+  },
+}
 
 const PERIOD_MS = 100
 

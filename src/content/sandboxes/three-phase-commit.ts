@@ -1,5 +1,22 @@
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Three-phase commit',
+  group: 'Consensus and commit',
+  order: 70,
+  keywords: '3PC, termination protocol',
+  summary:
+    'A pre-commit phase lets the participants decide without the coordinator, unless the network is partitioned.',
+  scenarios: ['I13', 'I14'],
+  aliases: ['3PC', 'non-blocking commit', 'Skeen'],
+  terms: {
+    'three-phase commit':
+      'an atomic commit protocol that adds a pre-commit phase to two-phase commit, so that a coordinator crash does not block the participants',
+    'pre-committed':
+      'the state of a three-phase commit participant that knows that all votes were yes, but has not committed yet',
+  },
+}
 
 /** More money than all banks have together, so the payer votes no. */
 const EXCESSIVE_AMOUNT = 9000

@@ -1,5 +1,19 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import { allNodesMutexSandboxRequest, createMutexSandboxSetup, singleMutexSandboxRequest } from '../mutex-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Token ring',
+  group: 'Mutual exclusion and election',
+  order: 20,
+  keywords: 'mutual exclusion',
+  summary: 'One token circulates around a ring, and only its holder may enter the critical section.',
+  scenarios: ['N2', 'N3'],
+  aliases: ['token ring algorithm', 'ring-based mutual exclusion', 'token-based mutual exclusion'],
+  terms: {
+    'token ring':
+      'a mutual exclusion algorithm in which a token circulates around a ring of nodes, and only its holder may enter the critical section',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Le Lann, 1977',

@@ -1,4 +1,18 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Two Generals problem',
+  group: 'Consensus and commit',
+  order: 90,
+  keywords: 'coordinated attack',
+  summary: 'If any message can be lost, no number of acknowledgements guarantees that two nodes act together.',
+  scenarios: ['B5'],
+  aliases: ['two generals', 'two armies', 'two-army problem', 'coordinated attack'],
+  terms: {
+    'two generals':
+      'the Two Generals problem, which shows that two parties cannot guarantee agreement over a link that may lose messages',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Akkoyunlu et al., 1975; Gray, 1978',

@@ -1,5 +1,20 @@
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Two-phase commit',
+  group: 'Consensus and commit',
+  order: 60,
+  keywords: '2PC, atomic commit',
+  summary: 'A coordinator collects votes, so that all participants commit or all abort.',
+  scenarios: ['I7', 'I6'],
+  aliases: ['2PC', 'atomic commit', 'atomic commitment', 'distributed transactions'],
+  terms: {
+    'two-phase commit':
+      'an atomic commit protocol in which a coordinator collects votes from all participants and then sends them its decision',
+    'in doubt': 'the state of a two-phase commit participant that has voted yes but does not know the decision yet',
+  },
+}
 
 /** More money than all banks have together, so the payer votes no. */
 const EXCESSIVE_AMOUNT = 9000

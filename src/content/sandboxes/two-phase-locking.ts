@@ -1,4 +1,19 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createTxnLockingSandbox } from '../locking-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Two-phase locking',
+  group: 'Locking and deadlock',
+  order: 10,
+  keywords: '2PL, wait-for graph',
+  summary: 'A transaction locks each key before it uses it, and keeps its locks until it ends. Deadlocks are possible.',
+  scenarios: ['I8'],
+  aliases: ['2PL', 'strict two-phase locking', 'conflict serializability', 'deadlock'],
+  terms: {
+    'two-phase locking':
+      'a transaction acquires no new locks after it has released one, and usually holds all its locks until it ends',
+  },
+}
 
 export const sandbox = createTxnLockingSandbox(
   'none',

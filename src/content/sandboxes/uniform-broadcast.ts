@@ -1,4 +1,19 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createBroadcastSandbox } from '../broadcast-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Uniform reliable broadcast',
+  group: 'Broadcast',
+  order: 30,
+  keywords: 'majority-ack',
+  summary: 'A node delivers a message only after a majority has relayed it.',
+  scenarios: ['M3', 'M2'],
+  aliases: ['uniform broadcast', 'uniform agreement', 'URB'],
+  terms: {
+    'uniform agreement':
+      'in broadcast, if any node delivers a message, even one that then crashes, all correct nodes deliver it',
+  },
+}
 
 export const sandbox = createBroadcastSandbox({
   source: 'Cachin, Guerraoui and Rodrigues, 2011',

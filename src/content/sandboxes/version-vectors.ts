@@ -1,9 +1,24 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import {
   createRegisterSandboxSetup,
   createRegisterSandboxWrite as write,
   requestsForRegisterSandbox,
 } from '../register-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Version vectors',
+  group: 'Time and order',
+  order: 70,
+  keywords: 'siblings',
+  summary:
+    'A version vector is a vector clock that counts only writes. It shows whether two writes are ordered or concurrent.',
+  scenarios: ['D7'],
+  aliases: ['dotted version vectors'],
+  terms: {
+    'version vector':
+      'a set of counters, one per replica, that shows whether one version of a value supersedes another or the two are concurrent',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Parker et al., 1983; Preguiça et al., 2010',

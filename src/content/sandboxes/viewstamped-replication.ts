@@ -1,4 +1,21 @@
-import type { AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Viewstamped Replication',
+  group: 'Consensus and commit',
+  order: 50,
+  keywords: 'view change, recovery',
+  summary:
+    'Replicas take turns as the primary. The log stays in memory, and a restarted replica recovers it from the others.',
+  scenarios: ['F17', 'F18'],
+  aliases: ['viewstamped', 'VR', 'VSR', 'VR Revisited'],
+  terms: {
+    'Viewstamped Replication':
+      'a replication protocol in which the replicas take turns as the primary and keep their logs in memory',
+    'commit-number': 'in Viewstamped Replication, the op-number of the latest operation known to be committed',
+    'op-number': 'in Viewstamped Replication, the position of an operation in the log',
+  },
+}
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Liskov and Cowling, 2012',

@@ -1,4 +1,18 @@
+import type { Algorithm } from '../algorithm-sandbox.ts'
 import { createTxnLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
+
+export const algorithm: Algorithm = {
+  name: 'Wait-die',
+  group: 'Locking and deadlock',
+  order: 50,
+  keywords: 'deadlock prevention',
+  summary: 'An older transaction waits for a younger one. A younger one aborts instead of waiting for an older one.',
+  scenarios: ['I12'],
+  terms: {
+    'wait-die':
+      'a rule that prevents deadlocks: an older transaction waits for a younger one, but a younger one aborts instead of waiting',
+  },
+}
 
 export const sandbox = createTxnLockingSandbox(
   'wait-die',

@@ -8,7 +8,8 @@ import { SEARCH_FIELD_ID, takeBufferedSearchKeys } from '../../ui/state/open-sea
 import { groupSearchHits, matchesSearchQuery, searchSite } from '../catalog/search/search.ts'
 import { strings as catalogStrings } from '../catalog/strings.ts'
 import { splitAtGlossaryTerms } from '../lesson/glossary/find-terms.ts'
-import { strings as definitions } from '../lesson/glossary/glossary.ts'
+import { translate } from '../../lib/i18n.ts'
+import { glossary } from '../lesson/glossary/glossary.ts'
 import { SearchResultRow, type SearchResultItem } from './SearchResultRow.tsx'
 import { strings } from './strings.ts'
 import { useSavedWorkSearchResults } from './useSavedWorkSearchResults.ts'
@@ -177,7 +178,7 @@ function Definition({ query }: { query: string }) {
   if (!match?.term || !/^(e?s)?$/i.test(rest)) return null
   return (
     <p className="mx-2 mt-4 border-s-2 border-border ps-3 text-15">
-      <dfn className="font-bold not-italic">{match.term}</dfn>: {definitions[match.term]()}
+      <dfn className="font-bold not-italic">{match.term}</dfn>: {translate(glossary[match.term] ?? '')}
     </p>
   )
 }

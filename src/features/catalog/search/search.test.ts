@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { findGlossaryTerm, getGlossarySynonyms } from '../../lesson/glossary/find-terms.ts'
 import { glossaryAliases } from '../../lesson/glossary/glossary-aliases.ts'
-import { strings } from '../../lesson/glossary/glossary.ts'
+import { glossary } from '../../lesson/glossary/glossary.ts'
 import { searchSite } from './search.ts'
 import { universityCourseTopics, universityCourses } from '../university-course-topics.ts'
 
@@ -61,7 +61,7 @@ test.each([
   expect(words.split(', ').filter((word) => !isKnown(word))).toEqual([])
 })
 
-test.each([...Object.keys(strings), ...Object.keys(glossaryAliases)])(
+test.each([...Object.keys(glossary), ...Object.keys(glossaryAliases)])(
   '“%s” has a definition and finds a page',
   (name) => {
     expect(findGlossaryTerm(name)).toBeDefined()

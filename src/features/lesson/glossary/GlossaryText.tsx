@@ -1,7 +1,8 @@
 import { withNbspAroundOperators } from '../../../ui/browser/non-breaking-spaces.ts'
 import { usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { splitAtGlossaryTerms } from './find-terms.ts'
-import { strings } from './glossary.ts'
+import { translate } from '../../../lib/i18n.ts'
+import { glossary } from './glossary.ts'
 import './terms.css'
 
 /** Text whose glossary terms show a definition on hover, tap or focus. Renders plain text during playback. */
@@ -16,8 +17,8 @@ export function GlossaryText({ text }: { text: string }) {
         className="term"
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard focus shows the definition
         tabIndex={0}
-        aria-description={strings[term]()}
-        data-definition={`${part}: ${strings[term]()}`}
+        aria-description={translate(glossary[term] ?? '')}
+        data-definition={`${part}: ${translate(glossary[term] ?? '')}`}
       >
         {part}
       </dfn>

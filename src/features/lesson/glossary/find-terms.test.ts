@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { scenarioCards } from '../../../content/scenario-cards.ts'
+import { glossaryAliases } from './glossary-aliases.ts'
+import { glossary } from './glossary.ts'
 import { splitAtGlossaryTerms, findGlossaryTerm } from './find-terms.ts'
 
 const termsIn = (text: string) => splitAtGlossaryTerms(text).flatMap(({ term }) => term ?? [])
@@ -24,4 +26,8 @@ test.each([...scenarioCards.values()])('every term listed by $id has a glossary 
 test('an alias resolves to its term, and both count as one occurrence', () => {
   expect(findGlossaryTerm('2PC')).toBe('two-phase commit')
   expect(termsIn('Serializable? Serializability is dear.')).toEqual(['serializability'])
+})
+
+test('every alias names a term', () => {
+  expect(Object.keys(glossary)).toEqual(expect.arrayContaining(Object.values(glossaryAliases)))
 })

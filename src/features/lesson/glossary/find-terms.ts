@@ -1,12 +1,12 @@
 import { glossaryAliases } from './glossary-aliases.ts'
-import { strings, type GlossaryTerm } from './glossary.ts'
+import { glossary } from './glossary.ts'
 
-const byName = new Map<string, GlossaryTerm>([
-  ...(Object.keys(strings) as GlossaryTerm[]).map((term) => [term.toLowerCase(), term] as const),
+const byName = new Map<string, string>([
+  ...Object.keys(glossary).map((term) => [term.toLowerCase(), term] as const),
   ...Object.entries(glossaryAliases).map(([name, term]) => [name.toLowerCase(), term] as const),
 ])
 
-export const findGlossaryTerm = (name: string): GlossaryTerm | undefined => byName.get(name.trim().toLowerCase())
+export const findGlossaryTerm = (name: string): string | undefined => byName.get(name.trim().toLowerCase())
 
 /** Returns the glossary term for `name` and all its aliases, or `[name]` if it is not in the glossary. */
 export const getGlossarySynonyms = (name: string): readonly string[] => {
@@ -20,12 +20,12 @@ const termPattern = new RegExp(`(?<![\\w-])(${alternatives})(?=(?:e?s)?(?![\\w-]
 
 interface TextPart {
   readonly text: string
-  readonly term?: GlossaryTerm | undefined
+  readonly term?: string | undefined
 }
 
 /** Splits `text` at glossary terms and tags the first occurrence of each term. */
 export function splitAtGlossaryTerms(text: string): readonly TextPart[] {
-  const seen = new Set<GlossaryTerm>()
+  const seen = new Set<string>()
   // `split` puts the captured terms at the odd indexes.
   return text.split(termPattern).map((part, index): TextPart => {
     const term = index % 2 === 1 ? findGlossaryTerm(part) : undefined

@@ -1,6 +1,5 @@
-import type { GlossaryTerm } from './glossary.ts'
-
-export const glossaryAliases: Readonly<Record<string, GlossaryTerm>> = {
+/** Other names for the terms in the glossary. */
+export const glossaryAliases: Readonly<Record<string, string>> = {
   '2PC': 'two-phase commit',
   '3PC': 'three-phase commit',
   '2PL': 'two-phase locking',

@@ -1,0 +1,8 @@
+const files = import.meta.glob<Readonly<Record<string, string>>>(['./sandboxes/*.ts', '!./sandboxes/*.test.ts'], {
+  eager: true,
+  query: '?algorithm=terms',
+  import: 'default',
+})
+
+/** The glossary entries of all algorithms. */
+export const algorithmTerms = Object.fromEntries(Object.values(files).flatMap((terms) => Object.entries(terms)))
