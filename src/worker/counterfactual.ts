@@ -31,7 +31,8 @@ export const api = {
 
   findEffect(index: number, moment: RunMoment): CounterfactualFinding | undefined {
     const edit = this.run && getUserEditsUpTo(this.run.plan, moment.at)[index]
-    return this.run && edit && findEditEffect(getCounterfactualPairForEdit(this.run, edit), moment)
+    const pair = this.run && edit && getCounterfactualPairForEdit(this.run, edit)
+    return pair && findEditEffect(pair, moment)
   },
 
   getLaneDiff(at: Micros, unanswered: readonly LessonStop[]): CounterfactualLaneDiff | undefined {

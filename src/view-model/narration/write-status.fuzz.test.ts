@@ -69,7 +69,7 @@ defineMultiSeedTest('all narration agrees on write statuses and counts', 20, (se
   return sampleTimes.flatMap((at) => {
     const edit = getUserEditsUpTo(run.plan, at).at(-1)
     if (!edit) return []
-    const pair = getCounterfactualPairForEdit(run, edit)
+    const pair = getCounterfactualPairForEdit(run, edit)!
     const moment = run.timeline.momentAt(at)
     const finding = findEditEffect(pair, moment)
     const { now, without } = describeCounterfactualFinding(finding, run.plan, at >= run.plan.endsAt)

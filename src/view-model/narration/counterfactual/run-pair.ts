@@ -1,5 +1,6 @@
 import { getUserEditsUpTo, getEditInterventions, type UserScriptEdit } from '../../../core/engine/user-script-edits.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
+import { ignoreScenarioError } from '../../../core/engine/scenario-errors.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { createRunDivergenceCheck, type RunDivergenceCheck } from './divergence.ts'
@@ -15,7 +16,7 @@ export interface CounterfactualRunPair {
   readonly otherNodesDiverged: RunDivergenceCheck
 }
 
-const cache = new WeakMap<Run, Map<UserScriptEdit, CounterfactualRunPair>>()
+const cache = new WeakMap<Run, Map<UserScriptEdit, CounterfactualRunPair | undefined>>()
 
 /** Pairs a run with the same run without the user's last edit up to `at`. `undefined` if there is no edit. */
 export function getCounterfactualPairAt(run: Run, at: Micros): CounterfactualRunPair | undefined {
@@ -23,13 +24,19 @@ export function getCounterfactualPairAt(run: Run, at: Micros): CounterfactualRun
   return edit && getCounterfactualPairForEdit(run, edit)
 }
 
-/** Pairs a run with the same run without `edit`. Later edits stay in both runs. Cached. */
-export function getCounterfactualPairForEdit(run: Run, edit: UserScriptEdit): CounterfactualRunPair {
-  const pairs = cache.get(run) ?? new Map<UserScriptEdit, CounterfactualRunPair>()
+/**
+ * Pairs a run with the same run without `edit`. Later edits stay in both runs. Returns `undefined` if there is no such
+ * run, for example because the edit removed a fault of a server that is now gone. Cached.
+ */
+export function getCounterfactualPairForEdit(run: Run, edit: UserScriptEdit): CounterfactualRunPair | undefined {
+  const pairs = cache.get(run) ?? new Map<UserScriptEdit, CounterfactualRunPair | undefined>()
   cache.set(run, pairs)
-  const pair = pairs.get(edit) ?? createRunPair(run, edit)
-  pairs.set(edit, pair)
-  return pair
+  if (!pairs.has(edit))
+    pairs.set(
+      edit,
+      ignoreScenarioError(() => createRunPair(run, edit)),
+    )
+  return pairs.get(edit)
 }
 
 function createRunPair(run: Run, edit: UserScriptEdit): CounterfactualRunPair {

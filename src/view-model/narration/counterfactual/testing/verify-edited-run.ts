@@ -41,7 +41,7 @@ export function verifyEditedRunNarration(edited: RandomlyEditedRun): readonly Na
       ].toSorted((a, b) => a.atMs - b.atMs)
       const otherOracle = otherOracles.get(edit) ?? new ReplayedRunTestOracle(plan.scenario, plan.protocol, script)
       otherOracles.set(edit, otherOracle)
-      const finding = findEditEffect(getCounterfactualPairForEdit(run, userEdit), run.timeline.momentAt(at))
+      const finding = findEditEffect(getCounterfactualPairForEdit(run, userEdit)!, run.timeline.momentAt(at))
       const sentences = describeCounterfactualFinding(finding, plan, at >= plan.endsAt)
       if (finding.now.length === 0) return [{ at, text: '', problems: ['the finding has no claims'] }]
       const wasSkipped = oracle.trace.some(
