@@ -13,6 +13,8 @@ const recovery = (checkpointing: string): FaultToleranceTestOptions => ({
   protocol,
   overrides: ({ integer }) => ({
     knobs: { checkpointing },
+    // Each ROLLBACK of a cascade can be held in the network for over a second.
+    endMs: 30_000,
     script: ['n1', 'n2'].flatMap((node) => {
       const atMs = integer(node, 500, 1900)
       return [
@@ -32,6 +34,7 @@ defineFaultToleranceTests('the clock conditions hold under random faults', {
 for (const checkpointing of ['uncoordinated', 'coordinated']) {
   defineFaultToleranceTests(`${checkpointing} checkpointing recovers a consistent state`, {
     ...recovery(checkpointing),
+    regressionSeeds: { 1798536623: 'a cascade of held ROLLBACK messages outlasts the faults' },
     minAverages: { 'undone events': [2, ({ getMetric }) => getMetric('undoneEvents')] },
   })
 }
