@@ -1,52 +1,57 @@
 import { expect, test } from 'vitest'
-import type { Invariant, NodeState, NodeRoleDisplay } from '../engine/protocol.ts'
+import type { Invariant, NodeState } from '../engine/protocol.ts'
 import { runTestScenario } from '../engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../../content/protocols/testing/scenario-builders.ts'
-import { defineProtocol } from './define-handler-protocol.ts'
-import { defineProtocolSpec, type ProtocolConfigOf, type HandlerResult, type ProtocolEventOf } from './protocol-spec.ts'
+import { defineProtocol } from './define-protocol.ts'
+import { ProtocolNode, setup, type StateOf } from './node.ts'
+import { defineSpec, message, type EventOf } from './spec.ts'
 
 // A toy protocol: a lamp that stays lit for a while after a request, and persists how often it was lit.
 
-interface Lamp {
-  readonly disk: number
-  readonly from: string
-}
-interface Wave {
-  readonly type: 'wave'
-  readonly times: number
-}
-
-const definitions = {
-  types: {} as { state: Lamp; messages: Wave },
+const spec = defineSpec({
+  messages: { wave: message<{ times: number }>('WAVE', () => ({ text: 'waves', routine: true })) },
   timers: ['out'],
-  settings: { burnsMs: { kind: 'number', default: 50, min: 1, max: 100, label: 'A lamp burns for' } },
-  safety: { counts: { title: 'It counts', why: 'Nobody knows how often it was lit.', source: 'none' } },
-  sentences: {
-    lit: '{client} asks for light, so {node} is lit for the {nth}. time.',
-    dark: '{node} goes out.',
-  },
-} as const
-const lamp = defineProtocolSpec(definitions)
+  settings: { burnsMs: { kind: 'number', default: 50, min: 1, max: 100, label: 'Burning time' } },
+  safety: { counts: { title: 'The count is durable', why: 'A restart resets the count.', source: 'none' } },
+  sentences: { lit: '{client} asks for light, so {node} is lit. Its count is {count}.', dark: '{node} goes out.' },
+})
 
-type Event = ProtocolEventOf<typeof lamp>
-type On<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
+class Lamp extends ProtocolNode<typeof spec> {
+  disk = Number(this.boot.disk ?? 0)
 
-const rules = {
-  light: ({ disk }: Lamp, { from, message, config }: On<'request'>): HandlerResult<Lamp> => ({
-    patch: { disk: disk + 1, from },
-    effects: [
-      lamp.send(from, { type: 'response', id: message.id, outcome: 'ok', value: disk + 1 }),
-      lamp.startTimer('out', config.burnsMs),
-      lamp.note('lit', { client: from, nth: disk + 1 }),
-    ],
-  }),
-  turnOff: (): HandlerResult<Lamp> => ({ effects: [lamp.note('dark')] }),
-  isNew: ({ disk }: Lamp): boolean => disk === 0,
+  isNew() {
+    return this.disk === 0
+  }
+
+  light({ from, message: { id } }: EventOf<typeof spec, 'request'>) {
+    this.disk += 1
+    this.send(from, { type: 'response', id, outcome: 'ok', value: this.disk })
+    this.startTimer('out', this.config.burnsMs)
+    this.note('lit', { client: from, count: this.disk })
+  }
+
+  turnOff() {
+    this.note('dark')
+  }
+
+  protected override durableState() {
+    return this.rule('counts') ? this.disk : undefined
+  }
 }
+
+const lamps = setup(spec, Lamp)
+const lamp = lamps.createMachine({
+  id: 'lamp',
+  initial: 'dark',
+  states: {
+    dark: { on: { request: { guard: 'isNew', target: 'lit', actions: 'light' } } },
+    lit: { on: { outTimeout: { target: 'dark', actions: 'turnOff' } } },
+  },
+})
 
 const checkedRoles: string[] = []
-const roleRecorder: Invariant<null, Lamp> = {
+const roleRecorder: Invariant<null, StateOf<Lamp>> = {
   id: 'watching',
   title: 'Clients have no part in it',
   start: () => null,
@@ -63,23 +68,13 @@ const definition = {
   operations: [{ op: 'light', label: 'Light', by: 'client', takes: [] }],
   invariants: [roleRecorder],
   metrics: [],
-  view: ({ leaf, context }: NodeState<Lamp>): NodeRoleDisplay => ({
-    kind: 'other',
-    label: `${leaf.path} ${context.disk}`,
-  }),
-  label: ({ type }: { readonly type: string }) => (type === 'wave' ? { text: 'waves', routine: true } : undefined),
-  start: ({ disk }: { readonly disk: unknown }) => ({ disk: Number(disk ?? 0), from: '' }),
-  chart: {
-    initial: 'dark',
-    states: {
-      dark: { on: { request: [{ guard: 'isNew', target: 'lit', actions: 'light' }] } },
-      lit: { on: { outTimeout: { target: 'dark', actions: 'turnOff' } } },
-    },
-  },
+  view: ({ leaf, context }: NodeState<StateOf<Lamp>>) =>
+    ({ kind: 'other', label: `${leaf.path} ${context.disk}` }) as const,
 } as const
 
+const protocol = defineProtocol(spec, lamp, definition)
+
 test('persists `disk` across a crash and adds the default client', () => {
-  const protocol = defineProtocol(lamp, rules, definition)
   const script = [
     { atMs: 200, do: 'crash', node: 'n1' },
     { atMs: 210, do: 'restart', node: 'n1' },
@@ -93,43 +88,52 @@ test('persists `disk` across a crash and adds the default client', () => {
   expect(new Set(checkedRoles)).toEqual(new Set(['server']))
 })
 
-test('writes nothing to disk when `persistent` returns undefined', () => {
-  const forgetful = defineProtocol(lamp, rules, {
-    ...definition,
-    persistent: (_lamp, { disk }, config) => (config.rules.counts ? disk : undefined),
-  })
-  const scenario = clusterTestScenario(forgetful, { rulesOff: ['counts'], workload: [{ atMs: 10, op: 'light' }] })
-  expect(runTestScenario(scenario, forgetful).node('n1').disk).toBeUndefined()
+test('writes nothing to disk when `durableState` returns undefined', () => {
+  const scenario = clusterTestScenario(protocol, { rulesOff: ['counts'], workload: [{ atMs: 10, op: 'light' }] })
+  expect(runTestScenario(scenario, protocol).node('n1').disk).toBeUndefined()
 })
 
-test('type-checks notes, timers, messages, settings and the statechart against the spec', () => {
-  const on = <const Transitions>(request: Transitions) => ({
-    ...definition,
-    chart: { initial: 'dark', states: { dark: { on: request } } },
-  })
-  const invalidCalls = () => {
-    // @ts-expect-error -- the template requires `nth`
-    lamp.note('lit', { client: 'c1' })
-    // @ts-expect-error -- unknown note
-    lamp.note('lid')
-    // @ts-expect-error -- unknown timer
-    lamp.startTimer('in', 1)
-    // @ts-expect-error -- `times` is missing
-    lamp.send('n1', { type: 'wave' })
-    // @ts-expect-error -- unknown safety rule
-    void ((config: ProtocolConfigOf<typeof lamp>) => config.rules.count)
-    defineProtocol(
+test('each node runs the machine that it selects, also after a restart', () => {
+  const broken = lamps.createMachine({ id: 'broken', initial: 'off', states: { off: {} } })
+  const mixed = defineProtocol(
+    spec,
+    { machines: [lamp, broken], select: ({ self }) => (self === 'n2' ? broken : lamp) },
+    definition,
+  )
+  const script = [
+    { atMs: 20, do: 'crash', node: 'n2' },
+    { atMs: 40, do: 'restart', node: 'n2' },
+  ] as const
+  const run = runTestScenario(clusterTestScenario(mixed, { script }), mixed)
+  expect([run.view('n1'), run.view('n2', 30), run.view('n2')].map(({ label }) => label)).toEqual([
+    'dark 0',
+    'off 0',
+    'off 0',
+  ])
+})
+
+test('type-checks notes, timers, messages, settings and the machine against the spec', () => {
+  class Invalid extends Lamp {
+    calls() {
+      // @ts-expect-error -- the template requires `count`
+      this.note('lit', { client: 'c1' })
+      // @ts-expect-error -- unknown note
+      this.note('lid')
+      // @ts-expect-error -- unknown timer
+      this.startTimer('in', 1)
+      // @ts-expect-error -- `times` is missing
+      this.send('n1', { type: 'wave' })
+      // @ts-expect-error -- unknown safety rule
+      this.rule('count')
       // @ts-expect-error -- a number setting needs `min` and `max`
-      defineProtocolSpec({ ...definitions, settings: { burnsMs: { kind: 'number', default: 1 } } }),
-      rules,
-      definition,
-    )
-    // @ts-expect-error -- unknown action
-    defineProtocol(lamp, rules, on({ request: { actions: 'lights' } }))
-    // @ts-expect-error -- `light` handles a request, not a wave
-    defineProtocol(lamp, rules, on({ wave: { actions: 'light' } }))
-    // @ts-expect-error -- a guard must return a boolean
-    defineProtocol(lamp, rules, on({ request: { guard: 'turnOff' } }))
+      defineProtocol({ ...spec, settings: { burnsMs: { kind: 'number', default: 1 } } }, lamp, definition)
+      // @ts-expect-error -- unknown action
+      lamps.createMachine({ id: '', on: { request: { actions: 'lights' } } })
+      // @ts-expect-error -- `light` handles a request, not a wave
+      lamps.createMachine({ id: '', on: { wave: { actions: 'light' } } })
+      // @ts-expect-error -- a guard must return a boolean
+      lamps.createMachine({ id: '', on: { request: { guard: 'turnOff' } } })
+    }
   }
-  expect(invalidCalls).toBeTypeOf('function')
+  expect(Invalid).toBeTypeOf('function')
 })

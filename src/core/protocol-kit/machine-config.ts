@@ -12,7 +12,10 @@ export type StateConfig<S extends Spec, Node> = State<
 interface State<ByEvent extends Readonly<Record<string, Names>>, ForAnyEvent extends Names> {
   /** Lets any transition target this state as `#id`. */
   readonly id?: string
-  readonly on?: { readonly [Type in keyof ByEvent]?: OneOrMore<Transition<ByEvent[Type]>> }
+  /** `*` stands for any event that has no transition of its own. */
+  readonly on?: { readonly [Type in keyof ByEvent]?: OneOrMore<Transition<ByEvent[Type]>> } & {
+    readonly '*'?: OneOrMore<Transition<ForAnyEvent>>
+  }
   readonly always?: OneOrMore<Transition<ForAnyEvent>>
   readonly entry?: OneOrMore<ForAnyEvent['actions']>
   readonly exit?: OneOrMore<ForAnyEvent['actions']>

@@ -1,5 +1,4 @@
-import { defineProtocolSpec, type ProtocolConfigOf } from '../protocol-kit/protocol-spec.ts'
-import type { MaelstromBody, ProcessRoleReport } from './maelstrom-lines.ts'
+import { defineSpec, type ConfigOf } from '../protocol-kit/spec.ts'
 
 /** The isolation levels that a run can require. Each has a checker with the same id. */
 export const maelstromIsolationLevels = [
@@ -11,8 +10,9 @@ export const maelstromIsolationLevels = [
   'strict-serializable',
 ] as const
 
-export const recordedProtocolSpec = defineProtocolSpec({
-  types: {} as { state: ProcessRoleReport; messages: MaelstromBody },
+export const recordedProtocolSpec = defineSpec({
+  // A program chooses its own message types.
+  messages: {},
   timers: ['request'],
   settings: {
     clientTimeoutMs: { kind: 'number', default: 1000, min: 1, max: 60_000, unit: 'ms', label: 'Client timeout' },
@@ -33,4 +33,4 @@ export const recordedProtocolSpec = defineProtocolSpec({
   },
 })
 
-export type RecordedProtocolConfig = ProtocolConfigOf<typeof recordedProtocolSpec>
+export type RecordedProtocolConfig = ConfigOf<typeof recordedProtocolSpec>

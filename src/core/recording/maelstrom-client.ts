@@ -1,28 +1,21 @@
-import type { NodeBootInfo, NodeId, NodeKind, Op, OpOutcome, Value } from '../engine/protocol.ts'
-import { defineNodeKind } from '../protocol-kit/define-node-kind.ts'
-import type { HandlerResult } from '../protocol-kit/protocol-spec.ts'
-import { recordedProtocolSpec, type RecordedProtocolConfig } from './definitions.ts'
+import type { Message, NodeId, NodeKind, Op, OpOutcome, Value } from '../engine/protocol.ts'
+import { createNodeKind } from '../protocol-kit/node-kind.ts'
+import { ProtocolNode, setup } from '../protocol-kit/node.ts'
+import { recordedProtocolSpec } from './definitions.ts'
 import type { MaelstromBody } from './maelstrom-lines.ts'
 import type { MaelstromOperation, MaelstromWorkload } from './maelstrom-workloads.ts'
 
 /** A Maelstrom client: it sends each request once, and waits for the response with the matching `in_reply_to`. */
 
-const { send, reply, note, startTimer, stopTimer } = recordedProtocolSpec
-
-interface Client {
-  readonly server: NodeId
-  readonly msgId: number
-  readonly pending: Op | null
-}
-
 /** A program chooses its own message types, so the guards tell events apart by their fields and not by `type`. */
 interface ClientEvent {
   readonly type: string
-  readonly config: RecordedProtocolConfig
   readonly op?: Op
   readonly from?: NodeId
-  readonly message?: MaelstromBody
+  readonly message?: Message
 }
+
+const getBody = ({ message }: ClientEvent) => message as MaelstromBody | undefined
 
 /** The error codes that guarantee that the request had no effect. All others leave the outcome unknown. */
 const DEFINITE_ERRORS: readonly unknown[] = [1, 10, 11, 12, 14, 20, 21, 22, 30]
@@ -55,58 +48,73 @@ function parseResponse(
 
 export function createMaelstromClientKind({ operations }: MaelstromWorkload): NodeKind {
   const specOf = ({ op }: Op) => operations.find((spec) => spec.op === op) as MaelstromOperation
-  const rules = {
-    isRequest: (_client: Client, { op }: ClientEvent) => op !== undefined,
-    isTimeout: (_client: Client, { type, message }: ClientEvent) => type === 'requestTimeout' && !message,
-    isResponse: ({ msgId }: Client, { message }: ClientEvent) => message?.['in_reply_to'] === msgId,
-    lacksReplyId: (_client: Client, { message }: ClientEvent) => !!message && !Number.isInteger(message['in_reply_to']),
-    sendRequest({ server, msgId }: Client, event: ClientEvent): HandlerResult<Client> {
-      const op = event.op as Op
-      const request = { ...specOf(op).toRequest(op), msg_id: msgId + 1 }
-      return {
-        patch: { msgId: msgId + 1, pending: op },
-        effects: [send(op.to ?? server, request), startTimer('request', event.config.clientTimeoutMs)],
-      }
-    },
-    complete({ pending }: Client, { from = '', message, config }: ClientEvent): HandlerResult<Client> {
-      const op = pending as Op
-      const result = parseResponse(specOf(op), op, message as MaelstromBody, config.lenient)
-      const effects =
-        typeof result === 'string'
-          ? [note('invalidResponse', { server: from, problem: result }, 'surprising'), reply(op.id, 'unknown')]
-          : [reply(op.id, ...result)]
-      return { patch: { pending: null }, effects: [stopTimer('request'), ...effects] }
-    },
-    timeOut({ pending, server }: Client, { config }: ClientEvent): HandlerResult<Client> {
-      const { id, op, to = server } = pending as Op
-      const timedOut = note('clientTimedOut', { server: to, waitedMs: config.clientTimeoutMs, op })
-      return { patch: { pending: null }, effects: [timedOut, reply(id, 'unknown')] }
-    },
-    reject(_client: Client, { from = '' }: ClientEvent): HandlerResult<Client> {
+
+  class Client extends ProtocolNode<typeof recordedProtocolSpec> {
+    readonly server = this.boot.members[0] ?? ''
+    msgId = (this.boot.previousContext as { msgId: number } | undefined)?.msgId ?? 0
+    pending: Op | null = null
+
+    isRequest({ op }: ClientEvent) {
+      return op !== undefined
+    }
+
+    sendRequest(event: ClientEvent) {
+      const op = (this.pending = event.op as Op)
+      const message = { ...specOf(op).toRequest(op), msg_id: ++this.msgId }
+      this.emit({ type: 'send', params: { to: op.to ?? this.server, message } })
+      this.startTimer('request', this.config.clientTimeoutMs)
+    }
+
+    isResponse(event: ClientEvent) {
+      return getBody(event)?.['in_reply_to'] === this.msgId
+    }
+
+    onResponse(event: ClientEvent) {
+      const op = this.pending as Op
+      const result = parseResponse(specOf(op), op, event.message as MaelstromBody, this.config.lenient)
+      this.pending = null
+      this.stopTimer('request')
+      if (typeof result !== 'string') return this.complete({ id: op.id, outcome: result[0], value: result[1] })
+      this.note('invalidResponse', { server: event.from ?? '', problem: result }, 'surprising')
+      this.complete({ id: op.id, outcome: 'unknown' })
+    }
+
+    isTimeout({ type, message }: ClientEvent) {
+      return type === 'requestTimeout' && !message
+    }
+
+    timeOut() {
+      const { id, op, to = this.server } = this.pending as Op
+      this.pending = null
+      this.note('clientTimedOut', { server: to, waitedMs: this.config.clientTimeoutMs, op })
+      this.complete({ id, outcome: 'unknown' })
+    }
+
+    lacksReplyId(event: ClientEvent) {
+      return event.message !== undefined && !Number.isInteger(getBody(event)?.['in_reply_to'])
+    }
+
+    reject({ from = '' }: ClientEvent) {
       const problem = 'its "in_reply_to" must be the "msg_id" of the request'
-      return { effects: [note('invalidResponse', { server: from, problem }, 'surprising')] }
-    },
+      this.note('invalidResponse', { server: from, problem }, 'surprising')
+    }
   }
-  return defineNodeKind(recordedProtocolSpec, rules, {
-    start: ({ members, previousContext }: NodeBootInfo): Client => ({
-      server: members[0] ?? '',
-      msgId: (previousContext as Client | undefined)?.msgId ?? 0,
-      pending: null,
-    }),
-    chart: {
-      initial: 'idle',
-      states: {
-        idle: { on: { '*': { guard: 'isRequest', target: 'waiting', actions: 'sendRequest' } } },
-        waiting: {
-          on: {
-            '*': [
-              { guard: 'isResponse', target: 'idle', actions: 'complete' },
-              { guard: 'isTimeout', target: 'idle', actions: 'timeOut' },
-              { guard: 'lacksReplyId', actions: 'reject' },
-            ],
-          },
+
+  const machine = setup(recordedProtocolSpec, Client).createMachine({
+    id: 'client',
+    initial: 'idle',
+    states: {
+      idle: { on: { '*': { guard: 'isRequest', target: 'waiting', actions: 'sendRequest' } } },
+      waiting: {
+        on: {
+          '*': [
+            { guard: 'isResponse', target: 'idle', actions: 'onResponse' },
+            { guard: 'isTimeout', target: 'idle', actions: 'timeOut' },
+            { guard: 'lacksReplyId', actions: 'reject' },
+          ],
         },
       },
     },
   })
+  return createNodeKind(machine)
 }

@@ -3,7 +3,8 @@ import { DEFAULT_LIVENESS_GRACE_MS } from '../checkers/optional-checkers.ts'
 import { msToMicros, type MessageLabel, type NodeRoleDisplay, type NodeState } from '../engine/protocol.ts'
 import type { Scenario } from '../engine/scenario-schema.ts'
 import { RECORDED_PROTOCOL_ID, type Tape } from '../engine/tape.ts'
-import { defineNodeKind } from '../protocol-kit/define-node-kind.ts'
+import { createNodeKind } from '../protocol-kit/node-kind.ts'
+import { ProtocolNode, setup } from '../protocol-kit/node.ts'
 import { adaptCheckersToRecording } from './adapt-checkers-to-recording.ts'
 import { createMaelstromClientKind } from './maelstrom-client.ts'
 import { recordedProtocolSpec } from './definitions.ts'
@@ -17,29 +18,32 @@ interface ServerEvent {
   readonly output?: RecordedOutput
 }
 
-const reports =
-  (role: string) =>
-  (_server: ProcessRoleReport, { output }: ServerEvent) =>
-    output?.report?.role === role
+/** Its fields are those of the process's latest reports: see `ProcessRoleReport`. */
+class Server extends ProtocolNode<typeof recordedProtocolSpec> {
+  reportsFollower({ output }: ServerEvent) {
+    return output?.report?.role === 'follower'
+  }
 
-const serverRules = {
-  reportsFollower: reports('follower'),
-  reportsCandidate: reports('candidate'),
-  reportsLeader: reports('leader'),
-  reportsRole: (_server: ProcessRoleReport, { output }: ServerEvent) => output?.report?.role !== undefined,
-  repeatOutput(_server: ProcessRoleReport, { output }: ServerEvent) {
-    const { send, report = {} } = output ?? {}
-    return send
-      ? { effects: [recordedProtocolSpec.send(send.to, send.message, send.bytes)] }
-      : output
-        ? { patch: report }
-        : {}
-  },
+  reportsCandidate({ output }: ServerEvent) {
+    return output?.report?.role === 'candidate'
+  }
+
+  reportsLeader({ output }: ServerEvent) {
+    return output?.report?.role === 'leader'
+  }
+
+  reportsRole({ output }: ServerEvent) {
+    return output?.report?.role !== undefined
+  }
+
+  repeatOutput({ output }: ServerEvent) {
+    if (output?.send) this.emit({ type: 'send', params: output.send })
+    else Object.assign(this, output?.report)
+  }
 }
 
-const serverKind = defineNodeKind(recordedProtocolSpec, serverRules, {
-  start: (): ProcessRoleReport => ({}),
-  chart: {
+const serverKind = createNodeKind(
+  setup(recordedProtocolSpec, Server).createMachine({
     id: RECORDED_PROTOCOL_ID,
     initial: 'running',
     on: {
@@ -52,8 +56,8 @@ const serverKind = defineNodeKind(recordedProtocolSpec, serverRules, {
       ],
     },
     states: { running: {}, follower: {}, candidate: {}, leader: {} },
-  },
-})
+  }),
+)
 
 function view({ role: nodeKind, context }: NodeState): NodeRoleDisplay {
   if (nodeKind === 'client') return { kind: 'client', label: '' }
@@ -78,7 +82,7 @@ export function createRecordedProtocol(
   { checks }: Pick<Scenario, 'checks'>,
 ): ProtocolWithOwnCheckers {
   const workload: MaelstromWorkload = maelstromWorkloads[workloadName]
-  const { settings, timers, sentences } = recordedProtocolSpec.definitions
+  const { settings, timers, sentences } = recordedProtocolSpec
   const gracePeriod = msToMicros(checks?.patienceMs ?? DEFAULT_LIVENESS_GRACE_MS)
   return {
     id: RECORDED_PROTOCOL_ID,

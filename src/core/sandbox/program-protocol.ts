@@ -1,20 +1,13 @@
-import type { NodeBootInfo, ReplicaEntry, Message, NodeState } from '../engine/protocol.ts'
+import type { ReplicaEntry, Message, NodeState } from '../engine/protocol.ts'
 import type { ProtocolOperationSpec } from '../engine/protocol-operations.ts'
 import type { UserProgramProtocol } from '../engine/checker-data-requirement-types.ts'
 import { PROGRAM_PROTOCOL_ID } from '../engine/user-program-types-and-errors.ts'
-import { defineProtocol } from '../protocol-kit/define-handler-protocol.ts'
-import type { ProgramStateFields } from './guest-output.ts'
+import { defineProtocol } from '../protocol-kit/define-protocol.ts'
 import { getProgramOptionalChecks, noProgramErrorsInvariant, programElectionSafety } from './built-in-program-checks.ts'
 import { createProgramCheckabilityReducer } from './program-checkability-reducer.ts'
-import { getSendCallSite, createProgramEventHandler } from './run-program-handler.ts'
+import { getSendCallSite, createProgramMachine } from './run-program-handler.ts'
 import type { ProgramSandbox } from './sandbox.ts'
-import {
-  getProgramDeclarations,
-  getProgramRoleState,
-  programRoleStates,
-  createProgramProtocolSpec,
-  type ProgramServerState,
-} from './program-state.ts'
+import { getProgramDeclarations, createProgramProtocolSpec, type ProgramServerState } from './program-state.ts'
 import {
   getProgramReplicaEntries,
   labelProgramMessage,
@@ -52,31 +45,6 @@ function buildOperationSpec(op: string, hasHolds: boolean): ProtocolOperationSpe
 const concatChunks = ([first = [], ...others]: readonly (readonly ReplicaEntry[])[]): readonly ReplicaEntry[] =>
   others.length === 0 ? first : first.concat(...others)
 
-const guards = Object.fromEntries(
-  programRoleStates.map((state) => [
-    `is-${state}`,
-    (server: ProgramServerState) => getProgramRoleState(server) === state,
-  ]),
-)
-const states = Object.fromEntries(
-  programRoleStates.map((state) => [
-    state,
-    {
-      on: { '*': { actions: 'react' } },
-      always: programRoleStates
-        .filter((other) => other !== state)
-        .map((other) => ({ guard: `is-${other}`, target: other })),
-    },
-  ]),
-)
-
-const start = ({ self, members, disk, previousContext }: NodeBootInfo): ProgramServerState => ({
-  me: self,
-  peers: members.filter((id) => id !== self),
-  ...(disk !== undefined && { disk: disk as ProgramStateFields }),
-  spent: (previousContext as ProgramServerState | undefined)?.spent ?? { fuel: 0, actions: 0 },
-})
-
 /** Whether the node accepts writes on its own. A `leader` is assumed to consult its peers first. */
 const isPrimary = ({ context }: NodeState<ProgramServerState>): boolean =>
   context.state?.['role'] === 'primary' || context.state?.['role'] === 'master'
@@ -89,7 +57,7 @@ export function createProgramProtocol(sandbox: ProgramSandbox): UserProgramProto
   const hasRoles = 'role' in manifest.state
   const hasTerms = 'term' in manifest.state || 'term' in manifest.disk
   const servesWrites = served.some((op) => op === 'write' || op === 'append' || op === 'add')
-  const definition = {
+  const protocol = defineProtocol(spec, createProgramMachine(sandbox, spec), {
     id: PROGRAM_PROTOCOL_ID,
     // Since version 2, share links include the run's checksum.
     version: 2,
@@ -99,21 +67,13 @@ export function createProgramProtocol(sandbox: ProgramSandbox): UserProgramProto
     invariants: [noProgramErrorsInvariant, ...(hasRoles || hasTerms ? [programElectionSafety] : [])],
     optionalChecks: getProgramOptionalChecks(served),
     metrics: [],
-    start,
-    chart: { initial: getProgramRoleState(manifest), states },
     view: ({ context }: NodeState<ProgramServerState>) => getProgramRoleDisplay(context),
     label: labelProgramMessage,
     visuals: ({ context }: NodeState<ProgramServerState>) => getProgramVisuals(context, holds),
     replica: ({ context }: NodeState<ProgramServerState>) => concatChunks(getProgramReplicaEntries(context, holds)),
     replicates: holds.length > 0,
     ...(hasRoles && servesWrites && { acceptsWrites: isPrimary }),
-  }
-  // Event names are known only at run time, so the statechart cannot be type-checked.
-  const protocol = defineProtocol(
-    spec,
-    { react: createProgramEventHandler(sandbox, spec), ...guards },
-    definition as never,
-  )
+  })
   const getSendLine = (message: Message) => sandbox.getStackLines(getSendCallSite(message).stack)[0]
   const hasOverwrittenType = (message: Message) => getSendCallSite(message).overwritesType === true
   return {

@@ -1,7 +1,7 @@
 import type { NodeId, Value } from '../engine/protocol.ts'
 import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import type { ProgramErrorDetails } from '../engine/user-program-types-and-errors.ts'
-import { defineProtocolSpec } from '../protocol-kit/protocol-spec.ts'
+import { defineSpec } from '../protocol-kit/spec.ts'
 import type { ProgramStateFields, ProgramTopLevelDeclaration, ProgramManifest } from './guest-output.ts'
 import { sanitizeProgramOutput } from './error-messages.ts'
 
@@ -32,8 +32,9 @@ const toKnob = ({ value, label }: ProgramTopLevelDeclaration) =>
   }) as const
 
 export const createProgramProtocolSpec = (manifest: ProgramManifest) =>
-  defineProtocolSpec({
-    types: {} as { state: ProgramServerState; messages: { readonly type: string } },
+  defineSpec({
+    // A program chooses its own message types.
+    messages: {},
     timers: getProgramDeclarations(manifest, 'timer').map(({ name }) => name),
     settings: Object.fromEntries(
       getProgramDeclarations(manifest, 'setting').map((declaration) => [declaration.name, toKnob(declaration)]),

@@ -1,16 +1,29 @@
-import { microsToMs, type EngineEffect, type NodeEventBase, type Message, type NodeId } from '../engine/protocol.ts'
-import type { ProgramErrorDetails } from '../engine/user-program-types-and-errors.ts'
+import {
+  microsToMs,
+  msToMicros,
+  type EngineEffect,
+  type NodeEventBase,
+  type Message,
+  type NodeId,
+} from '../engine/protocol.ts'
+import { PROGRAM_PROTOCOL_ID, type ProgramErrorDetails } from '../engine/user-program-types-and-errors.ts'
 import { deduplicateRequests } from '../protocol-kit/deduplicate-requests.ts'
 import type { ClientRequestMessage } from '../protocol-kit/client-messages.ts'
-import type { HandlerResult } from '../protocol-kit/protocol-spec.ts'
+import { ProtocolNode, setup, type Machine } from '../protocol-kit/node.ts'
+import type { ProgramStateFields } from './guest-output.ts'
 import { programResourceLimits } from './limits.ts'
 import type { ProgramHandlerInput, ProgramSandbox } from './sandbox.ts'
-import { programDataToValue, type ProgramServerState, type ProgramProtocolSpec } from './program-state.ts'
+import {
+  getProgramRoleState,
+  programDataToValue,
+  programRoleStates,
+  type ProgramServerState,
+  type ProgramProtocolSpec,
+} from './program-state.ts'
 import type { ProgramEffect } from './program-effects.ts'
 import { sanitizeProgramOutput, programLimitMessages } from './error-messages.ts'
 
 /** An event for a student's program to handle: a boot, a timeout or a message. */
-
 type ProgramEvent = NodeEventBase & { readonly type: string; readonly from?: NodeId; readonly message?: Message }
 
 /** The key for a message's `send` call site. A symbol survives object spread but is not serialized. */
@@ -40,24 +53,26 @@ function buildInput({ me, peers, state, disk }: ProgramServerState, event: Progr
 
 /** The longest timer, about three years. A longer one could lose microsecond precision. */
 const MAX_DELAY_MS = 100_000_000_000
-const clampDelay = (ms: number): number => Math.min(Math.max(0, ms), MAX_DELAY_MS)
+const toDelay = (ms: number): number => msToMicros(Math.min(Math.max(0, ms), MAX_DELAY_MS))
 
-function toEngineEffects(
-  spec: ProgramProtocolSpec,
-  { me, peers }: ProgramServerState,
-  requested: ProgramEffect,
-): readonly EngineEffect[] {
+function toEngineEffects({ me, peers }: ProgramServerState, requested: ProgramEffect): readonly EngineEffect[] {
   const isServer = (id: unknown): id is NodeId => id === me || peers.includes(id as NodeId)
-  if (requested.do === 'note') return [spec.note('said', { text: sanitizeProgramOutput(requested.text) })]
-  if (requested.do === 'stop') return [spec.stopTimer(requested.timer)]
+  if (requested.do === 'note')
+    return [
+      {
+        type: 'note',
+        params: { note: 'said', values: { text: sanitizeProgramOutput(requested.text) }, tier: 'significant' },
+      },
+    ]
+  if (requested.do === 'stop') return [{ type: 'stopTimer', params: { name: requested.timer } }]
   if (requested.do === 'start') {
     const { timer, ms, maxMs } = requested
-    return [spec.startTimer(timer, clampDelay(ms), clampDelay(Math.max(ms, maxMs)))]
+    return [{ type: 'startTimer', params: { name: timer, range: [toDelay(ms), toDelay(Math.max(ms, maxMs))] } }]
   }
   if (requested.do === 'send') {
     const message = withOrigin(requested.message, requested)
     const recipients: readonly unknown[] = Array.isArray(requested.to) ? requested.to : [requested.to]
-    return recipients.filter(isServer).map((to) => spec.send(to, message))
+    return recipients.filter(isServer).map((to) => ({ type: 'send', params: { to, message } }))
   }
   const { id, client, value, leader } = requested
   if (typeof id !== 'string' || typeof client !== 'string' || isServer(client)) return []
@@ -65,41 +80,92 @@ function toEngineEffects(
     requested.do === 'reply'
       ? { type: 'response', id, outcome: 'ok', ...(value !== undefined && { value: programDataToValue(value) }) }
       : { type: 'redirect', id, ...(isServer(leader) && { leader }) }
-  return [spec.send(client, withOrigin(response, requested))]
+  return [{ type: 'send', params: { to: client, message: withOrigin(response, requested) } }]
 }
 
-/** Returns true if `event` is a network duplicate of a request and deduplication would discard the handler's result. */
-const isIgnored = (server: object, event: ProgramEvent, decision: HandlerResult<ProgramServerState>): boolean =>
-  event.type === 'request' && deduplicateRequests(server, event, decision).patch === undefined
+/** Returns true if `event` is a network duplicate of a request, and deduplication would discard these effects. */
+const isIgnored = (server: object, event: ProgramEvent, effects: readonly EngineEffect[]): boolean =>
+  event.type === 'request' && deduplicateRequests(server, event, { patch: {}, effects }).patch === undefined
 
-export function createProgramEventHandler(sandbox: ProgramSandbox, spec: ProgramProtocolSpec) {
-  const die = (died: ProgramErrorDetails, spent: ProgramServerState['spent']): HandlerResult<ProgramServerState> => ({
-    patch: { died, spent },
-    effects: [spec.note('diedOfMistake', { line: died.line, text: died.text }, 'surprising')],
-  })
+const GUARD_BY_STATE = {
+  running: 'hasNoRole',
+  follower: 'isFollower',
+  candidate: 'isCandidate',
+  leader: 'isLeader',
+  died: 'hasRuntimeError',
+} as const
 
-  return (server: ProgramServerState, event: ProgramEvent): HandlerResult<ProgramServerState> => {
-    if (server.died || isIgnored(server, event, { patch: {} })) return {}
-    const input = buildInput(server, event)
-    const perServer = (total: number) => Math.floor(total / (server.peers.length + 1))
-    const fuelLeft = perServer(programResourceLimits.runFuel) - server.spent.fuel
-    if (fuelLeft <= 0)
-      return die({ line: sandbox.getHandlerLine(input), text: programLimitMessages.fuel }, server.spent)
+/** Returns the machine of a server that runs a student's program. Its state follows the program's `state.role`. */
+export function createProgramMachine(sandbox: ProgramSandbox, spec: ProgramProtocolSpec): Machine<ProgramServerState> {
+  class ProgramServer extends ProtocolNode<ProgramProtocolSpec> implements ProgramServerState {
+    readonly me = this.boot.self
+    readonly peers = this.boot.members.filter((id) => id !== this.me)
+    spent = (this.boot.previousContext as ProgramServerState | undefined)?.spent ?? { fuel: 0, actions: 0 }
+    declare state?: ProgramStateFields
+    declare disk?: ProgramStateFields
+    declare died?: ProgramErrorDetails
 
-    const output = sandbox.handle(input, fuelLeft)
-    const fuel = server.spent.fuel + output.fuel
-    if ('failure' in output) return die(output.failure, { fuel, actions: server.spent.actions + 1 })
+    constructor() {
+      super()
+      if (this.boot.disk !== undefined) this.disk = this.boot.disk as ProgramStateFields
+    }
 
-    const effects: EngineEffect[] = []
-    for (const requested of output.effects)
-      for (const effect of toEngineEffects(spec, server, requested)) effects.push(effect)
-    const counted = effects.filter(({ type }) => type === 'send' || type === 'note')
-    const spent = { fuel, actions: server.spent.actions + 1 + counted.length }
-    const share = perServer(programResourceLimits.runActions)
-    if (spent.actions > share)
-      return die({ line: sandbox.getHandlerLine(input), text: programLimitMessages.actions(share) }, spent)
-    const { state, disk } = output
-    const decision = { patch: { state, ...(disk !== server.disk && { disk }), spent }, effects }
-    return isIgnored(server, event, decision) ? { patch: { spent } } : decision
+    react(event: ProgramEvent) {
+      if (this.died || isIgnored(this, event, [])) return
+      const input = buildInput(this, event)
+      const perServer = (total: number) => Math.floor(total / (this.peers.length + 1))
+      const fuelLeft = perServer(programResourceLimits.runFuel) - this.spent.fuel
+      if (fuelLeft <= 0) return this.die({ line: sandbox.getHandlerLine(input), text: programLimitMessages.fuel })
+
+      const output = sandbox.handle(input, fuelLeft)
+      const effects = 'failure' in output ? [] : output.effects.flatMap((requested) => toEngineEffects(this, requested))
+      const counted = effects.filter(({ type }) => type === 'send' || type === 'note')
+      this.spent = { fuel: this.spent.fuel + output.fuel, actions: this.spent.actions + 1 + counted.length }
+      if ('failure' in output) return this.die(output.failure)
+      const share = perServer(programResourceLimits.runActions)
+      if (this.spent.actions > share)
+        return this.die({ line: sandbox.getHandlerLine(input), text: programLimitMessages.actions(share) })
+
+      if (isIgnored(this, event, effects)) return
+      this.state = output.state
+      this.disk = output.disk
+      for (const effect of effects) this.emit(effect)
+    }
+
+    private die(error: ProgramErrorDetails) {
+      this.died = error
+      this.note('diedOfMistake', { line: error.line, text: error.text }, 'surprising')
+    }
+
+    hasNoRole() {
+      return getProgramRoleState(this) === 'running'
+    }
+
+    isFollower() {
+      return getProgramRoleState(this) === 'follower'
+    }
+
+    isCandidate() {
+      return getProgramRoleState(this) === 'candidate'
+    }
+
+    isLeader() {
+      return getProgramRoleState(this) === 'leader'
+    }
+
+    hasRuntimeError() {
+      return getProgramRoleState(this) === 'died'
+    }
   }
+
+  const states = programRoleStates.map((state) => {
+    const others = programRoleStates.filter((other) => other !== state)
+    const always = others.map((target) => ({ guard: GUARD_BY_STATE[target], target }))
+    return [state, { on: { '*': { actions: 'react' } }, always }] as const
+  })
+  return setup(spec, ProgramServer).createMachine({
+    id: PROGRAM_PROTOCOL_ID,
+    initial: getProgramRoleState(sandbox.manifest),
+    states: Object.fromEntries(states),
+  })
 }
