@@ -156,6 +156,11 @@ describe('the scenario format', () => {
   })
 })
 
+test('docs/extending.md shows the example protocol as it is tested', () => {
+  const files = ['protocol', 'panels'].map((name) => read(`src/testing/fixtures/stop-and-wait/${name}.ts`).trim())
+  expect(codeBlocks('docs/extending.md', 'ts')).toEqual(files)
+})
+
 // To update the page, run `npx vitest run scripts/docs.test.ts -u`.
 test('docs/protocols.md lists every protocol', async () => {
   const sandboxes = await Promise.all(algorithmCatalog.map(({ slug }) => loadScenario(slug)))
