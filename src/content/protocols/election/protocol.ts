@@ -1,15 +1,334 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
+import {
+  microsToMs,
+  msToMicros,
+  type Config as EngineConfig,
+  type EngineEffect,
+} from '../../../core/engine/protocol.ts'
+import type { HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
 import type { SystemAssumptions } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import type { StateOf } from '../../../core/protocol-kit/node.ts'
+import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import * as bullyRules from './bully-rules.ts'
-import { electionSpec, initElectionNode, type ElectionConfig } from './definitions.ts'
-import { validateElectionIds } from './assign-node-ids.ts'
-import { electionInvariants, electionMetrics } from './invariants.ts'
-import * as ringRules from './ring-rules.ts'
-import { isNodeInElection, labelElectionMessage, viewElectionNode } from './view.ts'
+import { bully } from './bully.ts'
+import { changRoberts, findSuccessor } from './chang-roberts.ts'
+import { spec, validateIds, type Config, type Message, type RingMessage } from './spec.ts'
 
-function getAssumptions({ algorithm, skipCrashed, ackTimeoutMs, answerTimeoutMs }: ElectionConfig): SystemAssumptions {
+export type State = StateOf<typeof changRoberts | typeof bully>
+type Node = NodeState<State>
+type Algorithm = Config['algorithm']
+
+// View
+
+const ROLES: Readonly<Record<string, NodeRoleDisplay>> = {
+  participant: { kind: 'candidate', label: 'participant' },
+  leader: { kind: 'leader', label: 'leader' },
+  awaitingAnswer: { kind: 'candidate', label: 'electing', timer: 'answer' },
+  awaitingCoordinator: { kind: 'other', label: 'waiting', timer: 'coordinator' },
+  coordinator: { kind: 'leader', label: 'coordinator' },
+}
+
+/** Returns true if the node has joined an election and does not know its result yet. */
+export const isInElection = ({ leaf }: NodeState): boolean => /^(participant|awaiting)/.test(leaf.path)
+
+function view({ context, leaf }: Node): NodeRoleDisplay {
+  const { algorithm, id, elected } = context
+  const successor = algorithm === 'chang-roberts' ? findSuccessor(context) : undefined
+  return {
+    ...(ROLES[leaf.path] ?? { kind: 'follower', label: algorithm === 'bully' ? 'follower' : 'non-participant' }),
+    detail: `id ${id}`,
+    ...(elected !== null && elected !== id && { badge: `elected ${elected}` }),
+    ...(successor !== undefined && { successor }),
+  }
+}
+
+// Invariants
+
+/** A node as an outside observer sees it: whether it runs, and the result that it reports. */
+interface Observation {
+  readonly node: NodeId
+  readonly id: number
+  readonly isLive: boolean
+  readonly elected: number | null
+  readonly isElecting: boolean
+}
+
+interface Cluster {
+  readonly nodes: readonly Observation[]
+  readonly hasHadElection: boolean
+}
+
+/**
+ * A restarted node announces itself while a lower one is still the coordinator. So the bully algorithm guarantees no
+ * safety for lower ids from a restart until all live nodes have named the highest one for a round trip.
+ */
+interface Rejoin {
+  /** The highest id that has restarted. */
+  readonly id: number
+  readonly endsAt: Micros
+  /** The description of a violation that is excused only if the nodes go on to agree. */
+  readonly excused?: string
+}
+
+interface SafetyState {
+  readonly cluster: Cluster
+  readonly rejoin: Rejoin | undefined
+}
+
+const observe = (node: Node): Observation => ({
+  node: node.id,
+  id: node.context.id,
+  isLive: node.up !== 'down',
+  elected: node.context.elected,
+  isElecting: isInElection(node),
+})
+
+const startCluster = (nodes: readonly Node[]): Cluster => ({ nodes: nodes.map(observe), hasHadElection: false })
+
+const getLive = ({ nodes }: Cluster) => nodes.filter(({ isLive }) => isLive)
+const getLeaders = (cluster: Cluster) => getLive(cluster).filter(({ id, elected }) => id === elected)
+const findHighestLive = (cluster: Cluster) => getLive(cluster).toSorted((a, b) => b.id - a.id)[0]
+
+/** Returns the same cluster if nothing observable has changed. */
+function track(cluster: Cluster, before: Node, after: Node): Cluster {
+  const [was, is] = [before.context, after.context]
+  if (before.leaf === after.leaf && before.up === after.up && was.elected === is.elected && was.id === is.id)
+    return cluster
+  const nodes = cluster.nodes.map((other) => (other.node === after.id ? observe(after) : other))
+  const hasHadElection = cluster.hasHadElection || isInElection(after) || (is.elected ?? was.elected) !== was.elected
+  return { nodes, hasHadElection }
+}
+
+function trackRejoin(
+  { cluster, rejoin: previous }: SafetyState,
+  { type, at }: HandledNodeEvent,
+  { context }: Node,
+  config: EngineConfig,
+): Rejoin | undefined {
+  const ongoing = previous && at <= previous.endsAt ? previous : undefined
+  const rejoin =
+    context.algorithm === 'bully' && type === 'restart'
+      ? { ...ongoing, id: Math.max(context.id, ongoing?.id ?? 0), endsAt: Infinity }
+      : ongoing
+  if (!rejoin) return undefined
+  const highest = findHighestLive(cluster)
+  if (getLive(cluster).some(({ elected }) => elected !== highest?.id)) return { ...rejoin, endsAt: Infinity }
+  const roundTrip = msToMicros((config as unknown as Config).answerTimeoutMs)
+  return { id: rejoin.id, endsAt: Math.min(rejoin.endsAt, at + roundTrip) }
+}
+
+const whyVacuous = ({ hasHadElection }: Cluster) => (hasHadElection ? undefined : 'No election has started.')
+
+/** Creates a safety invariant that is checked whenever a node decides, that is, records a leader. */
+const checkEachDecision = (
+  algorithm: Algorithm,
+  findViolation: (cluster: Cluster, decider: Observation & { elected: number }) => InvariantViolation | undefined,
+): Omit<Invariant<SafetyState, State>, 'id' | 'title'> => ({
+  only: { algorithm: [algorithm] },
+  start: (nodes) => ({ cluster: startCluster(nodes), rejoin: undefined }),
+  step(previous, event, before, after, config) {
+    const cluster = track(previous.cluster, before, after)
+    if (cluster === previous.cluster) return { state: previous }
+    const rejoin = trackRejoin({ ...previous, cluster }, event, after, config)
+    const state = { cluster, rejoin }
+    const { elected } = after.context
+    if (elected === null || elected === before.context.elected) return { state }
+    const violation = findViolation(cluster, { ...observe(after), elected })
+    if (!violation) return { state }
+    const isExcused = rejoin && cluster.nodes.some(({ node, id }) => violation.nodes.includes(node) && id < rejoin.id)
+    return isExcused ? { state: { cluster, rejoin: { ...rejoin, excused: violation.why } } } : { state, violation }
+  },
+  isResolved: (_violation, before, after) => after.up === 'down' || before.context.elected !== after.context.elected,
+  whyUndecided: ({ rejoin }) =>
+    rejoin?.excused && `After a restart, this happened: ${rejoin.excused} The nodes have not all agreed since.`,
+  whyVacuous: ({ cluster }) => whyVacuous(cluster),
+})
+
+const electsHighestId = (algorithm: Algorithm) => ({
+  ...checkEachDecision(algorithm, (cluster, { node, elected }) => {
+    const highest = findHighestLive(cluster)
+    if (!highest || highest.id <= elected) return undefined
+    const why = `${node} elected the node with id ${elected}, but ${highest.node} is running and has the higher id ${highest.id}.`
+    return { why, nodes: [node, highest.node] }
+  }),
+  isResolved: ({ nodes }: InvariantViolation, before: Node, after: Node) =>
+    after.up === 'down' || (after.id === nodes[0] && before.context.elected !== after.context.elected),
+})
+
+const hasOneLeader = (algorithm: Algorithm, title: string) =>
+  checkEachDecision(algorithm, (cluster, { node, id, elected }) => {
+    const other = id === elected && getLeaders(cluster).find((leader) => leader.node !== node)
+    return other ? { why: `${other.node} and ${node} are both the ${title}.`, nodes: [other.node, node] } : undefined
+  })
+
+/** Finds a ring message that is sent past the node whose id it carries. No other node removes that id. */
+function findOrphanedId({ nodes }: Cluster, sender: NodeId, effects: readonly EngineEffect[]) {
+  const sends = (['election', 'elected'] as const).flatMap((type) =>
+    getMessagesSentInStep<RingMessage>({ effects }, type),
+  )
+  const indexOf = (id: NodeId) => nodes.findIndex(({ node }) => node === id)
+  const hopsTo = (id: NodeId) => (indexOf(id) - indexOf(sender) + nodes.length) % nodes.length
+  for (const { to, message } of sends) {
+    const owner = nodes.find(({ id }) => id === message.id)
+    if (!owner || owner.node === sender || hopsTo(owner.node) >= hopsTo(to)) continue
+    const why = `${sender} sent ${message.type.toUpperCase()}(${message.id}) past ${owner.node}. Only ${owner.node} would remove that message, so it circles the ring for as long as ${owner.node} is skipped.`
+    return { why, nodes: [sender, owner.node] }
+  }
+  return undefined
+}
+
+const listNodes = (nodes: readonly NodeId[]): string =>
+  nodes.length > 4
+    ? `${nodes[0]} and ${nodes.length - 1} other nodes`
+    : nodes.join(', ').replace(/, ([^,]+)$/, ' and $1')
+
+const electionTerminates: Invariant<Cluster, State> = {
+  id: 'election-terminates',
+  title: 'Liveness: the election ends, and every live node in it learns the result',
+  start: startCluster,
+  step(previous, _event, before, after, _config, effects = []) {
+    const state = track(previous, before, after)
+    const isSkipping = after.context.algorithm === 'chang-roberts' && after.context.suspects.length > 0
+    const violation = isSkipping && findOrphanedId(state, after.id, effects)
+    return violation ? { state, violation } : { state }
+  },
+  // The owner of a circling id has rejoined the ring and received that id.
+  isResolved: ({ nodes }, _before, { id, context }) => id === nodes[1] && context.elected === context.id,
+  findWaiting(cluster) {
+    const nodes = getLive(cluster).flatMap(({ node, isElecting }) => (isElecting ? node : []))
+    const why = `${listNodes(nodes)} ${nodes.length > 1 ? 'are' : 'is'} waiting for the result of the election.`
+    return nodes.length > 0 ? { why, nodes } : undefined
+  },
+  whyVacuous,
+}
+
+/** After a restart, two announcements can arrive in different orders (Coulouris et al., §15.3). Heartbeats repair that. */
+const nodesAgree: Invariant<Cluster, State> = {
+  id: 'same-coordinator',
+  title: 'Eventual agreement: no two nodes keep different live coordinators',
+  only: { algorithm: ['bully'] },
+  start: startCluster,
+  step: (previous, _event, before, after) => ({ state: track(previous, before, after) }),
+  findWaiting(cluster) {
+    const live = getLive(cluster)
+    const [first, ...others] = live.filter(({ elected }) => live.some(({ id }) => id === elected))
+    const other = others.find(({ elected }) => elected !== first?.elected)
+    if (!first || !other) return undefined
+    const why = `${first.node}’s coordinator has id ${first.elected}, but ${other.node}’s has id ${other.elected}.`
+    return { why, nodes: [first.node, other.node] }
+  },
+  isGuaranteed: (config) => config['detection'] === 'heartbeat',
+  whyVacuous,
+}
+
+const invariants = [
+  { id: 'one-leader', title: 'At most one node is the leader', ...hasOneLeader('chang-roberts', 'leader') },
+  {
+    id: 'highest-id-leads',
+    title: 'Safety: no node elects an id below the highest live one',
+    ...electsHighestId('chang-roberts'),
+  },
+  {
+    id: 'one-coordinator',
+    title: 'At most one node is the coordinator, except while a restarted node rejoins',
+    ...hasOneLeader('bully', 'coordinator'),
+  },
+  {
+    id: 'highest-id-coordinates',
+    title: 'Safety: no node elects an id below the highest live one, except while a restarted node rejoins',
+    ...electsHighestId('bully'),
+  },
+  electionTerminates,
+  nodesAgree,
+]
+
+// Metrics
+
+const countSends = (type: Message['type'], ...algorithm: Algorithm[]): Metric<number, State> =>
+  counterMetric({
+    id: `${type}Messages`,
+    title: `${type.toUpperCase()} messages`,
+    unit: 'messages',
+    only: { algorithm },
+    step: (count, _event, _before, _after, _config, effects = []) =>
+      count + getMessagesSentInStep({ effects }, type).length,
+  })
+
+const initiators = counterMetric<State>({
+  id: 'initiators',
+  title: 'Initiators',
+  unit: 'nodes',
+  only: { algorithm: ['chang-roberts'] },
+  step: (count, _event, _before, _after, _config, effects = []) =>
+    count + getNotesEmittedInStep({ effects }, 'startsRing').length,
+})
+
+const leaders: Metric<Cluster, State> = {
+  id: 'leaders',
+  title: 'Current leaders',
+  unit: 'nodes',
+  start: startCluster,
+  step: (cluster, _event, before, after) => track(cluster, before, after),
+  value: (cluster) => getLeaders(cluster).length,
+}
+
+interface ElectionSpan {
+  readonly cluster: Cluster
+  readonly startedAt: Micros | null
+  readonly lastDecisionAt: Micros
+}
+
+const isElecting = (cluster: Cluster): boolean => getLive(cluster).some((node) => node.isElecting)
+
+/** The time from the start of the latest election to its last decision. */
+const electionDuration: Metric<ElectionSpan, State> = {
+  id: 'electionMs',
+  title: 'Duration of the last election',
+  unit: 'ms',
+  start: (nodes) => ({ cluster: startCluster(nodes), startedAt: null, lastDecisionAt: 0 }),
+  step(span, event, before, after, _config, effects = []) {
+    const cluster = track(span.cluster, before, after)
+    const notes = effects.flatMap(({ type, params }) => (type === 'note' ? params.note : []))
+    const begins = notes.some((note) => STARTING_NOTES.has(note)) && !isElecting(span.cluster)
+    const decides = notes.some((note) => DECIDING_NOTES.has(note))
+    if (cluster === span.cluster && !begins && !decides) return span
+    return {
+      cluster,
+      startedAt: begins ? event.at : span.startedAt,
+      lastDecisionAt: begins || decides ? event.at : span.lastDecisionAt,
+    }
+  },
+  value: ({ cluster, startedAt, lastDecisionAt }, at) =>
+    startedAt === null ? null : microsToMs((isElecting(cluster) ? at : lastDecisionAt) - startedAt),
+}
+
+const STARTING_NOTES = new Set(['startsRing', 'startsBully', 'suspects', 'recovers'])
+/** A ring election includes the return of ELECTED to the leader, as in the textbook's 3n − 1 message delays. */
+const DECIDING_NOTES = new Set([
+  'winsRing',
+  'learnsLeader',
+  'announcementReturns',
+  'leadsAlone',
+  'isHighest',
+  'getsNoAnswer',
+  'accepts',
+])
+
+const metrics = [
+  countSends('election', 'chang-roberts', 'bully'),
+  countSends('elected', 'chang-roberts'),
+  countSends('answer', 'bully'),
+  countSends('coordinator', 'bully'),
+  initiators,
+  leaders,
+  electionDuration,
+]
+
+// The protocol
+
+function getAssumptions({ algorithm, skipCrashed, ackTimeoutMs, answerTimeoutMs }: Config): SystemAssumptions {
   if (algorithm === 'bully')
     return { tolerates: ['crash', 'restart', 'skew'], reliable: true, maxDelayMs: answerTimeoutMs / 2 }
   const links = { fifo: true, reliable: true }
@@ -18,52 +337,21 @@ function getAssumptions({ algorithm, skipCrashed, ackTimeoutMs, answerTimeoutMs 
     : { ...links, tolerates: DELAY_ONLY_FAULTS }
 }
 
-/** The leader is a non-participant too. */
-const nonParticipantTransitions = {
-  op: { guard: 'isElectCommand', target: 'participant', actions: ['joinRingElection', 'startRingElection'] },
-  election: [
-    { guard: 'carriesSuspectedId', target: 'participant', actions: ['ackRingMessage', 'discardAndRestartElection'] },
-    { guard: 'isOwnCandidateId', target: 'leader', actions: ['ackRingMessage', 'announceRingLeader'] },
-    {
-      guard: 'isLargerCandidateId',
-      target: 'participant',
-      actions: ['ackRingMessage', 'joinRingElection', 'forwardLargerCandidateId'],
-    },
-    { target: 'participant', actions: ['ackRingMessage', 'joinRingElection', 'replaceSmallerCandidateId'] },
-  ],
-} as const
-
-const onCommandToElect = { guard: 'isElectCommand', target: 'awaitingAnswer', actions: 'noteManualElection' } as const
-const onElectionAfterDeciding = [
-  { guard: 'isFromEndedElection', actions: 'answerBullyElection' },
-  { target: 'awaitingAnswer', actions: 'takeOverBullyElection' },
-] as const
-
 /**
  * Elects the node with the highest id: on a one-way ring (Chang & Roberts, "An Improved Algorithm for Decentralized
  * Extrema-Finding in Circular Configurations of Processes", 1979), or with the bully algorithm (Garcia-Molina,
  * "Elections in a Distributed Computing System", 1982).
  */
 export const protocol = defineProtocol(
-  electionSpec,
-  { ...ringRules, ...bullyRules },
+  spec,
+  { machines: [changRoberts, bully], select: ({ config }) => (config.algorithm === 'bully' ? bully : changRoberts) },
   {
     id: 'election',
     version: 1,
     title: 'Ring and bully election',
     idLabels: {
-      messages: {
-        election: 'ELECTION',
-        elected: 'ELECTED',
-        ack: 'ACK',
-        rejoin: 'REJOIN',
-        answer: 'ANSWER',
-        coordinator: 'COORDINATOR',
-        heartbeat: 'HEARTBEAT',
-      },
       timers: { ack: 'ACK', detector: 'failure detection' },
       states: { changRoberts: 'Chang–Roberts', nonParticipant: 'non-participant' },
-      guards: { isChangRoberts: 'Chang–Roberts' },
     },
     operations: [
       {
@@ -72,7 +360,7 @@ export const protocol = defineProtocol(
         by: 'operator',
         takes: [],
         template: 'start an election',
-        isOffered: (node: NodeState) => !isNodeInElection(node),
+        isOffered: (node: NodeState) => !isInElection(node),
       },
       {
         op: 'detect',
@@ -81,7 +369,7 @@ export const protocol = defineProtocol(
         takes: [],
         template: 'suspect the coordinator',
         only: { algorithm: ['bully'] },
-        isOffered: ({ leaf }: NodeState) => leaf.path === 'bully.follower',
+        isOffered: ({ leaf }: NodeState) => leaf.path === 'follower',
       },
     ],
     laneLabels: {
@@ -96,7 +384,7 @@ export const protocol = defineProtocol(
       getsNoCoordinator: 'start again',
     },
     assumes: getAssumptions,
-    validateSetup: validateElectionIds,
+    validateSetup: validateIds,
     typicalCluster: () => ({
       sizes: [5, 2, 3, 4, 6],
       clients: 0,
@@ -111,107 +399,9 @@ export const protocol = defineProtocol(
           })
         }),
     }),
-    invariants: electionInvariants,
-    metrics: electionMetrics,
-    view: viewElectionNode,
-    label: labelElectionMessage,
+    invariants,
+    metrics,
+    view,
     replicates: false,
-    start: initElectionNode,
-    chart: {
-      initial: 'booting',
-      states: {
-        booting: {
-          on: {
-            start: [
-              { guard: 'isChangRoberts', target: 'changRoberts', actions: 'rejoinRing' },
-              { guard: 'hasBullyNodeRestarted', target: 'bully.awaitingAnswer', actions: 'noteElectionAfterRestart' },
-              { guard: 'isInitialBullyCoordinator', target: 'bully.coordinator' },
-              { target: 'bully' },
-            ],
-          },
-        },
-        changRoberts: {
-          initial: 'nonParticipant',
-          on: {
-            op: { actions: 'rejectRingElectionCommand' },
-            elected: [
-              {
-                guard: 'carriesSuspectedId',
-                target: '.participant',
-                actions: ['ackRingMessage', 'discardAndRestartElection'],
-              },
-              { guard: 'isOwnCandidateId', actions: ['ackRingMessage', 'endLeaderAnnouncement'] },
-              { target: '.nonParticipant', actions: ['ackRingMessage', 'recordRingLeader'] },
-            ],
-            ack: { actions: 'recordRingAck' },
-            rejoin: { actions: 'readmitNodeToRing' },
-            ackTimeout: [
-              { guard: 'isCandidateUnresponsive', target: '.participant', actions: 'skipSuccessorAndRestartElection' },
-              { actions: 'skipCrashedSuccessor' },
-            ],
-          },
-          states: {
-            nonParticipant: { on: nonParticipantTransitions },
-            participant: {
-              always: { guard: 'isAloneOnRing', target: 'leader', actions: 'electSelfOnEmptyRing' },
-              on: {
-                election: [
-                  { guard: 'carriesSuspectedId', actions: ['ackRingMessage', 'discardAndRestartElection'] },
-                  { guard: 'isOwnCandidateId', target: 'leader', actions: ['ackRingMessage', 'announceRingLeader'] },
-                  { guard: 'isLargerCandidateId', actions: ['ackRingMessage', 'forwardLargerCandidateId'] },
-                  { guard: 'isRestartedElection', actions: ['ackRingMessage', 'replaceSmallerCandidateId'] },
-                  { actions: ['ackRingMessage', 'discardSmallerCandidateId'] },
-                ],
-              },
-            },
-            leader: { on: nonParticipantTransitions },
-          },
-        },
-        bully: {
-          initial: 'follower',
-          on: {
-            op: { actions: 'rejectBullyCommand' },
-            election: { actions: 'answerBullyElection' },
-            answer: { actions: 'ignoreBullyAnswer' },
-            coordinator: { target: '.follower', actions: 'acceptBullyCoordinator' },
-            heartbeat: { guard: 'isFromHigherCoordinator', target: '.follower', actions: 'acceptBullyCoordinator' },
-          },
-          states: {
-            follower: {
-              entry: 'startBullyFailureDetector',
-              exit: 'stopBullyFailureDetector',
-              on: {
-                op: [onCommandToElect, { target: 'awaitingAnswer', actions: 'suspectBullyCoordinator' }],
-                election: onElectionAfterDeciding,
-                heartbeat: { guard: 'isFromCoordinator', actions: 'startBullyFailureDetector' },
-                detectorTimeout: { target: 'awaitingAnswer', actions: 'suspectBullyCoordinator' },
-              },
-            },
-            awaitingAnswer: {
-              entry: 'sendElectionToHigherIds',
-              exit: 'stopBullyAnswerTimer',
-              always: { guard: 'hasNoHigherIdNode', target: 'coordinator', actions: 'announceBullyCoordinator' },
-              on: {
-                answer: { target: 'awaitingCoordinator', actions: 'awaitBullyCoordinator' },
-                answerTimeout: { target: 'coordinator', actions: 'announceBullyCoordinator' },
-              },
-            },
-            awaitingCoordinator: {
-              exit: 'stopBullyCoordinatorTimer',
-              on: { coordinatorTimeout: { target: 'awaitingAnswer', actions: 'noteBullyCoordinatorTimeout' } },
-            },
-            coordinator: {
-              entry: 'startBullyHeartbeats',
-              exit: 'stopBullyHeartbeats',
-              on: {
-                op: onCommandToElect,
-                election: onElectionAfterDeciding,
-                heartbeatTimeout: { actions: ['sendBullyHeartbeats', 'startBullyHeartbeats'] },
-              },
-            },
-          },
-        },
-      },
-    },
   },
 )

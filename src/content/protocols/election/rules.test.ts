@@ -5,8 +5,7 @@ import { permutations } from '../../../testing/permutations.ts'
 import { crashAndRestart, crashAt } from '../testing/intervention-builders.ts'
 import { runScenarioWithChecks } from '../testing/run-scenario-with-checks.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
-import type { ElectionNodeState } from './definitions.ts'
-import { protocol } from './protocol.ts'
+import { protocol, type State } from './protocol.ts'
 import {
   createElectionTestScenario,
   electCommandsAt,
@@ -26,7 +25,7 @@ function run(...overrides: readonly Partial<Scenario>[]) {
   return {
     sent: Object.fromEntries(world.sentByType),
     total: world.messagesSent,
-    elected: world.nodes.map(({ state }) => (state.context as ElectionNodeState).elected),
+    elected: world.nodes.map(({ state }) => (state.context as State).elected),
     violated: getViolatedCheckIds(verdicts),
     undecided: verdicts.flatMap(({ check, holds, isVacuous }) => (holds === null && !isVacuous ? check : [])),
     durationMs: checkers.metrics.find(({ id }) => id === 'electionMs')?.read(input),

@@ -23,4 +23,6 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
       healAt(500),
     ),
   ],
+  // The page does not offer the command that this action refuses.
+  hiddenActions: ['refuseSuspicion'],
 }

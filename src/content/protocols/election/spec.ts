@@ -1,75 +1,37 @@
+import { createKeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { Micros, NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { assignElectionIds, getElectionIdInUse, type ElectionMember } from './assign-node-ids.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
+import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 
 /**
  * Identifies one round of COORDINATOR messages by its sending time. Unlike a term, it is only compared for equality.
  * It is null if the node knows of none, which is the case after a restart.
  */
-type Announcement = Micros | null
-
-/** The first coordinator counts as announced before the run begins. */
-const INITIAL_ANNOUNCEMENT = -1
-
-export type ElectionRingMessage =
-  /** With `isRestart`, the message replaces an election whose candidate is suspected, so no node discards it. */
-  | { readonly type: 'election'; readonly id: number; readonly isRestart?: true; readonly announcement?: Announcement }
-  | { readonly type: 'elected'; readonly id: number }
-
-export type ElectionMessage =
-  | ElectionRingMessage
-  | { readonly type: 'ack' }
-  | { readonly type: 'rejoin' }
-  | { readonly type: 'answer' }
-  | { readonly type: 'coordinator'; readonly id: number; readonly announcement: Announcement }
-  | { readonly type: 'heartbeat'; readonly id: number; readonly announcement: Announcement }
-
-export interface ElectionNodeState {
-  readonly self: NodeId
-  readonly algorithm: 'chang-roberts' | 'bully'
-  /** All nodes in ring order, with the ids that the settings give them. */
-  readonly members: readonly ElectionMember[]
-  readonly id: number
-  /** The id of the leader. It is null during an election, and until the first one ends. */
-  readonly elected: number | null
-  /** The nodes that this node suspects. A ring skips them until they restart. The bully leaves them out of one election. */
-  readonly suspects: readonly NodeId[]
-  /** The ring messages whose ACK is missing, oldest first. */
-  readonly unacknowledged: readonly { readonly to: NodeId; readonly message: ElectionRingMessage }[]
-  /** The time at which the last bully election ended on this node. */
-  readonly decidedAt: Micros | null
-  /** The last announcement that this bully node has sent or received. */
-  readonly announcement: Announcement
-  readonly hasCrashed: boolean
-}
-
-/** A bully cluster starts with the highest id as its coordinator. A ring starts without a leader. */
-export function initElectionNode(boot: NodeBootInfo<ElectionConfig>): ElectionNodeState {
-  const { self, config, run, previousContext } = boot
-  const members = assignElectionIds(boot.members, config, run.seed)
-  const hasCrashed = previousContext !== undefined
-  return {
-    self,
-    algorithm: config.algorithm,
-    members,
-    id: getElectionIdInUse({ self, members }, config),
-    elected: config.algorithm === 'bully' && !hasCrashed ? Math.max(...members.map(({ id }) => id)) : null,
-    suspects: [],
-    unacknowledged: [],
-    decidedAt: null,
-    announcement: hasCrashed ? null : INITIAL_ANNOUNCEMENT,
-    hasCrashed,
-  }
-}
+export type Announcement = Micros | null
 
 const RING = { algorithm: ['chang-roberts'] } as const
 const SKIPPING_RING = { ...RING, skipCrashed: [true] } as const
 const BULLY = { algorithm: ['bully'] } as const
 const DURATION = { kind: 'number', min: 1, max: 60_000, step: 1, unit: 'ms' } as const
 
-export const electionSpec = defineProtocolSpec({
-  types: {} as { state: ElectionNodeState; messages: ElectionMessage },
+export const spec = defineSpec({
+  messages: {
+    /** With `isRestart`, the message replaces an election whose candidate is suspected, so no node discards it. */
+    election: message<{ id: number; isRestart?: true; announcement?: Announcement }>(
+      'ELECTION',
+      ({ id }) => `ELECTION(${id})`,
+    ),
+    elected: message<{ id: number }>('ELECTED'),
+    ack: message('ACK', () => ({ text: 'ACK', routine: true })),
+    rejoin: message('REJOIN'),
+    answer: message('ANSWER'),
+    coordinator: message<{ id: number; announcement: Announcement }>('COORDINATOR', ({ id }) => `COORDINATOR(${id})`),
+    heartbeat: message<{ id: number; announcement: Announcement }>('HEARTBEAT', () => ({
+      text: 'HEARTBEAT',
+      routine: true,
+    })),
+  },
   timers: ['ack', 'answer', 'coordinator', 'heartbeat', 'detector'],
   settings: {
     algorithm: {
@@ -213,7 +175,54 @@ export const electionSpec = defineProtocolSpec({
   },
 })
 
-export type ElectionConfig = ProtocolConfigOf<typeof electionSpec>
-export type ElectionEvent = ProtocolEventOf<typeof electionSpec>
-export type ElectionEventOf<Type extends ElectionEvent['type']> = Extract<ElectionEvent, { readonly type: Type }>
-export type ElectionHandlerResult = HandlerResult<ElectionNodeState>
+export type Config = ConfigOf<typeof spec>
+export type Message = MessageOf<typeof spec>
+export type RingMessage = MessageOf<typeof spec, 'election' | 'elected'>
+export type On<Type> = EventOf<typeof spec, Type>
+
+interface Member {
+  readonly node: NodeId
+  readonly id: number
+}
+
+const splitIds = (text: string): readonly string[] => text.split(/[\s,]+/).filter((word) => word !== '')
+
+export function validateIds({ ids }: Config, servers: readonly NodeId[]): InvalidKnobReason | undefined {
+  const words = splitIds(ids)
+  const areValid = words.every((word) => /^\d{1,4}$/.test(word)) && new Set(words.map(Number)).size === words.length
+  if (words.length === 0 || (areValid && words.length === servers.length)) return undefined
+  return {
+    knob: 'ids',
+    found: JSON.stringify(ids),
+    expected: `one id per node (${servers.length} in all), each a different whole number from 0 to 9999`,
+  }
+}
+
+function assignIds({ members: nodes, config: { ids, order }, run: { seed } }: NodeBootInfo<Config>): readonly Member[] {
+  const typed = splitIds(ids).map(Number)
+  const { fraction } = createKeyedRng(seed >>> 0, 'ids/')
+  const keys = nodes.map((node, i) => (order === 'random' ? fraction(node) : order === 'ascending' ? i : -i))
+  const sorted = keys.toSorted((a, b) => a - b)
+  return nodes.map((node, i) => ({ node, id: typed[i] ?? sorted.indexOf(keys[i] ?? 0) + 1 }))
+}
+
+/** What a node has in both algorithms. */
+export class ElectionNode extends ProtocolNode<typeof spec> {
+  readonly self = this.boot.self
+  /** All nodes in ring order, with the ids that the settings give them. */
+  readonly members = assignIds(this.boot)
+  readonly hasCrashed = this.boot.previousContext !== undefined
+  id = this.members.find(({ node }) => node === this.self)?.id ?? 0
+  /** The id of the leader. It is null during an election, and until the first one ends. */
+  elected: number | null = null
+  /** The nodes that this node suspects. A ring skips them until they restart. The bully leaves them out of one election. */
+  suspects: readonly NodeId[] = []
+
+  isElectCommand({ op }: On<'op'>) {
+    return op.op === 'elect'
+  }
+
+  refuseSecondElection() {
+    this.note('alreadyElecting')
+  }
+}
