@@ -1,21 +1,25 @@
 import type { Invariant, InvariantViolation, Metric, NodeId, RunStepReducer } from '../../../core/engine/protocol.ts'
 import { getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import type { ByzantineGeneralState, GeneralsOrderMessage } from './definitions.ts'
-import { countBattlePlans, type BattlePlan } from './oral-message-tree.ts'
+import type { StateOf } from '../../../core/protocol-kit/node.ts'
+import type { commander as commanderMachine, Message, Plan } from './general.ts'
+import { countPlans, type oralLieutenant } from './oral-messages.ts'
+import type { signedLieutenant } from './signed-messages.ts'
+
+export type State = StateOf<typeof commanderMachine | typeof oralLieutenant | typeof signedLieutenant>
 
 /** The loyal generals and their decisions. A general is loyal unless it was made Byzantine or has crashed. */
 interface LoyalGenerals {
   /** Null if the commander is not loyal. */
   readonly commander: NodeId | null
   /** The order that the loyal commander sent. */
-  readonly order: BattlePlan | null
-  readonly lieutenants: readonly { readonly id: NodeId; readonly decision: BattlePlan | null }[]
+  readonly order: Plan | null
+  readonly lieutenants: readonly { readonly id: NodeId; readonly decision: Plan | null }[]
 }
 
 const findUndecided = ({ lieutenants }: LoyalGenerals) => lieutenants.find(({ decision }) => decision === null)
 
-const trackLoyalGenerals: Omit<RunStepReducer<LoyalGenerals, ByzantineGeneralState>, 'id'> = {
+const trackLoyalGenerals: Omit<RunStepReducer<LoyalGenerals, State>, 'id'> = {
   start: ([commander, ...lieutenants]) => ({
     commander: commander?.id ?? null,
     order: null,
@@ -29,7 +33,7 @@ const trackLoyalGenerals: Omit<RunStepReducer<LoyalGenerals, ByzantineGeneralSta
       return { ...loyal, lieutenants: loyal.lieutenants.filter((other) => other.id !== id) }
     }
     if (id === loyal.commander) {
-      const [sent] = getMessagesSentInStep<GeneralsOrderMessage>({ effects }, 'order')
+      const [sent] = getMessagesSentInStep<Message>({ effects }, 'order')
       return sent ? { ...loyal, order: sent.message.value } : loyal
     }
     if (!decision || decision === before.context.decision) return loyal
@@ -44,7 +48,7 @@ function describeUndecided(loyal: LoyalGenerals): InvariantViolation | undefined
 
 const checkLoyalGenerals = (
   findViolation: (loyal: LoyalGenerals) => InvariantViolation | undefined,
-): Omit<Invariant<LoyalGenerals, ByzantineGeneralState>, 'id' | 'title'> => ({
+): Omit<Invariant<LoyalGenerals, State>, 'id' | 'title'> => ({
   start: (nodes, config) => trackLoyalGenerals.start(nodes, config),
   step(previous, ...step) {
     const state = trackLoyalGenerals.step(previous, ...step)
@@ -55,7 +59,7 @@ const checkLoyalGenerals = (
 })
 
 /** The interactive consistency conditions of Lamport, Shostak & Pease 1982, §1, and termination. */
-export const interactiveConsistencyInvariants: readonly Invariant<LoyalGenerals, ByzantineGeneralState>[] = [
+export const invariants: readonly Invariant<LoyalGenerals, State>[] = [
   {
     id: 'lieutenants-agree',
     title: 'IC1: all loyal lieutenants obey the same order',
@@ -98,7 +102,7 @@ export const interactiveConsistencyInvariants: readonly Invariant<LoyalGenerals,
   },
 ]
 
-const countLoyalDecisions = (id: string, plan: BattlePlan): Metric<LoyalGenerals, ByzantineGeneralState> => ({
+const countLoyalDecisions = (id: string, plan: Plan): Metric<LoyalGenerals, State> => ({
   ...trackLoyalGenerals,
   id,
   title: `Loyal lieutenants that ${plan}`,
@@ -106,27 +110,30 @@ const countLoyalDecisions = (id: string, plan: BattlePlan): Metric<LoyalGenerals
   value: ({ lieutenants }) => lieutenants.filter(({ decision }) => decision === plan).length,
 })
 
-const dissentingLieutenants: Metric<LoyalGenerals, ByzantineGeneralState> = {
+const dissentingLieutenants: Metric<LoyalGenerals, State> = {
   ...trackLoyalGenerals,
   id: 'dissenting',
   title: 'Loyal lieutenants that disagree with the others',
   unit: 'lieutenants',
   value: ({ lieutenants }) =>
-    Math.min(...Object.values(countBattlePlans(lieutenants.flatMap(({ decision }) => decision ?? [])))),
+    Math.min(...Object.values(countPlans(lieutenants.flatMap(({ decision }) => decision ?? [])))),
 }
 
-const lieutenantsWithTwoOrders = counterMetric<ByzantineGeneralState>({
+const lieutenantsWithTwoOrders = counterMetric<State>({
   id: 'holdingTwoOrders',
   title: 'Loyal lieutenants that decided with two signed orders',
   unit: 'lieutenants',
   only: { algorithm: ['signed'] },
   step: (count, _event, before, { context, byzantine }) =>
-    !byzantine && context.isSigned && context.signedOrders.length > 1 && context.decision !== before.context.decision
+    !byzantine &&
+    context.kind === 'signed' &&
+    context.signedOrders.length > 1 &&
+    context.decision !== before.context.decision
       ? count + 1
       : count,
 })
 
-const composedOrders = counterMetric<ByzantineGeneralState>({
+const composedOrders = counterMetric<State>({
   id: 'composedOrders',
   title: 'ORDERs sent by hand',
   unit: 'messages',
@@ -134,18 +141,16 @@ const composedOrders = counterMetric<ByzantineGeneralState>({
     type === 'byzantineSend' ? count + effects.length : count,
 })
 
-const lastRoundOrders = counterMetric<ByzantineGeneralState>({
+const lastRoundOrders = counterMetric<State>({
   id: 'lastRoundOrders',
   title: 'ORDERs of the last round',
   unit: 'messages',
   step: (count, _event, _before, _after, { m }, effects = []) =>
     count +
-    getMessagesSentInStep<GeneralsOrderMessage>({ effects }, 'order').filter(
-      ({ message }) => message.path.length - 1 === m,
-    ).length,
+    getMessagesSentInStep<Message>({ effects }, 'order').filter(({ message }) => message.path.length - 1 === m).length,
 })
 
-export const generalsMetrics = [
+export const metrics = [
   countLoyalDecisions('attacking', 'attack'),
   countLoyalDecisions('retreating', 'retreat'),
   dissentingLieutenants,

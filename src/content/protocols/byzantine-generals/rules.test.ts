@@ -4,16 +4,14 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
-import type { ByzantineGeneralState } from './definitions.ts'
+import type { State } from './invariants.ts'
 import { protocol } from './protocol.ts'
 import { createGeneralsTestScenario, traitorTestFault, traitorOrderTestFault } from './testing/generals-scenario.ts'
 
 /** Runs one agreement. `decisions` has one letter per lieutenant: A for attack, R for retreat and - for a traitor. */
 function agree(...fields: readonly Partial<Scenario>[]) {
   const { world, verdicts, measures } = runScenarioHeadless(clusterTestScenario(protocol, ...fields), protocol)
-  const letters = world.nodes.map(({ state }) =>
-    state.byzantine ? '-' : (state.context as ByzantineGeneralState).decision?.[0],
-  )
+  const letters = world.nodes.map(({ state }) => (state.byzantine ? '-' : (state.context as State).decision?.[0]))
   return {
     decisions: letters.slice(1).join('').toUpperCase(),
     messages: measures['messagesSent'],
@@ -47,7 +45,7 @@ describe('without traitors', () => {
   test.each([0, 1, 2])('the lieutenants decide at the end of round m + 1, for m = %i', (m) => {
     for (const algorithm of ['oral', 'signed'] as const) {
       const run = runTestScenario(clusterTestScenario(protocol, createGeneralsTestScenario(algorithm, 4, m)), protocol)
-      const decisionAt = (ms: number) => (run.node('n2', ms).state.context as ByzantineGeneralState).decision
+      const decisionAt = (ms: number) => (run.node('n2', ms).state.context as State).decision
       expect([149 + 100 * m, 150 + 100 * m].map(decisionAt)).toEqual([null, 'attack'])
     }
   })
