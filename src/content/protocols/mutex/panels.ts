@@ -38,7 +38,7 @@ to exit the critical section                      @ do:sendRelease
 
 # Coordinator
 on REQUEST from j                                 @ do:grant | do:enqueue
-  if there is no holder                           @ do:grant
+  if there is no holder                           @ holds:do:grant show:holderBefore
     holder := j; send GRANT to j
   otherwise append j to the queue                 @ do:enqueue show:coordinatorQueue
 on RELEASE from the holder                        @ do:grantNext
@@ -55,7 +55,7 @@ at the start, one node has the token              @ note:startsWithToken
 to enter the critical section                     @ do:awaitToken
   state := WANTED; wait for the token
 when it has the token                             @ do:takeToken | do:createToken | do:awaitToken to:held routine
-  if state = WANTED                               @ to:held
+  if state = WANTED                               @ holds:note:enters
     state := HELD; keep the token                 @ show:duration
     write to the shared resource                  @ send:write only:resource
   otherwise pass it to the successor              @ send:token show:successor routine
@@ -120,7 +120,7 @@ to exit the critical section                      @ do:exit
 
 # Receiving a request
 on REQUEST(t) from j, defer the reply if          @ on:request
-  state = HELD                                    @ in:held
+  state = HELD                                    @ holds:in:held
   or state = WANTED and T < t                     @ line:isEarlier
   or state = WANTED, T = t and i < j              @ check:tie-break
   otherwise send REPLY to j                       @ send:reply
@@ -204,6 +204,7 @@ export const pseudocode: Pseudocode = {
   values: {
     duration: ({ after }: SeekerStep) => `for ${after.durationMs} ms`,
     coordinatorQueue: ({ after }: Step<'coordinator'>) => `queue: ${formatList(after.disk.queue)}`,
+    holderBefore: ({ before }: Step<'coordinator'>) => `holder: ${before.disk.holder ?? 'none'}`,
     holder: ({ after }: Step<'coordinator'>) => `holder: ${after.disk.holder}`,
     recovered: ({ after: { disk } }: Step<'coordinator'>) =>
       `holder: ${disk.holder ?? 'none'}; queue: ${formatList(disk.queue)}`,
