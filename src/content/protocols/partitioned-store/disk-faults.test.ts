@@ -5,8 +5,7 @@ import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-f
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import { isVoltHostServing } from './view.ts'
-import type { VoltHostState } from './definitions.ts'
+import { isServing, type State } from './host.ts'
 
 const FAULTS_UNTIL_MS = 3000
 
@@ -68,9 +67,9 @@ const options: FaultToleranceTestOptions = {
 defineFaultToleranceTests('acknowledged writes survive a power outage', {
   ...options,
   assertRun({ world }) {
-    const hosts = world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<VoltHostState>)
+    const hosts = world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<State>)
     const states = hosts.map((host) => host.leaf.path)
-    if (!hosts.every(isVoltHostServing)) throw new Error(`not all hosts are serving: ${states.join()}`)
+    if (!hosts.every(isServing)) throw new Error(`not all hosts are serving: ${states.join()}`)
   },
 })
 

@@ -5,9 +5,8 @@ import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import type { VoltHostState } from './definitions.ts'
 import { getWaivedChecks } from './testing/waived-checks.ts'
-import { isVoltHostServing } from './view.ts'
+import { isServing, type State } from './host.ts'
 
 const FAULTS_UNTIL_MS = 3000
 
@@ -60,7 +59,7 @@ const options: FaultToleranceTestOptions = {
 }
 
 const getHosts = ({ world }: FaultTestRun) =>
-  world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<VoltHostState>)
+  world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<State>)
 
 defineFaultToleranceTests('there is no split brain and no replica divergence under random faults', {
   ...options,
@@ -71,7 +70,7 @@ defineFaultToleranceTests('there is no split brain and no replica divergence und
   minAverages: {
     'changes of membership': [1, (run) => Math.max(...getHosts(run).map(({ context }) => context.cluster.epoch)) - 1],
     'ms that reads wait for the other copies': [5, ({ getMetric }) => getMetric('readWaitMs') || 0],
-    'a database that serves': [0.5, (run) => (getHosts(run).some(isVoltHostServing) ? 1 : 0)],
+    'a database that serves': [0.5, (run) => (getHosts(run).some(isServing) ? 1 : 0)],
   },
 })
 

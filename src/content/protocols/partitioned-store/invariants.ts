@@ -1,16 +1,17 @@
-import type { Invariant, Metric, NodeId, NodeState, InvariantViolation } from '../../../core/engine/protocol.ts'
-import { dirtyReadsMetric, noDirtyReadsInvariant, meanReadWaitMetric } from './dirty-read-checks.ts'
-import { getVoltTableRows, countRowsScanned, getVoltReplicaTable } from './stored-procedures.ts'
-import type { VoltPartitionReplica, VoltTableRow } from './stored-procedures.ts'
-import { getPartitionLeaderState, type VoltHostState } from './definitions.ts'
-import { getVoltClusterId, isVoltHostServing } from './view.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
+import type { Config, HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
+import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
+import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { countRowsScanned, getPartitionForKey, getRows, getTable, type Replica, type Row } from './database.ts'
+import { getLeaderState, isCaughtUp, isPartitionLeader } from './execution.ts'
+import { getClusterId, isServing, type State } from './host.ts'
 
-type Host = NodeState<VoltHostState>
+type Host = NodeState<State>
 
 /** One host's copy of a partition after some number of stored procedure calls. */
 interface ReplicaSample {
   readonly node: NodeId
-  readonly replica: VoltPartitionReplica
+  readonly replica: Replica
 }
 
 interface ReplicaDivergence {
@@ -34,16 +35,16 @@ const NO_DIVERGENCE: DivergenceState = { samples: {}, diverged: {}, servedAfterD
 const MAX_SAMPLES = 64
 
 function trackDivergence(state: DivergenceState, before: Host, after: Host): DivergenceState {
-  if (!isVoltHostServing(after) || before.context === after.context) return state
+  if (!isServing(after) || before.context === after.context) return state
   const { cluster, replicas, leaderState } = after.context
   let next = state
   for (const [partition, replica] of Object.entries(replicas)) {
     const groupKey = `${cluster.hosts.join()} ${partition}`
     if (replica !== before.context.replicas[Number(partition)]) next = recordSample(next, groupKey, after.id, replica)
     if (leaderState === before.context.leaderState) continue
-    const committed = getPartitionLeaderState(after.context, Number(partition)).committed
+    const committed = getLeaderState(after.context, Number(partition)).committed
     const since = Math.max(
-      getPartitionLeaderState(before.context, Number(partition)).committed,
+      getLeaderState(before.context, Number(partition)).committed,
       (next.diverged[groupKey]?.calls ?? Infinity) - 1,
     )
     if (committed > since) next = { ...next, servedAfterDivergence: next.servedAfterDivergence + committed - since }
@@ -51,12 +52,7 @@ function trackDivergence(state: DivergenceState, before: Host, after: Host): Div
   return next
 }
 
-function recordSample(
-  state: DivergenceState,
-  groupKey: string,
-  node: NodeId,
-  replica: VoltPartitionReplica,
-): DivergenceState {
+function recordSample(state: DivergenceState, groupKey: string, node: NodeId, replica: Replica): DivergenceState {
   const { calls } = replica
   const previous = state.samples[groupKey] ?? {}
   const first = previous[calls]
@@ -70,9 +66,9 @@ function recordSample(
   return { ...state, diverged: { ...state.diverged, [groupKey]: { nodes: [first.node, node], calls, rows } } }
 }
 
-const hasSameRows = (a: VoltPartitionReplica, b: VoltPartitionReplica): boolean =>
+const hasSameRows = (a: Replica, b: Replica): boolean =>
   Object.entries(a.tables).every(([key, { taken }]) => {
-    const others = getVoltReplicaTable(b, key).taken
+    const others = getTable(b, key).taken
     return (
       taken.length === others.length &&
       taken.every(({ number, value }, i) => number === others[i]?.number && value === others[i].value)
@@ -80,27 +76,26 @@ const hasSameRows = (a: VoltPartitionReplica, b: VoltPartitionReplica): boolean 
   })
 
 /** Lists the rows that the sample has and `other` lacks, such as `n1 ticket 1 = 4`. */
-const listRowsOnlyIn = ({ node, replica }: ReplicaSample, other: VoltPartitionReplica): readonly string[] =>
+const listRowsOnlyIn = ({ node, replica }: ReplicaSample, other: Replica): readonly string[] =>
   Object.entries(replica.tables).flatMap(([key, table]) =>
-    getVoltTableRows(table)
+    getRows(table)
       .filter(
-        ({ number, value }) =>
-          !getVoltReplicaTable(other, key).taken.some((row) => row.number === number && row.value === value),
+        ({ number, value }) => !getTable(other, key).taken.some((row) => row.number === number && row.value === value),
       )
       .map(({ number, value }) => `${node} ${key} ${number} = ${String(value)}`),
   )
 
 /** Returns true if a host just stopped serving. That ends a violation, because the host rejoins with fresh data. */
 const hasStopped = (_violation: InvariantViolation, before: Host, after: Host): boolean =>
-  isVoltHostServing(before) && !isVoltHostServing(after)
+  isServing(before) && !isServing(after)
 
 /** Returns the sales that a leader committed in this step. Each row is an item for sale, such as a seat. */
-function getCommittedSales(before: Host, after: Host): readonly { key: string; row: VoltTableRow }[] {
-  if (!isVoltHostServing(after) || before.context.leaderState === after.context.leaderState) return []
+function getCommittedSales(before: Host, after: Host): readonly { key: string; row: Row }[] {
+  if (!isServing(after) || before.context.leaderState === after.context.leaderState) return []
   return Object.keys(after.context.leaderState).flatMap((name) => {
     const partition = Number(name)
-    const from = getPartitionLeaderState(before.context, partition).committed
-    const to = getPartitionLeaderState(after.context, partition).committed
+    const from = getLeaderState(before.context, partition).committed
+    const to = getLeaderState(after.context, partition).committed
     if (to <= from) return []
     return Object.entries(after.context.replicas[partition]?.tables ?? {}).flatMap(([key, { taken }]) =>
       taken.filter(({ call }) => call > from && call <= to).map((row) => ({ key, row })),
@@ -115,12 +110,12 @@ interface Sales {
 }
 
 /** Checks that no item (row) is sold to two clients, whether by split brain or because a sale was lost. */
-const noRowAssignedTwice: Invariant<Sales, VoltHostState> = {
+const noRowAssignedTwice: Invariant<Sales, State> = {
   id: 'one-database',
   title: 'No row is assigned twice',
   start: () => ({ assigned: {}, clusters: {} }),
   step(previous, _event, before, after) {
-    const cluster = getVoltClusterId(after)
+    const cluster = getClusterId(after)
     const isSame = previous.clusters[after.id] === cluster
     const state = isSame ? previous : { ...previous, clusters: { ...previous.clusters, [after.id]: cluster } }
     const sales = getCommittedSales(before, after)
@@ -150,7 +145,7 @@ const divergenceInvariant = (
   id: string,
   title: string,
   findViolation: (next: DivergenceState, previous: DivergenceState) => InvariantViolation | undefined,
-): Invariant<DivergenceState, VoltHostState> => ({
+): Invariant<DivergenceState, State> => ({
   id,
   title,
   start: () => NO_DIVERGENCE,
@@ -191,12 +186,136 @@ const noResponseAfterDivergence = divergenceInvariant(
   },
 )
 
-export const voltInvariants = [noRowAssignedTwice, sameCallsSameRows, noResponseAfterDivergence, noDirtyReadsInvariant]
+// Dirty reads
+
+interface ServedRead {
+  readonly client: NodeId
+  readonly partition: number
+  readonly key: string
+  /** The sequence number of the last stored procedure call whose writes this read saw. */
+  readonly call: number
+  readonly waitedMs: number
+}
+
+/** Returns the client reads that a host responded to while it handled one event. */
+function getServedReads(
+  { type, message, from = '', mono }: HandledNodeEvent,
+  before: Host,
+  after: Host,
+  { reads }: Config,
+): readonly ServedRead[] {
+  if (!isServing(after)) return []
+  const { cluster, replicas, leaderState } = after.context
+  if (type === 'request' && reads === 'fast') {
+    const { op, key = '' } = message as ClientRequestMessage
+    const partition = getPartitionForKey(cluster.catalog, key)
+    const replica = replicas[partition]
+    if (op === 'read' && replica) return [{ client: from, partition, key, call: replica.calls, waitedMs: 0 }]
+  }
+  if (leaderState === before.context.leaderState) return []
+  return Object.entries(before.context.leaderState).flatMap(([name, { pending }]) => {
+    const partition = Number(name)
+    const { committed } = getLeaderState(after.context, partition)
+    return pending
+      .filter(({ call, number }) => call.procedure === 'read' && number <= committed)
+      .map(({ call: { key }, client, number, sentAt }): ServedRead => {
+        return { client, partition, key, call: number, waitedMs: microsToMs(mono - sentAt) }
+      })
+  })
+}
+
+interface ObservedRow {
+  readonly client: NodeId
+  readonly partition: number
+  readonly key: string
+  readonly row: Row
+  readonly node: NodeId
+  readonly epoch: number
+}
+
+interface LeaderReplica {
+  readonly node: NodeId
+  readonly epoch: number
+  readonly replica: Replica
+}
+
+interface ReadHistory {
+  /** The last read of each row, keyed by the operation that wrote the row. */
+  readonly observed: Readonly<Record<string, ObservedRow>>
+  /** For each partition, the data held by its most recent leader. */
+  readonly leaders: Readonly<Record<number, LeaderReplica>>
+}
+
+function recordReads(history: ReadHistory, reads: readonly ServedRead[], { id: node, context }: Host): ReadHistory {
+  if (reads.length === 0) return history
+  const { replicas, cluster } = context
+  const observed = { ...history.observed }
+  for (const { client, partition, key, call } of reads) {
+    const replica = replicas[partition]
+    for (const row of replica ? getRows(getTable(replica, key), call) : [])
+      observed[row.op] = { client, partition, key, row, node, epoch: cluster.epoch }
+  }
+  return { ...history, observed }
+}
+
+/** Records the data of each partition that this host leads, once it has caught up with the other replicas. */
+function recordLeaders(history: ReadHistory, before: Host, { id: node, context }: Host): ReadHistory {
+  const { replicas, leaderState, cluster } = context
+  if (replicas === before.context.replicas && leaderState === before.context.leaderState) return history
+  const { epoch } = cluster
+  const changed = Object.entries(replicas).flatMap(([name, replica]): readonly (readonly [number, LeaderReplica])[] => {
+    const partition = Number(name)
+    const known = history.leaders[partition]
+    const isLatest = known === undefined || epoch > known.epoch || (epoch === known.epoch && node === known.node)
+    const isNew =
+      isLatest && replica !== known?.replica && isPartitionLeader(context, partition) && isCaughtUp(context, partition)
+    return isNew ? [[partition, { node, epoch, replica }]] : []
+  })
+  return changed.length === 0
+    ? history
+    : { ...history, leaders: { ...history.leaders, ...Object.fromEntries(changed) } }
+}
+
+/** Returns the rows that a client read but that the leader of a later epoch does not have. */
+const findDirtyReads = ({ observed, leaders }: ReadHistory): readonly ObservedRow[] =>
+  Object.values(observed).filter(({ partition, key, row, epoch }) => {
+    const last = leaders[partition]
+    if (last === undefined || last.epoch <= epoch) return false
+    return !getTable(last.replica, key).taken.some(({ op }) => op === row.op)
+  })
+
+const startHistory = (): ReadHistory => ({ observed: {}, leaders: {} })
+
+const recordStep: Metric<ReadHistory, State>['step'] = (history, event, before, after, config) =>
+  isServing(after)
+    ? recordLeaders(recordReads(history, getServedReads(event, before, after, config), after), before, after)
+    : history
+
+const noDirtyReads: Invariant<ReadHistory, State> = {
+  id: 'no-dirty-reads',
+  title: 'No dirty reads: a row that a client has read is never rolled back',
+  of: 'read',
+  start: startHistory,
+  step(previous, event, before, after, config) {
+    const state = recordStep(previous, event, before, after, config)
+    const [dirty] = state === previous ? [] : findDirtyReads(state)
+    if (!dirty) return { state }
+    const { client, key, row, node, partition } = dirty
+    const name = `${key} ${row.number} = ${String(row.value)}`
+    const next = state.leaders[partition]?.node ?? after.id
+    const why = `${client} read ${name} from ${node}, but ${next} continued as the leader without that row.`
+    return { state, violation: { why, nodes: [node, next], entries: [name] } }
+  },
+}
+
+export const invariants = [noRowAssignedTwice, sameCallsSameRows, noResponseAfterDivergence, noDirtyReads]
+
+// Metrics
 
 /** For each item for sale (a row), the ids of the committed orders that bought it. Two mean it was oversold. */
 type OrdersByRow = Readonly<Record<string, readonly string[]>>
 
-const oversold: Metric<OrdersByRow, VoltHostState> = {
+const oversold: Metric<OrdersByRow, State> = {
   id: 'oversold',
   title: 'Rows sold more than once',
   unit: 'rows',
@@ -214,19 +333,19 @@ const oversold: Metric<OrdersByRow, VoltHostState> = {
   value: (state) => Object.values(state).filter(({ length }) => length > 1).length,
 }
 
-const ordersRefused: Metric<readonly string[], VoltHostState> = {
+const ordersRefused: Metric<readonly string[], State> = {
   id: 'ordersRefused',
   unit: 'orders',
   start: () => [],
   step(state, { type, message }, _before, after) {
-    if (type !== 'request' || !message || isVoltHostServing(after)) return state
+    if (type !== 'request' || !message || isServing(after)) return state
     const { id, op } = message as unknown as { readonly id: string; readonly op: string }
     return op === 'order' && !state.includes(id) ? [...state, id] : state
   },
   value: (state) => state.length,
 }
 
-const rowsReadPerCall: Metric<{ readonly calls: number; readonly rows: number }, VoltHostState> = {
+const rowsReadPerCall: Metric<{ readonly calls: number; readonly rows: number }, State> = {
   id: 'rowsReadPerCall',
   unit: 'rows',
   start: () => ({ calls: 0, rows: 0 }),
@@ -246,7 +365,7 @@ const divergenceMetric = (
   id: string,
   title: string,
   value: (state: DivergenceState) => number | null,
-): Metric<DivergenceState, VoltHostState> => ({
+): Metric<DivergenceState, State> => ({
   id,
   title,
   unit: 'calls',
@@ -267,12 +386,35 @@ const callsServedAfterMismatch = divergenceMetric(
   ({ servedAfterDivergence }) => servedAfterDivergence,
 )
 
-export const voltMetrics = [
+const dirtyReads: Metric<ReadHistory, State> = {
+  id: 'dirtyReads',
+  unit: 'rows',
+  of: 'read',
+  start: startHistory,
+  step: recordStep,
+  value: (history) => findDirtyReads(history).length,
+}
+
+const meanReadWait: Metric<{ readonly reads: number; readonly ms: number }, State> = {
+  id: 'readWaitMs',
+  title: 'Mean time reads wait for other replicas',
+  unit: 'ms',
+  of: 'read',
+  start: () => ({ reads: 0, ms: 0 }),
+  step: (totals, event, before, after, config) =>
+    getServedReads(event, before, after, config).reduce(
+      ({ reads, ms }, { waitedMs }) => ({ reads: reads + 1, ms: ms + waitedMs }),
+      totals,
+    ),
+  value: ({ reads, ms }) => (reads === 0 ? null : Math.round(ms / reads)),
+}
+
+export const metrics = [
   oversold,
   ordersRefused,
   rowsReadPerCall,
   callsBeforeDivergence,
   callsServedAfterMismatch,
-  dirtyReadsMetric,
-  meanReadWaitMetric,
+  dirtyReads,
+  meanReadWait,
 ]

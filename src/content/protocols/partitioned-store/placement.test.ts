@@ -1,9 +1,5 @@
 import { expect, test } from 'vitest'
-import {
-  assignDataPartitionsToHosts,
-  getPartitionForKey,
-  type VoltPlacementConfig,
-} from './membership-and-placement.ts'
+import { assignPartitions, getPartitionForKey, type PlacementConfig } from './database.ts'
 
 const hosts = Array.from({ length: 9 }, (_, i) => `n${i + 1}`)
 const triples = hosts.flatMap((a, i) =>
@@ -11,8 +7,8 @@ const triples = hosts.flatMap((a, i) =>
 )
 
 test('Cidon 2013: of 84 triple failures, 9 lose 1 partition on a ring, 3 lose 3 in groups', () => {
-  const getLosses = (placement: VoltPlacementConfig['placement']) => {
-    const homes = assignDataPartitionsToHosts(hosts, { partitions: 9, kSafety: 2, placement })
+  const getLosses = (placement: PlacementConfig['placement']) => {
+    const homes = assignPartitions(hosts, { partitions: 9, kSafety: 2, placement })
     const lost = triples.map((dead) => homes.filter((home) => home.every((host) => dead.includes(host))).length)
     return lost.filter((count) => count > 0)
   }

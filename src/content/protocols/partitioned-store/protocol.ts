@@ -1,46 +1,150 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
+import type { NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
+import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
+import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { voltInvariants, voltMetrics } from './invariants.ts'
-import * as replication from './rules/replication.ts'
-import * as multiPartition from './rules/multi-partition.ts'
-import * as membership from './rules/membership.ts'
-import * as clusterRestart from './rules/cluster-restart.ts'
-import * as callQueue from './rules/call-queue.ts'
-import { initVoltHost, partitionedStoreSpec } from './definitions.ts'
-import {
-  getVoltClusterId,
-  getVoltReplicationFactor,
-  hostHoldsReplicaOfKey,
-  labelVoltMessage,
-  getVoltVisuals,
-  getVoltReplicaEntries,
-  canVoltHostCommitAlone,
-  viewVoltNode,
-} from './view.ts'
+import { getPartitionForKey, getRows, type Catalog, type Row } from './database.ts'
+import { getLeaderState, getLedPartitions, isPartitionLeader, type QueuedCall } from './execution.ts'
+import { getClusterId, isServing, machine, type State } from './host.ts'
+import { invariants, metrics } from './invariants.ts'
+import { spec } from './spec.ts'
 
-const rules = { ...membership, ...clusterRestart, ...replication, ...callQueue, ...multiPartition }
+const isOnlyHost = ({ context }: NodeState<State>): boolean => context.cluster.hosts.length === 1
+
+function view(node: NodeState<State>): NodeRoleDisplay {
+  const { context } = node
+  const role = getRole(node)
+  if (!isServing(node) || context.cluster.catalog.homes.length < 2) return role
+  const led = getLedPartitions(context)
+  if (led.length === 0) return role
+  const shards = led.map((partition) => partition + 1).join(',')
+  return { ...role, detail: shards.length > 5 ? `${led.length} shards led` : `leads #${shards}` }
+}
+
+function getRole(node: NodeState<State>): NodeRoleDisplay {
+  const { cluster, queue } = node.context
+  // Before the cluster is created, any host may become a leader.
+  if (node.leaf.path === 'booting') return { kind: 'follower', label: 'starting' }
+  if (!isServing(node)) return { kind: 'other', label: node.leaf.path }
+  const isBlocked = queue.some((entry) => entry.isBlocked)
+  if (!isPartitionLeader(node.context, 0)) {
+    const isReplicated = cluster.catalog.homes.some((home) => home.length > 1)
+    const role = getLedPartitions(node.context).length > 0 ? 'LEADER' : 'REPLICA'
+    return { kind: 'follower', label: isBlocked ? 'BLOCKED' : isReplicated ? role : 'SHARD' }
+  }
+  const { epoch } = cluster
+  return { kind: 'leader', epoch, label: `${isBlocked ? 'BLOCKED' : getLeaderStatus(node)} E${epoch}` }
+}
+
+function getLeaderStatus(node: NodeState<State>): string {
+  const { cluster, queue } = node.context
+  if (!isOnlyHost(node)) return 'LEADER'
+  if (cluster.epoch !== 1) return 'ALONE'
+  return queue.length > 0 ? 'BUSY' : 'IDLE'
+}
+
+const visuals = (node: NodeState<State>): readonly ProtocolVisual[] => [
+  createCollectionRowVisual(
+    'log',
+    'Rows',
+    getStoredRows(node).map(({ row: { number, value, op }, isCommitted }) => ({
+      at: number,
+      text: `${number}: ${String(value)}`,
+      state: isCommitted ? 'plain' : 'open',
+      description: `Row ${number}: ${String(value)}.`,
+      op,
+    })),
+  ),
+  ...partitionVisuals(node.context.cluster.catalog),
+  {
+    is: 'place',
+    key: 'line',
+    as: 'queue',
+    name: 'Queue',
+    items: isServing(node)
+      ? [...node.context.queue, ...getWaitingMultiPartitionCalls(node.context)].map(queueItem)
+      : [],
+  },
+]
+
+/** Returns the multi-partition calls that are waiting behind the one in progress. */
+const getWaitingMultiPartitionCalls = ({ multiPartitionCalls }: State): readonly QueueEntry[] =>
+  multiPartitionCalls.slice(1).map(({ call }) => ({ call, endsAt: null }))
+
+type QueueEntry = Pick<QueuedCall, 'call' | 'endsAt' | 'isBlocked'>
+
+const queueItem = ({ call: { id, procedure, key, value }, endsAt, isBlocked }: QueueEntry): CollectionVisualItem => ({
+  text: value === null ? procedure : String(value),
+  state: endsAt === null && !isBlocked ? 'plain' : 'open',
+  description: `${isBlocked ? 'Blocked' : endsAt === null ? 'Queued' : 'Running'}: ${procedure} ${key}`.trimEnd(),
+  op: id,
+})
+
+/** Draws each partition as a group of the nodes that store it. Draws nothing if there is only one partition. */
+const partitionVisuals = ({ homes }: Catalog): readonly ProtocolVisual[] =>
+  homes.length < 2
+    ? []
+    : homes.map((nodeIds, partition) => ({
+        is: 'tie',
+        key: `part ${partition + 1}`,
+        as: 'part',
+        nodeIds,
+        description: `Shard ${partition + 1}, stored on ${nodeIds.length} ${nodeIds.length === 1 ? 'server' : 'servers'}`,
+      }))
+
+interface StoredRow {
+  readonly key: string
+  readonly row: Row
+  /** True if every replica has the row, as far as this host knows. */
+  readonly isCommitted: boolean
+}
+
+/** Lists a host's rows and whether each is committed. Rows count as committed only while the host is serving. */
+function getStoredRows(node: NodeState<State>): readonly StoredRow[] {
+  const { context } = node
+  return Object.entries(context.replicas).flatMap(([name, { tables }]) => {
+    const partition = Number(name)
+    const committed = isPartitionLeader(context, partition) ? getLeaderState(context, partition).committed : Infinity
+    return Object.entries(tables).flatMap(([key, table]) =>
+      getRows(table).map((row): StoredRow => ({
+        key,
+        row,
+        isCommitted: isServing(node) && row.call <= committed,
+      })),
+    )
+  })
+}
+
+const getReplicaEntries = (node: NodeState<State>): readonly ReplicaEntry[] =>
+  getStoredRows(node).map(({ key, row, isCommitted }) => ({
+    key,
+    value: `${row.number}·${String(row.value)}`,
+    op: row.op,
+    state: isCommitted ? 'committed' : 'stored',
+  }))
+
+/** Returns whether the host has a replica of the partition of `key`, or of any partition if `key` is omitted. */
+const isReplica = ({ context: { cluster, replicas } }: NodeState<State>, key?: string): boolean =>
+  key === undefined
+    ? Object.keys(replicas).length > 0
+    : replicas[getPartitionForKey(cluster.catalog, key)] !== undefined
+
+/** Returns the number of replicas of the key's partition, or 0 on a crashed host, which no longer knows. */
+const getReplicationFactor = ({ context: { cluster } }: NodeState<State>, key: string): number =>
+  cluster.catalog.homes[getPartitionForKey(cluster.catalog, key)]?.length ?? 0
+
+/** Returns whether the host can commit writes on its own, which it can only as the sole host. */
+const canCommitAlone = (node: NodeState<State>): boolean => isServing(node) && isOnlyHost(node)
 
 /**
  * An in-memory database modeled on VoltDB (Stonebraker & Weisberg 2013). Each partition is on K + 1 hosts, all replicas
  * execute stored procedures in the same order, and hosts agree on a new membership after a failure.
  */
-export const protocol = defineProtocol(partitionedStoreSpec, rules, {
+export const protocol = defineProtocol(spec, machine, {
   id: 'partitioned-store',
   version: 2,
   title: 'Sharded in-memory database (VoltDB)',
-  idLabels: {
-    messages: {
-      gather: 'multi-partition call',
-      stand: 'fragment',
-      stands: 'fragment ack',
-      goOn: 'release',
-      run: 'replicated call',
-      ran: 'call ack',
-      copy: 'shard data',
-      halt: 'shutdown',
-    },
-    states: { counting: 'determining role', leading: 'leader of shard 1', following: 'member' },
-  },
+  idLabels: { states: { leading: 'leader of shard 1', following: 'member' } },
   wallClockOps: ['stamp'],
   // Only `order` is in the checked history: reads also return `roll` and `stamp` values, which no request contains.
   operations: [
@@ -61,87 +165,13 @@ export const protocol = defineProtocol(partitionedStoreSpec, rules, {
   ],
   // Disk faults are tolerated because, without a command log, the database does not rely on the disk.
   tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe', 'noFsync'],
-  invariants: voltInvariants,
-  metrics: voltMetrics,
-  view: viewVoltNode,
-  visuals: getVoltVisuals,
-  label: labelVoltMessage,
-  replica: getVoltReplicaEntries,
-  isReplica: hostHoldsReplicaOfKey,
-  replicationFactor: getVoltReplicationFactor,
-  acceptsWrites: canVoltHostCommitAlone,
-  clusterOf: getVoltClusterId,
-  start: initVoltHost,
-  chart: {
-    initial: 'booting',
-    on: {
-      op: [{ guard: 'isReportQueryOp' }, { target: '.joining', actions: 'wipeAndRejoin' }],
-    },
-    states: {
-      booting: {
-        on: {
-          start: [
-            { guard: 'isBootAtTimeZero', target: 'serving', actions: 'formInitialCluster' },
-            { target: 'joining', actions: 'recoverVoltHostFromDisk' },
-          ],
-        },
-      },
-      serving: {
-        on: {
-          heartbeatTimeout: { actions: 'handleVoltHeartbeatTimer' },
-          heartbeat: { guard: 'isHeartbeatFromOwnCluster', actions: 'handleVoltHeartbeat' },
-          join: { guard: 'canAdmitHost', actions: 'admitHost' },
-          request: [
-            { guard: 'isMultiPartitionCall', actions: 'forwardMultiPartitionCall' },
-            { guard: 'mustQueueCall', actions: 'enqueueProcedureCall' },
-            { actions: 'handleProcedureCall' },
-          ],
-          flushTimeout: { actions: 'flushCommandLogOnTimer' },
-          callTimeout: { actions: ['finishRunningProcedureCall', 'finishIfAllFragmentsRan'] },
-          gather: { guard: 'isCurrentEpoch', actions: 'enqueueMultiPartitionCall' },
-          stand: { actions: 'enqueueCallFragment' },
-          stands: { actions: ['handleFragmentDone', 'finishIfAllFragmentsRan'] },
-          goOn: { guard: 'isCurrentEpoch', actions: 'unblockDataPartitions' },
-          op: { guard: 'isReportQueryOp', actions: 'enqueueVoltReportQuery' },
-          run: { actions: 'executeReplicatedCall' },
-          ran: { actions: 'handleReplicaCallAck' },
-          copy: { actions: 'installDataPartitionCopy' },
-          halt: { guard: 'isCurrentEpoch', target: 'stopped', actions: 'noteHostToldToHalt' },
-        },
-        always: [
-          { guard: 'isHostStopped', target: 'stopped' },
-          { guard: 'hasLostDataPartition', target: 'stopped', actions: 'noteDataPartitionLost' },
-        ],
-        initial: 'counting',
-        states: {
-          counting: {
-            always: [
-              { guard: 'isOnlyHost', target: 'alone' },
-              { guard: 'leadsFirstDataPartition', target: 'leading' },
-              { target: 'following' },
-            ],
-          },
-          leading: { always: { guard: 'isOnlyHost', target: 'alone' } },
-          following: { always: { guard: 'leadsFirstDataPartition', target: 'counting' } },
-          alone: { always: { guard: 'hasOtherHosts', target: 'counting' } },
-        },
-      },
-      stopped: { entry: 'stopVoltHeartbeats', on: { request: { actions: 'rejectProcedureCall' } } },
-      joining: {
-        on: {
-          heartbeatTimeout: { actions: 'retryClusterJoin' },
-          join: { actions: 'recordJoinRequest' },
-          heartbeat: [
-            { guard: 'isClusterInvitation', actions: 'acceptClusterInvitation' },
-            { guard: 'isHeartbeatFromOwnCluster', actions: 'handleVoltHeartbeat' },
-          ],
-          request: { actions: 'rejectProcedureCall' },
-        },
-        always: [
-          { guard: 'isClusterMember', target: 'serving' },
-          { guard: 'canRestartCluster', actions: 'restoreClusterFromDisk' },
-        ],
-      },
-    },
-  },
+  invariants,
+  metrics,
+  view,
+  visuals,
+  replica: getReplicaEntries,
+  isReplica,
+  replicationFactor: getReplicationFactor,
+  acceptsWrites: canCommitAlone,
+  clusterOf: getClusterId,
 })

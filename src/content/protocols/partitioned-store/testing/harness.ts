@@ -3,9 +3,8 @@ import type { Scenario, WorkloadOpSpec } from '../../../../core/engine/scenario-
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
-import { getVoltTableRows, getVoltReplicaTable } from '../stored-procedures.ts'
-import type { VoltHostState } from '../definitions.ts'
-import { isVoltHostServing } from '../view.ts'
+import { getRows, getTable } from '../database.ts'
+import { isServing, type State } from '../host.ts'
 
 /** Builds a scenario with two fully replicated hosts, 10 ms apart, and a client 2 ms from each. */
 export const voltTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
@@ -18,16 +17,16 @@ export function voltSeatBookingTestOp(atMs: number, value = 'Ana', to = 'n1', cl
 export const runVoltTestScenario = (overrides?: Partial<Scenario>): PartitionedStoreTestRun =>
   new PartitionedStoreTestRun(runTestScenario(voltTestScenario(overrides), protocol).timeline)
 
-class PartitionedStoreTestRun extends TestRun<VoltHostState> {
+class PartitionedStoreTestRun extends TestRun<State> {
   /** Returns each host's status, with the cluster size if it is serving: `serving 2`, `stopped`. */
   states(ms = this.timeline.plan.endsAt / 1000): readonly string[] {
     return this.worldAt(ms)
       .nodes.filter(({ client }) => !client)
       .map((node) => {
-        const state = node.state as NodeState<VoltHostState>
+        const state = node.state as NodeState<State>
         const { hosts } = state.context.cluster
         if (state.up !== 'up') return state.up
-        return isVoltHostServing(state) ? `serving ${hosts.length}` : state.leaf.path
+        return isServing(state) ? `serving ${hosts.length}` : state.leaf.path
       })
   }
 
@@ -35,7 +34,7 @@ class PartitionedStoreTestRun extends TestRun<VoltHostState> {
   rows(id: string, key: string, ms?: number): string {
     const replica = this.server(id, ms).replicas[0]
     if (!replica) return ''
-    return getVoltTableRows(getVoltReplicaTable(replica, key))
+    return getRows(getTable(replica, key))
       .map(({ number, value }) => `${number}·${String(value)}`)
       .join(' ')
   }

@@ -1,134 +1,33 @@
-import type { NodeBootInfo, EngineEffect, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { getDataPartitionHosts, EMPTY_VOLT_MEMBERSHIP, hostIdToNodeId } from './membership-and-placement.ts'
-import type { VoltMembership, HostIncarnationId } from './membership-and-placement.ts'
-import { replayCommandLog } from './snapshots-and-command-log.ts'
-import type { ReplicasByPartition, VoltHostDisk, CallsAwaitingCommandLog } from './snapshots-and-command-log.ts'
-import type {
-  MultiPartitionRequest,
-  PartitionedStoreMessage,
-  ClusterJoinRequest,
-  VoltReplicaProgress,
-} from './messages.ts'
-import type { StoredProcedureCall } from './stored-procedures.ts'
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import type { Call, HostId, Membership, Replica } from './database.ts'
 
-/** A stored procedure call that the partition's leader has executed but not all replicas have acknowledged. */
-export interface UnackedProcedureCall {
-  readonly number: number
-  readonly call: StoredProcedureCall
-  readonly client: NodeId
-  /** The hash of the leader's data after this call, used to detect replicas that diverge. */
+export interface Progress {
+  /** The number of stored procedure calls that the replica has executed, or -1 if it has no data yet. */
+  readonly calls: number
   readonly hash: number
-  readonly sentAt: Micros
+  /** The number of calls in the command log. Omitted if all are logged or there is no log. */
+  readonly logged?: number
 }
 
-/** A stored procedure call that is waiting or running on the leader of its partition. */
-export interface QueuedProcedureCall {
+/** A call that needs all partitions. `askedOf` is the host that received it and will respond to the client. */
+export interface MultiPartitionRequest {
+  readonly call: Call
+  readonly client: NodeId
+  readonly askedOf: NodeId
+}
+
+interface Heartbeat {
+  readonly cluster: Membership
+  /** The membership that the sender proposes for the next epoch. */
+  readonly next: readonly HostId[] | null
+  /** The sender's progress in each of its partitions. */
+  readonly standings: Readonly<Record<number, Progress>>
+}
+
+interface InPartition {
+  readonly epoch: number
   readonly partition: number
-  readonly call: StoredProcedureCall
-  /** The client to respond to. `null` for a background report or one part of a multi-partition call. */
-  readonly client: NodeId | null
-  /** The time at which the call finishes, on this host's clock. `null` if it is not running. */
-  readonly endsAt: Micros | null
-  /** For one part of a multi-partition call: true once it has run and is waiting for the other partitions. */
-  readonly isBlocked?: boolean
-  /** For a long-running report query: the work left after its current time slice, in units of `callMs`. */
-  readonly remainingCalls?: number
-}
-
-interface MultiPartitionCall extends MultiPartitionRequest {
-  /** The partitions on other hosts that have run their part of this call and are waiting for the rest. */
-  readonly blocked: readonly number[]
-}
-
-export interface VoltPartitionLeaderState {
-  /** The progress that each other replica has reported in the current epoch. */
-  readonly progress: Readonly<Record<NodeId, VoltReplicaProgress>>
-  readonly pending: readonly UnackedProcedureCall[]
-  /** The number of stored procedure calls that every replica has acknowledged. */
-  readonly committed: number
-}
-
-/** The state of one host. Only `disk` survives a crash. */
-export interface VoltHostState {
-  readonly self: NodeId
-  readonly members: readonly NodeId[]
-  readonly id: HostIncarnationId
-  readonly cluster: VoltMembership
-  /** The proposed members of the next epoch, or `null` if no change is under way. A proposal can only shrink. */
-  readonly proposal: readonly HostIncarnationId[] | null
-  /** The first membership that this host proposed for the next epoch. Later proposals can only be smaller. */
-  readonly firstProposal: readonly HostIncarnationId[]
-  readonly peerProposals: Readonly<Record<NodeId, readonly HostIncarnationId[]>>
-  /** The time of the last heartbeat from each peer, on this host's clock. */
-  readonly lastContactAt: Readonly<Record<NodeId, Micros>>
-  readonly replicas: ReplicasByPartition
-  /** The snapshots and command log on disk, or `null` if nothing has been saved. */
-  readonly disk: VoltHostDisk | null
-  /** The calls executed since the command log was last flushed. */
-  readonly unlogged: CallsAwaitingCommandLog
-  readonly joinRequests: Readonly<Record<NodeId, ClusterJoinRequest>>
-  readonly leaderState: Readonly<Record<number, VoltPartitionLeaderState>>
-  /** The waiting and running calls, in arrival order. Stays empty for ordinary calls if `callMs` is 0. */
-  readonly queue: readonly QueuedProcedureCall[]
-  /** The queued multi-partition calls. Only the leader of partition 0 has any, and it coordinates one at a time. */
-  readonly multiPartitionCalls: readonly MultiPartitionCall[]
-  readonly isStopped: boolean
-}
-
-export const createEmptyVoltHost = (self: NodeId, members: readonly NodeId[]): VoltHostState => ({
-  self,
-  members,
-  id: '',
-  cluster: EMPTY_VOLT_MEMBERSHIP,
-  proposal: null,
-  firstProposal: [],
-  peerProposals: {},
-  lastContactAt: {},
-  replicas: {},
-  disk: null,
-  unlogged: {},
-  joinRequests: {},
-  leaderState: {},
-  queue: [],
-  multiPartitionCalls: [],
-  isStopped: false,
-})
-
-export function initVoltHost(boot: Omit<NodeBootInfo<VoltConfig>, 'clients' | 'run'>): VoltHostState {
-  const disk = (boot.disk as VoltHostDisk | null | undefined) ?? null
-  const replicas = disk ? replayCommandLog(disk, boot.self, boot.config) : {}
-  return { ...createEmptyVoltHost(boot.self, boot.members), disk, replicas }
-}
-
-/** Returns the other nodes in the proposed membership, or in the current one if there is no proposal. */
-export const getVoltHostPeers = ({ self, proposal, cluster }: VoltHostState): readonly NodeId[] =>
-  (proposal ?? cluster.hosts).map(hostIdToNodeId).filter((node) => node !== self)
-
-export const getOtherVoltReplicaHosts = ({ self, cluster }: VoltHostState, partition: number): readonly NodeId[] =>
-  getDataPartitionHosts(cluster, partition).filter((node) => node !== self)
-
-export const isPartitionLeader = ({ self, cluster }: VoltHostState, partition: number): boolean =>
-  getDataPartitionHosts(cluster, partition)[0] === self
-
-export const getHostedPartitions = ({ self, cluster: { catalog } }: VoltHostState): readonly number[] =>
-  catalog.homes.flatMap((home, partition) => (home.includes(self) ? [partition] : []))
-
-const INITIAL_LEADER_STATE: VoltPartitionLeaderState = { progress: {}, pending: [], committed: 0 }
-
-export const getPartitionLeaderState = ({ leaderState }: VoltHostState, partition: number): VoltPartitionLeaderState =>
-  leaderState[partition] ?? INITIAL_LEADER_STATE
-
-const NO_REPLICA: VoltReplicaProgress = { calls: -1, hash: 0 }
-
-export const getVoltReplicaProgress = (
-  { replicas, unlogged }: VoltHostState,
-  partition: number,
-): VoltReplicaProgress => {
-  const { calls, hash } = replicas[partition] ?? NO_REPLICA
-  const unflushed = unlogged[partition]?.length ?? 0
-  return { calls, hash, ...(unflushed > 0 && { logged: calls - unflushed }) }
 }
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
@@ -136,8 +35,32 @@ const partitionGuide = 'VoltDB, Using VoltDB, “Avoiding Network Partitions”'
 const paper = 'Stonebraker & Weisberg 2013, The VoltDB Main Memory DBMS'
 const determinismGuide = 'VoltDB, Using VoltDB, “Stored Procedures and Determinism”'
 
-export const partitionedStoreSpec = defineProtocolSpec({
-  types: {} as { state: VoltHostState; messages: PartitionedStoreMessage },
+export const spec = defineSpec({
+  messages: {
+    heartbeat: message<Heartbeat>('heartbeat', ({ cluster, next }) =>
+      next === null ? { text: '♥', routine: true } : `${next.length} ${cluster.savedIn ? 'restarted' : 'members'}`,
+    ),
+    /** `saved` summarizes the host's disk, unless the disk is empty. */
+    join: message<{ host: HostId; saved?: { epoch: number; partitions: readonly number[] } }>('join', () => 'join'),
+    /** A partition leader's instruction to the other replicas to execute a call. */
+    run: message<InPartition & { number: number; call: Call }>(
+      'replicated call',
+      ({ call }) => `run: ${call.procedure} ${call.key}`,
+    ),
+    ran: message<InPartition & Progress>('call ack', () => ({ text: 'ack', routine: true })),
+    /** A copy of the whole partition, sent to a replica that is too far behind to catch up from the pending calls. */
+    copy: message<InPartition & { copy: Replica }>('shard data', () => 'shard data'),
+    /** An instruction to stop the database because replicas have diverged. */
+    halt: message<{ epoch: number }>('shutdown', () => 'shut down'),
+    /** A multi-partition call, forwarded to the coordinator (the leader of partition 0). */
+    gather: message<MultiPartitionRequest & { epoch: number }>('multi-partition call', ({ call }) => call.procedure),
+    /** Tells a partition to run its part of a multi-partition call, then to wait until it is released. */
+    stand: message<InPartition & { call: Call }>('fragment', () => 'run and wait'),
+    /** Reports that a partition has run its part of a multi-partition call and is waiting to be released. */
+    stands: message<InPartition & { id: string }>('fragment ack', () => ({ text: 'waiting', routine: true })),
+    /** Releases the partitions after multi-partition call `id`. `answers` names a client to respond to, if any. */
+    goOn: message<{ epoch: number; id: string; answers?: NodeId }>('release', () => 'release'),
+  },
   timers: ['heartbeat', 'call', 'flush'],
   settings: {
     partitions: {
@@ -317,27 +240,6 @@ export const partitionedStoreSpec = defineProtocolSpec({
   },
 })
 
-export type VoltConfig = ProtocolConfigOf<typeof partitionedStoreSpec>
-export type VoltInputEvent = ProtocolEventOf<typeof partitionedStoreSpec>
-export type VoltEventOf<Type extends VoltInputEvent['type']> = Extract<VoltInputEvent, { readonly type: Type }>
-export type VoltHandlerResult = HandlerResult<VoltHostState>
-
-export interface VoltStateWithEffects {
-  readonly state: VoltHostState
-  readonly effects: readonly EngineEffect[]
-}
-
-/** Applies `steps` in order to the state in `initial`, and collects all their effects. */
-export const applyVoltHostUpdates = (
-  initial: VoltStateWithEffects,
-  ...steps: readonly ((state: VoltHostState) => VoltStateWithEffects)[]
-): VoltStateWithEffects =>
-  steps.reduce(({ state, effects }, step) => {
-    const update = step(state)
-    return { state: update.state, effects: [...effects, ...update.effects] }
-  }, initial)
-
-export const toVoltHandlerResult = ({ state, effects }: VoltStateWithEffects): VoltHandlerResult => ({
-  patch: state,
-  effects,
-})
+export type Config = ConfigOf<typeof spec>
+export type Message<Type = keyof typeof spec.messages> = MessageOf<typeof spec, Type>
+export type On<Type> = EventOf<typeof spec, Type>
