@@ -17,8 +17,7 @@ export const algorithm: Algorithm = {
 
 /** Returns the running head or tail, or else the master, which redirects the client. */
 const findChainEnd = ({ nodes }: WorldSnapshot, end: 'head' | 'tail'): string =>
-  nodes.find(({ state }) => state.up === 'up' && [`server.${end}`, 'server.alone'].includes(state.leaf.path))?.state
-    .id ?? 'm'
+  nodes.find(({ state }) => state.up === 'up' && [end, 'alone'].includes(state.leaf.path))?.state.id ?? 'm'
 
 /** Places the chain on an arc around the master, so that no link passes through a server. */
 function getChainPosition(index: number, length: number): readonly [number, number] {

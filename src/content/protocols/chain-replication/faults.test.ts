@@ -3,7 +3,7 @@ import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import type { ChainNodeState } from './definitions.ts'
+import type { State } from './nodes.ts'
 
 /**
  * Fault test options, with short timeouts so that several failures fit in one run, and no random message loss. `endMs`
@@ -30,7 +30,7 @@ const options: FaultToleranceTestOptions = {
 const clientBacklog = 'clients still had a backlog of requests when the replicas were compared'
 
 const getMembership = ({ world }: FaultTestRun) => {
-  const [master] = world.nodes.map(({ state }) => state.context as ChainNodeState)
+  const [master] = world.nodes.map(({ state }) => state.context as State)
   return master?.disk.membership ?? { epoch: 0, chain: [], full: 0 }
 }
 

@@ -27,7 +27,19 @@ const withCrash = (repairedBy: string): Partial<Scenario> => ({
   ],
 })
 
+/** The first update is lost on its way to the middle server, so the second would leave a gap. */
+const withLostUpdate: Partial<Scenario> = {
+  nodes: 4,
+  clients: 2,
+  endMs: 600,
+  workload: [
+    { atMs: 30, op: 'write', key: 'x', value: 1, to: 'n2' },
+    { atMs: 40, client: 'c2', op: 'write', key: 'x', value: 2, to: 'n2' },
+  ],
+  script: [{ atMs: 0, do: 'drop', from: 'n2', to: 'n3', type: 'append', nth: 1 }],
+}
+
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: withCrash('neighbour'), untilMs: 900 },
-  extraRuns: [withCrash('neighbour'), withCrash('client')],
+  extraRuns: [withCrash('neighbour'), withCrash('client'), withLostUpdate],
 }
