@@ -1,8 +1,8 @@
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
-import { broadcastSpec } from './definitions.ts'
+import { spec } from './spec.ts'
 import { protocol } from './protocol.ts'
 
-const { reliability: reliabilities, order: orders } = broadcastSpec.definitions.settings
+const { reliability: reliabilities, order: orders } = spec.settings
 const checks = ['validity', 'agreement', 'uniform-agreement', 'queues-empty']
 
 // A short period of faults makes crashes likely to interrupt a broadcast.

@@ -1,44 +1,116 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Invariant, InvariantViolation, Metric, Micros, NodeId } from '../../../core/engine/protocol.ts'
-import { broadcastToleratesCrashes, isTotalOrder } from './definitions.ts'
-import type { BroadcastConfig, BroadcastNodeState } from './definitions.ts'
-import {
-  findRecordedBroadcast,
-  getNodesMissingBroadcast,
-  hasDeliveredBroadcast,
-  updateBroadcastHistory,
-  createBroadcastHistory,
-} from './delivery-history.ts'
-import type { BroadcastHistory, RecordedBroadcast, RecordedBroadcastDelivery } from './delivery-history.ts'
+import type { EngineEffect, HandledNodeEvent, Invariant, InvariantViolation } from '../../../core/engine/protocol.ts'
+import type { Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
+import type { StateOf } from '../../../core/protocol-kit/node.ts'
+import type { Process } from './process.ts'
+import { getMessageId, isTotalOrder, toleratesCrashes, type Config, type Message } from './spec.ts'
+
+/** The broadcasts, receipts, deliveries and crashes of a run. It never reads the nodes' vectors, clocks or queues. */
+interface History {
+  /** The nodes that have never crashed. */
+  readonly correct: readonly NodeId[]
+  readonly broadcasts: readonly Broadcast[]
+  /** The ids of the messages that each node has delivered, in order. */
+  readonly delivered: Readonly<Record<NodeId, readonly string[]>>
+  readonly received: Readonly<Record<NodeId, readonly string[]>>
+}
+
+interface Broadcast {
+  /** The message's id and text. The id alone is not enough, because a node that has lost its disk reuses ids. */
+  readonly id: string
+  readonly origin: NodeId
+  readonly text: string
+  readonly at: Micros
+  /** The messages that the origin had delivered before this broadcast. */
+  readonly seen: readonly string[]
+}
+
+interface Delivery {
+  readonly node: NodeId
+  readonly id: string
+  readonly text: string
+  /** The history just before the delivery. */
+  readonly history: History
+}
+
+const createHistory = (nodes: readonly NodeState[]): History => ({
+  correct: nodes.map(({ id }) => id),
+  broadcasts: [],
+  delivered: {},
+  received: {},
+})
+
+const append = (lists: History['delivered'], node: NodeId, id: string) => ({
+  ...lists,
+  [node]: [...(lists[node] ?? []), id],
+})
+
+/** Returns the history after one step, and the deliveries in that step. */
+function updateHistory(
+  previous: History,
+  { type, node, at, message }: HandledNodeEvent,
+  effects: readonly EngineEffect[] = [],
+): { readonly history: History; readonly deliveries: readonly Delivery[] } {
+  let history = previous
+  const deliveries: Delivery[] = []
+  const receive = (id: string) => {
+    if (!history.received[node]?.includes(id)) history = { ...history, received: append(history.received, node, id) }
+  }
+  if (type === 'crash' || type === 'wipe')
+    history = { ...history, correct: history.correct.filter((id) => id !== node) }
+  const arrived = message as Message | undefined
+  if (arrived?.type === 'data') receive(`${getMessageId(arrived)} ${arrived.text}`)
+  for (const effect of effects) {
+    if (effect.type !== 'note') continue
+    const { note, values } = effect.params
+    const text = String(values?.['text'])
+    const id = `${values?.['id']} ${text}`
+    if (note === 'broadcasts') {
+      const broadcast = { id, origin: node, text, at, seen: history.delivered[node] ?? [] }
+      history = { ...history, broadcasts: [...history.broadcasts, broadcast] }
+      receive(id)
+    } else if (note.startsWith('delivers')) {
+      deliveries.push({ node, id, text, history })
+      history = { ...history, delivered: append(history.delivered, node, id) }
+    }
+  }
+  return { history, deliveries }
+}
+
+const findBroadcast = ({ broadcasts }: History, id: string): Broadcast | undefined =>
+  broadcasts.findLast((broadcast) => broadcast.id === id)
+
+const hasDelivered = ({ delivered }: History, node: NodeId, id: string): boolean =>
+  delivered[node]?.includes(id) ?? false
+
+/** Returns the correct nodes that have not delivered a message. */
+const getNodesMissing = (history: History, id: string): readonly NodeId[] =>
+  history.correct.filter((node) => !hasDelivered(history, node, id))
+
+// Invariants
 
 /** Every property is checked with all settings, so that the verdicts show which ones an algorithm lacks. */
 interface Property {
   readonly id: string
   readonly title: string
-  readonly isGuaranteed?: (config: BroadcastConfig) => boolean
+  readonly isGuaranteed?: (config: Config) => boolean
   /** Checks a safety property at each delivery. */
-  readonly checkDelivery?: (delivery: RecordedBroadcastDelivery) => InvariantViolation | undefined
+  readonly checkDelivery?: (delivery: Delivery) => InvariantViolation | undefined
   /** Checks a liveness property for one message. */
-  readonly findWaiting?: (history: BroadcastHistory, broadcast: RecordedBroadcast) => InvariantViolation | undefined
+  readonly findWaiting?: (history: History, broadcast: Broadcast) => InvariantViolation | undefined
 }
 
-const toInvariant = ({
+const toInvariant = ({ id, title, isGuaranteed, checkDelivery, findWaiting }: Property): Invariant<History> => ({
   id,
   title,
-  isGuaranteed,
-  checkDelivery,
-  findWaiting,
-}: Property): Invariant<BroadcastHistory> => ({
-  id,
-  title,
-  start: createBroadcastHistory,
+  start: createHistory,
   step(previous, event, _before, _after, _config, effects) {
-    const { history: state, deliveries } = updateBroadcastHistory(previous, event, effects)
+    const { history: state, deliveries } = updateHistory(previous, event, effects)
     const violation = checkDelivery && deliveries.map(checkDelivery).find(Boolean)
     return violation ? { state, violation } : { state }
   },
   whyVacuous: ({ broadcasts }) => (broadcasts.length > 0 ? undefined : 'No node has broadcast a message yet.'),
-  ...(isGuaranteed && { isGuaranteed: (config) => isGuaranteed(config as BroadcastConfig) }),
+  ...(isGuaranteed && { isGuaranteed: (config) => isGuaranteed(config as Config) }),
   ...(findWaiting && {
     findWaiting: (history) => history.broadcasts.map((broadcast) => findWaiting(history, broadcast)).find(Boolean),
   }),
@@ -52,16 +124,16 @@ const describeMissing = (nodes: readonly NodeId[]): string =>
       : `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)} have not`
 
 /** Finds the correct nodes that lack a message which one of `nodes` has delivered. */
-function findDisagreement(history: BroadcastHistory, { id, text }: RecordedBroadcast, nodes: readonly NodeId[]) {
-  const first = nodes.find((node) => hasDeliveredBroadcast(history, node, id))
-  const missing = getNodesMissingBroadcast(history, id)
+function findDisagreement(history: History, { id, text }: Broadcast, nodes: readonly NodeId[]) {
+  const first = nodes.find((node) => hasDelivered(history, node, id))
+  const missing = getNodesMissing(history, id)
   if (first === undefined || missing.length === 0) return undefined
   const crash = history.correct.includes(first) ? '' : ' and crashed'
   const why = `${first} delivered “${text}”${crash}, but ${describeMissing(missing)} delivered it.`
   return { why, nodes: [first, ...missing] }
 }
 
-function checkFifoOrder({ node, id, text, history }: RecordedBroadcastDelivery): InvariantViolation | undefined {
+function checkFifoOrder({ node, id, text, history }: Delivery): InvariantViolation | undefined {
   const index = history.broadcasts.findLastIndex((broadcast) => broadcast.id === id)
   const origin = history.broadcasts[index]?.origin
   const delivered = new Set(history.delivered[node])
@@ -74,25 +146,25 @@ function checkFifoOrder({ node, id, text, history }: RecordedBroadcastDelivery):
 }
 
 /** Direct causes are enough: skipping an indirect cause requires an earlier violation at the same node. */
-function checkCausalOrder(delivery: RecordedBroadcastDelivery): InvariantViolation | undefined {
+function checkCausalOrder(delivery: Delivery): InvariantViolation | undefined {
   const { node, id, text, history } = delivery
-  const { origin, seen = [] } = findRecordedBroadcast(history, id) ?? {}
+  const { origin, seen = [] } = findBroadcast(history, id) ?? {}
   const delivered = new Set(history.delivered[node])
   const skipped = seen.find((cause) => !delivered.has(cause))
   if (skipped === undefined) return checkFifoOrder(delivery)
-  const cause = findRecordedBroadcast(history, skipped)?.text ?? skipped
+  const cause = findBroadcast(history, skipped)?.text ?? skipped
   const why = `${node} delivered “${text}” before “${cause}”, although ${origin} had delivered “${cause}” before it broadcast “${text}”.`
   return { why, nodes: [node] }
 }
 
-function checkTotalOrder({ node, id, text, history }: RecordedBroadcastDelivery): InvariantViolation | undefined {
+function checkTotalOrder({ node, id, text, history }: Delivery): InvariantViolation | undefined {
   const earlier = new Set(history.delivered[node])
   if (earlier.has(id)) return undefined
   for (const [other, ids] of Object.entries(history.delivered)) {
     const index = ids.indexOf(id)
     const swapped = index >= 0 && ids.find((later, i) => i > index && earlier.has(later) && ids.indexOf(later) === i)
     if (!swapped) continue
-    const first = findRecordedBroadcast(history, swapped)?.text ?? swapped
+    const first = findBroadcast(history, swapped)?.text ?? swapped
     const why = `${node} delivered “${first}” before “${text}”, but ${other} delivered them in the opposite order.`
     return { why, nodes: [node, other] }
   }
@@ -104,7 +176,7 @@ const properties: readonly Property[] = [
     id: 'validity',
     title: 'Validity: if a correct node broadcasts a message, all correct nodes deliver it',
     findWaiting(history, { id, origin, text }) {
-      const nodes = history.correct.includes(origin) ? getNodesMissingBroadcast(history, id) : []
+      const nodes = history.correct.includes(origin) ? getNodesMissing(history, id) : []
       if (nodes.length === 0) return undefined
       return { why: `${origin} broadcast “${text}”, but ${describeMissing(nodes)} delivered it.`, nodes }
     },
@@ -143,7 +215,7 @@ const properties: readonly Property[] = [
     id: 'no-duplication',
     title: 'No duplication: no node delivers a message twice',
     checkDelivery: ({ node, id, text, history }) =>
-      hasDeliveredBroadcast(history, node, id)
+      hasDelivered(history, node, id)
         ? { why: `${node} delivered the same message, “${text}”, twice.`, nodes: [node] }
         : undefined,
   },
@@ -151,7 +223,7 @@ const properties: readonly Property[] = [
     id: 'no-creation',
     title: 'No creation: every delivered message was broadcast',
     checkDelivery: ({ node, id, text, history }) =>
-      findRecordedBroadcast(history, id)
+      findBroadcast(history, id)
         ? undefined
         : { why: `${node} delivered “${text}”, but no broadcast has that origin, number and text.`, nodes: [node] },
   },
@@ -159,19 +231,21 @@ const properties: readonly Property[] = [
     id: 'queues-empty',
     title: 'Hold-back queues empty: a correct node delivers every message that it receives',
     // A crashed sender can leave a gap in its messages that no relay fills.
-    isGuaranteed: (config) => config.order === 'none' || !broadcastToleratesCrashes(config),
+    isGuaranteed: (config) => config.order === 'none' || !toleratesCrashes(config),
     findWaiting(history, { id, text }) {
-      const node = getNodesMissingBroadcast(history, id).find((other) => history.received[other]?.includes(id))
+      const node = getNodesMissing(history, id).find((other) => history.received[other]?.includes(id))
       if (node === undefined) return undefined
       return { why: `${node} has received “${text}” but has not delivered it.`, nodes: [node] }
     },
   },
 ]
 
-export const broadcastInvariants = properties.map(toInvariant)
+export const invariants = properties.map(toInvariant)
+
+// Metrics
 
 interface DeliveryMetricState {
-  readonly history: BroadcastHistory
+  readonly history: History
   readonly value: number | null
 }
 
@@ -179,12 +253,12 @@ interface DeliveryMetricState {
 const createDeliveryMetric = (
   names: Pick<Metric<unknown>, 'id' | 'title' | 'unit'>,
   initial: number | null,
-  add: (value: number | null, delivery: RecordedBroadcastDelivery, at: Micros) => number | null,
+  add: (value: number | null, delivery: Delivery, at: Micros) => number | null,
 ): Metric<DeliveryMetricState> => ({
   ...names,
-  start: (nodes) => ({ history: createBroadcastHistory(nodes), value: initial }),
+  start: (nodes) => ({ history: createHistory(nodes), value: initial }),
   step(state, event, _before, _after, _config, effects) {
-    const { history, deliveries } = updateBroadcastHistory(state.history, event, effects)
+    const { history, deliveries } = updateHistory(state.history, event, effects)
     if (history === state.history) return state
     return { history, value: deliveries.reduce((value, delivery) => add(value, delivery, event.at), state.value) }
   },
@@ -193,12 +267,12 @@ const createDeliveryMetric = (
 
 const createLatencyMetric = (id: string, title: string, isSenderOnly: boolean) =>
   createDeliveryMetric({ id, title, unit: 'ms' }, null, (longest, delivery, at) => {
-    const broadcast = findRecordedBroadcast(delivery.history, delivery.id)
+    const broadcast = findBroadcast(delivery.history, delivery.id)
     if (!broadcast || (isSenderOnly && broadcast.origin !== delivery.node)) return longest
     return Math.max(longest ?? 0, microsToMs(at - broadcast.at))
   })
 
-const createCountMetric = (id: string, title: string, isCounted: (delivery: RecordedBroadcastDelivery) => unknown) =>
+const createCountMetric = (id: string, title: string, isCounted: (delivery: Delivery) => unknown) =>
   createDeliveryMetric(
     { id, title, unit: 'deliveries' },
     0,
@@ -206,21 +280,21 @@ const createCountMetric = (id: string, title: string, isCounted: (delivery: Reco
   )
 
 /** Counts, for each message that a correct node broadcast or any node delivered, the correct nodes that lack it. */
-const missingDeliveries: Metric<BroadcastHistory> = {
+const missingDeliveries: Metric<History> = {
   id: 'missingDeliveries',
   title: 'Deliveries missing at correct nodes',
   unit: 'deliveries',
-  start: createBroadcastHistory,
-  step: (history, event, _before, _after, _config, effects) => updateBroadcastHistory(history, event, effects).history,
+  start: createHistory,
+  step: (history, event, _before, _after, _config, effects) => updateHistory(history, event, effects).history,
   value(history) {
     const delivered = new Set(Object.values(history.delivered).flat())
     return history.broadcasts
       .filter(({ id, origin }) => delivered.has(id) || history.correct.includes(origin))
-      .reduce((sum, { id }) => sum + getNodesMissingBroadcast(history, id).length, 0)
+      .reduce((sum, { id }) => sum + getNodesMissing(history, id).length, 0)
   },
 }
 
-const balanceDifference: Metric<Readonly<Record<NodeId, number | null>>, BroadcastNodeState> = {
+const balanceDifference: Metric<Readonly<Record<NodeId, number | null>>, StateOf<Process>> = {
   id: 'balanceDifference',
   title: 'Difference between the balances',
   unit: 'euros',
@@ -233,7 +307,7 @@ const balanceDifference: Metric<Readonly<Record<NodeId, number | null>>, Broadca
   },
 }
 
-export const broadcastMetrics = [
+export const metrics = [
   createCountMetric('deliveries', 'Deliveries', () => true),
   missingDeliveries,
   createCountMetric('earlyDeliveries', 'Deliveries ahead of a cause', checkCausalOrder),

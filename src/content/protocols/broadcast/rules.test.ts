@@ -3,9 +3,8 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
-import type { BroadcastNodeState } from './definitions.ts'
-import { protocol } from './protocol.ts'
-import { stateTables } from './state-tables.ts'
+import { stateTables } from './panels.ts'
+import { protocol, type State } from './protocol.ts'
 import { broadcastSettingCombinations } from './testing/broadcast-settings.ts'
 
 /** One message delay, in ms. */
@@ -19,7 +18,7 @@ const create = (overrides: Partial<Scenario>) =>
 
 function run(overrides: Partial<Scenario>) {
   const { world, measures, verdicts } = runScenarioHeadless(create(overrides), protocol)
-  const nodes = world.nodes.map(({ state }) => state.context as BroadcastNodeState)
+  const nodes = world.nodes.map(({ state }) => state.context as State)
   const orders = nodes.map(({ disk }) => disk.delivered.map(({ text }) => text).join(' '))
   const violated = getViolatedCheckIds(verdicts)
   return { world, measures, verdicts, nodes, orders, violated }
@@ -179,7 +178,9 @@ describe('total order', () => {
   test('the sequencer and the initial counters can be set', () => {
     expect(run({ workload: concurrent, knobs: { order: 'sequencer', sequencer: '2' } }).orders[0]).toBe('b a')
     expect(run({ workload: concurrent, knobs: { order: 'lamport', counters: '4, 0, 0' } }).orders[0]).toBe('b a')
-    expect(run({ knobs: { order: 'isis', counters: '0 7 2' } }).nodes.map(({ counter }) => counter)).toEqual([8, 8, 8])
+    expect(
+      run({ knobs: { order: 'isis', counters: '0 7 2' } }).nodes.map((node) => 'highest' in node && node.highest),
+    ).toEqual([8, 8, 8])
     expect(() => run({ knobs: { order: 'sequencer', sequencer: '4' } })).toThrow('from 1 to 3')
     expect(() => run({ knobs: { order: 'isis', counters: '1, 2' } })).toThrow('3 in total')
   })

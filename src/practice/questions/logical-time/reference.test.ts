@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { loadProtocolById } from '../../../content/protocol-registry.ts'
-import type { BroadcastNodeState } from '../../../content/protocols/broadcast/definitions.ts'
+import type { State as BroadcastNodeState } from '../../../content/protocols/broadcast/protocol.ts'
 import type { State as ChandyLamportNodeState } from '../../../content/protocols/chandy-lamport/protocol.ts'
 import type { LogicalClocksNodeState } from '../../../content/protocols/logical-clocks/definitions.ts'
 import { parseScenario } from '../../../core/engine/parse-scenario.ts'

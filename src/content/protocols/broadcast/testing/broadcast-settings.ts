@@ -1,6 +1,6 @@
-import { broadcastSpec } from '../definitions.ts'
+import { spec } from '../spec.ts'
 
-const { reliability: reliabilities, order: orders } = broadcastSpec.definitions.settings
+const { reliability: reliabilities, order: orders } = spec.settings
 
 /** Every combination of a reliability and a delivery order. */
 export const broadcastSettingCombinations = orders.choices.flatMap((order) =>

@@ -1,73 +1,42 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { appliesWithSettings } from '../../../core/engine/protocol-settings.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 
 /** A Lamport timestamp or an ISIS priority. `node` is a position from 1 that breaks ties, or 0 without the tie-break. */
-export interface TotalOrderTimestamp {
+export interface Timestamp {
   readonly time: number
   readonly node: number
 }
 
 /** An application message. `origin` and `seq` identify it, so two messages may have the same text. */
-export interface BroadcastDataMessage {
+export interface Data {
   readonly origin: NodeId
   readonly seq: number
   readonly text: string
   /** Causal order only: W, the origin's vector including this message. */
   readonly vector?: readonly number[]
   /** The Lamport timestamp. In an ISIS queue, the proposed or agreed priority. */
-  readonly stamp?: TotalOrderTimestamp
+  readonly stamp?: Timestamp
 }
 
-export type BroadcastMessage =
-  | (BroadcastDataMessage & { readonly type: 'data' })
-  | { readonly type: 'order'; readonly id: string; readonly number: number }
-  | { readonly type: 'ack'; readonly id: string; readonly stamp: TotalOrderTimestamp }
-  | { readonly type: 'propose'; readonly id: string; readonly stamp: TotalOrderTimestamp }
-  | { readonly type: 'agreed'; readonly id: string; readonly stamp: TotalOrderTimestamp }
-
-export type BroadcastConditionName = 'majority' | 'next' | 'causes' | 'numbered' | 'turn' | 'head' | 'later' | 'agreed'
-
-/** A message that a node has received but not delivered. */
-export interface HoldBackEntry extends BroadcastDataMessage {
+/** A timestamp or priority for the message with this id. */
+interface Stamped {
   readonly id: string
-  /** The nodes from which a copy has arrived, including this node. */
-  readonly relayedBy: readonly NodeId[]
-  /** ISIS, at the origin only: the proposals so far. */
-  readonly proposals?: Readonly<Record<NodeId, TotalOrderTimestamp>>
-  readonly isAgreed?: true
-  /** The first unmet condition for delivery, with a few words on what is missing. */
-  readonly wait?: { readonly condition: BroadcastConditionName; readonly missing: string }
+  readonly stamp: Timestamp
 }
 
-export interface BroadcastDisk {
-  /** The number of messages that this node has broadcast. */
-  readonly seq: number
-  /** A crash cannot undo a delivery, because the application has already acted on it. */
-  readonly delivered: readonly Pick<HoldBackEntry, 'id' | 'origin' | 'seq' | 'text'>[]
-}
+export const getMessageId = ({ origin, seq }: Pick<Data, 'origin' | 'seq'>): string => `${origin}:${seq}`
 
-export interface BroadcastNodeState {
-  readonly self: NodeId
-  readonly members: readonly NodeId[]
-  readonly reliability: 'best-effort' | 'reliable' | 'uniform'
-  readonly order: 'none' | 'fifo' | 'causal' | 'sequencer' | 'lamport' | 'isis'
-  readonly sequencer: NodeId | null
-  readonly disk: BroadcastDisk
-  readonly queue: readonly HoldBackEntry[]
-  /** V: the number of messages delivered from each member. */
-  readonly vector: readonly number[]
-  /** The Lamport clock, the highest ISIS priority proposed or agreed here, or the last number that a sequencer gave. */
-  readonly counter: number
-  /** The sequencer's numbers for the messages that are not delivered yet, by message id. */
-  readonly numbers: Readonly<Record<string, number>>
-  /** Lamport only: the latest timestamp received from each other node. */
-  readonly latest: Readonly<Record<NodeId, TotalOrderTimestamp>>
-  /** The replies to broadcast once a message with the text `to` is delivered. `null` matches any other node's message. */
-  readonly replies: readonly { readonly to: string | null; readonly text: string }[]
-  /** The replicated account, or `null` if the scenario has none. */
-  readonly balance: number | null
+export const compareTimestamps = (a: Timestamp, b: Timestamp): number => a.time - b.time || a.node - b.node
+
+export const formatTimestamp = ({ time, node }: Timestamp): string => (node ? `${time}.${node}` : `${time}`)
+
+export const formatVector = (vector: readonly number[]): string => `[${vector.join(',')}]`
+
+/** Returns a message's vector, timestamp or priority as text, or '' if it has none. */
+export function formatStampOf({ vector, stamp }: Data): string {
+  if (vector) return formatVector(vector)
+  return stamp ? formatTimestamp(stamp) : ''
 }
 
 const cachin = (algorithm: string) =>
@@ -75,8 +44,14 @@ const cachin = (algorithm: string) =>
 const BIRMAN = 'Birman, Schiper & Stephenson 1991, Lightweight Causal and Atomic Group Multicast'
 const LAMPORT = 'Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System'
 
-export const broadcastSpec = defineProtocolSpec({
-  types: {} as { state: BroadcastNodeState; messages: BroadcastMessage },
+export const spec = defineSpec({
+  messages: {
+    data: message<Data>('DATA', (data) => `${data.text} ${formatStampOf(data)}`.trim()),
+    order: message<{ id: string; number: number }>('ORDER', ({ number }) => `ORDER ${number}`),
+    ack: message<Stamped>('ACK', ({ stamp }) => `ACK ${formatTimestamp(stamp)}`),
+    propose: message<Stamped>('PROPOSE', ({ stamp }) => `PROPOSE ${formatTimestamp(stamp)}`),
+    agreed: message<Stamped>('AGREED', ({ stamp }) => `AGREED ${formatTimestamp(stamp)}`),
+  },
   timers: [],
   settings: {
     reliability: {
@@ -211,33 +186,20 @@ export const broadcastSpec = defineProtocolSpec({
   },
 })
 
-export type BroadcastConfig = ProtocolConfigOf<typeof broadcastSpec>
-export type BroadcastEvent = ProtocolEventOf<typeof broadcastSpec>
-export type BroadcastEventOf<Type extends BroadcastEvent['type']> = Extract<BroadcastEvent, { readonly type: Type }>
-export type BroadcastHandlerResult = HandlerResult<BroadcastNodeState>
+export type Config = ConfigOf<typeof spec>
+export type Message = MessageOf<typeof spec>
+export type On<Type = string> = EventOf<typeof spec, Type>
 
 /** Returns true if the safety rule belongs to the selected algorithm and is switched off. */
-export const isBroadcastRuleOff = (config: BroadcastConfig, rule: keyof BroadcastConfig['rules']): boolean =>
-  !config.rules[rule] && appliesWithSettings(broadcastSpec.definitions.safety[rule], config)
+export const isRuleOff = (config: Config, rule: keyof Config['rules']): boolean =>
+  !config.rules[rule] && appliesWithSettings(spec.safety[rule], config)
 
-export const isTotalOrder = ({ order }: Pick<BroadcastConfig, 'order'>): boolean =>
+export const isTotalOrder = ({ order }: Pick<Config, 'order'>): boolean =>
   order === 'sequencer' || order === 'lamport' || order === 'isis'
 
 /** Returns true if the algorithm still delivers the messages of correct nodes after another node has crashed. */
-export const broadcastToleratesCrashes = (config: BroadcastConfig): boolean =>
+export const toleratesCrashes = (config: Config): boolean =>
   config.order === 'none' || (!isTotalOrder(config) && config.reliability !== 'best-effort')
 
-export const getBroadcastMessageId = ({ origin, seq }: Pick<BroadcastDataMessage, 'origin' | 'seq'>): string =>
-  `${origin}:${seq}`
-
-export const compareTotalOrderTimestamps = (a: TotalOrderTimestamp, b: TotalOrderTimestamp): number =>
-  a.time - b.time || a.node - b.node
-
-export const formatTotalOrderTimestamp = ({ time, node }: TotalOrderTimestamp): string =>
-  node ? `${time}.${node}` : `${time}`
-
-export const formatBroadcastVector = (vector: readonly number[]): string => `[${vector.join(',')}]`
-
-/** Returns a message's vector, timestamp or priority as text, or '' if it has none. */
-export const formatBroadcastTimestamp = ({ vector, stamp }: BroadcastDataMessage): string =>
-  vector ? formatBroadcastVector(vector) : stamp ? formatTotalOrderTimestamp(stamp) : ''
+export const isRelaying = (config: Config): boolean =>
+  config.reliability !== 'best-effort' && !isRuleOff(config, 'relay')
