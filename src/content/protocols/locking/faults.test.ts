@@ -5,10 +5,10 @@ import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { runScenarioWithChecks } from '../testing/run-scenario-with-checks.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { seedsUpTo } from '../testing/scenario-runners.ts'
-import { txnLockingSpec } from './definitions.ts'
 import { protocol } from './protocol.ts'
+import { spec } from './spec.ts'
 
-for (const algorithm of txnLockingSpec.definitions.settings.algorithm.choices) {
+for (const algorithm of spec.settings.algorithm.choices) {
   defineFaultToleranceTests(`locking with the deadlock handling ${algorithm} keeps its guarantees`, {
     protocol,
     checks: ['every-transaction-ends'],

@@ -1,42 +1,91 @@
-import {
-  microsToMs,
-  type Invariant,
-  type InvariantViolation,
-  type Metric,
-  type Micros,
-  type NodeId,
+import { microsToMs } from '../../../core/engine/protocol.ts'
+import type {
+  EngineEffect,
+  Invariant,
+  InvariantViolation,
+  Metric,
+  Micros,
+  NodeId,
 } from '../../../core/engine/protocol.ts'
 import {
-  getDeadlockedTxns,
-  getGlobalWaitForEdges,
-  getTxnLockingNotes,
-  updateObservedLockTables,
-  type TxnLockingNote,
-  type ObservedLockTables,
-} from './observed-lock-state.ts'
-import {
   areLocksInConflict,
-  findTxnCycle,
-  formatTxnCycle,
+  findCycle,
+  findCycleThroughEdge,
+  formatCycle,
   getTxnNumber,
-  isOlderTxn,
-  type TxnAttemptName,
-  type TxnLockRequest,
+  getWaitForEdges,
+  isOlder,
+  withGrantedLock,
+  withoutLocks,
+  withoutWaitingRequest,
+  withQueuedRequest,
 } from './lock-table.ts'
+import type { AttemptName, LockRequest, LockTable, WaitForEdge } from './lock-table.ts'
 
 /** Every check follows the sites' decisions in order, and none reads a site's state. */
+
+/** One decision of a site, taken from its note. Only the fields that the note's template names are set. */
+interface Note extends LockRequest {
+  readonly note: string
+  readonly site: NodeId
+  readonly at: Micros
+  readonly cycle: string
+}
+
+const getNotes = (effects: readonly EngineEffect[], site: NodeId, at: Micros): readonly Note[] =>
+  effects.flatMap(({ type, params }) =>
+    type === 'note' ? [{ ...params.values, note: params.note, site, at } as Note] : [],
+  )
+
+/** All sites' locks and queues, rebuilt from the grants, conflicts and releases that happened. */
+type ObservedLockTables = Readonly<Record<NodeId, LockTable>>
+
+function applyFact(table: LockTable, fact: Note): LockTable | undefined {
+  switch (fact.note) {
+    case 'conflicts':
+      return withQueuedRequest(table, fact)
+    case 'grants':
+      return withGrantedLock(table, fact)
+    case 'dies':
+      return withoutWaitingRequest(table, fact.txn)
+    case 'releases':
+    case 'releasesAll':
+      return withoutLocks(table, fact.txn, fact.key)
+    // The requests are gone, but the holders still rely on their locks.
+    case 'lostState':
+      return table.filter(({ isHeld }) => isHeld)
+    default:
+      return undefined
+  }
+}
+
+function updateObservedLockTables(locks: ObservedLockTables, fact: Note): ObservedLockTables {
+  const table = applyFact(locks[fact.site] ?? [], fact)
+  return table ? { ...locks, [fact.site]: table } : locks
+}
+
+const getGlobalWaitForEdges = (locks: ObservedLockTables): readonly WaitForEdge[] =>
+  Object.values(locks).flatMap(getWaitForEdges)
+
+/** Returns the transactions that are in a cycle of the global wait-for graph. */
+function getDeadlockedTxns(locks: ObservedLockTables): readonly AttemptName[] {
+  const edges = getGlobalWaitForEdges(locks)
+  return edges.flatMap((edge) => (findCycleThroughEdge(edges, edge) ? [edge.from] : []))
+}
+
+// Invariants
 
 type CheckResult<State> = readonly [state: State, violation?: InvariantViolation | false]
 
 const defineInvariant = <State>(
   fields: Omit<Invariant<State>, 'step'>,
-  check: (state: State, fact: TxnLockingNote) => CheckResult<State>,
+  check: (state: State, fact: Note) => CheckResult<State>,
 ): Invariant<State> => ({
   ...fields,
   step(previous, { node, at }, _before, _after, _config, effects = []) {
     let state = previous
     let violation: InvariantViolation | false | undefined
-    for (const fact of getTxnLockingNotes(effects, node, at)) {
+    for (const fact of getNotes(effects, node, at)) {
       const [next, found] = check(state, fact)
       state = next
       violation ||= found
@@ -45,21 +94,21 @@ const defineInvariant = <State>(
   },
 })
 
-const violationAt = ({ site, txn }: TxnLockingNote, why: string): InvariantViolation => ({
+const violationAt = ({ site, txn }: Note, why: string): InvariantViolation => ({
   why,
   nodes: [site],
   entries: [txn],
 })
 
-const isAbort = ({ note }: TxnLockingNote): boolean => note === 'aborts' || note === 'clientAborts'
+const isAbort = ({ note }: Note): boolean => note === 'aborts' || note === 'clientAborts'
 
 interface LockHolders {
   readonly locks: ObservedLockTables
   /** The attempts that have requested a lock and have not ended, with their home sites. */
-  readonly active: readonly Pick<TxnLockingNote, 'txn' | 'site'>[]
+  readonly active: readonly Pick<Note, 'txn' | 'site'>[]
 }
 
-function trackActiveAttempts(active: LockHolders['active'], fact: TxnLockingNote): LockHolders['active'] {
+function trackActiveAttempts(active: LockHolders['active'], fact: Note): LockHolders['active'] {
   const { note, txn, site } = fact
   if (note === 'requests') return active.some((one) => one.txn === txn) ? active : [...active, { txn, site }]
   if (note === 'lostState') return active.filter((one) => one.site !== site)
@@ -88,12 +137,12 @@ const noConflictingLocks = defineInvariant<LockHolders>(
 )
 
 /** A read or write that happened. Its `mode` is that of the lock that it needs. */
-interface Access extends TxnLockRequest {
+interface Access extends LockRequest {
   readonly isCommitted: boolean
 }
 
 /** Updates the reads and writes in the order in which they happened. Those of aborted attempts are left out. */
-function trackAccesses(accesses: readonly Access[], fact: TxnLockingNote): readonly Access[] {
+function trackAccesses(accesses: readonly Access[], fact: Note): readonly Access[] {
   const { note, txn, key } = fact
   if (note === 'commits') return accesses.map((one) => (one.txn === txn ? { ...one, isCommitted: true } : one))
   if (isAbort(fact)) return accesses.filter((one) => one.txn !== txn)
@@ -118,9 +167,9 @@ const conflictSerializable = defineInvariant<readonly Access[]>(
         .slice(i + 1)
         .flatMap((then) => (areLocksInConflict(first, then) ? { from: first.txn, to: then.txn } : [])),
     )
-    const cycle = findTxnCycle(edges)
+    const cycle = findCycle(edges)
     if (!cycle) return [accesses]
-    const why = `After ${fact.txn} committed on ${fact.site}, the precedence graph has the cycle ${formatTxnCycle(cycle)}, so no serial order is conflict-equivalent to the schedule.`
+    const why = `After ${fact.txn} committed on ${fact.site}, the precedence graph has the cycle ${formatCycle(cycle)}, so no serial order is conflict-equivalent to the schedule.`
     return [accesses, violationAt(fact, why)]
   },
 )
@@ -143,7 +192,7 @@ const noDirtyReads = defineInvariant<readonly Access[]>(
 interface DeadlockHistory {
   readonly locks: ObservedLockTables
   /** The attempts that have been in a cycle at some moment. */
-  readonly deadlocked: readonly TxnAttemptName[]
+  readonly deadlocked: readonly AttemptName[]
 }
 
 const noPhantomDeadlocks = defineInvariant<DeadlockHistory>(
@@ -171,7 +220,7 @@ const noPhantomDeadlocks = defineInvariant<DeadlockHistory>(
   },
 )
 
-const oneVictimPerCycle = defineInvariant<Readonly<Record<string, TxnAttemptName>>>(
+const oneVictimPerCycle = defineInvariant<Readonly<Record<string, AttemptName>>>(
   {
     id: 'one-victim-per-cycle',
     title: 'All sites that detect a cycle choose the same victim',
@@ -198,7 +247,7 @@ const oldestIsNeverAborted = defineInvariant<ObservedLockTables>(
   (locks, fact) => {
     const { note, txn, key, site } = fact
     const isOldest =
-      (note === 'dies' || note === 'wounds') && !locks[site]?.some((one) => one.key === key && isOlderTxn(one.txn, txn))
+      (note === 'dies' || note === 'wounds') && !locks[site]?.some((one) => one.key === key && isOlder(one.txn, txn))
     const why = `${site} aborted ${txn}, although no older transaction held or needed ${key}.`
     return [updateObservedLockTables(locks, fact), isOldest && violationAt(fact, why)]
   },
@@ -211,11 +260,11 @@ interface UnfinishedTxns {
 
 function describeUnfinished({ locks, unfinished }: UnfinishedTxns): InvariantViolation | undefined {
   if (unfinished.length === 0) return undefined
-  const cycle = findTxnCycle(getGlobalWaitForEdges(locks))
+  const cycle = findCycle(getGlobalWaitForEdges(locks))
   const homes = cycle?.flatMap((txn) => unfinished.find(({ number }) => number === getTxnNumber(txn))?.home ?? [])
   if (cycle && homes?.length === cycle.length) {
     const nodes = [...new Set(homes)]
-    const why = `The wait-for graph has the cycle ${formatTxnCycle(cycle)}, which is a deadlock.`
+    const why = `The wait-for graph has the cycle ${formatCycle(cycle)}, which is a deadlock.`
     return { why, nodes, entries: cycle, ...(nodes.length === cycle.length && { isCycle: true }) }
   }
   const entries = unfinished.map(({ number }) => `T${number}`)
@@ -242,7 +291,7 @@ const everyTransactionEnds = defineInvariant<UnfinishedTxns>(
   },
 )
 
-export const txnLockingInvariants = [
+export const invariants = [
   noConflictingLocks,
   conflictSerializable,
   noDirtyReads,
@@ -252,13 +301,15 @@ export const txnLockingInvariants = [
   everyTransactionEnds,
 ]
 
+// Metrics
+
 const defineMetric = <State>(
   fields: Omit<Metric<State>, 'step'>,
-  reduce: (state: State, fact: TxnLockingNote) => State,
+  reduce: (state: State, fact: Note) => State,
 ): Metric<State> => ({
   ...fields,
   step: (state, { node, at }, _before, _after, _config, effects = []) =>
-    getTxnLockingNotes(effects, node, at).reduce(reduce, state),
+    getNotes(effects, node, at).reduce(reduce, state),
 })
 
 const countNotes = (id: string, title: string, name: string): Metric<number> =>
@@ -280,13 +331,13 @@ const longestDeadlock = defineMetric<{ locks: ObservedLockTables; since: Micros 
     const locks = updateObservedLockTables(state.locks, fact)
     if (locks === state.locks) return state
     const since = state.since ?? fact.at
-    const hasCycle = findTxnCycle(getGlobalWaitForEdges(locks)) !== undefined
+    const hasCycle = findCycle(getGlobalWaitForEdges(locks)) !== undefined
     return { locks, since: hasCycle ? since : null, longest: Math.max(state.longest, fact.at - since) }
   },
 )
 
 /** The time from the start of the latest successful probe until it returned to its initiator. */
-const probeRoundTrip = defineMetric<{ startedAt: Readonly<Record<TxnAttemptName, Micros>>; duration: Micros | null }>(
+const probeRoundTrip = defineMetric<{ startedAt: Readonly<Record<AttemptName, Micros>>; duration: Micros | null }>(
   {
     id: 'detectionMs',
     title: 'Time for a probe to return',
@@ -302,7 +353,7 @@ const probeRoundTrip = defineMetric<{ startedAt: Readonly<Record<TxnAttemptName,
   },
 )
 
-export const txnLockingMetrics = [
+export const metrics = [
   countNotes('commits', 'Committed transactions', 'commits'),
   countNotes('aborts', 'Aborts by deadlock handling', 'aborts'),
   longestDeadlock,

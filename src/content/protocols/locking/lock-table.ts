@@ -1,79 +1,79 @@
 /** Names one attempt of a transaction: `T2`, and `T2#2` after its first restart. The number is the timestamp. */
-export type TxnAttemptName = string
+export type AttemptName = string
 type LockMode = 'shared' | 'exclusive'
 
-export const getTxnNumber = (txn: TxnAttemptName): number => Number.parseInt(txn.slice(1), 10)
-export const isOlderTxn = (a: TxnAttemptName, b: TxnAttemptName): boolean => getTxnNumber(a) < getTxnNumber(b)
-export const getYoungestTxn = (txns: readonly TxnAttemptName[]): TxnAttemptName =>
-  txns.reduce((youngest, txn) => (isOlderTxn(youngest, txn) ? txn : youngest))
+export const getTxnNumber = (txn: AttemptName): number => Number.parseInt(txn.slice(1), 10)
+export const isOlder = (a: AttemptName, b: AttemptName): boolean => getTxnNumber(a) < getTxnNumber(b)
+export const getYoungest = (txns: readonly AttemptName[]): AttemptName =>
+  txns.reduce((youngest, txn) => (isOlder(youngest, txn) ? txn : youngest))
 
-export interface TxnLockRequest {
-  readonly txn: TxnAttemptName
+export interface LockRequest {
+  readonly txn: AttemptName
   readonly key: string
   readonly mode: LockMode
 }
 
-export interface LockTableEntry extends TxnLockRequest {
+export interface LockTableEntry extends LockRequest {
   readonly isHeld: boolean
   /** The blockers of a waiting request to which the site has already applied its deadlock handling. */
-  readonly handledBlockers: readonly TxnAttemptName[]
+  readonly handledBlockers: readonly AttemptName[]
 }
 
 /** The held locks and the waiting requests of one site. The requests for a key are in queue order. */
 export type LockTable = readonly LockTableEntry[]
 
-export const areLocksInConflict = (a: TxnLockRequest, b: TxnLockRequest): boolean =>
+export const areLocksInConflict = (a: LockRequest, b: LockRequest): boolean =>
   a.key === b.key && a.txn !== b.txn && (a.mode === 'exclusive' || b.mode === 'exclusive')
 
 /** Returns the transactions that hold a conflicting lock, or whose conflicting request is ahead in the queue. */
-export function getLockBlockers(table: LockTable, request: LockTableEntry): readonly TxnAttemptName[] {
+export function getBlockers(table: LockTable, request: LockTableEntry): readonly AttemptName[] {
   const position = table.indexOf(request)
   const blocking = table.filter((other, i) => (other.isHeld || i < position) && areLocksInConflict(request, other))
   return [...new Set(blocking.map(({ txn }) => txn))]
 }
 
-const isSameLock = (a: TxnLockRequest, b: TxnLockRequest): boolean => a.txn === b.txn && a.key === b.key
+const isSameLock = (a: LockRequest, b: LockRequest): boolean => a.txn === b.txn && a.key === b.key
 
 /** Adds a request to its key's queue. Upgrades go first, because the other requests wait for their shared locks. */
-export function withQueuedLockRequest(table: LockTable, { txn, key, mode }: TxnLockRequest): LockTable {
+export function withQueuedRequest(table: LockTable, { txn, key, mode }: LockRequest): LockTable {
   const entry = { txn, key, mode, isHeld: false, handledBlockers: [] }
-  const isHolder = (one: TxnLockRequest) => table.some((other) => other.isHeld && isSameLock(other, one))
+  const isHolder = (one: LockRequest) => table.some((other) => other.isHeld && isSameLock(other, one))
   if (!isHolder(entry)) return [...table, entry]
   return [...table.filter(isHolder), entry, ...table.filter((other) => !isHolder(other))]
 }
 
 /** Replaces the request, and the shared lock that it upgrades, with a held lock. */
-export const withGrantedLock = (table: LockTable, { txn, key, mode }: TxnLockRequest): LockTable => [
+export const withGrantedLock = (table: LockTable, { txn, key, mode }: LockRequest): LockTable => [
   ...table.filter((other) => !isSameLock(other, { txn, key, mode })),
   { txn, key, mode, isHeld: true, handledBlockers: [] },
 ]
 
-export const withoutWaitingLockRequest = (table: LockTable, txn: TxnAttemptName): LockTable =>
+export const withoutWaitingRequest = (table: LockTable, txn: AttemptName): LockTable =>
   table.filter((entry) => entry.isHeld || entry.txn !== txn)
 
 /** Removes a transaction's lock on `key`, or else all its locks and its waiting request. */
-export const withoutTxnLocks = (table: LockTable, txn: TxnAttemptName, key?: string): LockTable =>
+export const withoutLocks = (table: LockTable, txn: AttemptName, key?: string): LockTable =>
   table.filter((entry) => entry.txn !== txn || (key !== undefined && entry.key !== key))
 
 export interface WaitForEdge {
-  readonly from: TxnAttemptName
-  readonly to: TxnAttemptName
+  readonly from: AttemptName
+  readonly to: AttemptName
 }
 
 export const getWaitForEdges = (table: LockTable): readonly WaitForEdge[] =>
-  table.flatMap((entry) => (entry.isHeld ? [] : getLockBlockers(table, entry).map((to) => ({ from: entry.txn, to }))))
+  table.flatMap((entry) => (entry.isHeld ? [] : getBlockers(table, entry).map((to) => ({ from: entry.txn, to }))))
 
 export const hasWaitForEdge = (
   edges: readonly WaitForEdge[],
-  from: TxnAttemptName,
-  to: TxnAttemptName | undefined,
+  from: AttemptName,
+  to: AttemptName | undefined,
 ): boolean => edges.some((edge) => edge.from === from && edge.to === to)
 
 /** Returns the transactions of a shortest cycle that starts with `edge`, if there is one. */
 export function findCycleThroughEdge(
   edges: readonly WaitForEdge[],
   edge: WaitForEdge,
-): readonly TxnAttemptName[] | undefined {
+): readonly AttemptName[] | undefined {
   const paths = new Map([[edge.to, [edge.from]]])
   for (const [txn, path] of paths) {
     if (txn === edge.from) return path
@@ -82,7 +82,7 @@ export function findCycleThroughEdge(
   return undefined
 }
 
-export function findTxnCycle(edges: readonly WaitForEdge[]): readonly TxnAttemptName[] | undefined {
+export function findCycle(edges: readonly WaitForEdge[]): readonly AttemptName[] | undefined {
   for (const edge of edges) {
     const cycle = findCycleThroughEdge(edges, edge)
     if (cycle) return cycle
@@ -90,6 +90,6 @@ export function findTxnCycle(edges: readonly WaitForEdge[]): readonly TxnAttempt
   return undefined
 }
 
-export const formatTxnCycle = (cycle: readonly TxnAttemptName[]): string => [...cycle, cycle[0]].join(' → ')
+export const formatCycle = (cycle: readonly AttemptName[]): string => [...cycle, cycle[0]].join(' → ')
 export const formatWaitForEdges = (edges: readonly WaitForEdge[]): string =>
   edges.map(({ from, to }) => `${from}→${to}`).join(', ') || 'no edges'

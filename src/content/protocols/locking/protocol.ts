@@ -1,15 +1,68 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
+import type { NodeBootInfo, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
+import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { initTxnLockingSite, txnLockingSpec, type TxnLockingSiteState } from './definitions.ts'
-import { txnLockingInvariants, txnLockingMetrics } from './invariants.ts'
-import * as rules from './rules.ts'
-import { isTxnUnfinished } from './rules/step-builder.ts'
-import { validateTxnLockingSetup } from './parse-schedule-and-placement.ts'
-import { getTxnLockingVisuals, labelTxnLockingMessage, viewTxnLockingSite } from './view.ts'
+import { detector, edgeChasing, reportingSite, timeouts, waitDie, woundWait, type State } from './deadlock-handling.ts'
+import { invariants, metrics } from './invariants.ts'
+import { getBlockers } from './lock-table.ts'
+import { getPlacement, isUnfinished, noHandling, type Transaction } from './site.ts'
+import { formatLock, getDetectorSite, spec, validateSetup, type Config } from './spec.ts'
 
-const getTransactions = (node: NodeState) => (node.context as Partial<TxnLockingSiteState>).transactions ?? []
+const machines = [noHandling, timeouts, reportingSite, detector, edgeChasing, waitDie, woundWait]
+
+function select(boot: NodeBootInfo<Config>) {
+  const { algorithm } = boot.config
+  if (algorithm === 'central') return boot.self === getDetectorSite(getPlacement(boot)) ? detector : reportingSite
+  return {
+    none: noHandling,
+    timeout: timeouts,
+    'edge-chasing': edgeChasing,
+    'wait-die': waitDie,
+    'wound-wait': woundWait,
+  }[algorithm]
+}
+
+/** Describes the blocked transactions, or else all unfinished ones. */
+function describeTransactions(unfinished: readonly Transaction[]): string {
+  const blocked = unfinished.filter(({ status }) => status === 'blocked')
+  if (blocked.length > 0) return blocked.length > 1 ? `${blocked.length} blocked` : `T${blocked[0]?.number} blocked`
+  if (unfinished.length > 1) return `${unfinished.length} open`
+  return `T${unfinished[0]?.number} ${unfinished[0]?.status === 'restarting' ? 'aborted' : 'active'}`
+}
+
+function view({ context: site }: NodeState<State>): NodeRoleDisplay {
+  if (!site.hasStarted) return { kind: 'other', label: 'site' }
+  const unfinished = site.transactions.filter(isUnfinished)
+  return {
+    ...(site.kind === 'detector' ? { kind: 'leader', label: 'detector' } : { kind: 'other', label: 'site' }),
+    ...(unfinished.length > 0 && { detail: describeTransactions(unfinished) }),
+    ...(site.kind === 'timeout' && { timer: 'lockWait' }),
+  }
+}
+
+/** Shows the lock table: first the held locks, and then each waiting request with its edges of the wait-for graph. */
+function visuals({ context: { lockTable } }: NodeState<State>): readonly ProtocolVisual[] {
+  const held = lockTable
+    .filter(({ isHeld }) => isHeld)
+    .map((lock) => ({
+      text: formatLock(lock),
+      description: `${lock.txn} holds a lock on ${lock.key} in ${lock.mode} mode.`,
+    }))
+  const waiting = lockTable
+    .filter(({ isHeld }) => !isHeld)
+    .map((request) => {
+      const blockers = getBlockers(lockTable, request)
+      return {
+        text: `${formatLock(request)}→${blockers.length > 2 ? `${blockers.length} others` : blockers.join(',')}`,
+        state: 'open' as const,
+        description: `${request.txn} waits for ${blockers.join(', ')} to get the ${request.mode} lock on ${request.key}.`,
+      }
+    })
+  return [createCollectionRowVisual('locks', 'Lock table', [...held, ...waiting])]
+}
+
+const getTransactions = (node: NodeState) => (node.context as Partial<State>).transactions ?? []
 
 /** A few transactions on four keys. They start close together, so that they conflict. */
 const createWorkload: RandomWorkloadGenerator['createWorkload'] = ({ servers }, untilMs, rng) =>
@@ -23,121 +76,52 @@ const createWorkload: RandomWorkloadGenerator['createWorkload'] = ({ servers }, 
     return { atMs: integer('at', 0, Math.floor(untilMs / 4)), op: 'run', node: pick('home', servers), value }
   }).toSorted((a, b) => a.atMs - b.atMs)
 
-const onMessage = { actions: 'handleTxnLockingMessage' } as const
-const waitOnConflict = { guard: 'hasLockConflict', actions: 'waitForLock' } as const
-
 /** Strict two-phase locking on several sites, with five ways to handle deadlocks. */
-export const protocol = defineProtocol(txnLockingSpec, rules, {
-  id: 'locking',
-  version: 1,
-  title: 'Two-phase locking and distributed deadlock',
-  idLabels: {
-    messages: {
-      lock: 'LOCK',
-      granted: 'GRANTED',
-      wait: 'WAIT',
-      release: 'RELEASE',
-      abort: 'ABORT',
-      probe: 'PROBE',
-      edges: 'EDGES',
-      confirm: 'CONFIRM',
+export const protocol = defineProtocol(
+  spec,
+  { machines, select },
+  {
+    id: 'locking',
+    version: 1,
+    title: 'Two-phase locking and distributed deadlock',
+    idLabels: {
+      timers: { step: 'next step' },
+      states: { waitDie: 'wait-die', woundWait: 'wound-wait' },
     },
-    timers: { step: 'next step' },
-    states: { waitDie: 'wait-die', woundWait: 'wound-wait' },
+    operations: [
+      {
+        op: 'run',
+        label: 'Run transaction',
+        by: 'operator',
+        takes: ['value'],
+        exampleValue: 'r(x) w(y)',
+        template: 'run {value}',
+      },
+      {
+        op: 'abort',
+        label: 'Abort youngest transaction',
+        by: 'operator',
+        takes: [],
+        template: 'abort a transaction',
+        isOffered: (node) => getTransactions(node).some(isUnfinished),
+      },
+      {
+        op: 'probe',
+        label: 'Start probe',
+        by: 'operator',
+        takes: [],
+        only: { algorithm: ['edge-chasing'] },
+        isOffered: (node) => getTransactions(node).some(({ status }) => status === 'blocked'),
+      },
+    ],
+    validateSetup,
+    assumes: () => ({ tolerates: DELAY_ONLY_FAULTS, fifo: true, reliable: true }),
+    typicalCluster: () => ({ sizes: [3, 2, 4], clients: 0, createWorkload }),
+    invariants,
+    metrics,
+    view,
+    visuals,
+    laneLabels: { commits: 'commit {txn}', aborts: 'abort {txn}', clientAborts: 'abort {txn}', detects: 'cycle' },
+    replicates: false,
   },
-  operations: [
-    {
-      op: 'run',
-      label: 'Run transaction',
-      by: 'operator',
-      takes: ['value'],
-      exampleValue: 'r(x) w(y)',
-      template: 'run {value}',
-    },
-    {
-      op: 'abort',
-      label: 'Abort youngest transaction',
-      by: 'operator',
-      takes: [],
-      template: 'abort a transaction',
-      isOffered: (node) => getTransactions(node).some(isTxnUnfinished),
-    },
-    {
-      op: 'probe',
-      label: 'Start probe',
-      by: 'operator',
-      takes: [],
-      only: { algorithm: ['edge-chasing'] },
-      isOffered: (node) => getTransactions(node).some(({ status }) => status === 'blocked'),
-    },
-  ],
-  validateSetup: validateTxnLockingSetup,
-  assumes: () => ({ tolerates: DELAY_ONLY_FAULTS, fifo: true, reliable: true }),
-  typicalCluster: () => ({ sizes: [3, 2, 4], clients: 0, createWorkload }),
-  invariants: txnLockingInvariants,
-  metrics: txnLockingMetrics,
-  view: viewTxnLockingSite,
-  label: labelTxnLockingMessage,
-  visuals: getTxnLockingVisuals,
-  laneLabels: { commits: 'commit {txn}', aborts: 'abort {txn}', clientAborts: 'abort {txn}', detects: 'cycle' },
-  replicates: false,
-  start: initTxnLockingSite,
-  chart: {
-    initial: 'starting',
-    on: {
-      op: { actions: 'handleTxnLockingCommand' },
-      stepTimeout: { actions: 'issueTxnOperation' },
-      restartTimeout: { actions: 'restartAbortedTxn' },
-      lock: onMessage,
-      granted: onMessage,
-      wait: onMessage,
-      release: onMessage,
-      abort: onMessage,
-    },
-    always: { guard: 'hasMessageToSelf', actions: 'handleMessagesToSelf' },
-    // A site runs many transactions, so their states are in its data. The site's state decides how it treats a conflict.
-    states: {
-      starting: {
-        on: {
-          start: [
-            { guard: 'usesDeadlockTimeouts', target: 'timeouts', actions: 'planTxnSchedule' },
-            { guard: 'isCentralDeadlockDetector', target: 'centralDetection.collecting', actions: 'planTxnSchedule' },
-            { guard: 'usesCentralDeadlockDetector', target: 'centralDetection', actions: 'planTxnSchedule' },
-            { guard: 'usesEdgeChasing', target: 'edgeChasing', actions: 'planTxnSchedule' },
-            { guard: 'usesWaitDie', target: 'waitDie', actions: 'planTxnSchedule' },
-            { guard: 'usesWoundWait', target: 'woundWait', actions: 'planTxnSchedule' },
-            { target: 'noHandling', actions: 'planTxnSchedule' },
-          ],
-        },
-      },
-      noHandling: { always: waitOnConflict },
-      timeouts: { on: { lockWaitTimeout: { actions: 'abortOnLockTimeout' } }, always: waitOnConflict },
-      centralDetection: {
-        initial: 'reporting',
-        on: { edges: onMessage, confirm: onMessage },
-        always: [waitOnConflict, { guard: 'hasUnreportedWaitForEdges', actions: 'reportWaitForEdges' }],
-        states: {
-          reporting: {},
-          collecting: {
-            always: [
-              { guard: 'hasUnconfirmedDeadlock', target: 'confirming', actions: 'requestDeadlockConfirmation' },
-              { guard: 'hasWaitForCycle', actions: 'abortUnconfirmedVictim' },
-            ],
-          },
-          confirming: {
-            always: [
-              { guard: 'isSuspectedDeadlockGone', target: 'collecting', actions: 'dismissPhantomDeadlock' },
-              { guard: 'isDeadlockConfirmed', target: 'collecting', actions: 'abortConfirmedVictim' },
-            ],
-          },
-        },
-      },
-      edgeChasing: {
-        on: { probe: onMessage, probeTimeout: { actions: 'startDelayedDeadlockProbe' } },
-        always: waitOnConflict,
-      },
-      waitDie: { always: { guard: 'hasLockConflict', actions: 'waitOrDie' } },
-      woundWait: { always: { guard: 'hasLockConflict', actions: 'woundOrWait' } },
-    },
-  },
-})
+)
