@@ -53,7 +53,7 @@ export const sandbox: AlgorithmSandbox = {
       label: 'Read',
       // Prefers a locked account, which shows that the read has to wait.
       create(count, world) {
-        const locked = world.nodes.find(({ state }) => state.leaf.path === 'bank.inDoubt' && state.up === 'up')
+        const locked = world.nodes.find(({ state }) => state.leaf.path === 'inDoubt' && state.up === 'up')
         const bank = locked?.state.id ?? getBank(count, world)
         return [{ op: 'read', client: 'c2', key: bank, to: bank }]
       },

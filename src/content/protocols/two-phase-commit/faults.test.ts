@@ -4,7 +4,7 @@ import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import type { TwoPhaseCommitServer } from './definitions.ts'
+import type { State } from './two-phase.ts'
 
 const FAULTS_UNTIL_MS = 4000
 const BANKS = ['n2', 'n3', 'n4', 'n5']
@@ -41,7 +41,7 @@ defineFaultToleranceTests('transfers are atomic, money is conserved, and no bank
   ...options,
   assertRun(run) {
     const banks = run.world.nodes.filter(({ state }) => BANKS.includes(state.id))
-    const inDoubt = banks.filter(({ state }) => (state.context as TwoPhaseCommitServer).disk.prepared !== null)
+    const inDoubt = banks.filter(({ state }) => (state.context as State).disk.prepared !== null)
     expect([run.getMetric('total'), inDoubt]).toEqual([4000, []])
   },
   minAverages: { 'transfers committed': [10, (run) => run.getMetric('committed')] },

@@ -8,9 +8,12 @@ import {
 } from '../../../core/engine/chunked-list.ts'
 import { microsToMs, type Invariant, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+import { getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
 import { sum } from '../../../lib/lists.ts'
-import type { TwoPhaseCommitServer } from './definitions.ts'
-import { findAddedTxnRecords, findTxnRecord } from './txn-records.ts'
+import { omit } from '../../../lib/omit.ts'
+import { findAddedRecords, findRecord } from './disk.ts'
+import { onlyThreePhase, type On } from './spec.ts'
+import { getVoting, type State } from './two-phase.ts'
 
 /** A global view of one transfer, including outcomes that the servers have since lost. */
 interface TransferState {
@@ -28,11 +31,9 @@ interface TransferState {
 type Transfers = ChunkedList<TransferState>
 
 /** Updates the transfers after a server's step. Also returns those that changed. */
-function trackTransfers(
-  state: Transfers,
-  { disk: oldDisk, voting: oldVoting }: TwoPhaseCommitServer,
-  { self, disk, voting }: TwoPhaseCommitServer,
-) {
+function trackTransfers(state: Transfers, before: State, after: State) {
+  const { disk: oldDisk } = before
+  const { self, disk } = after
   let transfers = state
   const changed: TransferState[] = []
   /** Updates the latest transfer numbered `txn`. If `bankIn` is given, that field must include this server. */
@@ -46,12 +47,12 @@ function trackTransfers(
       return
     }
   }
-  for (const { txn } of findAddedTxnRecords(oldDisk.commits, disk.commits)) update(txn, () => ({ ackedBy: self }))
-  for (const { txn, committed } of findAddedTxnRecords(oldDisk.outcomes, disk.outcomes)) {
+  for (const { txn } of findAddedRecords(oldDisk.commits, disk.commits)) update(txn, () => ({ ackedBy: self }))
+  for (const { txn, committed } of findAddedRecords(oldDisk.outcomes, disk.outcomes)) {
     const outcome = committed ? 'committed' : 'aborted'
     update(txn, (transfer) => ({ [outcome]: [...transfer[outcome], self] }), 'banks')
   }
-  for (const { txn } of findAddedTxnRecords(disk.outcomes, oldDisk.outcomes)) {
+  for (const { txn } of findAddedRecords(disk.outcomes, oldDisk.outcomes)) {
     // A bank that still has its vote on disk will commit its part again.
     const isPrepared = disk.prepared?.txn === txn
     const forget = ({ committed, lost }: TransferState) => ({
@@ -60,7 +61,8 @@ function trackTransfers(
     })
     update(txn, forget, 'committed')
   }
-  if (voting && voting.txn !== oldVoting?.txn) {
+  const voting = getVoting(after)
+  if (voting && voting.txn !== getVoting(before)?.txn) {
     const banks = voting.legs.map(({ bank }) => bank)
     transfers = chunkedListPush(transfers, { txn: voting.txn, banks, committed: [], aborted: [], lost: [] })
   }
@@ -76,7 +78,7 @@ const atomicityInvariant = (
   title: string,
   getCommitter: (transfer: TransferState) => NodeId | undefined,
   verb: string,
-): Invariant<Transfers, TwoPhaseCommitServer> => ({
+): Invariant<Transfers, State> => ({
   id,
   title,
   start: emptyChunkedList,
@@ -101,7 +103,52 @@ const atomicityInvariant = (
   },
 })
 
-export const twoPhaseInvariants = [
+type TxnByBank = Readonly<Record<NodeId, number>>
+
+function withTxn(state: TxnByBank, bank: NodeId, txn: number | undefined): TxnByBank {
+  if (state[bank] === txn) return state
+  return txn === undefined ? omit(state, bank) : { ...state, [bank]: txn }
+}
+
+/** Its state is the uncertain banks. A bank that has crashed since its vote takes no part in the decision. */
+const noCommitWhileUncertain: Invariant<TxnByBank, State> = {
+  id: 'no-commit-while-uncertain',
+  title: 'Non-blocking rule: no node commits while a participant that has not crashed is uncertain',
+  only: onlyThreePhase,
+  isGuaranteed: (config) => !config['requireMajority'],
+  start: () => ({}),
+  step(uncertain, _event, before, { id, up, context }, _config, effects = []) {
+    const { prepared } = context.disk
+    const hasJustVoted = prepared?.txn !== before.context.disk.prepared?.txn
+    const isUncertain = up !== 'down' && !prepared?.state && (id in uncertain || (hasJustVoted && before.up !== 'down'))
+    const state = withTxn(uncertain, id, isUncertain ? prepared?.txn : undefined)
+    // A node that decides sends its decision in the same step.
+    for (const { message } of getMessagesSentInStep<On<'verdict'>['message']>({ effects }, 'verdict')) {
+      const bank = message.commit && Object.keys(state).find((other) => state[other] === message.txn)
+      if (!bank) continue
+      const why = `${id} committed T${message.txn} while ${bank} was uncertain.`
+      return { state, violation: { why, nodes: [id, bank], entries: [`T${message.txn}`] } }
+    }
+    return { state }
+  },
+}
+
+/** Its state is the running banks that have voted yes and not decided. */
+const participantsDecide: Invariant<TxnByBank, State> = {
+  id: 'participants-decide',
+  title: 'Termination: every running participant decides',
+  only: onlyThreePhase,
+  start: () => ({}),
+  step: (state, _event, _before, { id, up, context }) => ({
+    state: withTxn(state, id, up === 'down' ? undefined : context.disk.prepared?.txn),
+  }),
+  findWaiting(state) {
+    const [bank] = Object.keys(state)
+    return bank === undefined ? undefined : { why: `${bank} has not decided T${state[bank]}.`, nodes: [bank] }
+  },
+}
+
+export const invariants = [
   // Atomic commitment: no two banks end a transaction differently.
   atomicityInvariant(
     'all-or-nothing',
@@ -116,10 +163,12 @@ export const twoPhaseInvariants = [
     ({ ackedBy }) => ackedBy,
     'acknowledged',
   ),
+  noCommitWhileUncertain,
+  participantsDecide,
 ]
 
 /** The sum of all balances. It deviates temporarily while only one bank has applied a transfer. */
-const totalMoney: Metric<Readonly<Record<NodeId, number>>, TwoPhaseCommitServer> = {
+const totalMoney: Metric<Readonly<Record<NodeId, number>>, State> = {
   id: 'total',
   title: 'Total balance of all banks',
   unit: 'money',
@@ -137,7 +186,7 @@ interface LockTimes {
 }
 
 /** The longest time that an account was locked: from a yes vote until the decision arrived, or until now. */
-const longestBlockedMs: Metric<LockTimes, TwoPhaseCommitServer> = {
+const longestBlockedMs: Metric<LockTimes, State> = {
   id: 'blockedMs',
   title: 'Blocking time (longest account lock)',
   unit: 'ms',
@@ -154,23 +203,39 @@ const longestBlockedMs: Metric<LockTimes, TwoPhaseCommitServer> = {
     microsToMs(Object.values(since).reduce((max, from) => Math.max(max, at - from), longest)),
 }
 
-const outcomeMetric = (id: 'committed' | 'aborted', title: string): Metric<number, TwoPhaseCommitServer> =>
+const outcomeMetric = (id: 'committed' | 'aborted', title: string): Metric<number, State> =>
   counterMetric({
     id,
     title,
     unit: 'transactions',
     only: { algorithm: ['two-phase'] },
     step(count, _event, before, after) {
-      const txn = before.context.voting?.txn
-      const { disk, voting } = after.context
-      if (txn === undefined || txn === voting?.txn) return count
-      return (findTxnRecord(disk.commits, txn) ? 'committed' : 'aborted') === id ? count + 1 : count
+      const txn = getVoting(before.context)?.txn
+      if (txn === undefined || txn === getVoting(after.context)?.txn) return count
+      return (findRecord(after.context.disk.commits, txn) ? 'committed' : 'aborted') === id ? count + 1 : count
     },
   })
 
-export const twoPhaseMetrics = [
+/** Counts decisions at the banks, because the coordinator may never learn them. */
+const countDecisions = (id: string, title: string, isCommit: boolean): Metric<number, State> =>
+  counterMetric({
+    id,
+    title,
+    unit: 'decisions',
+    only: onlyThreePhase,
+    step(count, _event, before, after) {
+      const txn = before.context.disk.prepared?.txn
+      return txn !== undefined && findRecord(after.context.disk.outcomes, txn)?.committed === isCommit
+        ? count + 1
+        : count
+    },
+  })
+
+export const metrics = [
   totalMoney,
   longestBlockedMs,
   outcomeMetric('committed', 'Transfers committed'),
   outcomeMetric('aborted', 'Transfers aborted'),
+  countDecisions('banksCommitted', 'Commits at banks', true),
+  countDecisions('banksAborted', 'Aborts at banks that voted yes', false),
 ]

@@ -1,29 +1,130 @@
+import { chunkedListLast } from '../../../core/engine/chunked-list.ts'
+import type { NodeBootInfo, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
+import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
+import type {
+  CollectionItemStatus,
+  CollectionVisualItem,
+  ProtocolVisual,
+} from '../../../core/engine/protocol-visuals.ts'
 import type { SystemAssumptions } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import type { StateOf } from '../../../core/protocol-kit/node.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { twoPhaseInvariants, twoPhaseMetrics } from './invariants.ts'
-import * as reads from './balance-reads.ts'
-import * as twoPhase from './rules.ts'
-import { threePhaseCoordinatorChart, threePhaseParticipantChart } from './three-phase/chart.ts'
-import * as coordinator from './three-phase/coordinator-rules.ts'
-import { threePhaseInvariants, threePhaseMetrics } from './three-phase/invariants.ts'
-import * as participant from './three-phase/participant-rules.ts'
-import * as transferRequests from './transfer-requests.ts'
-import {
-  initTwoPhaseCommitServer,
-  getTwoPhaseStateToPersist,
-  twoPhaseCommitSpec,
-  type TwoPhaseConfig,
-} from './definitions.ts'
-import { labelTwoPhaseMessage, getTwoPhaseVisuals, viewTwoPhaseNode } from './view.ts'
+import { findRecord, getRecentRecords, getTxnsInCurrentBlock, MAX_SHOWN_TXNS, type Disk } from './disk.ts'
+import { invariants, metrics } from './invariants.ts'
+import { formatChange, spec, type Config } from './spec.ts'
+import { threePhaseCoordinator, threePhaseParticipant, type ThreePhaseCoordinatorState } from './three-phase.ts'
+import { coordinator, participant, type Coordinator, type State } from './two-phase.ts'
 
-const rules = { ...twoPhase, ...transferRequests, ...reads, ...coordinator, ...participant }
+const machines = [coordinator, participant, threePhaseCoordinator, threePhaseParticipant]
+
+function select({ self, members: [first = self], config }: NodeBootInfo<Config>) {
+  if (config.algorithm === 'two-phase') return self === first ? coordinator : participant
+  return self === first ? threePhaseCoordinator : threePhaseParticipant
+}
+
+function view({ leaf, context: server }: NodeState<State>): NodeRoleDisplay {
+  if (leaf.path === 'booting') return { kind: 'other', label: 'booting' }
+  if (server.kind === 'coordinator') return viewCoordinator(leaf.path, server)
+  if (leaf.machine.id === threePhaseParticipant.id) return viewThreePhaseParticipant(leaf.path, server.disk)
+  const { prepared, balance } = server.disk
+  if (!prepared) return { kind: 'follower', label: `balance ${balance}` }
+  return { kind: 'candidate', label: `LOCKED by T${prepared.txn}`, detail: 'voted yes' }
+}
+
+function viewCoordinator(path: string, server: StateOf<Coordinator>): NodeRoleDisplay {
+  const shared = { kind: 'leader', label: 'COORDINATOR' } as const
+  const { voting } = server
+  if (!voting) return shared
+  if (path === 'asking') return { ...shared, detail: 'asking', timer: 'doubt' }
+  if (path === 'voting')
+    return { ...shared, detail: `preparing T${voting.txn}`, timer: 'votes', badge: `${voting.yesVoters.length} yes` }
+  const { responders } = server as ThreePhaseCoordinatorState
+  return { ...shared, detail: 'pre-commit', timer: 'votes', badge: `${responders.length} ACK` }
+}
+
+function viewThreePhaseParticipant(path: string, { prepared, outcomes, balance }: Disk): NodeRoleDisplay {
+  if (!prepared) {
+    const last = chunkedListLast(outcomes)
+    const outcome = last?.committed ? 'committed' : 'aborted'
+    return { kind: 'follower', label: last ? outcome : 'participant', detail: `balance ${balance}` }
+  }
+  const label = prepared.state ?? 'uncertain'
+  if (path.includes('newCoordinator')) return { kind: 'candidate', label, badge: 'takes over', timer: 'votes' }
+  const detail = path === 'recovering' ? 'recovering' : `locked by T${prepared.txn}`
+  return { kind: 'candidate', label, detail, timer: 'doubt' }
+}
+
+/** Draws a server's transactions and, for a bank, its balance and its countdown while it awaits a decision. */
+function visuals({ context: server, leaf }: NodeState<State>): readonly ProtocolVisual[] {
+  if (server.kind === 'coordinator')
+    return [createCollectionRowVisual('transactions', 'Transactions', getCoordinatorItems(server))]
+  const hasCountdown = server.disk.prepared && (leaf.path === 'inDoubt' || leaf.path === 'booting')
+  return [
+    createCollectionRowVisual('transactions', 'Transactions', getParticipantItems(server)),
+    ...getAccountVisuals(server),
+    ...(hasCountdown ? [IN_DOUBT_COUNTDOWN] : []),
+  ]
+}
+
+/** Returns an item for each recent transaction that the coordinator knows. After a crash, it knows only committed ones. */
+function getCoordinatorItems({ disk, voting }: StateOf<Coordinator>): readonly CollectionVisualItem[] {
+  const known = [
+    ...getRecentRecords(disk.commits).map(({ txn }) => txn),
+    ...getTxnsInCurrentBlock(disk.lastTxn),
+    ...(voting ? [voting.txn] : []),
+  ]
+  return [...new Set(known)]
+    .toSorted((a, b) => a - b)
+    .slice(-MAX_SHOWN_TXNS)
+    .map((txn) => {
+      const state = findRecord(disk.commits, txn) ? 'sure' : voting?.txn === txn ? 'open' : 'out'
+      return toTxnItem(txn, `transaction ${txn}`, state, `Transaction ${txn}`)
+    })
+}
+
+/** Returns one item per recent transaction at this bank: finished, or prepared and in doubt. */
+function getParticipantItems({ disk: { outcomes, prepared } }: State): readonly CollectionVisualItem[] {
+  const ended = getRecentRecords(outcomes).map(({ txn, change, committed }) =>
+    toLegItem(txn, change, committed ? 'sure' : 'out'),
+  )
+  const open = prepared ? [toLegItem(prepared.txn, prepared.change, 'doubt')] : []
+  return [...ended, ...open].toSorted((a, b) => Number(a.at) - Number(b.at))
+}
+
+const toLegItem = (txn: number, change: number, state: CollectionItemStatus): CollectionVisualItem =>
+  toTxnItem(txn, formatChange(change), state, `Transaction ${txn}, ${formatChange(change)}`)
+
+function toTxnItem(at: number, text: string, state: CollectionItemStatus, subject: string): CollectionVisualItem {
+  const outcome = state === 'sure' ? 'committed' : state === 'out' ? 'aborted' : 'undecided'
+  return { at, text, state, description: `${subject}: ${outcome}.` }
+}
+
+/** The timer does not end the blocking, unless a bank may abort on its own. */
+const IN_DOUBT_COUNTDOWN: ProtocolVisual = {
+  is: 'dial',
+  key: 'doubt',
+  timer: 'doubt',
+  text: 'asks for decision in {time}',
+  withoutRule: { id: 'yes-is-binding', text: 'timeout in {time}' },
+}
+
+function getAccountVisuals({ disk: { balance, prepared } }: State): readonly ProtocolVisual[] {
+  const text = String(balance)
+  const lockStatus = prepared ? `locked by transaction ${prepared.txn}` : 'not locked'
+  const state = prepared ? 'doubt' : 'plain'
+  return [
+    createCollectionRowVisual('account', 'Accounts', [
+      { at: 'balance', text, state, description: `${text}, ${lockStatus}.` },
+    ]),
+  ]
+}
 
 /**
  * Without majority termination, three-phase commit needs a synchronous system. A round trip must fit in the vote
  * timeout. The in-doubt timeout must also cover how far the participants' timers can be apart.
  */
-function getAssumptions(config: TwoPhaseConfig, servers: number): SystemAssumptions | undefined {
+function getAssumptions(config: Config, servers: number): SystemAssumptions | undefined {
   const { algorithm, requireMajority, voteTimeoutMs, inDoubtMs } = config
   if (algorithm === 'two-phase') return undefined
   if (requireMajority) return { tolerates: DEFAULT_TOLERATED_FAULTS }
@@ -36,136 +137,50 @@ function getAssumptions(config: TwoPhaseConfig, servers: number): SystemAssumpti
  * "Transaction Management in the R* Distributed Database Management System", 1986). The first server is the
  * coordinator, and the others are banks. The setting `algorithm` selects three-phase commit instead (Skeen 1981).
  */
-export const protocol = defineProtocol(twoPhaseCommitSpec, rules, {
-  id: 'two-phase-commit',
-  version: 3,
-  title: 'Two-phase commit',
-  idLabels: {
-    messages: {
-      prepare: 'Prepare',
-      vote: 'Vote',
-      verdict: 'Decision',
-      done: 'Ack',
-      inquiry: 'Decision request',
-      preCommit: 'PRE-COMMIT',
-      preAbort: 'PRE-ABORT',
-      ack: 'ACK (phase 2)',
-      stateRequest: 'State request',
-      stateReport: 'State',
+export const protocol = defineProtocol(
+  spec,
+  { machines, select },
+  {
+    id: 'two-phase-commit',
+    version: 3,
+    title: 'Two-phase commit',
+    idLabels: {
+      timers: { votes: 'vote', doubt: 'in-doubt' },
+      states: {
+        threePhaseCoordinator: 'coordinator',
+        threePhaseParticipant: 'participant',
+        preCommitted: 'pre-committed',
+        preAborted: 'pre-aborted',
+        awaitingAcks: 'awaiting ACKs',
+      },
     },
-    timers: { votes: 'vote', doubt: 'in-doubt' },
-    states: {
-      bank: 'participant',
-      threePhaseCoordinator: 'coordinator',
-      threePhaseBank: 'participant',
-      preCommitted: 'pre-committed',
-      preAborted: 'pre-aborted',
-      awaitingAcks: 'awaiting ACKs',
-    },
+    leaderTitle: null,
+    operations: [
+      {
+        op: 'transfer',
+        label: 'Transfer',
+        by: 'client',
+        takes: ['key', 'value'],
+        template: 'transfer {value}',
+        serverArgument: { in: 'pair', label: 'From → to', except: 'first' },
+      },
+      {
+        op: 'read',
+        label: 'Read the balance at',
+        by: 'client',
+        takes: ['key'],
+        changes: false,
+        template: 'read the balance at {key}',
+        serverArgument: { in: 'key', label: 'Bank', except: 'first' },
+      },
+    ],
+    assumes: getAssumptions,
+    invariants,
+    metrics,
+    optionalChecks: [{ check: 'falls-silent' }],
+    view,
+    visuals,
+    // Each account exists at exactly one bank.
+    replicates: false,
   },
-  leaderTitle: null,
-  operations: [
-    {
-      op: 'transfer',
-      label: 'Transfer',
-      by: 'client',
-      takes: ['key', 'value'],
-      template: 'transfer {value}',
-      serverArgument: { in: 'pair', label: 'From → to', except: 'first' },
-    },
-    {
-      op: 'read',
-      label: 'Read the balance at',
-      by: 'client',
-      takes: ['key'],
-      changes: false,
-      template: 'read the balance at {key}',
-      serverArgument: { in: 'key', label: 'Bank', except: 'first' },
-    },
-  ],
-  assumes: getAssumptions,
-  invariants: [...twoPhaseInvariants, ...threePhaseInvariants],
-  metrics: [...twoPhaseMetrics, ...threePhaseMetrics],
-  optionalChecks: [{ check: 'falls-silent' }],
-  view: viewTwoPhaseNode,
-  label: labelTwoPhaseMessage,
-  visuals: getTwoPhaseVisuals,
-  // Each account exists at exactly one bank.
-  replicates: false,
-  start: initTwoPhaseCommitServer,
-  persistent: getTwoPhaseStateToPersist,
-  chart: {
-    initial: 'booting',
-    states: {
-      booting: {
-        on: {
-          start: [
-            {
-              guard: 'hasPreCommitRecord',
-              target: 'threePhaseCoordinator.asking',
-              actions: 'recoverPreCommitCoordinator',
-            },
-            { guard: 'isThreePhaseCoordinator', target: 'threePhaseCoordinator', actions: 'recoverCoordinator' },
-            { guard: 'canRejoinUndecidedTxn', target: 'threePhaseBank.undecided', actions: 'rejoinUndecidedTxn' },
-            { guard: 'mustAskForDecision', target: 'threePhaseBank.recovering', actions: 'recoverInDoubtParticipant' },
-            { guard: 'usesThreePhaseCommit', target: 'threePhaseBank' },
-            { guard: 'isTxnCoordinator', target: 'coordinator', actions: 'recoverCoordinator' },
-            { guard: 'isInDoubt', target: 'bank.inDoubt', actions: 'recoverInDoubtParticipant' },
-            { target: 'bank' },
-          ],
-        },
-      },
-      coordinator: {
-        initial: 'idle',
-        on: {
-          request: { actions: 'handleBankTransferRequest' },
-          done: { actions: 'recordCommitAck' },
-          inquiry: { actions: 'answerOutcomeInquiry' },
-          resendTimeout: { actions: 'resendUnackedCommits' },
-        },
-        states: {
-          idle: { always: { guard: 'hasQueuedBankTransfer', target: 'voting', actions: 'startCommitVoting' } },
-          voting: {
-            on: {
-              vote: [
-                { guard: 'isNoVote', target: 'idle', actions: 'abortOnNoVote' },
-                { guard: 'isLastYesVote', target: 'idle', actions: 'decideCommit' },
-                { guard: 'isVoteForCurrentTxn', actions: 'recordYesVote' },
-              ],
-              votesTimeout: { target: 'idle', actions: 'abortOnVoteTimeout' },
-            },
-          },
-        },
-      },
-      threePhaseCoordinator: threePhaseCoordinatorChart,
-      threePhaseBank: threePhaseParticipantChart,
-      bank: {
-        initial: 'free',
-        on: { inquiry: { actions: 'answerPeerOutcomeInquiry' } },
-        states: {
-          free: {
-            on: {
-              prepare: [{ guard: 'canVoteYes', target: 'inDoubt', actions: 'voteYes' }, { actions: 'voteNo' }],
-              verdict: { actions: 'handleLateTxnDecision' },
-              request: { actions: 'serveBalanceRead' },
-            },
-          },
-          inDoubt: {
-            on: {
-              prepare: { actions: 'voteNo' },
-              verdict: [
-                { guard: 'isForPreparedTxn', target: 'free', actions: 'applyGlobalDecision' },
-                { actions: 'handleLateTxnDecision' },
-              ],
-              doubtTimeout: [
-                { guard: 'canAbortUnilaterally', target: 'free', actions: 'abortUnilaterally' },
-                { actions: 'handleInDoubtTimeout' },
-              ],
-              request: { actions: 'blockReadUntilDecision' },
-            },
-          },
-        },
-      },
-    },
-  },
-})
+)

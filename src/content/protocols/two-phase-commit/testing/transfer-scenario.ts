@@ -4,7 +4,7 @@ import type { Scenario, WorkloadOpSpec } from '../../../../core/engine/scenario-
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
-import type { TwoPhaseCommitServer } from '../definitions.ts'
+import type { State } from '../two-phase.ts'
 
 /** Builds a workload entry in which c1 asks the coordinator to transfer `value`, by default from n2 to n3. */
 export function bankTransferAt(atMs: number, value: Value, fields: Partial<WorkloadOpSpec> = {}): WorkloadOpSpec {
@@ -25,7 +25,7 @@ export function bankTransferScenario(overrides: Partial<Scenario> = {}): Scenari
 export const runTwoPhaseTransferTest = (overrides?: Partial<Scenario>): TransferRun =>
   new TransferRun(runTestScenario(bankTransferScenario(overrides), protocol).timeline)
 
-class TransferRun extends TestRun<TwoPhaseCommitServer> {
+class TransferRun extends TestRun<State> {
   /** Returns the balances of n2 and n3. */
   balances(ms?: number): readonly number[] {
     return ['n2', 'n3'].map((id) => this.server(id, ms).disk.balance)
@@ -35,7 +35,7 @@ class TransferRun extends TestRun<TwoPhaseCommitServer> {
   state(id: string, ms?: number): string {
     const { leaf } = this.node(id, ms).state
     const { prepared } = this.server(id, ms).disk
-    return leaf.path.replace('bank.', '') + (prepared ? ` T${prepared.txn}` : '')
+    return leaf.path + (prepared ? ` T${prepared.txn}` : '')
   }
 
   override outcomes(): readonly string[] {

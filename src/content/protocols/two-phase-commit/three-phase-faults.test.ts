@@ -1,9 +1,9 @@
-import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { KeyedRng } from '../../../../core/engine/keyed-rng.ts'
-import { defineFaultToleranceTests, type FaultTestRun } from '../../testing/fault-tolerance-suite.ts'
-import type { RandomScenarioOverrides } from '../../testing/random-faults.ts'
-import { protocol } from '../protocol.ts'
-import { getTestBankIds } from '../testing/three-phase-scenario.ts'
+import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import { defineFaultToleranceTests, type FaultTestRun } from '../testing/fault-tolerance-suite.ts'
+import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
+import { protocol } from './protocol.ts'
+import { getTestBankIds } from './testing/three-phase-scenario.ts'
 
 /** Three short transfers among all banks, so that most faults hit one. */
 const threePhaseOverrides = ({ pick }: KeyedRng, requireMajority: boolean): RandomScenarioOverrides => {
