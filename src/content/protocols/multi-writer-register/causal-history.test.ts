@@ -1,15 +1,16 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
-  formatCausalHistory,
+  addDotToCausalHistory,
   causalHistoryContainsDot,
-  isVersionVectorAtMost,
   emptyCausalHistory,
+  formatCausalHistory,
+  isVersionVectorAtMost,
   mergeCausalHistories,
   toVersionVector,
-  addDotToCausalHistory,
-} from './causal-history.ts'
-import type { CausalDot, DottedVersionVector } from './causal-history.ts'
+  type CausalDot,
+  type DottedVersionVector,
+} from './versions.ts'
 
 const dot = fc.record({ by: fc.constantFrom('A', 'B'), n: fc.integer({ min: 1, max: 6 }) })
 const dots = fc.array(dot, { maxLength: 10 })

@@ -4,10 +4,8 @@ import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { defineFaultToleranceTests, type FaultTestRun } from '../testing/fault-tolerance-suite.ts'
-import { emptyCausalHistory, mergeCausalHistories } from './causal-history.ts'
-import { protocol } from './protocol.ts'
-import type { RegisterServerState } from './definitions.ts'
-import { getWriteCausalHistory } from './versions.ts'
+import { protocol, type State } from './protocol.ts'
+import { emptyCausalHistory, getWriteCausalHistory, mergeCausalHistories } from './versions.ts'
 
 const FAULTS_UNTIL_MS = 3000
 
@@ -52,9 +50,7 @@ const withQuietEnd = (knobs: Readonly<Record<string, unknown>>) => (rng: KeyedRn
 }
 
 const storesOf = ({ world }: FaultTestRun) =>
-  world.nodes
-    .filter(({ client }) => !client)
-    .map(({ state }) => (state.context as RegisterServerState).disk.store['x'] ?? [])
+  world.nodes.filter(({ client }) => !client).map(({ state }) => (state.context as State).disk.store['x'] ?? [])
 
 defineFaultToleranceTests('the invariants hold under all tolerated faults', { protocol, overrides })
 

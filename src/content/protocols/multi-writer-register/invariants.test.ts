@@ -1,14 +1,12 @@
 import { expect, test } from 'vitest'
 import type { HandledNodeEvent, Invariant, NodeState } from '../../../core/engine/protocol.ts'
-import { emptyCausalHistory } from './causal-history.ts'
-import { multiWriterInvariants } from './invariants.ts'
-import type { RegisterServerState } from './definitions.ts'
-import { wallClockTimestamp } from './timestamps.ts'
-import type { RegisterVersion } from './versions.ts'
+import { invariants } from './invariants.ts'
+import type { State } from './protocol.ts'
+import { emptyCausalHistory, wallClockTimestamp, type Version } from './versions.ts'
 
 // These tests build invalid states by hand, because a correct merge never produces them.
 
-const server = (...x: readonly RegisterVersion[]): NodeState<RegisterServerState> => {
+const server = (...x: readonly Version[]): NodeState<State> => {
   const disk = { store: { x }, lastTimestamp: null, sequence: 0 }
   return {
     id: 'n1',
@@ -21,11 +19,11 @@ const server = (...x: readonly RegisterVersion[]): NodeState<RegisterServerState
 
 function violationOf(id: string, order: string, before: NodeState, after: NodeState): string | undefined {
   const event: HandledNodeEvent = { at: 0, mono: 0, wall: 0, step: 1, node: 'n1', type: 'replicate', traceId: 1 }
-  const invariant = multiWriterInvariants.find((candidate) => candidate.id === id) as Invariant<null> | undefined
+  const invariant = invariants.find((candidate) => candidate.id === id) as Invariant<null> | undefined
   return invariant?.step(null, event, before, after, { order, rules: {} }).violation?.why
 }
 
-const old: RegisterVersion = {
+const old: Version = {
   op: 'a',
   value: 'old',
   stamp: wallClockTimestamp(1000),
@@ -33,8 +31,8 @@ const old: RegisterVersion = {
   lot: 0,
   seen: emptyCausalHistory,
 }
-const newer: RegisterVersion = { ...old, op: 'b', value: 'new', stamp: wallClockTimestamp(2000) }
-const descendant: RegisterVersion = { ...newer, value: 'both', seen: { vector: { n1: 1 }, dots: [] } }
+const newer: Version = { ...old, op: 'b', value: 'new', stamp: wallClockTimestamp(2000) }
+const descendant: Version = { ...newer, value: 'both', seen: { vector: { n1: 1 }, dots: [] } }
 
 test('reports siblings when versions are ordered by timestamp', () => {
   expect(violationOf('siblings-are-concurrent', 'server clock', server(old), server(old, newer))).toBe(

@@ -1,22 +1,19 @@
 import type { HandledNodeEvent, Invariant, Metric, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
-import { toVersionVector } from './causal-history.ts'
-import type { RegisterClientState } from './causal-context-client.ts'
-import { compareWriteTimestamps, formatWriteTimestamp, type WriteTimestamp } from './timestamps.ts'
-import { DEFAULT_REGISTER_KEY, usesLogicalClock } from './definitions.ts'
-import type { RegisterConfig, RegisterDisk, RegisterMessage, RegisterServerState } from './definitions.ts'
+import { DEFAULT_KEY, usesLogicalClock } from './spec.ts'
+import type { ClientMemory, Config, Disk, Message, PendingWrite } from './spec.ts'
 import {
-  versionDescendsFrom,
-  isSameRegisterVersion,
+  compareTimestamps,
+  formatTimestamp,
+  formatValue,
   formatVersionClock,
-  getWriteCausalHistory,
   getHighestVersionTimestamp,
-  formatRegisterValue,
 } from './versions.ts'
-import type { RegisterVersion } from './versions.ts'
+import { getWriteCausalHistory, isSameVersion, toVersionVector, versionDescendsFrom } from './versions.ts'
+import type { Timestamp, Version } from './versions.ts'
 
-type Server = NodeState<RegisterServerState>
+type Server = NodeState<{ readonly disk: Disk; readonly pendingWrites: readonly PendingWrite[] }>
 
 const isServer = (node: NodeState): node is Server => node.role === 'server'
 
@@ -24,14 +21,14 @@ const isServer = (node: NodeState): node is Server => node.role === 'server'
 const serverInvariant = (
   id: string,
   title: string,
-  check: (event: HandledNodeEvent, before: Server, after: Server, config: RegisterConfig) => string | undefined,
+  check: (event: HandledNodeEvent, before: Server, after: Server, config: Config) => string | undefined,
 ): Invariant<null> => ({
   id,
   title,
   start: () => null,
   step(state, event, before, after, config) {
     if (!isServer(before) || !isServer(after) || before.context === after.context) return { state }
-    const why = check(event, before, after, config as unknown as RegisterConfig)
+    const why = check(event, before, after, config as unknown as Config)
     return why === undefined ? { state } : { state, violation: { why, nodes: [after.id] } }
   },
 })
@@ -44,18 +41,16 @@ function changedKeys(before: Server, after: Server) {
     .filter(({ oldVersions, newVersions }) => oldVersions !== newVersions)
 }
 
-const formatVersion = (key: string, version: RegisterVersion): string =>
-  `${key} = ${formatRegisterValue(version.value)} (${formatVersionClock(version)})`
+const formatVersion = (key: string, version: Version): string =>
+  `${key} = ${formatValue(version.value)} (${formatVersionClock(version)})`
 
 const onlyNewerReplaces = serverInvariant(
   'only-newer-replaces',
   'Monotonic versions: a server never reverts to an older timestamp',
   ({ type }, before, after, config) => {
-    const isCovered = (old: RegisterVersion, by: RegisterVersion): boolean =>
-      isSameRegisterVersion(old, by) ||
-      (config.order === 'version vector'
-        ? versionDescendsFrom(by, old)
-        : compareWriteTimestamps(by.stamp, old.stamp) >= 0)
+    const isCovered = (old: Version, by: Version): boolean =>
+      isSameVersion(old, by) ||
+      (config.order === 'version vector' ? versionDescendsFrom(by, old) : compareTimestamps(by.stamp, old.stamp) >= 0)
     for (const { key, oldVersions, newVersions } of changedKeys(before, after)) {
       const dropped = oldVersions.find((old) => !newVersions.some((version) => isCovered(old, version)))
       if (!dropped) continue
@@ -87,16 +82,16 @@ const siblingsAreConcurrent = serverInvariant(
   },
 )
 
-const getAssignedTimestamp = ({ type }: HandledNodeEvent, before: Server, after: Server): WriteTimestamp | undefined =>
+const getAssignedTimestamp = ({ type }: HandledNodeEvent, before: Server, after: Server): Timestamp | undefined =>
   (type === 'request' || type === 'tell') && after.context.disk.lastTimestamp !== before.context.disk.lastTimestamp
     ? (after.context.disk.lastTimestamp ?? undefined)
     : undefined
 
 function keyOf({ message }: HandledNodeEvent, { context }: Server): string {
-  const received = message as RegisterMessage | undefined
-  if (received?.type === 'request') return received.key ?? DEFAULT_REGISTER_KEY
+  const received = message as Message | undefined
+  if (received?.type === 'request') return received.key ?? DEFAULT_KEY
   const pending = context.pendingWrites.find(({ request }) => received?.type === 'tell' && request.id === received.id)
-  return pending?.request.key ?? DEFAULT_REGISTER_KEY
+  return pending?.request.key ?? DEFAULT_KEY
 }
 
 /** The Clock Condition (Lamport 1978): if a happened before b, then C(a) < C(b). */
@@ -107,19 +102,17 @@ const clockCondition = serverInvariant(
     const stamp = usesLogicalClock(config) ? getAssignedTimestamp(event, before, after) : undefined
     if (!stamp) return undefined
     const key = keyOf(event, before)
-    const notEarlier = (before.context.disk.store[key] ?? []).find(
-      (held) => compareWriteTimestamps(held.stamp, stamp) >= 0,
-    )
+    const notEarlier = (before.context.disk.store[key] ?? []).find((held) => compareTimestamps(held.stamp, stamp) >= 0)
     if (!notEarlier) return undefined
-    return `${after.id} had stored ${formatVersion(key, notEarlier)} but gave a later write the timestamp ${formatWriteTimestamp(stamp)}.`
+    return `${after.id} had stored ${formatVersion(key, notEarlier)} but gave a later write the timestamp ${formatTimestamp(stamp)}.`
   },
 )
 
-const clientMemory = ({ context }: NodeState) => (context as DefaultClientState).memory as RegisterClientState
-const lastClientTimestamp = (client: NodeState): WriteTimestamp | null => clientMemory(client).lastTimestamp
+const clientMemory = ({ context }: NodeState) => (context as DefaultClientState).memory as ClientMemory
+const lastClientTimestamp = (client: NodeState): Timestamp | null => clientMemory(client).lastTimestamp
 
 /** Checks that the timestamps that each node assigns always increase, even across a disk loss. */
-const timestampsIncrease: Invariant<Readonly<Record<NodeId, WriteTimestamp>>> = {
+const timestampsIncrease: Invariant<Readonly<Record<NodeId, Timestamp>>> = {
   id: 'stamps-rise',
   title: 'Monotonic timestamps: each node’s timestamps always increase',
   start: () => ({}),
@@ -131,9 +124,9 @@ const timestampsIncrease: Invariant<Readonly<Record<NodeId, WriteTimestamp>>> = 
     const [previous, current] = isByClient
       ? [lastClientTimestamp(before), lastClientTimestamp(after)]
       : [lastByNode[after.id], assigned]
-    if (!previous || !current || previous.kind !== current.kind || compareWriteTimestamps(current, previous) > 0)
+    if (!previous || !current || previous.kind !== current.kind || compareTimestamps(current, previous) > 0)
       return { state }
-    const why = `${after.id} issued timestamp ${formatWriteTimestamp(current)} after it had already issued ${formatWriteTimestamp(previous)}.`
+    const why = `${after.id} issued timestamp ${formatTimestamp(current)} after it had already issued ${formatTimestamp(previous)}.`
     return { state, violation: { why, nodes: [after.id] } }
   },
 }
@@ -142,28 +135,23 @@ const logicalClockCondition = conditionalInvariant(
   clockCondition,
   () => 'No write has received a timestamp from a logical clock.',
   (_state, event, before, after, config) =>
-    usesLogicalClock(config as unknown as RegisterConfig) &&
+    usesLogicalClock(config as unknown as Config) &&
     isServer(before) &&
     isServer(after) &&
     getAssignedTimestamp(event, before, after) !== undefined,
 )
 
-export const multiWriterInvariants = [
-  onlyNewerReplaces,
-  siblingsAreConcurrent,
-  logicalClockCondition,
-  timestampsIncrease,
-]
+export const invariants = [onlyNewerReplaces, siblingsAreConcurrent, logicalClockCondition, timestampsIncrease]
 
 interface AckedWrite {
   readonly op: string
-  readonly stamp: WriteTimestamp
+  readonly stamp: Timestamp
 }
 
 /** The last two acknowledged writes of each key, and the store of each server. */
 interface WriteLog {
   readonly acked: Readonly<Record<string, readonly AckedWrite[]>>
-  readonly stores: Readonly<Record<NodeId, RegisterDisk['store']>>
+  readonly stores: Readonly<Record<NodeId, Disk['store']>>
 }
 
 function recordStep(log: WriteLog, event: HandledNodeEvent, before: NodeState, after: NodeState): WriteLog {
@@ -172,11 +160,11 @@ function recordStep(log: WriteLog, event: HandledNodeEvent, before: NodeState, a
     return log.stores[after.id] === store ? log : { ...log, stores: { ...log.stores, [after.id]: store } }
   }
   const op = (before.context as DefaultClientState).pending?.op
-  const message = event.message as RegisterMessage | undefined
+  const message = event.message as Message | undefined
   const response = message?.type === 'response' ? message : undefined
   const stamp = response?.seen?.stamp
   if (op?.op !== 'write' || op.id !== response?.id || !stamp) return log
-  const { key = DEFAULT_REGISTER_KEY } = op
+  const { key = DEFAULT_KEY } = op
   const acked = [...(log.acked[key] ?? []), { op: op.id, stamp }].slice(-2)
   return { ...log, acked: { ...log.acked, [key]: acked } }
 }
@@ -185,7 +173,7 @@ interface WritePair {
   readonly key: string
   readonly first: AckedWrite
   readonly last: AckedWrite
-  readonly versionsByServer: readonly (readonly RegisterVersion[])[]
+  readonly versionsByServer: readonly (readonly Version[])[]
 }
 
 const getWritePairs = ({ acked, stores }: WriteLog): readonly WritePair[] =>
@@ -195,8 +183,7 @@ const getWritePairs = ({ acked, stores }: WriteLog): readonly WritePair[] =>
       : [],
   )
 
-const hasLastWrite = ({ last }: WritePair, held: readonly RegisterVersion[]): boolean =>
-  held.some(({ op }) => op === last.op)
+const hasLastWrite = ({ last }: WritePair, held: readonly Version[]): boolean => held.some(({ op }) => op === last.op)
 
 const isLost = (pair: WritePair): boolean => !pair.versionsByServer.some((versions) => hasLastWrite(pair, versions))
 
@@ -230,7 +217,7 @@ const tiesWonByLater = pairMetric(
   (pairs) =>
     pairs.filter(
       (pair) =>
-        compareWriteTimestamps(pair.first.stamp, pair.last.stamp) === 0 &&
+        compareTimestamps(pair.first.stamp, pair.last.stamp) === 0 &&
         pair.versionsByServer.every((versions) => hasLastWrite(pair, versions)),
     ).length,
 )
@@ -253,7 +240,7 @@ const maxPerServerMetric = (
   id: string,
   title: string,
   unit: string,
-  measure: (versionsByKey: readonly (readonly RegisterVersion[])[]) => number,
+  measure: (versionsByKey: readonly (readonly Version[])[]) => number,
 ): Metric<Readonly<Record<NodeId, number>>> => ({
   id,
   title,
@@ -279,7 +266,7 @@ const entriesPerValue = maxPerServerMetric(
   (versionsByKey) => Math.max(0, ...versionsByKey.flat().map(countClockEntries)),
 )
 
-const countClockEntries = (version: RegisterVersion): number =>
+const countClockEntries = (version: Version): number =>
   version.stamp.kind === 'vector' ? Object.keys(toVersionVector(getWriteCausalHistory(version))).length : 1
 
 const siblingsPerRead: Metric<number | null> = {
@@ -288,9 +275,9 @@ const siblingsPerRead: Metric<number | null> = {
   unit: 'versions',
   start: () => null,
   step(max, { message }, before) {
-    const received = message as RegisterMessage | undefined
+    const received = message as Message | undefined
     if (!isServer(before) || received?.type !== 'request' || received.op !== 'read') return max
-    const count = before.context.disk.store[received.key ?? DEFAULT_REGISTER_KEY]?.length ?? 0
+    const count = before.context.disk.store[received.key ?? DEFAULT_KEY]?.length ?? 0
     return count === 0 ? max : Math.max(max ?? 0, count)
   },
   value: (max) => max,
@@ -310,13 +297,13 @@ const clientMetadataSize: Metric<Readonly<Record<NodeId, number>>> = {
   value: (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0),
 }
 
-const countNumbers = ({ lastTimestamp, contexts }: RegisterClientState): number =>
+const countNumbers = ({ lastTimestamp, contexts }: ClientMemory): number =>
   Object.values(contexts).reduce(
     (sum, { history }) => sum + Math.max(1, Object.keys(history.vector).length + history.dots.length),
     lastTimestamp === null ? 0 : 1,
   )
 
-export const multiWriterMetrics = [
+export const metrics = [
   laterWriteLosesShare,
   tiesWonByLater,
   lostByMs,

@@ -1,13 +1,19 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { emptyCausalHistory, mergeCausalHistories } from './causal-history.ts'
-import { mergeRegisterVersion } from './rules/anti-entropy-and-merge.ts'
-import { wallClockTimestamp } from './timestamps.ts'
-import type { RegisterConfig } from './definitions.ts'
-import { getVersionDot, versionDescendsFrom, formatVersionClock, getWriteCausalHistory } from './versions.ts'
-import type { RegisterVersion } from './versions.ts'
+import type { Config } from './spec.ts'
+import {
+  emptyCausalHistory,
+  formatVersionClock,
+  getVersionDot,
+  getWriteCausalHistory,
+  mergeCausalHistories,
+  mergeVersion,
+  versionDescendsFrom,
+  wallClockTimestamp,
+  type Version,
+} from './versions.ts'
 
-const config = (knobs: Partial<RegisterConfig>, off?: keyof RegisterConfig['rules']): RegisterConfig => ({
+const config = (knobs: Partial<Config>, off?: keyof Config['rules']): Config => ({
   order: 'server clock',
   ties: 'value',
   after: 'nothing',
@@ -23,15 +29,12 @@ const config = (knobs: Partial<RegisterConfig>, off?: keyof RegisterConfig['rule
   },
 })
 
-const mergeAll = (versions: readonly RegisterVersion[], settings: RegisterConfig): readonly RegisterVersion[] =>
-  versions.reduce<readonly RegisterVersion[]>(
-    (stored, version) => mergeRegisterVersion(stored, version, settings).versions,
-    [],
-  )
+const mergeAll = (versions: readonly Version[], settings: Config): readonly Version[] =>
+  versions.reduce<readonly Version[]>((stored, version) => mergeVersion(stored, version, settings).versions, [])
 
-const values = (stored: readonly RegisterVersion[]) => stored.map(({ value }) => value)
+const values = (stored: readonly Version[]) => stored.map(({ value }) => value)
 
-const createVersion = (value: string, ms: number, overrides: Partial<RegisterVersion> = {}): RegisterVersion => ({
+const createVersion = (value: string, ms: number, overrides: Partial<Version> = {}): Version => ({
   op: value,
   value,
   stamp: wallClockTimestamp(ms * 1000),
@@ -82,7 +85,7 @@ describe('last write wins', () => {
 
 describe('version vectors', () => {
   const settings = config({ order: 'version vector' })
-  const written = (value: string, by: string, n: number, seen = emptyCausalHistory): RegisterVersion =>
+  const written = (value: string, by: string, n: number, seen = emptyCausalHistory): Version =>
     createVersion(value, 0, { stamp: { kind: 'vector', time: n, count: 0 }, by, seen })
 
   test('keeps concurrent writes as siblings until a descendant of both replaces them', () => {
@@ -106,13 +109,13 @@ describe('version vectors', () => {
   })
 
   /** Generates causally valid writes: each has seen some earlier writes and all their ancestors. */
-  const historyArb: fc.Arbitrary<readonly RegisterVersion[]> = fc
+  const historyArb: fc.Arbitrary<readonly Version[]> = fc
     .array(fc.record({ by: fc.constantFrom('A', 'B', 'C'), sees: fc.array(fc.nat(9), { maxLength: 3 }) }), {
       maxLength: 9,
     })
     .map((steps) => {
       const counts: Record<string, number> = {}
-      const all: RegisterVersion[] = []
+      const all: Version[] = []
       for (const [i, { by, sees }] of steps.entries()) {
         const n = (counts[by] ?? 0) + 1
         counts[by] = n
@@ -132,7 +135,7 @@ describe('version vectors', () => {
       fc.property(historyArb, fc.infiniteStream(fc.nat()), (all, random) => {
         const maximal = all.filter((version) => !all.some((other) => versionDescendsFrom(other, version)))
         const mixed = [...all, ...all].toSorted(() => ((random.next().value ?? 0) % 3) - 1)
-        const names = (stored: readonly RegisterVersion[]) =>
+        const names = (stored: readonly Version[]) =>
           stored.map((version) => JSON.stringify(getVersionDot(version))).toSorted()
         expect(names(mergeAll(mixed, settings))).toEqual(names(maximal))
         expect(mergeAll(mixed, settings)).toEqual(mergeAll(all, settings))

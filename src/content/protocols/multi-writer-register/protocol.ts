@@ -1,60 +1,575 @@
-import { getDefaultClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
-import { causalContextClientHooks } from './causal-context-client.ts'
-import { multiWriterInvariants, multiWriterMetrics } from './invariants.ts'
-import * as merging from './rules/anti-entropy-and-merge.ts'
-import * as commitWait from './rules/commit-wait.ts'
-import * as requests from './rules/requests.ts'
-import { initRegisterServer, multiWriterRegisterSpec } from './definitions.ts'
-import { labelRegisterMessage, getRegisterVisuals, getRegisterReplicaEntries, viewRegisterNode } from './view.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId, NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
+import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
+import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { sampleUniform } from '../../../core/engine/random.ts'
+import { getDefaultClientRoleDisplay, type DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
+import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
+import { isSameList } from '../../../lib/lists.ts'
+import { invariants, metrics } from './invariants.ts'
+import { DEFAULT_KEY, isClockSkewCheckEnabled, spec, usesLogicalClock, usesServerTimestamps } from './spec.ts'
+import type { CausalContext, ClientMemory, CommitWait, Config, Disk, KeyedVersion } from './spec.ts'
+import type { On, PendingWrite, Request, Response } from './spec.ts'
+import {
+  compareTimestamps,
+  emptyCausalHistory,
+  formatAssignment,
+  formatCausalHistory,
+  formatCompetingVersions,
+  formatTimestamp,
+  formatValue,
+  formatVersion,
+  formatVersionClock,
+  getHighestVersionTimestamp,
+  getWriteCausalHistory,
+  logicalCounterTimestamp,
+  maxTimestamp,
+  mergeCausalHistories,
+  mergeVersion,
+  nextMonotonicTimestamp,
+  toVersionVector,
+  versionDescendsFrom,
+  wallClockTimestamp,
+} from './versions.ts'
+import type { MergeResult, Timestamp, Version } from './versions.ts'
 
-const rules = { ...requests, ...commitWait, ...merging }
+export type State = StateOf<Server>
+
+/** An incoming version, the versions that were `stored` before, and the result of merging them. */
+interface Merge extends KeyedVersion, MergeResult {
+  readonly stored: readonly Version[]
+}
+
+const isStored = ({ outcome, versions, version }: Merge): boolean => outcome !== 'same' && versions.includes(version)
+
+const getReplaced = ({ stored, versions }: Merge) => stored.filter((version) => !versions.includes(version))
+
+const formatVersions = (versions: readonly Version[]): string => versions.map(formatVersion).join(', ')
+
+/** Returns what a client has seen after reading `versions`: their highest timestamp and causal history. */
+const toCausalContext = (versions: readonly Version[]): CausalContext => ({
+  stamp: getHighestVersionTimestamp(versions),
+  history: versions
+    .filter(({ stamp }) => stamp.kind === 'vector')
+    .reduce((history, version) => mergeCausalHistories(history, getWriteCausalHistory(version)), emptyCausalHistory),
+})
+
+const NEW_DISK: Disk = { store: {}, lastTimestamp: null, sequence: 0 }
+
+class Server extends ProtocolNode<typeof spec> {
+  readonly self = this.boot.self
+  /** All servers, including this one. The first is the sequencer, if one is used. */
+  readonly members = this.boot.members
+  disk = (this.boot.disk as Disk | undefined) ?? NEW_DISK
+  /** Writes that await timestamp responses from other servers. At most one per client. */
+  pendingWrites: readonly PendingWrite[] = []
+  /** Stored writes whose response is delayed to wait out clock skew (commit wait), earliest deadline first. */
+  commitWaits: readonly CommitWait[] = []
+
+  private getVersions(key = DEFAULT_KEY) {
+    return this.disk.store[key] ?? []
+  }
+
+  // Reads and writes
+
+  isRead({ message: { op } }: On<'request'>) {
+    return op === 'read'
+  }
+
+  /** Replies with the local value: `null`, one value, or a list of concurrently written values. */
+  onRead({ from, message: { id, key } }: On<'request'>) {
+    const stored = this.getVersions(key)
+    const values = stored.map(({ value }) => value)
+    const value = values.length > 1 ? values : (values[0] ?? null)
+    if (stored.some(({ op }) => this.isInCommitWait(op))) this.line('readsInCommitWait')
+    this.send(from, { type: 'response', id, outcome: 'ok', value, seen: toCausalContext(stored) })
+  }
+
+  isWrite({ message: { op } }: On<'request'>) {
+    return op === 'write'
+  }
+
+  /** A retried write that is already stored must not get a new timestamp. */
+  isRetryOfStoredWrite({ message: { op, id, key } }: On<'request'>) {
+    return op === 'write' && this.getVersions(key).some((version) => version.op === id)
+  }
+
+  acknowledgeAgain({ from, message: { id, key } }: On<'request'>) {
+    this.acknowledge(from, this.getVersions(key).find(({ op }) => op === id) as Version)
+    this.note('recognised', { client: from }, 'routine')
+  }
+
+  rejectUnknownOp({ from, message: { id } }: On<'request'>) {
+    this.send(from, { type: 'response', id, outcome: 'failed' })
+  }
+
+  onWrite({ from, message }: On<'request'>) {
+    const peers = this.getPeersToAsk()
+    if (peers.length > 0) this.askPeers(peers, from, message)
+    else this.acceptWrite(from, message, null)
+  }
+
+  /** Timestamps a write, then stores and replicates it unless a stored version wins. Acknowledges it either way. */
+  private acceptWrite(client: NodeId, request: Request, peerTimestamp: Timestamp | null) {
+    const { key = DEFAULT_KEY } = request
+    const stamp = this.getNextTimestamp(request, peerTimestamp)
+    const version = this.createVersion(client, request, stamp)
+    // Every write goes to disk, even one that loses.
+    this.disk = {
+      ...this.disk,
+      // Without a peer's timestamp, this server is the sequencer and has numbered its own write.
+      ...(this.usesSequencer() && peerTimestamp === null && { sequence: stamp.time }),
+      ...(usesServerTimestamps(this.config) && { lastTimestamp: stamp }),
+    }
+    const merge = this.merge(key, version)
+    this.showMerge(merge)
+    this.acknowledge(client, version)
+    if (merge.outcome !== 'older') this.explainMerge(merge)
+
+    const hasLost = merge.outcome === 'older' || merge.outcome === 'tieLost'
+    if (this.check('isStored', !hasLost, () => `${formatVersion(version)} ${hasLost ? 'lost' : 'was stored'}`)) {
+      this.sendToOthers({ type: 'replicate', key, version })
+      this.note(
+        'stamps',
+        { client, what: formatAssignment(key, version), stamp: formatVersionClock(version) },
+        'routine',
+      )
+    } else {
+      const values = formatCompetingVersions(key, version, merge.versions[0] as Version)
+      this.note('saysOkAndDrops', { ...values, client }, 'surprising')
+    }
+  }
+
+  private createVersion(client: NodeId, request: Request, stamp: Timestamp): Version {
+    const { id, value = null, lot = 0 } = request
+    const seen = (this.config.order === 'version vector' && request.seen?.history) || emptyCausalHistory
+    const version = { op: id, value, stamp, by: stamp === request.stamp ? client : this.self, lot, seen }
+    this.line('dot', () => `dot = ${this.self}:${stamp.time}`)
+    this.line('vector', () => `${formatCausalHistory(seen)} becomes ${formatVersionClock(version)}`)
+    return version
+  }
+
+  // Timestamps
+
+  /** Returns a write's timestamp. `peerTimestamp` is the peers' highest timestamp or the sequencer's number. */
+  private getNextTimestamp(request: Request, peerTimestamp: Timestamp | null): Timestamp {
+    const context = this.config.after === 'client' ? (request.seen?.stamp ?? null) : null
+    const floor = maxTimestamp(context, peerTimestamp)
+    this.line('clientContext', () => (context ? `ctx = ${formatTimestamp(context)}` : 'ctx is empty'))
+    this.line('peerTimestamp', () => `the highest is ${peerTimestamp ? formatTimestamp(peerTimestamp) : 'none'}`)
+    switch (this.config.order) {
+      case 'server clock':
+      case 'hybrid':
+        return this.readClock(floor)
+      case 'lamport':
+        return logicalCounterTimestamp((maxTimestamp(this.disk.lastTimestamp, floor)?.time ?? 0) + 1)
+      case 'client clock':
+      case 'client counter':
+        // A request that was sent before the `order` setting changed has no client timestamp.
+        return request.stamp ?? this.readClock(floor)
+      case 'sequencer':
+        return peerTimestamp ?? logicalCounterTimestamp(this.disk.sequence + 1)
+      case 'version vector':
+        return { kind: 'vector', time: this.countOwnWrites(request.key) + 1, count: 0 }
+    }
+  }
+
+  /** Returns the time on the local clock, raised above `floor` and above the server's last timestamp. */
+  private readClock(floor: Timestamp | null) {
+    const last = this.rule('stamps-rise') || usesLogicalClock(this.config) ? this.disk.lastTimestamp : null
+    const clock = wallClockTimestamp(this.wallTime)
+    const isBehind =
+      last !== null &&
+      this.check('isBehind', compareTimestamps(clock, last) <= 0, () => `the last t was ${formatTimestamp(last)}`)
+    return nextMonotonicTimestamp(this.wallTime, isBehind ? maxTimestamp(last, floor) : floor)
+  }
+
+  /** Returns how many writes to a key this server has accepted, including those that were since replaced. */
+  private countOwnWrites(key: string | undefined) {
+    const vectors = this.getVersions(key).map((version) => toVersionVector(getWriteCausalHistory(version)))
+    return Math.max(0, ...vectors.map((vector) => vector[this.self] ?? 0))
+  }
+
+  // Commit wait (Corbett et al. 2012, Spanner, §4.1.2): delay the OK until the timestamp is past on every clock.
+
+  /** Acknowledges a write, immediately or after the commit wait of `waitOutMs`. */
+  private acknowledge(client: NodeId, version: Version) {
+    const { waitOutMs } = this.config
+    const wait = {
+      client,
+      requestId: version.op,
+      context: toCausalContext([version]),
+      until: this.now + waitOutMs * 1000,
+    }
+    if (waitOutMs === 0) return this.sendOk(wait)
+    if (this.isInCommitWait(version.op)) return
+    this.commitWaits = [...this.commitWaits, wait]
+    this.startCommitWaitTimer()
+    this.note('waitsOut', { client, waitMs: waitOutMs })
+  }
+
+  private isInCommitWait(id: string) {
+    return this.commitWaits.some(({ requestId }) => requestId === id)
+  }
+
+  private startCommitWaitTimer() {
+    const [next] = this.commitWaits
+    if (next) this.startTimerUntil('stamp', next.until)
+  }
+
+  finishCommitWaits() {
+    for (const wait of this.commitWaits) if (wait.until <= this.now) this.sendOk(wait)
+    this.commitWaits = this.commitWaits.filter(({ until }) => until > this.now)
+    this.startCommitWaitTimer()
+  }
+
+  private sendOk({ client, requestId, context }: CommitWait) {
+    this.send(client, { type: 'response', id: requestId, outcome: 'ok', seen: context })
+  }
+
+  // Replication and anti-entropy
+
+  onReplicate({ message: { key, version } }: On<'replicate'>) {
+    const merge = this.merge(key, version)
+    this.explainMerge(merge)
+    this.showMerge(merge)
+  }
+
+  startAntiEntropyTimer() {
+    this.startTimer('sync', this.config.syncEveryMs)
+  }
+
+  /** Sends all stored versions to the other servers, which repairs lost `replicate` messages. */
+  sendSync() {
+    const held = Object.entries(this.disk.store).flatMap(([key, versions]) =>
+      versions.map((version) => ({ key, version })),
+    )
+    if (held.length > 0) this.sendToOthers({ type: 'sync', held })
+  }
+
+  onSync({ message: { held } }: On<'sync'>) {
+    const merges = held.map(({ key, version }) => this.merge(key, version))
+    for (const merge of merges) this.explainMerge(merge)
+    const firstNew = merges.find(isStored)
+    if (firstNew) this.showMerge(firstNew)
+  }
+
+  // Conflict resolution
+
+  /** Merges a write into the store, and advances a logical clock to its timestamp (Lamport 1978, IR2). */
+  private merge(key: string, version: Version): Merge {
+    const stored = this.getVersions(key)
+    const result = mergeVersion(stored, version, this.config)
+    if (!isSameList(result.versions, stored))
+      this.disk = { ...this.disk, store: { ...this.disk.store, [key]: result.versions } }
+    if (usesLogicalClock(this.config) && this.rule('learn-from-messages')) {
+      const lastTimestamp = maxTimestamp(this.disk.lastTimestamp, version.stamp)
+      if (lastTimestamp !== this.disk.lastTimestamp) this.disk = { ...this.disk, lastTimestamp }
+    }
+    return { key, version, stored, ...result }
+  }
+
+  /** Lights the pseudocode with the comparisons that `mergeVersion` made. */
+  private showMerge(merge: Merge) {
+    const { key, version, stored, outcome, versions, comparedTo } = merge
+    this.line('received', () => `${key} = ${formatVersion(version)}${outcome === 'same' ? ', already stored' : ''}`)
+    if (outcome === 'same') return
+    this.line('merge')
+    if (isStored(merge)) {
+      this.line('stored', () => `${key} = ${formatVersion(version)}`)
+      this.line(
+        'replaced',
+        () => `adds ${formatVersion(version)}, deletes ${formatVersions(getReplaced(merge)) || 'nothing'}`,
+      )
+    }
+    if (!comparedTo || outcome === 'forced') return
+    this.line('compared')
+    const clocks = () =>
+      this.config.order === 'version vector'
+        ? `V is ${formatVersionClock(version)}; stored: ${stored.map(formatVersionClock).join(', ')}`
+        : `t is ${formatVersionClock(version)}, x.t is ${formatVersionClock(comparedTo)}`
+    if (this.check('isOlder', outcome === 'older', clocks)) return
+    if (this.check('isTie', outcome === 'tieWon' || outcome === 'tieLost')) {
+      const [winner, loser] = outcome === 'tieWon' ? [version, comparedTo] : [comparedTo, version]
+      this.line('isTie', () => `${formatVersion(winner)} beats ${formatVersion(loser)}`)
+    }
+    if (outcome === 'concurrent')
+      this.line('siblings', () => `keeps ${formatVersions(versions.filter((other) => other !== version))}`)
+  }
+
+  private explainMerge(merge: Merge) {
+    const { key, version, outcome, comparedTo } = merge
+    if (comparedTo === undefined || outcome === 'same') return
+    const values = formatCompetingVersions(key, version, comparedTo)
+    const isVector = this.config.order === 'version vector'
+    switch (outcome) {
+      case 'newer':
+        return isVector ? this.explainReplacedSiblings(merge) : this.note('replaces', values)
+      case 'older':
+        if (!isVector) return this.note('drops', values, 'routine')
+        return this.note(versionDescendsFrom(comparedTo, version) ? 'superseded' : 'seemsOlder', values, 'routine')
+      case 'tieWon':
+      case 'tieLost':
+        return this.note(getTieNoteId(outcome, this.config, values.what === values.held), values)
+      case 'concurrent':
+        return this.note('keepsBoth', values)
+      case 'forced':
+        return this.note('takesLast', values)
+    }
+  }
+
+  private explainReplacedSiblings(merge: Merge) {
+    const { key, version } = merge
+    const replaced = getReplaced(merge)
+    this.note(replaced.every((old) => versionDescendsFrom(version, old)) ? 'supersedes' : 'seemsNewer', {
+      what: formatAssignment(key, version),
+      stamp: formatVersionClock(version),
+      gone: replaced.map((old) => `${formatAssignment(key, old)} ${formatVersionClock(old)}`).join(' and '),
+    })
+  }
+
+  // Asking other servers before a write: for a sequence number, for their timestamps, or for a clock skew check
+
+  usesSequencer() {
+    return this.config.order === 'sequencer'
+  }
+
+  private isSequencer() {
+    return this.self === this.members[0]
+  }
+
+  private getPeersToAsk(): readonly NodeId[] {
+    if (this.usesSequencer()) return this.isSequencer() ? [] : this.members.slice(0, 1)
+    const needsTimestamps = this.config.after === 'servers' && usesServerTimestamps(this.config)
+    return needsTimestamps || isClockSkewCheckEnabled(this.config) ? getOtherMembers(this) : []
+  }
+
+  private askPeers(peers: readonly NodeId[], client: NodeId, request: Request) {
+    const { id, key = DEFAULT_KEY, value = null } = request
+    const stamp = isClockSkewCheckEnabled(this.config) ? this.getNextTimestamp(request, null) : null
+    const others = this.pendingWrites.filter((write) => write.client !== client)
+    this.pendingWrites = [...others, { client, request, awaiting: peers, maxTimestamp: null }]
+    for (const peer of peers) this.send(peer, { type: 'ask', id, key, stamp })
+    this.note('asksFirst', { client, what: `${key} = ${formatValue(value)}`, others: peers.join(', ') }, 'routine')
+  }
+
+  /** Returns how far a timestamp is ahead of the local clock, or 0 for a counter timestamp. */
+  private getAheadMs({ kind, time }: Timestamp) {
+    return kind === 'clock' ? (msToMicros(time) - this.wallTime) / 1000 : 0
+  }
+
+  isTooFarAhead({ message: { stamp } }: On<'ask'>) {
+    return stamp !== null && isClockSkewCheckEnabled(this.config) && this.getAheadMs(stamp) > this.config.maxAheadMs
+  }
+
+  objectToTimestamp({ from, message: { id, stamp } }: On<'ask'>) {
+    if (stamp === null) return
+    this.send(from, { type: 'tell', id, answer: 'tooFarAhead', stamp: null })
+    this.note(
+      'objects',
+      { from, stamp: formatTimestamp(stamp), aheadMs: Math.round(this.getAheadMs(stamp)) },
+      'surprising',
+    )
+  }
+
+  issueSequenceNumber({ from, message: { id } }: On<'ask'>) {
+    if (!this.isSequencer()) return
+    this.disk = { ...this.disk, sequence: this.disk.sequence + 1 }
+    const stamp = logicalCounterTimestamp(this.disk.sequence)
+    this.send(from, { type: 'tell', id, answer: 'fine', stamp })
+    this.note('numbers', { from, stamp: formatTimestamp(stamp) }, 'routine')
+  }
+
+  replyWithTimestamp({ from, message: { id, key } }: On<'ask'>) {
+    const stamp = this.config.after === 'servers' ? getHighestVersionTimestamp(this.getVersions(key)) : null
+    this.send(from, { type: 'tell', id, answer: 'fine', stamp })
+  }
+
+  /** Removes and returns the write that is waiting for this reply, if there is one. */
+  private takePendingWrite({ from, message: { id } }: On<'tell'>) {
+    const pending = this.pendingWrites.find(({ request, awaiting }) => request.id === id && awaiting.includes(from))
+    if (pending) this.pendingWrites = this.pendingWrites.filter((write) => write !== pending)
+    return pending
+  }
+
+  isObjection({ message: { answer } }: On<'tell'>) {
+    return answer === 'tooFarAhead'
+  }
+
+  rejectWrite(event: On<'tell'>) {
+    const pending = this.takePendingWrite(event)
+    if (!pending) return
+    this.send(pending.client, { type: 'redirect', id: pending.request.id })
+    this.note('refuses', { by: event.from, client: pending.client }, 'surprising')
+  }
+
+  onTimestampReply(event: On<'tell'>) {
+    const pending = this.takePendingWrite(event)
+    if (!pending) return
+    const highest = maxTimestamp(pending.maxTimestamp, event.message.stamp)
+    const awaiting = pending.awaiting.filter((id) => id !== event.from)
+    if (awaiting.length === 0) this.acceptWrite(pending.client, pending.request, highest)
+    else this.pendingWrites = [...this.pendingWrites, { ...pending, awaiting, maxTimestamp: highest }]
+  }
+}
+
+/** Picks the sentence that explains how a tie between two equal timestamps was broken. */
+function getTieNoteId(outcome: 'tieWon' | 'tieLost', { ties }: Config, isEqual: boolean) {
+  switch (isEqual && ties === 'value' ? 'lot' : ties) {
+    case 'keep':
+      return 'tieKeeps'
+    case 'take':
+      return 'tieTakes'
+    case 'value':
+      return outcome === 'tieWon' ? 'tieByValueWon' : 'tieByValueLost'
+    case 'lot':
+      return outcome === 'tieWon' ? 'tieByLotWon' : 'tieByLotLost'
+  }
+}
+
+const machine = setup(spec, Server).createMachine({
+  id: 'register',
+  initial: 'booting',
+  states: {
+    booting: { on: { start: { target: 'serving', actions: 'startAntiEntropyTimer' } } },
+    serving: {
+      on: {
+        request: [
+          { guard: 'isRead', actions: 'onRead' },
+          { guard: 'isRetryOfStoredWrite', actions: 'acknowledgeAgain' },
+          { guard: 'isWrite', actions: 'onWrite' },
+          { actions: 'rejectUnknownOp' },
+        ],
+        ask: [
+          { guard: 'isTooFarAhead', actions: 'objectToTimestamp' },
+          { guard: 'usesSequencer', actions: 'issueSequenceNumber' },
+          { actions: 'replyWithTimestamp' },
+        ],
+        tell: [{ guard: 'isObjection', actions: 'rejectWrite' }, { actions: 'onTimestampReply' }],
+        replicate: { actions: 'onReplicate' },
+        sync: { actions: 'onSync' },
+        syncTimeout: { actions: ['sendSync', 'startAntiEntropyTimer'] },
+        stampTimeout: { actions: 'finishCommitWaits' },
+      },
+    },
+  },
+})
+
+// Client
+
+/** Returns the timestamp of a client's next write, or `undefined` if the servers assign the timestamps. */
+function getClientTimestamp({ lastTimestamp }: ClientMemory, wall: Micros, { order, rules }: Config) {
+  const last = rules['stamps-rise'] ? lastTimestamp : null
+  if (order === 'client clock') return nextMonotonicTimestamp(wall, last)
+  return order === 'client counter' ? logicalCounterTimestamp((last?.time ?? 0) + 1) : undefined
+}
+
+const clientHooks: DefaultClientHooks<ClientMemory, Response, Config> = {
+  memory: { lastTimestamp: null, contexts: {} },
+
+  onRequest(memory, { op, key = DEFAULT_KEY }, { wall, random, config }) {
+    if (op !== 'write') return { memory, extraFields: {} }
+    const stamp = getClientTimestamp(memory, wall, config)
+    const seen = config.after === 'client' ? memory.contexts[key] : undefined
+    return {
+      memory: stamp ? { ...memory, lastTimestamp: stamp } : memory,
+      extraFields: { lot: sampleUniform(random(), 'lot'), ...(stamp && { stamp }), ...(seen && { seen }) },
+    }
+  },
+
+  onResponse(memory, { key = DEFAULT_KEY }, { seen }, { config }) {
+    if (config.after !== 'client' || seen === undefined) return memory
+    const before = memory.contexts[key]
+    const merged = before
+      ? { stamp: maxTimestamp(before.stamp, seen.stamp), history: mergeCausalHistories(before.history, seen.history) }
+      : seen
+    return { ...memory, contexts: { ...memory.contexts, [key]: merged } }
+  },
+}
+
+// View
+
+const view = ({ context: { disk, commitWaits } }: NodeState<State>): NodeRoleDisplay => ({
+  kind: 'other',
+  label: 'replica',
+  ...(disk.lastTimestamp?.kind === 'counter' && { detail: `C = ${disk.lastTimestamp.time}` }),
+  ...(commitWaits.length > 0 && { detail: 'commit wait', timer: 'stamp' }),
+})
+
+function visuals(server: NodeState<State>): readonly ProtocolVisual[] {
+  const keys = sortedEntries(server)
+  return [
+    createCollectionRowVisual('store', 'Store', keys.map(keyItem)),
+    ...keys.filter(([, versions]) => versions.length > 1).map(siblingsRow),
+  ]
+}
+
+type StoreEntry = readonly [key: string, versions: readonly Version[]]
+
+const sortedEntries = ({ context }: NodeState<State>): readonly StoreEntry[] =>
+  Object.entries(context.disk.store).toSorted(([a], [b]) => (a < b ? -1 : 1))
+
+/** Returns the display item for a key. Concurrent values are shown side by side: `tea | milk`. */
+function keyItem([key, versions]: StoreEntry): CollectionVisualItem {
+  const [only, second] = versions
+  return {
+    at: key,
+    text: versions.map(({ value }) => formatValue(value)).join(' | '),
+    ...(only && !second && { version: formatVersionClock(only), op: only.op, shortVersion: formatVersionClock(only) }),
+    description: versions.map((version) => describeVersion(key, version)).join(' '),
+  }
+}
+
+const describeVersion = (key: string, version: Version): string =>
+  version.stamp.kind === 'vector'
+    ? `${key} = ${formatValue(version.value)}, with version vector ${formatVersionClock(version)}.`
+    : `${key} = ${formatValue(version.value)}, with timestamp ${formatVersionClock(version)} from ${version.by}.`
+
+/** Draws the concurrent values (siblings) of a key, each with its version vector. */
+function siblingsRow([key, versions]: StoreEntry): ProtocolVisual {
+  const names = versions.map(({ value }) => formatValue(value))
+  const areNamesUnique = new Set(names).size === names.length && !names.includes('')
+  return createCollectionRowVisual(
+    `versions of ${key}`,
+    `Versions of ${key}`,
+    versions.map((version, i) => ({
+      at: areNamesUnique ? (names[i] ?? '') : `${names[i]} (${version.by} ${version.stamp.time})`,
+      text: formatVersionClock(version),
+      description: describeVersion(key, version),
+      op: version.op,
+    })),
+  )
+}
+
+const getReplicaEntries = (server: NodeState<State>): readonly ReplicaEntry[] =>
+  sortedEntries(server).flatMap(([key, versions]) =>
+    versions.map(({ op, value }): ReplicaEntry => ({ key, value, op, state: 'stored' })),
+  )
 
 /**
  * Multi-writer registers: every server accepts writes and replicates them asynchronously. Conflicts are resolved by
  * timestamps (Cassandra, DFS Replication), or kept as siblings using version vectors (Dynamo, Riak).
  */
-export const protocol = defineProtocol(multiWriterRegisterSpec, rules, {
+export const protocol = defineProtocol(spec, machine, {
   id: 'register',
   version: 2,
   title: 'Multi-writer registers',
-  idLabels: { messages: { ask: 'timestamp request', tell: 'timestamp reply' }, timers: { stamp: 'commit wait' } },
+  idLabels: { timers: { stamp: 'commit wait' } },
   wallClockOps: ['write'],
   clientClockFaults: ({ order }) => (order === 'client clock' ? ['skew', 'drift'] : []),
-  client: causalContextClientHooks,
+  client: clientHooks,
   clientView: getDefaultClientRoleDisplay,
   operations: [
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
     { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
   ],
-  invariants: multiWriterInvariants,
+  invariants,
   optionalChecks: [{ check: 'enough-answered' }],
-  metrics: multiWriterMetrics,
-  view: viewRegisterNode,
-  visuals: getRegisterVisuals,
-  replica: getRegisterReplicaEntries,
-  label: labelRegisterMessage,
-  start: initRegisterServer,
-  chart: {
-    initial: 'booting',
-    states: {
-      booting: { on: { start: { target: 'serving', actions: 'startAntiEntropyTimer' } } },
-      serving: {
-        on: {
-          request: [
-            { guard: 'isRegisterRead', actions: 'handleRegisterRead' },
-            { guard: 'isRetryOfStoredWrite', actions: 'ackRetriedWrite' },
-            { guard: 'isRegisterWrite', actions: 'handleRegisterWrite' },
-            { actions: 'rejectUnknownOp' },
-          ],
-          ask: { actions: 'handleTimestampRequest' },
-          tell: { actions: 'handleTimestampResponse' },
-          replicate: { actions: 'mergeRemoteRegisterVersions' },
-          sync: { actions: 'mergeRemoteRegisterVersions' },
-          syncTimeout: { actions: 'sendAntiEntropySync' },
-          stampTimeout: { actions: 'finishCommitWaits' },
-        },
-      },
-    },
-  },
+  metrics,
+  view,
+  visuals,
+  replica: getReplicaEntries,
+  label: ({ type }) => (type === 'redirect' ? { text: 'rejected', routine: false } : undefined),
 })

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  wallClockTimestamp,
-  compareWriteTimestamps,
+  compareTimestamps,
+  formatTimestamp,
   logicalCounterTimestamp,
   nextMonotonicTimestamp,
-  formatWriteTimestamp,
-} from './timestamps.ts'
-import type { WriteTimestamp } from './timestamps.ts'
+  wallClockTimestamp,
+  type Timestamp,
+} from './versions.ts'
 
 test('rounds a clock timestamp down to whole milliseconds', () => {
   expect([5_001_999, 5_002_000, 5_002_999, -1].map((wall) => wallClockTimestamp(wall).time)).toEqual([
@@ -18,11 +18,11 @@ test('rounds a clock timestamp down to whole milliseconds', () => {
 test('monotonic timestamps strictly increase and never fall behind the clock', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: -9_000_000, max: 9_000_000 })), (walls) => {
-      let last: WriteTimestamp | null = null
+      let last: Timestamp | null = null
       for (const wall of walls) {
-        const stamp: WriteTimestamp = nextMonotonicTimestamp(wall, last)
-        expect(last === null || compareWriteTimestamps(stamp, last) > 0).toBe(true)
-        expect(compareWriteTimestamps(stamp, wallClockTimestamp(wall))).toBeGreaterThanOrEqual(0)
+        const stamp: Timestamp = nextMonotonicTimestamp(wall, last)
+        expect(last === null || compareTimestamps(stamp, last) > 0).toBe(true)
+        expect(compareTimestamps(stamp, wallClockTimestamp(wall))).toBeGreaterThanOrEqual(0)
         last = stamp
       }
     }),
@@ -32,5 +32,5 @@ test('monotonic timestamps strictly increase and never fall behind the clock', (
 test('formats clock and counter timestamps', () => {
   const second = nextMonotonicTimestamp(5_002_000, wallClockTimestamp(5_002_000))
   const timestamps = [wallClockTimestamp(12_345), wallClockTimestamp(5_002_000), second, logicalCounterTimestamp(3)]
-  expect(timestamps.map(formatWriteTimestamp)).toEqual(['12 ms', '5.002 s', '5.002 s +1', '#3'])
+  expect(timestamps.map(formatTimestamp)).toEqual(['12 ms', '5.002 s', '5.002 s +1', '#3'])
 })

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import type { RegisterConfig } from './definitions.ts'
+import type { Config } from './spec.ts'
 import { runRegisterTestScenario, testRegisterReadOp, testRegisterWriteOp } from './testing/scenarios.ts'
 
 // Tests of each ordering method. Two writes are 2 s apart, and the clock of n1 is 5 s fast.
 
 const skewedNodes = [{ id: 'n1', clock: { offsetMs: 5000 } }, { id: 'n2' }]
 const workload = [testRegisterWriteOp(100, 'n1', 'first'), testRegisterWriteOp(2100, 'n2', 'second', { client: 'c1' })]
-const finalVersions = (knobs: Partial<RegisterConfig>, overrides: Partial<Scenario> = {}) =>
+const finalVersions = (knobs: Partial<Config>, overrides: Partial<Scenario> = {}) =>
   runRegisterTestScenario({ nodes: skewedNodes, workload, ...overrides, knobs }).versions('n2')
 
 test('server clock: acknowledges but drops a later write with a lower timestamp', () => {
@@ -80,7 +80,7 @@ describe('logical clocks', () => {
 })
 
 describe('version vectors', () => {
-  const settings: Partial<RegisterConfig> = { order: 'version vector', after: 'client' }
+  const settings: Partial<Config> = { order: 'version vector', after: 'client' }
   const partitioned = [{ atMs: 0, do: 'cut', from: 'n1', to: 'n2' } as const, { atMs: 1000, do: 'heal' } as const]
   const concurrentWrites = [testRegisterWriteOp(100, 'n1', 'tea'), testRegisterWriteOp(150, 'n2', 'milk')]
 

@@ -1,9 +1,8 @@
 import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import * as shared from '../../testing/scenario-builders.ts'
-import { protocol } from '../protocol.ts'
-import type { RegisterServerState } from '../definitions.ts'
-import { formatVersionClock, formatRegisterValue } from '../versions.ts'
+import { protocol, type State } from '../protocol.ts'
+import { formatVersionClock, formatValue } from '../versions.ts'
 
 /** Returns a scenario with two servers and two clients. */
 export const multiWriterTestScenario = (overrides: Partial<Scenario>): Scenario =>
@@ -23,11 +22,11 @@ export const testRegisterWriteOp = (
 export const testRegisterReadOp = (atMs: number, to: string, overrides: Partial<WorkloadOpSpec> = {}): WorkloadOpSpec =>
   shared.workloadReadOp(atMs, { client: to === 'n1' ? 'c1' : 'c2', to, ...overrides })
 
-class RegisterRun extends TestRun<RegisterServerState> {
+class RegisterRun extends TestRun<State> {
   /** Returns the versions of a key on a server, formatted like `red 12 ms`. */
   versions(id: string, ms?: number, key = 'x'): readonly string[] {
     return (this.server(id, ms).disk.store[key] ?? []).map(
-      (version) => `${formatRegisterValue(version.value)} ${formatVersionClock(version)}`,
+      (version) => `${formatValue(version.value)} ${formatVersionClock(version)}`,
     )
   }
 }

@@ -1,93 +1,99 @@
-import type { NodeBootInfo, Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { labelClientMessage } from '../../../core/protocol-kit/client-messages.ts'
 import type { ClientRequestMessage, ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { DottedVersionVector } from './causal-history.ts'
-import type { WriteTimestamp } from './timestamps.ts'
-import type { RegisterVersion } from './versions.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import { formatTimestamp, formatValue, formatVersionClock } from './versions.ts'
+import type { DottedVersionVector, Timestamp, Version } from './versions.ts'
 
-export interface RegisterDisk {
+export interface Disk {
   /** The versions of each key: one, or with version vectors all concurrent siblings. */
-  readonly store: Readonly<Record<string, readonly RegisterVersion[]>>
+  readonly store: Readonly<Record<string, readonly Version[]>>
   /** The highest timestamp that this server has assigned or, with logical clocks, received. */
-  readonly lastTimestamp: WriteTimestamp | null
+  readonly lastTimestamp: Timestamp | null
   /** The last sequence number issued. Used only by the server that numbers all writes (the sequencer). */
   readonly sequence: number
 }
 
-export interface RegisterServerState {
-  readonly self: NodeId
-  /** All servers, including this one. The first is the sequencer, if one is used. */
-  readonly members: readonly NodeId[]
-  readonly disk: RegisterDisk
-  /** Writes that await timestamp responses from other servers. At most one per client. */
-  readonly pendingWrites: readonly PendingRegisterWrite[]
-  /** Stored writes whose response is delayed to wait out clock skew (commit wait), earliest deadline first. */
-  readonly commitWaits: readonly WriteInCommitWait[]
-}
-
-export interface WriteInCommitWait {
+export interface CommitWait {
   readonly client: NodeId
   readonly requestId: string
-  readonly context: CausalContext | undefined
+  readonly context: CausalContext
   readonly until: Micros
 }
 
-export interface PendingRegisterWrite {
+export interface PendingWrite {
   readonly client: NodeId
-  readonly request: RegisterOpRequest
+  readonly request: Request
   readonly awaiting: readonly NodeId[]
   /** The highest timestamp or sequence number that the other servers have returned so far. */
-  readonly maxTimestamp: WriteTimestamp | null
+  readonly maxTimestamp: Timestamp | null
 }
 
-const NEW_DISK: RegisterDisk = { store: {}, lastTimestamp: null, sequence: 0 }
-
-export function initRegisterServer({ self, members, disk: saved }: NodeBootInfo<never>): RegisterServerState {
-  const disk = (saved as RegisterDisk | undefined) ?? NEW_DISK
-  return { self, members, disk, pendingWrites: [], commitWaits: [] }
+/** A client's state between requests. Each field is filled only if the settings need it. */
+export interface ClientMemory {
+  /** The highest timestamp that this client has assigned. */
+  readonly lastTimestamp: Timestamp | null
+  /** For each key, the writes that this client has seen (its causal context). */
+  readonly contexts: Readonly<Record<string, CausalContext>>
 }
 
-export const DEFAULT_REGISTER_KEY = 'x'
+export const DEFAULT_KEY = 'x'
 
 /** A client request with a random tie-breaker (`lot`), a client timestamp or a causal context (`seen`). */
-export interface RegisterOpRequest extends ClientRequestMessage {
+export interface Request extends ClientRequestMessage {
   readonly lot?: number
-  readonly stamp?: WriteTimestamp
+  readonly stamp?: Timestamp
   readonly seen?: CausalContext
 }
 /** A client's knowledge of a key: the highest timestamp and the set of writes that it has seen. */
 export interface CausalContext {
-  readonly stamp: WriteTimestamp | null
+  readonly stamp: Timestamp | null
   readonly history: DottedVersionVector
 }
 /** A response with the causal context of the versions that were read or written. */
-export interface RegisterOpResponse extends ClientResponseMessage {
+export interface Response extends ClientResponseMessage {
   readonly seen?: CausalContext
 }
 
-export type RegisterMessage =
-  | RegisterOpRequest
-  | RegisterOpResponse
-  /** A new write, sent to the other servers. */
-  | { readonly type: 'replicate'; readonly key: string; readonly version: RegisterVersion }
-  /** A periodic anti-entropy message. `held` lists all versions that the sender stores. */
-  | { readonly type: 'sync'; readonly held: readonly { readonly key: string; readonly version: RegisterVersion }[] }
-  /**
-   * A query that a server sends to its peers before it accepts the write `id`. Asks for the key's highest timestamp,
-   * for a sequence number, or whether the proposed `stamp` is too far ahead of the peer's clock.
-   */
-  | { readonly type: 'ask'; readonly id: string; readonly key: string; readonly stamp: WriteTimestamp | null }
-  /** A peer's response to a query before a write: its timestamp, or that the proposed one is too far ahead. */
-  | {
-      readonly type: 'tell'
-      readonly id: string
-      readonly answer: 'fine' | 'tooFarAhead'
-      readonly stamp: WriteTimestamp | null
-    }
+export interface KeyedVersion {
+  readonly key: string
+  readonly version: Version
+}
 
-export const multiWriterRegisterSpec = defineProtocolSpec({
-  types: {} as { state: RegisterServerState; messages: RegisterMessage },
+const formatShort = (version: Version): string => `${formatValue(version.value)} · ${formatVersionClock(version)}`
+
+export const spec = defineSpec({
+  messages: {
+    request: message<Request>('request', labelClientMessage),
+    response: message<Response>('response', labelClientMessage),
+    /** A new write, sent to the other servers. */
+    replicate: message<KeyedVersion>('replicate', ({ key, version }) => ({
+      text: `${key} = ${formatShort(version)}`,
+      routine: false,
+      carries: [version.op],
+    })),
+    /** A periodic anti-entropy message. `held` lists all versions that the sender stores. */
+    sync: message<{ held: readonly KeyedVersion[] }>('sync', ({ held }) => ({
+      text: `sync ${held.map(({ version }) => formatShort(version)).join(' | ')}`,
+      routine: true,
+      carries: held.map(({ version }) => version.op),
+    })),
+    /**
+     * A query that a server sends to its peers before it accepts the write `id`. Asks for the key's highest timestamp,
+     * for a sequence number, or whether the proposed `stamp` is too far ahead of the peer's clock.
+     */
+    ask: message<{ id: string; key: string; stamp: Timestamp | null }>('timestamp request', ({ key, stamp }) =>
+      stamp ? `propose ${formatTimestamp(stamp)}` : `get timestamp(${key})`,
+    ),
+    /** A peer's response to a query before a write: its timestamp, or that the proposed one is too far ahead. */
+    tell: message<{ id: string; answer: 'fine' | 'tooFarAhead'; stamp: Timestamp | null }>(
+      'timestamp reply',
+      ({ answer, stamp }) => {
+        if (answer === 'tooFarAhead') return 'timestamp too high'
+        return stamp ? formatTimestamp(stamp) : 'ack'
+      },
+    ),
+  },
   timers: ['sync', 'stamp'],
   settings: {
     order: {
@@ -208,18 +214,17 @@ export const multiWriterRegisterSpec = defineProtocolSpec({
   },
 })
 
-export type RegisterConfig = ProtocolConfigOf<typeof multiWriterRegisterSpec>
-type Event = ProtocolEventOf<typeof multiWriterRegisterSpec>
-export type RegisterEventOf<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type RegisterHandlerResult = HandlerResult<RegisterServerState>
+export type Config = ConfigOf<typeof spec>
+export type Message = MessageOf<typeof spec>
+export type On<Type> = EventOf<typeof spec, Type>
 
 /** Returns true if peers must check a write's timestamp against their own clocks before it is accepted. */
-export const isClockSkewCheckEnabled = ({ order, maxAheadMs }: RegisterConfig): boolean =>
+export const isClockSkewCheckEnabled = ({ order, maxAheadMs }: Config): boolean =>
   maxAheadMs > 0 && (order === 'server clock' || order === 'client clock' || order === 'hybrid')
 
 /** Returns true if servers assign timestamps from their own clock or counter. */
-export const usesServerTimestamps = ({ order }: RegisterConfig): boolean =>
+export const usesServerTimestamps = ({ order }: Config): boolean =>
   order === 'server clock' || order === 'lamport' || order === 'hybrid'
 
 /** Returns true for Lamport and hybrid logical clocks, which advance on every received timestamp. */
-export const usesLogicalClock = ({ order }: RegisterConfig): boolean => order === 'lamport' || order === 'hybrid'
+export const usesLogicalClock = ({ order }: Config): boolean => order === 'lamport' || order === 'hybrid'
