@@ -1,21 +1,212 @@
-import type { NodeState } from '../../../core/engine/protocol.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
-import { defineNodeKind } from '../../../core/protocol-kit/define-node-kind.ts'
-import { lockServiceInvariants, lockServiceMetrics } from './invariants.ts'
-import * as clientRules from './rules/client.ts'
-import { isLockServer } from './rules/lock-server.ts'
-import * as lockRules from './rules/lock-server.ts'
-import * as storageRules from './rules/fenced-storage.ts'
-import { initLockServiceNode, initLockClient, lockServiceDiskSchema, lockServiceSpec } from './definitions.ts'
-import type { LockServerState } from './definitions.ts'
-import {
-  viewLockClient,
-  labelLockServiceMessage,
-  getLockKeyHeldByClient,
-  getLockServiceVisuals,
-  getLockFileReplicaEntries,
-  viewLockServiceNode,
-} from './view.ts'
+import type { Invariant, InvariantViolation, Metric, NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
+import type { NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
+import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
+import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+import { defineProtocol, serverOnlyInvariant } from '../../../core/protocol-kit/define-protocol.ts'
+import { pausedTimeMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
+import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
+import { formatFlatValue } from '../../../lib/format-text.ts'
+import { client as clientMachine, type ClientState } from './client.ts'
+import { diskSchema, getDeadline, lockServer, storage } from './server.ts'
+import type { FencedFile, Lock, Locks, ServerState } from './server.ts'
+import { getLockServerId, spec, type FileEntry, type Message } from './spec.ts'
+
+const machines = [lockServer, storage]
+
+const select = ({ self, members }: NodeBootInfo<unknown>) => (self === getLockServerId(members) ? lockServer : storage)
+
+// Invariants and metrics
+
+/** Maps each fencing token that a client received to the id of the operation that it was granted for. */
+type OpIdByToken = Readonly<Record<number, string>>
+
+const uniqueTokens: Invariant<OpIdByToken> = {
+  id: 'tokens-are-unique',
+  title: 'Unique tokens: no token is issued twice',
+  start: () => ({}),
+  step(state, { message: received, from }, _before, { id: node }) {
+    const message = received as Message | undefined
+    if (message?.type !== 'granted') return { state }
+    const { token, id } = message
+    const first = state[token]
+    if (first === undefined) return { state: { ...state, [token]: id } }
+    if (first === id) return { state }
+    const why = `${node} received token ${token} for ${id}, but that token had already been issued for ${first}.`
+    const nodes = from === undefined ? [node] : [node, from]
+    return { state, violation: { why, nodes, entries: [String(token)] } }
+  },
+}
+
+interface FileChange {
+  readonly key: string
+  readonly before: FencedFile
+  readonly file: FencedFile
+  readonly node: NodeId
+}
+
+/** Builds an invariant that checks every change to a file. Skips crashes, which only roll back unsynced data. */
+const createFileInvariant = (
+  id: string,
+  title: string,
+  check: (change: FileChange) => InvariantViolation | undefined,
+): Invariant<null, ServerState> => ({
+  id,
+  title,
+  start: () => null,
+  step(state, { type }, before, after) {
+    const [oldFiles, newFiles] = [before.context.disk.files, after.context.disk.files]
+    if (oldFiles === newFiles || type === 'crash') return { state }
+    for (const [key, file] of Object.entries(newFiles)) {
+      const old = oldFiles[key]
+      const violation = old && old !== file && check({ key, before: old, file, node: after.id })
+      if (violation) return { state, violation }
+    }
+    return { state }
+  },
+})
+
+const writesInTokenOrder = createFileInvariant(
+  'writes-in-token-order',
+  'Fencing: writes take effect in token order',
+  ({ key, before, file, node }) => {
+    if (file.lastWriteToken >= before.lastWriteToken) return undefined
+    const why = `${node} accepted a write to ${key} with token ${file.lastWriteToken} after a write with token ${before.lastWriteToken}.`
+    return { why, nodes: [node], entries: [String(file.lastWriteToken)] }
+  },
+)
+
+const noLostUpdate = createFileInvariant(
+  'no-lost-update',
+  'No lost updates: a client never overwrites data that it has not read',
+  ({ key, before, file, node }) => {
+    const remaining = new Set(file.entries.map(({ op }) => op))
+    const lost = before.entries.filter(({ op }) => !remaining.has(op)).map(({ op }) => op)
+    if (lost.length === 0) return undefined
+    const why = `The write with token ${file.lastWriteToken} erased ${lost.join(', ')} from ${key} on ${node}.`
+    return { why, nodes: [node], entries: lost }
+  },
+)
+
+const invariants = [uniqueTokens, serverOnlyInvariant(writesInTokenOrder), serverOnlyInvariant(noLostUpdate)]
+
+const isClient = ({ role }: NodeState): boolean => role === 'client'
+
+/** Builds a metric that counts the messages of one type received by clients. */
+const countClientMessages = (id: string, title: string, type: Message['type'], unit: string): Metric<number> =>
+  counterMetric({
+    id,
+    title,
+    unit,
+    step: (state, event, before) => (event.message?.type === type && isClient(before) ? state + 1 : state),
+  })
+
+interface Holders {
+  /** The key of the lock that each client believes it holds. */
+  readonly keyByClient: Readonly<Record<NodeId, string>>
+  readonly max: number
+}
+
+const holdersAtOnce: Metric<Holders> = {
+  id: 'holdersAtOnce',
+  title: 'Maximum concurrent holders of a lock',
+  unit: 'clients',
+  start: () => ({ keyByClient: {}, max: 0 }),
+  step(state, _event, before, after) {
+    const key = getHeldKey(after)
+    if (getHeldKey(before) === key) return state
+    const { [after.id]: _, ...others } = state.keyByClient
+    if (key === false) return { ...state, keyByClient: others }
+    const rivals = Object.values(others).filter((other) => other === key)
+    return { keyByClient: { ...others, [after.id]: key }, max: Math.max(state.max, rivals.length + 1) }
+  },
+  value: ({ max }) => max,
+}
+
+const metrics = [
+  countClientMessages('refusedWrites', 'Rejected writes', 'refused', 'requests'),
+  countClientMessages('wakeUps', 'Client wake-ups', 'free', 'messages'),
+  holdersAtOnce,
+  pausedTimeMetric('Client pause time', isClient),
+]
+
+// Views
+
+function view({ context: { kind, disk, hasStarted } }: NodeState<ServerState>): NodeRoleDisplay {
+  if (!hasStarted) return { kind: 'other', label: 'booting' }
+  if (kind === 'lockServer') {
+    const tokens = Object.values(disk.locks).flatMap(({ holder }) => holder?.token ?? [])
+    return { kind: 'other', label: tokens.length === 0 ? 'lock is free' : `held: token ${tokens.join(', ')}` }
+  }
+  const tokens = Object.values(disk.files).map(({ maxToken }) => maxToken)
+  return { kind: 'other', label: tokens.length === 0 ? 'empty' : `max token ${tokens.join(', ')}` }
+}
+
+/** Shows the queue of waiters, a countdown for the next lease or reservation, and the file contents. */
+const visuals = ({ context: { disk } }: NodeState<ServerState>): readonly ProtocolVisual[] => [
+  {
+    is: 'place',
+    key: 'line',
+    as: 'queue',
+    name: 'Queue',
+    items: Object.entries(disk.locks).flatMap(([key, { waiters }]) =>
+      waiters.map(({ client, id }, i): CollectionVisualItem => ({
+        text: client,
+        description: `${client} is number ${i + 1} in the queue for ${key}.`,
+        op: id,
+      })),
+    ),
+  },
+  { is: 'dial', key: 'lease', timer: 'lease', text: findNextToExpire(disk.locks)?.holder ? 'lease' : 'reserved' },
+  createCollectionRowVisual(
+    'files',
+    'File contents',
+    Object.values(disk.files)
+      .flatMap(({ entries }) => entries)
+      .map(toFileItem),
+  ),
+]
+
+const findNextToExpire = (locks: Locks): Lock | undefined =>
+  Object.values(locks)
+    .filter((lock) => getDeadline(lock) !== null)
+    .toSorted((a, b) => (getDeadline(a) ?? 0) - (getDeadline(b) ?? 0))[0]
+
+const toFileItem = ({ op, value, token }: FileEntry, i: number): CollectionVisualItem => ({
+  at: i + 1,
+  text: `${formatFlatValue(value)}, token ${token}`,
+  description: `${formatFlatValue(value)}, written with token ${token}.`,
+  op,
+})
+
+const replica = ({ context }: NodeState<ServerState>): readonly ReplicaEntry[] =>
+  Object.entries(context.disk.files).flatMap(([key, { entries }]) =>
+    entries.map(({ op, value }): ReplicaEntry => ({ key, value, op, state: 'committed' })),
+  )
+
+const CLIENT_PHASES: Readonly<Record<string, string>> = {
+  idle: 'idle',
+  looking: 'reading',
+  asking: 'waiting for lock',
+  'holding.reading': 'reading',
+  'holding.working': 'working',
+  'holding.checked': 'about to write',
+}
+
+export const getClientPhase = ({ leaf }: NodeState): string => CLIENT_PHASES[leaf.path] ?? 'writing'
+
+/** Shows the client's phase and the token that it believes it holds. */
+function clientView(node: NodeState<ClientState>): NodeRoleDisplay {
+  const { leaf, context } = node
+  const token = context.task?.token ?? 0
+  const phase = getClientPhase(node)
+  const text = leaf.path.startsWith('holding') ? `${phase} (${token})` : phase
+  return { kind: 'client', label: text, ...(token > 0 && { badge: `token ${token}` }) }
+}
+
+/** Returns the key of the lock that a client believes it holds, even while paused, or `false` if there is none. */
+const getHeldKey = ({ leaf, context }: NodeState): string | false =>
+  leaf.path.startsWith('holding') && ((context as ClientState).task?.key ?? false)
 
 /**
  * A lock service that grants leases with increasing fencing tokens, clients that edit files under a lock, and storage
@@ -23,27 +214,15 @@ import {
  * service".
  */
 export const protocol = defineProtocol(
-  lockServiceSpec,
-  { ...lockRules, ...storageRules },
+  spec,
+  { machines, select },
   {
     id: 'lock-service',
     version: 2,
     title: 'Lock service with fencing tokens',
     idLabels: {
-      messages: {
-        fetch: 'read',
-        contents: 'read reply',
-        store: 'write',
-        stored: 'write ack',
-        refused: 'rejection',
-        granted: 'grant',
-        wait: 'queued',
-        free: 'lock available',
-      },
       timers: { ask: 'lock retry', prepare: 'write delay' },
       states: {
-        locks: 'lock service',
-        files: 'storage',
         looking: 'unlocked read',
         asking: 'acquiring',
         checked: 'about to write',
@@ -64,110 +243,17 @@ export const protocol = defineProtocol(
     clientClockFaults: () => ['drift'],
     // Clients send lock requests to the lock server and file requests to the file's storage server.
     clientsPickServer: () => true,
-    invariants: lockServiceInvariants,
-    metrics: lockServiceMetrics,
-    view: viewLockServiceNode,
-    visuals: getLockServiceVisuals,
-    clientView: viewLockClient,
-    label: labelLockServiceMessage,
-    replica: getLockFileReplicaEntries,
-    isReplica: ({ context }: NodeState<LockServerState>) => !isLockServer(context),
-    acceptsWrites: getLockKeyHeldByClient,
+    invariants,
+    metrics,
+    view,
+    visuals,
+    client: createNodeKind(clientMachine),
+    clientView,
+    replica,
+    isReplica: ({ context }: NodeState<ServerState>) => context.kind === 'storage',
+    acceptsWrites: getHeldKey,
     // Each file is stored on one server only.
     replicates: false,
-
-    start: initLockServiceNode,
-    diskSchema: lockServiceDiskSchema,
-    persistent: (server, { disk }, { rules }) => (isLockServer(server) && !rules['grants-on-disk'] ? undefined : disk),
-    chart: {
-      initial: 'booting',
-      states: {
-        booting: {
-          on: {
-            start: [{ guard: 'isLockServer', target: 'locks', actions: 'startLockServer' }, { target: 'files' }],
-          },
-        },
-        locks: {
-          on: {
-            acquire: { actions: 'handleLockAcquire' },
-            release: { actions: 'handleLockRelease' },
-            leaseTimeout: { actions: 'expireLocks' },
-          },
-        },
-        files: {
-          on: {
-            fetch: { actions: 'handleFencedFileRead' },
-            store: { actions: 'handleFencedFileWrite' },
-          },
-        },
-      },
-    },
-
-    client: defineNodeKind(lockServiceSpec, clientRules, {
-      start: initLockClient,
-      chart: {
-        initial: 'idle',
-        on: {
-          stored: { guard: 'isLateWriteResponse', actions: 'reportLateWriteOutcome' },
-          refused: { guard: 'isLateWriteResponse', actions: 'reportLateWriteOutcome' },
-        },
-        states: {
-          idle: {
-            id: 'idle',
-            on: {
-              op: [
-                { guard: 'isReadOp', target: 'looking', actions: 'readWithoutLock' },
-                { target: 'asking', actions: 'startLockClientOperation' },
-              ],
-            },
-          },
-          looking: {
-            on: {
-              contents: { guard: 'isReplyForCurrentOp', target: 'idle', actions: 'finishFileReadWithoutLock' },
-              requestTimeout: { target: 'idle', actions: 'failLockOpBeforeWrite' },
-            },
-          },
-          asking: {
-            id: 'asking',
-            on: {
-              granted: { guard: 'isReplyForCurrentOp', target: 'holding', actions: 'handleLockGranted' },
-              free: { guard: 'isReplyForCurrentOp', actions: 'retryLockAcquire' },
-              // The client is queued and keeps waiting.
-              wait: {},
-              askTimeout: { actions: 'retryLockAcquire' },
-              requestTimeout: { target: 'idle', actions: 'failLockOpBeforeWrite' },
-            },
-          },
-          holding: {
-            initial: 'reading',
-            on: { requestTimeout: { target: 'idle', actions: 'failLockOpBeforeWrite' } },
-            states: {
-              reading: {
-                on: {
-                  contents: { guard: 'isReadReplyForHeldLock', target: 'working', actions: 'startWorkUnderLock' },
-                  refused: { guard: 'isReadFencedOff', target: '#idle', actions: 'handleFencingRejection' },
-                },
-              },
-              working: {
-                on: {
-                  workTimeout: [
-                    { guard: 'isLockLeaseExpired', target: '#asking', actions: 'reacquireLock' },
-                    { target: 'checked', actions: 'startPreWriteDelay' },
-                  ],
-                },
-              },
-              checked: { on: { prepareTimeout: { target: 'writing', actions: 'sendWriteToStorage' } } },
-              writing: {
-                on: {
-                  stored: { guard: 'isStorageWriteResponse', target: '#idle', actions: 'finishLockedFileWrite' },
-                  refused: { guard: 'isStorageWriteResponse', target: '#idle', actions: 'handleFencingRejection' },
-                  requestTimeout: { target: '#idle', actions: 'abandonStorageWrite' },
-                },
-              },
-            },
-          },
-        },
-      },
-    }),
+    diskSchema,
   },
 )

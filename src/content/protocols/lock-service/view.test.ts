@@ -4,7 +4,6 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { lockServiceTestScenario, fileEditTestOp, runLockServiceTestScenario } from './testing/harness.ts'
-import { getLockServiceVisuals } from './view.ts'
 
 const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(lockServiceTestScenario(overrides), protocol)
 
@@ -35,7 +34,7 @@ test('server and client labels follow the phases of an edit', () => {
 test("the countdown distinguishes a held lease from a waiter's reservation", () => {
   const run = runLockServiceTestScenario({ knobs: { workMs: 300 }, workload, script: [crashAt(430, 'c2')] })
   const labels = [300, 500].map((ms) => {
-    const texts = getLockServiceVisuals(run.node('n1', ms).state as never).flatMap((visual) =>
+    const texts = protocol.visuals!(run.node('n1', ms).state).flatMap((visual) =>
       visual.is === 'dial' ? visual.text : [],
     )
     return [run.view('n1', ms).label, ...texts]

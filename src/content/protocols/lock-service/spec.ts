@@ -1,94 +1,24 @@
-import * as v from 'valibot'
-import type { NodeBootInfo, EngineEffect, Micros, NodeId, Op, Value, NodeKind } from '../../../core/engine/protocol.ts'
+import type { Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
 import { hashId } from '../../../core/engine/random.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-
-/** A lock or file message. `id` identifies the client operation, and `key` names the lock and its file. */
-export type LockServiceMessage = { readonly id: string; readonly key: string } & LockMessageBody
-
-type LockMessageBody =
-  /** Requests a lock. The client counts its lease from `askedAt`, the time of the request on its own clock. */
-  | { readonly type: 'acquire'; readonly askedAt: Micros }
-  | { readonly type: 'granted'; readonly token: number; readonly askedAt: Micros }
-  /** The response when the lock is taken. `place` is the client's 1-based position in the queue. */
-  | { readonly type: 'wait'; readonly place: number }
-  /** A notification that the lock is free and that the client should request it again. */
-  | { readonly type: 'free' }
-  | { readonly type: 'release'; readonly token: number }
-  /** Reads a file. The storage checks the fencing `token` (0 without a lock) only if `shown` is true. */
-  | { readonly type: 'fetch'; readonly token: number; readonly shown: boolean }
-  | { readonly type: 'contents'; readonly token: number; readonly entries: readonly FileEditEntry[] }
-  /** A write that replaces the whole file. */
-  | { readonly type: 'store'; readonly token: number; readonly entries: readonly FileEditEntry[] }
-  | { readonly type: 'stored'; readonly token: number }
-  /** The rejection of a stale token. `seen` is the highest token that the storage server has seen. */
-  | { readonly type: 'refused'; readonly request: 'fetch' | 'store'; readonly token: number; readonly seen: number }
-
-export interface LockState {
-  readonly holder: LockHolder | null
-  readonly waiters: readonly LockWaiter[]
-  /** The time until which a free lock is reserved for the first waiter. */
-  readonly reservedUntil: Micros | null
-}
-
-export interface LockWaiter {
-  readonly client: NodeId
-  readonly id: string
-}
-
-export interface LockHolder extends LockWaiter {
-  readonly token: number
-  /** The time at which the holder requested the lock, on its own clock. */
-  readonly askedAt: Micros
-  /** When the server frees the lock, on its own clock: the end of the lease plus a safety delay (`lockDelayMs`). */
-  readonly expiresAt: Micros
-}
-
-export type LocksByKey = Readonly<Record<string, LockState>>
+import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
+import { defineSpec, message, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import { formatFlatValue } from '../../../lib/format-text.ts'
 
 /** The value that one edit appended to a file. */
-interface FileEditEntry {
+export interface FileEntry {
   readonly op: string
   readonly value: Value
   /** The fencing token under which the entry was written. */
   readonly token: number
 }
 
-export interface FencedFile {
-  readonly entries: readonly FileEditEntry[]
-  /** The highest fencing token in any request for this file. Requests with a lower token are rejected. */
-  readonly maxToken: number
-  readonly lastWriteToken: number
+const MAX_LISTED_ENTRIES = 4
+
+/** Formats a file's last entries, such as `{…, 4, 5, 6, 7}`. */
+export function formatContents(entries: readonly FileEntry[]): string {
+  const values = entries.slice(-MAX_LISTED_ENTRIES).map(({ value }) => formatFlatValue(value))
+  return `{${entries.length > values.length ? '…, ' : ''}${values.join(', ')}}`
 }
-
-/** A server's durable state. The first server stores the locks, and the others store the files. */
-interface Disk {
-  /** The last fencing token that the lock server issued. */
-  readonly token: number
-  readonly locks: LocksByKey
-  readonly files: Readonly<Record<string, FencedFile>>
-}
-
-/** Validates the initial disk that a scenario gives to a server. Only the lock server may have one. */
-export const lockServiceDiskSchema: NodeKind['disk'] = (_serverId, { self, members }) =>
-  self === getLockServerId(members)
-    ? v.strictObject({ token: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })
-    : v.never(`no disk: only the first server, ${getLockServerId(members)}, stores the last token`)
-
-export interface LockServerState {
-  readonly self: NodeId
-  readonly members: readonly NodeId[]
-  readonly disk: Disk
-}
-
-const EMPTY_DISK: Disk = { token: 0, locks: {}, files: {} }
-
-export const initLockServiceNode = ({ self, members, disk }: NodeBootInfo<never>): LockServerState => ({
-  self,
-  members,
-  disk: { ...EMPTY_DISK, ...(disk as Partial<Disk> | undefined) },
-})
 
 export const getLockServerId = (members: readonly NodeId[]): NodeId => members[0] ?? ''
 
@@ -98,42 +28,49 @@ export function getStorageServerId(members: readonly NodeId[], key: string): Nod
   return servers[(hashId(key) >>> 0) % servers.length] ?? ''
 }
 
-/** The state of a client that edits a file under a lock. None of it is durable. */
-export interface LockClientState {
-  readonly self: NodeId
-  readonly servers: readonly NodeId[]
-  readonly task: LockedFileEdit | null
-  /** The last write that timed out, kept so that the history can show its outcome if a response arrives late. */
-  readonly unresolvedWrite: LockAcquisition | null
-}
-
-/** One acquisition of a lock, identified by its operation and token. */
-export interface LockAcquisition {
+/** Every message names the client operation (`id`), and the lock and its file (`key`). */
+interface Subject {
   readonly id: string
-  readonly token: number
-}
-
-export interface LockedFileEdit {
-  readonly op: Op
   readonly key: string
-  readonly startedAt: Micros
-  readonly token: number
-  /** The end of the lease, on the client's clock. */
-  readonly leaseExpiresAt: Micros
-  readonly entries: readonly FileEditEntry[]
 }
 
-export const initLockClient = ({ self, members }: NodeBootInfo<never>): LockClientState => ({
-  self,
-  servers: members,
-  task: null,
-  unresolvedWrite: null,
-})
+interface Fenced extends Subject {
+  readonly token: number
+}
 
 const duration = { kind: 'number', min: 1, max: 600_000, unit: 'ms' } as const
 
-export const lockServiceSpec = defineProtocolSpec({
-  types: {} as { state: LockServerState; messages: LockServiceMessage },
+export const spec = defineSpec({
+  messages: {
+    /** Requests a lock. The client counts its lease from `askedAt`, the time of the request on its own clock. */
+    acquire: message<Subject & { askedAt: Micros }>('acquire', ({ key }) => `acquire ${key}`),
+    granted: message<Fenced & { askedAt: Micros }>('grant', ({ token }) => `token ${token}`),
+    /** The response when the lock is taken. `place` is the client's 1-based position in the queue. */
+    wait: message<Subject & { place: number }>('queued', ({ place }) => ({
+      text: `queued, position ${place}`,
+      routine: true,
+    })),
+    /** A notification that the lock is free and that the client should request it again. */
+    free: message<Subject>('lock available', () => 'lock is free'),
+    release: message<Fenced>('release', ({ token }) => ({ text: `release ${token}`, routine: true })),
+    /** Reads a file. The storage checks the fencing `token` (0 without a lock) only if `shown` is true. */
+    fetch: message<Fenced & { shown: boolean }>('read', ({ token, shown }) => (shown ? `read · ${token}` : 'read')),
+    contents: message<Fenced & { entries: readonly FileEntry[] }>('read reply', ({ entries }) =>
+      formatContents(entries),
+    ),
+    /** A write that replaces the whole file. */
+    store: message<Fenced & { entries: readonly FileEntry[] }>('write', ({ token, entries }) => ({
+      text: `write ${formatContents(entries)} · ${token}`,
+      routine: false,
+      carries: entries.map(({ op }) => op),
+    })),
+    stored: message<Fenced>('write ack', () => 'ok'),
+    /** The rejection of a stale token. `seen` is the highest token that the storage server has seen. */
+    refused: message<Fenced & { request: 'fetch' | 'store'; seen: number }>(
+      'rejection',
+      ({ token, seen }) => `rejected: ${token} < ${seen}`,
+    ),
+  },
   timers: ['lease', 'ask', 'work', 'prepare', 'request'],
   settings: {
     leaseMs: {
@@ -237,16 +174,15 @@ export const lockServiceSpec = defineProtocolSpec({
   },
 })
 
+export type Message = MessageOf<typeof spec>
+export type On<Type> = EventOf<typeof spec, Type>
+
 const BYTES = 100
 const BYTES_PER_ENTRY = 40
 
-export const sendLockServiceMessage = (to: NodeId, message: LockServiceMessage): EngineEffect =>
-  lockServiceSpec.send(to, message, BYTES + ('entries' in message ? BYTES_PER_ENTRY * message.entries.length : 0))
-
-export type LockServiceEvent = ProtocolEventOf<typeof lockServiceSpec>
-export type LockServiceEventOf<Type extends LockServiceEvent['type']> = Extract<
-  LockServiceEvent,
-  { readonly type: Type }
->
-export type LockServerHandlerResult = HandlerResult<LockServerState>
-export type LockClientHandlerResult = HandlerResult<LockClientState>
+/** A server or a client. The size of its messages depends on the file that they contain. */
+export class Sender extends ProtocolNode<typeof spec> {
+  protected override send(to: NodeId, sent: Message) {
+    super.send(to, sent, { bytes: BYTES + ('entries' in sent ? BYTES_PER_ENTRY * sent.entries.length : 0) })
+  }
+}
