@@ -4,7 +4,7 @@ import { defineFaultToleranceTests, type FaultTestRun } from '../testing/fault-t
 import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { protocol } from './protocol.ts'
-import type { SwarmMemberState } from './definitions.ts'
+import type { State } from './member.ts'
 
 /** Sends orders ten times as often as the default. */
 const overrides = ({ integer }: KeyedRng): RandomScenarioOverrides => ({
@@ -17,8 +17,7 @@ const overrides = ({ integer }: KeyedRng): RandomScenarioOverrides => ({
   knobs: { withoutOrders: 'elect', orderEveryMs: 50, orderLastsMs: 200, electionTimeoutMs: [60, 120] },
 })
 
-const getDrones = ({ world }: FaultTestRun) =>
-  world.nodes.slice(1).map(({ state }) => state.context as SwarmMemberState)
+const getDrones = ({ world }: FaultTestRun) => world.nodes.slice(1).map(({ state }) => state.context as State)
 
 defineFaultToleranceTests('the invariants hold under tolerated faults', {
   protocol,

@@ -1,131 +1,281 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
+import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
+import type { Invariant, Metric, Micros, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
+import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
+import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { droneSwarmInvariants, droneSwarmMetrics } from './invariants.ts'
-import * as rules from './rules.ts'
-import { initSwarmMember, droneSwarmSpec } from './definitions.ts'
-import { labelSwarmMessage, getSwarmVisuals, viewDroneNode } from './view.ts'
+import { omit } from '../../../lib/omit.ts'
+import { isDrone, machine, spec, type State } from './member.ts'
+
+// Invariants
+
+const isController = ({ leaf }: NodeState<State>): boolean => leaf.path === 'controller'
+
+const oneControllerPerTerm = electionSafetyInvariant<State>({
+  id: 'one-controller-per-term',
+  title: 'Election Safety: at most one controller per term',
+  getClaimedTerm: (_before, after) => (isController(after) ? after.context.disk.term : undefined),
+  verbPhrase: 'been the controller in term',
+  isResolved: (_violation, before, after) => isController(before) && !isController(after),
+})
+
+/** How late a drone may notice that its order expired. Allows for timer rounding on a drifting clock. */
+const ROUNDING_TOLERANCE = msToMicros(1)
+
+/** Checks that no drone acts on an expired order. A paused drone does not count as acting. */
+const noExpiredOrders: Invariant<Readonly<Record<NodeId, Micros>>, State> = {
+  id: 'no-old-orders',
+  title: 'Lease expiry: drones never follow expired orders',
+  start: () => ({}),
+  step(state, { type, at, mono }, before, after) {
+    if (type === 'resume') return { state: { ...state, [after.id]: at } }
+    const { isActing, order } = before.context
+    if (before.up !== 'up' || state[after.id] === at) return { state }
+    if (!isActing || order === null || mono <= order.expiresAt + ROUNDING_TOLERANCE) return { state }
+    const ageMs = Math.round(microsToMs(mono - order.receivedAt))
+    const why = `${after.id} acted on an order that was ${ageMs} ms old${mono === at ? '' : ' by its own clock'}.`
+    return { state, violation: { why, nodes: [after.id] } }
+  },
+}
+
+/** Checks that no drone obeys an order from an older term after one from a newer term. */
+const obeyedTermsIncrease: Invariant<Readonly<Record<NodeId, number>>, State> = {
+  id: 'no-way-back',
+  title: 'Monotonic terms: drones never obey a controller from an earlier term',
+  start: () => ({}),
+  step(state, _event, before, after) {
+    const { order } = after.context
+    if (before.context.order === order) return { state }
+    const highest = state[after.id] ?? 0
+    if (order === null || order.term === highest) return { state }
+    if (order.term > highest) return { state: { ...state, [after.id]: order.term } }
+    const why = `${after.id} followed an order from term ${order.term} after an order from term ${highest}.`
+    return { state, violation: { why, nodes: [after.id], entries: [`term ${order.term}`, `term ${highest}`] } }
+  },
+}
+
+const invariants = [noExpiredOrders, oneControllerPerTerm, obeyedTermsIncrease]
+
+// Metrics
+
+const isHealthyDrone = ({ up, context }: NodeState<State>): boolean => up === 'up' && isDrone(context)
+
+/** The term of the controller that a drone obeys, `'autonomous'` if it acts autonomously, or `null` if it is idle. */
+type OrderSource = number | 'autonomous' | null
+
+function getOrderSource({ leaf, context }: NodeState<State>): OrderSource {
+  if (leaf.path === 'autonomous') return 'autonomous'
+  return context.isActing && context.order ? context.order.term : null
+}
+
+/** Returns true if a drone is acting, rather than idle (`null`) or crashed or paused (`undefined`). */
+const isActive = (source: OrderSource | undefined): boolean => source !== null && source !== undefined
+
+interface SwarmActivity {
+  readonly sources: Readonly<Record<NodeId, OrderSource>>
+  /** The last time that any drone stopped acting. */
+  readonly stoppedAt: Micros | null
+}
+
+const createActivityMetric = (
+  id: string,
+  title: string,
+  unit: string,
+  value: (sources: readonly OrderSource[], state: SwarmActivity, at: Micros) => number | null,
+): Metric<SwarmActivity, State> => ({
+  id,
+  title,
+  unit,
+  start: (nodes) => ({
+    sources: Object.fromEntries(nodes.filter(isHealthyDrone).map((node) => [node.id, getOrderSource(node)])),
+    stoppedAt: null,
+  }),
+  step(state, { at }, before, after) {
+    if (before === after) return state
+    const previous = state.sources[after.id]
+    const current = isHealthyDrone(after) ? getOrderSource(after) : undefined
+    if (current === previous) return state
+    const { [after.id]: _, ...others } = state.sources
+    return {
+      sources: current === undefined ? others : { ...others, [after.id]: current },
+      stoppedAt: isActive(previous) && !isActive(current) ? at : state.stoppedAt,
+    }
+  },
+  value: (state, at) => value(Object.values(state.sources), state, at),
+})
+
+const activeDrones = createActivityMetric(
+  'activeDrones',
+  'Active drones',
+  'drones',
+  (sources) => sources.filter(isActive).length,
+)
+
+const idleHealthyDrones = createActivityMetric(
+  'idleHealthyDrones',
+  'Idle healthy drones',
+  'drones',
+  (sources) => sources.filter((source) => source === null).length,
+)
+
+/** The number of controllers that drones obey at once. All autonomous drones together count as one. */
+const ordersFollowedAtOnce = createActivityMetric(
+  'ordersFollowedAtOnce',
+  'Controllers followed at the same time',
+  'controllers',
+  (sources) => new Set(sources.filter(isActive)).size,
+)
+
+const activeUntilMs = createActivityMetric(
+  'activeUntilMs',
+  'Time until the last drone stopped',
+  'ms',
+  (sources, { stoppedAt }, at) =>
+    sources.some(isActive) ? microsToMs(at) : stoppedAt === null ? null : microsToMs(stoppedAt),
+)
+
+interface Gaps {
+  readonly lastOrderAt: Readonly<Record<NodeId, Micros>>
+  readonly longest: Micros
+}
+
+/** The longest time that a healthy drone went without a new order, after its first. */
+const longestGapMs: Metric<Gaps, State> = {
+  id: 'longestGapMs',
+  title: 'Longest time a healthy drone waits between orders',
+  unit: 'ms',
+  start: () => ({ lastOrderAt: {}, longest: 0 }),
+  step(state, { at }, before, after) {
+    if (before === after) return state
+    const last = state.lastOrderAt[after.id]
+    if (!isHealthyDrone(after))
+      return last === undefined ? state : { ...state, lastOrderAt: omit(state.lastOrderAt, after.id) }
+    const { order } = after.context
+    if (order === null || before.context.order === order) return state
+    return {
+      lastOrderAt: { ...state.lastOrderAt, [after.id]: at },
+      longest: Math.max(state.longest, at - (last ?? at)),
+    }
+  },
+  value: ({ lastOrderAt, longest }, at) =>
+    Object.keys(lastOrderAt).length === 0 && longest === 0
+      ? null
+      : microsToMs(Object.values(lastOrderAt).reduce((max, last) => Math.max(max, at - last), longest)),
+}
+
+const candidacies = counterMetric<State>({
+  id: 'candidacies',
+  unit: 'times',
+  step: (state, { type }, _before, after) =>
+    type === 'silenceTimeout' && after.leaf.path === 'candidate' ? state + 1 : state,
+})
+
+const SECOND: Micros = 1_000_000
+
+interface MessageRate {
+  readonly second: number
+  readonly count: number
+  /** The highest number of messages in any complete second so far. */
+  readonly peak: number
+  readonly isOver: boolean
+}
+
+/** The peak number of messages delivered between members per second, before the first fault, expiry or election. */
+const faultFreeMessageRate: Metric<MessageRate, State> = {
+  id: 'msgsPerSecondCalm',
+  title: 'Messages per second in normal operation',
+  unit: 'messages',
+  start: () => ({ second: 0, count: 0, peak: 0, isOver: false }),
+  step(state, { at, type, message }, _before, after) {
+    if (state.isOver) return state
+    const second = Math.floor(at / SECOND)
+    const current =
+      second === state.second ? state : { ...state, second, count: 0, peak: Math.max(state.peak, state.count) }
+    if (after.up !== 'up' || type === 'expiryTimeout' || after.leaf.path === 'candidate')
+      return { ...current, isOver: true }
+    return message && message.type !== 'request' ? { ...current, count: current.count + 1 } : current
+  },
+  value: ({ peak }) => (peak === 0 ? null : peak),
+}
+
+const metrics = [
+  activeDrones,
+  idleHealthyDrones,
+  activeUntilMs,
+  longestGapMs,
+  ordersFollowedAtOnce,
+  faultFreeMessageRate,
+  candidacies,
+]
+
+// View
+
+function view({ context: member, leaf }: NodeState<State>): NodeRoleDisplay {
+  const { term } = member.disk
+  switch (leaf.path) {
+    case 'controller':
+      return { kind: 'leader', epoch: term, label: `LEADER T${term}` }
+    case 'candidate': {
+      const votes = `${member.supporters.length}/${majorityOf(member.members.length)}`
+      return { kind: 'candidate', epoch: term, label: getStatusLabel(member), badge: votes }
+    }
+    case 'autonomous':
+      return { kind: 'follower', label: 'AUTONOMOUS' }
+    default:
+      return { kind: 'follower', label: getStatusLabel(member), ...getOrderBadge(member) }
+  }
+}
+
+/** Shows a countdown until an active drone's order expires. */
+const visuals = ({ context }: NodeState<State>): readonly ProtocolVisual[] =>
+  isDrone(context) && context.isActing ? [{ is: 'dial', key: 'order', timer: 'expiry', text: 'order' }] : []
+
+function getStatusLabel(member: State): string {
+  if (!isDrone(member)) return 'STANDBY'
+  if (member.isActing) return 'ACTIVE'
+  return member.order === null ? 'READY' : 'IDLE'
+}
+
+/** Returns a badge with the number of a drone's current order, such as `#3`, or `?` if the order has expired. */
+function getOrderBadge(member: State): Pick<NodeRoleDisplay, 'badge'> {
+  const { order, isActing } = member
+  if (order === null || !isDrone(member)) return {}
+  return { badge: isActing ? `#${order.round}` : '?' }
+}
 
 /**
  * A controller and drones that act on its orders. An order is a lease (Gray & Cheriton, SOSP 1989): it expires, so a
  * drone that gets no more orders stops. Optionally, the drones then elect a new controller among themselves.
  */
-export const protocol = defineProtocol(droneSwarmSpec, rules, {
+export const protocol = defineProtocol(spec, machine, {
   id: 'swarm',
   version: 3,
   title: 'Drone swarm with leases',
   idLabels: {
     guards: {
-      isInitialSwarmController: 'initial controller',
-      isStaleDroneOrder: 'stale order',
-      doDroneOrdersExpire: 'orders expire',
-      canStartSwarmElection: 'can start election',
-      canDroneGrantVote: 'can grant vote',
-      isNewerSwarmTerm: 'higher term',
-      isDroneActingOnOrder: 'has an order',
-      canDroneActWithoutOrders: 'can act without orders',
-      isElectionWinningVote: 'has majority',
-      isSwarmCheckQuorumOn: 'CheckQuorum enabled',
+      doOrdersExpire: 'orders expire',
+      hasOrder: 'has an order',
+      isWinningVote: 'has majority',
+      isCheckQuorumOn: 'CheckQuorum enabled',
     },
-    messages: { candidacy: 'RequestVote', newerTerm: 'rejection', ready: 'order request' },
     timers: { majority: 'quorum check', expiry: 'order expiry', silence: 'election' },
-    states: { carryingOn: 'autonomous', standing: 'candidate', commanding: 'controller' },
   },
   leaderTitle: 'controller',
   role: 'member',
   operations: [{ op: 'ask', label: 'Get drone status', by: 'client', takes: [], changes: false }],
   // A slow node would notice too late that its order has expired.
   tolerates: DEFAULT_TOLERATED_FAULTS.filter((kind) => kind !== 'slow'),
-  invariants: droneSwarmInvariants,
+  invariants,
   optionalChecks: [{ check: 'somebody-leads' }],
-  metrics: droneSwarmMetrics,
+  metrics,
   configWarnings: ({ withoutOrders, orderEveryMs, electionTimeoutMs: [shortest] }) =>
     withoutOrders !== 'elect' || orderEveryMs < shortest
       ? []
       : [
           `Orders are sent every ${orderEveryMs} ms, but the election timeout can expire after ${shortest} ms, so a drone may replace a healthy controller.`,
         ],
-  view: viewDroneNode,
-  visuals: getSwarmVisuals,
-  label: labelSwarmMessage,
-  start: initSwarmMember,
-  /** Selects what a drone saves to disk. With `vote-is-durable` off, votes after term 1 are not saved. */
-  persistent: (_member, { disk }, { rules: { 'vote-is-durable': isDurable } }) =>
-    isDurable || disk?.vote === null || disk?.term === 1 ? disk : undefined,
-  chart: {
-    initial: 'booting',
-    states: {
-      booting: {
-        on: {
-          start: [
-            { guard: 'isInitialSwarmController', target: 'alive.commanding', actions: 'startAsSwarmController' },
-            { target: 'alive', actions: 'startAsSwarmFollower' },
-          ],
-        },
-      },
-      alive: {
-        initial: 'idle',
-        on: {
-          order: [
-            { guard: 'isStaleDroneOrder', actions: 'rejectStaleDroneOrder' },
-            { target: '.deciding', actions: 'acceptDroneOrder' },
-          ],
-          expiryTimeout: [
-            { guard: 'doDroneOrdersExpire', target: '.deciding', actions: ['expireDroneOrder', 'awaitDroneOrders'] },
-            { actions: 'keepExpiredDroneOrder' },
-          ],
-          silenceTimeout: [
-            { guard: 'canStartSwarmElection', target: '.standing', actions: 'startSwarmElection' },
-            { target: '.deciding', actions: 'askControllerForOrders' },
-          ],
-          candidacy: [
-            { guard: 'canDroneGrantVote', target: '.deciding', actions: 'grantSwarmVote' },
-            { actions: 'denySwarmVote' },
-          ],
-          newerTerm: { guard: 'isNewerSwarmTerm', target: '.deciding', actions: 'stepDownForNewerSwarmTerm' },
-          request: { actions: 'reportDroneStatus' },
-        },
-        states: {
-          deciding: {
-            always: [
-              { guard: 'isDroneActingOnOrder', target: 'acting' },
-              { guard: 'canDroneActWithoutOrders', target: 'carryingOn' },
-              { target: 'idle' },
-            ],
-          },
-          idle: {},
-          acting: {},
-          /** The drone runs its built-in program without orders. */
-          carryingOn: {},
-          standing: {
-            on: {
-              vote: [
-                { guard: 'isElectionWinningVote', target: 'commanding', actions: 'becomeSwarmController' },
-                { actions: 'countSwarmVote' },
-              ],
-              expiryTimeout: [
-                { guard: 'doDroneOrdersExpire', actions: 'expireDroneOrder' },
-                { actions: 'keepExpiredDroneOrder' },
-              ],
-            },
-          },
-          commanding: {
-            exit: 'stopSwarmControllerTimers',
-            on: {
-              nextOrderTimeout: { actions: 'broadcastDroneOrder' },
-              ready: { actions: 'sendOrderToReadyDrone' },
-              ack: { actions: 'recordDroneOrderAck' },
-              majorityTimeout: [
-                { guard: 'isSwarmCheckQuorumOn', target: 'deciding', actions: 'stepDownWithoutSwarmQuorum' },
-                { actions: 'renewSwarmQuorumTimer' },
-              ],
-              expiryTimeout: [
-                { guard: 'doDroneOrdersExpire', actions: 'expireDroneOrder' },
-                { actions: 'keepExpiredDroneOrder' },
-              ],
-            },
-          },
-        },
-      },
-    },
-  },
+  view,
+  visuals,
 })

@@ -2,7 +2,7 @@ import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
-import type { SwarmMemberState } from '../definitions.ts'
+import type { State } from '../member.ts'
 
 /** Builds a scenario in which n1 is the command centre and n2 to n7 are drones, with 10 ms links. */
 export const swarmTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
@@ -11,15 +11,13 @@ export const swarmTestScenario = (overrides: Partial<Scenario> = {}): Scenario =
 export const runSwarmTestScenario = (overrides?: Partial<Scenario>): SwarmTestRun =>
   new SwarmTestRun(runTestScenario(swarmTestScenario(overrides), protocol).timeline)
 
-export class SwarmTestRun extends TestRun<SwarmMemberState> {
+export class SwarmTestRun extends TestRun<State> {
   /** Returns each member's label, such as `LEADER T1` or `ACTIVE`, or `-` if it is down. */
   labels(ms = this.timeline.plan.endsAt / 1000): readonly string[] {
     return this.worldAt(ms).nodes.map(({ state }) => (state.up === 'down' ? '-' : protocol.view(state).label))
   }
 
   activeCount(ms: number): number {
-    return this.worldAt(ms).nodes.filter(
-      ({ state }) => state.up === 'up' && (state.context as SwarmMemberState).isActing,
-    ).length
+    return this.worldAt(ms).nodes.filter(({ state }) => state.up === 'up' && (state.context as State).isActing).length
   }
 }

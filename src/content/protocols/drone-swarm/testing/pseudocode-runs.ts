@@ -26,5 +26,5 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
     partitioned({ withoutOrders: 'carry on' }),
   ],
   // Without elections and acknowledgements, this timer has no effect and only restarts itself.
-  hiddenActions: ['renewSwarmQuorumTimer'],
+  hiddenActions: ['resetQuorumTimer'],
 }
