@@ -27,7 +27,7 @@ const withCrash = (repairedBy: string): Partial<Scenario> => ({
   ],
 })
 
-/** The first update is lost on its way to the middle server, so the second would leave a gap. */
+/** The middle server does not receive the first update, so the second would leave a gap. */
 const withLostUpdate: Partial<Scenario> = {
   nodes: 4,
   clients: 2,
