@@ -1,7 +1,7 @@
 import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { pickRunningServer } from '../pick-running-server.ts'
-import type { ShardServerState } from '../protocols/sharding/definitions.ts'
+import type { ControllerState } from '../protocols/sharding/nodes.ts'
 
 export const algorithm: Algorithm = {
   name: 'Consistent hashing',
@@ -22,7 +22,7 @@ const getKey = (count: number): string => `k${((count - 1) % KEYS) + 1}`
 
 /** Returns the shards in the controller's map, and the servers that could join. */
 function getServers({ nodes }: WorldSnapshot) {
-  const controller = nodes.find(({ state }) => state.id === 'n1')?.state.context as ShardServerState | undefined
+  const controller = nodes.find(({ state }) => state.id === 'n1')?.state.context as ControllerState | undefined
   const shards = controller?.disk.map.shards ?? []
   return { shards, spares: controller?.members.slice(1).filter((id) => !shards.includes(id)) ?? [] }
 }

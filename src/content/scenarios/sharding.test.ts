@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import { protocol } from '../protocols/sharding/protocol.ts'
-import { countShardRows } from '../protocols/sharding/rows.ts'
-import type { ShardServerState } from '../protocols/sharding/definitions.ts'
+import { countRows } from '../protocols/sharding/spec.ts'
+import type { State } from '../protocols/sharding/nodes.ts'
 import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { scenario as k3 } from './k3-consistent-hashing.ts'
 
@@ -14,7 +14,7 @@ describe('K3', () => {
 
   const rowsPerShard = (variant?: string, change?: Partial<typeof k3>) =>
     simulate(variant, change).world.nodes.flatMap(({ state, client }) =>
-      client ? [] : [countShardRows((state.context as ShardServerState).disk.rows)],
+      client ? [] : [countRows((state.context as State).disk.rows)],
     )
 
   test('distributes the keys as expected with modulo hashing and with the hash ring', () => {

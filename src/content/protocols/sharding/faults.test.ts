@@ -6,9 +6,9 @@ import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import { shardingSchemeIds } from './placement/scheme-types.ts'
-import { countShardRows } from './rows.ts'
-import type { ShardServerState } from './definitions.ts'
+import { schemeIds } from './placement.ts'
+import { countRows } from './spec.ts'
+import type { State } from './nodes.ts'
 import { shardMapChangeAt } from './testing/harness.ts'
 
 const FAULTS_UNTIL_MS = 4000
@@ -25,7 +25,7 @@ const randomMapChanges = ({ pick }: KeyedRng) =>
     const atMs = 100 * (i + 1) + 1
     const op = pick(`op ${i}`, ['join', 'leave', 'join', 'leave', 'remap'] as const)
     if (op !== 'remap') return [shardMapChangeAt(atMs, op, pick(`shard ${i}`, SERVERS.slice(1)))]
-    const value = pick(`placement ${i}`, shardingSchemeIds)
+    const value = pick(`placement ${i}`, schemeIds)
     return [{ atMs, do: 'set', knob: 'placement', value }, shardMapChangeAt(atMs, op)]
   }).flat()
 
@@ -53,13 +53,13 @@ const options: FaultToleranceTestOptions = {
 }
 
 const getDisks = ({ world }: FaultTestRun) =>
-  world.nodes.flatMap(({ state, client }) => (client ? [] : [(state.context as ShardServerState).disk]))
+  world.nodes.flatMap(({ state, client }) => (client ? [] : [(state.context as State).disk]))
 
 defineFaultToleranceTests('keys have one owner, operations are linearizable, and every migration finishes', {
   ...options,
   assertRun(run) {
     const disks = getDisks(run)
-    expect(disks.reduce((sum, { rows }) => sum + countShardRows(rows), 0)).toBe(12)
+    expect(disks.reduce((sum, { rows }) => sum + countRows(rows), 0)).toBe(12)
     expect(disks.flatMap(({ unsettled, awaited }) => [...unsettled, ...awaited])).toEqual([])
   },
   regressionSeeds: {

@@ -1,13 +1,12 @@
 import type { Invariant, Metric, NodeId, InvariantViolation } from '../../../core/engine/protocol.ts'
 import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { sum } from '../../../lib/lists.ts'
-import type { ShardMap } from './placement/shard-map.ts'
-import { getShardRingFractions } from './placement/consistent-hashing.ts'
-import { countShardRows, type ShardKeyRecord } from './rows.ts'
-import type { ShardDisk, ShardServerState } from './definitions.ts'
+import type { Disk, State } from './nodes.ts'
+import { getRingFractions, type ShardMap } from './placement.ts'
+import { countRows, type Row } from './spec.ts'
 
 type KeyLocations = Readonly<Record<string, readonly NodeId[]>>
-type KeySelector = (disk: ShardDisk) => readonly string[]
+type KeySelector = (disk: Disk) => readonly string[]
 
 const getServedKeys: KeySelector = ({ rows }) => Object.keys(rows)
 
@@ -22,7 +21,7 @@ const keyLocationInvariant = (
   title: string,
   getKeys: KeySelector,
   findViolation: (key: string, holders: readonly NodeId[]) => InvariantViolation | undefined,
-): Invariant<KeyLocations, ShardServerState> => ({
+): Invariant<KeyLocations, State> => ({
   id,
   title,
   start(nodes) {
@@ -73,11 +72,13 @@ const noKeyLost = keyLocationInvariant(
       : undefined,
 )
 
+const getBlockedRequests = (node: State) => (node.kind === 'shard' ? node.blockedRequests : undefined)
+
 /**
  * Checks that migrated data never overwrites a newer write. Writes are ordered by the simulation step at which they
  * were accepted, because the row on the new shard is not necessarily the newer one.
  */
-const noStaleOverwrite: Invariant<Readonly<Record<string, number>>, ShardServerState> = {
+const noStaleOverwrite: Invariant<Readonly<Record<string, number>>, State> = {
   id: 'newest-stays',
   title: 'No stale overwrites: migrated data never replaces a newer write',
   start: () => ({}),
@@ -85,11 +86,11 @@ const noStaleOverwrite: Invariant<Readonly<Record<string, number>>, ShardServerS
     const { rows } = after.context.disk
     if (type === 'request') {
       const isAccepted =
-        rows !== before.context.disk.rows || after.context.blockedRequests !== before.context.blockedRequests
+        rows !== before.context.disk.rows || getBlockedRequests(after.context) !== getBlockedRequests(before.context)
       return { state: isAccepted ? { ...state, [(message as ClientRequestMessage).id]: step } : state }
     }
     if (type !== 'move') return { state }
-    const stepOf = (row: ShardKeyRecord | undefined): number => state[row?.op ?? ''] ?? -1
+    const stepOf = (row: Row | undefined): number => state[row?.op ?? ''] ?? -1
     const replaced = Object.entries(before.context.disk.rows).find(([key, row]) => stepOf(row) > stepOf(rows[key]))
     if (!replaced) return { state }
     const [key, { value }] = replaced
@@ -98,7 +99,7 @@ const noStaleOverwrite: Invariant<Readonly<Record<string, number>>, ShardServerS
   },
 }
 
-export const shardInvariants = [singleOwner, noKeyLost, noStaleOverwrite]
+export const invariants = [singleOwner, noKeyLost, noStaleOverwrite]
 
 interface MigrationStats {
   readonly epoch: number
@@ -126,12 +127,12 @@ const migrationMetric = (
   title: string,
   unit: string,
   value: (state: MigrationStats) => number | null,
-): Metric<MigrationStats, ShardServerState> => ({
+): Metric<MigrationStats, State> => ({
   id,
   title,
   unit,
   start(nodes) {
-    const counts = Object.fromEntries(nodes.map(({ id: node, context }) => [node, countShardRows(context.disk.rows)]))
+    const counts = Object.fromEntries(nodes.map(({ id: node, context }) => [node, countRows(context.disk.rows)]))
     const [first] = nodes
     return first ? { ...EMPTY_STATS, ...summarizeMap(first.context.disk.map), counts } : EMPTY_STATS
   },
@@ -139,7 +140,7 @@ const migrationMetric = (
     if (before.context.disk === after.context.disk) return state
     const { map, previous, rows } = after.context.disk
     const oldCount = state.counts[after.id] ?? 0
-    const newCount = rows === before.context.disk.rows ? oldCount : countShardRows(rows)
+    const newCount = rows === before.context.disk.rows ? oldCount : countRows(rows)
     if (map.epoch <= state.epoch && newCount === oldCount) return state
     const received = event.type === 'move' ? Math.max(0, newCount - oldCount) : 0
     const next = map.epoch > state.epoch ? resetStats(state, map) : state
@@ -169,10 +170,10 @@ const toPercent = (count: number, total: number): number | null =>
 interface Reachability {
   /** The keys that existed at the start. */
   readonly keys: readonly string[]
-  readonly nodes: Readonly<Record<NodeId, { readonly disk: ShardDisk; readonly isUp: boolean }>>
+  readonly nodes: Readonly<Record<NodeId, { readonly disk: Disk; readonly isUp: boolean }>>
 }
 
-const unavailableKeys: Metric<Reachability, ShardServerState> = {
+const unavailableKeys: Metric<Reachability, State> = {
   id: 'keysOutOfReach',
   unit: 'keys',
   start: (nodes) => ({
@@ -195,20 +196,20 @@ const unavailableKeys: Metric<Reachability, ShardServerState> = {
 }
 
 /** Builds a load metric: a percentile of the shards' ring shares, divided by the mean share (Chord 2001, §6.2). */
-const ringLoadMetric = (id: string, title: string, percentile: number): Metric<ShardMap | null, ShardServerState> => ({
+const ringLoadMetric = (id: string, title: string, percentile: number): Metric<ShardMap | null, State> => ({
   id,
   title,
   unit: '×',
   start: ([first]) => first?.context.disk.map ?? null,
   step: (state, _event, _before, { context: { disk } }) => (disk.map.epoch > (state?.epoch ?? 0) ? disk.map : state),
   value(map) {
-    const fractions = map?.placement === 'ring' ? getShardRingFractions(map.entries) : []
+    const fractions = map?.placement === 'ring' ? getRingFractions(map.entries) : []
     const fraction = fractions[Math.ceil((percentile * fractions.length) / 100) - 1]
     return fraction === undefined ? null : Math.round(1000 * fraction * fractions.length) / 1000
   },
 })
 
-export const shardMetrics = [
+export const metrics = [
   migrationMetric('movedShare', 'Keys moved, %', '%', ({ moved, total }) => toPercent(moved, total)),
   migrationMetric('betweenOldShare', 'Keys moved between existing shards (%)', '%', ({ movedToExisting, total }) =>
     toPercent(movedToExisting, total),

@@ -3,8 +3,8 @@ import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
-import { countShardRows } from '../rows.ts'
-import type { ShardServerState } from '../definitions.ts'
+import { countRows } from '../spec.ts'
+import type { State } from '../nodes.ts'
 
 /** Builds a scenario in which n1 is the controller, n2 to n4 are shards with 12 keys in total, and n5 is a spare. */
 export const shardingTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
@@ -21,10 +21,10 @@ export const shardMapChangeAt = (atMs: number, op: 'join' | 'leave' | 'remap', k
 export const runShardingTestScenario = (overrides?: Partial<Scenario>): ShardingTestRun =>
   new ShardingTestRun(runTestScenario(shardingTestScenario(overrides), protocol).timeline)
 
-class ShardingTestRun extends TestRun<ShardServerState> {
+class ShardingTestRun extends TestRun<State> {
   /** Returns the number of keys on n2 to n5. */
   keyCounts(ms?: number): readonly number[] {
-    return ['n2', 'n3', 'n4', 'n5'].map((id) => countShardRows(this.server(id, ms).disk.rows))
+    return ['n2', 'n3', 'n4', 'n5'].map((id) => countRows(this.server(id, ms).disk.rows))
   }
 
   override responses(): readonly unknown[] {

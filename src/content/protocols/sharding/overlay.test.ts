@@ -2,28 +2,23 @@ import { describe, expect, test } from 'vitest'
 import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
 import { Run } from '../../../runtime/run.ts'
 import { scenario } from '../../scenarios/k3-consistent-hashing.ts'
-import {
-  buildShardRingDiagram,
-  type ShardRingArc,
-  type ShardRingDiagram,
-  type ShardKeyMoveKind,
-} from './ring-diagram.ts'
+import { buildRingDiagram, type Arc, type RingDiagram, type MoveKind } from './overlay.ts'
 import { protocol } from './protocol.ts'
 
 const MOVES = ['stays', 'needed', 'needless'] as const
 
-function diagramAt(ms: number, variant?: string): ShardRingDiagram {
+function diagramAt(ms: number, variant?: string): RingDiagram {
   const { timeline } = Run.create(variant === undefined ? scenario : applyScenarioVariant(scenario, variant), protocol)
   timeline.advanceTo(ms * 1000)
   const { nodes } = timeline.worldAt(timeline.frontier)
-  const diagram = buildShardRingDiagram(nodes.flatMap(({ state, client }) => (client ? [] : [state])))
+  const diagram = buildRingDiagram(nodes.flatMap(({ state, client }) => (client ? [] : [state])))
   if (!diagram) throw new Error('no server has a shard map')
   return diagram
 }
 
-const countKeys = ({ keys }: Pick<ShardRingDiagram, 'keys'>, move: ShardKeyMoveKind) =>
+const countKeys = ({ keys }: Pick<RingDiagram, 'keys'>, move: MoveKind) =>
   keys.filter((key) => key.move === move).length
-const sumArcs = (arcs: readonly ShardRingArc[], move: ShardKeyMoveKind) =>
+const sumArcs = (arcs: readonly Arc[], move: MoveKind) =>
   arcs.filter((arc) => arc.move === move).reduce((sum, { from, to }) => sum + to - from, 0)
 
 describe('ring diagram when three shards become four', () => {

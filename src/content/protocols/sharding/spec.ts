@@ -1,94 +1,44 @@
 import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
-import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { memoizeWeak } from '../../../lib/memoize.ts'
-import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { createShardMap, getShardForKey, type ShardMap } from './placement/shard-map.ts'
-import { shardingSchemeIds } from './placement/scheme-types.ts'
-import { groupRowsByShard, createInitialShardRows, type ShardRows } from './rows.ts'
+import type { Value } from '../../../core/engine/protocol.ts'
+import { defineSpec, message } from '../../../core/protocol-kit/spec.ts'
+import type { ConfigOf, EventOf, MessageOf } from '../../../core/protocol-kit/spec.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { schemeIds, type ShardMap } from './placement.ts'
 
-/** Announces a new shard map (which shard owns which keys), along with the previous one for joining shards. */
-interface MapChange {
-  readonly type: 'map'
-  readonly map: ShardMap
-  readonly previous: ShardMap
+/** A shard's record for one key. It migrates as a unit. */
+export interface Row {
+  readonly value: Value
+  readonly op?: string
+  /** The number of each client session's last write to this key. Lets a new owner detect duplicates too. */
+  readonly seen: Readonly<Record<string, number>>
 }
 
-interface MoveKeys {
-  readonly type: 'move'
-  readonly epoch: number
-  readonly rows: ShardRows
-}
+export type Rows = Readonly<Record<string, Row>>
 
-/** Acknowledges that the moved rows are on disk, so the old owner may delete them. */
-interface MoveKeysAck {
-  readonly type: 'moved'
-  readonly epoch: number
-}
-
-/** Reports that a shard has sent and received all the rows that move under a new shard map. */
-interface MigrationDone {
-  readonly type: 'settled'
-  readonly epoch: number
-}
-
-export type ShardingMessage = MapChange | MoveKeys | MoveKeysAck | MigrationDone
-
-/** A server's persistent state. The first server is the controller; the others are shards, or spares that can join. */
-export interface ShardDisk {
-  readonly map: ShardMap
-  /** The shard map before the last change, or `null` if it has never changed. */
-  readonly previous: ShardMap | null
-  readonly rows: ShardRows
-  /** The rows sent to each new owner, kept until it acknowledges them. */
-  readonly outgoing: Readonly<Record<NodeId, ShardRows>>
-  /** The shards that have yet to send their rows to this shard in the current migration. */
-  readonly awaited: readonly NodeId[]
-  /** Controller only: the shards that have not finished the current migration. */
-  readonly unsettled: readonly NodeId[]
-}
-
-/** A request for a key that has not migrated here yet. */
-export interface BlockedShardRequest {
-  readonly from: NodeId
-  readonly message: ClientRequestMessage
-}
-
-export interface ShardServerState {
-  readonly self: NodeId
-  readonly members: readonly NodeId[]
-  readonly disk: ShardDisk
-  readonly blockedRequests: readonly BlockedShardRequest[]
-}
-
-export function initShardServer({ self, members, disk: stored, run, config }: NodeBootInfo<Config>): ShardServerState {
-  const disk = (stored as ShardDisk | undefined) ?? createInitialDisk(self, getInitialMap(run, members)(config), config)
-  return { self, members, disk, blockedRequests: [] }
-}
-
-/** Returns the first shard map of a run. Memoized, so that it is built once for all servers. */
-const getInitialMap = memoizeWeak(({ seed }: NodeBootInfo['run'], members: readonly NodeId[]) =>
-  memoizeWeak((config: Config) =>
-    createShardMap(members.slice(1, 1 + config.shards), { ...config, ...(config.drawsTokens && { seed }) }),
-  ),
-)
-
-function createInitialDisk(self: NodeId, map: ShardMap, config: Config): ShardDisk {
-  const rows = groupRowsByShard(createInitialShardRows(config.keys), (key) => getShardForKey(map, key))[self] ?? {}
-  return { map, previous: null, rows, outgoing: {}, awaited: [], unsettled: [] }
-}
+export const countRows = (rows: Rows): number => Object.keys(rows).length
 
 const source = 'Morris, Kaashoek & Zeldovich, MIT 6.5840, Lab 5: Sharded Key/Value Service'
 
-export const shardingSpec = defineProtocolSpec({
-  types: {} as { state: ShardServerState; messages: ShardingMessage },
+export const spec = defineSpec({
+  messages: {
+    /** Announces a new shard map, along with the previous one for joining shards. */
+    map: message<{ map: ShardMap; previous: ShardMap }>('shard map', ({ map }) => `map ${map.epoch}`),
+    move: message<{ epoch: number; rows: Rows }>('key transfer', ({ rows }) => ({
+      text: countWithNoun(countRows(rows), 'key'),
+      routine: false,
+      carries: Object.values(rows).flatMap(({ op }) => op ?? []),
+    })),
+    /** Acknowledges that the moved rows are on disk, so the old owner may delete them. */
+    moved: message<{ epoch: number }>('transfer ack', () => ({ text: 'ack', routine: true })),
+    /** Reports that a shard has sent and received all the rows that move under a new shard map. */
+    settled: message<{ epoch: number }>('migration done', () => ({ text: 'done', routine: true })),
+  },
   timers: ['resend'],
   settings: {
     placement: {
       kind: 'choice',
       default: 'ring',
-      choices: shardingSchemeIds,
+      choices: schemeIds,
       choiceLabels: { modulo: 'modulo hashing', ring: 'consistent hashing', ranges: 'range-based' },
       label: 'Sharding scheme',
       help: 'Modulo hashing needs no shard map, but it moves most keys when the number of shards changes. The other schemes need a map.',
@@ -175,7 +125,6 @@ export const shardingSpec = defineProtocolSpec({
   },
 })
 
-type Config = ProtocolConfigOf<typeof shardingSpec>
-type Event = ProtocolEventOf<typeof shardingSpec>
-export type ShardEventOf<Type extends Event['type']> = Extract<Event, { readonly type: Type }>
-export type ShardHandlerResult = HandlerResult<ShardServerState>
+export type Config = ConfigOf<typeof spec>
+export type Message = MessageOf<typeof spec>
+export type On<Type> = EventOf<typeof spec, Type>

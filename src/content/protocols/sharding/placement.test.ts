@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { createShardMap, getShardMigrationPairs, nextShardMap, getShardForKey, type ShardMap } from './shard-map.ts'
-import { shardingSchemeIds, type ShardingSchemeId } from './scheme-types.ts'
+import { createShardMap, getMigrationRoutes, nextShardMap, getShardForKey, type ShardMap } from './placement.ts'
+import { schemeIds, type SchemeId } from './placement.ts'
 
 const names = (count: number, prefix = 'n'): string[] => Array.from({ length: count }, (_, i) => `${prefix}${i + 1}`)
 const keys = (count: number): string[] => names(count, 'k')
@@ -13,12 +13,7 @@ const getMoves = (before: ShardMap, after: ShardMap, allKeys: readonly string[])
   })
 
 /** Changes the number of shards from `from` to `to`, and returns both maps and the keys that move. */
-function resize(
-  placement: ShardingSchemeId,
-  from: number,
-  to: number,
-  { tokens = 100, prefix = 'n', count = 1000 } = {},
-) {
+function resize(placement: SchemeId, from: number, to: number, { tokens = 100, prefix = 'n', count = 1000 } = {}) {
   const config = { placement, tokens, keys: count }
   const before = createShardMap(names(from, prefix), config)
   const after = nextShardMap(before, names(to, prefix), config)
@@ -117,14 +112,14 @@ describe('map-based placements', () => {
 })
 
 test('keys move only along the migration routes, for any pair of placements', () => {
-  const placement = fc.constantFrom(...shardingSchemeIds)
+  const placement = fc.constantFrom(...schemeIds)
   const shards = fc.uniqueArray(fc.constantFrom(...names(6)), { minLength: 1 })
   const config = fc.record({ placement, tokens: fc.integer({ min: 1, max: 8 }), keys: fc.constant(200) })
   fc.assert(
     fc.property(shards, config, shards, config, (oldShards, oldConfig, newShards, newConfig) => {
       const before = createShardMap(oldShards, oldConfig)
       const after = nextShardMap(before, newShards, newConfig)
-      const routes = getShardMigrationPairs(before, after).map(({ from, to }) => `${from}>${to}`)
+      const routes = getMigrationRoutes(before, after).map(({ from, to }) => `${from}>${to}`)
       const moves = getMoves(before, after, keys(220)).map(({ from, to }) => `${from}>${to}`)
       expect([...new Set(moves)].filter((move) => !routes.includes(move))).toEqual([])
     }),
