@@ -4,9 +4,8 @@ import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
-import { getMembershipView } from './view.ts'
-import { protocol } from './protocol.ts'
-import type { HeartbeatState } from './definitions.ts'
+import { getLease, getMembershipView, protocol } from './protocol.ts'
+import type { State } from './server.ts'
 
 const fastKnobs = { beatMs: 60, timeoutMs: 200, leaseMs: 400, workMs: 40 }
 /** The run ends well after the last fault, because a slow node is still processing its backlog. */
@@ -22,7 +21,7 @@ const monitorOptions = (overrides: RandomScenarioOverrides = {}): FaultTolerance
   }),
 })
 
-const contextOf = (view: NodeSnapshot | undefined) => view?.state.context as HeartbeatState
+const contextOf = (view: NodeSnapshot | undefined) => view?.state.context as State
 const ownersOf = ({ world }: FaultTestRun) => Object.entries(contextOf(world.nodes[0]).disk ?? {})
 
 defineFaultToleranceTests('no task has two owners at once', {
@@ -39,7 +38,7 @@ defineFaultToleranceTests('every task has a lease holder again after the faults 
     for (const [task, { node }] of ownersOf(run)) {
       const owner = contextOf(run.world.nodes.find(({ state }) => state.id === node))
       expect(
-        owner.lease?.assignments.map((assignment) => assignment.task),
+        getLease(owner)?.assignments.map((assignment) => assignment.task),
         `task ${task}`,
       ).toContain(task)
     }
@@ -56,7 +55,7 @@ defineFaultToleranceTests("every member's view is complete again after the fault
   regressionSeeds,
   assertRun({ world }) {
     for (const { state } of world.nodes.filter(({ client }) => !client)) {
-      const context = state.context as HeartbeatState
+      const context = state.context as State
       expect(getMembershipView(context), state.id).toEqual(context.members)
     }
   },

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAt, cutLinkAt } from '../testing/intervention-builders.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
-import { getKeyOwner } from './rules.ts'
+import { getKeyOwner } from './server.ts'
 import { protocol } from './protocol.ts'
 import { runHeartbeatTestScenario as runCluster } from './testing/scenarios.ts'
 

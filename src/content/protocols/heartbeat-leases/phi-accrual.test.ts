@@ -2,14 +2,11 @@ import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
-import { EMPTY_PHI_ACCRUAL_WINDOW, getPhiTimeout, addHeartbeatInterval } from './phi-accrual.ts'
+import { EMPTY_PHI_WINDOW, getPhiTimeout, addHeartbeatInterval } from './server.ts'
 import { protocol } from './protocol.ts'
 
 test('§IV-B the sampling window drops its oldest interval', () => {
-  const arrivals = [900, 100, 300].reduce(
-    (before, value) => addHeartbeatInterval(before, value, 2),
-    EMPTY_PHI_ACCRUAL_WINDOW,
-  )
+  const arrivals = [900, 100, 300].reduce((before, value) => addHeartbeatInterval(before, value, 2), EMPTY_PHI_WINDOW)
   expect(arrivals).toEqual({ intervals: [100, 300], mean: 200, deviation: 100 })
 })
 

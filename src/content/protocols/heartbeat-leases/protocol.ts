@@ -1,95 +1,321 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
-import { heartbeatInvariants, heartbeatMetrics } from './invariants.ts'
-import * as rules from './rules.ts'
-import { initHeartbeatNode, heartbeatLeasesSpec } from './definitions.ts'
-import { labelHeartbeatMessage, getHeartbeatVisuals, viewHeartbeatNode } from './view.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
+import type {
+  Invariant,
+  Metric,
+  Micros,
+  NodeBootInfo,
+  NodeId,
+  NodeRoleDisplay,
+  NodeState,
+} from '../../../core/engine/protocol.ts'
+import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
+import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { crashDetectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { getPhiWindowIfReady, member, monitor, worker, type Owners, type State, type Work } from './server.ts'
+import { spec, type Assignment, type Config } from './spec.ts'
+
+const machines = [member, monitor, worker]
+
+/** A node keeps the monitoring scheme that it started with, even if the setting changes. */
+function select({ self, members, config }: NodeBootInfo<Config>) {
+  if (config.watch === 'everyone') return member
+  return self === members[0] ? monitor : worker
+}
+
+type Node = NodeState<State>
+
+const NO_WORK: Work = {}
+
+const getWork = (state: State): Work => (state.kind === 'worker' ? state.work : NO_WORK)
+
+export const getLease = (state: State) => (state.kind === 'worker' ? state.lease : null)
+
+const getAssignments = (state: State): readonly Assignment[] => getLease(state)?.assignments ?? []
+
+const isRunningMember = ({ kind, hasStarted }: State): boolean => kind === 'member' && hasStarted
+
+/** Returns the members that a node has not declared dead, including itself. */
+export const getMembershipView = ({ self, members, peers }: State): readonly NodeId[] =>
+  members.filter((id) => id === self || peers[id]?.status !== 'dropped')
+
+// Invariants
+
+/** Returns the task and term of each unit of work that the node did in this step. */
+function getWorkDone(before: Node, after: Node): readonly (readonly [string, number])[] {
+  const work = getWork(before.context)
+  if (work === getWork(after.context)) return []
+  return Object.entries(getWork(after.context)).flatMap(([task, { pieces, term }]) =>
+    pieces > (work[task]?.pieces ?? 0) ? [[task, term] as const] : [],
+  )
+}
+
+const holdsTask = ({ context }: Node, name: string): boolean =>
+  getAssignments(context).some(({ task }) => `T${task}` === name)
+
+/** Checks that no worker works on a task after another worker has taken it over. */
+const oneOwnerPerTask: Invariant<Owners, State> = {
+  id: 'one-owner-per-task',
+  title: 'Mutual exclusion: a task has at most one owner at a time',
+  start: () => ({}),
+  step(state, { type }, before, after) {
+    // A monitor that lost its disk reuses terms, so earlier terms no longer order the owners.
+    if ((type === 'crash' || type === 'wipe') && before.context.disk !== after.context.disk)
+      return { state: Object.fromEntries(Object.entries(state).map(([task, last]) => [task, { ...last, term: 0 }])) }
+    const workDone = getWorkDone(before, after)
+    if (workDone.length === 0) return { state }
+    for (const [task, term] of workDone) {
+      const last = state[task]
+      if (!last || last.node === after.id) continue
+      const isContinued = type === 'workTimeout' && getWork(before.context)[task]?.term === term
+      if (!isContinued && term >= last.term) continue
+      const why = `${after.id} worked on task ${task} after ${last.node} had taken it over.`
+      return { state, violation: { why, nodes: [after.id, last.node], entries: [`T${task}`] } }
+    }
+    const updates = workDone.map(([task, term]) => [task, { node: after.id, term }] as const)
+    return { state: { ...state, ...Object.fromEntries(updates) } }
+  },
+  isResolved: ({ entries }, before, after) =>
+    entries?.some((task) => holdsTask(before, task) && !holdsTask(after, task)) ?? false,
+}
+
+// Metrics
+
+/** The membership view of each running member, as a comma-separated string. */
+type Views = Readonly<Record<NodeId, string>>
+
+const getViewKey = (state: Node): string | undefined =>
+  state.up === 'up' && isRunningMember(state.context) ? getMembershipView(state.context).join() : undefined
+
+const views: Metric<Views, State> = {
+  id: 'views',
+  title: 'Distinct membership views',
+  unit: 'views',
+  start: () => ({}),
+  step(state, _event, _before, after) {
+    const viewKey = getViewKey(after)
+    if (viewKey === state[after.id]) return state
+    const { [after.id]: _, ...others } = state
+    return viewKey === undefined ? others : { ...others, [after.id]: viewKey }
+  },
+  value: (state) => new Set(Object.values(state)).size,
+}
+
+function getNewlyDropped(before: Node, after: Node): readonly NodeId[] {
+  if (before.context.peers === after.context.peers) return []
+  const { peers } = before.context
+  return Object.entries(after.context.peers).flatMap(([id, { status }]) =>
+    status === 'dropped' && peers[id] !== undefined && peers[id].status !== 'dropped' ? [id] : [],
+  )
+}
+
+/** The percentage of heartbeats that came from suspected peers. Excludes the φ accrual detector's warm-up. */
+const lateHeartbeats: Metric<{ readonly beats: number; readonly late: number }, State> = {
+  id: 'lateBeatsPct',
+  title: 'Heartbeats received from suspected nodes (%)',
+  unit: '%',
+  start: () => ({ beats: 0, late: 0 }),
+  step(state, { type, from = '' }, before, _after, config) {
+    const peer = type === 'beat' ? before.context.peers[from] : undefined
+    if (!peer || (config['detector'] === 'accrual' && !getPhiWindowIfReady(peer, config as Config))) return state
+    return { beats: state.beats + 1, late: state.late + (peer.status === 'trusted' ? 0 : 1) }
+  },
+  value: ({ beats, late }) => (beats === 0 ? null : (100 * late) / beats),
+}
+
+const getProbeCount = ({ context }: Node): number => (context.kind === 'member' ? context.probeCount : 0)
+
+const probeMsgs = counterMetric<State>({
+  id: 'probeMsgs',
+  title: 'Probe messages',
+  unit: 'messages',
+  step: (count, _event, before, after) => count + Math.max(0, getProbeCount(after) - getProbeCount(before)),
+})
+
+/** The nodes working on each task. A node counts from its first unit of work until it stops, pauses or crashes. */
+type ActiveWorkers = Readonly<Record<string, readonly NodeId[]>>
+
+function updateActiveWorkers(state: ActiveWorkers, before: Node, after: Node): ActiveWorkers {
+  const [old, current] = [before.context, after.context]
+  if (after.up === before.up && getLease(old) === getLease(current) && getWork(old) === getWork(current)) return state
+  const worked = new Set(getWorkDone(before, after).map(([task]) => task))
+  const getWorkers = (task: string): readonly NodeId[] => {
+    const nodes = state[task] ?? []
+    const wasActive = nodes.includes(after.id)
+    const isActive = worked.has(task) || (wasActive && after.up === 'up' && holdsTask(after, `T${task}`))
+    if (isActive === wasActive) return nodes
+    return isActive ? [...nodes, after.id] : nodes.filter((id) => id !== after.id)
+  }
+  const next = Object.fromEntries(
+    [...new Set([...Object.keys(state), ...worked])].map((task) => [task, getWorkers(task)]),
+  )
+  return Object.entries(next).every(([task, nodes]) => nodes === state[task]) ? state : next
+}
+
+const ownersAtOnce: Metric<{ readonly active: ActiveWorkers; readonly max: number }, State> = {
+  id: 'ownersAtOnce',
+  title: 'Maximum concurrent owners of a task',
+  unit: 'owners',
+  start: () => ({ active: {}, max: 0 }),
+  step(state, _event, before, after) {
+    const active = updateActiveWorkers(state.active, before, after)
+    if (active === state.active) return state
+    return { active, max: Math.max(state.max, ...Object.values(active).map((nodes) => nodes.length)) }
+  },
+  value: ({ max }) => max,
+}
+
+interface IdleStats {
+  readonly active: ActiveWorkers
+  /** The time at which each idle task lost its last worker. */
+  readonly since: Readonly<Record<string, Micros>>
+  readonly longest: Micros
+}
+
+const ownerlessMs: Metric<IdleStats, State> = {
+  id: 'ownerlessMs',
+  title: 'Longest time a task had no owner',
+  unit: 'ms',
+  start: () => ({ active: {}, since: {}, longest: 0 }),
+  step(state, { at }, before, after) {
+    const active = updateActiveWorkers(state.active, before, after)
+    if (active === state.active) return state
+    const idle = Object.entries(active).flatMap(([task, nodes]) => (nodes.length === 0 ? [task] : []))
+    const since = Object.fromEntries(idle.map((task) => [task, state.since[task] ?? at]))
+    return { active, since, longest: getLongestIdle(state, at) }
+  },
+  value: (state, at) => microsToMs(getLongestIdle(state, at)),
+}
+
+/** The number of tasks that had a worker and have none now. */
+const tasksUndone: Metric<IdleStats, State> = {
+  ...ownerlessMs,
+  id: 'tasksUndone',
+  title: 'Tasks without an owner',
+  unit: 'tasks',
+  value: ({ since }) => Object.keys(since).length,
+}
+
+const getLongestIdle = ({ since, longest }: IdleStats, at: Micros): Micros =>
+  Math.max(longest, ...Object.values(since).map((from) => at - from))
+
+const metrics = [
+  views,
+  falseSuspicionMetric('falseSuspicions', 'False suspicions', 'suspicions', getNewlyDropped),
+  crashDetectionTimeMetric('crashDetectedMs', 'Crash detection time', getNewlyDropped),
+  probeMsgs,
+  ownersAtOnce,
+  ownerlessMs,
+  tasksUndone,
+  lateHeartbeats,
+]
+
+// Views
+
+function view({ context }: Node): NodeRoleDisplay {
+  if (!context.hasStarted) return { kind: 'other', label: 'starting' }
+  switch (context.kind) {
+    case 'member':
+      return { kind: 'other', label: `${getMembershipView(context).length} in view`, timer: 'silence' }
+    case 'monitor':
+      return {
+        kind: 'other',
+        label: `${Object.keys(context.peers).length} workers`,
+        timer: 'silence',
+        ...getDroppedBadge(context),
+      }
+    case 'worker':
+      return { kind: 'other', label: formatTaskCount(context), timer: 'lease' }
+  }
+}
+
+function getDroppedBadge({ peers }: State): Pick<NodeRoleDisplay, 'badge'> {
+  const count = Object.values(peers).filter(({ status }) => status === 'dropped').length
+  return count === 0 ? {} : { badge: `${count} suspected` }
+}
+
+function formatTaskCount(context: State): string {
+  const count = getAssignments(context).length
+  return count === 0 ? 'no task' : countWithNoun(count, 'task')
+}
+
+/** Draws what a node knows: its live peers or tasks, the task owners, and the work that it has done. */
+function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
+  const { self, peers } = context
+  const owners = [
+    ...Object.entries(context.disk ?? {}).map(([task, owner]) => ({ task, ...owner })),
+    ...getAssignments(context).map((assignment) => ({ ...assignment, node: self })),
+  ].map(({ task, node, term }) => ({
+    at: `task ${task}`,
+    text: node,
+    description: `According to ${self}, task ${task} is assigned to ${node} (assignment ${term}).`,
+  }))
+  const workDone = Object.entries(getWork(context)).map(([task, { pieces, term }]) => ({
+    at: `task ${task}`,
+    text: String(pieces),
+    description: `Units of work that this node has completed on task ${task}: ${pieces}, most recently under assignment number ${term}.`,
+  }))
+  const reached = Object.entries(peers).flatMap(([id, { via }]): CollectionVisualItem[] => {
+    const description = `No heartbeats are arriving from ${id}, but ${via} was able to reach it.`
+    return via === null ? [] : [{ at: id, text: via, state: 'open', description }]
+  })
+  return [
+    isRunningMember(context)
+      ? createCollectionRowVisual('members', 'Membership view', getMemberItems(context))
+      : createCollectionRowVisual('tasks', 'Tasks', getTaskItems(context)),
+    createCollectionRowVisual('owners', 'Owners', owners),
+    createCollectionRowVisual('work', 'Work done', workDone),
+    createCollectionRowVisual('reached', 'Reached via', reached),
+  ]
+}
+
+const getTaskItems = (state: State): readonly CollectionVisualItem[] =>
+  getAssignments(state).map(({ task, term }) => ({
+    at: Number(task),
+    text: `task ${task}`,
+    description: `Working on task ${task} (assignment ${term}). Units of work done: ${getWork(state)[task]?.pieces ?? 0}.`,
+  }))
+
+/** Returns a display item for each live member. Columns are fixed, so a dead member leaves a gap. */
+const getMemberItems = (state: State): readonly CollectionVisualItem[] =>
+  getMembershipView(state).map((id) => {
+    const { status = 'trusted', via = null } = state.peers[id] ?? {}
+    if (status === 'probed')
+      return { at: id, text: id, state: 'doubt', description: `${id} is suspected and being probed indirectly.` }
+    const route = via === null ? '' : `, reached via ${via}`
+    return { at: id, text: id, state: 'plain', description: `${id} is a member${route}.` }
+  })
 
 /**
  * Heartbeat failure detection in two setups: members that monitor each other, optionally with indirect probes, or one
  * monitor that assigns tasks to workers, with or without leases.
  */
-export const protocol = defineProtocol(heartbeatLeasesSpec, rules, {
-  id: 'heartbeat',
-  version: 2,
-  title: 'Heartbeats and leases',
-  idLabels: {
-    messages: {
-      beat: 'heartbeat',
-      answer: 'forwarded response',
-      reached: 'probe ack',
-      invite: 'new task',
-      grant: 'lease',
-    },
-    timers: { beat: 'heartbeat', silence: 'failure detection' },
+export const protocol = defineProtocol(
+  spec,
+  { machines, select },
+  {
+    id: 'heartbeat',
+    version: 2,
+    title: 'Heartbeats and leases',
+    idLabels: { timers: { beat: 'heartbeat', silence: 'failure detection' } },
+    operations: [
+      {
+        op: 'ask',
+        label: 'Send a request',
+        by: 'client',
+        takes: ['key'],
+        changes: false,
+        template: 'reach {key} through {to}',
+        serverArgument: { in: 'key', label: 'Target node', except: 'asked' },
+      },
+    ],
+    invariants: [oneOwnerPerTask],
+    metrics,
+    view,
+    visuals,
+    replicates: false,
+    whenDiskIsFull: 'refuse',
   },
-  operations: [
-    {
-      op: 'ask',
-      label: 'Send a request',
-      by: 'client',
-      takes: ['key'],
-      changes: false,
-      template: 'reach {key} through {to}',
-      serverArgument: { in: 'key', label: 'Target node', except: 'asked' },
-    },
-  ],
-  invariants: heartbeatInvariants,
-  metrics: heartbeatMetrics,
-  view: viewHeartbeatNode,
-  label: labelHeartbeatMessage,
-  visuals: getHeartbeatVisuals,
-  replicates: false,
-  start: initHeartbeatNode,
-  whenDiskIsFull: 'refuse',
-  chart: {
-    initial: 'booting',
-    on: {
-      request: { actions: 'routeToKeyOwner' },
-      forward: { actions: 'answerOrForwardToKeyOwner' },
-      answer: { actions: 'relayKeyOwnerResponse' },
-    },
-    states: {
-      booting: {
-        on: {
-          start: [
-            {
-              guard: 'isAllToAllMonitoring',
-              target: 'member',
-              actions: ['startFailureDetector', 'broadcastHeartbeat'],
-            },
-            { guard: 'isHeartbeatMonitor', target: 'monitor', actions: 'startHeartbeatMonitor' },
-            { target: 'worker', actions: 'requestWorkerTaskLease' },
-          ],
-        },
-      },
-      member: {
-        on: {
-          beatTimeout: { actions: 'broadcastHeartbeat' },
-          beat: { actions: 'markSenderAlive' },
-          silenceTimeout: { actions: 'suspectOverduePeers' },
-          probe: { actions: 'relayIndirectProbe' },
-          ping: { actions: 'handleHeartbeatProbePing' },
-          pong: { actions: 'relayPongToProber' },
-          reached: { actions: 'handleIndirectProbeSuccess' },
-          probeTimeout: { actions: 'handleHeartbeatProbeTimeout' },
-        },
-      },
-      monitor: {
-        on: {
-          beat: { actions: 'grantWorkerTaskLease' },
-          silenceTimeout: { actions: 'dropOverdueWorkers' },
-          handoverTimeout: { actions: 'reassignDeadWorkerTasks' },
-        },
-      },
-      worker: {
-        on: {
-          beatTimeout: { actions: 'requestWorkerTaskLease' },
-          invite: { actions: 'requestWorkerTaskLease' },
-          grant: { actions: 'acceptWorkerTaskLease' },
-          workTimeout: { actions: 'workOnLeasedTasks' },
-          leaseTimeout: { actions: 'handleTaskLeaseTimeout' },
-        },
-      },
-    },
-  },
-})
+)

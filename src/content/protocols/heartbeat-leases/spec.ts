@@ -1,83 +1,41 @@
-import type { NodeBootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { PhiAccrualWindow } from './phi-accrual.ts'
+import { microsToMs, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 
 /** A task assigned to a worker. `term` increases each time the task is reassigned. */
-export interface LeasedTaskAssignment {
+export interface Assignment {
   readonly task: string
   readonly term: number
 }
 
-export type HeartbeatMessage =
-  /** A heartbeat. From a worker, it also requests a lease that starts at `askedAt`, on the worker's clock. */
-  | { readonly type: 'beat'; readonly askedAt: Micros }
-  /** A prompt for a worker with new tasks to request its lease now instead of at its next heartbeat. */
-  | { readonly type: 'invite' }
-  /** The response to a worker's heartbeat: its tasks (`loans`), leased from `askedAt`. */
-  | { readonly type: 'grant'; readonly askedAt: Micros; readonly loans: readonly LeasedTaskAssignment[] }
-  /** Asks the receiver to ping `target` on the sender's behalf, and to reply `reached` if it responds. */
-  | { readonly type: 'probe'; readonly target: NodeId }
-  /** An indirect probe. `asker` is the node that requested it. */
-  | { readonly type: 'ping'; readonly asker: NodeId }
-  | { readonly type: 'pong'; readonly asker: NodeId }
-  | { readonly type: 'reached'; readonly target: NodeId }
-  /** A client request forwarded to the key's owner. `path` lists the nodes that the response must go back through. */
-  | { readonly type: 'forward'; readonly id: string; readonly owner: NodeId; readonly path: readonly NodeId[] }
-  | { readonly type: 'answer'; readonly id: string; readonly value: Value; readonly path: readonly NodeId[] }
-
-export interface MonitoredPeer {
-  readonly status: 'trusted' | 'probed' | 'dropped'
-  /** The time of the last heartbeat or successful probe, on the monitoring node's clock. */
-  readonly lastHeartbeatAt: Micros
-  /** The node that reached this peer on our behalf, or `null` if the peer's heartbeats arrive directly. */
-  readonly via: NodeId | null
-  readonly probedAt: Micros
-  /** The recent intervals between this peer's heartbeats. Recorded only by the φ accrual failure detector. */
-  readonly arrivals?: PhiAccrualWindow
-}
-
-export type LeasedTaskOwners = Readonly<Record<string, { readonly node: NodeId; readonly term: number }>>
-
-interface Lease {
-  readonly assignments: readonly LeasedTaskAssignment[]
-  readonly requestedAt: Micros
-  /** The end of the lease (exclusive), on the worker's clock. */
-  readonly expiresAt: Micros
-}
-
-export interface HeartbeatState {
-  readonly self: NodeId
-  /** All nodes, including this one. */
-  readonly members: readonly NodeId[]
-  readonly peers: Readonly<Record<NodeId, MonitoredPeer>>
-  /** The number of messages that this node has sent for indirect probes. */
-  readonly probeCount: number
-  /** The monitor's durable task assignments. `null` until the first assignment, and on other nodes. */
-  readonly disk: LeasedTaskOwners | null
-  readonly grantedAt: Readonly<Record<NodeId, Micros>>
-  readonly lease: Lease | null
-  /** The units of work that this node has done per task, and the term of the latest one. */
-  readonly work: Readonly<Record<string, { readonly pieces: number; readonly term: number }>>
-}
-
-export function initHeartbeatNode({ self, members, disk: stored }: NodeBootInfo<never>): HeartbeatState {
-  const disk = (stored as LeasedTaskOwners | undefined) ?? null
-  return { self, members, peers: {}, probeCount: 0, disk, grantedAt: {}, lease: null, work: {} }
-}
-
-/** Returns a peer's recent heartbeat intervals if the φ accrual detector is on and has enough of them. */
-export const getPhiWindowIfReady = (
-  { arrivals }: MonitoredPeer,
-  { detector, phiWindow }: HeartbeatConfig,
-): PhiAccrualWindow | undefined =>
-  detector === 'accrual' && arrivals && arrivals.intervals.length >= Math.floor(phiWindow) ? arrivals : undefined
+export const formatMs = (us: Micros): string => `${Math.round(microsToMs(us))} ms`
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const leasesPaper = 'Gray & Cheriton 1989, Leases: An Efficient Fault-Tolerant Mechanism'
 
-export const heartbeatLeasesSpec = defineProtocolSpec({
-  types: {} as { state: HeartbeatState; messages: HeartbeatMessage },
+export const spec = defineSpec({
+  messages: {
+    /** A heartbeat. From a worker, it also requests a lease that starts at `askedAt`, on the worker's clock. */
+    beat: message<{ askedAt: Micros }>('heartbeat', () => ({ text: 'heartbeat', routine: true })),
+    /** A prompt for a worker with new tasks to request its lease now instead of at its next heartbeat. */
+    invite: message('new task'),
+    /** The response to a worker's heartbeat: its tasks (`loans`), leased from `askedAt`. */
+    grant: message<{ askedAt: Micros; loans: readonly Assignment[] }>('lease', ({ loans }) => ({
+      text: loans.length === 0 ? 'no task' : `lease ${loans.map(({ task }) => `T${task}`).join(' ')}`,
+      routine: true,
+    })),
+    /** Asks the receiver to ping `target` on the sender's behalf, and to reply `reached` if it responds. */
+    probe: message<{ target: NodeId }>('probe', ({ target }) => `probe ${target}`),
+    /** An indirect probe. `asker` is the node that requested it. */
+    ping: message<{ asker: NodeId }>('ping', () => 'ping'),
+    pong: message<{ asker: NodeId }>('pong', () => 'pong'),
+    reached: message<{ target: NodeId }>('probe ack', ({ target }) => `${target} is alive`),
+    /** A client request forwarded to the key's owner. `path` lists the nodes that the response must go back through. */
+    forward: message<{ id: string; owner: NodeId; path: readonly NodeId[] }>(
+      'forward',
+      ({ owner }) => `request for ${owner}`,
+    ),
+    answer: message<{ id: string; value: Value; path: readonly NodeId[] }>('forwarded response', () => 'response'),
+  },
   timers: ['beat', 'silence', 'probe', 'handover', 'lease', 'work'],
   settings: {
     watch: {
@@ -208,10 +166,6 @@ export const heartbeatLeasesSpec = defineProtocolSpec({
   },
 })
 
-export type HeartbeatConfig = ProtocolConfigOf<typeof heartbeatLeasesSpec>
-export type HeartbeatInputEvent = ProtocolEventOf<typeof heartbeatLeasesSpec>
-export type HeartbeatEventOf<Type extends HeartbeatInputEvent['type']> = Extract<
-  HeartbeatInputEvent,
-  { readonly type: Type }
->
-export type HeartbeatHandlerResult = HandlerResult<HeartbeatState>
+export type Config = ConfigOf<typeof spec>
+export type Message = MessageOf<typeof spec>
+export type On<Type> = EventOf<typeof spec, Type>
