@@ -3,13 +3,13 @@ import { createRunPlan } from '../../../core/engine/run-plan.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
-import type { LogicalClocksNodeState } from './definitions.ts'
 import { EXAMPLE_SPACE_TIME_DIAGRAM } from './parse-diagram.ts'
+import type { State } from './process.ts'
 import { protocol } from './protocol.ts'
 
 function run(knobs: Scenario['knobs'], fields: Partial<Scenario> = {}) {
   const { world, measures, verdicts } = runScenarioHeadless(clusterTestScenario(protocol, { knobs }, fields), protocol)
-  const histories = world.nodes.map(({ state }) => (state.context as LogicalClocksNodeState).disk.events)
+  const histories = world.nodes.map(({ state }) => (state.context as State).disk.events)
   return {
     measures,
     violated: getViolatedCheckIds(verdicts),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import type { State as ChandyLamportNodeState } from '../../../content/protocols/chandy-lamport/protocol.ts'
-import type { LogicalClocksNodeState } from '../../../content/protocols/logical-clocks/definitions.ts'
+import type { State as LogicalClocksNodeState } from '../../../content/protocols/logical-clocks/process.ts'
 import { parseScenario } from '../../../core/engine/parse-scenario.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { splitNotationLines } from '../notation.ts'

@@ -32,6 +32,6 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
     },
     { knobs: { diagram, checkpointing: 'uncoordinated' }, script: [...crashAndRestart('n1', 900)] },
   ],
-  hiddenActions: ['skipEventsMissedWhileDown'],
+  hiddenActions: ['skipMissedEvents'],
   hiddenFields: ['plannedUntilMs'],
 }
