@@ -87,6 +87,11 @@ export class ProtocolNode<S extends Spec> {
     current.event.report?.(name, { result: 'ran', ...(values && { values: values() }) })
   }
 
+  /** Like `line`, for a line that can run several times in one step. It shows the values of every run. */
+  protected repeatedLine(name: string, values: () => string): void {
+    current.event.report?.(name, { result: 'ran', values: values() }, true)
+  }
+
   protected emit(effect: EngineEffect): void {
     if (!current.effects) throw new Error(`A guard cannot have the effect '${effect.type}'. Move it to an action.`)
     current.effects.push(effect)
