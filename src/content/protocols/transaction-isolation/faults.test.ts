@@ -1,11 +1,11 @@
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import { mvccIsolationLevels, type MvccIsolationLevel } from './definitions.ts'
+import { isolationLevels, type IsolationLevel } from './spec.ts'
 import { randomTxnTestSettings } from './testing/random-transactions.ts'
 
 /** The check for each level, in Adya's terms. MySQL's repeatable read deliberately gets only `read-committed`. */
-const checkIds: Readonly<Record<MvccIsolationLevel, string>> = {
+const checkIds: Readonly<Record<IsolationLevel, string>> = {
   'read uncommitted': 'read-uncommitted',
   'read committed': 'read-committed',
   'repeatable read': 'read-committed',
@@ -13,7 +13,7 @@ const checkIds: Readonly<Record<MvccIsolationLevel, string>> = {
   serializable: 'serializable',
 }
 
-const optionsFor = (level: MvccIsolationLevel): FaultToleranceTestOptions => ({
+const optionsFor = (level: IsolationLevel): FaultToleranceTestOptions => ({
   protocol,
   checks: [checkIds[level]],
   overrides: (rng) => randomTxnTestSettings(rng, level),
@@ -21,13 +21,13 @@ const optionsFor = (level: MvccIsolationLevel): FaultToleranceTestOptions => ({
 
 const LATE_DUPLICATE = 'Read skew: a transaction was sent whole and came twice, the second time after many others.'
 
-const regressionSeeds: Partial<Record<MvccIsolationLevel, Readonly<Record<number, string>>>> = {
+const regressionSeeds: Partial<Record<IsolationLevel, Readonly<Record<number, string>>>> = {
   'read committed': { 1_797_763_215: 'Garbage read: c3@2803 read 332 from x, but no transaction wrote that value.' },
   snapshot: { 1_797_811_791: LATE_DUPLICATE },
   serializable: { 1_797_811_791: LATE_DUPLICATE },
 }
 
-for (const level of mvccIsolationLevels) {
+for (const level of isolationLevels) {
   defineFaultToleranceTests(`${level} holds and commits are durable under random faults`, {
     ...optionsFor(level),
     minAverages: { commits: [20, (run) => run.getMetric('commits')] },

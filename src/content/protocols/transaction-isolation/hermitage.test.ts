@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
 import { readThirdPartyTestData } from '../../../testing/test-data.ts'
-import type { MvccIsolationLevel, TxnMicroOp } from './definitions.ts'
+import type { IsolationLevel, MicroOp } from './spec.ts'
 import { runIsolationScenario, type IsolationTestRun } from './testing/harness.ts'
 import {
   getHermitageWrittenRowFilter,
@@ -14,7 +14,7 @@ import { getSqlAnomalyTestCases } from './testing/sql-anomaly-test-cases.ts'
 
 /** Each level must allow the same anomalies, and block and abort at the same statements, as the database it models. */
 
-const levelMappings: readonly (readonly [MvccIsolationLevel, db: string, dbLevel: string, cases: number])[] = [
+const levelMappings: readonly (readonly [IsolationLevel, db: string, dbLevel: string, cases: number])[] = [
   ['read uncommitted', 'mysql', 'read uncommitted', 5],
   ['read committed', 'postgres', 'read committed', 9],
   ['repeatable read', 'mysql', 'repeatable read', 8],
@@ -62,5 +62,5 @@ for (const [level, db, dbLevel, count] of levelMappings) {
 const getReadRows = (run: IsolationTestRun, { run: runId, n }: ScheduledSqlStatement) =>
   n.flatMap((seq) => run.resultOf(runId, seq) ?? []).flatMap(toRows)
 
-const toRows = ([kind, key, value]: TxnMicroOp) =>
+const toRows = ([kind, key, value]: MicroOp) =>
   (kind === 'select' ? value : [[key, value]]) as readonly (readonly [string, number])[]

@@ -1,11 +1,12 @@
 import { microsToMs, type Invariant, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { getCurrentTxnStep } from './rules/txn-steps.ts'
-import type { StatementResultMessage, MvccDatabaseState, MvccClientSession, TxnMicroOp } from './definitions.ts'
+import type { ClientState } from './client.ts'
+import type { State } from './database.ts'
+import { getCurrentStep, type MicroOp, type On } from './spec.ts'
 
 /** Checks that no transaction overwrites another's uncommitted write (P0 in Berenson et al. 1995). */
-const noDirtyWrites: Invariant<null, MvccDatabaseState> = {
+const noDirtyWrites: Invariant<null, State> = {
   id: 'no-dirty-writes',
   title: 'No dirty writes: no transaction overwrites another’s uncommitted write',
   start: () => null,
@@ -23,7 +24,7 @@ const noDirtyWrites: Invariant<null, MvccDatabaseState> = {
 
 type CommitCounts = Readonly<Record<NodeId, number>>
 
-const commitsAreDurable: Invariant<CommitCounts, MvccDatabaseState> = {
+const commitsAreDurable: Invariant<CommitCounts, State> = {
   id: 'commits-stay',
   title: 'Durability: committed transactions are never lost',
   start: () => ({}),
@@ -38,10 +39,10 @@ const commitsAreDurable: Invariant<CommitCounts, MvccDatabaseState> = {
   },
 }
 
-export const mvccInvariants = [serverOnlyInvariant(noDirtyWrites), serverOnlyInvariant(commitsAreDurable)]
+export const invariants = [serverOnlyInvariant(noDirtyWrites), serverOnlyInvariant(commitsAreDurable)]
 
 /** The sum of all committed numeric rows, such as account balances or doctors on call. */
-const rowTotal: Metric<Readonly<Record<NodeId, number>>, MvccDatabaseState> = {
+const rowTotal: Metric<Readonly<Record<NodeId, number>>, State> = {
   id: 'total',
   title: 'Sum of all rows',
   unit: '',
@@ -56,7 +57,7 @@ const rowTotal: Metric<Readonly<Record<NodeId, number>>, MvccDatabaseState> = {
 const sumNumbers = (rows: Readonly<Record<string, unknown>>): number =>
   Object.values(rows).reduce<number>((sum, value) => (typeof value === 'number' ? sum + value : sum), 0)
 
-const outcomeMetric = (id: 'commits' | 'aborts'): Metric<number, MvccDatabaseState> =>
+const outcomeMetric = (id: 'commits' | 'aborts'): Metric<number, State> =>
   counterMetric({
     id,
     unit: 'transactions',
@@ -73,7 +74,7 @@ interface LockWaits {
   readonly total: Micros
 }
 
-const lockWaitMs: Metric<LockWaits, MvccDatabaseState> = {
+const lockWaitMs: Metric<LockWaits, State> = {
   id: 'waitMs',
   title: 'Total lock wait time',
   unit: 'ms',
@@ -95,7 +96,7 @@ const lockWaitMs: Metric<LockWaits, MvccDatabaseState> = {
 }
 
 /** The sum of the rows that the last read-only transaction saw. A row read twice counts with its first value. */
-const seenTotal: Metric<number | null, MvccClientSession> = {
+const seenTotal: Metric<number | null, ClientState> = {
   id: 'seenTotal',
   title: 'Sum seen by the last read-only transaction',
   unit: '',
@@ -103,18 +104,18 @@ const seenTotal: Metric<number | null, MvccClientSession> = {
   step(state, { type, message }, before, after) {
     const { current } = before.context
     const isFinished = after.role === 'client' && current && !after.context.current && type === 'result'
-    if (!isFinished || !current.op.txn || getCurrentTxnStep(current).do !== 'commit') return state
-    const results = [...current.results, ...(message as StatementResultMessage).told]
+    if (!isFinished || !current.op.txn || getCurrentStep(current).do !== 'commit') return state
+    const results = [...current.results, ...(message as On<'result'>['message']).told]
     if (results.some(([kind]) => kind === 'write')) return state
     return sumNumbers(Object.fromEntries(results.flatMap(getReadRows).toReversed()))
   },
   value: (state) => state,
 }
 
-const getReadRows = ([kind, ...row]: TxnMicroOp): readonly TxnMicroOp[] =>
-  kind === 'select' ? (row[1] as readonly TxnMicroOp[]) : [row]
+const getReadRows = ([kind, ...row]: MicroOp): readonly MicroOp[] =>
+  kind === 'select' ? (row[1] as readonly MicroOp[]) : [row]
 
-export const mvccMetrics = [
+export const metrics = [
   serverOnlyMetric(rowTotal),
   serverOnlyMetric(outcomeMetric('commits')),
   serverOnlyMetric(outcomeMetric('aborts')),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { protocol } from './protocol.ts'
-import type { MvccIsolationLevel } from './definitions.ts'
+import type { IsolationLevel } from './spec.ts'
 import {
   runIsolationScenario,
   isolationTestScenario,
@@ -12,7 +12,7 @@ import {
 } from './testing/harness.ts'
 
 /** Berenson et al. 1995, H2: r1[x=50] r2[x=50] w2[x=10] r2[y=50] w2[y=90] c2 r1[y=90] c1. */
-const h2 = (level: MvccIsolationLevel) =>
+const h2 = (level: IsolationLevel) =>
   isolationTestScenario({
     nodes: [{ id: 'n1', disk: { rows: { x: 50, y: 50 } } }],
     knobs: { level },
@@ -29,7 +29,7 @@ const h2 = (level: MvccIsolationLevel) =>
     ],
   })
 
-const levels: readonly (readonly [MvccIsolationLevel, seen: number, versions: number])[] = [
+const levels: readonly (readonly [IsolationLevel, seen: number, versions: number])[] = [
   ['read committed', 140, 2],
   ['repeatable read', 100, 4],
   ['snapshot', 100, 4],

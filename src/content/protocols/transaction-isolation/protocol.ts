@@ -1,22 +1,84 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
-import { defineNodeKind } from '../../../core/protocol-kit/define-node-kind.ts'
-import { mvccInvariants, mvccMetrics } from './invariants.ts'
-import * as rules from './rules/database-server.ts'
-import * as sessions from './rules/client-session.ts'
-import { initMvccDatabase, initMvccClientSession, mvccDiskSchema, transactionIsolationSpec } from './definitions.ts'
-import { labelMvccMessage, getMvccVisuals, getCommittedRowEntries, viewMvccClient, viewMvccNode } from './view.ts'
+import * as v from 'valibot'
+import type { NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
+import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
+import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
+import { session, type ClientState } from './client.ts'
+import { database, getLatestCommittedVersion, isActive } from './database.ts'
+import type { FinishedTxn, State, Transaction } from './database.ts'
+import { invariants, metrics } from './invariants.ts'
+import { formatResult, formatRowValue, spec } from './spec.ts'
+
+function view({ context }: NodeState<State>): NodeRoleDisplay {
+  const open = context.txns.filter(isActive)
+  const waiting = open.filter((txn) => txn.waiting).length
+  return {
+    kind: 'other',
+    label: open.length === 0 ? 'IDLE' : `${open.length} OPEN`,
+    ...(waiting > 0 && { badge: `${waiting} waiting` }),
+  }
+}
+
+function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
+  const rows = Object.entries(context.versions).toSorted(([a], [b]) => (a < b ? -1 : 1))
+  const txns = [...context.finished.map(finishedTxnItem), ...context.txns.filter(isActive).map(activeTxnItem)]
+  return [
+    createCollectionRowVisual('rows', 'Rows', rows.map(rowItem)),
+    createCollectionRowVisual('transactions', 'Transactions', txns),
+  ]
+}
+
+function rowItem([key, row]: readonly [string, State['versions'][string]]): CollectionVisualItem {
+  const text = formatRowValue(getLatestCommittedVersion(row)?.value ?? null)
+  const open = row.findLast((version) => version.committedAt === null)
+  if (!open) return { at: key, text, state: 'sure', description: `${key} is ${text}.` }
+  const next = formatRowValue(open.value)
+  const description = `${key} is ${text}. T${open.txn} has written ${next} but has not committed.`
+  return { at: key, text: `${text}→${next}?`, state: 'open', description, op: open.op }
+}
+
+function finishedTxnItem({ number, op, committed }: FinishedTxn): CollectionVisualItem {
+  const text = committed ? 'committed' : 'rolled back'
+  return { at: `T${number}`, text, state: committed ? 'sure' : 'out', description: `T${number}: ${text}.`, op }
+}
+
+function activeTxnItem({ number, op, client, waiting, locks, doomed }: Transaction): CollectionVisualItem {
+  const key = waiting?.remainingKeys[0]
+  const text = key !== undefined ? `waiting for ${key}` : doomed ? 'must abort' : 'open'
+  const lockText = locks.length === 0 ? '' : ` Locks held: ${locks.join(', ')}.`
+  return { at: `T${number}`, text, state: 'open', description: `T${number} (${client}): ${text}.${lockText}`, op }
+}
+
+function replica({ context }: NodeState<State>): readonly ReplicaEntry[] {
+  const { rows, by } = context.disk
+  return Object.entries(rows).map(([key, value]) => ({
+    key,
+    value,
+    ...(by[key] !== undefined && by[key] !== '' && { op: by[key] }),
+    state: 'committed',
+  }))
+}
+
+function clientView({ leaf, context: { current } }: NodeState<ClientState>): NodeRoleDisplay {
+  const last = current?.results.at(-1)
+  return {
+    kind: 'client',
+    label: current && current.txn > 0 ? `T${current.txn}` : leaf.path,
+    ...(last && { badge: formatResult(last) }),
+  }
+}
 
 /**
  * Isolation levels on a single database with write locks and multiversion reads. Read committed, snapshot and
  * serializable follow PostgreSQL (Ports & Grittner, VLDB 2012; Cahill, Röhm & Fekete 2008). Read uncommitted and
  * repeatable read follow MySQL, as documented by Hermitage (Kleppmann 2014). There are no gap locks.
  */
-export const protocol = defineProtocol(transactionIsolationSpec, rules, {
+export const protocol = defineProtocol(spec, database, {
   id: 'transactions',
   version: 3,
   title: 'Transactions and isolation',
   idLabels: {
-    messages: { aborted: 'rollback', unknown: 'unknown transaction' },
     timers: { step: 'next statement' },
     states: { quiet: 'idle', asking: 'waiting' },
   },
@@ -40,85 +102,13 @@ export const protocol = defineProtocol(transactionIsolationSpec, rules, {
     },
     { op: 'txn', label: 'Transaction', by: 'client', takes: [], semantics: 'txn' },
   ],
-  invariants: mvccInvariants,
-  metrics: mvccMetrics,
-  view: viewMvccNode,
-  clientView: viewMvccClient,
-  label: labelMvccMessage,
-  visuals: getMvccVisuals,
-  replica: getCommittedRowEntries,
+  client: createNodeKind(session),
+  diskSchema: () => v.strictObject({ rows: v.record(v.string(), v.union([v.string(), v.number(), v.boolean()])) }),
+  invariants,
+  metrics,
+  view,
+  clientView,
+  visuals,
+  replica,
   replicates: false,
-
-  start: initMvccDatabase,
-  diskSchema: mvccDiskSchema,
-  // Without durable commits, only `begin` writes to disk, and that write also saves all earlier commits.
-  persistent(server, { disk = server.disk }, { rules: safety }) {
-    if (safety['commit-is-durable']) return disk
-    return disk.begun > server.disk.begun ? { ...server.disk, begun: disk.begun } : undefined
-  },
-  chart: {
-    initial: 'booting',
-    states: {
-      booting: { on: { start: { target: 'serving', actions: 'noteDatabaseRecovery' } } },
-      serving: {
-        initial: 'quiet',
-        on: {
-          statement: [
-            { guard: 'isBeginStatement', actions: 'beginServerTxn' },
-            { guard: 'isStatementForUnknownTxn', actions: 'replyUnknownTxn' },
-            { guard: 'isNextTxnStatement', actions: 'handleTxnStatement' },
-          ],
-          idleTimeout: { actions: 'abortIdleTxns' },
-        },
-        states: {
-          quiet: {
-            always: [
-              { guard: 'hasTxnWaitingForLock', target: 'contended' },
-              { guard: 'hasOnlyUnblockedTxns', target: 'busy' },
-            ],
-          },
-          busy: {
-            always: [
-              { guard: 'hasTxnWaitingForLock', target: 'contended' },
-              { guard: 'hasNoActiveTxns', target: 'quiet' },
-            ],
-          },
-          contended: {
-            always: [
-              { guard: 'hasOnlyUnblockedTxns', target: 'busy' },
-              { guard: 'hasNoActiveTxns', target: 'quiet' },
-            ],
-          },
-        },
-      },
-    },
-  },
-
-  client: defineNodeKind(transactionIsolationSpec, sessions, {
-    start: initMvccClientSession,
-    chart: {
-      initial: 'idle',
-      on: {
-        aborted: [
-          { guard: 'canRetryTxn', target: '.asking', actions: 'retryTxn' },
-          { guard: 'isAwaitedStatementReply', target: '.idle', actions: 'handleTxnAborted' },
-        ],
-      },
-      states: {
-        idle: { on: { op: { target: 'asking', actions: 'beginClientTxn' } } },
-        asking: {
-          on: {
-            result: [
-              { guard: 'isCommitOrAbortResult', target: 'idle', actions: 'finishClientTxn' },
-              { guard: 'mustDelayNextTxnStep', target: 'thinking', actions: 'delayNextTxnStep' },
-              { guard: 'isAwaitedStatementReply', actions: 'sendNextStatement' },
-            ],
-            unknown: { guard: 'isAwaitedStatementReply', target: 'idle', actions: 'endTxnUnknownToDatabase' },
-            requestTimeout: { target: 'idle', actions: 'handleStatementTimeout' },
-          },
-        },
-        thinking: { on: { stepTimeout: { target: 'asking', actions: 'sendDelayedStatement' } } },
-      },
-    },
-  }),
 })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import type { MvccIsolationLevel } from './definitions.ts'
+import type { IsolationLevel } from './spec.ts'
 import {
   isolationTestScenario,
   testTxnReadStep,
@@ -12,7 +12,7 @@ import {
 } from './testing/harness.ts'
 
 /** Runs the transactions with `rule` on and then off. Returns `true` if `check` holds, or else the violation. */
-function checkOnAndOff(rule: string, level: MvccIsolationLevel, check: string, ...txns: readonly TxnSteps[]) {
+function checkOnAndOff(rule: string, level: IsolationLevel, check: string, ...txns: readonly TxnSteps[]) {
   const scenario = isolationTestScenario({
     knobs: { level },
     workload: txns.map((txn, i) => testTxnWorkloadOp(100, `c${i + 1}`, txn)),

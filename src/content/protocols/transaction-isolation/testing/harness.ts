@@ -3,13 +3,13 @@ import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
-import type { TxnStep } from '../rules/txn-steps.ts'
-import type { StatementResultMessage, MvccDatabaseState, TxnMicroOp } from '../definitions.ts'
+import type { State } from '../database.ts'
+import type { MicroOp, On, Step } from '../spec.ts'
 
 export type TxnSteps = NonNullable<Op['txn']>
 
 /** Builds a transaction step. Without `atMs`, it is sent as soon as the previous step is answered. */
-const step = (fields: TxnStep, atMs?: number): TxnStep => (atMs === undefined ? fields : { ...fields, atMs })
+const step = (fields: Step, atMs?: number): Step => (atMs === undefined ? fields : { ...fields, atMs })
 
 export const testTxnReadStep = (key: string, atMs?: number) => step({ do: 'read', key }, atMs)
 export const testTxnWriteStep = (key: string, value: Value, atMs?: number) => step({ do: 'write', key, value }, atMs)
@@ -34,7 +34,7 @@ export const isolationTestScenario = (overrides: Partial<Scenario> = {}): Scenar
 export const runIsolationScenario = (overrides?: Partial<Scenario>): IsolationTestRun =>
   new IsolationTestRun(runTestScenario(isolationTestScenario(overrides), protocol).timeline)
 
-export class IsolationTestRun extends TestRun<MvccDatabaseState> {
+export class IsolationTestRun extends TestRun<State> {
   rows(ms?: number): Readonly<Record<string, Value>> {
     return this.server('n1', ms).disk.rows
   }
@@ -51,9 +51,9 @@ export class IsolationTestRun extends TestRun<MvccDatabaseState> {
   }
 
   /** Returns the result of statement `n` of an attempt, or `undefined` if none was delivered. */
-  resultOf(attemptId: string, n: number): readonly TxnMicroOp[] | undefined {
+  resultOf(attemptId: string, n: number): readonly MicroOp[] | undefined {
     return this.events('deliver')
-      .map(({ message }) => message as StatementResultMessage)
+      .map(({ message }) => message as On<'result'>['message'])
       .find((message) => message.type === 'result' && message.run === attemptId && message.n === n)?.told
   }
 }

@@ -1,14 +1,14 @@
 import { pickRandom, sampleUniform } from '../../../../core/engine/random.ts'
 import type { KeyedRng } from '../../../../core/engine/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../../testing/random-faults.ts'
-import type { MvccIsolationLevel } from '../definitions.ts'
+import type { IsolationLevel } from '../spec.ts'
 import type { TxnSteps } from './harness.ts'
 
 const UNTIL_MS = 4000
 const TRANSACTIONS = 40
 
 /** Returns test settings in which four clients run random transactions on three rows. */
-export const randomTxnTestSettings = ({ seed }: KeyedRng, level: MvccIsolationLevel): RandomScenarioOverrides => ({
+export const randomTxnTestSettings = ({ seed }: KeyedRng, level: IsolationLevel): RandomScenarioOverrides => ({
   nodes: [{ id: 'n1', disk: { rows: { x: -1, y: -2 } } }],
   clients: 4,
   faults: 10,

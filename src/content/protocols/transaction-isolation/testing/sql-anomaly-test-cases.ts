@@ -1,4 +1,4 @@
-import type { MvccIsolationLevel } from '../definitions.ts'
+import type { IsolationLevel } from '../spec.ts'
 import type { HermitageSqlTestCase } from './hermitage-schedules.ts'
 
 /**
@@ -110,7 +110,7 @@ const schedules: Readonly<Record<string, string>> = {
     T1 commit`,
 }
 
-const abbreviations: Readonly<Record<MvccIsolationLevel, string>> = {
+const abbreviations: Readonly<Record<IsolationLevel, string>> = {
   'read uncommitted': 'RU',
   'read committed': 'RC',
   'repeatable read': 'RR',
@@ -120,7 +120,7 @@ const abbreviations: Readonly<Record<MvccIsolationLevel, string>> = {
 
 /** Returns a SQL test case for each isolation anomaly, with the results expected at `level`. */
 export const getSqlAnomalyTestCases = (
-  level: MvccIsolationLevel,
+  level: IsolationLevel,
 ): readonly (HermitageSqlTestCase & { readonly id: string })[] =>
   Object.entries(schedules).map(([id, text]) => {
     const steps = text
