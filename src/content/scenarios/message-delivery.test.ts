@@ -3,7 +3,7 @@ import type { Intervention } from '../../core/engine/interventions.ts'
 import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { protocol } from '../protocols/message-delivery/protocol.ts'
-import type { DeliveryServerState } from '../protocols/message-delivery/definitions.ts'
+import type { ServerState } from '../protocols/message-delivery/server.ts'
 import { Run } from '../../runtime/run.ts'
 import { scenario as b1 } from './b1-message-loss-and-sequence-numbers.ts'
 import { scenario as b2 } from './b2-retries-and-idempotency.ts'
@@ -58,7 +58,7 @@ describe('B2', () => {
 
   const summarize = (scenario: Scenario): unknown => {
     const { world, measures } = simulate(scenario)
-    const server = world.nodes.find(({ state }) => state.id === 'n1')?.state.context as DeliveryServerState
+    const server = world.nodes.find(({ state }) => state.id === 'n1')?.state.context as ServerState
     const [{ outcome, value } = { outcome: 'open', value: null }] = world.operations
     return { charges: measures['charges'], left: 1000 - (server.disk.charged['ana'] ?? 0), outcome, value }
   }

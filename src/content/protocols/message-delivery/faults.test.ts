@@ -3,7 +3,8 @@ import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import type { DeliveryClientState, DeliveryServerState } from './definitions.ts'
+import type { ClientState } from './client.ts'
+import type { ServerState } from './server.ts'
 
 /** Two clients send messages and charge requests over a lossy network. */
 const options: FaultToleranceTestOptions = {
@@ -36,9 +37,9 @@ defineFaultToleranceTests('with acknowledgements, all messages are delivered in 
   assertRun({ world }) {
     const nodes = world.nodes.map(({ state }) => state)
     for (const { id, context } of nodes.filter(({ role }) => role === 'client')) {
-      const { sent } = (context as DeliveryClientState).disk
+      const { sent } = (context as ClientState).disk
       for (const server of nodes.filter(({ role }) => role === 'server')) {
-        const delivered = chunkedListSlice((server.context as DeliveryServerState).disk.effects)
+        const delivered = chunkedListSlice((server.context as ServerState).disk.effects)
         expect(
           delivered.filter(({ from, kind }) => from === id && kind === 'message').map((effect) => effect.id),
           `${id} to ${server.id}`,

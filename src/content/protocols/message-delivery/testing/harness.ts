@@ -5,7 +5,7 @@ import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario-
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
-import type { DeliveryServerState } from '../definitions.ts'
+import type { ServerState } from '../server.ts'
 
 /** Builds a scenario with one server and one client, with a 10 ms link. */
 export const deliveryTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
@@ -31,7 +31,7 @@ export const dropNthMessageTestFault = (nth: number, fromServer = false): Interv
   nth,
 })
 
-export class DeliveryTestRun extends TestRun<DeliveryServerState> {
+export class DeliveryTestRun extends TestRun<ServerState> {
   /** Returns the delivered values and charged amounts, in order. */
   effects(ms?: number): readonly Value[] {
     return chunkedListSlice(this.server('n1', ms).disk.effects).map(({ value }) => value)

@@ -1,14 +1,11 @@
-import { joinWithAnd } from '../../../lib/format-text.ts'
-import { emptyChunkedList, type ChunkedList } from '../../../core/engine/chunked-list.ts'
-import type { NodeBootInfo, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
+import type { Value } from '../../../core/engine/protocol.ts'
 import { hashId } from '../../../core/engine/random.ts'
-import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { ProtocolConfigOf, HandlerResult, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import { labelClientMessage, type ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import { formatFlatValue, joinWithAnd } from '../../../lib/format-text.ts'
 
 /** A one-way message in a stream. The sender does not wait for a response. */
-export interface StreamDataMessage {
-  readonly type: 'data'
+interface Data {
   /** The message's id, which the receiver echoes in its acknowledgement. */
   readonly id: string
   /** The 1-based sequence number between this sender and receiver. Omitted if the `numbers` rule is off. */
@@ -18,7 +15,6 @@ export interface StreamDataMessage {
 
 /** A request to charge an account. The client waits for the response. */
 export interface ChargeRequest {
-  readonly type: 'charge'
   /** The request's id, which the server echoes in its response. */
   readonly id: string
   readonly account: string
@@ -29,125 +25,24 @@ export interface ChargeRequest {
   readonly seal?: number
 }
 
-export type DeliveryMessage =
-  | StreamDataMessage
-  | { readonly type: 'ack'; readonly id: string }
-  | ChargeRequest
-  | ClientResponseMessage
-
-/** A delivered message or an applied charge. An operation that takes effect twice has two entries. */
-export interface AppliedDeliveryOrCharge {
-  /** The id of the client operation that sent the message or requested the charge. */
-  readonly id: string
-  readonly from: NodeId
-  readonly kind: 'message' | 'charge'
-  /** The charged account, or `''` for a message. */
-  readonly key: string
-  readonly value: Value
-  readonly n?: number
-}
-
-export interface ReceiverStreamState {
-  readonly highest: number
-  /** The sequence numbers below `highest` that have not arrived. They may be lost or only late. */
-  readonly missing: readonly number[]
-  /** The out-of-order messages that wait for a missing one, sorted by sequence number. */
-  readonly buffered: readonly AppliedDeliveryOrCharge[]
-}
-
-/** The stored response for an idempotency key. */
-export interface IdempotencyRecord {
-  readonly key: string
-  readonly balance: number
-  readonly storedAt: Micros
-}
-
-/** A request whose idempotency key is stored but whose charge has not been applied yet. */
-export interface UnappliedCharge {
-  readonly from: NodeId
-  readonly message: ChargeRequest
-  readonly startedAt: Micros
-}
-
-export interface DeliveryServerDisk {
-  readonly effects: ChunkedList<AppliedDeliveryOrCharge>
-  readonly streams: Readonly<Record<NodeId, ReceiverStreamState>>
-  readonly charged: Readonly<Record<string, number>>
-  readonly keys: readonly IdempotencyRecord[]
-}
-
-export interface DeliveryServerState {
-  readonly self: NodeId
-  readonly disk: DeliveryServerDisk
-  /** The known idempotency keys. Unless a safety rule saves them with or before the charge, a crash loses them. */
-  readonly keys: readonly IdempotencyRecord[]
-  /** The charges whose idempotency key is stored but that are not applied yet, in order of arrival. */
-  readonly pendingCharges: readonly UnappliedCharge[]
-  /** The in-memory count of charges, or `null` before counting starts. */
-  readonly liveCount: number | null
-  /** The number of acknowledgements sent. */
-  readonly transmissions: number
-}
-
-const EMPTY_SERVER_DISK: DeliveryServerDisk = { effects: emptyChunkedList(), streams: {}, charged: {}, keys: [] }
-
-export function initDeliveryServer({ self, disk: stored }: NodeBootInfo<never>): DeliveryServerState {
-  const disk = (stored as DeliveryServerDisk | undefined) ?? EMPTY_SERVER_DISK
-  return { self, disk, keys: disk.keys, pendingCharges: [], liveCount: null, transmissions: 0 }
-}
-
-export interface OutgoingStreamMessage {
-  readonly id: string
-  readonly to: NodeId
-  readonly n: number
-  readonly value: Value
-}
-
-export interface UnackedMessage extends OutgoingStreamMessage {
-  readonly sentAt: Micros
-}
-
-export interface PendingCharge {
-  readonly id: string
-  readonly to: NodeId
-  readonly account: string
-  readonly amount: number
-  readonly sentAt: Micros
-  readonly retriesLeft: number
-}
-
-/** A client's durable state. Without it, a restarted client would retry under a different idempotency key. */
-interface ClientDisk {
-  readonly sent: ChunkedList<OutgoingStreamMessage>
-  /** The last sequence number sent to each receiver. */
-  readonly lastSeq: Readonly<Record<NodeId, number>>
-  /** The unacknowledged messages, earliest retransmission first. Empty if acknowledgements are off. */
-  readonly unacked: readonly UnackedMessage[]
-  readonly pending: PendingCharge | null
-}
-
-export interface DeliveryClientState {
-  readonly self: NodeId
-  readonly servers: readonly NodeId[]
-  readonly disk: ClientDisk
-  /** The number of stream messages sent, including retransmissions. */
-  readonly transmissions: number
-}
-
-const EMPTY_CLIENT_DISK: ClientDisk = { sent: emptyChunkedList(), lastSeq: {}, unacked: [], pending: null }
-
-export const initDeliveryClient = ({ self, members, disk }: NodeBootInfo<never>): DeliveryClientState => ({
-  self,
-  servers: members,
-  disk: (disk as ClientDisk | undefined) ?? EMPTY_CLIENT_DISK,
-  transmissions: 0,
-})
-
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
 const DAY_MS = 86_400_000
 
-export const messageDeliverySpec = defineProtocolSpec({
-  types: {} as { state: DeliveryServerState; messages: DeliveryMessage },
+export const spec = defineSpec({
+  messages: {
+    data: message<Data>('data', ({ id, n, value }) => ({
+      text: n === undefined ? formatFlatValue(value) : `${n} · ${formatFlatValue(value)}`,
+      routine: false,
+      carries: [id],
+    })),
+    ack: message<{ id: string }>('ack', () => ({ text: 'ack', routine: true })),
+    charge: message<ChargeRequest>('charge', ({ id, account, amount, key }) => ({
+      text: `${account} − ${amount}${key === undefined ? '' : ' · key'}`,
+      routine: false,
+      carries: [id],
+    })),
+    response: message<ClientResponseMessage>('response', labelClientMessage),
+  },
   timers: ['resend', 'answer', 'charge', 'recount'],
   settings: {
     acks: {
@@ -271,17 +166,12 @@ export const messageDeliverySpec = defineProtocolSpec({
   },
 })
 
-export type DeliveryConfig = ProtocolConfigOf<typeof messageDeliverySpec>
-export type DeliveryInputEvent = ProtocolEventOf<typeof messageDeliverySpec>
-export type DeliveryEventOf<Type extends DeliveryInputEvent['type']> = Extract<
-  DeliveryInputEvent,
-  { readonly type: Type }
->
-export type DeliveryHandlerResult = HandlerResult<DeliveryServerState>
-export type DeliveryClientHandlerResult = HandlerResult<DeliveryClientState>
+export type Config = ConfigOf<typeof spec>
+export type Message = MessageOf<typeof spec>
+export type On<Type> = EventOf<typeof spec, Type>
 
 /** Returns a hash of the request's fields, which stands in for a signature. */
-export const signChargeRequest = ({ id, account, amount, key = '' }: Omit<ChargeRequest, 'type' | 'seal'>): number =>
+export const sign = ({ id, account, amount, key = '' }: Omit<ChargeRequest, 'seal'>): number =>
   hashId([id, account, amount, key].join())
 
 /** Formats sequence numbers as `number 2` or `numbers 2 and 3`. */
