@@ -2,8 +2,8 @@ import { readMonotonicClock, readWallClock, restoreNodeClock } from '../../../co
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
 import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
 import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
-import type { ClockSyncConfig, ClockSyncState } from './definitions.ts'
-import { formatMsWithoutUnit, formatSignedMs, getCurrentClockOffset, getClockErrorBound } from './offset-estimates.ts'
+import type { State } from './protocol.ts'
+import { formatMs, formatSignedMs, getCurrentOffset, getErrorBound, type Config } from './spec.ts'
 
 /** The position of a clock on the common scale, and the interval in which the algorithm claims that it lies. */
 interface ClockPosition {
@@ -21,26 +21,26 @@ const LABEL_LENGTH = 7
 const roundToTenthMs = (us: Micros): Micros => Math.round(us / 100) * 100
 
 function getPositions({ servers, world, at }: ProtocolOverlayInput): readonly ClockPosition[] {
-  const config = world.config as ClockSyncConfig
+  const config = world.config as Config
   const clocks = new Map(world.nodes.map(({ state, clock }) => [state.id, restoreNodeClock(clock, world.at)]))
   const read = (id = '') => {
     const clock = clocks.get(id)
     return clock ? { wall: readWallClock(clock, at), mono: readMonotonicClock(clock, at) } : { wall: at, mono: at }
   }
-  const nodes = servers as readonly NodeState<ClockSyncState>[]
+  const nodes = servers as readonly NodeState<State>[]
   const first = nodes.find(({ id, context }) => id === context.members[0])
   const isBerkeley = config.algorithm === 'berkeley'
   const reference = isBerkeley ? at : read(first?.id).wall
   return nodes.map(({ id, leaf, context: { estimate, origin } }) => {
     const error = read(id).wall - reference
     // The coordinator's sample of a member is valid until that member adjusts its clock.
-    const polled = first?.context.samples.find((one) => one.peer === id && one.origin === origin)
-    const sample = leaf.path.endsWith('polled') ? polled : estimate?.sample
+    const polled = first?.context.samples?.find((one) => one.peer === id && one.origin === origin)
+    const sample = leaf.path === 'polled' ? polled : estimate?.sample
     if (!sample) return { id, error }
     const own = read(isBerkeley ? first?.id : id)
-    const offset = getCurrentClockOffset(sample, own)
+    const offset = getCurrentOffset(sample, own)
     const center = isBerkeley ? own.wall + offset - reference : -offset
-    const bound = getClockErrorBound(sample, own.mono, config)
+    const bound = getErrorBound(sample, own.mono, config)
     return { id, error, claim: [center - bound, center + bound] }
   })
 }
@@ -69,12 +69,12 @@ export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] 
   const largest = isBerkeley
     ? Math.max(0, ...errors.map((error) => error - Math.min(...errors)))
     : Math.max(0, ...errors.map(Math.abs))
-  const scale = `Scale: ±${formatMsWithoutUnit(range)} ms.`
+  const scale = `Scale: ±${formatMs(range)} ms.`
   return [
     {
       is: 'figure',
       key: 'largest',
-      text: `${formatMsWithoutUnit(roundToTenthMs(largest))} ms`,
+      text: `${formatMs(roundToTenthMs(largest))} ms`,
       description: isBerkeley
         ? `largest skew. Mark: true error. Bar: coordinator’s estimate. ${scale}`
         : `largest error. Mark: true error. Bar: claimed bound. ${scale}`,

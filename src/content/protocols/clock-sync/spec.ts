@@ -1,71 +1,24 @@
-import type { Micros, NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
+import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 
-/** `origin` identifies a request, or a Berkeley round. It is the time of sending on the requester's monotonic clock. */
-export type ClockSyncMessage = { readonly origin: Micros } & (
-  | { readonly type: 'timeRequest' }
-  /** `t3` is the sender's clock when it responds. NTP adds `t2`, its clock when the request arrived. */
-  | { readonly type: 'time'; readonly t2?: Micros; readonly t3: Micros }
-  | { readonly type: 'adjust'; readonly byUs: Micros }
-)
+/** Formats microseconds as milliseconds, with at most two decimals. */
+export const formatMs = (us: Micros): string => String(Number((us / 1000).toFixed(2))).replace('-', '−')
+export const formatSignedMs = (us: Micros): string => formatMs(us).replace(/^(?!−|0$)/, '+')
 
-/** One measurement of another node's clock. */
-export interface ClockOffsetSample {
-  readonly peer: NodeId
+interface Exchange {
+  /** Identifies a request, or a Berkeley round. It is the time of sending on the requester's monotonic clock. */
   readonly origin: Micros
-  /** The round-trip time. In NTP it is δ, which excludes the server's processing time. */
-  readonly delay: Micros
-  /** The peer's clock minus this node's clock when the response arrived: θ in NTP. */
-  readonly offset: Micros
-  /** The peer's clock minus this node's monotonic clock. Later corrections of this node's clock do not change it. */
-  readonly offsetFromMono: Micros
 }
 
-/** A request that is answered after the processing time. The times are on the monotonic clock. */
-interface PendingTimeRequest {
-  readonly from: NodeId
-  readonly origin: Micros
-  readonly receivedAt: Micros
-}
-
-/** The result of a Berkeley round. The offsets are relative to the coordinator's clock before its adjustment. */
-interface BerkeleyAverage {
-  readonly average: Micros
-  readonly clocks: readonly { readonly node: NodeId; readonly offset: Micros; readonly isUsed: boolean }[]
-}
-
-export interface ClockSyncState {
-  readonly self: NodeId
-  /** The first node is the time server, or the coordinator in Berkeley. */
-  readonly members: readonly NodeId[]
-  readonly algorithm: 'cristian' | 'ntp' | 'berkeley'
-  /** The origin of the latest request that this node sent, or that a Berkeley member received. */
-  readonly origin: Micros | null
-  readonly pending: readonly PendingTimeRequest[]
-  /** The latest sample in Cristian's algorithm, the last eight in NTP, and those of the latest round in Berkeley. */
-  readonly samples: readonly ClockOffsetSample[]
-  /** The sample by which a client last set its clock, and the error bound at that time. */
-  readonly estimate: { readonly sample: ClockOffsetSample; readonly bound: Micros } | null
-  readonly result: BerkeleyAverage | null
-  /** The latest correction. `until` is the time on the monotonic clock at which it is complete. */
-  readonly correction: { readonly byUs: Micros; readonly until: Micros } | null
-}
-
-export const initClockSyncNode = ({ self, members, config }: NodeBootInfo<ClockSyncConfig>): ClockSyncState => ({
-  self,
-  members,
-  algorithm: config.algorithm,
-  origin: null,
-  pending: [],
-  samples: [],
-  estimate: null,
-  result: null,
-  correction: null,
-})
-
-export const clockSyncSpec = defineProtocolSpec({
-  types: {} as { state: ClockSyncState; messages: ClockSyncMessage },
+export const spec = defineSpec({
+  messages: {
+    timeRequest: message<Exchange>('TIME?', () => 'TIME?'),
+    /** `t3` is the sender's clock when it responds. NTP adds `t2`, its clock when the request arrived. */
+    time: message<Exchange & { t2?: Micros; t3: Micros }>('TIME', ({ t2, t3 }) =>
+      t2 === undefined ? `TIME(${formatMs(t3)})` : `TIME(${formatMs(t2)}, ${formatMs(t3)})`,
+    ),
+    adjust: message<Exchange & { byUs: Micros }>('ADJUST', ({ byUs }) => `ADJUST(${formatSignedMs(byUs)})`),
+  },
   timers: ['poll', 'processing', 'round'],
   settings: {
     algorithm: {
@@ -228,7 +181,47 @@ export const clockSyncSpec = defineProtocolSpec({
   },
 })
 
-export type ClockSyncConfig = ProtocolConfigOf<typeof clockSyncSpec>
-export type ClockSyncEvent = ProtocolEventOf<typeof clockSyncSpec>
-export type ClockSyncEventOf<Type extends ClockSyncEvent['type']> = Extract<ClockSyncEvent, { readonly type: Type }>
-export type ClockSyncHandlerResult = HandlerResult<ClockSyncState>
+export type Config = ConfigOf<typeof spec>
+export type Message = MessageOf<typeof spec>
+export type On<Type = string> = EventOf<typeof spec, Type>
+
+// Samples and their error bounds
+
+/** One measurement of another node's clock. */
+export interface Sample {
+  readonly peer: NodeId
+  readonly origin: Micros
+  /** The round-trip time. In NTP it is δ, which excludes the server's processing time. */
+  readonly delay: Micros
+  /** The peer's clock minus this node's clock when the response arrived: θ in NTP. */
+  readonly offset: Micros
+  /** The peer's clock minus this node's monotonic clock. Later corrections of this node's clock do not change it. */
+  readonly offsetFromMono: Micros
+}
+
+/** Clock readings are whole microseconds, so a comparison must allow for rounding. */
+export const CLOCK_ROUNDING_US = 10
+
+/** Rounds to whole microseconds. Adding 0 turns −0 into 0. */
+export const divideMicros = (us: Micros, divisor: number): Micros => Math.round(us / divisor) + 0
+
+/** Returns the peer's clock minus this node's clock according to a sample, after all corrections made since. */
+export const getCurrentOffset = (sample: Sample, { mono, wall }: { mono: Micros; wall: Micros }): Micros =>
+  sample.offsetFromMono + mono - wall
+
+/** Returns the known minimum delays of a request and of a response, in ms. */
+export function getMinDelaysMs({ algorithm, minDelays, minDelayMs, minResponseDelayMs }: Config) {
+  return {
+    min1: minDelayMs,
+    min2: algorithm === 'cristian' && minDelays === 'different' ? minResponseDelayMs : minDelayMs,
+  }
+}
+
+/** Returns the largest possible error of a sample at the time `mono`: RTT/2 − min, plus the drift since the request. */
+export function getErrorBound({ delay, origin }: Sample, mono: Micros, config: Config): Micros {
+  const { min1, min2 } = getMinDelaysMs(config)
+  const rho = config.maxDriftPpm / 1_000_000
+  // The two clocks can drift in opposite directions, and this node measures the time on one of them.
+  const drift = ((mono - origin) * 2 * rho) / (1 - rho)
+  return Math.max(0, Math.ceil((delay - msToMicros(min1 + min2) * (1 - rho)) / 2 + drift))
+}
