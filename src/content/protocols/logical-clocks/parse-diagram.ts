@@ -14,7 +14,7 @@ export interface PlannedDiagramSend {
   readonly delayMs?: number
 }
 
-export interface PlannedDiagramEvent {
+interface PlannedDiagramEvent {
   /** The event's name, or `DIAGRAM_CHECKPOINT_SYMBOL`. */
   readonly name: string
   readonly node: NodeId
