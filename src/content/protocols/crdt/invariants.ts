@@ -2,10 +2,16 @@ import type { Invariant, Metric, NodeId, NodeState, Value } from '../../../core/
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import type { CrdtMessage, CrdtNodeState } from './definitions.ts'
-import { pnCounterValue, countPnCounterEntries } from './types/pn-counter.ts'
-import { getAllOrSets, readCrdtValues, countCrdtStateEntries, countCrdtTombstones } from './types/crdt-state.ts'
-import type { CrdtState } from './types/crdt-state.ts'
+import {
+  countEntries,
+  countPnCounterEntries,
+  countTombstones,
+  getAllOrSets,
+  pnCounterValue,
+  readValues,
+  type CrdtState,
+} from './data-types.ts'
+import type { Message, State } from './replica.ts'
 
 /** Returns an id for each counter update, set addition and set removal that a replica has applied. */
 const getUpdateIds = memoizeWeak((state: CrdtState): readonly string[] => [
@@ -22,7 +28,7 @@ const getUpdateIds = memoizeWeak((state: CrdtState): readonly string[] => [
 ])
 
 /** The invariant that a replica's state grows monotonically (Shapiro et al. 2011, §2.3). */
-const monotonicState: Invariant<null, CrdtNodeState> = {
+const monotonicState: Invariant<null, State> = {
   id: 'nothing-is-forgotten',
   title: 'Monotonic state: a replica never loses an update',
   start: () => null,
@@ -43,7 +49,7 @@ const monotonicState: Invariant<null, CrdtNodeState> = {
 type ReplicaSummaries = Readonly<Record<NodeId, { readonly updates: string; readonly values: string }>>
 
 /** Strong convergence: replicas that applied the same updates have equal values (Shapiro et al. 2011, Def. 2.4). */
-const strongConvergence: Invariant<ReplicaSummaries, CrdtNodeState> = {
+const strongConvergence: Invariant<ReplicaSummaries, State> = {
   id: 'same-effects-same-state',
   title: 'Strong convergence: replicas with the same updates have the same value',
   start: () => ({}),
@@ -54,7 +60,7 @@ const strongConvergence: Invariant<ReplicaSummaries, CrdtNodeState> = {
     const summary = {
       updates: [...new Set([...getUpdateIds(state), ...writes])].toSorted().join(),
       // A key whose tombstones have expired reads the same as a key that was never written.
-      values: JSON.stringify(readCrdtValues(state).filter(([, value]) => !isEmpty(value))),
+      values: JSON.stringify(readValues(state).filter(([, value]) => !isEmpty(value))),
     }
     const next = { ...summaries, [after.id]: summary }
     const other = Object.entries(summaries).find(([id, peer]) => id !== after.id && disagree(peer, summary))
@@ -71,7 +77,7 @@ const isEmpty = (value: Value): boolean => value === null || (Array.isArray(valu
 const disagree = (a?: ReplicaSummaries[NodeId], b?: ReplicaSummaries[NodeId]): boolean =>
   a?.updates === b?.updates && a?.values !== b?.values
 
-export const crdtInvariants = [monotonicState, strongConvergence]
+export const invariants = [monotonicState, strongConvergence]
 
 type Samples = Readonly<Record<NodeId, readonly number[]>>
 
@@ -81,8 +87,8 @@ function createReplicaMetric(
   unit: string,
   read: (state: CrdtState) => readonly number[],
   aggregate: (...numbers: number[]) => number,
-): Metric<Samples, CrdtNodeState> {
-  const sample = ({ up, context }: NodeState<CrdtNodeState>): readonly number[] =>
+): Metric<Samples, State> {
+  const sample = ({ up, context }: NodeState<State>): readonly number[] =>
     up === 'down' ? [] : read(context.disk.state)
   return {
     id,
@@ -104,20 +110,20 @@ const counterValues = ({ counters }: CrdtState): readonly number[] => Object.val
 const entryCounts = ({ counters }: CrdtState): readonly number[] => Object.values(counters).map(countPnCounterEntries)
 
 /** The total size of all received gossip messages, in entries. */
-const gossipEntries = counterMetric<CrdtNodeState>({
+const gossipEntries = counterMetric<State>({
   id: 'gossipEntries',
   title: 'Entries received by gossip',
   unit: 'entries',
   step(total, { message }) {
-    const received = message as CrdtMessage | ClientServerMessage | undefined
-    return received?.type === 'gossip' ? total + countCrdtStateEntries(received.state) : total
+    const received = message as Message | ClientServerMessage | undefined
+    return received?.type === 'gossip' ? total + countEntries(received.state) : total
   },
 })
 
-export const crdtMetrics = [
+export const metrics = [
   createReplicaMetric('leastCount', 'Lowest counter value on any replica', '', counterValues, Math.min),
   createReplicaMetric('mostCount', 'Highest counter value on any replica', '', counterValues, Math.max),
   createReplicaMetric('entriesPerCounter', 'Entries per counter', 'entries', entryCounts, Math.max),
-  createReplicaMetric('tombstones', 'Tombstones', 'tombstones', (state) => [countCrdtTombstones(state)], Math.max),
+  createReplicaMetric('tombstones', 'Tombstones', 'tombstones', (state) => [countTombstones(state)], Math.max),
   gossipEntries,
 ]

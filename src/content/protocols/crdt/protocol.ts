@@ -1,9 +1,74 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
+import type { NodeRoleDisplay, NodeState, Value } from '../../../core/engine/protocol.ts'
+import {
+  createCollectionRowVisual,
+  type ProtocolVisual,
+  type CollectionVisualItem,
+} from '../../../core/engine/protocol-visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { crdtInvariants, crdtMetrics } from './invariants.ts'
-import * as rules from './rules.ts'
-import { initCrdtReplica, crdtSpec } from './definitions.ts'
-import { labelCrdtMessage, getCrdtVisuals, getCrdtPendingPeers, getCrdtReplicaEntries, viewCrdtNode } from './view.ts'
+import { formatValue, formatValues, getPnCounterReplicaIds, toReplicaEntries } from './data-types.ts'
+import type { LwwRegister, OrSet, PnCounter } from './data-types.ts'
+import { invariants, metrics } from './invariants.ts'
+import { machine, spec, type State } from './replica.ts'
+
+const MAX_LABEL_KEYS = 2
+
+/** Labels a replica with its first few values, such as `likes = 5`. */
+function view({ context }: NodeState<State>): NodeRoleDisplay {
+  const values = formatValues(context.disk.state)
+  const labels = values.slice(0, MAX_LABEL_KEYS)
+  if (values.length > MAX_LABEL_KEYS) labels.push('…')
+  return { kind: 'other', label: labels.join(', ') || 'empty' }
+}
+
+function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
+  const { counters, sets, registers, siblings } = context.disk.state
+  return [
+    ...Object.entries(counters).map(([key, counter]) =>
+      createCollectionRowVisual(`counter ${key}`, `Counter ${key}`, counterItems(key, counter)),
+    ),
+    ...Object.entries(sets).map(([key, set]) =>
+      createCollectionRowVisual(`set ${key}`, `Set ${key}`, setItems(key, set)),
+    ),
+    createCollectionRowVisual('registers', 'Registers', Object.entries(registers).map(registerItem)),
+    ...Object.entries(siblings).map(([key, { adds }]) =>
+      createCollectionRowVisual(`register ${key}`, `Register ${key}`, setItems(key, { adds, removed: {} })),
+    ),
+  ]
+}
+
+const counterItems = (key: string, counter: PnCounter): readonly CollectionVisualItem[] =>
+  getPnCounterReplicaIds(counter).map((entry): CollectionVisualItem => {
+    const [up, down] = [counter.plus[entry]?.sum ?? 0, counter.minus[entry]?.sum ?? 0]
+    return {
+      at: entry,
+      text: down === 0 ? String(up) : `${up} − ${down}`,
+      description: `Entry ${entry} of ${key}: incremented by ${up}, decremented by ${down}.`,
+    }
+  })
+
+/** Returns a display item for each element of a set. A removed and re-added element is shown as present. */
+function setItems(key: string, { adds, removed }: OrSet): readonly CollectionVisualItem[] {
+  const items = new Map<string, CollectionVisualItem>()
+  for (const { element, op } of Object.values(removed)) {
+    const text = formatElement(element)
+    items.set(text, { at: text, text, state: 'out', description: `${text} was removed from ${key}.`, op })
+  }
+  for (const { element, op } of Object.values(adds)) {
+    const text = formatElement(element)
+    items.set(text, { at: text, text, description: `${text} is in ${key}.`, op })
+  }
+  return [...items.values()]
+}
+
+const formatElement = (element: Value): string => (element === '' ? '""' : formatValue(element))
+
+const registerItem = ([key, { value, op }]: readonly [string, LwwRegister]): CollectionVisualItem => ({
+  at: key,
+  text: formatValue(value),
+  description: `${key} = ${formatValue(value)}.`,
+  op,
+})
 
 /**
  * Conflict-free replicated data types: each replica serves requests locally, gossips its changes and merges those of
@@ -13,7 +78,7 @@ import { labelCrdtMessage, getCrdtVisuals, getCrdtPendingPeers, getCrdtReplicaEn
  * Reads of counters and sets are left out of the client history, because no checker model supports increments or
  * removals.
  */
-export const protocol = defineProtocol(crdtSpec, rules, {
+export const protocol = defineProtocol(spec, machine, {
   id: 'crdt',
   version: 3,
   title: 'Conflict-free replicated data types',
@@ -53,30 +118,15 @@ export const protocol = defineProtocol(crdtSpec, rules, {
   ],
   // A wipe loses unreplicated updates, but the rest stays correct because the replica starts a new entry.
   tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe'],
-  invariants: crdtInvariants,
+  invariants,
   optionalChecks: [
     { check: 'counts-add-up', requests: { change: 'increment', undo: 'decrement', read: 'count' } },
     { check: 'all-know-in-the-end', requests: { change: 'add', undo: 'remove', read: 'elements' } },
   ],
-  metrics: crdtMetrics,
-  view: viewCrdtNode,
-  label: labelCrdtMessage,
-  visuals: getCrdtVisuals,
-  replica: getCrdtReplicaEntries,
-  pendingPeers: getCrdtPendingPeers,
-  start: initCrdtReplica,
-  chart: {
-    initial: 'booting',
-    states: {
-      booting: { on: { start: { target: 'serving', actions: 'startCrdtReplica' } } },
-      serving: {
-        on: {
-          request: { actions: 'handleCrdtRequest' },
-          gossipTimeout: { actions: 'sendCrdtGossip' },
-          gossip: { actions: 'handleCrdtGossip' },
-          gossipAck: { actions: 'handleCrdtGossipAck' },
-        },
-      },
-    },
-  },
+  metrics,
+  view,
+  visuals,
+  replica: ({ context }: NodeState<State>) => toReplicaEntries(context.disk.state),
+  pendingPeers: ({ context }: NodeState<State>) =>
+    Object.entries(context.deltaBuffers).flatMap(([id, { isAcked }]) => (isAcked ? [] : [id])),
 })

@@ -32,5 +32,6 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
     withConflicts({ gossip: 'state', limit: 'share', tombstoneMs: 300 }),
     withConflicts({ gossip: 'delta', limit: 'local', register: 'multi-value' }),
     withConflicts({ gossip: 'state' }, ['larger-wins']),
+    { workload: [{ atMs: 1, op: 'increment', key: 'x', value: -1 }], endMs: 100 },
   ],
 }

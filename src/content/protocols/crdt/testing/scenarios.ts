@@ -4,8 +4,8 @@ import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-r
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { partitionNetworkAt } from '../../testing/intervention-builders.ts'
 import { protocol } from '../protocol.ts'
-import type { CrdtNodeState } from '../definitions.ts'
-import { readCrdtValues } from '../types/crdt-state.ts'
+import type { State } from '../replica.ts'
+import { readValues } from '../data-types.ts'
 
 /** Returns a scenario with three replicas and one client for each. */
 export const crdtTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
@@ -20,10 +20,10 @@ export function crdtTestClientOp(atMs: number, n: number, op: string, value?: Va
 export const isolateReplicasTestFault = (atMs: number): Scenario['script'][number] =>
   partitionNetworkAt(atMs, 'n1 c1', 'n2 c2', 'n3 c3')
 
-class CrdtRun extends TestRun<CrdtNodeState> {
+class CrdtRun extends TestRun<State> {
   /** Returns the value of the first key on each replica. */
   values(ms?: number): readonly unknown[] {
-    return ['n1', 'n2', 'n3'].map((id) => readCrdtValues(this.server(id, ms).disk.state)[0]?.[1])
+    return ['n1', 'n2', 'n3'].map((id) => readValues(this.server(id, ms).disk.state)[0]?.[1])
   }
 
   override responses(): readonly unknown[] {

@@ -1,16 +1,21 @@
 import { expect, test } from 'vitest'
 import fc from 'fast-check'
-import { pnCounterValue, emptyPnCounter, pnCounterDelta } from './pn-counter.ts'
-import { emptyOrSet, orSetAddDelta, getOrSetElements, orSetRemoveDelta } from './or-set.ts'
-import { nextLwwTimestamp } from './lww-register.ts'
 import {
-  toCrdtReplicaEntries,
-  joinCrdtStates,
-  emptyCrdtState,
-  readCrdtValues,
-  countCrdtStateEntries,
-} from './crdt-state.ts'
-import type { CrdtState } from './crdt-state.ts'
+  countEntries,
+  emptyOrSet,
+  emptyPnCounter,
+  emptyState,
+  getOrSetElements,
+  joinStates,
+  nextLwwTimestamp,
+  orSetAddDelta,
+  orSetRemoveDelta,
+  pnCounterDelta,
+  pnCounterValue,
+  readValues,
+  toReplicaEntries,
+  type CrdtState,
+} from './data-types.ts'
 
 // Property tests of the semilattice laws (Shapiro et al. 2011, §2.3).
 
@@ -30,13 +35,13 @@ const scriptArb = fc.array(stepArb, { maxLength: 40 })
 
 /** Applies updates and merges to three replicas, and returns their states and each update's delta. */
 function run(script: readonly Step[]) {
-  const states: CrdtState[] = Array.from({ length: REPLICAS }, () => emptyCrdtState)
+  const states: CrdtState[] = Array.from({ length: REPLICAS }, () => emptyState)
   const deltas: CrdtState[] = []
   script.forEach((step, i) => {
-    const local = states[step.at] ?? emptyCrdtState
-    const delta = step.do === 'merge' ? (states[step.from] ?? emptyCrdtState) : deltaOf(local, step, i)
+    const local = states[step.at] ?? emptyState
+    const delta = step.do === 'merge' ? (states[step.from] ?? emptyState) : deltaOf(local, step, i)
     if (step.do !== 'merge') deltas.push(delta)
-    states[step.at] = joinCrdtStates(local, delta, 'larger')
+    states[step.at] = joinStates(local, delta, 'larger')
   })
   return { states, deltas }
 }
@@ -48,17 +53,17 @@ function deltaOf({ counters, sets, registers }: CrdtState, step: Exclude<Step, {
     case 'plus':
     case 'minus': {
       const update = { side: step.do, entry, by: step.by, op }
-      return { ...emptyCrdtState, counters: { x: pnCounterDelta(counters['x'] ?? emptyPnCounter, update, 'larger') } }
+      return { ...emptyState, counters: { x: pnCounterDelta(counters['x'] ?? emptyPnCounter, update, 'larger') } }
     }
     case 'add':
-      return { ...emptyCrdtState, sets: { x: orSetAddDelta(`${entry}#${i}`, step.element, op) } }
+      return { ...emptyState, sets: { x: orSetAddDelta(`${entry}#${i}`, step.element, op) } }
     case 'remove': {
       const set = sets['x'] ?? emptyOrSet
-      return { ...emptyCrdtState, sets: { x: orSetRemoveDelta(set, (element) => element === step.element, i) } }
+      return { ...emptyState, sets: { x: orSetRemoveDelta(set, (element) => element === step.element, i) } }
     }
     case 'write': {
       const at = nextLwwTimestamp(registers['x'], i)
-      return { ...emptyCrdtState, registers: { x: { value: step.element, op, at, entry } } }
+      return { ...emptyState, registers: { x: { value: step.element, op, at, entry } } }
     }
   }
 }
@@ -66,15 +71,15 @@ function deltaOf({ counters, sets, registers }: CrdtState, step: Exclude<Step, {
 const assertForAllScripts = (check: (script: readonly Step[]) => void) => fc.assert(fc.property(scriptArb, check))
 
 const joinAll = (states: readonly CrdtState[]): CrdtState =>
-  states.reduce((all, state) => joinCrdtStates(all, state, 'larger'), emptyCrdtState)
+  states.reduce((all, state) => joinStates(all, state, 'larger'), emptyState)
 
 test('merging is commutative, associative and idempotent', () => {
   assertForAllScripts((script) => {
-    const [a = emptyCrdtState, b = emptyCrdtState, c = emptyCrdtState] = run(script).states
+    const [a = emptyState, b = emptyState, c = emptyState] = run(script).states
     expect(joinAll([a, b])).toEqual(joinAll([b, a]))
     expect(joinAll([joinAll([a, b]), c])).toEqual(joinAll([a, joinAll([b, c])]))
-    expect(joinCrdtStates(a, a, 'larger')).toBe(a)
-    expect(joinCrdtStates(joinAll([a, b]), b, 'larger')).toEqual(joinAll([a, b]))
+    expect(joinStates(a, a, 'larger')).toBe(a)
+    expect(joinStates(joinAll([a, b]), b, 'larger')).toEqual(joinAll([a, b]))
   })
 })
 
@@ -82,7 +87,7 @@ test('a merge that adds nothing returns the same object', () => {
   assertForAllScripts((script) => {
     const { states } = run(script)
     const all = joinAll(states)
-    for (const state of states) expect(joinCrdtStates(all, state, 'larger')).toBe(all)
+    for (const state of states) expect(joinStates(all, state, 'larger')).toBe(all)
   })
 })
 
@@ -118,12 +123,12 @@ test('a set contains an element if one of its adds has no tombstone (add wins)',
 
 test('the `sum` merge is not idempotent', () => {
   const five = {
-    ...emptyCrdtState,
+    ...emptyState,
     counters: { x: pnCounterDelta(emptyPnCounter, { side: 'plus', entry: 'n1', by: 5, op: 'a' }, 'sum') },
   }
-  const twice = joinCrdtStates(five, five, 'sum')
-  expect(readCrdtValues(twice)).toEqual([['x', 10]])
-  expect(toCrdtReplicaEntries(twice).map(({ op }) => op)).toEqual(['a', 'a'])
+  const twice = joinStates(five, five, 'sum')
+  expect(readValues(twice)).toEqual([['x', 10]])
+  expect(toReplicaEntries(twice).map(({ op }) => op)).toEqual(['a', 'a'])
 })
 
 test('the size counts each counter entry, add, tombstone and register', () => {
@@ -135,5 +140,5 @@ test('the size counts each counter entry, add, tombstone and register', () => {
     { do: 'remove', at: 0, element: 1 },
     { do: 'write', at: 0, element: 1 },
   ])
-  expect(states.map(countCrdtStateEntries)).toEqual([5, 0, 0])
+  expect(states.map(countEntries)).toEqual([5, 0, 0])
 })
