@@ -3,9 +3,8 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { createScenarioRunners } from '../testing/scenario-runners.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
-import type { MapReduceState } from './definitions.ts'
-import { protocol } from './protocol.ts'
-import { formatWordCounts } from './word-count.ts'
+import { protocol, type State } from './protocol.ts'
+import { formatWordCounts } from './spec.ts'
 
 const { simulate, holds } = createScenarioRunners(protocol)
 
@@ -13,7 +12,7 @@ const { simulate, holds } = createScenarioRunners(protocol)
 function runJob(overrides: Partial<Scenario> = {}) {
   const base = { workload: [{ atMs: 0, op: 'run', node: 'n1' }], endMs: 3000 }
   const { measures, world, verdicts } = simulate(clusterTestScenario(protocol, base, overrides))
-  const { disk } = world.nodes.at(-1)!.state.context as MapReduceState
+  const { disk } = world.nodes.at(-1)!.state.context as Extract<State, { role: 'store' }>
   return {
     ...measures,
     sent: Object.fromEntries(world.sentByType),

@@ -1,213 +1,258 @@
-import type { EngineEffect, NodeId } from '../../../core/engine/protocol.ts'
-import { mapReduceSpec } from './definitions.ts'
-import type {
-  MapReduceEvent as Event,
-  MapReduceEventOf as EventOf,
-  MapReduceHandlerResult as Result,
-  MapReduceState as State,
-  RunningReduceTask,
-} from './definitions.ts'
-import { formatWordCounts, getInputSplits, getPartitionOfWord, sumCountsByWord } from './word-count.ts'
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { setup } from '../../../core/protocol-kit/node.ts'
+import {
+  defaultTransitions,
+  formatWordCounts,
+  getInputSplits,
+  getPartitionOfWord,
+  Server,
+  spec,
+  sumCountsByWord,
+} from './spec.ts'
+import type { MapOutputLocation, MapOutputPartition, On, Pairs } from './spec.ts'
 
-const { note, send, startTimer, stopTimer } = mapReduceSpec
+interface MapOutput {
+  readonly map: number
+  readonly weight: number
+  readonly partitions: readonly Pairs[]
+}
 
-const getTaskMs = ({ self, workers }: State, { config }: Event): number =>
-  config.taskMs + (self === workers.at(-1)?.id ? config.stragglerMs : 0)
+type ReduceInput = MapOutputPartition & { readonly entry: number }
 
-export const ignoreStaleJobMessage = (
-  _state: State,
-  { from }: EventOf<'done' | 'location' | 'partition' | 'write' | 'commit' | 'committed'>,
-): Result => ({ effects: [note('ignoresOld', { from }, 'routine')] })
+interface ReduceTask {
+  readonly index: number
+  readonly execution: number
+  readonly locations: readonly MapOutputLocation[]
+  readonly inputs: readonly ReduceInput[]
+  /** The number of output lines already written to the final file. Always 0 with atomic rename. */
+  readonly written: number
+}
 
-export const answerMapReducePing = (_state: State, { from }: EventOf<'ping'>): Result => ({
-  effects: [send(from, { type: 'pong' })],
-})
+const hasInput = ({ inputs }: ReduceTask, entry: number): boolean => inputs.some((one) => one.entry === entry)
 
-/** A worker that restarts between two pings would otherwise lose its tasks unnoticed. */
-export const reportWorkerRestart = ({ coordinator }: State, { mono }: Event): Result =>
-  mono > 0 ? { effects: [send(coordinator, { type: 'pong', hasRestarted: true })] } : {}
+const getOutput = ({ inputs }: ReduceTask): Pairs => sumCountsByWord(inputs.flatMap(({ pairs }) => pairs))
 
-export const isMapTaskAssignment = (_state: State, { message }: EventOf<'assign'>): boolean => message.kind === 'map'
+class Worker extends Server {
+  readonly role = 'worker'
+  /** The last worker is slowed down by the setting `stragglerMs`. */
+  readonly isLastWorker = this.self === this.boot.members.at(-2)
+  job: Micros | null = null
+  map: number | null = null
+  reduce: ReduceTask | null = null
+  /** The worker's local disk, which a crash makes unavailable. */
+  outputs: readonly MapOutput[] = []
 
-/** Returns true for a map task of the job whose reduce task is running. The worker then runs both. */
-export const isMapTaskDuringReduce = ({ job, reduce }: State, { message }: EventOf<'assign'>): boolean =>
-  message.kind === 'map' && reduce !== null && message.job === job
+  private get taskMs() {
+    return this.config.taskMs + (this.isLastWorker ? this.config.stragglerMs : 0)
+  }
 
-export const isRunningMapTask = ({ map }: State): boolean => map !== null
+  /** Discards the tasks and the output of an earlier job. */
+  joinJob({ message: { job } }: On<'assign'>) {
+    if (job === this.job) return
+    this.job = job
+    this.map = null
+    this.reduce = null
+    this.outputs = []
+    this.stopTimer('map')
+    this.stopTimer('reduce')
+  }
 
-/** Discards the tasks and the output of an earlier job. */
-export const joinMapReduceJob = ({ job }: State, { message }: EventOf<'assign'>): Result =>
-  message.job === job
-    ? {}
-    : {
-        patch: { job: message.job, map: null, reduce: null, outputs: [] },
-        effects: [stopTimer('map'), stopTimer('reduce')],
-      }
+  // §3.1, steps 3 and 4: map
 
-// §3.1, steps 3 and 4: map
+  isMapTask({ message: { kind } }: On<'assign'>) {
+    return kind === 'map'
+  }
 
-export function startMapTask(state: State, event: EventOf<'assign'>): Result {
-  const { index } = event.message
-  const split = getInputSplits(event.config)[index]?.join(' ') ?? ''
-  return {
-    patch: { map: index },
-    effects: [note('startsMap', { task: `M${index}`, split }), startTimer('map', getTaskMs(state, event))],
+  /** Returns true for a map task of the job whose reduce task is running. The worker then runs both. */
+  isMapTaskDuringReduce({ message: { kind, job } }: On<'assign'>) {
+    return kind === 'map' && this.reduce !== null && job === this.job
+  }
+
+  isRunningMapTask() {
+    return this.map !== null
+  }
+
+  startMap({ message: { index } }: On<'assign'>) {
+    this.map = index
+    this.note('startsMap', { task: `M${index}`, split: getInputSplits(this.config)[index]?.join(' ') ?? '' })
+    this.startTimer('map', this.taskMs)
+  }
+
+  finishMap() {
+    const { map, job, config } = this
+    if (map === null || job === null) return
+    const weight = config.nondeterministic ? 1 + Math.floor(this.random() * 6) : 1
+    const emitted = (getInputSplits(config)[map] ?? []).map((word) => [word, weight] as const)
+    const pairs = config.combiner ? sumCountsByWord(emitted) : emitted
+    const partitions = Array.from({ length: config.reduceTasks }, (_, reduce) =>
+      pairs.filter(([word]) => getPartitionOfWord(word, config.reduceTasks) === reduce),
+    )
+    const listed = partitions.map((partition, reduce) => `${formatWordCounts(partition)} for R${reduce}`).join(', ')
+    this.map = null
+    this.outputs = [...this.outputs.filter((output) => output.map !== map), { map, weight, partitions }]
+    this.note('maps', { task: `M${map}`, partitions: listed })
+    this.send(this.coordinator, { type: 'done', job, kind: 'map', index: map })
+  }
+
+  sendPartition({ from, message: { job, entry, map, reduce } }: On<'fetch'>) {
+    const partition = job === this.job && this.findPartition(map, reduce)
+    if (partition) this.send(from, { type: 'partition', job, entry, reduce, ...partition })
+    else this.note('hasNoOutput', { task: `M${map}`, from })
+  }
+
+  private findPartition(map: number, reduce: number): MapOutputPartition | undefined {
+    const output = this.outputs.find((candidate) => candidate.map === map)
+    return output && { map, weight: output.weight, pairs: output.partitions[reduce] ?? [] }
+  }
+
+  // §3.1, step 5: shuffle
+
+  startShuffle({ message: { index, execution, locations = [] } }: On<'assign'>) {
+    this.reduce = { index, execution, locations, inputs: [], written: 0 }
+    this.stopTimer('reduce')
+    this.note('startsReduce', { task: `R${index}` })
+    for (const entry of locations.keys()) this.fetchPartition(entry)
+  }
+
+  /** Fetches the partition at this entry of the locations. One on the worker's own disk needs no message. */
+  private fetchPartition(entry: number) {
+    if (!this.reduce) return
+    const { index: reduce, locations } = this.reduce
+    const { map = 0, worker } = locations[entry] ?? {}
+    if (worker === this.self) {
+      const local = this.findPartition(map, reduce)
+      if (local) this.addInput({ ...local, entry }, 'its own disk')
+    } else if (worker) this.send(worker, { type: 'fetch', job: this.job ?? 0, entry, map, reduce })
+  }
+
+  needsLocation({ message: { job, entry } }: On<'location'>) {
+    return job === this.job && this.reduce !== null && !hasInput(this.reduce, entry)
+  }
+
+  fetchFromNewLocation({ message: { entry, map, worker } }: On<'location'>) {
+    this.reduce &&= { ...this.reduce, locations: this.reduce.locations.toSpliced(entry, 1, { map, worker }) }
+    this.fetchPartition(entry)
+  }
+
+  needsPartition({ message: { job, reduce, entry } }: On<'partition'>) {
+    return job === this.job && reduce === this.reduce?.index && !hasInput(this.reduce, entry)
+  }
+
+  storePartition({ from, message: { entry, map, weight, pairs } }: On<'partition'>) {
+    this.addInput({ entry, map, weight, pairs }, from)
+  }
+
+  private addInput(input: ReduceInput, from: NodeId) {
+    const { reduce } = this
+    if (!reduce) return
+    this.reduce = { ...reduce, inputs: [...reduce.inputs, input] }
+    this.note('reads', { map: `M${input.map}`, task: `R${reduce.index}`, from, pairs: formatWordCounts(input.pairs) })
+  }
+
+  hasAllPartitions() {
+    const { reduce } = this
+    if (!reduce) return false
+    const hasAll = reduce.locations.every(
+      ({ worker }, entry) => hasInput(reduce, entry) || (worker === null && !this.rule('wait-for-all-maps')),
+    )
+    return this.check(
+      'hasAllPartitions',
+      hasAll,
+      () => `${reduce.inputs.length} of ${reduce.locations.length} are here`,
+    )
+  }
+
+  // §3.1, step 6: reduce. §3.3: atomic commit.
+
+  startReduce() {
+    if (!this.reduce) return
+    const { index, inputs, locations } = this.reduce
+    const values = { task: `R${index}`, count: inputs.length, total: locations.length }
+    this.note('sorts', values, inputs.length < locations.length ? 'surprising' : 'significant')
+    this.startTimer('reduce', this.taskMs / (this.writesNonAtomically() ? 2 : 1))
+  }
+
+  /** Returns true if atomic rename is off and the first half of the output has not reached the final file yet. */
+  writesNonAtomically() {
+    return !this.rule('atomic-rename') && this.reduce?.written === 0 && getOutput(this.reduce).length > 1
+  }
+
+  writePartialOutput() {
+    const { reduce, job } = this
+    if (!reduce || job === null) return
+    const output = getOutput(reduce)
+    const pairs = output.slice(0, Math.floor(output.length / 2))
+    this.reduce = { ...reduce, written: pairs.length }
+    this.note('writesEarly', { task: `R${reduce.index}`, pairs: formatWordCounts(pairs) })
+    this.send(this.store, { type: 'write', job, reduce: reduce.index, execution: reduce.execution, pairs })
+    this.startTimer('reduce', this.taskMs / 2)
+  }
+
+  commitOutput() {
+    const { reduce, job } = this
+    if (!reduce || job === null) return
+    const { index, execution, written } = reduce
+    const output = getOutput(reduce)
+    this.note('reduces', { task: `R${index}`, pairs: formatWordCounts(output) })
+    this.send(this.store, { type: 'commit', job, reduce: index, execution, pairs: output.slice(written) })
+  }
+
+  isOwnCommit({ message: { job, reduce } }: On<'committed'>) {
+    return job === this.job && reduce === this.reduce?.index
+  }
+
+  finishReduce({ message: { job, reduce } }: On<'committed'>) {
+    this.reduce = null
+    this.send(this.coordinator, { type: 'done', job, kind: 'reduce', index: reduce })
+  }
+
+  // §3.3 Worker failure
+
+  respondToPing({ from }: On<'ping'>) {
+    this.send(from, { type: 'pong' })
+  }
+
+  /** A worker that restarts between two pings would otherwise lose its tasks unnoticed. */
+  reportRestart() {
+    if (this.now > 0) this.send(this.coordinator, { type: 'pong', hasRestarted: true })
   }
 }
 
-export function finishMapTask(
-  { map, job, outputs, coordinator }: State,
-  { config, random }: EventOf<'mapTimeout'>,
-): Result {
-  if (map === null || job === null) return {}
-  const weight = config.nondeterministic ? 1 + Math.floor(random() * 6) : 1
-  const emitted = (getInputSplits(config)[map] ?? []).map((word) => [word, weight] as const)
-  const pairs = config.combiner ? sumCountsByWord(emitted) : emitted
-  const partitions = Array.from({ length: config.reduceTasks }, (_, reduce) =>
-    pairs.filter(([word]) => getPartitionOfWord(word, config.reduceTasks) === reduce),
-  )
-  const listed = partitions.map((partition, reduce) => `${formatWordCounts(partition)} for R${reduce}`).join(', ')
-  return {
-    patch: { map: null, outputs: [...outputs.filter((output) => output.map !== map), { map, weight, partitions }] },
-    effects: [
-      note('maps', { task: `M${map}`, partitions: listed }),
-      send(coordinator, { type: 'done', job, kind: 'map', index: map }),
+export const workerMachine = setup(spec, Worker).createMachine({
+  id: 'worker',
+  initial: 'idle',
+  on: {
+    ...defaultTransitions,
+    start: { actions: 'reportRestart' },
+    assign: [
+      { guard: 'isMapTaskDuringReduce', actions: 'startMap' },
+      { guard: 'isMapTask', target: '.mapping', actions: ['joinJob', 'startMap'] },
+      { target: '.shuffling', actions: ['joinJob', 'startShuffle'] },
     ],
-  }
-}
-
-function findPartition({ outputs }: State, map: number, reduce: number) {
-  const output = outputs.find((candidate) => candidate.map === map)
-  return output && { map, weight: output.weight, pairs: output.partitions[reduce] ?? [] }
-}
-
-export function sendShufflePartition(
-  state: State,
-  { from, message: { job, entry, map, reduce } }: EventOf<'fetch'>,
-): Result {
-  const partition = job === state.job && findPartition(state, map, reduce)
-  if (!partition) return { effects: [note('hasNoOutput', { task: `M${map}`, from })] }
-  return { effects: [send(from, { type: 'partition', job, entry, reduce, ...partition })] }
-}
-
-// §3.1, step 5: shuffle
-
-function addInput(task: RunningReduceTask, input: RunningReduceTask['inputs'][number], from: NodeId) {
-  const values = { map: `M${input.map}`, task: `R${task.index}`, from, pairs: formatWordCounts(input.pairs) }
-  return { task: { ...task, inputs: [...task.inputs, input] }, effect: note('reads', values) }
-}
-
-const hasInput = ({ inputs }: RunningReduceTask, entry: number): boolean => inputs.some((one) => one.entry === entry)
-
-/** Fetches the partitions at these entries of the locations. Those on the worker's own disk need no message. */
-function fetchPartitions(state: State, initial: RunningReduceTask, entries: readonly number[]): Required<Result> {
-  const effects: EngineEffect[] = []
-  let task = initial
-  for (const entry of entries) {
-    const { map = 0, worker } = task.locations[entry] ?? {}
-    const local = worker === state.self && findPartition(state, map, task.index)
-    if (local) {
-      const added = addInput(task, { ...local, entry }, 'its own disk')
-      task = added.task
-      effects.push(added.effect)
-    } else if (worker && worker !== state.self) {
-      effects.push(send(worker, { type: 'fetch', job: state.job ?? 0, entry, map, reduce: task.index }))
-    }
-  }
-  return { patch: { reduce: task }, effects }
-}
-
-export function startShuffle(
-  state: State,
-  { message: { index, execution, locations = [] } }: EventOf<'assign'>,
-): Result {
-  const task = { index, execution, locations, inputs: [], written: 0 }
-  const { patch, effects } = fetchPartitions(state, task, [...locations.keys()])
-  return { patch, effects: [stopTimer('reduce'), note('startsReduce', { task: `R${index}` }), ...effects] }
-}
-
-export const needsMapOutputLocation = ({ job, reduce }: State, { message }: EventOf<'location'>): boolean =>
-  message.job === job && reduce !== null && !hasInput(reduce, message.entry)
-
-export function fetchRelocatedMapOutput(
-  state: State,
-  { message: { entry, map, worker } }: EventOf<'location'>,
-): Result {
-  if (!state.reduce) return {}
-  const locations = state.reduce.locations.toSpliced(entry, 1, { map, worker })
-  return fetchPartitions(state, { ...state.reduce, locations }, [entry])
-}
-
-export const needsShufflePartition = ({ job, reduce }: State, { message }: EventOf<'partition'>): boolean =>
-  message.job === job && message.reduce === reduce?.index && !hasInput(reduce, message.entry)
-
-export function storeShufflePartition({ reduce }: State, { from, message }: EventOf<'partition'>): Result {
-  if (!reduce) return {}
-  const { entry, map, weight, pairs } = message
-  const { task, effect } = addInput(reduce, { entry, map, weight, pairs }, from)
-  return { patch: { reduce: task }, effects: [effect] }
-}
-
-export const hasAllShufflePartitions = ({ reduce }: State, { config }: Event): boolean =>
-  reduce !== null &&
-  reduce.locations.every(
-    ({ worker }, entry) => hasInput(reduce, entry) || (worker === null && !config.rules['wait-for-all-maps']),
-  )
-
-// §3.1, step 6: reduce. §3.3: atomic commit.
-
-const getOutput = ({ inputs }: RunningReduceTask) => sumCountsByWord(inputs.flatMap(({ pairs }) => pairs))
-
-/** Returns true if atomic rename is off and the first half of the output has not reached the final file yet. */
-export const writesOutputNonAtomically = ({ reduce }: State, { config }: Event): boolean =>
-  !config.rules['atomic-rename'] && reduce?.written === 0 && getOutput(reduce).length > 1
-
-export function startReduceTask(state: State, event: Event): Result {
-  if (!state.reduce) return {}
-  const { index, inputs, locations } = state.reduce
-  const values = { task: `R${index}`, count: inputs.length, total: locations.length }
-  return {
-    effects: [
-      note('sorts', values, inputs.length < locations.length ? 'surprising' : 'significant'),
-      startTimer('reduce', getTaskMs(state, event) / (writesOutputNonAtomically(state, event) ? 2 : 1)),
-    ],
-  }
-}
-
-export function writePartialReduceOutput(state: State, event: EventOf<'reduceTimeout'>): Result {
-  const { reduce, job, store } = state
-  if (!reduce || job === null) return {}
-  const output = getOutput(reduce)
-  const pairs = output.slice(0, Math.floor(output.length / 2))
-  return {
-    patch: { reduce: { ...reduce, written: pairs.length } },
-    effects: [
-      note('writesEarly', { task: `R${reduce.index}`, pairs: formatWordCounts(pairs) }),
-      send(store, { type: 'write', job, reduce: reduce.index, execution: reduce.execution, pairs }),
-      startTimer('reduce', getTaskMs(state, event) / 2),
-    ],
-  }
-}
-
-export function commitReduceOutput({ reduce, job, store }: State): Result {
-  if (!reduce || job === null) return {}
-  const { index, execution, written } = reduce
-  const output = getOutput(reduce)
-  return {
-    effects: [
-      note('reduces', { task: `R${index}`, pairs: formatWordCounts(output) }),
-      send(store, { type: 'commit', job, reduce: index, execution, pairs: output.slice(written) }),
-    ],
-  }
-}
-
-export const isReduceOutputCommitted = ({ job, reduce }: State, { message }: EventOf<'committed'>): boolean =>
-  message.job === job && message.reduce === reduce?.index
-
-export const reportReduceDone = (
-  { coordinator }: State,
-  { message: { job, reduce } }: EventOf<'committed'>,
-): Result => ({
-  patch: { reduce: null },
-  effects: [send(coordinator, { type: 'done', job, kind: 'reduce', index: reduce })],
+    mapTimeout: { actions: 'finishMap' },
+    fetch: { actions: 'sendPartition' },
+    ping: { actions: 'respondToPing' },
+  },
+  states: {
+    idle: { always: { guard: 'isRunningMapTask', target: 'mapping' } },
+    mapping: { on: { mapTimeout: { target: 'idle', actions: 'finishMap' } } },
+    shuffling: {
+      always: { guard: 'hasAllPartitions', target: 'reducing', actions: 'startReduce' },
+      on: {
+        partition: { guard: 'needsPartition', actions: 'storePartition' },
+        location: { guard: 'needsLocation', actions: 'fetchFromNewLocation' },
+      },
+    },
+    reducing: {
+      on: {
+        reduceTimeout: [
+          { guard: 'writesNonAtomically', actions: 'writePartialOutput' },
+          { target: 'committing', actions: 'commitOutput' },
+        ],
+      },
+    },
+    committing: {
+      on: { committed: { guard: 'isOwnCommit', target: 'idle', actions: 'finishReduce' } },
+    },
+  },
 })

@@ -1,136 +1,119 @@
-import type { Micros, NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { defineProtocolSpec } from '../../../core/protocol-kit/protocol-spec.ts'
-import type { HandlerResult, ProtocolConfigOf, ProtocolEventOf } from '../../../core/protocol-kit/protocol-spec.ts'
-import { DEFAULT_WORD_COUNT_INPUT, type WordCountPair } from './word-count.ts'
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
+import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 
-type Pairs = readonly WordCountPair[]
+// The job that the cluster runs: counting the words of its input
 
-export interface MapReduceTask {
+export type Pair = readonly [word: string, count: number]
+
+const DEFAULT_INPUT = 'a b a | b c | a c c | d a'
+
+const getWords = (text: string): readonly string[] => text.match(/[\p{L}\p{N}]+/gu) ?? []
+
+/** Returns the words of each split. With `mapTasks` set, the text is split evenly instead of at each `|`. */
+export function getInputSplits({
+  input,
+  mapTasks,
+}: {
+  input: string
+  mapTasks: number
+}): readonly (readonly string[])[] {
+  const text = input.trim() || DEFAULT_INPUT
+  if (mapTasks === 0) return text.split('|').map(getWords)
+  const words = getWords(text)
+  const getStart = (split: number) => Math.ceil((split * words.length) / mapTasks)
+  return Array.from({ length: mapTasks }, (_, split) => words.slice(getStart(split), getStart(split + 1)))
+}
+
+/** hash(word) mod R. The hash is the sum of the character codes, so that it can be computed by hand. */
+export const getPartitionOfWord = (word: string, reduceTasks: number): number =>
+  Array.from(word, (character) => character.codePointAt(0) ?? 0).reduce((sum, code) => sum + code) % reduceTasks
+
+/** The reduce function, which is also the combiner: sorts the pairs by word and adds up each word's counts. */
+export function sumCountsByWord(pairs: readonly Pair[]): readonly Pair[] {
+  const sums = new Map<string, number>()
+  for (const [word, count] of pairs) sums.set(word, (sums.get(word) ?? 0) + count)
+  return [...sums].toSorted(([a], [b]) => (a < b ? -1 : 1))
+}
+
+export function formatWordCounts(pairs: readonly Pair[], limit = 12): string {
+  const shown = pairs.slice(0, limit).map(([word, count]) => `${word}:${count}`)
+  return [...shown, ...(pairs.length > limit ? ['…'] : [])].join(' ') || '∅'
+}
+
+// Tasks and messages
+
+export type Pairs = readonly Pair[]
+
+export interface Task {
   readonly kind: 'map' | 'reduce'
   readonly index: number
 }
 
-export const formatMapReduceTask = ({ kind, index }: MapReduceTask): string => `${kind === 'map' ? 'M' : 'R'}${index}`
+export const formatTask = ({ kind, index }: Task): string => `${kind === 'map' ? 'M' : 'R'}${index}`
 
 /**
  * The worker that stores a map task's output, or null if the task is not completed. A job has a list of M locations,
  * and a position in that list is called an `entry`. The list grows only if the coordinator records a second DONE.
  */
-interface MapOutputLocation {
+export interface MapOutputLocation {
   readonly map: number
   readonly worker: NodeId | null
 }
 
 /** One partition of a map task's output. `weight` is the count that this execution emitted for each word. */
-interface MapOutputPartition {
+export interface MapOutputPartition {
   readonly map: number
   readonly weight: number
   readonly pairs: Pairs
 }
 
-/** `job` identifies a job by its start time on the coordinator's clock. `execution` numbers the job's assignments. */
-export type MapReduceMessage =
-  | { readonly type: 'ping' }
-  | { readonly type: 'pong'; readonly hasRestarted?: true }
-  | ({ readonly job: Micros } & (
-      | (MapReduceTask & {
-          readonly type: 'assign'
-          readonly execution: number
-          readonly locations?: readonly MapOutputLocation[]
-        })
-      | (MapReduceTask & { readonly type: 'done' })
-      | { readonly type: 'location'; readonly entry: number; readonly map: number; readonly worker: NodeId }
-      | { readonly type: 'fetch'; readonly entry: number; readonly map: number; readonly reduce: number }
-      | (MapOutputPartition & { readonly type: 'partition'; readonly entry: number; readonly reduce: number })
-      | (ReduceOutput & { readonly type: 'write' })
-      | (ReduceOutput & { readonly type: 'commit' })
-      | { readonly type: 'committed'; readonly reduce: number }
-    ))
-
 /** The lines that one execution of a reduce task adds to its output file. */
-interface ReduceOutput {
+export interface ReduceOutput {
   readonly reduce: number
   readonly execution: number
   readonly pairs: Pairs
 }
 
-/** The coordinator's record of a worker. A worker that runs a reduce task can also rerun a map task. */
-export interface MapReduceWorkerRecord {
-  readonly id: NodeId
-  readonly isFailed: boolean
-  /** True if the worker has sent anything since the last ping. */
-  readonly hasResponded: boolean
-  readonly map: number | null
-  readonly reduce: number | null
-  readonly freeSince: Micros
-}
+/** `job` identifies a job by its start time on the coordinator's clock. */
+type InJob<Fields> = { job: Micros } & Fields
 
-export interface RunningReduceTask {
-  readonly index: number
-  readonly execution: number
-  readonly locations: readonly MapOutputLocation[]
-  readonly inputs: readonly (MapOutputPartition & { readonly entry: number })[]
-  /** The number of output lines already written to the final file. Always 0 with atomic rename. */
-  readonly written: number
-}
+const MAX_PAIRS_IN_LABEL = 3
 
-export interface MapReduceState {
-  readonly self: NodeId
-  readonly role: 'coordinator' | 'worker' | 'store'
-  readonly coordinator: NodeId
-  readonly store: NodeId
-  readonly job: Micros | null
-
-  // The coordinator's state.
-  readonly workers: readonly MapReduceWorkerRecord[]
-  readonly locations: readonly MapOutputLocation[]
-  /** The worker that completed each reduce task, or null. */
-  readonly reducedBy: readonly (NodeId | null)[]
-  readonly executions: number
-
-  // A worker's state. `outputs` is its local disk, which a crash makes unavailable.
-  readonly map: number | null
-  readonly reduce: RunningReduceTask | null
-  readonly outputs: readonly { readonly map: number; readonly weight: number; readonly partitions: readonly Pairs[] }[]
-
-  /** The shared store's output files. */
-  readonly disk: { readonly job: Micros; readonly writes: readonly ReduceOutput[] } | null
-}
-
-/** The first server is the coordinator, the last is the shared store, and the others are workers. */
-export function initMapReduceNode({ self, members, disk }: NodeBootInfo<MapReduceConfig>): MapReduceState {
-  const [coordinator = self, store = self] = [members[0], members.at(-1)]
-  return {
-    self,
-    role: self === coordinator ? 'coordinator' : self === store ? 'store' : 'worker',
-    coordinator,
-    store,
-    job: null,
-    workers: members
-      .slice(1, -1)
-      .map((id) => ({ id, isFailed: false, hasResponded: true, map: null, reduce: null, freeSince: 0 })),
-    locations: [],
-    reducedBy: [],
-    executions: 0,
-    map: null,
-    reduce: null,
-    outputs: [],
-    disk: (disk as MapReduceState['disk'] | undefined) ?? null,
-  }
-}
+const routine = (text: string) => () => ({ text, routine: true })
 
 export const MAX_MAP_TASKS = 32
 
 const paper = (section: string) => `Dean & Ghemawat 2004, MapReduce, ${section}`
 
-export const mapReduceSpec = defineProtocolSpec({
-  types: {} as { state: MapReduceState; messages: MapReduceMessage },
+export const spec = defineSpec({
+  messages: {
+    /** `execution` numbers the job's assignments. */
+    assign: message<InJob<Task & { execution: number; locations?: readonly MapOutputLocation[] }>>(
+      'ASSIGN',
+      (task) => `ASSIGN ${formatTask(task)}`,
+    ),
+    done: message<InJob<Task>>('DONE', (task) => `DONE ${formatTask(task)}`),
+    location: message<InJob<{ entry: number; map: number; worker: NodeId }>>(
+      'LOCATION',
+      ({ map }) => `LOCATION M${map}`,
+    ),
+    fetch: message<InJob<{ entry: number; map: number; reduce: number }>>('FETCH', ({ map }) => `FETCH M${map}`),
+    partition: message<InJob<MapOutputPartition & { entry: number; reduce: number }>>('PARTITION', ({ pairs }) =>
+      formatWordCounts(pairs, MAX_PAIRS_IN_LABEL),
+    ),
+    write: message<InJob<ReduceOutput>>('WRITE', ({ reduce }) => `WRITE R${reduce}`),
+    commit: message<InJob<ReduceOutput>>('COMMIT', ({ reduce }) => `COMMIT R${reduce}`),
+    committed: message<InJob<{ reduce: number }>>('COMMITTED', routine('COMMITTED')),
+    ping: message('PING', routine('PING')),
+    pong: message<{ hasRestarted?: true }>('PONG', routine('PONG')),
+  },
   timers: ['ping', 'map', 'reduce'],
   settings: {
     input: {
       kind: 'text',
       default: '',
-      example: DEFAULT_WORD_COUNT_INPUT,
+      example: DEFAULT_INPUT,
       isFixed: true,
       label: 'Input text',
       help: 'The job counts these words. A | separates two splits. A word consists of letters and digits, and case matters.',
@@ -248,7 +231,33 @@ export const mapReduceSpec = defineProtocolSpec({
   },
 })
 
-export type MapReduceConfig = ProtocolConfigOf<typeof mapReduceSpec>
-export type MapReduceEvent = ProtocolEventOf<typeof mapReduceSpec>
-export type MapReduceEventOf<Type extends MapReduceEvent['type']> = Extract<MapReduceEvent, { readonly type: Type }>
-export type MapReduceHandlerResult = HandlerResult<MapReduceState>
+export type Config = ConfigOf<typeof spec>
+export type Message<Type = keyof typeof spec.messages> = MessageOf<typeof spec, Type>
+export type On<Type> = EventOf<typeof spec, Type>
+
+/** The first server is the coordinator, the last is the shared store, and the others are workers. */
+export class Server extends ProtocolNode<typeof spec> {
+  readonly self = this.boot.self
+  readonly coordinator = this.boot.members[0] ?? this.self
+  readonly store = this.boot.members.at(-1) ?? this.self
+
+  rejectJob() {
+    if (this.self === this.coordinator) this.note('isBusy')
+    else this.note('isNotCoordinator', { coordinator: this.coordinator })
+  }
+
+  ignoreStale({ from }: On<'done' | 'location' | 'partition' | 'write' | 'commit' | 'committed'>) {
+    this.note('ignoresOld', { from }, 'routine')
+  }
+}
+
+/** What every server does with an event that its state does not handle. */
+export const defaultTransitions = {
+  op: { actions: 'rejectJob' },
+  done: { actions: 'ignoreStale' },
+  location: { actions: 'ignoreStale' },
+  partition: { actions: 'ignoreStale' },
+  write: { actions: 'ignoreStale' },
+  commit: { actions: 'ignoreStale' },
+  committed: { actions: 'ignoreStale' },
+} as const
