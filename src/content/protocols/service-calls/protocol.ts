@@ -1,39 +1,198 @@
-import { defineProtocol } from '../../../core/protocol-kit/define-handler-protocol.ts'
-import { serviceInvariants, serviceMetrics } from './invariants.ts'
-import * as calls from './rules/downstream-calls.ts'
-import * as addressCache from './rules/address-cache.ts'
-import * as migration from './rules/customer-migration.ts'
-import * as processing from './rules/request-queue.ts'
-import { initServiceNode, serviceDiskSchema, serviceCallsSpec } from './definitions.ts'
-import { labelServiceMessage, getServiceVisuals, paymentReplicaAccessors, viewServiceNode } from './view.ts'
+import { chunkedListLast, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
+import type { Invariant, Metric, NodeId, NodeRoleDisplay, NodeState, Value } from '../../../core/engine/protocol.ts'
+import {
+  createCollectionRowVisual,
+  type ProtocolVisual,
+  type CollectionVisualItem,
+} from '../../../core/engine/protocol-visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica-accessors.ts'
+import type { Request, Result } from './caller.ts'
+import { getQueuedRequests, getUnmigratedCustomers, machine, type State } from './server.ts'
+import { diskSchema, formatRequest, spec, type Payment } from './spec.ts'
 
-const admission = [
-  // Ignore the retry: the response to the original request answers it.
-  { guard: 'isRetryOfPendingRequest' },
-  { guard: 'isCustomerMigrated', actions: 'forwardToCustomersNewServer' },
-  { guard: 'isQueueFull', actions: 'rejectQueueFull' },
-] as const
+type Node = NodeState<State>
 
-const whenFree = [...admission, { target: 'busy', actions: 'acceptServiceRequest' }] as const
-const whenBusy = [...admission, { actions: 'enqueueServiceRequest' }] as const
+// Invariants and metrics
 
-const rules = {
-  ...processing,
-  ...calls,
-  ...migration,
-  evictExpiredServiceAddresses: addressCache.evictExpiredServiceAddresses,
+function getNewPayment(before: Node, after: Node): Payment | undefined {
+  const { payments } = after.context.disk
+  return payments.length > before.context.disk.payments.length ? chunkedListLast(payments) : undefined
 }
 
+/** The server that first recorded each payment, by payment id. */
+type PaymentServers = Readonly<Record<string, NodeId>>
+
+const paidOnce: Invariant<PaymentServers, State> = {
+  id: 'paid-once',
+  title: 'At-most-once payments: no payment is charged twice',
+  of: 'pay',
+  start: () => ({}),
+  step(state, _event, before, after) {
+    const payment = getNewPayment(before, after)
+    if (!payment) return { state }
+    const first = state[payment.id]
+    if (first === undefined) return { state: { ...state, [payment.id]: after.id } }
+    const where = first === after.id ? `${first} twice` : `both ${first} and ${after.id}`
+    const why = `The same payment of ${payment.amount} from ${payment.account} was charged by ${where}.`
+    return { state, violation: { why, nodes: [...new Set([first, after.id])], ops: [payment.id] } }
+  },
+}
+
+const invariants = [paidOnce]
+
+const paidTwice: Metric<{ readonly servers: PaymentServers; readonly duplicates: number }, State> = {
+  id: 'paidTwice',
+  title: 'Duplicate payments',
+  unit: 'payments',
+  start: () => ({ servers: {}, duplicates: 0 }),
+  step(state, _event, before, after) {
+    const payment = getNewPayment(before, after)
+    if (!payment) return state
+    return payment.id in state.servers
+      ? { ...state, duplicates: state.duplicates + 1 }
+      : { ...state, servers: { ...state.servers, [payment.id]: after.id } }
+  },
+  value: ({ duplicates }) => duplicates,
+}
+
+interface RequestTotals {
+  readonly answered: number
+  readonly refused: number
+  readonly total: number
+  readonly totalLatency: number
+  readonly empty: number
+}
+
+const getNewResults = (before: Node, after: Node): readonly Result[] =>
+  after.context.results === before.context.results ? [] : after.context.results
+
+const createRequestMetric = (
+  id: string,
+  title: string,
+  unit: string,
+  value: (totals: RequestTotals) => number | null,
+): Metric<RequestTotals, State> => ({
+  id,
+  title,
+  unit,
+  start: () => ({ answered: 0, refused: 0, total: 0, totalLatency: 0, empty: 0 }),
+  step: (state, _event, before, after) =>
+    getNewResults(before, after).reduce(
+      (totals, { outcome, latency, isEmpty }) => ({
+        answered: totals.answered + (outcome === 'answered' ? 1 : 0),
+        refused: totals.refused + (outcome === 'refused' ? 1 : 0),
+        total: totals.total + 1,
+        totalLatency: totals.totalLatency + (outcome === 'answered' ? latency : 0),
+        empty: totals.empty + (isEmpty ? 1 : 0),
+      }),
+      state,
+    ),
+  value,
+})
+
+interface QueueStats {
+  /** The idle backend servers (those that call no other service). */
+  readonly idle: readonly NodeId[]
+  readonly arrivals: number
+  readonly besideIdle: number
+}
+
+const isIdle = ({ up, context }: Node): boolean =>
+  up === 'up' && context.disk.spec.asks.length === 0 && context.current === null
+
+const getQueueLength = ({ context }: Node): number => getQueuedRequests(context).length
+
+const REQUEST_EVENTS = ['request', 'call', 'op']
+
+/** The percentage of requests that had to queue while another server was idle. */
+const besideIdlePct: Metric<QueueStats, State> = {
+  id: 'besideIdlePct',
+  title: 'Percentage of requests queued while a server was idle',
+  unit: '%',
+  start: (nodes) => ({ idle: nodes.filter(isIdle).map(({ id }) => id), arrivals: 0, besideIdle: 0 }),
+  step(state, { type }, before, after) {
+    const wasIdle = state.idle.includes(after.id)
+    let { idle } = state
+    if (wasIdle !== isIdle(after)) idle = wasIdle ? idle.filter((id) => id !== after.id) : [...idle, after.id]
+    const arrived = after.context.disk.spec.asks.length === 0 && REQUEST_EVENTS.includes(type) ? 1 : 0
+    const queued = idle.length > 0 && getQueueLength(after) > getQueueLength(before) ? 1 : 0
+    if (idle === state.idle && arrived + queued === 0) return state
+    return { idle, arrivals: state.arrivals + arrived, besideIdle: state.besideIdle + queued }
+  },
+  value: ({ arrivals, besideIdle }) => (arrivals === 0 ? null : (100 * besideIdle) / arrivals),
+}
+
+const metrics = [
+  paidTwice,
+  createRequestMetric('answeredAfterMs', 'Mean response time', 'ms', ({ answered, totalLatency }) =>
+    answered === 0 ? null : microsToMs(totalLatency / answered),
+  ),
+  createRequestMetric('refusedPct', 'Rejected requests, %', '%', ({ total, refused }) =>
+    total === 0 ? null : (100 * refused) / total,
+  ),
+  besideIdlePct,
+  { ...createRequestMetric('foundEmpty', 'Reads that found no value', 'reads', ({ empty }) => empty), of: 'look' },
+]
+
+// View
+
+function view({ context: { current, queue, open } }: Node): NodeRoleDisplay {
+  const status = current ? 'busy' : open.length > 0 ? 'waiting' : 'idle'
+  const waiting = queue.length + open.length
+  return { kind: 'other', label: status, ...(waiting > 1 && { badge: `${waiting} pending` }) }
+}
+
+/** Shows the queue (current request first), customers, stored values, payments and timer countdowns. */
+function visuals({ context }: Node): readonly ProtocolVisual[] {
+  const { addresses, current, disk, open } = context
+  const customers = getUnmigratedCustomers(context)
+  const hasCustomers = disk.spec.splitsTo !== null || (disk.spec.asks.length === 0 && customers.length > 0)
+  const entries = [...Object.entries(disk.store), ...addresses.map(({ key, node }): [string, Value] => [key, node])]
+  const inFlight = open.flatMap(({ calls }) => calls.filter((call) => call.callee !== null))
+  const queue = getQueuedRequests(context).map(toRequestItem)
+  if (current) queue.unshift({ ...toRequestItem(current), state: 'open' })
+  const stored = entries.map(([key, value]) => `${key}: ${String(value)}`)
+  const payments = chunkedListSlice(disk.payments).map(({ id, account, amount }, i): CollectionVisualItem => {
+    return { at: i + 1, text: `−${amount}`, description: `${amount} was charged to ${account}.`, op: id }
+  })
+  return [
+    { is: 'place', key: 'line', as: 'queue', name: 'Queue', items: queue },
+    ...(hasCustomers ? [createBox('customers', 'Customers', customers)] : []),
+    ...(stored.length > 0 ? [createBox('kept', 'Stored values', stored)] : []),
+    createCollectionRowVisual('payments', 'Payments', payments),
+    { is: 'dial', key: 'work', timer: 'work', text: 'work' },
+    { is: 'dial', key: 'move', timer: 'move', text: 'migration' },
+    { is: 'dial', key: 'forget', timer: 'forget', text: 'TTL' },
+    // With several calls in flight, the countdown would show only the earliest deadline.
+    ...(inFlight.length === 1
+      ? [{ is: 'dial', key: 'answer', timer: 'answer', text: 'timeout in {time}' } as const]
+      : []),
+  ]
+}
+
+function createBox(key: string, name: string, texts: readonly string[]): ProtocolVisual {
+  return { is: 'place', key, as: 'box', name, items: texts.map((text) => ({ text })) }
+}
+
+const toRequestItem = ({ id, key, from }: Request): CollectionVisualItem => ({
+  text: key,
+  description: key === '' ? `Request from ${from}` : `Request from ${from} for ${key}`,
+  op: id,
+})
+
+const paymentReplicaAccessors = createLogReplicaAccessors({
+  getLog: ({ disk }: State) => disk.payments,
+  toEntry: ({ id, account, amount }, state, i) => ({ key: `${account}[${i + 1}]`, value: amount, op: id, state }),
+})
+
 /** Services that call each other. Each processes one request at a time and responds once its dependencies have. */
-export const protocol = defineProtocol(serviceCallsSpec, rules, {
+export const protocol = defineProtocol(spec, machine, {
   id: 'services',
   version: 1,
   title: 'Service calls (RPC)',
-  idLabels: {
-    messages: { answer: 'call response', refuse: 'rejection', move: 'migration', movedIn: 'migration ack' },
-    timers: { answer: 'response', move: 'migration', forget: 'cache expiry' },
-    states: { free: 'idle' },
-  },
+  idLabels: { timers: { answer: 'response', move: 'migration', forget: 'cache expiry' } },
   operations: [
     { op: 'ask', label: 'Send a request', by: 'client', takes: ['key'], changes: false, template: 'get {key}' },
     { op: 'mend', label: 'Request a repair', by: 'client', takes: ['key'], changes: false, template: 'repair {key}' },
@@ -56,40 +215,16 @@ export const protocol = defineProtocol(serviceCallsSpec, rules, {
     { op: 'look', label: 'Read a stored value', by: 'client', takes: ['key'], changes: false, template: 'get {key}' },
     { op: 'job', label: 'Submit a job', by: 'operator', takes: ['key'], template: 'get {key}' },
   ],
-  invariants: serviceInvariants,
-  metrics: serviceMetrics,
-  view: viewServiceNode,
-  label: labelServiceMessage,
-  visuals: getServiceVisuals,
+  invariants,
+  metrics,
+  view,
+  label(message) {
+    if (message.type === 'request') return { text: formatRequest(message), routine: false }
+    return message.type === 'redirect' ? { text: 'queue full', routine: false } : undefined
+  },
+  visuals,
   ...paymentReplicaAccessors,
   replicates: false,
-  start: initServiceNode,
-  diskSchema: serviceDiskSchema,
+  diskSchema,
   whenDiskIsFull: 'refuse',
-  chart: {
-    initial: 'free',
-    on: {
-      answer: { actions: 'handleDownstreamResponse' },
-      refuse: { actions: 'handleDownstreamRejection' },
-      answerTimeout: { actions: 'handleDownstreamTimeout' },
-      move: { actions: 'receiveMigratingCustomer' },
-      movedIn: { actions: 'finishCustomerMigration' },
-      moveTimeout: { actions: 'sendMigratingCustomer' },
-      forgetTimeout: { actions: 'evictExpiredServiceAddresses' },
-    },
-    states: {
-      free: { on: { request: whenFree, call: whenFree, op: whenFree } },
-      busy: {
-        on: {
-          request: whenBusy,
-          call: whenBusy,
-          op: whenBusy,
-          workTimeout: [
-            { guard: 'hasQueuedRequests', actions: ['finishLocalServiceWork', 'startNextServiceRequest'] },
-            { target: 'free', actions: 'finishLocalServiceWork' },
-          ],
-        },
-      },
-    },
-  },
 })

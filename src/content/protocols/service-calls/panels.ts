@@ -1,0 +1,163 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
+import type {
+  MessageCardField,
+  StateTable,
+  StateTableDefinition,
+  StateTableInput,
+} from '../../../core/engine/state-table-types.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { formatList, getCallees } from './caller.ts'
+import { getQueuedRequests, type State } from './server.ts'
+import type { Message } from './spec.ts'
+
+/** A load balancer is a service whose only dependency is a pool of equivalent servers. */
+const text = `
+# Every server
+on a request                                      @ on:request | on:call | on:op
+  ignore a retry of a pending request             @ if:isRetryOfPendingRequest rule:know-repeats
+  if the queue is full, reject it                 @ line:isFull
+  if idle, start working on it                    @ do:accept
+  otherwise append it to the queue                @ do:enqueue
+when the work on a request is done                @ do:finishWork
+  if it needs other services, call them           @ set:open
+  otherwise respond                               @ !set:open
+  start on the next request in the queue          @ do:startNextRequest show:queueLeft
+
+# Load balancer, or any caller
+to call a pool of servers                         @ line:call
+  skip those that are suspected or failed this call, unless no others remain   @ line:skipped
+  wait here until a server has no open call       @ line:hasFreeServer only:queue=caller
+  pick the first server                           @ line:picked only:balance=first
+  pick the next server in turn                    @ line:picked only:balance=turns
+  pick the customer’s own server, or the first if that one was skipped   @ line:picked only:balance=sticky
+  pick the one with the fewest open calls         @ line:picked only:balance=least
+  sample d servers at random, and pick the one with the fewest open calls   @ line:picked only:balance=random
+  send the call, start its timeout                @ send:call show:sent
+on a response to a call                           @ line:response
+  if all of the request’s calls are done          @ line:allAnswered
+    respond, or make the next calls
+on a timeout or a rejection of a call             @ on:answerTimeout set:open | on:refuse set:open
+  after a timeout, suspect the server until it responds (there are no health checks)   @ on:answerTimeout set:suspected
+  if retries are left, call again                 @ note:silent | note:passedOver show:retried
+  otherwise use a recent cached response          @ note:recalls show:cached only:answersForMs
+  otherwise the request fails                     @ note:givenUp | note:refusedToo show:failed
+
+## Payments
+to execute a payment                              @ line:payment
+  pass it to the shared ledger, if any            @ set:open rule:one-ledger
+  if its ID is recorded, do not charge again      @ note:paidBefore rule:know-repeats
+  charge the account, record the ID               @ note:paid show:charged
+
+## Address cache
+on an address from the directory, cache it for the TTL   @ on:answer set:addresses only:ttlMs
+use a cached address without a lookup             @ line:cachedAddress only:ttlMs
+when the TTL ends, evict the address              @ do:evictAddresses
+
+## Resharding
+with too many customers, migrate half             @ note:splits show:splits
+send one customer’s data at a time                @ do:sendCustomer
+on a customer’s data, store it and ack            @ do:receiveCustomer
+on the ack, mark the customer as migrated         @ do:finishMigration
+forward a migrated customer’s requests            @ do:forward
+`
+
+type Step = PseudocodeHandledEvent<State>
+
+const describeNotes = (
+  step: Step,
+  names: readonly string[],
+  describe: (note: Readonly<Record<string, string>>) => string,
+) => formatList(getNotesEmittedInStep(step, ...names).map((note) => describe(note as Readonly<Record<string, string>>)))
+
+const values = {
+  queueLeft: ({ after }: Step) => `${after.queue.length} still waiting`,
+  sent: (step: Step) => `to ${formatList(getMessagesSentInStep(step, 'call').map(({ to }) => to))}`,
+  retried: (step: Step) =>
+    describeNotes(
+      step,
+      ['silent', 'passedOver'],
+      ({ note, peer }) => `${peer} ${note === 'silent' ? 'timed out' : 'rejected the call'}`,
+    ),
+  cached: (step: Step) => describeNotes(step, ['recalls'], ({ peer, agoMs }) => `from ${peer}, ${agoMs} ms old`),
+  failed: (step: Step) =>
+    describeNotes(
+      step,
+      ['givenUp', 'refusedToo'],
+      ({ note, peer }) => `${peer} ${note === 'givenUp' ? 'timed out' : 'rejected the call'}`,
+    ),
+  charged: (step: Step) => describeNotes(step, ['paid'], ({ amount, account }) => `${amount} to ${account}`),
+  splits: (step: Step) =>
+    describeNotes(step, ['splits'], ({ count, other }) => `${count} customers; half go to ${other}`),
+}
+
+export const pseudocode: Pseudocode = {
+  model: () => ({
+    timing: 'asynchronous; a timeout cannot tell a slow server from a crashed one',
+    links: 'may lose, duplicate and reorder messages',
+    failures: 'crash-recovery; a crash loses the server’s queue',
+  }),
+  text,
+  values,
+}
+
+function getLoadTable({ servers }: StateTableInput<State>): StateTable {
+  const openCalls = new Map<NodeId, number>()
+  for (const { context } of servers) {
+    for (const callee of getCallees(context.open)) openCalls.set(callee, (openCalls.get(callee) ?? 0) + 1)
+  }
+  const suspected = new Set(servers.flatMap(({ context }) => context.suspected))
+  const callers = servers.filter(
+    ({
+      context: {
+        disk: { spec },
+      },
+    }) => spec.asks.length > 0 || spec.ledger !== null || spec.splitsTo !== null,
+  )
+  const hasPayments = servers.some(({ context }) => context.disk.payments.length > 0)
+  const [onlyCaller] = callers.length === 1 ? callers : []
+  return {
+    title: 'Load',
+    columns: [
+      'working on',
+      'queued',
+      ...(callers.length > 0 ? ['open calls'] : []),
+      ...(hasPayments ? ['payments'] : []),
+    ].map((label) => ({ label })),
+    rows: servers.map(({ id, context, up }) => {
+      const { current, disk } = context
+      const calls = { text: String(openCalls.get(id) ?? 0), ...(suspected.has(id) && { detail: 'suspected' }) }
+      return {
+        label: id,
+        cells: [
+          current ? { text: current.key || current.op, status: 'open' } : '–',
+          up === 'down' ? '–' : String(getQueuedRequests(context).length),
+          ...(callers.length > 0 ? [id === onlyCaller?.id ? '–' : calls] : []),
+          ...(hasPayments ? [String(disk.payments.length)] : []),
+        ],
+      }
+    }),
+    ...(callers.length > 0 && {
+      footnote: onlyCaller
+        ? `${onlyCaller.id} counts its open (unanswered) calls to each server.`
+        : 'The callers count their open (unanswered) calls to each server.',
+    }),
+  }
+}
+
+function getMessageFields(message: Message): readonly MessageCardField[] | undefined {
+  if (message.type !== 'call') return undefined
+  const { id, op, key, value } = message
+  const fields: readonly MessageCardField[] = [
+    ['id', id],
+    ['op', op],
+    ['key', key],
+    ['value', String(value ?? '')],
+  ]
+  return fields.filter(([, content]) => content !== '')
+}
+
+export const stateTables: StateTableDefinition = {
+  tables: (input: StateTableInput<State>) => [getLoadTable(input)],
+  messageFields: getMessageFields,
+}
