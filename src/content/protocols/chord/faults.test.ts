@@ -1,9 +1,7 @@
 import { expect } from 'vitest'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
-import { getLiveSuccessor } from './rules/lookup.ts'
-import type { ChordNodeState } from './definitions.ts'
+import { getLiveSuccessor, protocol, type State } from './protocol.ts'
 
 /** The links have no random loss, because one lost reply makes a peer suspect a healthy peer for a while. */
 const options: FaultToleranceTestOptions = {
@@ -31,7 +29,7 @@ defineFaultToleranceTests('the ring stabilizes after crashed peers restart', {
   }),
   assertRun({ world }) {
     const peers = world.nodes.flatMap(({ state, client }) =>
-      client || state.up !== 'up' ? [] : [state.context as ChordNodeState],
+      client || state.up !== 'up' ? [] : [state.context as State],
     )
     const expected = peers.map((_, i) => peers[(i + 1) % peers.length]?.self)
     if (peers.length > 1) expect(peers.map(getLiveSuccessor)).toEqual(expected)

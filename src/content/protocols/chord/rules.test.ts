@@ -4,7 +4,7 @@ import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { findViolatedChecks, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { crashAndRestart, crashAt } from '../testing/intervention-builders.ts'
-import { DEFAULT_CHORD_RING as ring, getPeerRingPoint, getKeyRingPoint } from './identifier-ring.ts'
+import { DEFAULT_RING as ring, getPeerPoint, getKeyPoint } from './identifier-ring.ts'
 import { protocol } from './protocol.ts'
 
 const noMaintenance = { stabiliseMs: 60_000, fingersMs: 60_000 }
@@ -13,7 +13,7 @@ const peerIds = (count: number) => Array.from({ length: count }, (_, i) => `n${i
 /** A key for each of the 64 points on the ring. */
 const keys = new Map<number, string>()
 for (let i = 0; keys.size < 64; i++)
-  if (!keys.has(getKeyRingPoint(ring, `k${i}`))) keys.set(getKeyRingPoint(ring, `k${i}`), `k${i}`)
+  if (!keys.has(getKeyPoint(ring, `k${i}`))) keys.set(getKeyPoint(ring, `k${i}`), `k${i}`)
 
 /** Builds a lookup for a key at `point`. Among 16 peers, n10 is at 36 and owns points 33 to 36. */
 const findOp = (atMs: number, point: number) => ({ atMs, op: 'find', key: keys.get(point) ?? '', to: 'n1' })
@@ -31,7 +31,7 @@ describe('§4.3 lookups', () => {
   test.each([1, 2, 3, 7, 16, 64])('finds the owner of every point among %i peers', (nodes) => {
     const peers = peerIds(nodes)
     const owners = [...keys.keys()].map(
-      (_, point) => peers.find((id) => getPeerRingPoint(ring, peers, id) >= point) ?? 'n1',
+      (_, point) => peers.find((id) => getPeerPoint(ring, peers, id) >= point) ?? 'n1',
     )
     expect(runTestScenario(lookupScenario(nodes), protocol).responses()).toEqual(owners)
     expect(findViolatedChecks(lookupScenario(nodes), protocol)).toEqual([])
