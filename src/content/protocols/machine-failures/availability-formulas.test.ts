@@ -3,7 +3,7 @@ import { sampleExponential } from '../../../core/engine/random.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
-import { HOURS_PER_YEAR } from './time-scale.ts'
+import { HOURS_PER_YEAR } from './rack.ts'
 import { protocol } from './protocol.ts'
 import { fiveRackYearTestScenario, MS_PER_MODEL_YEAR } from './testing/scenarios.ts'
 

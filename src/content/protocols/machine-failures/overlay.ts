@@ -1,10 +1,61 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { ProtocolVisual, CollectionVisualItem } from '../../../core/engine/protocol-visuals.ts'
 import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
-import { serviceDowntimeMetric } from './invariants.ts'
-import { summarizeRackAvailability, type AllowedDowntimeBudget } from './availability-summary.ts'
+import { listDowntimes, serviceDowntimeMetric } from './protocol.ts'
+import { getServices, MICROS_PER_MODEL_HOUR, type State } from './rack.ts'
+
+/** The data for the availability overlay, with one bar for each period in which a rack had a service down. */
+export interface AvailabilitySummary {
+  readonly racks: readonly NodeId[]
+  readonly services: number
+  /** The elapsed fraction of the run, from 0 to 1. */
+  readonly progress: number
+  readonly bars: readonly { readonly rack: NodeId; readonly from: number; readonly to: number }[]
+  readonly count: number
+  readonly meanOutageHours: number
+  /** The mean downtime per service. */
+  readonly downHours: number
+  readonly budgets: readonly DowntimeBudget[]
+}
+
+/** The downtime that each service may have during the whole run and still reach `upPct` availability. */
+interface DowntimeBudget {
+  readonly upPct: number
+  readonly hours: number
+  /** The fraction of the budget that is spent. 1 or more means that it is exhausted. */
+  readonly used: number
+}
+
+const AVAILABILITY_TARGETS_PCT = [99, 99.9, 99.99]
+
+export function summarizeAvailability(
+  { at, endsAt, servers }: Pick<ProtocolOverlayInput, 'at' | 'endsAt' | 'servers'>,
+  downtimes: ReturnType<typeof serviceDowntimeMetric.start>,
+): AvailabilitySummary {
+  const services = servers.reduce((sum, { context }) => sum + getServices(context as State).length, 0)
+  const totalHours = serviceDowntimeMetric.value(downtimes, at) ?? 0
+  const downHours = totalHours / Math.max(1, services)
+  return {
+    racks: servers.map(({ id }) => id),
+    services,
+    progress: Math.min(1, at / endsAt),
+    bars: listDowntimes(downtimes).map(({ rack, from, until }) => ({
+      rack,
+      from: from / endsAt,
+      to: Math.min(1, (until ?? at) / endsAt),
+    })),
+    count: downtimes.count,
+    meanOutageHours: totalHours / Math.max(1, downtimes.count),
+    downHours,
+    budgets: AVAILABILITY_TARGETS_PCT.map((upPct) => {
+      const hours = ((100 - upPct) / 100) * (endsAt / MICROS_PER_MODEL_HOUR)
+      return { upPct, hours, used: downHours / hours }
+    }),
+  }
+}
 
 export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] {
-  const summary = summarizeRackAvailability(input, input.getReducerState(serviceDowntimeMetric))
+  const summary = summarizeAvailability(input, input.getReducerState(serviceDowntimeMetric))
   const { racks, services, progress, bars, count, meanOutageHours, downHours, budgets } = summary
   return [
     {
@@ -29,7 +80,7 @@ export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] 
   ]
 }
 
-function budgetVisual({ upPct, hours, used }: AllowedDowntimeBudget): ProtocolVisual {
+function budgetVisual({ upPct, hours, used }: DowntimeBudget): ProtocolVisual {
   const isSpent = used > 1
   const key = `${upPct}%`
   return {

@@ -1,11 +1,10 @@
 import { describe, expect, test } from 'vitest'
+import { compileStatechart } from '../../../core/engine/compile-statechart.ts'
 import type { EngineEffect } from '../../../core/engine/protocol.ts'
-import { MICROS_PER_MODEL_HOUR, modelHoursToMicros, modelSecondsToMicros } from './time-scale.ts'
-import type { RackMachine, RackState, FailoverServiceState } from './definitions.ts'
-import { machineFailuresSpec, isRackServiceUp, getRackServices } from './definitions.ts'
-import { applyNextFailureOrRepair } from './rules.ts'
+import { MICROS_PER_MODEL_HOUR, modelHoursToMicros, modelSecondsToMicros } from './rack.ts'
+import { getServices, isServiceUp, rackMachine, spec, type Machine, type Service, type State } from './rack.ts'
 
-const failsAfter = (hours: number): RackMachine => ({
+const failsAfter = (hours: number): Machine => ({
   works: true,
   since: 0,
   dueAt: modelHoursToMicros(hours),
@@ -14,16 +13,18 @@ const failsAfter = (hours: number): RackMachine => ({
 })
 const FOREVER = 1e9
 
-const createRack = (...machines: readonly RackMachine[]): RackState => ({
+const createRack = (...machines: readonly Machine[]): State => ({
   disk: { services: [{ machines, runsOn: 0, movedAt: null }], outages: [] },
 })
 
+const chart = compileStatechart<State>(rackMachine)
+
 /** Applies each event that is due within `hours`, and returns the service's status after each. */
-function simulate(rack: RackState, hours: number, areWatched = true) {
+function simulate(rack: State, hours: number, areWatched = true) {
   const config = {
     services: 1,
     machines: 2,
-    afrPct: machineFailuresSpec.definitions.settings.afrPct.min,
+    afrPct: spec.settings.afrPct.min,
     ttrHours: 24,
     failoverSeconds: 30,
     repairs: 'even' as const,
@@ -31,16 +32,16 @@ function simulate(rack: RackState, hours: number, areWatched = true) {
   }
   const steps: { hours: number; up: boolean; note: string }[] = []
   for (let state = rack; ;) {
-    const { machines, movedAt } = getRackServices(state)[0] as FailoverServiceState
+    const { machines, movedAt } = getServices(state)[0] as Service
     const mono = Math.min(...[movedAt, ...machines.map(({ dueAt }) => dueAt)].map((at) => at ?? Infinity))
     if (mono > modelHoursToMicros(hours)) return steps
     const event = { type: 'nextTimeout', mono, wall: mono, random: () => 0.5, config } as const
-    const { patch, effects = [] } = applyNextFailureOrRepair(state, event)
-    state = { ...state, ...patch }
+    const { context, effects } = chart.step({ leaf: chart.getLeaf('whole'), context: state }, event)
+    state = context
     steps.push({
       hours: Number((mono / MICROS_PER_MODEL_HOUR).toFixed(4)),
-      up: getRackServices(state).every(isRackServiceUp),
-      note: getNoteIds(effects),
+      up: getServices(state).every(isServiceUp),
+      note: getNoteIds(effects as readonly EngineEffect[]),
     })
   }
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
-import { formatRackDuration, modelHoursToMicros, modelSecondsToMicros } from './time-scale.ts'
+import { formatDuration, modelHoursToMicros, modelSecondsToMicros } from './rack.ts'
 import { protocol } from './protocol.ts'
 import { fiveRackYearTestScenario } from './testing/scenarios.ts'
 
@@ -11,7 +11,7 @@ test.each([
   [modelHoursToMicros(0.5), '30m'],
   [modelSecondsToMicros(30), '30s'],
 ])('formats %d µs as %s', (time, text) => {
-  expect(formatRackDuration(time)).toBe(text)
+  expect(formatDuration(time)).toBe(text)
 })
 
 test('a rack shows how many services are up and how long each outage lasted', () => {

@@ -4,21 +4,20 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { Run } from '../../../runtime/run.ts'
 import { scenario } from '../../scenarios/a6-availability-mttf-and-mttr.ts'
 import { createRandomFaultScenario } from '../testing/random-faults.ts'
-import { protocol } from './protocol.ts'
-import { serviceDowntimeMetric } from './invariants.ts'
+import { protocol, serviceDowntimeMetric } from './protocol.ts'
 import { frequentRackFailureOverrides } from './testing/scenarios.ts'
-import { isRackServiceUp, getRackServices, type RackState } from './definitions.ts'
-import { summarizeRackAvailability, type RackAvailabilitySummary } from './availability-summary.ts'
+import { isServiceUp, getServices, type State } from './rack.ts'
+import { summarizeAvailability, type AvailabilitySummary } from './overlay.ts'
 
 /** Returns the availability summary at `day` of a run, by default of scenario A6. */
-function summaryAt(day: number, input: Scenario = scenario): RackAvailabilitySummary {
+function summaryAt(day: number, input: Scenario = scenario): AvailabilitySummary {
   const { timeline, plan } = Run.create(input, protocol)
   const at = Math.min(day * 1_000_000, plan.endsAt)
   timeline.advanceTo(at)
   const moment = timeline.momentAt(at)
   const metric = protocol.metrics.find(({ id }) => id === serviceDowntimeMetric.id) ?? serviceDowntimeMetric
   const servers = timeline.worldAt(moment).nodes.flatMap(({ state, client }) => (client ? [] : [state]))
-  return summarizeRackAvailability({ at, endsAt: plan.endsAt, servers }, timeline.reducerStateAt(metric, moment))
+  return summarizeAvailability({ at, endsAt: plan.endsAt, servers }, timeline.reducerStateAt(metric, moment))
 }
 
 describe('availability summary of 100 servers over a year', () => {
@@ -59,9 +58,7 @@ describe('availability summary of 100 servers over a year', () => {
         const at = (plan.endsAt * sample) / 50 + 0.5
         const { nodes } = timeline.worldAt(timeline.momentAt(at))
         const down = nodes.flatMap(({ state, client }) =>
-          !client && (state.up !== 'up' || !getRackServices(state.context as RackState).every(isRackServiceUp))
-            ? [state.id]
-            : [],
+          !client && (state.up !== 'up' || !getServices(state.context as State).every(isServiceUp)) ? [state.id] : [],
         )
         const activeBars = bars.filter(({ from, to }) => from * plan.endsAt < at && at < to * plan.endsAt)
         expect(activeBars.map(({ rack }) => rack).toSorted(), `seed ${seed}, ${at}`).toEqual(down.toSorted())
