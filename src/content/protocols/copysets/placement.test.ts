@@ -1,21 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import {
-  findDeadCopyset,
-  pickRandomMachines,
-  replicaPlacementSchemes,
-  type ChunkReplicaPlacement,
-} from './placement.ts'
+import { findDeadCopyset, pickRandomMachines, schemes, type Placement } from './protocol.ts'
 
 const nineMachines = Array.from({ length: 9 }, (_, i) => i)
 const triples = nineMachines.flatMap((a) =>
   nineMachines.slice(a + 1).flatMap((b) => nineMachines.slice(b + 1).map((c) => [a, b, c])),
 )
 
-function findFatalTriples(
-  scheme: ChunkReplicaPlacement['scheme'],
-  scatterWidth: number,
-): readonly (readonly number[])[] {
+function findFatalTriples(scheme: Placement['scheme'], scatterWidth: number): readonly (readonly number[])[] {
   const placement = { scheme, machines: 9, replicas: 3, scatterWidth, random: 0.25 }
   return triples.filter((dead) => findDeadCopyset(placement, dead))
 }
@@ -34,7 +26,7 @@ describe('§3.2 the 84 combinations of three failures among nine machines', () =
 
 test('a dead copyset has R distinct dead machines and loses data on its own', () => {
   const placements = fc.record({
-    scheme: fc.constantFrom(...replicaPlacementSchemes),
+    scheme: fc.constantFrom(...schemes),
     machines: fc.integer({ min: 5, max: 30 }),
     replicas: fc.integer({ min: 2, max: 5 }),
     scatterWidth: fc.constant(4),
