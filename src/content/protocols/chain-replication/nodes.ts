@@ -128,7 +128,7 @@ export const spec = defineSpec({
 export type Message = MessageOf<typeof spec>
 export type On<Type> = EventOf<typeof spec, Type>
 export type ServerState = StateOf<Server>
-export type MasterState = StateOf<Master>
+type MasterState = StateOf<Master>
 export type State = ServerState | MasterState
 
 export interface Disk {

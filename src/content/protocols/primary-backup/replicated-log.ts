@@ -8,7 +8,7 @@ import {
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { Value } from '../../../core/engine/protocol.ts'
 
-export interface Write {
+interface Write {
   readonly id: string
   readonly session: string
   readonly serial: number
