@@ -2,32 +2,27 @@ import { describe, expect, test } from 'vitest'
 import type { Value } from '../../../core/engine/protocol.ts'
 import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
 import { readStateMachineKey } from './key-value-state-machine.ts'
-import {
-  simulateRaftFollowerAck,
-  createTestRaftLeader,
-  RaftServerHarness,
-  createTestRaftConfig,
-} from './testing/server-harness.ts'
+import { simulateFollowerAck, createTestLeader, ServerHarness, createTestConfig } from './testing/server-harness.ts'
 
 describe('§8 clients', () => {
   test('responds to a request only once its entry is committed', () => {
-    const server = createTestRaftLeader().request('c1', 'a', 'write', 'x', 1, 1)
+    const server = createTestLeader().request('c1', 'a', 'write', 'x', 1, 1)
     expect([server.sent('response'), server.sent('appendEntries').length]).toEqual([[], 2])
-    expect(simulateRaftFollowerAck(server).sent('response')).toEqual([{ type: 'response', id: 'a', outcome: 'ok' }])
+    expect(simulateFollowerAck(server).sent('response')).toEqual([{ type: 'response', id: 'a', outcome: 'ok' }])
     expect(readStateMachineKey(server.context.stateMachine, 'x')).toBe(1)
   })
 
   test('a follower redirects to the leader, if it knows one', () => {
-    const server = new RaftServerHarness({ term: 1 }).request('c1', 'a', 'write', 'x', 1, 1)
+    const server = new ServerHarness({ term: 1 }).request('c1', 'a', 'write', 'x', 1, 1)
     expect(server.sent('redirect')).toEqual([{ type: 'redirect', id: 'a' }])
     server.receive('n2', server.appendEntries(0, 0, [])).request('c1', 'a', 'write', 'x', 1, 1)
     expect(server.sent('redirect')).toEqual([{ type: 'redirect', id: 'a', leader: 'n2' }])
   })
 
   test('supports registers, lists and compare-and-set', () => {
-    const server = createTestRaftLeader()
+    const server = createTestLeader()
     const execute = (id: string, op: string, key: string, value: Value, serial: number) =>
-      simulateRaftFollowerAck(server.request('c1', id, op, key, value, serial)).sent('response')[0]
+      simulateFollowerAck(server.request('c1', id, op, key, value, serial)).sent('response')[0]
     expect(execute('a', 'append', 'l', 1, 1)).toMatchObject({ outcome: 'ok' })
     expect(execute('b', 'append', 'l', 2, 2)).toMatchObject({ outcome: 'ok' })
     expect(execute('c', 'read', 'l', null, 3)).toMatchObject({ outcome: 'ok', value: [1, 2] })
@@ -38,51 +33,47 @@ describe('§8 clients', () => {
   })
 
   test("a new leader responds only to a client's latest inherited command", () => {
-    const server = new RaftServerHarness({ term: 1, terms: [1] })
+    const server = new ServerHarness({ term: 1, terms: [1] })
     const write = { client: 'c1', session: 's', op: 'write', key: 'x' }
     const entries = [1, 2, 3].map((serial) => ({
       term: 1,
       command: { ...write, id: `a${serial}`, serial, value: serial },
     }))
     server.receive('n2', { ...server.appendEntries(1, 1, []), entries } as never).winElection()
-    expect(simulateRaftFollowerAck(server).sent('response')).toEqual([{ type: 'response', id: 'a3', outcome: 'ok' }])
+    expect(simulateFollowerAck(server).sent('response')).toEqual([{ type: 'response', id: 'a3', outcome: 'ok' }])
   })
 })
 
 describe('thesis §6.3 sessions', () => {
   test('responds immediately to a retry of an applied command', () => {
-    const server = simulateRaftFollowerAck(createTestRaftLeader().request('c1', 'a', 'append', 'l', 1, 1))
+    const server = simulateFollowerAck(createTestLeader().request('c1', 'a', 'append', 'l', 1, 1))
     server.request('c1', 'a', 'append', 'l', 1, 1)
     expect(server.sent('response')).toEqual([{ type: 'response', id: 'a', outcome: 'ok' }])
     expect(server.context.log.length).toBe(2)
   })
 
   test('applies a command once even if a retry appends it twice', () => {
-    const server = createTestRaftLeader()
-      .request('c1', 'a', 'append', 'l', 1, 1)
-      .request('c1', 'a', 'append', 'l', 1, 1)
-    expect(simulateRaftFollowerAck(server).sent('response')).toHaveLength(1)
+    const server = createTestLeader().request('c1', 'a', 'append', 'l', 1, 1).request('c1', 'a', 'append', 'l', 1, 1)
+    expect(simulateFollowerAck(server).sent('response')).toHaveLength(1)
     expect([server.context.log.length, readStateMachineKey(server.context.stateMachine, 'l')]).toEqual([3, [1]])
     expect(server.notes()).toContain('appliedOnce')
   })
 
   test("ignores a request older than the session's last response", () => {
-    const server = simulateRaftFollowerAck(createTestRaftLeader().request('c1', 'b', 'append', 'l', 1, 2))
+    const server = simulateFollowerAck(createTestLeader().request('c1', 'b', 'append', 'l', 1, 2))
     expect(server.request('c1', 'a', 'append', 'l', 0, 1).effects).toEqual([])
   })
 
   test("skips a command that reaches the log after the session's next command", () => {
-    const server = createTestRaftLeader()
-      .request('c1', 'b', 'append', 'l', 2, 2)
-      .request('c1', 'a', 'append', 'l', 1, 1)
-    expect(simulateRaftFollowerAck(server).sent('response')).toEqual([{ type: 'response', id: 'b', outcome: 'ok' }])
+    const server = createTestLeader().request('c1', 'b', 'append', 'l', 2, 2).request('c1', 'a', 'append', 'l', 1, 1)
+    expect(simulateFollowerAck(server).sent('response')).toEqual([{ type: 'response', id: 'b', outcome: 'ok' }])
     expect(readStateMachineKey(server.context.stateMachine, 'l')).toEqual([2])
   })
 
   test('applies a retried command twice with apply-once off', () => {
-    const server = createTestRaftLeader('log', ['apply-once'])
-    simulateRaftFollowerAck(
-      simulateRaftFollowerAck(server.request('c1', 'a', 'append', 'l', 1, 1)).request('c1', 'a', 'append', 'l', 1, 1),
+    const server = createTestLeader('log', ['apply-once'])
+    simulateFollowerAck(
+      simulateFollowerAck(server.request('c1', 'a', 'append', 'l', 1, 1)).request('c1', 'a', 'append', 'l', 1, 1),
     )
     expect(readStateMachineKey(server.context.stateMachine, 'l')).toEqual([1, 1])
     expect(server.notes()).toContain('appliedAgain')
@@ -90,41 +81,41 @@ describe('thesis §6.3 sessions', () => {
 })
 
 describe('thesis §6.4 reads', () => {
-  const read = (server: RaftServerHarness) => server.request('c1', 'r', 'read', 'x', null, 1)
+  const read = (server: ServerHarness) => server.request('c1', 'r', 'read', 'x', null, 1)
 
   test('log: appends a read as a log entry', () => {
-    expect(read(createTestRaftLeader('log')).context.log.length).toBe(2)
+    expect(read(createTestLeader('log')).context.log.length).toBe(2)
   })
 
   test('readIndex: waits for a majority to acknowledge a heartbeat sent after the read', () => {
-    const server = createTestRaftLeader('readIndex')
+    const server = createTestLeader('readIndex')
     expect([read(server.at(5000)).sent('response'), server.sent('appendEntries').length]).toEqual([[], 2])
     expect(server.receive('n2', { ...server.successReply(1), sentAt: 4999 } as never).sent('response')).toEqual([])
     expect(server.receive('n2', server.successReply(1)).sent('response')).toMatchObject([{ id: 'r', value: null }])
   })
 
   test('readIndex: waits until an entry of the current term is committed', () => {
-    const config = createTestRaftConfig({ readMode: 'readIndex' })
-    const server = new RaftServerHarness({ term: 1, terms: [1], config }).winElection()
+    const config = createTestConfig({ readMode: 'readIndex' })
+    const server = new ServerHarness({ term: 1, terms: [1], config }).winElection()
     read(server).receive('n2', server.successReply(1))
     expect([server.sent('response'), server.context.pendingReads.length]).toEqual([[], 1])
     expect(server.receive('n2', server.successReply(2)).sent('response')).toMatchObject([{ id: 'r' }])
   })
 
   test('lease: responds immediately only within the minimum election timeout of an ack', () => {
-    const server = createTestRaftLeader('lease')
+    const server = createTestLeader('lease')
     expect(read(server.at(149_999)).sent('response')).toHaveLength(1)
     expect(read(server.at(150_000)).sent('response')).toHaveLength(0)
     expect(server.receive('n3', server.successReply(1)).sent('response')).toHaveLength(1)
   })
 
   test('local: responds immediately without contacting a majority', () => {
-    const server = createTestRaftLeader('local')
+    const server = createTestLeader('local')
     expect(read(server.at(1_000_000_000)).sent('response')).toHaveLength(1)
   })
 
   test('a leader that steps down rejects its pending reads', () => {
-    const server = createTestRaftLeader('readIndex')
+    const server = createTestLeader('readIndex')
     expect(read(server.at(1000)).sent('response')).toEqual([])
     server.receive('n2', { ...server.appendEntries(1, 1, []), term: 9 })
     expect(server.sent('redirect')).toEqual([{ type: 'redirect', id: 'r' }])
@@ -139,13 +130,13 @@ describe('thesis §6.4 reads', () => {
       return [{ writes: rows.map((row) => row.proposals_before), indexes: rows.map((row) => row.readIndex) }]
     },
     ({ writes, indexes }) => {
-      const server = createTestRaftLeader('readIndex')
+      const server = createTestLeader('readIndex')
       for (const [round, count] of writes.entries()) {
         for (let i = 0; i < count; i++) {
-          simulateRaftFollowerAck(server.request('c1', `w${round}-${i}`, 'write', 'x', i, round * 100 + i + 1))
+          simulateFollowerAck(server.request('c1', `w${round}-${i}`, 'write', 'x', i, round * 100 + i + 1))
         }
         server.mono += 1000
-        simulateRaftFollowerAck(server.request('c2', `r${round}`, 'read', 'x', null, round + 1))
+        simulateFollowerAck(server.request('c2', `r${round}`, 'read', 'x', null, round + 1))
         const confirmed = server.effects.find(
           ({ type, params }) => type === 'note' && 'note' in params && params.note === 'readConfirmed',
         )

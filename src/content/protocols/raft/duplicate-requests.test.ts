@@ -3,8 +3,8 @@ import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { fireElectionTimerAt, raftTestScenario } from './testing/scenarios.ts'
-import { RaftServerHarness } from './testing/server-harness.ts'
+import { fireElectionTimerAt, createScenario } from './testing/scenarios.ts'
+import { ServerHarness } from './testing/server-harness.ts'
 
 /** Tests for client requests that the network duplicates. */
 
@@ -18,7 +18,7 @@ test.each([
   ['arrives after the server restarted', crashAndRestart(300, 'n1', 400)],
 ])('a rejected request has no effect when its duplicate %s', (_, faults) => {
   const sent = { from: 'c1', to: 'n1', type: 'request', sentAtMs: 100 } as const
-  const scenario = raftTestScenario({
+  const scenario = createScenario({
     workload: [workloadWriteOp(100, 1), workloadReadOp(2000, { to: 'n1' })],
     script: [
       { atMs: 101, do: 'duplicate', ...sent },
@@ -34,21 +34,21 @@ test.each([
 })
 
 test('ignores a duplicate of a rejected attempt but accepts a new attempt', () => {
-  const server = new RaftServerHarness().dispatch(request(1))
+  const server = new ServerHarness().dispatch(request(1))
   expect(server.sent('redirect')).toEqual([{ type: 'redirect', id: 'a', attempt: 1 }])
   expect(server.winElection().dispatch(request(1)).terms).toEqual([1])
   expect(server.dispatch(request(2)).terms).toEqual([1, 1])
 })
 
 test('a former leader does not reject a duplicate of a request that may still commit', () => {
-  const server = new RaftServerHarness().winElection().dispatch(request(1))
+  const server = new ServerHarness().winElection().dispatch(request(1))
   server.receive('n2', { ...server.voteReply(false), term: 2 })
   expect([server.role, server.dispatch(request(1)).effects]).toEqual(['follower', []])
   expect(server.dispatch(request(2)).sent('redirect')).toHaveLength(1)
 })
 
 test('remembers recent attempts and evicts the oldest ones', () => {
-  const server = new RaftServerHarness()
+  const server = new ServerHarness()
   for (let attempt = 1; attempt <= 101; attempt++) server.dispatch(request(attempt))
   server.winElection()
   expect(server.dispatch(request(52)).terms).toEqual([1])

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import type { RaftEntry } from './log.ts'
+import type { Entry } from './log.ts'
 
 const termSchema = (min: number) => {
   const expected = `an integer of at least ${min}`
@@ -43,7 +43,7 @@ function entryOrTermSchema(serverId: v.GenericSchema<string>) {
  * Schema of the initial `disk` that a scenario may give to a Raft server. Disks are not compared with each other here:
  * contradictory logs violate Log Matching at the start of the run.
  */
-export const raftDiskSchema = (serverId: v.GenericSchema<string>) =>
+export const diskSchema = (serverId: v.GenericSchema<string>) =>
   v.pipe(
     v.strictObject({
       term: v.optional(termSchema(0)),
@@ -63,13 +63,10 @@ export const raftDiskSchema = (serverId: v.GenericSchema<string>) =>
     ),
   )
 
-export type InitialRaftDisk = v.InferOutput<ReturnType<typeof raftDiskSchema>>
+export type InitialDisk = v.InferOutput<ReturnType<typeof diskSchema>>
 
 /** Converts a log entry given in a scenario to a Raft entry. Equal terms and indexes get equal ids. */
-export const initialDiskEntryToRaftEntry = (
-  { term, key, value, members }: InitialRaftDisk['log'][number],
-  position: number,
-): RaftEntry => {
+export const toEntry = ({ term, key, value, members }: InitialDisk['log'][number], position: number): Entry => {
   if (members) return { term, command: null, members }
   const id = `disk-${term}-${position + 1}`
   const command = { id, client: null, session: id, serial: 1, op: 'write', value: value ?? null }
@@ -81,7 +78,7 @@ export const initialDiskEntryToRaftEntry = (
  * has reached the entry's term (§5.2). A server with no disk or in term 0 counts as a voter, since it may have been
  * wiped after voting. Other impossible states are not detected.
  */
-export function getInitialRaftLogWarnings(disks: ReadonlyMap<string, InitialRaftDisk | undefined>): readonly string[] {
+export function getInitialLogWarnings(disks: ReadonlyMap<string, InitialDisk | undefined>): readonly string[] {
   const logs = [...disks.values()].map((disk) => disk?.log ?? [])
   // If the membership has changed, the configuration before the first configuration entry is unknown.
   const initial = logs.flat().some(({ members }) => members) ? undefined : [...disks.keys()]

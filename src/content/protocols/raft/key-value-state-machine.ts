@@ -2,7 +2,7 @@ import { emptyChunkedList, chunkedListPush, chunkedListSlice } from '../../../co
 import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
 import type { NodeId, Value } from '../../../core/engine/protocol.ts'
 
-export interface RaftCommand {
+export interface Command {
   /** The operation id. Retries reuse it. */
   readonly id: string
   /** The client that the leader responds to after applying the entry. `null` for entries from an initial disk. */
@@ -28,7 +28,7 @@ export interface CachedSessionResponse {
 }
 
 /** The replicated state machine. Determined by the log alone, including the client sessions. */
-export interface RaftKeyValueStore {
+export interface KeyValueStore {
   readonly registers: Readonly<Record<string, Value>>
   readonly lists: Readonly<Record<string, ChunkedList<Value>>>
   readonly sessions: Readonly<Record<string, CachedSessionResponse>>
@@ -36,16 +36,16 @@ export interface RaftKeyValueStore {
   readonly noEffectIndexes: readonly number[]
 }
 
-export const EMPTY_KEY_VALUE_STORE: RaftKeyValueStore = { registers: {}, lists: {}, sessions: {}, noEffectIndexes: [] }
+export const EMPTY_KEY_VALUE_STORE: KeyValueStore = { registers: {}, lists: {}, sessions: {}, noEffectIndexes: [] }
 
 /** Returns a key's value: its list if it has one, otherwise its register, otherwise `null`. */
-export function readStateMachineKey(store: RaftKeyValueStore, key: string): Value {
+export function readStateMachineKey(store: KeyValueStore, key: string): Value {
   const list = store.lists[key]
   return list ? chunkedListSlice(list) : (store.registers[key] ?? null)
 }
 
 interface CommandApplyResult {
-  readonly store: RaftKeyValueStore
+  readonly store: KeyValueStore
   /** The response for the client, or `null` if the client has since started a later operation. */
   readonly response: CachedSessionResponse | null
   readonly isDuplicate: boolean
@@ -55,10 +55,10 @@ interface CommandApplyResult {
  * Applies the command at `index`. With `deduplicate`, a repeated command gets its cached response, and a command older
  * than the session's latest one has no effect.
  */
-export function applyRaftCommand(
-  store: RaftKeyValueStore,
+export function applyCommand(
+  store: KeyValueStore,
   index: number,
-  command: RaftCommand,
+  command: Command,
   deduplicate: boolean,
 ): CommandApplyResult {
   if (
@@ -72,15 +72,15 @@ export function applyRaftCommand(
   return cache.result
 }
 
-/** The last result of `applyRaftCommand`. Servers apply the same entry in turn, so they can share it. */
+/** The last result of `applyCommand`. Servers apply the same entry in turn, so they can share it. */
 let cache:
-  | { store: RaftKeyValueStore; index: number; command: RaftCommand; deduplicate: boolean; result: CommandApplyResult }
+  | { store: KeyValueStore; index: number; command: Command; deduplicate: boolean; result: CommandApplyResult }
   | undefined
 
 function applyUncached(
-  store: RaftKeyValueStore,
+  store: KeyValueStore,
   index: number,
-  command: RaftCommand,
+  command: Command,
   deduplicate: boolean,
 ): CommandApplyResult {
   const { session, serial } = command
@@ -108,10 +108,10 @@ function put<T>(record: Readonly<Record<string, T>>, key: string, value: T): Rea
 
 interface Execution {
   readonly response: CachedSessionResponse
-  readonly changed?: Partial<RaftKeyValueStore>
+  readonly changed?: Partial<KeyValueStore>
 }
 
-function execute(store: RaftKeyValueStore, index: number, { serial, op, key, value }: RaftCommand): Execution {
+function execute(store: KeyValueStore, index: number, { serial, op, key, value }: Command): Execution {
   const { registers, lists, noEffectIndexes } = store
   const ok: CachedSessionResponse = { serial, outcome: 'ok' }
   switch (op) {

@@ -3,9 +3,9 @@ import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { partitionNetworkAt, crashAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { raftAppendTestOp, fireElectionTimerAt, raftTestScenario } from './testing/scenarios.ts'
+import { appendOp, fireElectionTimerAt, createScenario } from './testing/scenarios.ts'
 
-const runMetrics = (overrides: Partial<Scenario>) => runScenarioHeadless(raftTestScenario(overrides), protocol).measures
+const runMetrics = (overrides: Partial<Scenario>) => runScenarioHeadless(createScenario(overrides), protocol).measures
 
 test('does not count successful elections as split votes', () => {
   const script = [fireElectionTimerAt(10, 'n1'), fireElectionTimerAt(100, 'n2'), fireElectionTimerAt(200, 'n3')]
@@ -30,7 +30,7 @@ test('counts split votes and the rounds that an election takes', () => {
 test('measures how long a new leader takes to commit inherited entries', () => {
   const metrics = runMetrics({
     script: [fireElectionTimerAt(10, 'n1'), crashAt(115, 'n1'), fireElectionTimerAt(200, 'n2')],
-    workload: [raftAppendTestOp(101, 'x')],
+    workload: [appendOp(101, 'x')],
   })
   expect(metrics).toMatchObject({ oldEntryCommitMs: 20 })
   expect(runMetrics({ script: [fireElectionTimerAt(10, 'n1')] })).toMatchObject({

@@ -4,14 +4,14 @@ import { narrateEvent } from '../../../view-model/scene/narrate-events.ts'
 import { Run } from '../../../runtime/run.ts'
 import { crashAt, restartAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { fireElectionTimerAt, raftTestScenario } from './testing/scenarios.ts'
+import { fireElectionTimerAt, createScenario } from './testing/scenarios.ts'
 
 /** Tests that notes give the true cause of an event, including for added, removed and restarted servers. */
 
 const electionTimeoutMs = [150, 300] as const
 
 function narrateNotes(scenario: Partial<Scenario>, ...notes: readonly string[]): readonly string[] {
-  const { timeline, plan } = Run.create(raftTestScenario(scenario), protocol)
+  const { timeline, plan } = Run.create(createScenario(scenario), protocol)
   timeline.advanceTo(plan.endsAt)
   const { trace } = timeline
   return trace

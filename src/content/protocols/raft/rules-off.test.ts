@@ -4,7 +4,7 @@ import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { findViolatedChecks, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { crashAndRestart, partitionNetworkAt, crashAt, healAt, cutLinkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { raftAppendTestOp, fireElectionTimerAt, raftTestScenario } from './testing/scenarios.ts'
+import { appendOp, fireElectionTimerAt, createScenario } from './testing/scenarios.ts'
 
 /** Asserts that the scenario passes all checks, then returns the checks that it violates with `rule` off. */
 function violationsWithout(scenario: Scenario, rule: string) {
@@ -16,19 +16,19 @@ function violationsWithout(scenario: Scenario, rule: string) {
 const LOST_COMMIT = ['leader-completeness', 'state-machine-safety', 'acked-writes-survive']
 
 test('`vote-once-per-term`: two candidates of one term both win', () => {
-  const scenario = raftTestScenario({ script: [fireElectionTimerAt(10, 'n1'), fireElectionTimerAt(11, 'n2')] })
+  const scenario = createScenario({ script: [fireElectionTimerAt(10, 'n1'), fireElectionTimerAt(11, 'n2')] })
   expect(violationsWithout(scenario, 'vote-once-per-term')).toContain('one-leader-per-term')
 })
 
 test('`vote-is-durable`: a voter that restarts votes again in the same term', () => {
-  const scenario = raftTestScenario({
+  const scenario = createScenario({
     script: [fireElectionTimerAt(10, 'n1'), fireElectionTimerAt(15, 'n2'), ...crashAndRestart(21, 'n3', 22)],
   })
   expect(violationsWithout(scenario, 'vote-is-durable')).toContain('one-leader-per-term')
 })
 
 test('`log-is-durable`: a majority loses an acknowledged entry in a crash', () => {
-  const scenario = raftTestScenario({
+  const scenario = createScenario({
     script: [
       fireElectionTimerAt(10, 'n1'),
       cutLinkAt(100, 'n1', 'n3'),
@@ -38,13 +38,13 @@ test('`log-is-durable`: a majority loses an acknowledged entry in a crash', () =
       fireElectionTimerAt(300, 'n3'),
       fireElectionTimerAt(400, 'n2'),
     ],
-    workload: [raftAppendTestOp(110, 'x')],
+    workload: [appendOp(110, 'x')],
   })
   expect(violationsWithout(scenario, 'log-is-durable')).toEqual(LOST_COMMIT)
 })
 
 test('`up-to-date-log-wins`: a server that lacks a committed entry is elected', () => {
-  const scenario = raftTestScenario({
+  const scenario = createScenario({
     script: [
       fireElectionTimerAt(10, 'n1'),
       partitionNetworkAt(100, 'n1 n2 c1', 'n3'),
@@ -53,20 +53,20 @@ test('`up-to-date-log-wins`: a server that lacks a committed entry is elected', 
       fireElectionTimerAt(400, 'n2'),
       healAt(600),
     ],
-    workload: [raftAppendTestOp(110, 'x')],
+    workload: [appendOp(110, 'x')],
   })
   expect(violationsWithout(scenario, 'up-to-date-log-wins')).toEqual(LOST_COMMIT)
 })
 
 test('`majority-to-commit`: a write acknowledged by an isolated leader is lost', () => {
-  const scenario = raftTestScenario({
+  const scenario = createScenario({
     script: [
       fireElectionTimerAt(10, 'n1'),
       partitionNetworkAt(100, 'n1 c1', 'n2 n3'),
       fireElectionTimerAt(200, 'n2'),
       healAt(400),
     ],
-    workload: [raftAppendTestOp(110, 'x')],
+    workload: [appendOp(110, 'x')],
   })
   expect(violationsWithout(scenario, 'majority-to-commit')).toEqual(LOST_COMMIT)
 })
@@ -78,7 +78,7 @@ test('`majority-to-commit`: a write acknowledged by an isolated leader is lost',
 test('`count-only-current-term`: entries of an older term are applied, then overwritten', () => {
   const oldEntries = Array.from({ length: 70 }, (_, i) => ({ term: 2, key: `k${i}`, value: i }))
   const first = { term: 1, key: 'w', value: 0 }
-  const scenario = raftTestScenario({
+  const scenario = createScenario({
     nodes: [
       { id: 'n1', disk: { term: 3, log: [first, ...oldEntries] } },
       { id: 'n2', disk: { term: 3, log: [first] } },
@@ -100,7 +100,7 @@ test('`count-only-current-term`: entries of an older term are applied, then over
 })
 
 test('`noop-on-election`: a new leader has a stale commit index and serves a stale read', () => {
-  const scenario = raftTestScenario({
+  const scenario = createScenario({
     knobs: { readMode: 'local' },
     script: [fireElectionTimerAt(10, 'n1'), crashAt(126, 'n1'), fireElectionTimerAt(200, 'n2')],
     workload: [workloadWriteOp(101, 1), workloadReadOp(500, { to: 'n2' })],
@@ -110,7 +110,7 @@ test('`noop-on-election`: a new leader has a stale commit index and serves a sta
 })
 
 test('`step-down-on-higher-term`: an old leader stays leader in the new term', () => {
-  const scenario = raftTestScenario({
+  const scenario = createScenario({
     script: [
       fireElectionTimerAt(10, 'n1'),
       partitionNetworkAt(100, 'n1', 'n2 n3'),
@@ -122,14 +122,14 @@ test('`step-down-on-higher-term`: an old leader stays leader in the new term', (
 })
 
 test('`consistency-check`: a follower stores later entries in place of a missed one', () => {
-  const scenario = raftTestScenario({
+  const scenario = createScenario({
     script: [
       fireElectionTimerAt(10, 'n1'),
       partitionNetworkAt(100, 'n1 n2 c1', 'n3'),
       healAt(200),
       fireElectionTimerAt(200, 'n2'),
     ],
-    workload: [raftAppendTestOp(101, 'x'), raftAppendTestOp(300, 'y', { to: 'n2' })],
+    workload: [appendOp(101, 'x'), appendOp(300, 'y', { to: 'n2' })],
   })
   expect(violationsWithout(scenario, 'consistency-check')).toEqual([
     'log-matching',
@@ -139,10 +139,10 @@ test('`consistency-check`: a follower stores later entries in place of a missed 
 })
 
 test('`apply-once`: a request retried after a lost response is applied twice', () => {
-  const scenario = raftTestScenario({
+  const scenario = createScenario({
     knobs: { clientTimeoutMs: 100, clientRetries: 3 },
     script: [fireElectionTimerAt(10, 'n1'), { atMs: 100, do: 'drop', from: 'n1', to: 'c1', type: 'response' }],
-    workload: [raftAppendTestOp(101, 'x'), { atMs: 1000, op: 'read', key: 'list' }],
+    workload: [appendOp(101, 'x'), { atMs: 1000, op: 'read', key: 'list' }],
   })
   expect(violationsWithout(scenario, 'apply-once')).toEqual(['no-duplicate-effects', 'linearizable', 'sequential'])
 })
@@ -150,7 +150,7 @@ test('`apply-once`: a request retried after a lost response is applied twice', (
 /** n1 and n2 miss the new configuration and form an old majority (2 of 3); n3 to n5 form a new one (3 of 5). */
 test('`one-at-a-time`: disjoint old and new majorities each elect a leader', () => {
   const disk = { term: 1, log: [{ term: 1, members: ['n1', 'n2', 'n3'] }] }
-  const scenario = raftTestScenario({
+  const scenario = createScenario({
     nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => ({ id, disk })),
     script: [
       fireElectionTimerAt(10, 'n3'),

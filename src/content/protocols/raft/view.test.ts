@@ -1,31 +1,31 @@
 import { describe, expect, test } from 'vitest'
 import type { Value } from '../../../core/engine/protocol.ts'
-import { simulateRaftFollowerAck, createTestRaftLeader, RaftServerHarness } from './testing/server-harness.ts'
-import { getRaftVisuals } from './view.ts'
+import { simulateFollowerAck, createTestLeader, ServerHarness } from './testing/server-harness.ts'
+import { visuals } from './view.ts'
 
-const getItems = ({ state }: RaftServerHarness, key: 'log' | 'store') =>
-  getRaftVisuals({ id: 'n1', role: 'server', up: 'up', ...state }).flatMap((visual) =>
+const getItems = ({ state }: ServerHarness, key: 'log' | 'store') =>
+  visuals({ id: 'n1', role: 'server', up: 'up', ...state }).flatMap((visual) =>
     visual.is === 'place' && visual.key === key ? visual.items : [],
   )
-const describeStore = (server: RaftServerHarness) =>
+const describeStore = (server: ServerHarness) =>
   getItems(server, 'store').map(({ at, text, op }) => `${at} = ${text} by ${op}`)
 
 describe('the state machine visual', () => {
   test('§5.3 shows committed writes only', () => {
-    const server = createTestRaftLeader().request('c1', 'a', 'write', 'x', 1, 1)
+    const server = createTestLeader().request('c1', 'a', 'write', 'x', 1, 1)
     expect(describeStore(server)).toEqual([])
-    simulateRaftFollowerAck(server)
+    simulateFollowerAck(server)
     expect(describeStore(server)).toEqual(['x = 1 by a'])
     expect(describeStore(server.request('c1', 'b', 'write', 'x', 2, 2))).toEqual(['x = 1 by a'])
-    expect(getItems(simulateRaftFollowerAck(server), 'store')).toEqual([
+    expect(getItems(simulateFollowerAck(server), 'store')).toEqual([
       { at: 'x', text: '2', state: 'sure', description: 'x = 2, written by entry 3 (term 1); committed.', op: 'b' },
     ])
   })
 
   test('attributes a value to its write, not to a later read or failed cas', () => {
-    const server = createTestRaftLeader()
+    const server = createTestLeader()
     const execute = (id: string, op: string, key: string, value: Value, serial: number) =>
-      simulateRaftFollowerAck(server.request('c1', id, op, key, value, serial))
+      simulateFollowerAck(server.request('c1', id, op, key, value, serial))
     execute('a', 'write', 'x', 1, 1)
     execute('b', 'cas', 'x', [1, 2], 2)
     execute('c', 'cas', 'x', [1, 3], 3)
@@ -36,13 +36,11 @@ describe('the state machine visual', () => {
   })
 
   test('is empty after a restart until the server learns the commit index', () => {
-    expect(describeStore(new RaftServerHarness({ term: 1, terms: [1, 1] }))).toEqual([])
+    expect(describeStore(new ServerHarness({ term: 1, terms: [1, 1] }))).toEqual([])
   })
 })
 
 test('labels a write entry as an assignment and an append entry as an append', () => {
-  const server = createTestRaftLeader()
-    .request('c1', 'a', 'write', 'x', 1, 1)
-    .request('c1', 'b', 'append', 'list', 4, 2)
+  const server = createTestLeader().request('c1', 'a', 'write', 'x', 1, 1).request('c1', 'b', 'append', 'list', 4, 2)
   expect(getItems(server, 'log').map(({ text }) => text)).toEqual(['', 'x = 1', 'append 4'])
 })
