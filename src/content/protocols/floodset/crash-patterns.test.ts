@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../../core/engine/interventions.ts'
-import { runFloodSetToEnd } from './testing/run-to-end.ts'
+import { runToEnd } from './testing/run-to-end.ts'
 
 const NODES = ['n1', 'n2', 'n3', 'n4']
 
@@ -23,7 +23,7 @@ function findDisagreements(rounds: number): readonly string[] {
     listCrashes(a, rounds).flatMap((first) => [[first], ...listCrashes(b, rounds).map((second) => [first, second])]),
   )
   return patterns.flatMap((pattern) => {
-    const { decisions } = runFloodSetToEnd({ knobs: { rounds }, script: pattern.toSorted((a, b) => a.atMs - b.atMs) })
+    const { decisions } = runToEnd({ knobs: { rounds }, script: pattern.toSorted((a, b) => a.atMs - b.atMs) })
     return decisions.includes(0) && decisions.includes(1) ? decisions.map((value) => value ?? '-').join('') : []
   })
 }
