@@ -2,7 +2,7 @@ import { chunkedListAt, toChunkedList, type ChunkedList } from '../../../core/en
 import type { NodeId, Value } from '../../../core/engine/protocol.ts'
 
 /** A client request in the log. Unlike a Raft entry, it does not record the view in which it was added. */
-export interface VrLogEntry {
+export interface Entry {
   /** The operation id. Retries reuse it. */
   readonly id: string
   /** The client that gets the REPLY. It is null in an entry of an initial log. */
@@ -16,12 +16,12 @@ export interface VrLogEntry {
 }
 
 /** A replica's log. Op-numbers start at 1, so the replica's op-number is the length of its log. */
-export type VrLog = ChunkedList<VrLogEntry>
+export type Log = ChunkedList<Entry>
 
-export const getVrLogEntry = (log: VrLog, opNumber: number): VrLogEntry | undefined => chunkedListAt(log, opNumber - 1)
+export const getEntry = (log: Log, opNumber: number): Entry | undefined => chunkedListAt(log, opNumber - 1)
 
 /** Formats an entry as `x = 1` or `read x`. An entry of an initial log is shown by its name. */
-export function formatVrLogEntry({ client, op, key, value }: VrLogEntry): string {
+export function formatEntry({ client, op, key, value }: Entry): string {
   if (client === null) return key
   return op === 'read' ? `read ${key}` : `${key} = ${String(value)}`
 }
@@ -30,20 +30,20 @@ export function formatVrLogEntry({ client, op, key, value }: VrLogEntry): string
  * Returns the first op-number up to `last` at which two logs have different requests, or `last + 1`. Searches backwards
  * and stops at the first entry object that both share, because it was appended to the same prefix.
  */
-export function findFirstDifferentOpNumber(a: VrLog, b: VrLog, last: number): number {
+export function findFirstDifferentOpNumber(a: Log, b: Log, last: number): number {
   let first = last + 1
-  for (let opNumber = last; opNumber > 0 && getVrLogEntry(a, opNumber) !== getVrLogEntry(b, opNumber); opNumber--) {
-    if (getVrLogEntry(a, opNumber)?.id !== getVrLogEntry(b, opNumber)?.id) first = opNumber
+  for (let opNumber = last; opNumber > 0 && getEntry(a, opNumber) !== getEntry(b, opNumber); opNumber--) {
+    if (getEntry(a, opNumber)?.id !== getEntry(b, opNumber)?.id) first = opNumber
   }
   return first
 }
 
 /** Parses a text such as `0: a b; 1: a c; 1:` into each replica's view and log. Returns undefined if it is malformed. */
-export function parseInitialVrLogs(text: string): readonly { view: number; log: VrLog }[] | undefined {
+export function parseInitialLogs(text: string): readonly { view: number; log: Log }[] | undefined {
   if (text.trim() === '') return []
   const replicas = text.split(';').map((part) => {
     const [, view, names = ''] = /^\s*(\d{1,6})\s*:([\s\w]*)$/.exec(part) ?? []
-    const entries = (names.match(/\w+/g) ?? []).map((name): VrLogEntry => {
+    const entries = (names.match(/\w+/g) ?? []).map((name): Entry => {
       const id = `initial-${name}`
       return { id, client: null, session: id, serial: 1, op: 'write', key: name, value: 1 }
     })
