@@ -231,7 +231,7 @@ const writeWait: Metric<WriteWaits, State> = {
 
 // Views
 
-function view({ context, leaf }: Node): NodeRoleDisplay {
+function view({ context, leaf, up }: Node): NodeRoleDisplay {
   const kind = 'other'
   switch (context.role) {
     case 'server': {
@@ -239,7 +239,7 @@ function view({ context, leaf }: Node): NodeRoleDisplay {
       return { kind, label: leaf.path, ...(related.length > 0 && { related }) }
     }
     case 'cache':
-      return { kind, label: context.hasStarted ? leaf.path : 'cache' }
+      return { kind, label: up === 'down' ? 'cache' : leaf.path }
     case 'database':
       return { kind, label: 'database' }
     case 'lookAsideCache': {

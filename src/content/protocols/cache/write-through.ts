@@ -43,12 +43,6 @@ class Cache extends FrontEnd {
   readonly role = 'cache'
   readonly mode = this.boot.config.mode
   copies: readonly Copy[] = []
-  /** Only the view uses this. It shows no status for a cache that is not running. */
-  hasStarted = false
-
-  start() {
-    this.hasStarted = true
-  }
 
   // Requests from clients
 
@@ -177,7 +171,6 @@ export const cache = setup(spec, Cache).createMachine({
   id: 'cache',
   initial: 'invalid',
   on: {
-    start: { actions: 'start' },
     request: [
       { guard: 'isWrite', actions: 'writeThrough' },
       { guard: 'isHit', actions: 'returnCopy' },

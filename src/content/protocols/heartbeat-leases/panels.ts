@@ -161,7 +161,7 @@ function getTables(input: Input): readonly StateTable[] {
   const [first] = servers
   if (!first) return [getViewMatrix(input)]
   // A node keeps the monitoring scheme that it started with, even if the setting changes.
-  const isCentral = first.context.hasStarted ? first.context.kind === 'monitor' : config.watch === 'first'
+  const isCentral = first.up === 'down' ? config.watch === 'first' : first.context.kind === 'monitor'
   if (isCentral) return [getDetectorTable(first, input), getLeaseTable(input)]
   if (servers.length <= MAX_MATRIX_SIZE) return [getViewMatrix(input)]
   return [getDetectorTable(servers.find(({ id }) => id === selected) ?? first, input)]

@@ -35,8 +35,6 @@ export const getLease = (state: State) => (state.kind === 'worker' ? state.lease
 
 const getAssignments = (state: State): readonly Assignment[] => getLease(state)?.assignments ?? []
 
-const isRunningMember = ({ kind, hasStarted }: State): boolean => kind === 'member' && hasStarted
-
 /** Returns the members that a node has not declared dead, including itself. */
 export const getMembershipView = ({ self, members, peers }: State): readonly NodeId[] =>
   members.filter((id) => id === self || peers[id]?.status !== 'dropped')
@@ -87,7 +85,7 @@ const oneOwnerPerTask: Invariant<Owners, State> = {
 type Views = Readonly<Record<NodeId, string>>
 
 const getViewKey = (state: Node): string | undefined =>
-  state.up === 'up' && isRunningMember(state.context) ? getMembershipView(state.context).join() : undefined
+  state.up === 'up' && state.context.kind === 'member' ? getMembershipView(state.context).join() : undefined
 
 const views: Metric<Views, State> = {
   id: 'views',
@@ -214,8 +212,8 @@ const metrics = [
 
 // Views
 
-function view({ context }: Node): NodeRoleDisplay {
-  if (!context.hasStarted) return { kind: 'other', label: 'starting' }
+function view({ up, context }: Node): NodeRoleDisplay {
+  if (up === 'down') return { kind: 'other', label: 'starting' }
   switch (context.kind) {
     case 'member':
       return { kind: 'other', label: `${getMembershipView(context).length} in view`, timer: 'silence' }
@@ -242,7 +240,7 @@ function formatTaskCount(context: State): string {
 }
 
 /** Draws what a node knows: its live peers or tasks, the task owners, and the work that it has done. */
-function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
+function visuals({ up, context }: NodeState<State>): readonly ProtocolVisual[] {
   const { self, peers } = context
   const owners = [
     ...Object.entries(context.disk ?? {}).map(([task, owner]) => ({ task, ...owner })),
@@ -262,7 +260,7 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
     return via === null ? [] : [{ at: id, text: via, state: 'open', description }]
   })
   return [
-    isRunningMember(context)
+    up !== 'down' && context.kind === 'member'
       ? createCollectionRowVisual('members', 'Membership view', getMemberItems(context))
       : createCollectionRowVisual('tasks', 'Tasks', getTaskItems(context)),
     createCollectionRowVisual('owners', 'Owners', owners),

@@ -102,12 +102,6 @@ class Server extends ProtocolNode<typeof spec> {
   peers: Peers = {}
   /** The monitor's task assignments. `null` until the first assignment, and on nodes that have never been the monitor. */
   disk = (this.boot.disk as Owners | undefined) ?? null
-  /** Only the views use this. They show no role for a node that is not running. */
-  hasStarted = false
-
-  start() {
-    this.hasStarted = true
-  }
 
   onRequest({ from, message: { id, key = '' } }: On<'request'>) {
     const owner = getKeyOwner(key, this.members)
@@ -315,7 +309,7 @@ export const member = setup(spec, Member).createMachine({
   states: {
     running: {
       on: {
-        start: { actions: ['start', 'startDetector', 'broadcastHeartbeat'] },
+        start: { actions: ['startDetector', 'broadcastHeartbeat'] },
         beatTimeout: { actions: 'broadcastHeartbeat' },
         beat: { actions: 'onHeartbeat' },
         silenceTimeout: { actions: 'suspectSilentPeers' },
@@ -419,7 +413,7 @@ export const monitor = setup(spec, Monitor).createMachine({
   states: {
     running: {
       on: {
-        start: { actions: ['start', 'assignTasks', 'startDetector'] },
+        start: { actions: ['assignTasks', 'startDetector'] },
         beat: { actions: ['onHeartbeat', 'grantLease'] },
         silenceTimeout: { actions: 'dropSilentWorkers' },
         handoverTimeout: { actions: 'reassignTasks' },
@@ -512,7 +506,7 @@ export const worker = setup(spec, Worker).createMachine({
   states: {
     running: {
       on: {
-        start: { actions: ['start', 'requestLease'] },
+        start: { actions: 'requestLease' },
         beatTimeout: { actions: 'requestLease' },
         invite: { actions: 'requestLease' },
         grant: { actions: 'onGrant' },

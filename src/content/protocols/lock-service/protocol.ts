@@ -132,8 +132,8 @@ const metrics = [
 
 // Views
 
-function view({ context: { kind, disk, hasStarted } }: NodeState<ServerState>): NodeRoleDisplay {
-  if (!hasStarted) return { kind: 'other', label: 'booting' }
+function view({ up, context: { kind, disk } }: NodeState<ServerState>): NodeRoleDisplay {
+  if (up === 'down') return { kind: 'other', label: 'booting' }
   if (kind === 'lockServer') {
     const tokens = Object.values(disk.locks).flatMap(({ holder }) => holder?.token ?? [])
     return { kind: 'other', label: tokens.length === 0 ? 'lock is free' : `held: token ${tokens.join(', ')}` }

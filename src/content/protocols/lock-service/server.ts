@@ -52,12 +52,6 @@ export type ServerState = StateOf<LockServer> | StateOf<Storage>
 
 class Server extends Sender {
   disk: Disk = { ...EMPTY_DISK, ...(this.boot.disk as Partial<Disk> | undefined) }
-  /** Only the view uses this. It shows no status for a server that is not running. */
-  hasStarted = false
-
-  start() {
-    this.hasStarted = true
-  }
 }
 
 // The lock server, which grants each lock to at most one holder at a time (Burrows 2006)
@@ -188,7 +182,7 @@ export const lockServer = setup(spec, LockServer).createMachine({
   states: {
     running: {
       on: {
-        start: { actions: ['start', 'setLeaseTimer'] },
+        start: { actions: 'setLeaseTimer' },
         acquire: [{ guard: 'isRepeatedRequest', actions: 'repeatGrant' }, { actions: 'onAcquire' }],
         release: { guard: 'isCurrentToken', actions: 'onRelease' },
         leaseTimeout: { actions: 'expireLocks' },
@@ -284,7 +278,6 @@ export const storage = setup(spec, Storage).createMachine({
   states: {
     running: {
       on: {
-        start: { actions: 'start' },
         fetch: [{ guard: 'hasToken', actions: 'readWithToken' }, { actions: 'read' }],
         store: [{ guard: 'isRepeatedWrite', actions: 'acknowledge' }, { actions: 'write' }],
       },

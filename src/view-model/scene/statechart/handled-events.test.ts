@@ -55,7 +55,7 @@ test('E3: reports the deciding vote, then the eventless transition to primary', 
 
 test.each(scenarioIds)("%s: the reported transitions end in the node's actual state", async (id) => {
   const { run } = await runUntil(id, 8000)
-  const { timeline, plan } = run
+  const { timeline } = run
   // Check each distinct state change once.
   const changes = new Map<string, TraceEventOf<'state'>>()
   for (const event of timeline.trace) {
@@ -65,8 +65,9 @@ test.each(scenarioIds)("%s: the reported transitions end in the node's actual st
     changes.set(`${event.from} → ${event.to} by ${trigger}`, event)
   }
   // The textbook gives some algorithms no states, so their charts have only one.
-  const [server] = Object.values(plan.protocol.roles)
-  const hasOneState = server?.machines.every(({ states }) => Object.keys(states).length === 1)
+  const hasOneState = timeline
+    .worldAt(timeline.frontier)
+    .nodes.some(({ state }) => Object.keys(state.leaf.machine.states).length === 1)
   expect(changes.size > 0 || hasOneState).toBe(true)
   for (const event of changes.values()) {
     const moment = timeline.momentOfStep(event.step)

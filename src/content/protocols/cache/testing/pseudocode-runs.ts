@@ -31,6 +31,4 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
       script: [cutLinkAt(0, 'n3', 'n1'), ...crashAndRestart(100, 'n3', 110)],
     }),
   ],
-  hiddenActions: ['start'],
-  hiddenFields: ['hasStarted'],
 }

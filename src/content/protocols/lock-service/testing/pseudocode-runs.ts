@@ -16,5 +16,4 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
     withThreeEditors({ knobs: { workMs: 600, lockDelayMs: 20 } }),
     withThreeEditors({ script: [{ atMs: 20, do: 'pause', node: 'c2' }] }),
   ],
-  hiddenFields: ['hasStarted'],
 }
