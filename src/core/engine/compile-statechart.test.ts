@@ -28,7 +28,7 @@ function withStubs({ config, implementations }: Machine): Machine {
     (context, event, api) => {
       const { n } = context as Context
       api.emit([{ type: 'told', params: { name, by: event.type, n } }])
-      return n % 5 === 0 ? context : api.patchContext(context, { n: n + 1 })
+      return n % 5 === 0 ? context : { ...context, n: n + 1 }
     }
   const guard = (index: number) => (context: object) =>
     Math.imul((context as Context).n + 7, 2_654_435_761 + index * 40_503) % 3 === 0
@@ -93,8 +93,6 @@ const machines = new Map([
   [nestedTestStatechart, 'nested states'] as const,
   [targetlessMachine, 'targetless eventless transition'] as const,
 ])
-/** Enough fields for the stepper to use `StatechartContextPatcher`, as it does for large protocols. */
-const padding = Object.fromEntries(Array.from({ length: 20 }, (_, i) => [`field${i}`, i]))
 
 test.each([...machines].map(([machine, name]) => [name, withStubs(machine)] as const))(
   '%s: the stepper matches XState for any event sequence',
@@ -107,7 +105,7 @@ test.each([...machines].map(([machine, name]) => [name, withStubs(machine)] as c
     const events = fc.array(fc.constantFrom(...types).map((type) => ({ type })))
     fc.assert(
       fc.property(fc.constantFrom(...stepper.leaves), fc.nat({ max: 99 }), events, (leaf, n, sequence) =>
-        expectSameAsXState(machine, { leaf, context: { ...padding, n, of: n } }, sequence, stepper),
+        expectSameAsXState(machine, { leaf, context: { n, of: n } }, sequence, stepper),
       ),
       { numRuns: 30 },
     )

@@ -12,7 +12,6 @@ import type {
   StatechartEffect,
   StatechartEvent,
 } from './statechart/build-xstate-machine.ts'
-import { StatechartContextPatcher } from './statechart/fast-context-patcher.ts'
 
 /** An atomic state of a statechart (one without child states). */
 export interface StatechartLeaf {
@@ -179,9 +178,7 @@ export function compileStatechart<C>(
   const args: GuardArgs = { context: undefined, event: { type: '' } }
   let effects: readonly StatechartEffect[] = NONE
   const raised: StatechartEvent[] = []
-  const drafts = new StatechartContextPatcher()
   const api: StatechartActionApi = {
-    patchContext: (context, patch, extraPatch) => drafts.patchContext(context, patch, extraPatch),
     // Most steps emit only once, so reuse that array instead of copying it.
     emit(emitted) {
       effects = effects.length === 0 ? emitted : [...effects, ...emitted]

@@ -1,6 +1,5 @@
 import type { EngineEffect } from '../engine/protocol.ts'
 import type { ClientServerMessage, ClientRequestMessage } from './client-messages.ts'
-import type { HandlerResult } from './protocol-spec.ts'
 
 /**
  * Protects servers from requests that the network duplicates. A server that rejected a request must ignore its
@@ -39,33 +38,31 @@ interface IncomingEvent {
 }
 
 /**
- * Records each request, and returns the handler's result (`decision`), or an empty result for a network duplicate that
- * must be ignored. Assumes that a handler that rejects a request does not also act on it.
+ * Records a request, and the rejections among an action's effects. Returns the new record with the effects to perform,
+ * `duplicate` if the whole action must be discarded, or `undefined` if there is nothing to record. Assumes that an action
+ * that rejects a request does not also act on it.
  */
 export function deduplicateRequests(
   server: DedupState,
   event: IncomingEvent,
-  decision: HandlerResult<object>,
-): HandlerResult<object> {
+  effects: readonly EngineEffect[],
+  hasChangedState = true,
+): (Required<DedupState> & { readonly effects: readonly EngineEffect[] }) | 'duplicate' | undefined {
   const request = event.type === 'request' ? (event.message as ClientRequestMessage) : undefined
-  // Fast path. To reject a request during a later event, a handler must remove it from the state, which needs a patch.
-  if (!request && !(decision.patch && server.attempts)) return decision
-  const { patch, effects = NONE } = decision
+  // Fast path. To reject a request during a later event, an action must remove it from the state.
+  if (!request && !(hasChangedState && server.attempts)) return undefined
   const isRejecting = effects.some(isRejection)
-  if (!request && !isRejecting) return decision
+  if (!request && !isRejecting) return undefined
   const { attempts = NONE } = server
   const known = request && findAttempt(request, attempts)
-  if (known?.isRejected) return {}
+  if (known?.isRejected) return 'duplicate'
   const history = known ? attempts : recordAttempt(attempts, request)
-  if (history.length === 0) return decision
-  if (!isRejecting) return { patch: Object.assign({}, patch, { attempts: history }), effects }
+  if (history.length === 0) return undefined
+  if (!isRejecting) return { attempts: history, effects }
   const rejectedIds = new Set(effects.filter(isRejection).map(({ params }) => params.message.id))
-  if (known && rejectedIds.has(known.id)) return {}
+  if (known && rejectedIds.has(known.id)) return 'duplicate'
   return {
-    patch: {
-      ...patch,
-      attempts: history.map((attempt) => (rejectedIds.has(attempt.id) ? { ...attempt, isRejected: true } : attempt)),
-    },
+    attempts: history.map((attempt) => (rejectedIds.has(attempt.id) ? { ...attempt, isRejected: true } : attempt)),
     effects: effects.map((effect) => (isRejection(effect) ? withAttemptNumber(effect, history) : effect)),
   }
 }

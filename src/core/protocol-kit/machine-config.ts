@@ -4,7 +4,7 @@ import type { EventOf, Spec } from './spec.ts'
 export type MachineConfig<S extends Spec, Node> = { readonly id: string } & StateConfig<S, Node>
 
 /** A state. The methods under `entry`, `exit` and `always` must accept every event. */
-export type StateConfig<S extends Spec, Node> = State<
+type StateConfig<S extends Spec, Node> = State<
   { readonly [Type in EventOf<S>['type']]: Methods<Node, EventOf<S, Type>> },
   Methods<Node, EventOf<S>>
 >

@@ -6,7 +6,8 @@ export type Machines<M extends Machine, Config> =
   | M
   | { readonly machines: readonly M[]; select(this: void, boot: NodeBootInfo<Config>): NoInfer<M> }
 
-export interface DiskOptions extends Pick<NodeKind, 'whenDiskIsFull'> {
+export interface DiskOptions {
+  readonly whenDiskIsFull?: NodeKind['whenDiskIsFull']
   /** Validates an initial `disk` given by a scenario. If omitted, scenarios cannot give one. */
   readonly diskSchema?: NodeKind['disk']
 }

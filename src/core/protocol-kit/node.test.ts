@@ -156,3 +156,28 @@ describe('a strict replay', () => {
   test('fails for an action that changes an earlier state', () =>
     expect(replay({ actions: 'pushes' })).toThrow(/not extensible/))
 })
+
+test('a duplicate of a rejected request has no effect and lights no line', () => {
+  class Backup extends StopAndWait {
+    reject({ from, message: { id } }: On<'request'>) {
+      this.line('rejects')
+      this.send(from, { type: 'redirect', id })
+    }
+  }
+  const backup = compileStatechart(
+    setup(spec, Backup).createMachine({
+      id: 'backup',
+      initial: 'idle',
+      states: { idle: { on: { request: { actions: 'reject' } } } },
+    }),
+  )
+  const lines: string[] = []
+  const request = {
+    type: 'request',
+    from: 'c1',
+    message: { id: 'a', serial: 1, attempt: 1 },
+    report: (name: string) => lines.push(name),
+  }
+  const rejected = backup.step({ leaf: backup.initial, context: boot().context }, request)
+  expect([rejected.effects.length, backup.step(rejected, request).effects.length, lines]).toEqual([1, 0, ['rejects']])
+})

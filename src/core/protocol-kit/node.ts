@@ -26,6 +26,7 @@ const current = {
   boot: undefined as unknown,
   before: undefined as unknown,
   event: undefined as unknown as Event,
+  report: undefined as PseudocodeReporter | undefined,
   /** Undefined in a guard, which must have no effects. */
   effects: undefined as EngineEffect[] | undefined,
   api: undefined as StatechartActionApi | undefined,
@@ -78,18 +79,18 @@ export class ProtocolNode<S extends Spec> {
    * that is off, the test always passes.
    */
   protected check(name: string, holds: boolean, values?: () => string): boolean {
-    current.event.report?.(name, { result: holds ? 'passed' : 'failed', ...(values && { values: values() }) })
+    current.report?.(name, { result: holds ? 'passed' : 'failed', ...(values && { values: values() }) })
     return holds || !this.rule(name)
   }
 
   /** Lights a line of pseudocode. `values` is called only while the page shows the pseudocode. */
   protected line(name: string, values?: () => string): void {
-    current.event.report?.(name, { result: 'ran', ...(values && { values: values() }) })
+    current.report?.(name, { result: 'ran', ...(values && { values: values() }) })
   }
 
   /** Like `line`, for a line that can run several times in one step. It shows the values of every run. */
   protected repeatedLine(name: string, values: () => string): void {
-    current.event.report?.(name, { result: 'ran', values: values() }, true)
+    current.report?.(name, { result: 'ran', values: values() }, true)
   }
 
   protected emit(effect: EngineEffect): void {
@@ -237,11 +238,10 @@ function createDraftCache(Node: new () => object): (context: object) => Draft {
 const toGuard = (method: Method, getDraft: (context: object) => Draft) => (context: object, event: object) => {
   current.before = context
   current.event = event as Event
+  current.report = current.event.report
   current.effects = undefined
   return method.call(getDraft(context).node, event)
 }
-
-const NO_FIELDS = {}
 
 function toAction(method: Method, getDraft: (context: object) => Draft): StatechartAction {
   // An action tends to change the same field each time, so that field is compared first.
@@ -260,25 +260,31 @@ function toAction(method: Method, getDraft: (context: object) => Draft): Statech
     const draft = getDraft(context)
     const { node } = draft
     const effects: EngineEffect[] = []
+    const { report } = event as Event
+    // The lines of an action that is discarded must stay dark, so they are reported afterwards.
+    const lines = report && ([] as Parameters<PseudocodeReporter>[])
     current.before = context
     current.event = event as Event
+    current.report = lines && ((...line) => lines.push(line))
     current.effects = effects
     current.api = api
     // If the action throws or is discarded, its draft must not be used again.
     draft.context = undefined
     method.call(node, event)
-    const patch = differs(node, context as Fields) ? NO_FIELDS : undefined
-    const result = deduplicateRequests(context, event, patch ? { patch, effects } : { effects })
-    if (!result.effects) return context
-    if (result.patch) {
-      if (result.patch !== NO_FIELDS) Object.assign(node, result.patch)
-      const disk = node.durableState()
-      if (disk !== undefined && disk !== (context as Fields)['disk']) {
-        node['disk'] = disk
-        api.emit([{ type: 'persist', params: { disk } }])
-      }
-    }
-    api.emit(result.effects)
-    return (draft.context = result.patch ? { ...node } : context)
+    const hasChanged = differs(node, context as Fields)
+    const recorded = deduplicateRequests(context, event, effects, hasChanged)
+    if (recorded === 'duplicate') return context
+    if (recorded) node['attempts'] = recorded.attempts
+    if (hasChanged || recorded) persist(node, context as Fields, api)
+    api.emit(recorded?.effects ?? effects)
+    if (lines) for (const line of lines) report(...line)
+    return (draft.context = hasChanged || recorded ? { ...node } : context)
   }
+}
+
+function persist(node: Draft['node'], before: Fields, api: StatechartActionApi): void {
+  const disk = node.durableState()
+  if (disk === undefined || disk === before['disk']) return
+  node['disk'] = disk
+  api.emit([{ type: 'persist', params: { disk } }])
 }

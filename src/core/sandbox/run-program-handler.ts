@@ -85,7 +85,7 @@ function toEngineEffects({ me, peers }: ProgramServerState, requested: ProgramEf
 
 /** Returns true if `event` is a network duplicate of a request, and deduplication would discard these effects. */
 const isIgnored = (server: object, event: ProgramEvent, effects: readonly EngineEffect[]): boolean =>
-  event.type === 'request' && deduplicateRequests(server, event, { patch: {}, effects }).patch === undefined
+  event.type === 'request' && deduplicateRequests(server, event, effects) === 'duplicate'
 
 const GUARD_BY_STATE = {
   running: 'hasNoRole',

@@ -7,8 +7,6 @@ export interface StatechartEffect {
 }
 
 export interface StatechartActionApi {
-  /** Returns a copy of `context` with one or two patches applied. */
-  patchContext(context: object, patch: object, extraPatch?: object): object
   emit(effects: readonly StatechartEffect[]): void
   /** Queues an event that the machine handles in the same step, after its eventless transitions. */
   raise(event: StatechartEvent): void
@@ -48,7 +46,6 @@ const toXStateAction = (handler: StatechartAction) =>
     enqueueActions(({ context, event, enqueue }) => {
       const effects: StatechartEffect[] = []
       const next = handler(context, event, {
-        patchContext: (...parts) => Object.assign({}, ...parts),
         emit: (emitted) => effects.push(...emitted),
         raise: (raised) => enqueue.raise(raised),
       })

@@ -59,7 +59,7 @@ const toAction =
   (context, event, api) => {
     const { patch, effects } = rule(context as BenchmarkStatechartContext, event as BenchmarkEvent)
     if (effects) api.emit(effects)
-    return patch ? api.patchContext(context, patch) : context
+    return patch ? { ...context, ...patch } : context
   }
 
 export const initialBenchmarkContext: BenchmarkStatechartContext = {

@@ -122,7 +122,7 @@ const toAction =
   (context, event, api) => {
     const { patch, effects = [] } = rules(context as never, event as never)
     api.emit(effects)
-    return patch ? api.patchContext(context, patch) : context
+    return patch ? { ...context, ...patch } : context
   }
 
 const server = buildXStateMachine(

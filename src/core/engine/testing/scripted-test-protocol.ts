@@ -82,7 +82,7 @@ const act: StatechartAction = (context, event, api) => {
   }
   api.emit(effects)
   const seen = [...(context as ScriptedContext).seen.slice(-MAX_SEEN), toHandledEvent(event as IncomingEvent)]
-  return api.patchContext(context, { seen, handlers, view })
+  return { ...context, seen, handlers, view }
 }
 
 const machine = buildXStateMachine(
