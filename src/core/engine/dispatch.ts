@@ -48,6 +48,15 @@ export function dispatchEvent(
     sim.traceCount++
   }
   const sends = node.byzantine && chooseByzantineSends(sim, node, node.byzantine, event, effects as EngineEffect[])
+  sim.onDispatch?.({
+    step: sim.steps,
+    at: sim.at,
+    before,
+    after: node.state,
+    event,
+    effects: effects as EngineEffect[],
+    isOverridden: Boolean(sends),
+  })
   if (sends) {
     const actual = withByzantineSends(
       sim.plan.protocol,
@@ -61,14 +70,6 @@ export function dispatchEvent(
     sim.stepReducers(createStepInfo(sim, node, event, cause, envelope), before, node.state, [...notes, ...actual])
     return
   }
-  sim.onDispatch?.({
-    step: sim.steps,
-    at: sim.at,
-    before,
-    after: node.state,
-    event,
-    effects: effects as EngineEffect[],
-  })
   if (effects.length > 0) executeEffects(sim, node, effects, cause, envelope)
   if (sim.reducers.length > 0) {
     sim.stepReducers(createStepInfo(sim, node, event, cause, envelope), before, node.state, effects as EngineEffect[])

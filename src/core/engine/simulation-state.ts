@@ -323,4 +323,6 @@ export interface DispatchedEvent {
   readonly after: NodeState
   readonly event: NodeEventBase & { readonly type: string }
   readonly effects: readonly EngineEffect[]
+  /** True if the strategy of a Byzantine server replaced the messages in `effects`. */
+  readonly isOverridden: boolean
 }

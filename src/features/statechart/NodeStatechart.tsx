@@ -82,13 +82,13 @@ export function NodeTimersView({ node }: { node: string }) {
 
 function CurrentState({ status, chart }: { status: StatechartStatus; chart: StatechartModel }) {
   const { up, last, change } = status
-  const lastChangedState = last !== undefined && last.at === change?.at && last.event === change.event
+  const isLastExplained = last?.isStart === true || (last?.at === change?.at && last?.event === change?.event)
   return (
     <div className="statechart-status text-14">
       <p>
         <BoldMarkup text={describeState(status, chart)} />
       </p>
-      {up !== 'down' && last && !lastChangedState && <p className="text-muted">{describeLastEvent(last)}</p>}
+      {up !== 'down' && last && !isLastExplained && <p className="text-muted">{describeLastEvent(last)}</p>}
       {up !== 'down' && last && <Guards guards={last.guards} />}
     </div>
   )
@@ -97,9 +97,9 @@ function CurrentState({ status, chart }: { status: StatechartStatus; chart: Stat
 function describeState({ name: node, up, activeStates, change }: StatechartStatus, chart: StatechartModel): string {
   const state = formatStatePath(chart, activeStates)
   if (up === 'down') return strings.isDown({ node, state })
-  if (!change) return up === 'paused' ? strings.isInPaused({ node, state }) : strings.isIn({ node, state })
-  const values = { node, state, time: change.at, event: change.event }
-  return up === 'paused' ? strings.isInSincePaused(values) : strings.isInSince(values)
+  const since = change?.isStart ? strings.startedIn : strings.isInSince
+  const sentence = change ? since({ node, state, time: change.at, event: change.event }) : strings.isIn({ node, state })
+  return up === 'paused' ? `${sentence} ${strings.isPaused()}` : sentence
 }
 
 function describeLastEvent({ at: time, event, transitions }: StatechartEventSummary): string {

@@ -40,6 +40,7 @@ export interface StatechartStatus {
 export interface StatechartEventSummary {
   readonly at: string
   readonly event: string
+  readonly isStart: boolean
   /** Ids of the transitions taken; empty if the event was ignored. */
   readonly transitions: readonly number[]
   readonly guards: readonly { readonly guard: string; readonly passed: boolean }[]
@@ -61,7 +62,7 @@ export function getStatechartStatus(player: Player, nodeId: NodeId | undefined):
   const { machine } = state.leaf
   const { at, moment } = player.getState()
   const chart = buildStatechartModel(machine, plan.protocol)
-  const { last, change } = getRecentStatechartEvents(timeline, moment, state.id, machine)
+  const { last, change } = getRecentStatechartEvents(timeline, moment, state.id)
   return {
     node: state.id,
     name: getNodeName(plan, state.id),
@@ -88,6 +89,7 @@ function summarizeEvent(
             node: getNodeName(plan, event.birth.from),
           })
         : getStatechartEventLabel(plan.protocol, type),
+    isStart: event.kind === 'start',
     transitions: edges.flatMap((edge) => findStatechartTransition(chart, edge)?.id ?? []),
     guards: guards
       .filter(

@@ -10,13 +10,12 @@ export const strings = defineStrings('statechart', {
   whenStarted: 'on restart',
 
   // Text between asterisks is rendered in bold.
-  isDown: '*{node} has crashed*. When it restarts, it begins in state *{state}*.',
+  isDown: '*{node} has crashed*. A restart resets the machine to *{state}*, where it handles the event start.',
   isIn: '{node} is in state *{state}*.',
   isInSince: '{node} entered state *{state}* at {time} in response to {event}.',
-  isInPaused: '{node} is in state *{state}*. It is *paused* and handles no events.',
-  isInSincePaused:
-    '{node} entered state *{state}* at {time} in response to {event}. It is *paused* and handles no events.',
-  eventHandled: '{time}: {event} was handled, and the state did not change.',
+  startedIn: '{node} started in state *{state}* at {time}.',
+  isPaused: 'It is *paused* and handles no events.',
+  eventHandled: '{time}: {event} was handled without leaving this state.',
   eventIgnored: '{time}: {event} was ignored in this state.',
   eventFrom: '{event} from {node}',
 
@@ -29,7 +28,7 @@ export const strings = defineStrings('statechart', {
   all: 'All states and transitions',
   inState: 'in {state}',
   noTransitions: 'No outgoing transitions.',
-  justTaken: '{transition} (just taken)',
+  justTaken: '{transition} (last taken)',
   internalTransition: '{what}: stay in this state',
   selfTransition: '{what}: re-enter this state',
   transitionTo: '{what}: go to {state}',

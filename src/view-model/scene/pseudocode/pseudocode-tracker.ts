@@ -46,7 +46,8 @@ class PseudocodeTracker {
   findNext(step: number, filter: FiringFilter, until = this.timeline.plan.endsAt): ExecutedPseudocodeLines | Micros {
     let found: ExecutedPseudocodeLines | undefined
     const replay = this.timeline.replayFrom(step, (dispatched) => {
-      if (dispatched.step > step && filter(this.evaluate(dispatched))) found ??= this.evaluate(dispatched)
+      if (dispatched.step > step && !dispatched.isOverridden && filter(this.evaluate(dispatched)))
+        found ??= this.evaluate(dispatched)
     })
     for (let steps = 0; steps < LOOKAHEAD_STEPS; steps++) {
       const hasStepped = replay.step(until)
@@ -58,7 +59,9 @@ class PseudocodeTracker {
   private record(from: number, to: number): void {
     if (!this.replay || from < this.recordedFrom || from > this.replay.steps) {
       this.recorded = []
-      this.replay = this.timeline.replayFrom(from, (dispatched) => this.recorded.push(dispatched))
+      this.replay = this.timeline.replayFrom(from, (dispatched) => {
+        if (!dispatched.isOverridden) this.recorded.push(dispatched)
+      })
       this.recordedFrom = this.replay.steps
     }
     while (this.replay.steps < to && this.replay.step());

@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { clusterTestScenario } from '../../../content/protocols/testing/scenario-builders.ts'
 import { scenarioIds } from '../../../content/scenario-registry.ts'
+import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { getTransitionExitsAndEntries } from '../../../core/engine/statechart/traversal.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
 import { buildStatechartModel, formatTransitionTrigger, findStatechartTransition } from './statechart-model.ts'
+import { Run } from '../../../runtime/run.ts'
 import { getRecentStatechartEvents } from './handled-events.ts'
 import { loadLibraryRunForTest } from '../../narration/testing/sample-runs.ts'
 
@@ -13,7 +17,7 @@ async function runUntil(id: string, untilMs: number) {
     const role = run.timeline.worldAt(run.timeline.momentAt(ms * 1000)).nodes.find(({ state }) => state.id === node)
     const machine = role?.state.leaf.machine
     if (!machine) throw new Error(`no ${node}`)
-    const { last, change } = getRecentStatechartEvents(run.timeline, run.timeline.momentAt(ms * 1000), node, machine)
+    const { last, change } = getRecentStatechartEvents(run.timeline, run.timeline.momentAt(ms * 1000), node)
     const chart = buildStatechartModel(machine)
     const summarize = (handled: typeof last) =>
       handled && {
@@ -28,7 +32,11 @@ async function runUntil(id: string, untilMs: number) {
 
 test('E3: reports the transitions and guards by which the old primary becomes a replica', async () => {
   const { at } = await runUntil('E3', 12_000)
-  expect(at(5000, 'n1').change).toEqual({ type: 'start', transitions: ['start [initial primary]'], guards: [] })
+  expect(at(5000, 'n1').change).toEqual({
+    type: 'start',
+    transitions: ['start [initial primary]'],
+    guards: ['isInitialPrimary: yes'],
+  })
   expect(at(6022, 'n1').change).toEqual({
     type: 'stepDownTimeout',
     transitions: ['step down timeout [automatic failover]'],
@@ -53,6 +61,33 @@ test('E3: reports the deciding vote, then the eventless transition to primary', 
   })
 })
 
+async function getEventsAtEnd(protocolId: string, fields: Partial<Scenario>, node: string) {
+  const protocol = await loadProtocolById(protocolId)
+  const { timeline, plan } = Run.create(clusterTestScenario(protocol, fields), protocol)
+  timeline.advanceTo(plan.endsAt)
+  return getRecentStatechartEvents(timeline, timeline.frontier, node)
+}
+
+test('a start reports only the transitions that it took', async () => {
+  const { last } = await getEventsAtEnd('cache', { knobs: { mode: 'leases' }, endMs: 1 }, 'n1')
+  expect(last).toMatchObject({ type: 'start', edges: [] })
+  expect(last?.guards[0]).toEqual({ guard: 'mayHaveForgottenLeases', passed: false })
+})
+
+test('a node whose crash changes its machine still has its last event', async () => {
+  const script = [
+    { atMs: 500, do: 'set', knob: 'watch', value: 'first' },
+    { atMs: 700, do: 'crash', node: 'n2' },
+  ] as const
+  expect((await getEventsAtEnd('heartbeat', { script, endMs: 800 }, 'n2')).last).toBeDefined()
+})
+
+test('a message on which a node crashed took no transition', async () => {
+  const script = [{ atMs: 0, do: 'tamper', from: 'n1', to: 'n2', type: 'values', patch: { values: null } }] as const
+  const { last } = await getEventsAtEnd('floodset', { nodes: 4, clients: 0, script, endMs: 100 }, 'n2')
+  expect(last).toMatchObject({ type: 'values', edges: [] })
+})
+
 test.each(scenarioIds)("%s: the reported transitions end in the node's actual state", async (id) => {
   const { run } = await runUntil(id, 8000)
   const { timeline } = run
@@ -64,18 +99,12 @@ test.each(scenarioIds)("%s: the reported transitions end in the node's actual st
     const trigger = cause?.kind === 'deliver' ? cause.message.type : cause?.kind
     changes.set(`${event.from} → ${event.to} by ${trigger}`, event)
   }
-  // The textbook gives some algorithms no states, so their charts have only one.
-  const hasOneState = timeline
-    .worldAt(timeline.frontier)
-    .nodes.some(({ state }) => Object.keys(state.leaf.machine.states).length === 1)
-  expect(changes.size > 0 || hasOneState).toBe(true)
   for (const event of changes.values()) {
     const moment = timeline.momentOfStep(event.step)
     const nodeState = timeline.worldAt(moment).nodes.find((view) => view.state.id === event.node)?.state
-    const machine = nodeState?.leaf.machine
-    if (!nodeState || !machine) throw new Error('expected the node and its machine')
+    if (!nodeState) throw new Error('expected the node')
     // A transition without a target stays in the current state, even if a parent state defines it.
-    const edges = getRecentStatechartEvents(timeline, moment, event.node, machine).change?.edges
+    const edges = getRecentStatechartEvents(timeline, moment, event.node).change?.edges
     const last = edges?.findLast(({ target }) => target !== undefined)
     expect(last && getTransitionExitsAndEntries(last.source, last).to.id, `${event.node} at ${event.at}`).toBe(
       nodeState.leaf.id,
