@@ -119,8 +119,8 @@ const NONE: readonly never[] = []
 /** The maximum number of eventless transitions after one event. */
 const MAX_MICROSTEPS = 1000
 
-/** The maximum number of raised events in one step. One deadlock search on a single site can need 5,000. */
-const MAX_RAISED_EVENTS = 20_000
+/** Stops an endless chain of raised events. Deadlock searches from n transactions on one site raise n³ / 6 events. */
+const MAX_RAISED_EVENTS = 1_000_000
 
 /**
  * Compiles a machine into a transition table that gives the same results as XState's `transition()`, about 50 times
@@ -177,11 +177,14 @@ export function compileStatechart<C>(
   // Scratch state of the current step. `step` is therefore not reentrant.
   const args: GuardArgs = { context: undefined, event: { type: '' } }
   let effects: readonly StatechartEffect[] = NONE
+  let merged: StatechartEffect[] | undefined
   const raised: StatechartEvent[] = []
   const api: StatechartActionApi = {
-    // Most steps emit only once, so reuse that array instead of copying it.
     emit(emitted) {
-      effects = effects.length === 0 ? emitted : [...effects, ...emitted]
+      // Most steps emit only once, so reuse that array instead of copying it.
+      if (effects.length === 0) effects = emitted
+      else if (effects === merged) for (const effect of emitted) merged.push(effect)
+      else effects = merged = [...effects, ...emitted]
     },
     raise: (event) => raised.push(event),
   }
