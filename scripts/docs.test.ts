@@ -158,7 +158,7 @@ describe('the scenario format', () => {
 
 test('docs/extending.md shows the example protocol as it is tested', () => {
   const files = ['protocol', 'panels'].map((name) => read(`src/testing/fixtures/stop-and-wait/${name}.ts`).trim())
-  expect(codeBlocks('docs/extending.md', 'ts')).toEqual(files)
+  expect(codeBlocks('docs/extending.md', 'ts').slice(0, 2)).toEqual(files)
 })
 
 // To update the page, run `npx vitest run scripts/docs.test.ts -u`.

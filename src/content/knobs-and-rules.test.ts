@@ -84,7 +84,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       const file =
         name in defaultClientSpec.settings
           ? '../core/protocol-kit/default-client.ts'
-          : `protocols/${getProtocolFolder(id)}/definitions.ts`
+          : `protocols/${getProtocolFolder(id)}`
       expect(hasEffect, formatNoEffect(`The knob ${name}`, file, 'or ')).toBe(true)
     },
   )
@@ -96,10 +96,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       return isChangedBy(scenario, { rulesOff: rulesOff.includes(rule) ? others : [...others, rule] })
     })
     const remedy = 'write a scenario in src/content/scenarios that needs it, or '
-    expect(
-      hasEffect,
-      formatNoEffect(`The rule ${rule}`, `protocols/${getProtocolFolder(id)}/definitions.ts`, remedy),
-    ).toBe(true)
+    expect(hasEffect, formatNoEffect(`The rule ${rule}`, `protocols/${getProtocolFolder(id)}`, remedy)).toBe(true)
   })
 
   it('every safety rule has a test that names the check violated without it', () => {

@@ -3,7 +3,7 @@ import type { CollectionItemStatus } from './protocol-visuals.ts'
 import type { InFlightMessage, NodeSnapshot } from './world-snapshot-types.ts'
 
 /**
- * Describes a protocol's state and messages as a textbook shows them. Exported as `stateTables` from `state-tables.ts`
+ * Describes a protocol's state and messages as a textbook shows them. Exported as `stateTables` from `panels.ts`
  * in the protocol's folder. Node ids in all texts are displayed as names.
  */
 export interface StateTableDefinition {
