@@ -140,7 +140,10 @@ export const protocol = defineProtocol(
     version: 1,
     title: 'Broadcast',
     leaderTitle: null,
-    idLabels: { states: { fifo: 'FIFO', lamport: 'Lamport', isis: 'ISIS' } },
+    idLabels: {
+      states: { fifo: 'FIFO', lamport: 'Lamport', isis: 'ISIS' },
+      guards: { isHoldBackQueueEmpty: 'hold-back queue is empty' },
+    },
     laneLabels: Object.fromEntries(laneLabels),
     operations: [
       { op: 'broadcast', label: 'Broadcast', by: 'operator', takes: ['value'], template: 'broadcast “{value}”' },

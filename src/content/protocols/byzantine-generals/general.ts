@@ -191,7 +191,7 @@ export const discardIfLate = { guard: 'isLate', actions: 'discardLate' } as cons
 
 /** The states that every general has, apart from `undecided`. */
 export const sharedStates = {
-  starting: {
+  booting: {
     on: {
       start: [
         { guard: 'hasRestarted', target: 'absent', actions: 'abstain' },
@@ -225,7 +225,7 @@ class Commander extends General {
 
 export const commander = setup(spec, Commander).createMachine({
   id: 'commander',
-  initial: 'starting',
+  initial: 'booting',
   on: { op: { actions: 'ignoreCommand' } },
   states: {
     ...sharedStates,

@@ -165,7 +165,7 @@ class OralLieutenant extends Lieutenant {
 
 export const oralLieutenant = setup(spec, OralLieutenant).createMachine({
   id: 'oralLieutenant',
-  initial: 'starting',
+  initial: 'booting',
   on: { op: { actions: 'ignoreCommand' } },
   states: {
     ...sharedStates,

@@ -53,7 +53,7 @@ class SignedLieutenant extends Lieutenant {
 
 export const signedLieutenant = setup(spec, SignedLieutenant).createMachine({
   id: 'signedLieutenant',
-  initial: 'starting',
+  initial: 'booting',
   on: { op: { actions: 'ignoreCommand' } },
   states: {
     ...sharedStates,

@@ -191,7 +191,7 @@ export const nextLwwTimestamp = (current: LwwRegister | undefined, wall: Micros)
 // The state of a replica
 
 /** All CRDTs of a replica, by key. Also the payload of a gossip message, as a full state or a delta. */
-export interface CrdtState {
+export interface Payload {
   readonly counters: Readonly<Record<string, PnCounter>>
   readonly sets: Readonly<Record<string, OrSet>>
   readonly registers: Readonly<Record<string, LwwRegister>>
@@ -199,10 +199,10 @@ export interface CrdtState {
   readonly siblings: Readonly<Record<string, OrSet>>
 }
 
-export const emptyState: CrdtState = { counters: {}, sets: {}, registers: {}, siblings: {} }
+export const emptyState: Payload = { counters: {}, sets: {}, registers: {}, siblings: {} }
 
 /** Merges two states (their least upper bound, Shapiro et al. 2011, §2.3). Returns `local` if nothing changed. */
-export function joinStates(local: CrdtState, remote: CrdtState, mode: MergeMode): CrdtState {
+export function joinStates(local: Payload, remote: Payload, mode: MergeMode): Payload {
   const joinCounter = (a: PnCounter, b: PnCounter): PnCounter => joinPnCounters(a, b, mode)
   const counters = mergeRecordsWith(local.counters, remote.counters, joinCounter)
   const sets = mergeRecordsWith(local.sets, remote.sets, joinOrSets)
@@ -214,43 +214,43 @@ export function joinStates(local: CrdtState, remote: CrdtState, mode: MergeMode)
 }
 
 /** Drops tombstones older than `cutoff`. Returns `state` itself if there are none. */
-export function pruneTombstones(state: CrdtState, cutoff: Micros): CrdtState {
+export function pruneTombstones(state: Payload, cutoff: Micros): Payload {
   const [sets, siblings] = [pruneSets(state.sets, cutoff), pruneSets(state.siblings, cutoff)]
   return sets === state.sets && siblings === state.siblings ? state : { ...state, sets, siblings }
 }
 
-function pruneSets(sets: CrdtState['sets'], cutoff: Micros): CrdtState['sets'] {
+function pruneSets(sets: Payload['sets'], cutoff: Micros): Payload['sets'] {
   const pruned = Object.entries(sets).map(([key, set]) => [key, pruneOrSetTombstones(set, cutoff)] as const)
   return pruned.every(([key, set]) => set === sets[key]) ? sets : Object.fromEntries(pruned)
 }
 
 /** Returns the tags that are in one of the sets `before`, but no longer in that set `after`. */
-export const getDeletedTags = (before: CrdtState, after: CrdtState): readonly string[] =>
+export const getDeletedTags = (before: Payload, after: Payload): readonly string[] =>
   Object.entries(after.sets).flatMap(([key, set]) => {
     const earlier = before.sets[key] ?? set
     return earlier === set ? [] : Object.keys(earlier.adds).filter((tag) => !set.adds[tag])
   })
 
 /** Returns the number of counter entries, adds, tombstones and registers. Used as the size of a gossip message. */
-export function countEntries(state: CrdtState): number {
+export function countEntries(state: Payload): number {
   const entries = Object.values(state.counters).reduce((sum, counter) => sum + countPnCounterEntries(counter), 0)
   const dots = getAllOrSets(state).reduce((sum, set) => sum + countDots(set), 0)
   return entries + dots + Object.keys(state.registers).length
 }
 
 /** Returns every OR-Set in the state, including those that back multi-value registers. */
-export const getAllOrSets = ({ sets, siblings }: CrdtState): readonly OrSet[] => [
+export const getAllOrSets = ({ sets, siblings }: Payload): readonly OrSet[] => [
   ...Object.values(sets),
   ...Object.values(siblings),
 ]
 
 const countDots = ({ adds, removed }: OrSet): number => Object.keys(adds).length + Object.keys(removed).length
 
-export const countTombstones = (state: CrdtState): number =>
+export const countTombstones = (state: Payload): number =>
   getAllOrSets(state).reduce((sum, { removed }) => sum + Object.keys(removed).length, 0)
 
 /** Lists the client operations reflected in a CRDT state, including additions that were later removed. */
-export function toReplicaEntries({ counters, sets, registers, siblings }: CrdtState): readonly ReplicaEntry[] {
+export function toReplicaEntries({ counters, sets, registers, siblings }: Payload): readonly ReplicaEntry[] {
   const entries: ReplicaEntry[] = []
   const add = (key: string, value: Value, op: string): void => {
     entries.push({ key, value, op, state: 'committed' })
@@ -280,7 +280,7 @@ export const formatValue = (value: Value): string =>
   Array.isArray(value) ? `{${value.map(formatValue).join(', ')}}` : String(value)
 
 /** Returns each key with the value that a client would read, sorted by key. */
-export function readValues({ counters, sets, registers, siblings }: CrdtState): (readonly [string, Value])[] {
+export function readValues({ counters, sets, registers, siblings }: Payload): (readonly [string, Value])[] {
   return [
     ...Object.entries(counters).map(([key, counter]) => [key, pnCounterValue(counter)] as const),
     ...Object.entries(sets).map(([key, set]) => [key, getOrSetElements(set)] as const),
@@ -289,5 +289,5 @@ export function readValues({ counters, sets, registers, siblings }: CrdtState): 
   ].toSorted(([a], [b]) => compare(a, b))
 }
 
-export const formatValues = (state: CrdtState): readonly string[] =>
+export const formatValues = (state: Payload): readonly string[] =>
   readValues(state).map(([key, value]) => `${key} = ${formatValue(value)}`)

@@ -9,12 +9,12 @@ import {
   getAllOrSets,
   pnCounterValue,
   readValues,
-  type CrdtState,
+  type Payload,
 } from './data-types.ts'
 import type { Message, State } from './replica.ts'
 
 /** Returns an id for each counter update, set addition and set removal that a replica has applied. */
-const getUpdateIds = memoizeWeak((state: CrdtState): readonly string[] => [
+const getUpdateIds = memoizeWeak((state: Payload): readonly string[] => [
   ...Object.values(state.counters).flatMap(({ plus, minus }) =>
     [plus, minus].flatMap((side) =>
       Object.entries(side).flatMap(([entry, { ops }]) => ops.map(({ op }) => `${op} in ${entry}`)),
@@ -85,7 +85,7 @@ function createReplicaMetric(
   id: string,
   title: string,
   unit: string,
-  read: (state: CrdtState) => readonly number[],
+  read: (state: Payload) => readonly number[],
   aggregate: (...numbers: number[]) => number,
 ): Metric<Samples, State> {
   const sample = ({ up, context }: NodeState<State>): readonly number[] =>
@@ -106,8 +106,8 @@ function createReplicaMetric(
   }
 }
 
-const counterValues = ({ counters }: CrdtState): readonly number[] => Object.values(counters).map(pnCounterValue)
-const entryCounts = ({ counters }: CrdtState): readonly number[] => Object.values(counters).map(countPnCounterEntries)
+const counterValues = ({ counters }: Payload): readonly number[] => Object.values(counters).map(pnCounterValue)
+const entryCounts = ({ counters }: Payload): readonly number[] => Object.values(counters).map(countPnCounterEntries)
 
 /** The total size of all received gossip messages, in entries. */
 const gossipEntries = counterMetric<State>({

@@ -20,7 +20,7 @@ import {
   readMultiValueRegister,
   readValues,
 } from './data-types.ts'
-import type { CrdtState, OrSet, PnCounter } from './data-types.ts'
+import type { Payload, OrSet, PnCounter } from './data-types.ts'
 import { getKey, type Message, type On, type State } from './replica.ts'
 
 /** Deltas are also used if the merge is not idempotent, since a full state could then not be sent twice. */
@@ -84,8 +84,8 @@ const formatList = (items: readonly string[]): string =>
   items.length > MAX_LISTED ? `${items.slice(0, MAX_LISTED).join(', ')}, …` : items.join(', ')
 
 /** Returns the objects of one type that the step changed, each with its old and new state. */
-function getChanges<Kind extends keyof CrdtState>({ before, after }: Step, kind: Kind) {
-  type Item = CrdtState[Kind][string]
+function getChanges<Kind extends keyof Payload>({ before, after }: Step, kind: Kind) {
+  type Item = Payload[Kind][string]
   const [old, current] = [before.disk.state[kind], after.disk.state[kind]] as Readonly<Record<string, Item>>[]
   return Object.entries(current ?? {}).flatMap(([key, now]) =>
     now === old?.[key] ? [] : [{ key, was: old?.[key], now }],
@@ -147,7 +147,7 @@ const MAX_COLUMNS = 40
 const MAX_VECTOR_ENTRIES = 7
 const MAX_FIELDS = 6
 
-const getKeys = (servers: Servers, ...kinds: readonly (keyof CrdtState)[]): readonly string[] =>
+const getKeys = (servers: Servers, ...kinds: readonly (keyof Payload)[]): readonly string[] =>
   [
     ...new Set(servers.flatMap(({ context }) => kinds.flatMap((kind) => Object.keys(context.disk.state[kind])))),
   ].toSorted()

@@ -5,7 +5,7 @@ import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/no
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { defineSpec, message, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 import * as crdt from './data-types.ts'
-import type { CrdtState, MergeMode, OrSet, PnCounterUpdate } from './data-types.ts'
+import type { Payload, MergeMode, OrSet, PnCounterUpdate } from './data-types.ts'
 
 /** Identifies a batch of changes by the sender's boot time (`life`) and its last sequence number (`upTo`). */
 interface DeltaId {
@@ -17,7 +17,7 @@ interface DeltaId {
 interface Gossip {
   /** The sender's replica id. A changed id means that the sender has lost its disk. */
   readonly entry: string
-  readonly state: CrdtState
+  readonly state: Payload
   readonly receipt?: DeltaId
 }
 
@@ -151,13 +151,13 @@ interface Disk {
   readonly replicaId: string
   /** The number of dots (unique tags for adds) issued so far. */
   readonly dotCount: number
-  readonly state: CrdtState
+  readonly state: Payload
   /** The result of each client session's last update, used to deduplicate retries. Not replicated. */
   readonly sessions: Readonly<Record<string, { readonly serial: number; readonly outcome: Outcome }>>
 }
 
 interface DeltaBuffer {
-  readonly delta: CrdtState
+  readonly delta: Payload
   /** A sequence number, incremented whenever a change is merged into `delta`. */
   readonly seq: number
   readonly isAcked: boolean
@@ -179,10 +179,10 @@ const getAmount = ({ message: { value } }: Request): number => (value ?? 1) as n
 const hasValidAmount = (request: Request): boolean =>
   Number.isSafeInteger(getAmount(request)) && getAmount(request) >= 0
 
-const formatState = (state: CrdtState): string => crdt.formatValues(state).join(', ') || 'nothing'
+const formatState = (state: Payload): string => crdt.formatValues(state).join(', ') || 'nothing'
 
 /** Returns the counters that lost updates in a merge, because two replicas shared an entry. */
-function findLostUpdates(local: CrdtState, remote: CrdtState, merged: CrdtState) {
+function findLostUpdates(local: Payload, remote: Payload, merged: Payload) {
   return Object.entries(remote.counters).flatMap(([key, theirs]) => {
     const own = local.counters[key] ?? crdt.emptyPnCounter
     const surviving = new Set(crdt.listPnCounterOps(merged.counters[key] ?? crdt.emptyPnCounter).map(({ op }) => op))
@@ -255,7 +255,7 @@ class Replica extends ProtocolNode<typeof spec> {
   }
 
   /** Applies a client's change locally, buffers it for every peer, and responds. */
-  private update(request: Request, change: Partial<CrdtState>) {
+  private update(request: Request, change: Partial<Payload>) {
     const delta = { ...crdt.emptyState, ...change }
     this.disk = { ...this.disk, state: crdt.joinStates(this.disk.state, delta, this.mergeMode) }
     this.bufferDelta(delta, this.peers)
@@ -398,7 +398,7 @@ class Replica extends ProtocolNode<typeof spec> {
 
   // Sending gossip
 
-  private bufferDelta(delta: CrdtState, peers: readonly NodeId[]) {
+  private bufferDelta(delta: Payload, peers: readonly NodeId[]) {
     const buffers = { ...this.deltaBuffers }
     for (const id of peers) {
       const buffer = buffers[id] ?? EMPTY_BUFFER
@@ -445,7 +445,7 @@ class Replica extends ProtocolNode<typeof spec> {
     if (buffer && !buffer.isAcked) this.sendState(to, buffer.delta, { life: this.incarnation, upTo: buffer.seq })
   }
 
-  private sendState(to: NodeId, state: CrdtState, receipt?: DeltaId) {
+  private sendState(to: NodeId, state: Payload, receipt?: DeltaId) {
     const bytes = HEADER_BYTES + BYTES_PER_ENTRY * crdt.countEntries(state)
     this.send(to, { type: 'gossip', entry: this.disk.replicaId, state, ...(receipt && { receipt }) }, { bytes })
   }
@@ -490,7 +490,7 @@ class Replica extends ProtocolNode<typeof spec> {
     if (known !== undefined) this.note('tellsAll', { from, entry })
   }
 
-  private explainMerge(from: NodeId, local: CrdtState, remote: CrdtState) {
+  private explainMerge(from: NodeId, local: Payload, remote: Payload) {
     const { state } = this.disk
     if (state.counters !== local.counters) this.line('mergedCounters')
     if (state.sets !== local.sets) this.line('mergedSets')

@@ -14,7 +14,7 @@ import {
   pnCounterValue,
   readValues,
   toReplicaEntries,
-  type CrdtState,
+  type Payload,
 } from './data-types.ts'
 
 // Property tests of the semilattice laws (Shapiro et al. 2011, §2.3).
@@ -35,8 +35,8 @@ const scriptArb = fc.array(stepArb, { maxLength: 40 })
 
 /** Applies updates and merges to three replicas, and returns their states and each update's delta. */
 function run(script: readonly Step[]) {
-  const states: CrdtState[] = Array.from({ length: REPLICAS }, () => emptyState)
-  const deltas: CrdtState[] = []
+  const states: Payload[] = Array.from({ length: REPLICAS }, () => emptyState)
+  const deltas: Payload[] = []
   script.forEach((step, i) => {
     const local = states[step.at] ?? emptyState
     const delta = step.do === 'merge' ? (states[step.from] ?? emptyState) : deltaOf(local, step, i)
@@ -46,7 +46,7 @@ function run(script: readonly Step[]) {
   return { states, deltas }
 }
 
-function deltaOf({ counters, sets, registers }: CrdtState, step: Exclude<Step, { do: 'merge' }>, i: number): CrdtState {
+function deltaOf({ counters, sets, registers }: Payload, step: Exclude<Step, { do: 'merge' }>, i: number): Payload {
   const op = `op${i}`
   const entry = `n${step.at}`
   switch (step.do) {
@@ -70,7 +70,7 @@ function deltaOf({ counters, sets, registers }: CrdtState, step: Exclude<Step, {
 
 const assertForAllScripts = (check: (script: readonly Step[]) => void) => fc.assert(fc.property(scriptArb, check))
 
-const joinAll = (states: readonly CrdtState[]): CrdtState =>
+const joinAll = (states: readonly Payload[]): Payload =>
   states.reduce((all, state) => joinStates(all, state, 'larger'), emptyState)
 
 test('merging is commutative, associative and idempotent', () => {

@@ -73,7 +73,7 @@ function getOrderSource({ leaf, context }: NodeState<State>): OrderSource {
 /** Returns true if a drone is acting, rather than idle (`null`) or crashed or paused (`undefined`). */
 const isActive = (source: OrderSource | undefined): boolean => source !== null && source !== undefined
 
-interface SwarmActivity {
+interface Activity {
   readonly sources: Readonly<Record<NodeId, OrderSource>>
   /** The last time that any drone stopped acting. */
   readonly stoppedAt: Micros | null
@@ -83,8 +83,8 @@ const createActivityMetric = (
   id: string,
   title: string,
   unit: string,
-  value: (sources: readonly OrderSource[], state: SwarmActivity, at: Micros) => number | null,
-): Metric<SwarmActivity, State> => ({
+  value: (sources: readonly OrderSource[], state: Activity, at: Micros) => number | null,
+): Metric<Activity, State> => ({
   id,
   title,
   unit,

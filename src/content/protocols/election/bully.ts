@@ -69,7 +69,7 @@ class BullyNode extends ElectionNode {
     this.startDeadline('answer', this.config.answerTimeoutMs)
   }
 
-  takeOver({ from }: On<'election'>) {
+  answerAndElect({ from }: On<'election'>) {
     this.note('takesOver', { from })
     this.send(from, { type: 'answer' })
   }
@@ -172,7 +172,7 @@ class BullyNode extends ElectionNode {
 const onCommandToElect = { guard: 'isElectCommand', target: 'awaitingAnswer', actions: 'onElectCommand' } as const
 const onElectionAfterDeciding = [
   { guard: 'isFromEndedElection', actions: 'answer' },
-  { target: 'awaitingAnswer', actions: 'takeOver' },
+  { target: 'awaitingAnswer', actions: 'answerAndElect' },
 ] as const
 
 export const bully = setup(spec, BullyNode).createMachine({

@@ -56,7 +56,7 @@ on a restart or a command                   @ ${BULLY} do:onRestart | do:onElect
   start an election, unless one is running  @ holds:!do:refuseSecondElection show:ownElection
 on ELECTION from a lower id                 @ ${BULLY} on:election
   send ANSWER
-  start an election, unless one is running or the ELECTION is late   @ holds:do:takeOver show:ownElection
+  start an election, unless one is running or the ELECTION is late   @ holds:do:answerAndElect show:ownElection
 to start an election                        @ ${BULLY} do:startElection
   elected := ⊥
   if there is a higher id to ask            @ holds:!if:hasNoHigherId show:higher

@@ -121,13 +121,13 @@ function findStarvedRequests(nodes: readonly Node[]): InvariantViolation | undef
 
 // Invariants
 
-type MutexInvariant<History> = Invariant<History, State>
+type Guarantee<History> = Invariant<History, State>
 
 /** With fencing, the resource protects itself, and the ring no longer claims to have only one holder. */
 const isWithoutFencing = ({ algorithm, regenerate, fencing }: Config): boolean =>
   !(algorithm === 'token-ring' && regenerate && fencing)
 
-const mutualExclusion: MutexInvariant<readonly NodeId[]> = {
+const mutualExclusion: Guarantee<readonly NodeId[]> = {
   id: 'mutual-exclusion',
   title: 'Mutual exclusion: at most one node is in the critical section',
   start: () => [],
@@ -144,7 +144,7 @@ const mutualExclusion: MutexInvariant<readonly NodeId[]> = {
   isGuaranteed: (config) => isWithoutFencing(config as Config),
 }
 
-const everyRequestGranted: MutexInvariant<readonly NodeState<State>[]> = {
+const everyRequestGranted: Guarantee<readonly NodeState<State>[]> = {
   id: 'every-request-granted',
   title: 'Liveness: every request is eventually granted',
   start: (nodes) => nodes,
@@ -154,7 +154,7 @@ const everyRequestGranted: MutexInvariant<readonly NodeState<State>[]> = {
   findWaiting: findStarvedRequests,
 }
 
-const happenedBeforeOrder: MutexInvariant<{
+const happenedBeforeOrder: Guarantee<{
   history: LatestEventByNode
   waiting: Readonly<Record<NodeId, CausalEvent>>
 }> = {
@@ -178,7 +178,7 @@ const happenedBeforeOrder: MutexInvariant<{
 }
 
 /** Takes each timestamp from the REQUEST that was sent. */
-const timestampOrder: MutexInvariant<{ sent: Readonly<Record<NodeId, number>>; last?: Request }> = {
+const timestampOrder: Guarantee<{ sent: Readonly<Record<NodeId, number>>; last?: Request }> = {
   id: 'timestamp-order',
   title: 'Nodes enter in the order of (timestamp, node id)',
   only: { algorithm: ['lamport', 'ricart-agrawala'] },
@@ -201,7 +201,7 @@ const timestampOrder: MutexInvariant<{ sent: Readonly<Record<NodeId, number>>; l
  * With one token, every token that arrives is the one that was sent last. The state is the step of that send, or the
  * node that holds the token. A token that is lost never arrives, so replacing it is not a violation.
  */
-const oneToken: MutexInvariant<{ sentInStep?: number; holder?: NodeId }> = {
+const oneToken: Guarantee<{ sentInStep?: number; holder?: NodeId }> = {
   id: 'one-token',
   title: 'There is at most one token',
   only: { algorithm: ['token-ring'] },
@@ -224,7 +224,7 @@ const oneToken: MutexInvariant<{ sentInStep?: number; holder?: NodeId }> = {
   isGuaranteed: (config) => isWithoutFencing(config as Config),
 }
 
-const noStaleWrite: MutexInvariant<{ generation: number; writer?: NodeId }> = {
+const noStaleWrite: Guarantee<{ generation: number; writer?: NodeId }> = {
   id: 'no-stale-write',
   title: 'The resource accepts no write with an old token after a write with a newer token',
   only: { algorithm: ['token-ring'], regenerate: [true] },

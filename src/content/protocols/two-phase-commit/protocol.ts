@@ -145,6 +145,7 @@ export const protocol = defineProtocol(
     version: 3,
     title: 'Two-phase commit',
     idLabels: {
+      guards: { canAbortUnilaterally: 'safety rule is off' },
       timers: { votes: 'vote', doubt: 'in-doubt' },
       states: {
         threePhaseCoordinator: 'coordinator',

@@ -22,7 +22,8 @@ interface Shard {
 
 /** Returns the tasks that a worker has leased, has started under its current lease, and has ever worked on. */
 function getWorkerTasks({ up, context }: NodeState) {
-  const { lease, work } = context as WorkerContext
+  // The monitor has no `work`.
+  const { lease, work = {} } = context as Partial<WorkerContext>
   const assignments = up === 'up' ? (lease?.assignments ?? []) : []
   return {
     leased: assignments.map(({ task }) => task),
