@@ -170,6 +170,9 @@ describe('in a fresh clone', () => {
   })
 
   test('an interrupted build is finished in the background, and SIGTERM to npm ends the server', limit, async () => {
+    // The first test usually interrupts the second stage, but that stage may also have finished.
+    const record = join(cwd, 'dist/.vite/build.json')
+    writeFileSync(record, JSON.stringify({ ...JSON.parse(readFileSync(record, 'utf8')), stage: 'app' }))
     const output = await withServer(
       cwd,
       async (url, { waitForOutput }) => {
