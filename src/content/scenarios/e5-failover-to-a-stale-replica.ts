@@ -53,13 +53,13 @@ export const scenario: Scenario = {
   },
   rulesOff: ['majority-to-promote', 'up-to-date-log-wins'],
   nodes: [
-    { id: 'n1', at: [0.24, 0.24] },
-    { id: 'n2', at: [0.69, 0.24] },
-    { id: 'n3', at: [0.53, 0.76] },
+    { id: 'n1', at: [0.24, 0.24], upright: [0.24, 0.24] },
+    { id: 'n2', at: [0.69, 0.24], upright: [0.72, 0.24] },
+    { id: 'n3', at: [0.53, 0.76], upright: [0.5, 0.76] },
   ],
   clients: [
-    { id: 'c1', name: 'Ana', at: [0.1, 0.74] },
-    { id: 'c2', name: 'Ben', at: [0.85, 0.74] },
+    { id: 'c1', name: 'Ana', at: [0.1, 0.74], upright: [0.1, 0.74] },
+    { id: 'c2', name: 'Ben', at: [0.85, 0.74], upright: [0.92, 0.74] },
   ],
   network: { delayMs: [200, 200], clientDelayMs: [200, 200] },
   seed: 5,
