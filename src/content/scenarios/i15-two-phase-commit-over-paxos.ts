@@ -41,7 +41,7 @@ export const scenario: Scenario = {
     { id: 'n1', at: [0.5, 0.36], upright: [0.4, 0.27] },
     { id: 'n2', at: [0.37, 0.1], upright: [0.12, 0.33] },
     { id: 'n3', at: [0.63, 0.1], upright: [0.88, 0.33] },
-    { id: 'n4', at: [0.3, 0.62], upright: [0.6, 0.58] },
+    { id: 'n4', at: [0.3, 0.62], upright: [0.5, 0.6] },
     { id: 'n5', at: [0.07, 0.66], upright: [0.12, 0.64] },
     { id: 'n6', at: [0.22, 0.92], upright: [0.88, 0.64] },
     { id: 'n7', at: [0.7, 0.62], upright: [0.4, 0.88] },
