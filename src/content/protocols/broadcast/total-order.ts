@@ -20,7 +20,7 @@ const listNodes = (ids: readonly string[]): string => (ids.length > 3 ? `${ids.l
 const describeChange = (from: number, to: number): string =>
   from === to ? `it stays ${to}` : `it goes from ${from} to ${to}`
 
-/** What the three algorithms for total order share. */
+/** The base of the three algorithms for total order. */
 class TotalOrderProcess extends Process {
   protected createTimestamp(time: number): Timestamp {
     return { time, node: this.rule('tie-break') ? this.members.indexOf(this.self) + 1 : 0 }

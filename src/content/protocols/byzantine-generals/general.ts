@@ -3,7 +3,7 @@ import type { RoundSchedule } from '../../../core/engine/system-model.ts'
 import { ProtocolNode, setup } from '../../../core/protocol-kit/node.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 
-/** What OM(m) and SM(m) have in common (Lamport, Shostak & Pease 1982, §3 and §4), in the timed rounds of §6. */
+/** The common part of OM(m) and SM(m) (Lamport, Shostak & Pease 1982, §3 and §4), in the timed rounds of §6. */
 
 export type Plan = 'attack' | 'retreat'
 

@@ -240,7 +240,7 @@ export type Config = ConfigOf<typeof spec>
 export type Message = MessageOf<typeof spec>
 export type On<Type> = EventOf<typeof spec, Type>
 
-/** What the nodes of all roles share. */
+/** The base of the nodes of all roles. */
 export class CachingNode extends ProtocolNode<typeof spec> {
   isWrite({ message: { op } }: On<'request'>) {
     return op === 'write'

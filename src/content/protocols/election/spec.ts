@@ -206,7 +206,7 @@ function assignIds({ members: nodes, config: { ids, order }, run: { seed } }: No
   return nodes.map((node, i) => ({ node, id: typed[i] ?? sorted.indexOf(keys[i] ?? 0) + 1 }))
 }
 
-/** What a node has in both algorithms. */
+/** The base of a node in both algorithms. */
 export class ElectionNode extends ProtocolNode<typeof spec> {
   readonly self = this.boot.self
   /** All nodes in ring order, with the ids that the settings give them. */

@@ -127,7 +127,7 @@ export type On<Type> = EventOf<typeof spec, Type>
 
 type ClockSetting = Pick<Config, 'clock'>
 
-/** What a process needs to display its timestamps. */
+/** The fields that a process needs to display its timestamps. */
 type Display = Pick<Config, 'clock' | 'tieBreak'> & ClusterMember
 
 export const usesLamportClock = ({ clock }: ClockSetting): boolean =>

@@ -251,7 +251,7 @@ export class Server extends ProtocolNode<typeof spec> {
   }
 }
 
-/** What every server does with an event that its state does not handle. */
+/** Every server’s reaction to an event that its state does not handle. */
 export const defaultTransitions = {
   op: { actions: 'rejectJob' },
   done: { actions: 'ignoreStale' },

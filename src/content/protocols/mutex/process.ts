@@ -4,7 +4,7 @@ import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { getInitialClock, getNodeNumber, usesClocks } from './settings.ts'
 import type { Message, On, spec } from './spec.ts'
 
-/** What the five algorithms share: requests and their order, the critical section, and Lamport clocks. */
+/** The common part of the five algorithms: requests and their order, the critical section, and Lamport clocks. */
 
 export interface Request {
   readonly node: NodeId

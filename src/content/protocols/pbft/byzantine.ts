@@ -27,7 +27,7 @@ import {
 } from './spec.ts'
 import type { Config, Message, PreparedCertificate, Proposal, Request, ViewChange } from './spec.ts'
 
-/** What a Byzantine replica can do. It can sign anything as itself, but can only quote other nodes. */
+/** The capabilities of a Byzantine replica. It can sign anything as itself, but can only quote other nodes. */
 
 // Collecting signatures
 

@@ -43,7 +43,7 @@ const NEW_DISK: Disk = {
   snapshot: null,
 }
 
-/** What the primary knows about one backup. */
+/** The primary’s record of one backup. */
 interface Progress {
   /** The number of entries shipped to this backup. The rest of the log is its send queue. */
   readonly sentLength: number
