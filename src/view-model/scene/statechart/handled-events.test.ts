@@ -99,6 +99,10 @@ test.each(scenarioIds)("%s: the reported transitions end in the node's actual st
     const trigger = cause?.kind === 'deliver' ? cause.message.type : cause?.kind
     changes.set(`${event.from} → ${event.to} by ${trigger}`, event)
   }
+  // The textbook gives some algorithms no states, so their charts have only one.
+  const [server] = Object.values(run.plan.protocol.roles)
+  const hasOneState = server?.machines.every(({ states }) => Object.keys(states).length === 1)
+  expect(timeline.trace.some(({ kind }) => kind === 'state') || hasOneState).toBe(true)
   for (const event of changes.values()) {
     const moment = timeline.momentOfStep(event.step)
     const nodeState = timeline.worldAt(moment).nodes.find((view) => view.state.id === event.node)?.state
