@@ -7,7 +7,7 @@ export const scenario: Scenario = {
   subtitle: 'One liar among three',
   chapter: '6 · Consensus',
   question:
-    'The commander ordered you to attack. The other lieutenant says that the order was to retreat. Who is lying?',
+    'The commander orders Ana to attack. Ben tells her that the order was to retreat. Can she tell who is lying?',
   sources: [
     {
       title: 'The Byzantine Generals Problem, ACM TOPLAS 4(3)',
