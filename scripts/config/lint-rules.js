@@ -76,37 +76,6 @@ const exactArithmetic = {
   },
 }
 
-const hasLetters = (/** @type {unknown} */ text) => typeof text === 'string' && /\p{L}{2}/u.test(text)
-/** Attributes whose values are shown or read to users. */
-const textAttributes = new Set([
-  'aria-label',
-  'aria-description',
-  'aria-valuetext',
-  'title',
-  'alt',
-  'placeholder',
-  'label',
-])
-
-const noRawWords = {
-  /** @param {Context} context */
-  create(context) {
-    /** @param {Node} node @param {unknown} text */
-    const check = (node, text) => {
-      if (!hasLetters(text)) return
-      context.report({ node, message: 'Move this text to a strings file. See src/lib/i18n.ts.' })
-    }
-    return {
-      /** @param {Node} node */
-      JSXText: (node) => check(node, node['value']),
-      /** @param {Node} node */
-      JSXAttribute(node) {
-        if (textAttributes.has(node['name'].name)) check(node, node['value']?.value)
-      },
-    }
-  },
-}
-
 export default {
   meta: { name: 'faultline' },
   rules: {
@@ -114,7 +83,6 @@ export default {
     'no-dynamic-cycle': noDynamicCycle,
     'no-reexport': noReexport,
     'no-glob': noGlob,
-    'no-raw-words': noRawWords,
     'exact-arithmetic': exactArithmetic,
   },
 }

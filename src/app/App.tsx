@@ -1,10 +1,8 @@
 import { useEffect, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react'
-import { translate } from '../lib/i18n.ts'
 import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
 import { TitleBar } from './header/TitleBar.tsx'
 import { isSimulatorPath } from '../ui/browser/page-url.ts'
 import { SiteLayout, SiteNav } from '../ui/components/SiteLayout.tsx'
-import { strings as headerStrings } from '../ui/header-strings.ts'
 import { useNavigation } from '../ui/state/navigation.ts'
 import { useClassroomRoleStore } from '../features/classroom/room-config.ts'
 import { showDiagnosticLog, useDiagnosticLogSortOrder } from '../features/diagnostic-log/view-state.ts'
@@ -33,7 +31,6 @@ import {
   WorkspaceContext,
 } from '../ui/state/usePlayer.ts'
 import type { Workspace } from '../ui/state/workspace.ts'
-import { strings } from '../ui/strings.ts'
 import { Icon } from '../ui/components/Icon.tsx'
 import { useIsPanelBelowStage } from '../ui/state/useIsPanelBelowStage.ts'
 import { useStateTableSize } from './useStateTableSize.ts'
@@ -181,7 +178,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
   // The title comes from the run, because the user can edit it.
   const title = useSyncExternalStore(workspace.player.subscribe, () => workspace.player.run().plan.scenario.title)
   useEffect(() => {
-    document.title = strings.title({ scenario: hasTools ? translate(title) : headerStrings.tagline() })
+    document.title = `${hasTools ? title : 'Learn distributed systems by breaking them'} · Faultline`
   }, [title, hasTools])
   return (
     <div
@@ -198,7 +195,11 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
       <ErrorBoundary view="Header" className="page-header">
         <header className="page-header">
           <SiteNav />
-          {hasTools ? <TitleBar title={title} /> : <h1 className="sr-only">{headerStrings.tagline()}</h1>}
+          {hasTools ? (
+            <TitleBar title={title} />
+          ) : (
+            <h1 className="sr-only">Learn distributed systems by breaking them</h1>
+          )}
         </header>
       </ErrorBoundary>
       <main className="contents">
@@ -239,10 +240,10 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
                   <NextRoundButton className="min-h-11 w-14 text-13 leading-tight font-semibold laptop:hidden" />
                 )}
                 <Button variant="outline" className="text-14" onClick={() => openInspector('evidence')}>
-                  {strings.why()}
+                  Why?
                 </Button>
               </div>
-              <aside aria-label={strings.inspector()} className="page-side bg-panel">
+              <aside aria-label="Checks and details" className="page-side bg-panel">
                 {hasPanel && !isOnboarding && ((isWide && !program) || isDocked || isInspectorOpen) && <Inspector />}
               </aside>
             </div>
@@ -268,7 +269,7 @@ function StateTableToggle({ isOpen }: { isOpen: boolean }) {
   return (
     <button type="button" className="tool" aria-expanded={isOpen} onClick={toggle}>
       <Icon name="table" size={28} />
-      {strings.stateTable()}
+      {'State'}
     </button>
   )
 }

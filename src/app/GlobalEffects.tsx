@@ -25,7 +25,6 @@ import { openTraitorTabOnTurn } from '../ui/state/traitor-actions.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { useExerciseKind } from '../ui/state/useExerciseKind.ts'
 import { useWorkspaceOpener, useWorkspace } from '../ui/state/usePlayer.ts'
-import { strings } from '../ui/notifications/strings.ts'
 import { InputLimitExceededError } from '../core/engine/scenario-errors.ts'
 
 const PresentationLayer = lazyComponent(
@@ -97,7 +96,7 @@ function toastUncaughtErrors(): () => void {
     if (!(error instanceof Error) || !source.includes(location.origin)) return
     reportIfDownloadError(error)
     const text = describeError(error)
-    if (text === strings.unexpectedError() && isLoadErrorShown()) return
+    if (text === 'Something went wrong. Try again, or reload the page.' && isLoadErrorShown()) return
     if (useUiStore.getState().toast?.text !== text) useUiStore.getState().showToast({ text })
   }
   addEventListener('error', ({ error, filename }) => report(error, filename), { signal })
@@ -108,6 +107,9 @@ function toastUncaughtErrors(): () => void {
 }
 
 function describeError(error: Error): string {
-  if (error instanceof InputLimitExceededError) return strings.overBudget()
-  return error instanceof SimulationInterruptedError ? strings.interrupted() : strings.unexpectedError()
+  if (error instanceof InputLimitExceededError)
+    return 'This run is too large to simulate any further. Undo your last change, or open a smaller run.'
+  return error instanceof SimulationInterruptedError
+    ? 'The program took too long to finish this step. Try again.'
+    : 'Something went wrong. Try again, or reload the page.'
 }

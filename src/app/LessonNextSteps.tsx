@@ -2,7 +2,6 @@ import { use, useId, useState } from 'react'
 import type { ScenarioVariant } from '../core/engine/scenario-schema.ts'
 import type { RunListEntry } from '../runtime/player/run-list.ts'
 import type { Workspace } from '../ui/state/workspace.ts'
-import { translate } from '../lib/i18n.ts'
 import { Button } from '../ui/components/Button.tsx'
 import { Icon } from '../ui/components/Icon.tsx'
 import { showVariantSideBySide } from '../ui/state/runs-with-fix-applied.ts'
@@ -20,11 +19,9 @@ import { useScenarioFix } from '../features/lesson/ShowFixButton.tsx'
 import { ScenarioCitations } from '../features/lesson/ScenarioCitations.tsx'
 import { getExerciseOrScenarioGoal } from '../features/lesson/exercise-or-scenario-goal.ts'
 import { useOpenInSandbox } from '../features/sandbox/useOpenInSandbox.ts'
-import { strings } from '../features/lesson/strings.ts'
 import '../features/lesson/lesson.css'
 import { useOpenInFullAppLinkProps } from '../features/share/useShareLink.ts'
 import { useRelatedRecordings } from '../features/recording/RecordingLinks.tsx'
-import { strings as recordingStrings } from '../features/recording/strings.ts'
 
 /** Text longer than this gets a smaller font, so that it fits. */
 const LONG_TEXT_LENGTH = 90
@@ -53,35 +50,21 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
   const [showsSources, setShowsSources] = useState(false)
   const id = useId()
   return (
-    <section aria-label={strings.whatNext()} className="page-timeline next-steps">
+    <section aria-label="Next steps" className="page-timeline next-steps">
       {showsSources ? (
         <div id={id} className="next-steps-sources">
           <ScenarioCitations scenario={origin} />
         </div>
       ) : (
         <div className="next-steps-list">
-          {fix?.show && <StepButton name={strings.seeTheFix()} detail={fix.title} isFix onClick={fix.show} />}
+          {fix?.show && <StepButton name="See the fix" detail={fix.title} isFix onClick={fix.show} />}
           {baseline && (
-            <StepButton
-              name={strings.compare()}
-              detail={translate(baseline.title)}
-              onClick={() => showBaseline(workspace, baseline)}
-            />
+            <StepButton name="Compare" detail={baseline.title} onClick={() => showBaseline(workspace, baseline)} />
           )}
           {goal !== undefined && opener && (
-            <StepButton
-              name={strings.yourTurn()}
-              detail={translate(goal)}
-              onClick={() => startGoalAttempt(workspace)}
-            />
+            <StepButton name="Your turn" detail={goal} onClick={() => startGoalAttempt(workspace)} />
           )}
-          {next && (
-            <StepButton
-              name={strings.next()}
-              detail={translate(next.title)}
-              onClick={() => navigate(getScenarioPath(next.id))}
-            />
-          )}
+          {next && <StepButton name="Next" detail={next.title} onClick={() => navigate(getScenarioPath(next.id))} />}
           {nextPart && opener && (
             <NextPart
               part={nextPart}
@@ -99,7 +82,7 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
             player.play()
           }}
         >
-          {strings.playAgain()}
+          Play again
         </Button>
         {sandbox && !isInLecture && (
           <Button variant="link" onClick={sandbox.open}>
@@ -108,11 +91,11 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
         )}
         {recording && opener && !isInLecture && (
           <Button variant="link" onClick={() => navigate(getScenarioPath(recording.id))}>
-            {recordingStrings.sameInEtcd()}
+            The same in etcd
           </Button>
         )}
         <Button variant="link" onClick={onBack}>
-          {strings.backToTimeline()}
+          Back to the timeline
         </Button>
         <Button
           variant="link"
@@ -121,11 +104,11 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
           onClick={() => setShowsSources(!showsSources)}
         >
           {showsSources && <Icon name="close" size={16} />}
-          {origin.variants ? strings.realIncidents() : strings.sources()}
+          {origin.variants ? 'Real-world incidents' : 'Sources'}
         </Button>
         {opener && origin.id === anomalyScenarios.at(-1)?.id && (
           <Button variant="link" onClick={navigateToAnomalyTable}>
-            {strings.allAnomalies()}
+            All anomalies
           </Button>
         )}
       </p>
@@ -158,15 +141,15 @@ const StepButton = ({ name, detail, isFix = false, onClick }: StepButtonProps) =
 )
 
 function NextPart({ part, onClick }: { part: LecturePart; onClick: () => void }) {
-  return <StepButton name={strings.next()} detail={useLecturePartTitle(part)} onClick={onClick} />
+  return <StepButton name="Next" detail={useLecturePartTitle(part)} onClick={onClick} />
 }
 
 /** Link from an embed to the full app, where the lesson continues. */
 function FullAppLink({ fix }: { fix: string | undefined }) {
   return (
     <a className="next-step next-step-fix" {...useOpenInFullAppLinkProps()}>
-      <span className="next-step-name">{strings.openInFaultline()}</span>
-      {fix !== undefined && <span className="next-step-detail">{strings.fixIs({ fix })}</span>}
+      <span className="next-step-name">Open in Faultline (new tab)</span>
+      {fix !== undefined && <span className="next-step-detail">{`The fix: ${fix}.`}</span>}
     </a>
   )
 }

@@ -3,18 +3,15 @@ import { useClassroomRoleStore } from '../features/classroom/room-config.ts'
 import { getTextSlideTitle } from '../features/lecture/part-info.ts'
 import { MainWindowLectureMenu } from '../features/lecture/playback/LectureMenu.tsx'
 import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../features/lecture/playback/navigate.ts'
-import { strings } from '../features/lecture/playback/strings.ts'
 import { TextSlideView } from '../features/lecture/slide/TextSlideView.tsx'
 import { ThirdPartyTextWarning } from '../features/lecture/ThirdPartyTextWarning.tsx'
 import type { TextSlide } from '../runtime/lecture/text-slide.ts'
 import { Button } from '../ui/components/Button.tsx'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { SiteNav } from '../ui/components/SiteLayout.tsx'
-import { strings as headerStrings } from '../ui/header-strings.ts'
 import { useLecturePosition } from '../ui/state/lecture-position.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { useWorkspace, useWorkspaceOpener } from '../ui/state/usePlayer.ts'
-import { strings as pageStrings } from '../ui/strings.ts'
 import { PresentButton } from './header/TitleBar.tsx'
 import { TitleBarBackLinkAndHeading } from './header/TitleBarBackLinkAndHeading.tsx'
 
@@ -32,7 +29,7 @@ export function TextSlidePage({ slide }: { slide: TextSlide }) {
   const variant = useUiStore(({ theme }) => (theme === 'projector' ? 'bare' : 'outline'))
   const title = getTextSlideTitle(slide)
   useEffect(() => {
-    document.title = pageStrings.title({ scenario: title })
+    document.title = `${title} · Faultline`
   }, [title])
   const step = (direction: 1 | -1) =>
     void stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), direction)
@@ -41,11 +38,7 @@ export function TextSlidePage({ slide }: { slide: TextSlide }) {
     <div className="page page-slide">
       <header className="page-header">
         <SiteNav />
-        <TitleBarBackLinkAndHeading
-          title={title}
-          subtitle={undefined}
-          parent={{ href: '/course/', title: headerStrings.course() }}
-        >
+        <TitleBarBackLinkAndHeading title={title} subtitle={undefined} parent={{ href: '/course/', title: 'Course' }}>
           <MainWindowLectureMenu className="ms-auto laptop:flex-1 max-laptop:shrink-0" />
           <PresentButton />
         </TitleBarBackLinkAndHeading>
@@ -54,15 +47,15 @@ export function TextSlidePage({ slide }: { slide: TextSlide }) {
         <div className="page-stage" aria-live="polite">
           <TextSlideView slide={slide} />
         </div>
-        <nav aria-label={strings.slideControls()} className="slide-controls">
+        <nav aria-label="Slide controls" className="slide-controls">
           <Button variant={variant} className={className} disabled={part === 0} onClick={() => step(-1)}>
-            {strings.previous()}
+            Previous
           </Button>
           <div className="min-w-0 self-center laptop:hidden">
             <ThirdPartyTextWarning isAlone />
           </div>
           <Button variant={variant} className={className} disabled={!lecture?.parts[part + 1]} onClick={() => step(1)}>
-            {strings.next()}
+            Next
           </Button>
         </nav>
       </main>

@@ -3,7 +3,6 @@ import type { LessonStopAnswer } from '../runtime/player/session.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../ui/state/usePlayer.ts'
-import { translate } from '../lib/i18n.ts'
 import { useAdHocQuestion } from '../features/lesson/ad-hoc-question.ts'
 import { isAtLessonEnd } from '../features/lesson/is-at-lesson-end.ts'
 
@@ -31,7 +30,7 @@ export function TimelineOrLessonPrompt({ children }: { children: ReactNode }) {
   const question =
     status === 'asking' && stop?.stop.ask !== undefined
       ? {
-          options: (stop.stop.options ?? []).map(({ say }) => translate(say)),
+          options: (stop.stop.options ?? []).map(({ say }) => say),
           onAnswer: (answer: LessonStopAnswer) => player.answer(answer),
         }
       : sideQuestion

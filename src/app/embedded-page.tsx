@@ -1,7 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { ScenarioError } from '../core/engine/scenario-errors.ts'
 import { ShareLinkError } from '../runtime/share-link/error.ts'
-import { translate } from '../lib/i18n.ts'
 import { isAbortError } from '../ui/state/long-task.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { openDefaultScenario, type Workspace } from '../ui/state/workspace.ts'
@@ -24,7 +23,6 @@ import { tickWhilePlaying } from '../ui/state/tick-while-playing.ts'
 import { PlaybackBar } from '../ui/timeline/transport/PlaybackBar.tsx'
 import { WorkspaceContext } from '../ui/state/usePlayer.ts'
 import { EmbedVerdictBar } from '../features/inspector/verdicts/EmbedVerdictBar.tsx'
-import { strings as pageStrings } from '../ui/strings.ts'
 import '../features/share/embed/embed.css'
 import { RunSwitcherControls } from '../features/runs/compare/RunSwitcherControls.tsx'
 import { ThirdPartyTextWarning } from '../features/lecture/ThirdPartyTextWarning.tsx'
@@ -37,7 +35,6 @@ import {
 import { readPagePath } from '../ui/browser/page-url.ts'
 import { Icon } from '../ui/components/Icon.tsx'
 import { useOpenInFullAppLinkProps } from '../features/share/useShareLink.ts'
-import { strings } from '../features/share/embed/strings.ts'
 import { forwardClickerToParentPage, stepToAdjacentLessonStop } from '../features/share/embed/presentation-clicker.ts'
 import type { TextSlide } from '../runtime/lecture/text-slide.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
@@ -61,7 +58,7 @@ async function openInitialWorkspace({ scenario, variant }: EmbedParams, link: st
       return await openRunOrLectureLink(link)
     } catch (error) {
       const isInvalid = error instanceof ShareLinkError || error instanceof ScenarioError
-      if (isInvalid) useUiStore.getState().setNotice({ text: translate(error.message), actions: [] })
+      if (isInvalid) useUiStore.getState().setNotice({ text: error.message, actions: [] })
       else if (!isAbortError(error)) throw error
     }
   }
@@ -96,9 +93,9 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
   useEffect(() => {
     if (params.autoplay) initial.player.play()
   }, [initial, params])
-  const title = slide?.title ?? translate(getWorkspaceTitle(workspace))
+  const title = slide?.title ?? getWorkspaceTitle(workspace)
   useEffect(() => {
-    document.title = pageStrings.title({ scenario: title })
+    document.title = `${title} · Faultline`
   }, [title])
 
   if (slide)
@@ -152,7 +149,7 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
 function FullAppLink() {
   return (
     <a className="embed-full" {...useOpenInFullAppLinkProps()}>
-      <span>{strings.openInFaultline()}</span>
+      <span>Open in Faultline</span>
       <Icon name="outside" size={16} />
     </a>
   )

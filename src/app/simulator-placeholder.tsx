@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { SiteNav, SiteRouter } from '../ui/components/SiteLayout.tsx'
-import { strings } from '../ui/header-strings.ts'
 import { BigPlayButtonView } from '../ui/timeline/transport/BigPlayButtonView.tsx'
 import { TitleBarBackLinkAndHeading, type ParentPage } from './header/TitleBarBackLinkAndHeading.tsx'
 
@@ -39,7 +38,7 @@ export function SimulatorPlaceholder({ kind, caption, children, ...heading }: Si
           )}
         </section>
         {kind !== 'other' && <div className="page-side bg-panel" />}
-        <output className="page-timeline loading-note border-t border-line">{strings.loading()}</output>
+        <output className="page-timeline loading-note border-t border-line">Loading …</output>
       </main>
     </div>
   )
@@ -49,6 +48,6 @@ export function SimulatorPlaceholder({ kind, caption, children, ...heading }: Si
 export const renderLinkLoadingHtml = (): string =>
   renderToStaticMarkup(
     <SiteRouter ssrPath="/simulator/">
-      <SimulatorPlaceholder kind="scenario" title="" parent={{ href: '/course/', title: strings.course() }} />
+      <SimulatorPlaceholder kind="scenario" title="" parent={{ href: '/course/', title: 'Course' }} />
     </SiteRouter>,
   )

@@ -1,12 +1,10 @@
 import { isUneditedRun } from '../core/engine/user-script-edits.ts'
 import { startOnboarding } from '../features/onboarding/start-onboarding.ts'
 import { loadTabAutosaveSlot } from '../features/saved-work/tab-reload-state.ts'
-import { translate } from '../lib/i18n.ts'
 import type { Player } from '../runtime/player/player.ts'
 import { getEarlyInput, type EarlyInput } from '../ui/browser/early-input.ts'
 import { markPagePartLoading } from '../ui/browser/page-ready-marker.ts'
 import { bindStageToPlayer } from '../ui/stage/bind-player.ts'
-import { strings } from '../ui/stage/draw/strings.ts'
 import { attachStageInput } from '../ui/stage/input/attach-input.ts'
 import { WIDE_SCREEN_QUERY } from '../ui/state/inspector-actions.ts'
 import { isRecordingShown } from '../ui/state/read-only-recording.ts'
@@ -77,7 +75,7 @@ function showWorkspace({ player, isWelcome }: Workspace, slot: Element, input: E
   if (isWelcome) untilReplaced(startOnboarding(player))
   else {
     page.toggleAttribute('data-authored', isUneditedRun(plan))
-    page.querySelector('h1')?.replaceChildren(translate(plan.scenario.title))
+    page.querySelector('h1')?.replaceChildren(plan.scenario.title)
     // Leave room for the state table, so that the graph stays in place when the app appears.
     const tableSize = getDefaultStateTableSize(plan, matchMedia(STATE_TABLE_MEDIA_QUERY).matches)
     if (tableSize !== 'closed' && matchMedia(WIDE_SCREEN_QUERY).matches) page.setAttribute('data-table', tableSize)
@@ -86,7 +84,7 @@ function showWorkspace({ player, isWelcome }: Workspace, slot: Element, input: E
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
   svg.classList.add('stage', 'early-stage')
   svg.setAttribute('role', 'group')
-  svg.setAttribute('aria-label', strings.stage())
+  svg.setAttribute('aria-label', 'Graph of nodes, messages and links')
   slot.prepend(svg)
   const { renderer, dispose } = bindStageToPlayer(svg, player, reportError)
   untilReplaced(dispose)

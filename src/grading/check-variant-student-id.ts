@@ -1,12 +1,5 @@
-import { defineStrings } from '../lib/i18n.ts'
 import { normalizeStudentId } from '../lib/student-id.ts'
 import type { SubmissionResult } from './submission.ts'
-
-const strings = defineStrings('student-id', {
-  other: 'The answer is for the id “{typed}”, but this student has the id {known}. It may be a classmate’s answer.',
-  unverified: 'The answer is for the id “{typed}”. There is no id of this kind to compare it with.',
-  withheld: 'Not graded, because the answer is for the id “{typed}”. With that id, it would score {percent}%.',
-})
 
 /**
  * Compares the id that a variant was derived from with the ids that the LMS has for the student, and records it in
@@ -24,13 +17,16 @@ export function checkVariantStudentId(
   if (known.some((id) => id === typed || getLogin(id) === typed || id === getLogin(typed))) return checked
   const comparable = known.filter((id) => isComparable(typed, id))
   if (comparable.length === 0) {
-    const flag = { kind: 'unverified-student-id', text: strings.unverified({ typed }) } as const
+    const flag = {
+      kind: 'unverified-student-id',
+      text: `The answer is for the id “${typed}”. There is no id of this kind to compare it with.`,
+    } as const
     return { ...checked, flags: [...result.flags, flag] }
   }
-  const text = strings.other({ typed, known: comparable.map((id) => `“${id}”`).join(', ') })
+  const text = `The answer is for the id “${typed}”, but this student has the id ${comparable.map((id) => `“${id}”`).join(', ')}. It may be a classmate’s answer.`
   const flagged = { ...checked, flags: [...result.flags, { kind: 'other-student-id', text } as const] }
   if (!result.score) return flagged
-  const summary = strings.withheld({ typed, percent: Math.round(100 * result.score) })
+  const summary = `Not graded, because the answer is for the id “${typed}”. With that id, it would score ${Math.round(100 * result.score)}%.`
   return { ...flagged, status: 'not-graded', score: null, summary, requirements: [] }
 }
 

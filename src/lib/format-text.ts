@@ -2,9 +2,16 @@
 export const joinWithAnd = (items: readonly (string | number)[]): string =>
   items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`
 
+/** Chooses the singular or the plural form of a text. */
+export const plural = (count: number, one: string, other: string): string => (count === 1 ? one : other)
+
 /** Formats a count as `1 write` or `2 writes`. */
-export const countWithNoun = (count: number, noun: string, plural = `${noun}s`): string =>
-  `${count} ${count === 1 ? noun : plural}`
+export const countWithNoun = (count: number, noun: string, nouns = `${noun}s`): string =>
+  `${count} ${plural(count, noun, nouns)}`
+
+/** Substitutes placeholders such as `{node}`. One without a value is left in place, so that the bug is visible. */
+export const fillTemplate = (text: string, values: Readonly<Record<string, string | number>>): string =>
+  text.replaceAll(/\{(\w+)\}/g, (placeholder, key: string) => String(values[key] ?? placeholder))
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 

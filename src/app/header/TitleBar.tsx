@@ -3,7 +3,6 @@ import { Link } from 'wouter'
 import { getChapterPath } from '../../ui/browser/page-url.ts'
 import { useSandboxSlug, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { findChapterCardSummary } from '../../view-model/essay/chapter-card-summaries.ts'
-import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { handleSearchLinkClick } from '../../ui/state/open-search.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
@@ -11,7 +10,6 @@ import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { ThirdPartyTextWarning } from '../../features/lecture/ThirdPartyTextWarning.tsx'
-import { strings } from '../../ui/header-strings.ts'
 import { TitleBarBackLinkAndHeading, type ParentPage } from './TitleBarBackLinkAndHeading.tsx'
 
 const ToolsMenu = lazyComponent(() => import('./ToolsMenu.tsx'), 'ToolsMenu')
@@ -51,11 +49,11 @@ export function TitleBar({ title }: { title: string }) {
         <MainWindowLectureMenu className="laptop:flex-1 max-laptop:shrink-0 max-laptop:[fieldset~&]:shrink" />
       )}
       {/* The buttons have minimum widths, so that they do not shift when the web font loads. */}
-      <nav aria-label={strings.runActions()} className="ms-auto flex shrink-0 items-center laptop:gap-1">
+      <nav aria-label="Run actions" className="ms-auto flex shrink-0 items-center laptop:gap-1">
         <Link
           href="/search/"
           onClick={handleSearchLinkClick}
-          aria-label={strings.search()}
+          aria-label="Search"
           className="grid size-11 place-items-center laptop:hidden [fieldset~nav>&]:hidden"
         >
           <Icon name="search" />
@@ -69,14 +67,14 @@ export function TitleBar({ title }: { title: string }) {
   )
 }
 
-export const getAlgorithmsParentLink = (): ParentPage => ({ href: '/algorithms/', title: strings.algorithms() })
+export const getAlgorithmsParentLink = (): ParentPage => ({ href: '/algorithms/', title: 'Algorithms' })
 
 /** Returns the page that lists a scenario: its chapter, the challenges, or else the course. */
 export function getScenarioParentLink(chapter: string, hasProgram: boolean): ParentPage {
   const cover = findChapterCardSummary(chapter)
-  if (hasProgram) return { href: '/challenges/', title: strings.challenges() }
-  if (!cover) return { href: '/course/', title: strings.course() }
-  return { href: getChapterPath(cover), title: `${cover.number} ${translate(cover.title)}` }
+  if (hasProgram) return { href: '/challenges/', title: 'Challenges' }
+  if (!cover) return { href: '/course/', title: 'Course' }
+  return { href: getChapterPath(cover), title: `${cover.number} ${cover.title}` }
 }
 
 export function PresentButton() {
@@ -92,7 +90,7 @@ export function PresentButton() {
         useUiStore.getState().setTheme(isPresenting ? 'system' : 'projector')
       }}
     >
-      {strings.present()}
+      Present
     </Button>
   )
 }
@@ -107,7 +105,7 @@ function ShareButton() {
       onPointerEnter={preloadShare}
       onClick={() => useUiStore.getState().openDrawer(isOpen ? null : 'share')}
     >
-      {strings.share()}
+      Share
     </Button>
   )
 }
@@ -120,13 +118,13 @@ function ToolsButton() {
       <Button
         ref={button}
         className="text-14 laptop:min-w-18"
-        aria-label={strings.tools()}
+        aria-label="Tools"
         aria-haspopup="menu"
         aria-expanded={isOpen}
         onPointerEnter={ToolsMenu.load}
         onClick={() => setOpen(true)}
       >
-        <span className="max-laptop:hidden">{strings.tools()}</span>
+        <span className="max-laptop:hidden">Tools</span>
         <span className="laptop:hidden">
           <Icon name="more" />
         </span>

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
-import { translate } from '../../lib/i18n.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
 
 export interface ParentPage {
@@ -40,11 +39,11 @@ export function TitleBarBackLinkAndHeading({ title, subtitle, parent, grandparen
       </Link>
       <hgroup className="min-w-0 items-baseline gap-x-3 laptop:flex">
         <h1 className="font-bold laptop:truncate laptop:text-20 max-laptop:line-clamp-2 max-laptop:text-15 max-laptop:leading-[1.1]">
-          {translate(title)}
+          {title}
         </h1>
         {subtitle && (
           <p className="shrink-[10000] truncate text-13 leading-[1.15] text-muted laptop:text-18 laptop:leading-normal">
-            {typeof subtitle === 'string' ? translate(subtitle) : subtitle}
+            {typeof subtitle === 'string' ? subtitle : subtitle}
           </p>
         )}
       </hgroup>

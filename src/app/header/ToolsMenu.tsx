@@ -7,7 +7,6 @@ import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { useUiStore, type DrawerId } from '../../ui/state/ui-store.ts'
 import { toggleManualDelivery } from '../../ui/stage/tools/ManualDeliverySwitch.tsx'
 import { useIsDeliveryManual } from '../../ui/state/useIsDeliveryManual.ts'
-import { strings as actionStrings } from '../../view-model/scene/intervention-label-strings.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { mqttBrokerConfig, useClassroomRoleStore } from '../../features/classroom/room-config.ts'
 import { toggleDiagnosticLog, useDiagnosticLogSortOrder } from '../../features/diagnostic-log/view-state.ts'
@@ -43,32 +42,30 @@ export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
       className={menuPopoverClassName}
     >
       {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- opening a menu should move the focus into it */}
-      <Menu aria-label={strings.tools()} autoFocus="first" onClose={onClose} className="outline-none">
+      <Menu aria-label="Tools" autoFocus="first" onClose={onClose} className="outline-none">
         <SandboxMenuItems />
         <IfEditable>
           <Item
-            title={isManual ? actionStrings.automaticDelivery() : actionStrings.manualDelivery()}
+            title={isManual ? 'Switch to automatic delivery' : 'Switch to manual delivery'}
             onAction={() => toggleManualDelivery(player)}
           />
-          <Item title={strings.editSetup()} onAction={() => openInspector('script')} />
+          <Item title="Edit setup" onAction={() => openInspector('script')} />
         </IfEditable>
         {drawers
           .filter(({ id, isNarrowOnly }) => (!isWide || !isNarrowOnly) && canOpenDrawer(player, id))
           .map(({ id, title }) => (
             <Item key={id} title={title()} onAction={() => openDrawer(id)} />
           ))}
-        <Item title={hasLogs ? strings.stage() : strings.logs()} onAction={() => toggleDiagnosticLog(player)} />
-        {mqttBrokerConfig && role !== 'phone' && (
-          <Item title={strings.liveVoting()} onAction={() => openDrawer('room')} />
-        )}
+        <Item title={hasLogs ? 'Show the graph' : 'Show server logs'} onAction={() => toggleDiagnosticLog(player)} />
+        {mqttBrokerConfig && role !== 'phone' && <Item title="Live voting" onAction={() => openDrawer('room')} />}
         {mqttBrokerConfig && role === null && (
-          <Item title={strings.join()} onAction={() => useClassroomRoleStore.setState({ role: 'phone' })} />
+          <Item title="Join a lecture" onAction={() => useClassroomRoleStore.setState({ role: 'phone' })} />
         )}
         {theme === 'projector' && canOpenDrawer(player, 'stops') && (
-          <Item title={strings.stops()} onAction={() => openDrawer('stops')} />
+          <Item title="Pause points" onAction={() => openDrawer('stops')} />
         )}
-        {!isWide && <Item title={strings.details()} onAction={() => openInspector('evidence')} />}
-        {!isWide && <Item title={strings.present()} onAction={() => setTheme('projector')} />}
+        {!isWide && <Item title="Checks and details" onAction={() => openInspector('evidence')} />}
+        {!isWide && <Item title="Present" onAction={() => setTheme('projector')} />}
       </Menu>
     </Popover>
   )

@@ -8,7 +8,7 @@ import { SideDrawer } from '../../ui/components/SideDrawer.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { ViolationRateBars } from './ViolationRateBars.tsx'
 import { startBatchOfCurrentScenario } from './batch-from-current-scenario.ts'
 import { MetricHistograms } from './MetricHistograms.tsx'
@@ -28,10 +28,15 @@ export function BatchPanel() {
   const workspace = useWorkspace()
   const batch = useBatchStore((state) => (state.batch?.workspace === workspace ? state.batch : null))
   return (
-    <SideDrawer title={strings.title()} onClose={() => openDrawer(null)}>
+    <SideDrawer title="Many runs" onClose={() => openDrawer(null)}>
       <div className="batch">
         <BatchRunForm isRunning={batch?.status === 'running'}>
-          {!batch && <p className="mb-3 text-14 text-muted">{strings.about()}</p>}
+          {!batch && (
+            <p className="mb-3 text-14 text-muted">
+              Repeat this scenario with the same faults and settings but different random seeds. Each seed gives
+              different delays, message losses and timeouts, so you can see how often an outcome occurs.
+            </p>
+          )}
         </BatchRunForm>
         {batch && <Progress batch={batch} />}
         {batch && (batch.sweep || batch.series.some(({ outcomes }) => outcomes.length > 0)) && (
@@ -47,7 +52,7 @@ function Progress({ batch }: { batch: BatchState }) {
   const [failure] = failures
   return (
     <div className="mt-3 mb-6">
-      <progress aria-label={strings.runsCompleted()} value={done} max={total} />
+      <progress aria-label="Runs completed" value={done} max={total} />
       <p className="flex justify-between gap-3 text-13 text-muted tabular-nums">
         <span>{formatStatus(batch)}</span>
         <span>{formatThroughput(batch)}</span>
@@ -63,7 +68,7 @@ function Progress({ batch }: { batch: BatchState }) {
           {strings.runsFailed({
             ...pluralCountParams(failures.length),
             seed: failure.seed,
-            why: translate(failure.reason),
+            why: failure.reason,
           })}
         </p>
       )}
@@ -79,7 +84,7 @@ function formatStatus({ status, done, total }: BatchState): string {
 function formatThroughput({ done, elapsedMs }: BatchState): string {
   if (done === 0) return ''
   const seconds = elapsedMs / 1000
-  return strings.throughput({ seconds: seconds.toFixed(1), number: formatNumber(Math.round(done / seconds)) })
+  return `${seconds.toFixed(1)} s, ${formatNumber(Math.round(done / seconds))} runs per second`
 }
 
 /** Returns the batch's progress for screen readers. It changes only every 25%, to limit announcements. */
@@ -107,7 +112,7 @@ function Results({ batch }: { batch: BatchState }) {
       <ViolationRateBars workspace={workspace} series={series} columns={columns} />
       <PredictedVsMeasuredTable series={series} columns={columns} />
       {selection && 'measure' in selection.metric && (
-        <TitledSection title={strings.distribution()}>
+        <TitledSection title="Distribution of a metric">
           <MetricPicker {...selection} columns={columns} />
           <MetricHistograms
             workspace={workspace}
@@ -132,11 +137,11 @@ function NoVariationNotice({ batch: { workspace, status, series, sweep } }: { ba
     <div className="mb-6 rounded-card border-[1.5px] border-border px-4 pt-3 pb-2">
       <p className="text-14">
         {sweep
-          ? strings.identicalAtEachPoint()
+          ? 'For each parameter value, all runs had the same result. This scenario has fixed delays, so the seed has no effect.'
           : strings.identicalRuns(pluralCountParams(series[0]?.outcomes.length ?? 0))}
       </p>
       <Button variant="link" className="-ms-1 text-14" onClick={rerunWithJitter}>
-        {strings.varyAndRunAgain()}
+        Randomize delays and run again
       </Button>
     </div>
   )
@@ -165,7 +170,11 @@ function WorstRunButton({ batch: { workspace, series } }: { batch: BatchState })
       onClick={() => openBatchRun(workspace, base, outcome.seed)}
     >
       <ViolationIcon size={20} />
-      {strings.openWorst({ seed: outcome.seed, count: violations })}
+      {plural(
+        violations,
+        `Open the worst run (seed ${outcome.seed}, ${violations} guarantee violated)`,
+        `Open the worst run (seed ${outcome.seed}, ${violations} guarantees violated)`,
+      )}
     </Button>
   )
 }

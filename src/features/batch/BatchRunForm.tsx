@@ -4,7 +4,7 @@ import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Checkbox } from '../../ui/components/Select.tsx'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import {
   canIncludeFixInSweep,
   getChosenSweepParameters,
@@ -44,7 +44,9 @@ export function BatchRunForm({ isRunning, children }: { isRunning: boolean; chil
       {children}
       {usesManualDelivery(shownPlan.scenario) && (
         <p className="mb-3 text-14">
-          {currentPlan === shownPlan ? strings.sameSchedule() : strings.automaticDelivery()}
+          {currentPlan === shownPlan
+            ? 'Every run repeats the manual schedule. A move is skipped if its message is not waiting.'
+            : 'These runs use automatic delivery, because the moves of this run do not fit other seeds.'}
         </p>
       )}
       <fieldset disabled={isRunning} className="mb-3 min-w-0">
@@ -56,13 +58,13 @@ export function BatchRunForm({ isRunning, children }: { isRunning: boolean; chil
       </fieldset>
       {axes.length > 0 && (
         <p aria-hidden="true" className="mb-1 text-13 text-muted">
-          {strings.runsPerPoint()}
+          Runs per point
         </p>
       )}
       <div className="flex flex-wrap items-center gap-2">
         {axes.length > 0 ? (
           <SizePicker
-            label={strings.runsPerPoint()}
+            label="Runs per point"
             sizes={[50, 200, 1000]}
             chosen={seedsPerPoint}
             disabled={isRunning}
@@ -70,7 +72,7 @@ export function BatchRunForm({ isRunning, children }: { isRunning: boolean; chil
           />
         ) : (
           <SizePicker
-            label={strings.runCount()}
+            label="Number of runs"
             sizes={[100, 1000, 10_000]}
             chosen={seedCount}
             disabled={isRunning}
@@ -79,7 +81,7 @@ export function BatchRunForm({ isRunning, children }: { isRunning: boolean; chil
         )}
         {isRunning ? (
           <Button key="cancel" variant="outline" onClick={cancelBatch}>
-            {strings.cancel()}
+            Cancel
           </Button>
         ) : (
           <Button key="start" type="submit" variant="filled">
@@ -88,20 +90,26 @@ export function BatchRunForm({ isRunning, children }: { isRunning: boolean; chil
         )}
       </div>
       <fieldset disabled={isRunning} className="mt-2">
-        <legend className="sr-only">{strings.scenarioOptions()}</legend>
+        <legend className="sr-only">Options</legend>
         {hasFix && (
           <Checkbox checked={withFix} onChange={(isOn) => setBatchFormOptions({ withFix: isOn })}>
-            {strings.compareWithFix()} <span className="text-muted">{translate(fixTitle ?? '')}</span>
+            {'Compare with the fix:'} <span className="text-muted">{fixTitle ?? ''}</span>
           </Checkbox>
         )}
         {hasConstantNetworkDelay(currentPlan.scenario) && (
           <Checkbox checked={addJitter} onChange={(isOn) => setBatchFormOptions({ addJitter: isOn })}>
-            {strings.varyDelays()} <span className="text-muted">{strings.varyDelaysHint()}</span>
+            {'Randomize delays:'} <span className="text-muted">a 10 ms delay becomes 8 to 15 ms</span>
           </Checkbox>
         )}
       </fieldset>
       {seedSpecificCount > 0 && (
-        <p className="mt-1 text-13 text-muted">{strings.seedSpecificWarning({ count: seedSpecificCount })}</p>
+        <p className="mt-1 text-13 text-muted">
+          {plural(
+            seedSpecificCount,
+            'One of your faults targets a specific message in this run. With other seeds, that message is sent at a different time, so the fault has no effect.',
+            `${seedSpecificCount} of your faults target specific messages in this run. With other seeds, those messages are sent at different times, so the faults have no effect.`,
+          )}
+        </p>
       )}
     </form>
   )

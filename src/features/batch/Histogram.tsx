@@ -42,9 +42,9 @@ export function Histogram({
   return (
     <div className="histogram">
       <div className="histogram-plot" dir="ltr">
-        {!isCensoredNumber(median) && <Marker at={axis.fractionOf(median)} name={strings.median()} />}
-        {published !== undefined && <Marker at={axis.fractionOf(published)} name={strings.publishedMean()} isSecond />}
-        {!isCensoredNumber(p95) && p95 !== median && <Marker at={axis.fractionOf(p95)} name={strings.p95()} isSecond />}
+        {!isCensoredNumber(median) && <Marker at={axis.fractionOf(median)} name="median" />}
+        {published !== undefined && <Marker at={axis.fractionOf(published)} name="published mean" isSecond />}
+        {!isCensoredNumber(p95) && p95 !== median && <Marker at={axis.fractionOf(p95)} name="p95" isSecond />}
         {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrows move among its buttons */}
         <ul className="histogram-bars" onKeyDown={moveFocus} onPointerLeave={() => setActiveBin(null)}>
           {seeds.map((binSeeds, bin) => (
@@ -53,7 +53,7 @@ export function Histogram({
                 <button
                   type="button"
                   tabIndex={bin === (filled.includes(tabStop) ? tabStop : filled[0]) ? 0 : -1}
-                  aria-label={strings.openBar({ bar: describeBar(bin), seed: binSeeds[0] ?? '' })}
+                  aria-label={`${describeBar(bin)}. Open seed ${binSeeds[0] ?? ''}`}
                   onPointerEnter={() => setActiveBin(bin)}
                   onFocus={() => {
                     setTabStop(bin)
@@ -83,14 +83,14 @@ export function Histogram({
       {typeof value === 'number' && currentRun && (
         <div className="histogram-current" dir="ltr">
           <span className={getSideClass(axis.fractionOf(value))} style={{ left: `${100 * axis.fractionOf(value)}%` }}>
-            <b aria-hidden="true">▲</b> {strings.currentValue({ run: currentRun.name, value: formatNumber(value) })}
+            <b aria-hidden="true">▲</b> {`${currentRun.name}: ${formatNumber(value)}`}
           </span>
         </div>
       )}
       <p aria-hidden="true" className="min-h-5 text-13 text-muted">
         {activeBin === null
-          ? strings.barHint()
-          : strings.barAndSeed({ bar: describeBar(activeBin), seed: seeds[activeBin]?.[0] ?? '' })}
+          ? 'Select a bar to open one of its runs.'
+          : `${describeBar(activeBin)}, seed ${seeds[activeBin]?.[0] ?? ''}`}
       </p>
     </div>
   )

@@ -9,7 +9,6 @@ import {
   getToleranceRange,
 } from './chart-layout.ts'
 import type { LineChartLayout, LineChartSeries, ChartPointIndex, SweepChartTick } from './chart-layout.ts'
-import { strings } from './strings.ts'
 
 interface LineChartProps {
   /** The axis labels, including units. */
@@ -36,8 +35,13 @@ export function LineChart({ xLabel, yLabel, ticks, lines, selected, hint, onSele
   return (
     <figure className="curve">
       <figcaption className="text-13 text-muted">
-        {layout.yAxis.isLogarithmic ? strings.logarithmic({ axis: yLabel }) : yLabel}
-        <span className="sr-only"> {lines.length > 1 ? strings.curvesKeysHelp() : strings.curveKeysHelp()}</span>
+        {layout.yAxis.isLogarithmic ? `${yLabel} (log scale)` : yLabel}
+        <span className="sr-only">
+          {' '}
+          {lines.length > 1
+            ? 'Use the left and right arrow keys to move between points, and the up and down arrow keys to switch curves.'
+            : 'Use the left and right arrow keys to move between points.'}
+        </span>
       </figcaption>
       <div className="curve-frame" dir="ltr">
         <YLabels layout={layout} />
@@ -76,7 +80,7 @@ const toStyle = (left: number, top: number): CSSProperties => ({ left: `${left}%
 function YLabels({ layout: { yAxis, hasCensored, top } }: { layout: LineChartLayout }) {
   const labels = [
     ...yAxis.ticks.map((value) => [formatNumber(value), top(value)] as const),
-    ...(hasCensored ? [[strings.censored(), CHART_CENSORED_STRIP_PCT.middle] as const] : []),
+    ...(hasCensored ? [['unfinished', CHART_CENSORED_STRIP_PCT.middle] as const] : []),
   ]
   return (
     <div className="curve-y-labels" aria-hidden="true">
@@ -270,7 +274,7 @@ function Legend({ lines }: { lines: readonly LineChartSeries[] }) {
         ))}
       {hasPublished && (
         <li>
-          <span className="curve-published" /> {strings.publishedLegend()}
+          <span className="curve-published" /> {'published value and tolerance'}
         </li>
       )}
     </ul>

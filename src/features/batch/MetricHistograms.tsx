@@ -17,7 +17,6 @@ import type { Workspace } from '../../ui/state/workspace.ts'
 import { Histogram } from './Histogram.tsx'
 import { openBatchRun } from './open-run.ts'
 import type { BatchSeries } from './store.ts'
-import { strings } from './strings.ts'
 import { formatHistogramBinRange, formatSampleMean } from './format-batch-stats.ts'
 
 interface MetricDistributionProps {
@@ -49,7 +48,7 @@ export function MetricHistograms({ workspace, series, columns, measure }: Metric
     bins.length === 1 &&
     samples.every(({ censoredCount, missingCount }) => censoredCount + missingCount === 0)
   ) {
-    return <p className="text-14">{strings.inEveryRun({ value: formatHistogramBinRange(only, isDiscrete) })}</p>
+    return <p className="text-14">{`${formatHistogramBinRange(only, isDiscrete)} in every run.`}</p>
   }
   return series.map((item, i) => {
     const sample = samples[i]
@@ -60,7 +59,7 @@ export function MetricHistograms({ workspace, series, columns, measure }: Metric
       <section key={item.title} aria-label={item.title} className="mb-4">
         <h4 className="flex flex-wrap justify-between gap-x-3 text-13 text-muted">
           <span className="font-semibold text-ink">{series.length > 1 && item.title}</span>
-          <span>{summary ? formatSampleMean(summary) : strings.nothingToMeasure()}</span>
+          <span>{summary ? formatSampleMean(summary) : 'no data'}</span>
         </h4>
         {summary && summary.notYet < summary.runs && (
           <Histogram
@@ -69,15 +68,15 @@ export function MetricHistograms({ workspace, series, columns, measure }: Metric
             entries={sample.entries}
             summary={summary}
             published={getPublishedMean(item, measure)}
-            currentRun={
-              currentRun
-                ? { name: strings.currentRun({ run: currentRun.id }), seed: currentRun.run.plan.seed }
-                : undefined
-            }
+            currentRun={currentRun ? { name: `run ${currentRun.id}`, seed: currentRun.run.plan.seed } : undefined}
             onOpen={onOpen}
           />
         )}
-        {summary && summary.notYet > 0 && <p className="text-13 text-muted">{strings.censoredHelp()}</p>}
+        {summary && summary.notYet > 0 && (
+          <p className="text-13 text-muted">
+            “Unfinished” means that the run ended before the measurement was complete, so the final value is unknown.
+          </p>
+        )}
         {summary && <PercentileButtons sample={sample} summary={summary} onOpen={onOpen} />}
       </section>
     )
@@ -92,10 +91,10 @@ interface PercentileButtonsProps {
 
 function PercentileButtons({ sample, summary: { min, median, p95, max }, onOpen }: PercentileButtonsProps) {
   const percentiles = [
-    [strings.lowest(), min, 0],
-    [strings.median(), median, 50],
-    [strings.atMostP95(), p95, 95],
-    [strings.highest(), max, 100],
+    ['min', min, 0],
+    ['median', median, 50],
+    ['p95', p95, 95],
+    ['max', max, 100],
   ] as const
   return (
     <ul className="batch-runs">
@@ -110,13 +109,13 @@ function PercentileButtons({ sample, summary: { min, median, p95, max }, onOpen 
           <li key={name}>
             <button
               type="button"
-              title={strings.openSeed({ seed })}
-              aria-label={strings.openPercentile({ stop: name, value: describeValueOrLowerBound(amount), seed })}
+              title={`Open seed ${seed}`}
+              aria-label={`${name} ${describeValueOrLowerBound(amount)}: open seed ${seed}`}
               onClick={() => onOpen(seed)}
             >
               <span className="text-13 text-muted">{name}</span>
               <span className="text-16 font-semibold tabular-nums">
-                {isCensoredNumber(amount) ? strings.censored() : formatNumber(amount)}
+                {isCensoredNumber(amount) ? 'unfinished' : formatNumber(amount)}
               </span>
             </button>
           </li>

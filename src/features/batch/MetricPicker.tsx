@@ -9,7 +9,6 @@ import {
 import type { BatchMetricOrCheckRef } from '../../runtime/batch/metric-sample.ts'
 import { getMetricLabel } from '../../view-model/narration/format-metrics.ts'
 import { useBatchStore, type BatchState } from './store.ts'
-import { strings } from './strings.ts'
 import { getCheckTitle } from './format-batch-stats.ts'
 
 export interface BatchMetricSelection {
@@ -44,13 +43,13 @@ export function MetricPicker({
 }: BatchMetricSelection & { columns: BatchChecksAndMetrics }) {
   const toOption = (id: string) => [id, getMetricLabel(id, columns.measures)] as const
   const groups = [
-    [strings.varies(), varying.map(toOption)],
-    [strings.violatedGuarantees(), violated.map((id) => [id, getCheckTitle(id, columns)] as const)],
-    [strings.constant(), constant.map(toOption)],
+    ['Varies between runs', varying.map(toOption)],
+    ['Violation rate', violated.map((id) => [id, getCheckTitle(id, columns)] as const)],
+    ['Same in every run', constant.map(toOption)],
   ] as const
   return (
     <select
-      aria-label={strings.metric()}
+      aria-label="Metric"
       className="batch-select mb-2"
       value={getBatchMetricId(metric)}
       onChange={({ target: { value } }) =>

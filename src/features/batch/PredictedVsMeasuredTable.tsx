@@ -5,10 +5,8 @@ import {
   type BatchExpectationResult,
 } from '../../runtime/batch/batch-expectations.ts'
 import type { BatchChecksAndMetrics } from '../../runtime/batch/run-outcome.ts'
-import { translate } from '../../lib/i18n.ts'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import type { BatchSeries } from './store.ts'
-import { strings } from './strings.ts'
 import { formatBatchExpectationLabel, formatPercentage } from './format-batch-stats.ts'
 
 export function PredictedVsMeasuredTable({
@@ -27,13 +25,13 @@ export function PredictedVsMeasuredTable({
   )
   if (rows.length === 0) return null
   return (
-    <TitledSection title={strings.expectedVsActual()}>
+    <TitledSection title="Expected and actual results">
       <table className="w-full text-14">
         <thead className="sr-only">
           <tr>
-            <th scope="col">{strings.what()}</th>
-            <th scope="col">{strings.expected()}</th>
-            <th scope="col">{strings.actual()}</th>
+            <th scope="col">Quantity</th>
+            <th scope="col">Expected</th>
+            <th scope="col">Actual</th>
           </tr>
         </thead>
         <tbody>
@@ -46,10 +44,7 @@ export function PredictedVsMeasuredTable({
                   {text} {series.length > 1 && <span className="text-muted">({name})</span>}
                   {prediction.published && (
                     <span className="block text-13 text-muted">
-                      {strings.published({
-                        value: formatAmount(statistic, prediction.published.value),
-                        source: translate(prediction.published.says),
-                      })}
+                      {`Published or calculated value: ${formatAmount(statistic, prediction.published.value)} (${prediction.published.says})`}
                     </span>
                   )}
                 </th>
@@ -71,7 +66,7 @@ function ResultIcon({ isMet }: { isMet: boolean }) {
   return (
     <span className={isMet ? 'text-committed' : 'text-lost'}>
       <span aria-hidden="true">{isMet ? '✓' : '≠'}</span>
-      <span className="sr-only">{isMet ? strings.asExpected() : strings.notAsExpected()}</span>
+      <span className="sr-only">{isMet ? 'as expected' : 'not as expected'}</span>
     </span>
   )
 }

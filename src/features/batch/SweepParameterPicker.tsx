@@ -62,7 +62,7 @@ function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps
   return (
     <div className={index > 0 ? 'mt-3' : ''}>
       <label htmlFor={id} className="mb-1 block text-13 text-muted">
-        {index === 0 ? strings.parameter() : strings.secondParameter()}
+        {index === 0 ? 'Parameter sweep' : 'Second parameter (one curve per value)'}
       </label>
       <select
         id={id}
@@ -70,17 +70,14 @@ function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps
         value={axis?.parameter.id ?? ''}
         onChange={({ target: { value } }) => onChoose(value === '' ? undefined : { id: value })}
       >
-        <option value="">{index === 0 ? strings.noParameter() : strings.noSecondParameter()}</option>
+        <option value="">{index === 0 ? 'None (vary only the seed)' : 'None'}</option>
         {[...new Set(parameters.map(groupOf))].map((group) => (
           <optgroup key={group} label={strings[group]()}>
             {parameters
               .filter((parameter) => groupOf(parameter) === group)
               .map((parameter) => (
                 <option key={parameter.id} value={parameter.id}>
-                  {strings.parameterWithValue({
-                    parameter: getSweepParameterName(parameter, plan),
-                    value: formatCurrentSweepValue(parameter),
-                  })}
+                  {`${getSweepParameterName(parameter, plan)} (currently ${formatCurrentSweepValue(parameter)})`}
                 </option>
               ))}
           </optgroup>
@@ -97,9 +94,7 @@ function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps
           <p className="mt-1 text-13 text-muted">
             {[
               ...getSweepParameterNotes(axis.parameter, plan),
-              strings.sweepValues({
-                values: joinWithCommas(getSweepAxisSettings(axis).map(formatSweepParameterValue)),
-              }),
+              `Values to simulate: ${joinWithCommas(getSweepAxisSettings(axis).map(formatSweepParameterValue))}.`,
             ].join(' ')}
           </p>
         </>
@@ -124,7 +119,7 @@ function RangeFields({ axis: { parameter, range }, name, maxSteps, onChange }: R
         <div key={field}>
           <span aria-hidden="true">{strings[field]()}</span>
           <NumberInput
-            label={strings.parameterField({ parameter: name, field: strings[field]() })}
+            label={`${name}: ${strings[field]()}`}
             knob={field === 'steps' ? { min: 2, max: maxSteps } : scale}
             value={range[field]}
             onChange={(value) => onChange({ ...range, [field]: field === 'steps' ? Math.round(value) : value })}

@@ -44,7 +44,7 @@ export function SweepResultsView({ batch, sweep, columns, selection, children }:
   return (
     <>
       {selection && (
-        <TitledSection title={strings.curve()}>
+        <TitledSection title="Sweep results">
           <MetricPicker {...selection} columns={columns} />
           <SweepChart
             workspace={batch.workspace}
@@ -84,7 +84,7 @@ function SweepChart({ workspace, sweep, points, metric, columns, selected }: Swe
   // Durations have long tails, so default to the median. For rare events only the mean is informative.
   const statistic = isCheck ? 'share' : (chosenStatistic ?? (metric.measure.endsWith('Ms') ? 'median' : 'mean'))
   const yLabel = isCheck
-    ? strings.violationRate({ guarantee: getCheckTitle(metric.check, columns) })
+    ? `Runs that violated “${getCheckTitle(metric.check, columns)}” (%)`
     : getMetricLabel(metric.measure, columns.measures)
   const lines = points.map((line, i) => ({
     title: sweep.lines[i]?.title ?? '',
@@ -103,9 +103,17 @@ function SweepChart({ workspace, sweep, points, metric, columns, selected }: Swe
     extreme: getExtremeLabel(metric, workspace),
   })
   const legend = [
-    isCheck ? strings.confidenceBandHelp() : strings.percentileBandsHelp(),
-    ...(points.flat().some(({ sample }) => sample?.censoredCount) ? [strings.censoredHelp()] : []),
-    ...(isCheck && points.flat().some(({ sample }) => sample?.missingCount) ? [strings.undecidedRuns()] : []),
+    isCheck
+      ? 'The band shows the 95% confidence interval.'
+      : 'The darker band contains the middle 50% of the runs, and the lighter band contains the middle 90%.',
+    ...(points.flat().some(({ sample }) => sample?.censoredCount)
+      ? ['“Unfinished” means that the run ended before the measurement was complete, so the final value is unknown.']
+      : []),
+    ...(isCheck && points.flat().some(({ sample }) => sample?.missingCount)
+      ? [
+          'In some runs, the check could not decide whether the guarantee holds. Each point counts only confirmed violations, and its band allows for the undecided runs. No point is drawn if all runs are undecided.',
+        ]
+      : []),
   ]
   return (
     <>
@@ -122,10 +130,10 @@ function SweepChart({ workspace, sweep, points, metric, columns, selected }: Swe
       </div>
       {statistic !== 'share' && (
         <RadioGroup
-          label={strings.statistic()}
+          label="Statistic"
           options={[
-            { id: 'median', title: strings.medianOption() },
-            { id: 'mean', title: strings.meanOption() },
+            { id: 'median', title: 'Median' },
+            { id: 'mean', title: 'Mean' },
           ]}
           value={statistic}
           onChange={setChosenStatistic}
@@ -139,7 +147,7 @@ function SweepChart({ workspace, sweep, points, metric, columns, selected }: Swe
 
 /** Returns the label "worst run" if it is known whether high or low values are bad, else "highest run". */
 const getExtremeLabel = (metric: BatchMetricOrCheckRef, { origin }: Workspace): string =>
-  getWorstRunPercentileRank(metric, origin) === undefined ? strings.highestRun() : strings.worstRun()
+  getWorstRunPercentileRank(metric, origin) === undefined ? 'run with the highest value' : 'worst run'
 
 /** Returns the runs to offer for a chart point: the median run, then the worst run if it is another one. */
 function getNotableRuns(
@@ -151,14 +159,14 @@ function getNotableRuns(
   const extreme = sample && findRunAtPercentile(sample, getWorstRunPercentileRank(metric, workspace.origin) ?? 100)
   if (!typical || !extreme) return []
   return [
-    { ...typical, name: strings.typicalRun() },
+    { ...typical, name: 'typical run' },
     ...(extreme.seed === typical.seed ? [] : [{ ...extreme, name: getExtremeLabel(metric, workspace) }]),
   ]
 }
 
 function InvalidPoints({ points }: { points: readonly SweepPointStats[] }) {
   const errors = points.flatMap(({ title, error }) =>
-    error === undefined ? [] : [strings.invalidPoint({ point: title, why: error })],
+    error === undefined ? [] : [`${title} cannot be simulated. ${error}`],
   )
   if (errors.length === 0) return null
   return (
@@ -191,14 +199,14 @@ function PointDetails({ workspace, point, metric, columns }: PointDetailsProps) 
                 type="button"
                 onClick={() => openBatchRun(workspace, series, seed, amount === 1 ? check : undefined)}
               >
-                <span className="text-14 font-semibold">{strings.openNamed({ name })}</span>{' '}
+                <span className="text-14 font-semibold">{`Open the ${name}`}</span>{' '}
                 <span className="text-13 text-muted">
                   {strings.seedWith({
                     seed,
                     value: check
                       ? amount === 1
-                        ? strings.violated()
-                        : strings.notViolated()
+                        ? 'violated'
+                        : 'no violation found'
                       : describeValueOrLowerBound(amount),
                   })}
                 </span>

@@ -2,7 +2,6 @@ import { joinWithCommas } from '../../view-model/scene/format-names-and-times.ts
 import { formatValueOrLowerBound } from '../../view-model/narration/sweep-parameter-labels.ts'
 import { formatViolatedRunCount, describeEmptySweepPoint, type SweepPointStats } from './sweep-point-stats.ts'
 import type { SweepChartSpec } from './store.ts'
-import { strings } from './strings.ts'
 import { describeUnmeasuredRuns } from './format-batch-stats.ts'
 
 interface SweepTableProps {
@@ -16,13 +15,11 @@ const statistics = ['p5', 'median', 'p95', 'mean'] as const
 
 /** Shows the numbers behind a parameter sweep's chart, with one table for each line in the chart. */
 export function SweepTable({ sweep, points, caption, isCheck }: SweepTableProps) {
-  const headers = isCheck
-    ? [strings.runsColumn()]
-    : [strings.p5(), strings.medianOption(), strings.p95(), strings.meanOption()]
+  const headers = isCheck ? ['Runs'] : ['p5', 'Median', 'p95', 'Mean']
   return (
     <details className="text-14">
       <summary className="flex min-h-11 cursor-pointer items-center underline decoration-1 underline-offset-4">
-        {strings.asTable()}
+        Show as table
       </summary>
       {sweep.lines.map(({ title, inlineTitle }, line) => (
         <table key={title} className="sweep-table">

@@ -1,3 +1,4 @@
+import { plural } from '../../lib/format-text.ts'
 import type { ReactNode } from 'react'
 import { VERDICT_VIOLATED, type BatchChecksAndMetrics } from '../../runtime/batch/run-outcome.ts'
 import { countVerdicts, type VerdictCounts } from '../../runtime/batch/totals.ts'
@@ -55,7 +56,7 @@ export function ViolationRateBars({ workspace, series, columns }: VerdictBarsPro
   const held = rows.filter(holds)
   const undecidedRows = rows.filter(isUndecided)
   return (
-    <TitledSection title={strings.violationRates()}>
+    <TitledSection title="How often each guarantee was violated">
       <ul>
         {listed.map((row) => (
           <li key={row.id} className="mb-3">
@@ -88,10 +89,20 @@ export function ViolationRateBars({ workspace, series, columns }: VerdictBarsPro
           </span>
         }
       >
-        {listed.length + undecidedRows.length === 0 ? strings.allHeld() : strings.someHeld({ count: held.length })}
+        {listed.length + undecidedRows.length === 0
+          ? 'All guarantees held in every run'
+          : plural(
+              held.length,
+              `${held.length} guarantee held in every run`,
+              `${held.length} guarantees held in every run`,
+            )}
       </CollapsedRows>
       <CollapsedRows rows={undecidedRows} icon={<span aria-hidden="true">…</span>}>
-        {strings.someUndecided({ count: undecidedRows.length })}
+        {plural(
+          undecidedRows.length,
+          `${undecidedRows.length} guarantee was undecided in every run`,
+          `${undecidedRows.length} guarantees were undecided in every run`,
+        )}
       </CollapsedRows>
     </TitledSection>
   )
@@ -134,7 +145,7 @@ function Bar({ workspace, series, row, counts, isOnlySeries }: BarProps) {
   const total = held + broke + undecided
   const seed = series.outcomes.find(({ verdicts }) => verdicts[row.index] === VERDICT_VIOLATED)?.seed
   const toPercent = (count: number) => `${(100 * count) / Math.max(total, 1)}%`
-  const text = total === 0 ? strings.noneYet() : formatVerdictCounts(counts)
+  const text = total === 0 ? 'no results yet' : formatVerdictCounts(counts)
   const content = (
     <>
       {!isOnlySeries && <span>{series.title}</span>}
@@ -156,13 +167,8 @@ function Bar({ workspace, series, row, counts, isOnlySeries }: BarProps) {
     <button
       type="button"
       className={`${className} rate-row-button`}
-      aria-label={strings.openViolation({
-        guarantee: row.title,
-        series: series.inlineTitle,
-        counts: text,
-        seed,
-      })}
-      title={strings.openSeed({ seed })}
+      aria-label={`${row.title}, ${series.inlineTitle}: ${text}. Open seed ${seed}`}
+      title={`Open seed ${seed}`}
       onClick={() => openBatchRun(workspace, series, seed, row.id)}
     >
       {content}

@@ -82,7 +82,7 @@ export function planBatchSeries(
   const createSeries = (kind: 'current' | 'fixed', scenario: Scenario): BatchSeries => ({
     title: strings[kind](),
     inlineTitle: strings[`${kind}Inline`](),
-    difference: kind === 'fixed' ? strings.theFix() : undefined,
+    difference: kind === 'fixed' ? 'the fix' : undefined,
     // Normalized through `createRunPlan`, so that it equals the scenario of any run opened from this series.
     scenario: createRunPlan(needsJitter ? withNetworkDelayJitter(scenario) : scenario, workspace.protocol).scenario,
     expect: needsJitter ? [] : getAuthoredExpectations(workspace, scenario),

@@ -5,7 +5,6 @@ import type { VerdictCounts } from '../../runtime/batch/totals.ts'
 import type { SampleSummaryStats } from '../../runtime/batch/sample-summary-stats.ts'
 import { describeValueOrLowerBound } from '../../view-model/narration/sweep-parameter-labels.ts'
 import { joinWithCommas } from '../../view-model/scene/format-names-and-times.ts'
-import { translate } from '../../lib/i18n.ts'
 import { getMetricLabel, formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 
@@ -26,7 +25,7 @@ export function formatVerdictCounts({ held, broke, undecided }: VerdictCounts): 
 
 /** Formats a metric's mean over many runs, for example `mean 168, 3 runs with no data`. */
 export const formatSampleMean = (summary: SampleSummaryStats): string =>
-  joinWithCommas([strings.mean({ value: describeValueOrLowerBound(summary.mean) }), ...describeUnmeasuredRuns(summary)])
+  joinWithCommas([`mean ${describeValueOrLowerBound(summary.mean)}`, ...describeUnmeasuredRuns(summary)])
 
 /** Describes how many runs ended before their measurement finished, and how many had nothing to measure. */
 export const describeUnmeasuredRuns = ({
@@ -39,11 +38,11 @@ export const describeUnmeasuredRuns = ({
 
 export function formatHistogramBinRange({ from, to }: HistogramBin, isDiscrete: boolean): string {
   const last = isDiscrete ? to - 1 : to
-  return last <= from ? formatNumber(from) : strings.range({ from: formatNumber(from), to: formatNumber(last) })
+  return last <= from ? formatNumber(from) : `${formatNumber(from)} to ${formatNumber(last)}`
 }
 
 export const getCheckTitle = (check: string, { checks }: BatchChecksAndMetrics): string =>
-  translate(checks.find(({ id }) => id === check)?.title ?? check)
+  checks.find(({ id }) => id === check)?.title ?? check
 
 /** Formats the table label for a result that a scenario expects, for example `Failovers (mean)`. */
 export function formatBatchExpectationLabel(
@@ -53,20 +52,17 @@ export function formatBatchExpectationLabel(
 ): string {
   if ('check' in expectation) {
     const guarantee = getCheckTitle(expectation.check, columns)
-    return expectation.holds ? strings.holdsIn({ guarantee }) : strings.breaksIn({ guarantee })
+    return expectation.holds ? `Runs in which “${guarantee}” holds` : `Runs in which “${guarantee}” is violated`
   }
   const measure = getMetricLabel(expectation.measure, columns.measures)
-  return statistic === 'mean'
-    ? strings.onAverage({ measure })
-    : strings.rangeIn({ measure, range: formatRange(expectation) })
+  return statistic === 'mean' ? `${measure} (mean)` : `Runs in which “${measure}” is ${formatRange(expectation)}`
 }
 
 function formatRange({ min, max }: { readonly min?: number | undefined; readonly max?: number | undefined }): string {
-  if (min === undefined && max === undefined) return strings.anyNumber()
-  if (min === undefined) return max === 0 ? strings.none() : strings.atMost({ number: formatNumber(max ?? 0) })
-  if (max === undefined) return strings.atLeast({ number: formatNumber(min) })
-  return min === max ? formatNumber(min) : strings.range({ from: formatNumber(min), to: formatNumber(max) })
+  if (min === undefined && max === undefined) return 'any number'
+  if (min === undefined) return max === 0 ? 'zero' : `at most ${formatNumber(max ?? 0)}`
+  if (max === undefined) return `at least ${formatNumber(min)}`
+  return min === max ? formatNumber(min) : `${formatNumber(min)} to ${formatNumber(max)}`
 }
 
-export const formatPercentage = (fraction: number): string =>
-  strings.percent({ number: Number((fraction * 100).toFixed(1)) })
+export const formatPercentage = (fraction: number): string => `${Number((fraction * 100).toFixed(1))}%`

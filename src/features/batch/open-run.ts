@@ -27,7 +27,7 @@ export function openBatchRunPair(
   const secondRun = showRun(workspace, series, second.seed)
   showRun(workspace, series, first.seed)
   useUiStore.getState().showToast({
-    text: strings.openedPair({ run: firstRun.id, is: first.name, other: secondRun.id, otherIs: second.name }),
+    text: `Run ${firstRun.id} is the ${first.name}, and run ${secondRun.id} is the ${second.name}.`,
   })
 }
 
@@ -44,8 +44,7 @@ function showRun({ player }: Workspace, { scenario, difference }: BatchSeries, s
   const run = player.run().derive({ ...scenario, seed }, scenario)
   const json = JSON.stringify(run.plan.scenario)
   const index = player.getState().runs.findIndex((entry) => JSON.stringify(entry.run.plan.scenario) === json)
-  if (index < 0)
-    player.addRun(run, { title: difference ? strings.seedOf({ what: difference, seed }) : strings.seed({ seed }) })
+  if (index < 0) player.addRun(run, { title: difference ? `${difference}, seed ${seed}` : `seed ${seed}` })
   else {
     if (player.getState().runs[index]?.isHidden) player.restore(index)
     player.show(index)

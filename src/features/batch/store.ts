@@ -63,7 +63,12 @@ export function startBatch(
       pending.push(result)
       timer ??= setTimeout(flush, FLUSH_INTERVAL_MS)
     },
-    onFailed: () => flush({ workerError: strings.noWorkers(), status: 'stopped' }),
+    onFailed: () =>
+      flush({
+        workerError:
+          'The remaining runs cannot be simulated because the browser stopped the background workers or could not load them. The results so far are kept.',
+        status: 'stopped',
+      }),
     onFinished: () => {
       flush({ status: 'done' })
       const { drawer, showToast } = useUiStore.getState()

@@ -8,7 +8,6 @@ import {
 } from '../../runtime/batch/metric-sample.ts'
 import { wilsonInterval, summarizeSample, type SampleSummaryStats } from '../../runtime/batch/sample-summary-stats.ts'
 import { describeValueOrLowerBound } from '../../view-model/narration/sweep-parameter-labels.ts'
-import { translate } from '../../lib/i18n.ts'
 import type { LineChartPoint, ChartPointIndex } from './chart-layout.ts'
 import type { BatchState, BatchSeries, SweepChartSpec } from './store.ts'
 import { strings } from './strings.ts'
@@ -45,14 +44,14 @@ export function getSweepPointStats(
         return {
           pointIndex,
           title,
-          error: translate(sweep.invalid.find((item) => isSameIndex(item.pointIndex, pointIndex))?.reason ?? ''),
+          error: sweep.invalid.find((item) => isSameIndex(item.pointIndex, pointIndex))?.reason ?? '',
         }
       const failure = batch.failures.find((item) => item.scenarioIndex === index)
       if (failure)
         return {
           pointIndex,
           title,
-          error: strings.seedFailed({ seed: failure.seed, why: translate(failure.reason) }),
+          error: `Seed ${failure.seed}: ${failure.reason}`,
         }
       if (!metric || series.outcomes.length === 0) return { pointIndex, title, series }
       const sample = buildMetricSample(series.outcomes, metric, columns)
@@ -66,7 +65,7 @@ export type PlotStatistic = 'median' | 'mean' | 'share'
 
 export function sweepStatsToChartPoint(point: SweepPointStats, statistic: PlotStatistic): LineChartPoint {
   const { title, summary, error } = point
-  const describe = (what: string) => strings.atPoint({ point: title, what })
+  const describe = (what: string) => `${title}: ${what}.`
   if (!summary)
     return { amount: null, isInvalid: error !== undefined, description: describe(describeEmptySweepPoint(point)) }
   if (statistic === 'share') {
@@ -90,7 +89,7 @@ export function sweepStatsToChartPoint(point: SweepPointStats, statistic: PlotSt
     ],
     description: describe(
       joinWithCommas([
-        statistic === 'mean' ? strings.mean({ value }) : strings.medianIs({ value }),
+        statistic === 'mean' ? `mean ${value}` : `median ${value}`,
         ...(spread.from === value && spread.to === value ? [] : [strings.p5ToP95(spread)]),
         ...describeUnmeasuredRuns(summary),
       ]),
@@ -99,7 +98,7 @@ export function sweepStatsToChartPoint(point: SweepPointStats, statistic: PlotSt
 }
 
 export const describeEmptySweepPoint = ({ error, sample }: SweepPointStats): string =>
-  error === undefined ? (sample ? strings.nothingToMeasure() : strings.noneYet()) : strings.invalid()
+  error === undefined ? (sample ? 'no data' : 'no results yet') : 'cannot be simulated'
 
 /** Formats how many runs violated a guarantee, for example `violated in 37 of 200`. */
 export function formatViolatedRunCount({ runs, mean, silent }: SampleSummaryStats): string {

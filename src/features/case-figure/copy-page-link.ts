@@ -1,13 +1,7 @@
-import { defineStrings } from '../../lib/i18n.ts'
 import { copyToClipboard } from '../../ui/browser/clipboard.ts'
 import { isSingleFileBuild } from '../../ui/browser/page-url.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { shareLinkDeployment } from '../share/share-url.ts'
-
-const strings = defineStrings('pageLink', {
-  copied: 'Link copied.',
-  notCopied: 'The link could not be copied. Copy it from the address bar.',
-})
 
 /** Returns the full URL for sharing a page, such as `/practice/lamport/#v1/42`. */
 export function toSharedPageUrl(page: string): string {
@@ -17,5 +11,7 @@ export function toSharedPageUrl(page: string): string {
 
 export async function copyPageLink(page: string): Promise<void> {
   const isCopied = await copyToClipboard(toSharedPageUrl(page))
-  useUiStore.getState().showToast({ text: isCopied ? strings.copied() : strings.notCopied() })
+  useUiStore
+    .getState()
+    .showToast({ text: isCopied ? 'Link copied.' : 'The link could not be copied. Copy it from the address bar.' })
 }

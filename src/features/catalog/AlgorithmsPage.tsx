@@ -1,10 +1,8 @@
 import { Link } from 'wouter'
 import { unsupportedAlgorithms, algorithmGroups, algorithmCatalog } from '../../content/algorithms.ts'
-import { translate } from '../../lib/i18n.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { getAlgorithmPath, getTopLevelPage } from './site-pages.ts'
-import { strings } from './strings.ts'
 import { ScenarioThumbnail } from './thumbnails/ScenarioThumbnail.tsx'
 
 const featured = ['raft', 'paxos', 'two-phase-commit', 'vector-clocks', 'quorums', 'consistent-hashing'].flatMap(
@@ -19,7 +17,7 @@ export const AlgorithmsPage = () => (
         <li key={algorithm.slug}>
           <Link href={getAlgorithmPath(algorithm)} className="group block font-bold">
             <ScenarioThumbnail id={algorithm.scenarios[0] ?? ''} className="mb-1.5 group-hover:border-ink" />
-            {translate(algorithm.name)}
+            {algorithm.name}
           </Link>
         </li>
       ))}
@@ -27,7 +25,7 @@ export const AlgorithmsPage = () => (
     <div className="grid gap-x-10 gap-y-5 pb-6 tablet:grid-cols-2 tablet:pt-6 laptop:grid-cols-3">
       {algorithmGroups.map((group) => (
         <section key={group.title}>
-          <h2 className="pb-1 text-14 font-semibold text-muted">{translate(group.title)}</h2>
+          <h2 className="pb-1 text-14 font-semibold text-muted">{group.title}</h2>
           <ul>
             {group.algorithms.map((algorithm) => (
               <li key={algorithm.slug} className="border-t border-line">
@@ -36,8 +34,8 @@ export const AlgorithmsPage = () => (
                   className="flex min-h-11 items-center gap-2 py-1 hover:bg-panel"
                 >
                   <span className="flex flex-1 flex-wrap items-baseline gap-x-2">
-                    <b className="text-18">{translate(algorithm.name)}</b>{' '}
-                    <span className="text-13 text-muted">{translate(algorithm.keywords)}</span>
+                    <b className="text-18">{algorithm.name}</b>{' '}
+                    <span className="text-13 text-muted">{algorithm.keywords}</span>
                   </span>
                   <Icon name="chevron" size={16} className="-rotate-90 text-muted rtl:rotate-90" />
                 </Link>
@@ -60,12 +58,12 @@ export const AlgorithmsPage = () => (
 
 /** Names the best-known algorithms that the site does not have, and expands to list the others. */
 function AbsentAlgorithms() {
-  const names = unsupportedAlgorithms.map(({ name }) => translate(name))
+  const names = unsupportedAlgorithms.map(({ name }) => name)
   const others = names.splice(3)
   return (
     <details className="text-muted open:w-full laptop:ms-auto">
       <summary className="min-h-11 cursor-pointer content-center">
-        {strings.notIncluded({ names: names.join(', '), count: others.length })}
+        {`Not included: ${names.join(', ')} and ${others.length} more`}
       </summary>
       <p className="pb-3">{others.join(', ')}</p>
     </details>

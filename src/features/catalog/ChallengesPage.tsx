@@ -1,7 +1,6 @@
 import { Link } from 'wouter'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { codingChallenges } from '../../content/challenges/registry.ts'
-import { translate } from '../../lib/i18n.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { findPreviousChallengeProgram } from '../challenge-editor/previous-challenge-program.ts'
@@ -46,7 +45,7 @@ function ChallengeRow({ challenge: { id, path, number, title, summary, minutes }
   const program = useStoredPrograms(({ programs }) => programs.get(id))
   const isSolved = program?.solution !== undefined
   const startedStyle = isSolved ? 'border-committed bg-committed-soft text-committed' : 'border-ink bg-ink text-bg'
-  const status = isSolved ? strings.solved() : strings.inProgress()
+  const status = isSolved ? 'Tests passed' : 'In progress'
   return (
     <li className="border-t border-line">
       <Link href={path} className="flex min-h-11 items-center gap-3 py-1.5 hover:bg-panel">
@@ -57,10 +56,10 @@ function ChallengeRow({ challenge: { id, path, number, title, summary, minutes }
           {isSolved && <Icon name="check" size={16} />}
         </span>{' '}
         <span className="flex min-w-0 flex-1 flex-wrap items-baseline gap-x-2.5 leading-snug">
-          <b className="tablet:text-18">{translate(title)}</b>{' '}
-          <span className="text-14 text-muted max-tablet:w-full">{translate(summary)}</span>
+          <b className="tablet:text-18">{title}</b>{' '}
+          <span className="text-14 text-muted max-tablet:w-full">{summary}</span>
         </span>{' '}
-        <span className="shrink-0 text-14 text-muted">{program ? status : strings.minutes({ count: minutes })}</span>
+        <span className="shrink-0 text-14 text-muted">{program ? status : `${minutes} min`}</span>
       </Link>
     </li>
   )
@@ -79,7 +78,7 @@ function ResumeCard() {
         <span className="block pb-1 text-14 font-normal text-muted">
           {strings[program ? 'resumeChallenge' : 'startChallenge']({ number })}
         </span>{' '}
-        {translate(title)}
+        {title}
       </h2>
       <pre
         aria-hidden="true"
@@ -88,9 +87,9 @@ function ResumeCard() {
       >
         {text.split('\n', PREVIEW_LINES).join('\n')}
       </pre>
-      <p className="py-3 text-15 text-muted max-laptop:pt-1">{translate(summary)}</p>
+      <p className="py-3 text-15 text-muted max-laptop:pt-1">{summary}</p>
       <Link href={path} className="site-action">
-        {program ? strings.resume() : strings.openEditor()}
+        {program ? 'Continue' : 'Open the editor'}
       </Link>
     </section>
   )
@@ -101,23 +100,25 @@ function OwnPrograms() {
   const programs = sortProgramsByRecency(useStoredPrograms((state) => state.programs))
   return (
     <section className="laptop:px-5">
-      <h2 className="text-18 font-bold">{strings.ownPrograms()}</h2>
-      <p className="pb-1 text-15 text-muted">{strings.ownProgramsHint()}</p>
+      <h2 className="text-18 font-bold">Your own programs</h2>
+      <p className="pb-1 text-15 text-muted">
+        Write any protocol and run it in the simulator. Programs are stored only in this browser.
+      </p>
       <ul>
         {programs
           .filter(({ scenario }) => scenario !== undefined)
           .map(({ key, title }) => (
             <li key={key}>
               <Link href={`/simulator/?workshop=${key}`} className="site-link wrap-anywhere">
-                {translate(title)}
+                {title}
               </Link>
-              {key.startsWith('custom-') && <span className="text-14 text-muted"> · {strings.customChallenge()}</span>}
+              {key.startsWith('custom-') && <span className="text-14 text-muted"> · {'custom challenge'}</span>}
             </li>
           ))}
       </ul>
       <p className="mt-1 flex flex-wrap gap-2">
         <Link href="/simulator/?workshop=new" className="site-chip">
-          <Icon name="plus" size={18} /> {strings.newProgram()}
+          <Icon name="plus" size={18} /> {'New program'}
         </Link>
         <OpenChallengeFileButton />
       </p>

@@ -3,14 +3,12 @@ import { Link } from 'wouter'
 import { algorithmCatalog } from '../../content/algorithms.ts'
 import { codingChallenges } from '../../content/challenges/registry.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
-import { translate } from '../../lib/i18n.ts'
 import { getQuestionTypePath, questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { lastOpenedEssayStorage } from '../../ui/browser/last-opened-essay-storage.ts'
 import { getChapterPath, getEssayPath } from '../../ui/browser/page-url.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon, type IconName } from '../../ui/components/Icon.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
-import { strings as headerStrings } from '../../ui/header-strings.ts'
 import { readLastVisitedScenario } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { getNextCurriculumScenario } from '../lesson/curriculum.ts'
@@ -30,7 +28,7 @@ function useResumeTarget() {
   const progress = useLearnerProgress((state) => state.scenarios)
   const essay = courseChapters.find(({ number }) => String(number) === lastOpenedEssayStorage.read())
   if (essay) {
-    const title = strings.essayTitle({ chapter: translate(essay.title) })
+    const title = `${essay.title}: chapter text`
     return { chapter: essay, title, page: getEssayPath(essay) }
   }
   const last = readLastVisitedScenario()
@@ -40,7 +38,7 @@ function useResumeTarget() {
   if (!card) return undefined
   return {
     chapter: courseChapters.find(({ cards }) => cards.includes(card)),
-    title: translate(card.title),
+    title: card.title,
     page: next ? getScenarioPath(next.id) : last.page,
     picture: card.id,
     isNext: next !== undefined,
@@ -61,9 +59,9 @@ export function CourseChapterPage({ chapter: requested }: { chapter?: CourseChap
         <ResumeRow />
         <PageHeading
           prefix={String(number)}
-          title={translate(title)}
-          tabTitle={requested ? undefined : headerStrings.course()}
-          description={translate(question)}
+          title={title}
+          tabTitle={requested ? undefined : 'Course'}
+          description={question}
         />
         <RelatedLinks chapter={chapter} />
         <PracticeLinks chapter={chapter} />
@@ -71,9 +69,9 @@ export function CourseChapterPage({ chapter: requested }: { chapter?: CourseChap
         {anomalyScenarios.every(({ id }) => cards.some((card) => card.id === id)) && <IsolationAnomalyTable />}
         {hasProgress && (
           <p className="pt-6 text-14 text-muted">
-            {strings.progressIsLocal()}{' '}
+            {'Your progress is stored only in this browser.'}{' '}
             <Button variant="link" onClick={resetLearnerProgress}>
-              {strings.resetProgress()}
+              Reset progress
             </Button>
           </p>
         )}
@@ -88,11 +86,11 @@ function ChapterList({ current }: { current: CourseChapter }) {
   const [isOpen, setOpen] = useState(false)
   return (
     <nav
-      aria-label={strings.chapters()}
+      aria-label="Chapters"
       className="shrink-0 border-line bg-panel px-1 max-laptop:border-b laptop:w-[calc(19*var(--text-16))] laptop:border-e laptop:p-3"
     >
       <Button className="w-full justify-between! laptop:hidden" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        {strings.allChapters({ count: courseChapters.length })} <Icon name="chevron" />
+        {`All ${courseChapters.length} chapters`} <Icon name="chevron" />
       </Button>
       <ol className={`laptop:sticky laptop:top-16 ${isOpen ? 'pb-2' : 'max-laptop:hidden'}`}>
         {courseChapters.map((chapter) => {
@@ -107,7 +105,7 @@ function ChapterList({ current }: { current: CourseChapter }) {
                 onClick={() => setOpen(false)}
               >
                 <span className="w-[1.25em] shrink-0 opacity-70">{chapter.number}</span>{' '}
-                <span className="flex-1">{translate(chapter.title)}</span>{' '}
+                <span className="flex-1">{chapter.title}</span>{' '}
                 <span className="text-14 font-normal opacity-70">{done === 0 ? all : `${done}/${all}`}</span>
               </Link>
             </li>
@@ -125,17 +123,17 @@ function ResumeRow() {
   const [challenge] = sortProgramsByRecency(programs).flatMap(({ key, solution }) =>
     codingChallenges.filter(({ id }) => id === key && solution === undefined),
   )
-  const challengeTitle = challenge && strings.challengeTitle({ ...challenge, title: translate(challenge.title) })
+  const challengeTitle = challenge && strings.challengeTitle({ ...challenge, title: challenge.title })
   const page = resume?.page ?? challenge?.path
   if (page === undefined) return null
   return (
     <section
-      aria-label={strings.resume()}
+      aria-label="Continue"
       className="mb-6 flex flex-wrap items-center gap-x-4 rounded-card border border-line p-2 tablet:pe-4"
     >
       {resume?.picture && <ScenarioThumbnail id={resume.picture} className="w-28 shrink-0 max-tablet:hidden" />}
       <p className="min-w-32 flex-1 ps-1">
-        <span className="block text-14 text-muted">{resume?.isNext ? strings.upNext() : strings.resumeHint()}</span>
+        <span className="block text-14 text-muted">{resume?.isNext ? 'Up next' : 'Continue where you left off'}</span>
         <b className="laptop:text-18">{resume?.title ?? challengeTitle}</b>
       </p>
       <p className="flex flex-wrap items-center gap-x-3 text-14 text-muted max-tablet:order-last max-tablet:w-full">
@@ -145,11 +143,11 @@ function ResumeRow() {
           </Link>
         )}
         <Button variant="link" onClick={() => useUiStore.getState().openDrawer('saved')}>
-          {headerStrings.saved()}
+          Saved work
         </Button>
       </p>
       <Link href={page} className="site-action">
-        <Icon name="play" size={16} /> {strings.resume()}
+        <Icon name="play" size={16} /> {'Continue'}
       </Link>
     </section>
   )
@@ -167,15 +165,15 @@ function RelatedLinks({ chapter: { number, cards } }: { chapter: CourseChapter }
   )
   return (
     <p className="-mx-4 -mt-1 mb-4 flex gap-2 overflow-x-auto px-4 py-1 empty:hidden tablet:flex-wrap">
-      {related.map((algorithm) => renderChip(getAlgorithmPath(algorithm), 'graph', translate(algorithm.name)))}
+      {related.map((algorithm) => renderChip(getAlgorithmPath(algorithm), 'graph', algorithm.name))}
       {first &&
         last &&
         renderChip(
           first.path,
           'code',
           first === last
-            ? strings.challengeTitle({ ...first, title: translate(first.title) })
-            : strings.challengeRange({ first: first.number, last: last.number }),
+            ? strings.challengeTitle({ ...first, title: first.title })
+            : `Challenges ${first.number}–${last.number}`,
         )}
     </p>
   )
@@ -186,10 +184,10 @@ function PracticeLinks({ chapter: { number } }: { chapter: CourseChapter }) {
   if (types.length === 0) return null
   return (
     <p className="-mx-4 -mt-3 mb-2 flex items-center gap-x-4 overflow-x-auto px-4 text-14 whitespace-nowrap tablet:flex-wrap">
-      <span className="text-muted">{strings.practiceQuestions()}</span>
+      <span className="text-muted">Practice:</span>
       {types.map(({ id, title }) => (
         <Link key={id} href={getQuestionTypePath(id)} className="site-link -outline-offset-2">
-          {translate(title)}
+          {title}
         </Link>
       ))}
     </p>
@@ -200,16 +198,18 @@ const EssayCard = ({ chapter }: { chapter: CourseChapter }) => (
   <li className="scenario-card group">
     <span className="flex aspect-[20/11] flex-col justify-between rounded-card border border-line bg-panel p-2 group-hover:border-ink tablet:p-4">
       <Icon name="book" size={28} />
-      <span className="text-18 leading-tight font-bold max-tablet:hidden">{translate(chapter.title)}</span>
+      <span className="text-18 leading-tight font-bold max-tablet:hidden">{chapter.title}</span>
     </span>
     <div>
       <h2 className="flex items-baseline justify-between gap-2 leading-tight font-bold">
         <Link href={getEssayPath(chapter)} className="after:absolute after:inset-0">
-          {strings.readEssay()}
+          Read the chapter
         </Link>
-        <span className="shrink-0 text-14 font-normal text-muted">{strings.minutes({ count: chapter.minutes })}</span>
+        <span className="shrink-0 text-14 font-normal text-muted">{`${chapter.minutes} min`}</span>
       </h2>
-      <p className="pt-1 text-14 text-muted">{strings.essayDescription()}</p>
+      <p className="pt-1 text-14 text-muted">
+        An introduction to the topic, with interactive figures in which you can inject faults.
+      </p>
     </div>
   </li>
 )

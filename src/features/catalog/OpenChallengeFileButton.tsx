@@ -1,8 +1,7 @@
 import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
-import { strings } from './strings.ts'
 
 export const OpenChallengeFileButton = () => (
-  <FilePickerButton className="site-chip" label={strings.challengeFile()}>
-    {strings.openChallengeFile()}
+  <FilePickerButton className="site-chip" label="Challenge file">
+    Open a challenge file
   </FilePickerButton>
 )

@@ -1,13 +1,11 @@
 import { type ReactNode, Suspense, useId, useState, use } from 'react'
 import type { ScenarioCard } from '../../content/scenario-cards.ts'
-import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { Link } from 'wouter'
 import { useLearnerProgress } from '../lesson/progress/store.ts'
 import { getScenarioProgressLabels } from './scenario-completion.ts'
 import { ScenarioThumbnail } from './thumbnails/ScenarioThumbnail.tsx'
-import { strings } from './strings.ts'
 import { getScenarioPath, loadScenario } from '../../content/scenario-registry.ts'
 import { loadProtocolTitles } from '../../content/protocol-registry.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
@@ -38,11 +36,11 @@ function Card({ card }: { card: ScenarioCard }) {
         <div>
           <h2 className="leading-tight font-bold">
             <Link href={getScenarioPath(id)} className="after:absolute after:inset-0">
-              {translate(title)}
+              {title}
             </Link>
           </h2>
-          <p className="leading-snug tablet:text-18">{translate(subtitle)}</p>
-          <p className="pt-0.5 text-14 text-muted">{translate(question)}</p>
+          <p className="leading-snug tablet:text-18">{subtitle}</p>
+          <p className="pt-0.5 text-14 text-muted">{question}</p>
           <Button
             variant="bare"
             className="relative -ms-2 -mt-1 gap-1! text-14 text-muted hover:text-ink"
@@ -51,8 +49,8 @@ function Card({ card }: { card: ScenarioCard }) {
             onClick={() => setExpanded(!isExpanded)}
           >
             {progressLabel && <span className="font-semibold text-committed">{progressLabel} ·</span>}
-            {strings.minutes({ count: minutes })}
-            <span className="sr-only">{strings.moreAbout({ scenario: translate(title) })}</span>
+            {`${minutes} min`}
+            <span className="sr-only">{`Details of ${title}`}</span>
             <Icon name="chevron" size={16} />
           </Button>
         </div>
@@ -80,22 +78,22 @@ function loadScenarioCached(id: string): Promise<Scenario> {
 function Details({ card }: { card: ScenarioCard }) {
   const { id, title, needs = [], terms = [], variants } = card
   const source = use(loadScenarioCached(id))
-  const scenario = translate(title)
+  const scenario = title
   const cardTopics = (card.topics ?? []).flatMap((topic) => universityCourseTopics[topic] ?? [])
   return (
     <dl className="pb-2 text-14">
       {variants.length > 0 && (
-        <DetailRow title={strings.variants()}>
+        <DetailRow title="Variants">
           <ul className="-ms-2">
             {variants.map((other) => {
               // The fix's title would reveal the answer.
-              const variant = other.id === 'fixed' ? strings.theFix() : translate(other.title)
+              const variant = other.id === 'fixed' ? 'The fix' : other.title
               return (
                 <li key={other.id}>
                   <Link
                     href={`${getScenarioPath(id)}?variant=${other.id}`}
                     className="inline-flex min-h-11 items-center px-2 font-semibold underline underline-offset-4"
-                    aria-label={strings.scenarioVariant({ scenario, variant })}
+                    aria-label={`${scenario}: ${variant}`}
                   >
                     {variant}
                   </Link>
@@ -105,27 +103,20 @@ function Details({ card }: { card: ScenarioCard }) {
           </ul>
         </DetailRow>
       )}
-      {needs.length > 0 && (
-        <DetailRow title={strings.prerequisites()}>{needs.map(getScenarioTitle).join(', ')}</DetailRow>
-      )}
-      <DetailRow title={strings.terms()}>{terms.map(translate).join(', ')}</DetailRow>
-      <DetailRow title={strings.faults()}>{getFaultDisplayNames(card.actionKinds).join(', ')}</DetailRow>
-      <DetailRow title={strings.protocol()}>{translate(use(loadProtocolTitles()).get(card.protocol) ?? '')}</DetailRow>
+      {needs.length > 0 && <DetailRow title="Prerequisites">{needs.map(getScenarioTitle).join(', ')}</DetailRow>}
+      <DetailRow title="Terms">{terms.join(', ')}</DetailRow>
+      <DetailRow title="Faults">{getFaultDisplayNames(card.actionKinds).join(', ')}</DetailRow>
+      <DetailRow title="Protocol">{use(loadProtocolTitles()).get(card.protocol) ?? ''}</DetailRow>
       {cardTopics.length > 0 && (
-        <DetailRow title={strings.topics()}>
+        <DetailRow title="Taught in">
           <ul>
             {cardTopics.map((topic) => (
-              <li key={topic.title}>
-                {strings.topicIn({
-                  topic: translate(topic.title),
-                  courses: topic.courses.map(translate).join(', '),
-                })}
-              </li>
+              <li key={topic.title}>{`${topic.title} (${topic.courses.join(', ')})`}</li>
             ))}
           </ul>
         </DetailRow>
       )}
-      <DetailRow title={strings.sources()}>
+      <DetailRow title="Sources">
         <ScenarioCitations scenario={source} />
       </DetailRow>
     </dl>

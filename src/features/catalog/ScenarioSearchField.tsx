@@ -1,5 +1,4 @@
 import { type RefObject, useEffect, useState } from 'react'
-import { strings } from './strings.ts'
 import type { SiteSearchResults } from './search/search.ts'
 
 interface SearchFieldProps {
@@ -14,10 +13,10 @@ export function ScenarioSearchField({ inputRef, query, onChange }: SearchFieldPr
       <input
         ref={inputRef}
         type="search"
-        aria-label={strings.search()}
+        aria-label="Search"
         aria-keyshortcuts="/"
         className="peer h-11 w-full rounded-pill border-[1.5px] border-border bg-bg px-4 text-16 placeholder:text-muted laptop:w-105 [&::-webkit-search-cancel-button]:grayscale"
-        placeholder={strings.searchPlaceholder()}
+        placeholder="Raft, 2PC, vector clock…"
         value={query}
         onChange={({ target }) => onChange(target.value)}
       />

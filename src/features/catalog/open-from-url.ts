@@ -5,7 +5,6 @@ import {
   recordingIds,
   scenarioIds,
 } from '../../content/scenario-registry.ts'
-import { translate } from '../../lib/i18n.ts'
 import { navigate } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import {
@@ -14,7 +13,6 @@ import {
   openPresetScenario,
   type Workspace,
 } from '../../ui/state/workspace.ts'
-import { strings } from './open-from-url-strings.ts'
 
 /**
  * Opens the scenario and variant named in the URL, ignoring case. For an unknown id, shows a notice (with the closest
@@ -24,10 +22,10 @@ export async function openScenarioFromUrl(idOrSlug: string, variant?: string): P
   const id = scenarioIds.find((known) => getScenarioPath(known) === `/scenarios/${idOrSlug}/`) ?? idOrSlug
   if ([...scenarioIds, ...recordingIds].every((knownId) => knownId.toLowerCase() !== id.toLowerCase())) {
     const nearestId = findNearestScenarioId(id)
-    if (nearestId === undefined) showNotice(strings.noScenario({ id }))
+    if (nearestId === undefined) showNotice(`There is no scenario “${id}”. The Course page lists all scenarios.`)
     else
       showNotice(
-        strings.noScenarioButNearest({ id, near: nearestId, title: translate((await loadScenario(nearestId)).title) }),
+        `There is no scenario “${id}”. The closest match is ${nearestId}, “${(await loadScenario(nearestId)).title}”.`,
         getScenarioPath(nearestId),
       )
     return openDefaultScenario()
@@ -36,12 +34,12 @@ export async function openScenarioFromUrl(idOrSlug: string, variant?: string): P
   const variantIds = variants.map((candidate) => candidate.id)
   const found = variantIds.find((variantId) => variantId.toLowerCase() === variant?.toLowerCase())
   if (variant !== undefined && found === undefined) {
-    showNotice(strings.noVariant({ id: variant, scenario: translate(title), variants: variantIds.join(', ') || '–' }))
+    showNotice(`“${title}” has no variant “${variant}”. Its variants are: ${variantIds.join(', ') || '–'}.`)
   }
   return openPresetScenario(id, found)
 }
 
 function showNotice(text: string, suggestedPage?: string): void {
-  const actions = suggestedPage ? [{ label: strings.openNearest(), onClick: () => navigate(suggestedPage) }] : []
+  const actions = suggestedPage ? [{ label: 'Open it', onClick: () => navigate(suggestedPage) }] : []
   useUiStore.getState().setNotice({ text, actions })
 }

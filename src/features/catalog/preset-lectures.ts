@@ -1,6 +1,5 @@
 import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
-import { translate } from '../../lib/i18n.ts'
 import { universityCourseTopics, type UniversityCourse } from './university-course-topics.ts'
 import { strings } from './strings.ts'
 
@@ -99,20 +98,20 @@ export function buildCourseLectures(
   const formatTitle = strings[schedule?.per === 'lecture' ? 'lectureNumber' : 'week']
   return {
     steps: (schedule?.steps ?? []).map(({ subject, topics: topicIds }, index) =>
-      createLecture(formatTitle({ number: index + 1, subject: translate(subject) }), selectScenarios(topicIds)),
+      createLecture(formatTitle({ number: index + 1, subject: subject }), selectScenarios(topicIds)),
     ),
     others: getUnscheduledTopics(course).map((topic) =>
-      createLecture(translate(universityCourseTopics[topic]?.title ?? ''), selectScenarios([topic])),
+      createLecture(universityCourseTopics[topic]?.title ?? '', selectScenarios([topic])),
     ),
   }
 }
 
 export const getPresetLectures = (): readonly Lecture[] => [
-  createLecture(strings.introLecture(), ['A1', 'B2', 'C1', 'D2', 'E2', 'H1', 'G1']),
-  createLecture(strings.raftLecture(), ['E1', 'E2', 'E3', 'F12', 'F1', 'F2', 'F3']),
-  createLecture(strings.outagesLecture(), ['E4', 'E5', 'E6', 'F5']),
-  createLecture(strings.databaseLecture(), ['J1', 'J2', 'J3', 'J4', 'J5', 'J6', 'J7', 'J8']),
-  createLecture(strings.examLecture(), ['D6', 'D7', 'F2', 'F3', 'F7', 'G3', 'H6', 'I5', 'I6']),
+  createLecture('Introduction in one lecture', ['A1', 'B2', 'C1', 'D2', 'E2', 'H1', 'G1']),
+  createLecture('Replication and Raft', ['E1', 'E2', 'E3', 'F12', 'F1', 'F2', 'F3']),
+  createLecture('Real outages', ['E4', 'E5', 'E6', 'F5']),
+  createLecture('Database case study: VoltDB', ['J1', 'J2', 'J3', 'J4', 'J5', 'J6', 'J7', 'J8']),
+  createLecture('Exam review', ['D6', 'D7', 'F2', 'F3', 'F7', 'G3', 'H6', 'I5', 'I6']),
 ]
 
 const createLecture = (title: string, scenarios: readonly string[]): Lecture => ({
@@ -124,5 +123,5 @@ const createLecture = (title: string, scenarios: readonly string[]): Lecture => 
 /** Returns the translated title of a built-in scenario, or `undefined` for an unknown id. */
 export function getScenarioTitle(id: string): string | undefined {
   const card = scenarioCards.get(id)
-  return card && translate(card.title)
+  return card && card.title
 }

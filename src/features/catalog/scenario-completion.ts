@@ -1,13 +1,12 @@
 import type { ScenarioProgress } from '../lesson/progress/store.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
-import { strings } from './strings.ts'
 
 /** Returns true if the learner reached the scenario's goal or, without a goal, watched to the end. */
 export const hasLearnerFinishedScenario = (id: string, progress: ScenarioProgress | undefined): boolean =>
   (scenarioCards.get(id)?.hasGoal ? progress?.reached : progress?.seen) === true
 
 export const getScenarioProgressLabels = (progress: ScenarioProgress | undefined): readonly string[] => [
-  ...(progress?.seen ? [strings.seen()] : []),
-  ...(progress?.answers ? [strings.answered()] : []),
-  ...(progress?.reached ? [strings.reached()] : []),
+  ...(progress?.seen ? ['Watched'] : []),
+  ...(progress?.answers ? ['Answered'] : []),
+  ...(progress?.reached ? ['Goal reached'] : []),
 ]

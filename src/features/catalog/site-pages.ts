@@ -2,7 +2,6 @@ import { algorithmCatalog, type AlgorithmCatalogEntry } from '../../content/algo
 import { codingChallenges } from '../../content/challenges/registry.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { getScenarioPath } from '../../content/scenario-registry.ts'
-import { translate } from '../../lib/i18n.ts'
 import { getQuestionTypePath, questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { getChapterPath, getEssayPath } from '../../ui/browser/page-url.ts'
 import { strings as headerStrings } from '../../ui/header-strings.ts'
@@ -58,8 +57,8 @@ export function getTopLevelPage(name: keyof typeof fixedPages): SitePage {
 const createPage = (kind: SitePage['kind'], path: string, title: string, text: string, picture?: string): SitePage => ({
   kind,
   path,
-  title: translate(title),
-  description: translate(text).replaceAll('`', ''),
+  title: title,
+  description: text.replaceAll('`', ''),
   picture,
 })
 
@@ -71,22 +70,16 @@ export const getSitePages = (): readonly SitePage[] => [
   ),
   ...courseChapters.flatMap((item) => [
     createPage('chapter', getChapterPath(item), item.title, item.question, item.cards[0]?.id),
-    createPage(
-      'essay',
-      getEssayPath(item),
-      strings.essayTitle({ chapter: item.title }),
-      item.question,
-      item.cards[0]?.id,
-    ),
+    createPage('essay', getEssayPath(item), `${item.title}: chapter text`, item.question, item.cards[0]?.id),
   ]),
   ...[...scenarioCards.values()].map(({ id, title, question }) =>
     createPage('scenario', getScenarioPath(id), title, question, id),
   ),
   ...recordingCatalog.map(({ id, title, question }) => createPage('scenario', getScenarioPath(id), title, question)),
   ...codingChallenges.map(({ path, number, title, intro }) =>
-    createPage('challenge', path, strings.challengeTitle({ number, title }), intro),
+    createPage('challenge', path, `Challenge ${number}: ${title}`, intro),
   ),
   ...questionCatalog.map(({ id, title, summary, scenario }) =>
-    createPage('question', getQuestionTypePath(id), strings.questionsTitle({ title }), summary, scenario),
+    createPage('question', getQuestionTypePath(id), `Practice: ${title}`, summary, scenario),
   ),
 ]

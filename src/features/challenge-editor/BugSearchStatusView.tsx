@@ -1,7 +1,6 @@
 import { Button } from '../../ui/components/Button.tsx'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { isBugSearchRunning, toggleBugSearch, useBugSearchProgress } from './bug-search-store.ts'
-import { strings } from './strings.ts'
 
 /** Shows the progress of the bug search, and then its result if it found no bug. */
 export function BugSearchStatusView({ searchKey }: { searchKey: string }) {
@@ -16,25 +15,36 @@ export function BugSearchStatusView({ searchKey }: { searchKey: string }) {
         <p aria-live="polite">
           {!isRunning && (
             <>
-              <strong>{strings.noBugFound({ count: runs - undecidedRuns })}</strong>{' '}
-              {undecidedRuns > 0 && `${strings.searchUndecided({ count: undecidedRuns })} `}
-              {error === undefined ? strings.searchIsNoProof() : strings.searchFailed({ error: translate(error) })}
+              <strong>
+                {plural(
+                  runs - undecidedRuns,
+                  'No bug found in 1 run.',
+                  `No bug found in ${runs - undecidedRuns} runs.`,
+                )}
+              </strong>{' '}
+              {undecidedRuns > 0 &&
+                `${plural(undecidedRuns, 'One more run was undecided, because a check could not finish or could not read its data.', `${undecidedRuns} more runs were undecided, because a check could not finish or could not read its data.`)} `}
+              {error === undefined
+                ? 'The search tries only a sample of all possible runs, so your program may still have a bug.'
+                : `The search stopped early because of an error: ${error}`}
             </>
           )}
         </p>
         {isRunning && (
           <>
-            <p className="tabular-nums">{strings.searching({ count: runs })}</p>
-            <progress
-              aria-label={strings.bugSearch()}
-              value={search.events - fromEvents}
-              max={untilEvents - fromEvents}
-            />
+            <p className="tabular-nums">
+              {plural(
+                runs,
+                'Searching for bugs with random faults: 1 run so far…',
+                `Searching for bugs with random faults: ${runs} runs so far…`,
+              )}
+            </p>
+            <progress aria-label="Bug search" value={search.events - fromEvents} max={untilEvents - fromEvents} />
           </>
         )}
       </div>
       <Button variant="outline" onClick={() => toggleBugSearch(searchKey)}>
-        {isRunning ? strings.stopSearching() : strings.keepSearching()}
+        {isRunning ? 'Stop searching' : 'Keep searching'}
       </Button>
     </div>
   )

@@ -4,7 +4,6 @@ import { codingChallenges } from '../../content/challenges/registry.ts'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
-import { translate } from '../../lib/i18n.ts'
 import { findPreviousChallengeProgram, getPreviousChallenge } from './previous-challenge-program.ts'
 import { useStoredPrograms } from './program-storage.ts'
 import { strings } from './strings.ts'
@@ -12,10 +11,10 @@ import { strings } from './strings.ts'
 export function ChallengeNav({ current }: { current: CodingChallenge | undefined }) {
   const stored = useStoredPrograms(({ programs }) => programs)
   return (
-    <nav aria-label={strings.challenges()} className="flex shrink-0 gap-1.5 overflow-x-auto px-4 py-2">
+    <nav aria-label="Challenge list" className="flex shrink-0 gap-1.5 overflow-x-auto px-4 py-2">
       {codingChallenges.map(({ id, path, number, title }) => {
         const isDone = stored.get(id)?.solution !== undefined
-        const name = strings[isDone ? 'challengeSolved' : 'challenge']({ number, title: translate(title) })
+        const name = strings[isDone ? 'challengeSolved' : 'challenge']({ number, title: title })
         return (
           <Link
             key={id}
@@ -45,7 +44,9 @@ export function ChallengeBrief({ challenge }: { challenge: CodingChallenge }) {
       className="shrink-0 px-4 text-15 leading-snug wrap-anywhere laptop:max-h-[48%] laptop:overflow-y-auto"
     >
       <summary className="cursor-pointer py-1 text-14 font-semibold text-muted -outline-offset-2">
-        {isCustom ? strings.customTask({ minutes }) : strings.task({ number, all: codingChallenges.length, minutes })}
+        {isCustom
+          ? `Third-party challenge · about ${minutes} minutes`
+          : `Challenge ${number} of ${codingChallenges.length} · about ${minutes} minutes`}
       </summary>
       <p>
         <InlineCode text={intro} />
@@ -72,9 +73,7 @@ export function ChallengeBrief({ challenge }: { challenge: CodingChallenge }) {
             className="-ms-1 text-14 -outline-offset-2"
             onClick={() => setHintCount(hintCount < hints.length ? hintCount + 1 : 0)}
           >
-            {hintCount < hints.length
-              ? strings.hint({ number: hintCount + 1, all: hints.length })
-              : strings.hideHints()}
+            {hintCount < hints.length ? `Show hint ${hintCount + 1} of ${hints.length}` : 'Hide hints'}
           </Button>
         </div>
       )}
@@ -89,9 +88,11 @@ function PreviousChallengeNote({ challenge }: { challenge: CodingChallenge }) {
   return (
     <p className="mt-1 text-14 text-muted">
       <Link href={previous.path} className="underline">
-        {strings.buildsOn({ number: previous.number })}
+        {`This challenge builds on challenge ${previous.number}.`}
       </Link>{' '}
-      {number === undefined ? strings.startsFromSkeleton() : strings.startsFromEarlierProgram({ number })}
+      {number === undefined
+        ? 'Solve that one first, or paste your program for it here. The starter code is only a skeleton.'
+        : `The starter code is a copy of your program for challenge ${number}.`}
     </p>
   )
 }
@@ -100,15 +101,13 @@ const scrollIntoView = (element: Element | null): void => element?.scrollIntoVie
 
 /** Translates a challenge text and renders its backtick spans as code. */
 const InlineCode = ({ text }: { text: string }) =>
-  translate(text)
-    .split('`')
-    .map((part, i) =>
-      i % 2 === 0 ? (
-        part
-      ) : (
-        // oxlint-disable-next-line react/no-array-index-key -- the parts of a sentence are never reordered
-        <code key={i} dir="ltr" className="font-mono text-[0.93em] font-semibold">
-          {part}
-        </code>
-      ),
-    )
+  text.split('`').map((part, i) =>
+    i % 2 === 0 ? (
+      part
+    ) : (
+      // oxlint-disable-next-line react/no-array-index-key -- the parts of a sentence are never reordered
+      <code key={i} dir="ltr" className="font-mono text-[0.93em] font-semibold">
+        {part}
+      </code>
+    ),
+  )

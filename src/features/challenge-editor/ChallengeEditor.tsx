@@ -5,7 +5,6 @@ import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { translate } from '../../lib/i18n.ts'
 import { UngradedProgramNotice } from './UngradedProgramNotice.tsx'
 import { ChallengeBrief, ChallengeNav } from './ChallengeBrief.tsx'
 import {
@@ -28,7 +27,6 @@ import type { ChallengeGradingState } from './useChallengeGrading.ts'
 import { useRerunOnProgramEdit, useDebouncedText, type ProgramRerunProblem } from './useRerunOnProgramEdit.ts'
 import { useGradedRunOnStage } from './useGradedRunOnStage.ts'
 import { GradingVerdictView } from './GradingVerdictView.tsx'
-import { strings } from './strings.ts'
 import './challenge-editor.css'
 
 /** Adds the program editor and grader to the page. `setWorkspace` swaps runs without asking for confirmation. */
@@ -59,7 +57,7 @@ function SideTabs() {
     <div className="page-tabs" data-side={side}>
       {(['program', 'run'] as const).map((tab) => (
         <button key={tab} type="button" aria-pressed={tab === side} onClick={() => showProgramOrRunPane(tab)}>
-          {tab === 'run' ? strings.runSide() : strings.programSide()}
+          {tab === 'run' ? 'Run' : 'Program'}
         </button>
       ))}
     </div>
@@ -86,7 +84,7 @@ function ProgramEditorPane({
   useRecordProgress(context, grading)
   return (
     <>
-      <section aria-label={strings.workshop()} className="page-program" data-unplayable={problem && ''}>
+      <section aria-label="Challenges" className="page-program" data-unplayable={problem && ''}>
         <ChallengeNav current={isOwnChallengeAttempt(context) ? challenge : undefined} />
         <NotOwnAttemptNotice context={context} text={text} />
         {challenge && <ChallengeBrief challenge={challenge} />}
@@ -163,18 +161,20 @@ function useDiagnostics(
     ]
     const errors = failures.map(({ line, text: message }): ProgramDiagnostic => ({
       line,
-      text: translate(message),
+      text: message,
       severity: 'error',
     }))
     const lintWarnings = lintProgram(text)
     // Only a run can reveal a `type` field that comes from a spread or a variable.
-    const isAlreadyReported = lintWarnings.some((warning) => warning.text === strings.typeOverwritten())
+    const isAlreadyReported = lintWarnings.some(
+      (warning) => warning.text === 'send overwrites the field “type” with the message name. Rename this field',
+    )
     const overwriting = matching.flatMap((candidate) =>
       candidate && !isAlreadyReported ? findLinesSendingTypeField(candidate) : [],
     )
     const warnings = overwriting.map((line): ProgramDiagnostic => ({
       line,
-      text: strings.typeOverwritten(),
+      text: 'send overwrites the field “type” with the message name. Rename this field',
       severity: 'warning',
     }))
     const all = [...errors, ...lintWarnings, ...warnings]

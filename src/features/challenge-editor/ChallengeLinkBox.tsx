@@ -1,10 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
-import { translate } from '../../lib/i18n.ts'
 import { ShareLinkBox } from '../share/ShareLinkBox.tsx'
 import type { ShareLinkResult } from '../share/useShareLink.ts'
 import { createChallengeLink } from './challenge-link.ts'
-import { strings } from './strings.ts'
 
 /** Shows a link that opens `program` in a challenge, or the reason why there is none. */
 export function ChallengeLinkBox({ challenge, program }: { challenge: CodingChallenge; program: string }) {
@@ -14,14 +12,15 @@ export function ChallengeLinkBox({ challenge, program }: { challenge: CodingChal
     const show = (next: ShareLinkResult) => isCurrent && setResult({ ...next, program })
     createChallengeLink(challenge, program).then(
       (link) => show({ link }),
-      (error: unknown) => show({ problem: error instanceof Error ? translate(error.message) : String(error) }),
+      (error: unknown) => show({ problem: error instanceof Error ? error.message : String(error) }),
     )
     return () => {
       isCurrent = false
     }
   }, [challenge, program])
   if (result?.program !== program) return null
-  if ('problem' in result) return <p className="text-14 font-semibold">{strings.noLink({ problem: result.problem })}</p>
+  if ('problem' in result)
+    return <p className="text-14 font-semibold">{`The link could not be created. ${result.problem}`}</p>
   // A submission can be graded whatever its host, but students must be able to open the link to the starter.
   return <ShareLinkBox link={result.link} {...(program === challenge.starter && { title: challenge.title })} />
 }

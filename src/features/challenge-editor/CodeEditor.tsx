@@ -7,7 +7,6 @@ import { syncLineHighlights, seekToNextLineExecution } from './sync-line-highlig
 import { GoToCodeLineButton } from './GoToCodeLineButton.tsx'
 import { useChallengeEditorUi } from './ui-state.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { strings } from './strings.ts'
 
 interface CodeEditorProps {
   readonly text: string
@@ -31,7 +30,7 @@ export function CodeEditor({ text, matchesRun, diagnostics, onType }: CodeEditor
   })
   const onSeekLine = useStableCallback((line: number) => {
     if (matchesRun) seekToNextLineExecution(player, line)
-    else useUiStore.getState().showToast({ text: strings.stale() })
+    else useUiStore.getState().showToast({ text: 'This run uses an earlier version of the program.' })
   })
   useEffect(() => {
     if (!host.current) return undefined
@@ -62,7 +61,7 @@ export const ProgramDiagnosticList = ({
   diagnostics: readonly ProgramDiagnostic[]
   problem: string | undefined
 }) => (
-  <output aria-label={strings.errors()} className="program-diagnostics">
+  <output aria-label="Errors and warnings" className="program-diagnostics">
     {problem !== undefined && <span data-severity="error">{problem}</span>}
     {diagnostics.slice(0, MAX_DIAGNOSTICS_SHOWN).map(({ line, text, severity }) => (
       <span key={line} data-severity={severity}>

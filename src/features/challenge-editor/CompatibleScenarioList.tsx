@@ -4,11 +4,10 @@ import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Select } from '../../ui/components/Select.tsx'
 import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { adaptScenarioToProgram } from './adapt-scenario-to-program.ts'
 import { openAsNewProgram } from './open-program.ts'
 import { showChallengeEditorPanel, showProgramOrRunPane } from './ui-state.ts'
-import { strings } from './strings.ts'
 
 /** Lists the built-in scenarios in which the current program can replace the protocol. */
 export function CompatibleScenarioList() {
@@ -17,7 +16,7 @@ export function CompatibleScenarioList() {
   if (library) return <ScenarioList library={library} />
   return (
     <Button variant="outline" className="mt-2 text-14" onClick={() => void load()}>
-      {strings.inLibrary()}
+      Run this program in other scenarios
     </Button>
   )
 }
@@ -43,12 +42,14 @@ function ScenarioList({ library }: { library: readonly Scenario[] }) {
   return (
     <div className="mt-3 text-14">
       <output className="block">
-        {compatible.length > 0 ? strings.compatibleScenarios() : strings.noneCompatible()}
+        {compatible.length > 0
+          ? 'A copy of this program can replace the built-in protocol in these scenarios.'
+          : 'No built-in scenario is compatible with this program. Most scenarios need handlers for write and read, or for append.'}
       </output>
       {timers.length > 0 && (
         <Select
-          label={strings.electionTimer()}
-          options={[{ id: '', title: strings.noTimer() }, ...timers.map((id) => ({ id, title: id }))]}
+          label="Election timer"
+          options={[{ id: '', title: 'None' }, ...timers.map((id) => ({ id, title: id }))]}
           value={election}
           onChange={setElection}
         />
@@ -58,10 +59,16 @@ function ScenarioList({ library }: { library: readonly Scenario[] }) {
           <li key={id} className="border-b border-line">
             <button type="button" className="min-h-11 w-full py-1 text-start" onClick={() => open(scenario)}>
               <span className="block text-15 font-semibold">
-                {id} {translate(title)}
+                {id} {title}
               </span>
               {omittedCount > 0 && (
-                <span className="text-muted">{strings.omittedInterventions({ count: omittedCount })}</span>
+                <span className="text-muted">
+                  {plural(
+                    omittedCount,
+                    'Skips one scripted action that applies only to the original protocol.',
+                    `Skips ${omittedCount} scripted actions that apply only to the original protocol.`,
+                  )}
+                </span>
               )}
             </button>
           </li>

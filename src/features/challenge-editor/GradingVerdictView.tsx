@@ -9,7 +9,6 @@ import { Button } from '../../ui/components/Button.tsx'
 import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspaceOpener, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { translate } from '../../lib/i18n.ts'
 import { openChallengeEditor } from './open-challenge-editor.ts'
 import { countPassedRuns, formatGradingSummary, countUndecidedGradedRuns } from './grade-runs.ts'
 import type { ChallengeRunResults } from './grade-runs.ts'
@@ -39,7 +38,7 @@ export function GradingVerdictView({ challenge, grading, isStale, onShow }: Grad
   return (
     <GradingVerdictLayout
       status={isStale ? 'open' : status}
-      headline={isStale ? strings.notGraded() : getHeadline(grading)}
+      headline={isStale ? 'This version of the program has not been tested yet.' : getHeadline(grading)}
       aside={failure && !isStale && <FailureSteps failure={failure} onShow={onShow} />}
     >
       {/* Announce only final results, not every update while typing. */}
@@ -51,7 +50,7 @@ export function GradingVerdictView({ challenge, grading, isStale, onShow }: Grad
           <RunDots results={results} onShow={onShow} />
           {count > 0 && <p className="grow basis-20 text-14 leading-tight">{formatGradingSummary(results)}</p>}
         </div>
-        {error !== undefined && <p>{translate(error)}</p>}
+        {error !== undefined && <p>{error}</p>}
         {status === 'undecided' &&
           undecided.map((reason) => (
             <p key={reason} className="mt-1 leading-snug wrap-anywhere">
@@ -59,7 +58,7 @@ export function GradingVerdictView({ challenge, grading, isStale, onShow }: Grad
             </p>
           ))}
         <ShownRunVerdictView challenge={challenge} grading={grading} />
-        {hasSearchFailure && <p className="mt-1 leading-snug">{strings.foundBySearch()}</p>}
+        {hasSearchFailure && <p className="mt-1 leading-snug">But the bug search found a run that fails.</p>}
         {failure && <FailureSummary failure={failure} />}
         {status === 'held' && searchKey !== undefined && <BugSearchStatusView searchKey={searchKey} />}
         {status === 'held' && <NextChallenge after={challenge} hasSearch={searchKey !== undefined} />}
@@ -80,13 +79,16 @@ function getOverallStatus(grading: ChallengeGradingState): VerdictSectionProps['
 
 function getHeadline(grading: ChallengeGradingState): string {
   const { results, failure, error } = grading
-  if (failure) return translate(failure.headline)
-  if (hasViolation(grading)) return error === undefined ? strings.shrinking() : strings.violated()
-  if (error !== undefined) return strings.gradingFailed()
-  if (results.includes(undefined)) return strings.grading({ count: GRADING_RUN_COUNT })
+  if (failure) return failure.headline
+  if (hasViolation(grading))
+    return error === undefined
+      ? 'A guarantee was violated. Looking for the shortest counterexample…'
+      : 'A guarantee was violated.'
+  if (error !== undefined) return 'The test runs could not be checked.'
+  if (results.includes(undefined)) return `Testing your program in ${GRADING_RUN_COUNT} runs…`
   return countPassedRuns(results) === GRADING_RUN_COUNT
-    ? strings.passed({ count: GRADING_RUN_COUNT })
-    : strings.undecided()
+    ? `All ${GRADING_RUN_COUNT} test runs passed.`
+    : 'Not passed: one of the checks was inconclusive.'
 }
 
 interface VerdictSectionProps {
@@ -100,7 +102,7 @@ interface VerdictSectionProps {
 export function GradingVerdictLayout({ status, headline, children, aside }: VerdictSectionProps) {
   const isInspectorOpen = useUiStore((ui) => ui.isInspectorOpen)
   return (
-    <section aria-label={strings.verdict()} className="page-verdict" data-status={status}>
+    <section aria-label="Result" className="page-verdict" data-status={status}>
       <div>
         <Button
           variant="link"
@@ -110,7 +112,7 @@ export function GradingVerdictLayout({ status, headline, children, aside }: Verd
             isInspectorOpen ? useUiStore.setState({ isInspectorOpen: false }) : openInspector('evidence')
           }
         >
-          {isInspectorOpen ? strings.closePanel() : strings.openPanel()}
+          {isInspectorOpen ? 'Hide checks' : 'Show checks'}
         </Button>
         <h2 className="text-18 leading-snug font-bold">{headline}</h2>
         {children}
@@ -147,7 +149,7 @@ function RunDots({ results, onShow }: { results: ChallengeRunResults; onShow: Sh
   const [focused, setFocused] = useState(1)
   const tabStop = results[focused - 1] ? focused : results.findIndex(Boolean) + 1
   return (
-    <div role="toolbar" tabIndex={-1} aria-label={strings.runs()} className="run-dots" onKeyDown={moveDotFocus}>
+    <div role="toolbar" tabIndex={-1} aria-label="Test runs" className="run-dots" onKeyDown={moveDotFocus}>
       {numbered.map(({ graded, number }) => {
         const name = dotLabels[getRunStatus(graded)]({ number })
         return (
@@ -178,7 +180,7 @@ function FailureSummary({ failure: { why, steps } }: { failure: ChallengeCounter
   const cause = steps.slice(VISIBLE_STEP_COUNT).findLast(({ kind }) => kind === 'cause')
   return (
     <p className="mt-1 leading-snug">
-      {translate(why)} {cause && strings.causeAt({ time: cause.time, cause: translate(cause.summary) })}
+      {why} {cause && `At ${cause.time}: ${cause.summary}`}
     </p>
   )
 }
@@ -192,7 +194,7 @@ function FailureSteps({ failure, onShow }: { failure: ChallengeCounterexample; o
   const rows = steps.map((step, index) => ({ ...step, index, line: findCodeLineForFailureStep(run, step) }))
   return (
     <div>
-      {size !== '' && <h3 className="mt-0.5 text-14 font-semibold">{translate(size)}</h3>}
+      {size !== '' && <h3 className="mt-0.5 text-14 font-semibold">{size}</h3>}
       <ol>
         {rows.map(({ at, time, summary, kind, index, line }) => (
           <li key={index} className="flex items-center gap-2">
@@ -204,7 +206,7 @@ function FailureSteps({ failure, onShow }: { failure: ChallengeCounterexample; o
               onClick={() => onShow(scenario, at)}
             >
               <span className="w-[4.6em] shrink-0 font-normal whitespace-nowrap">{time}</span>{' '}
-              {kind === 'broken' ? strings.violationHere() : translate(summary)}
+              {kind === 'broken' ? 'The guarantee is violated here' : summary}
             </button>
             {line !== undefined && <GoToCodeLineButton line={line} />}
           </li>
@@ -223,9 +225,13 @@ function NextChallenge({ after, hasSearch }: { after: CodingChallenge; hasSearch
         variant="filled"
         onClick={() => (next ? openChallengeEditor(opener, next.id) : showChallengeEditorPanel('programs'))}
       >
-        {next ? strings.next({ title: translate(next.title) }) : strings.beyondChallenges()}
+        {next ? `Continue to “${next.title}”` : 'Beyond the challenges'}
       </Button>
-      {!hasSearch && <span className="text-14">{strings.noProof()}</span>}
+      {!hasSearch && (
+        <span className="text-14">
+          Passing the tests does not prove that your program is correct. Try injecting faults yourself.
+        </span>
+      )}
     </p>
   )
 }

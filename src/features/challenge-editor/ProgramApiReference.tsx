@@ -3,9 +3,6 @@ import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { defineStrings } from '../../lib/i18n.ts'
 
 const strings = defineStrings('programInterface', {
-  title: 'API reference',
-  about:
-    'Every server runs the same JavaScript program. Only state and disk persist between events. All other variables are reset.',
   valuesSection: 'Variables',
   state:
     'The server’s memory. It can contain numbers, strings, arrays and objects. A crash resets it to this initial value.',
@@ -74,10 +71,11 @@ const sections: readonly (readonly [title: () => string, ...entries: ReferenceEn
 ]
 
 export const ProgramApiReference = ({ onClose }: { onClose: () => void }) => (
-  <SideDrawer title={strings.title()} onClose={onClose}>
+  <SideDrawer title="API reference" onClose={onClose}>
     {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the panel has no other focusable element for keyboard scrolling */}
     <p tabIndex={0} className="mb-4 text-14">
-      {strings.about()}
+      Every server runs the same JavaScript program. Only state and disk persist between events. All other variables are
+      reset.
     </p>
     {sections.map(([title, ...entries]) => (
       <TitledSection key={title()} title={title()}>

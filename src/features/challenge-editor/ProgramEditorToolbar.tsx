@@ -39,7 +39,11 @@ export function ProgramEditorToolbar({ context, text }: ProgramEditingProps) {
   )
   return (
     <div className="flex shrink-0 flex-wrap items-center border-t border-line px-1 text-14">
-      {hasSaveFailed && <output className="basis-full px-3 pt-2 font-semibold">{strings.saveFailed()}</output>}
+      {hasSaveFailed && (
+        <output className="basis-full px-3 pt-2 font-semibold">
+          Your program could not be saved in this browser. Save it as a file before you leave.
+        </output>
+      )}
       {panelButton('reference')}
       {panelButton('programs')}
       {context.challenge && !hasHandInButton && panelButton('submit')}
@@ -49,7 +53,7 @@ export function ProgramEditorToolbar({ context, text }: ProgramEditingProps) {
           disabled={text === initialText}
           onClick={() => replaceProgramText({ context, text }, workspace, initialText)}
         >
-          {strings.startOver()}
+          Start over
         </Button>
       )}
     </div>
@@ -70,13 +74,19 @@ export function NotOwnAttemptNotice({ context, text }: ProgramEditingProps) {
   return (
     <p className="flex shrink-0 flex-wrap items-center gap-x-3 bg-panel px-4 pt-1 text-14">
       <span className="basis-full">
-        {strings.separateCopy()} {differsFromStoredChallenge(challenge) && <b>{strings.otherVersion()}</b>}
+        {'This is a separate copy. Editing it does not change your own program for this challenge.'}{' '}
+        {differsFromStoredChallenge(challenge) && (
+          <b>
+            This version of the challenge differs from the one that you opened before. Both buttons below switch to this
+            version.
+          </b>
+        )}
       </span>
       <Button variant="link" className="-ms-1" onClick={openOwn}>
-        {strings.openOwnAttempt()}
+        Open my program
       </Button>
       <Button variant="link" onClick={adopt}>
-        {strings.adopt()}
+        Use as my program
       </Button>
     </p>
   )

@@ -10,7 +10,6 @@ import { getLineEventsToHighlight } from './sync-line-highlights.ts'
 import { GoToCodeLineButton } from './GoToCodeLineButton.tsx'
 import { getProgramMessageName, type TraceEventWithCodeLine } from './program-line-events.ts'
 import { useChallengeEditorUi } from './ui-state.ts'
-import { strings } from './strings.ts'
 
 /** Describes what the program did last, or who sent the hovered message, with links to those lines of code. */
 export function ProgramStepSummaryView({ isStale }: { isStale: boolean }) {
@@ -20,9 +19,13 @@ export function ProgramStepSummaryView({ isStale }: { isStale: boolean }) {
   useUiStore(({ selection }) => selection)
   const step = usePlayerSelector(summarizeStep)
   return (
-    <section aria-label={strings.step()} className="page-step">
-      {isStale && <strong>{strings.stale()}</strong>}
-      {!isStale && <span className="text-muted">{step?.time ?? strings.noStepYet()}</span>}
+    <section aria-label="Current program step" className="page-step">
+      {isStale && <strong>This run uses an earlier version of the program.</strong>}
+      {!isStale && (
+        <span className="text-muted">
+          {step?.time ?? 'Play or step through the run to see which lines are executed.'}
+        </span>
+      )}
       {!isStale &&
         step?.parts.map(({ text, line }) => (
           <span key={`${line} ${text}`}>
@@ -68,21 +71,17 @@ function describeGroup(group: readonly TraceEventWithCodeLine[], plan: RunPlan):
   const event = group[0]?.event
   if (!event || event.kind === 'script') return ''
   const node = getNodeName(plan, event.node)
-  if (event.kind === 'start') return strings.starts({ node })
-  if (event.kind === 'timer') return strings.timerFires({ node, name: event.name })
+  if (event.kind === 'start') return `${node} starts`
+  if (event.kind === 'timer') return `${node}’s “${event.name}” timer fires`
   if (event.kind === 'deliver') {
-    return strings.receives({
-      node,
-      name: getProgramMessageName(event.message),
-      from: getNodeName(plan, event.birth.from),
-    })
+    return `${node} receives “${getProgramMessageName(event.message)}” from ${getNodeName(plan, event.birth.from)}`
   }
-  if (event.kind !== 'send') return strings.crashes({ node })
+  if (event.kind !== 'send') return `${node} stops with a runtime error`
   const receivers = group.flatMap((lineEvent) =>
     lineEvent.event.kind === 'send' ? getNodeName(plan, lineEvent.event.birth.to) : [],
   )
   const to = formatList([...new Set(receivers)])
   const { type } = event.message
-  if (type === 'response') return strings.replies({ node, to })
-  return type === 'redirect' ? strings.refuses({ node, to }) : strings.sends({ node, name: type, to })
+  if (type === 'response') return `${node} replies to ${to}`
+  return type === 'redirect' ? `${node} rejects a request from ${to}` : `${node} sends “${type}” to ${to}`
 }

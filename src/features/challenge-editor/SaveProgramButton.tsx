@@ -1,22 +1,20 @@
-import { translate } from '../../lib/i18n.ts'
 import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { getProgramEditingContext } from './editing-context.ts'
 import { getStoredProgram } from './program-storage.ts'
-import { strings } from './strings.ts'
 
 /** Downloads the program in the editor as a `.js` file. */
 export function SaveProgramButton() {
   const workspace = useWorkspace()
   const save = () => {
     const { key, initialText } = getProgramEditingContext(workspace)
-    const name = toSafeFileName(translate(workspace.origin.title), 'js')
+    const name = toSafeFileName(workspace.origin.title, 'js')
     downloadText(name, getStoredProgram(key)?.text ?? initialText, 'text/javascript')
   }
   return (
     <Button variant="outline" className="text-14" onClick={save}>
-      {strings.asFile()}
+      Save as a .js file
     </Button>
   )
 }

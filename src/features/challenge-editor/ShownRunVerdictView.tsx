@@ -4,10 +4,8 @@ import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { humanizeIdsAndTimes } from '../../view-model/scene/narrate-events.ts'
 import type { GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { translate } from '../../lib/i18n.ts'
 import { runInWorker } from '../../ui/browser/workers.ts'
 import type { ChallengeGradingState } from './useChallengeGrading.ts'
-import { strings } from './strings.ts'
 
 /** Shows whether the displayed run passed. Skips the minimal failing run, which has its own report. */
 export function ShownRunVerdictView({
@@ -27,18 +25,18 @@ export function ShownRunVerdictView({
   const graded = results[number - 1] ?? userRun
   if (!graded || (!canUndo && origin === failure?.scenario)) return null
   const why = (graded.violation ?? graded.verdicts.find(({ holds }) => holds === null))?.why
-  const label = number > 0 ? strings.runNumber({ number }) : canUndo ? strings.yourRun() : strings.linkedRun()
+  const label = number > 0 ? `Run ${number}:` : canUndo ? 'Result at the end of your run:' : 'The run from the link:'
   return (
     <p className="my-1 border-s-4 border-ink ps-2 leading-snug">
-      <strong>{label}</strong> {graded.holds === null && `${strings.isUndecided()} `}
-      {graded.holds || why === undefined ? strings.allHold() : translate(humanizeIdsAndTimes(why, plan))}
+      <strong>{label}</strong> {graded.holds === null && `Undecided. `}
+      {graded.holds || why === undefined ? 'All guarantees hold.' : humanizeIdsAndTimes(why, plan)}
       {graded.violation && (
         <button
           type="button"
           className="ms-2 underline underline-offset-4"
           onClick={() => player.seek(graded.violation?.at ?? plan.endsAt)}
         >
-          {strings.goToViolation()}
+          Go to the violation
         </button>
       )}
     </p>

@@ -6,7 +6,6 @@ import { SideDrawer } from '../../ui/components/SideDrawer.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { translate } from '../../lib/i18n.ts'
 import { openGradebook } from '../gradebook/open-gradebook.ts'
 import { formatTimeAgo } from '../saved-work/relative-time.ts'
 import {
@@ -28,7 +27,6 @@ import {
 import { ChallengeFileTools } from './ChallengeFileTools.tsx'
 import { SaveProgramButton } from './SaveProgramButton.tsx'
 import { showChallengeEditorPanel } from './ui-state.ts'
-import { strings } from './strings.ts'
 
 /** Panel for importing and exporting the program, running it in other scenarios and opening stored programs. */
 export function StoredProgramsPanel(props: ProgramEditingProps) {
@@ -42,31 +40,34 @@ export function StoredProgramsPanel(props: ProgramEditingProps) {
     openChallengeEditor(opener, 'new')
   }
   return (
-    <SideDrawer title={strings.programs()} onClose={() => showChallengeEditorPanel(null)}>
+    <SideDrawer title="Programs and files" onClose={() => showChallengeEditorPanel(null)}>
       <CurrentProgram {...props} />
-      <TitledSection title={strings.beyondChallenges()}>
+      <TitledSection title="Beyond the challenges">
         <Button variant="outline" className="text-14" onClick={openBlank}>
-          {strings.blank()}
+          New blank program
         </Button>
         <CompatibleScenarioList />
       </TitledSection>
       {/* The custom challenge in a student's link may have weaker checks, so it must not be used for grading. */}
       {challenge && (!challenge.isCustom || isOwnChallengeAttempt(props.context)) && (
-        <TitledSection title={strings.forTeachers()}>
+        <TitledSection title="For instructors">
           <div className="flex flex-wrap gap-2">
             <Button
               variant="outline"
               className="text-14"
               onClick={() => void openGradebook({ kind: 'challenge', title: challenge.title, challenge })}
             >
-              {strings.gradeSubmissions()}
+              Grade submissions
             </Button>
             <ChallengeFileTools challenge={challenge} />
           </div>
         </TitledSection>
       )}
-      <TitledSection title={strings.otherPrograms()}>
-        <p className="text-14 text-muted">{strings.storedLocally()}</p>
+      <TitledSection title="Your other programs">
+        <p className="text-14 text-muted">
+          Your programs and progress are stored in this browser. To see your program for a challenge, open that
+          challenge.
+        </p>
         <ul>
           {others.map((program) => (
             <ProgramRow key={program.key} program={program} />
@@ -88,7 +89,9 @@ function CurrentProgram(props: ProgramEditingProps) {
     const content =
       file.size > 4 * untrustedInputLimits.programChars ? undefined : await file.text().catch(() => undefined)
     if (content === undefined)
-      return showToast({ text: strings.invalidFile({ name: file.name, max: untrustedInputLimits.programChars }) })
+      return showToast({
+        text: `${file.name} could not be read. A program must be a text file of at most ${untrustedInputLimits.programChars} characters.`,
+      })
     replaceProgramText(props, workspace, content.replaceAll(/\r\n?/g, '\n'))
   }
   const starter =
@@ -96,19 +99,24 @@ function CurrentProgram(props: ProgramEditingProps) {
       ? context.challenge.starter
       : undefined
   return (
-    <TitledSection title={strings.thisProgram()}>
-      {text !== getProgramText(workspace) && <p className="mb-2 text-14">{strings.linkIsOlder()}</p>}
+    <TitledSection title="This program">
+      {text !== getProgramText(workspace) && (
+        <p className="mb-2 text-14">
+          A link contains the version of the program used in the current run. To include your latest edits, save a file
+          instead.
+        </p>
+      )}
       <div className="flex flex-wrap gap-2 text-14">
         <Button variant="outline" onClick={() => openDrawer('share')}>
-          {strings.asLink()}
+          Share as a link
         </Button>
         <SaveProgramButton />
         <Button variant="outline" onClick={() => fileInput.current?.click()}>
-          {strings.fromFile()}
+          Load from a file
         </Button>
         {starter !== undefined && (
           <Button variant="outline" onClick={() => replaceProgramText(props, workspace, starter)}>
-            {strings.loadStarter()}
+            Load the starter code
           </Button>
         )}
       </div>
@@ -125,14 +133,14 @@ function CurrentProgram(props: ProgramEditingProps) {
 
 function ProgramRow({ program }: { program: StoredProgram }) {
   const opener = useWorkspaceOpener()
-  const title = translate(program.title)
+  const title = program.title
   const open = () => {
     showChallengeEditorPanel(null)
     openChallengeEditor(opener, program.key)
   }
   const remove = () => {
     deleteStoredProgram(program.key)
-    useUiStore.getState().showToast({ text: strings.removed({ title }), undo: () => storeProgram(program) })
+    useUiStore.getState().showToast({ text: `Deleted “${title}”.`, undo: () => storeProgram(program) })
   }
   return (
     <li className="flex items-center border-b border-line">
@@ -141,7 +149,7 @@ function ProgramRow({ program }: { program: StoredProgram }) {
         {/* oxlint-disable-next-line react/purity -- the relative time does not need to update */}
         <span className="text-14 text-muted">{formatTimeAgo(program.savedAt, Date.now())}</span>
       </button>
-      <Button aria-label={strings.remove({ title })} onClick={remove}>
+      <Button aria-label={`Delete ${title}`} onClick={remove}>
         <Icon name="trash" size={18} />
       </Button>
     </li>

@@ -3,18 +3,20 @@ import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { ChallengeLinkBox } from './ChallengeLinkBox.tsx'
 import type { ProgramEditingProps } from './editing-context.ts'
 import { SaveProgramButton } from './SaveProgramButton.tsx'
-import { strings } from './strings.ts'
 import { showChallengeEditorPanel } from './ui-state.ts'
 
 /** Offers the latest version of the program as a file and as a link, for the student to hand in. */
 export function SubmitProgramPanel({ context: { challenge }, text }: ProgramEditingProps) {
   return (
-    <SideDrawer title={strings.submit()} onClose={() => showChallengeEditorPanel(null)}>
-      <p className="mb-5 text-14">{strings.submitHelp()}</p>
-      <TitledSection title={strings.submitFile()}>
+    <SideDrawer title="Hand in" onClose={() => showChallengeEditorPanel(null)}>
+      <p className="mb-5 text-14">
+        Hand in your program as a file or as a link, whichever your lecturer asks for. Both contain the program as it is
+        in the editor. Faultline does not send it anywhere.
+      </p>
+      <TitledSection title="File">
         <SaveProgramButton />
       </TitledSection>
-      <TitledSection title={strings.submitLink()}>
+      <TitledSection title="Link">
         {challenge && <ChallengeLinkBox challenge={challenge} program={text} />}
       </TitledSection>
     </SideDrawer>

@@ -5,8 +5,6 @@ import { createRunPlan } from '../../core/engine/run-plan.ts'
 import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { omit } from '../../lib/omit.ts'
-import { translate } from '../../lib/i18n.ts'
-import { strings } from './strings.ts'
 
 export interface ScenarioAdaptedToProgram {
   readonly scenario: Scenario
@@ -31,13 +29,13 @@ export function adaptScenarioToProgram(
   const omittedCount = original.script.length - script.length
   const hasElections = script.some((intervention) => intervention.do === 'timeout')
   if (hasRoles || (workload.length === 0 && !hasElections)) return undefined
-  const title = translate(original.title)
+  const title = original.title
   const scenario: Scenario = {
     v: 1,
     id: `own-${original.id}`,
-    title: strings.libraryTitle({ title }),
-    chapter: strings.workshop(),
-    question: strings.libraryQuestion({ title }),
+    title: `Your program in “${title}”`,
+    chapter: 'Challenges',
+    question: `The faults in “${title}” were timed for a different protocol. How does your program handle them?`,
     sources: [],
     ...toScenarioProgramFields(protocol.source?.text ?? ''),
     knobs: Object.fromEntries(Object.entries(knobs).filter(([name]) => CLIENT_KNOBS.includes(name))),

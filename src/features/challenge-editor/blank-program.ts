@@ -1,6 +1,5 @@
 import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { strings } from './strings.ts'
 
 const BLANK_PROGRAM = `// Every server runs this program. See the API reference
 // for the functions that you can call.
@@ -20,9 +19,9 @@ serve('read', (request) => {
 export const createBlankProgramScenario = (): Scenario => ({
   v: 1,
   id: 'own',
-  title: strings.blankTitle(),
-  chapter: strings.workshop(),
-  question: strings.question(),
+  title: 'Your own protocol',
+  chapter: 'Challenges',
+  question: 'How does the program behave in this scenario?',
   sources: [],
   ...toScenarioProgramFields(BLANK_PROGRAM),
   nodes: 3,

@@ -18,7 +18,6 @@ import {
   useStoredPrograms,
   type StoredProgram,
 } from './program-storage.ts'
-import { strings } from './strings.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 
 /** Identifies the program being edited and where it is saved. Persists when the run is replaced. */
@@ -128,7 +127,7 @@ export function backUpAndOverwriteProgram(context: ProgramEditingContext, worksp
     const scenario =
       stored.scenario ??
       (context.challenge ? buildChallengeScenario(context.challenge, stored.played) : workspace.origin)
-    storeProgram({ ...stored, key: createProgramStorageKey(), title: strings.earlier({ title }), scenario })
+    storeProgram({ ...stored, key: createProgramStorageKey(), title: `${title} (earlier version)`, scenario })
   }
   updateStoredProgram(context, workspace, { text })
 }
@@ -145,7 +144,8 @@ export function replaceProgramText(
   newText: string,
 ): void {
   backUpAndOverwriteProgram(context, workspace, newText)
-  useUiStore
-    .getState()
-    .showToast({ text: strings.replaced(), undo: () => updateStoredProgram(context, workspace, { text }) })
+  useUiStore.getState().showToast({
+    text: 'The program was replaced. Your previous version is under “Programs and files”.',
+    undo: () => updateStoredProgram(context, workspace, { text }),
+  })
 }

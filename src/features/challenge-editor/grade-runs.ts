@@ -1,7 +1,7 @@
+import { plural } from '../../lib/format-text.ts'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { GRADING_RUN_COUNT, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { getWorkerCount, runInWorker } from '../../ui/browser/workers.ts'
-import { strings } from './strings.ts'
 
 const MAX_WORKERS = 4
 
@@ -61,7 +61,11 @@ export const countPassedRuns = (results: ChallengeRunResults): number =>
   results.filter((run) => run?.holds === true).length
 
 export function formatGradingSummary(results: ChallengeRunResults): string {
-  const summary = strings.tally({ held: countPassedRuns(results), count: results.filter(Boolean).length })
+  const summary = plural(
+    results.filter(Boolean).length,
+    `${countPassedRuns(results)} of 1 run passed`,
+    `${countPassedRuns(results)} of ${results.filter(Boolean).length} runs passed`,
+  )
   const count = countUndecidedGradedRuns(results)
-  return count === 0 ? summary : strings.tallyUndecided({ counts: summary, count })
+  return count === 0 ? summary : `${summary}; ${count} undecided`
 }

@@ -15,7 +15,6 @@ import { getChallengeRequestTypes } from '../../runtime/challenge-grading/custom
 import { runLongTask } from '../../ui/state/long-task.ts'
 import { createTimeSlicedRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { translate } from '../../lib/i18n.ts'
 import { createUserScenarioWorkspace } from '../../ui/state/create-user-scenario-workspace.ts'
 import {
   createChallengeEditingContext,
@@ -28,7 +27,6 @@ import { runInWorker } from '../../ui/browser/workers.ts'
 import { createProgramStorageKey, getStoredProgram, useStoredPrograms, type StoredProgram } from './program-storage.ts'
 import { createBlankProgramScenario } from './blank-program.ts'
 import { findChallengeToResume } from './find-challenge-to-resume.ts'
-import { strings } from './strings.ts'
 
 /** Opens programs as workspaces. These functions throw `ScenarioError` if a program or scenario cannot run. */
 
@@ -79,7 +77,10 @@ function getRequestedOps(scenario: Scenario): readonly string[] {
 export function assertProgramHandlesOps(scenario: Scenario, { source }: Protocol): void {
   const op = source && getRequestedOps(scenario).find((name) => source.handlers[`serve ${name}`] === undefined)
   if (!source || op === undefined) return
-  throw new ProgramLoadError({ line: source.text.trimEnd().split('\n').length, text: strings.unservedOp({ op }) })
+  throw new ProgramLoadError({
+    line: source.text.trimEnd().split('\n').length,
+    text: `no handler for '${op}' requests. Add serve('${op}', (request) => …)`,
+  })
 }
 
 /** Replaces a scenario's program. Drops stops, lessons and expectations, which described the old program. */
@@ -87,7 +88,8 @@ const withScenarioProgram = (scenario: Scenario, text: string): Scenario => ({
   ...omit(scenario, 'stops', 'beats', 'lesson', 'variants', 'card', 'model'),
   ...toScenarioProgramFields(text),
   title: findChallengeForScenario(scenario)?.title ?? scenario.title,
-  question: findChallengeForScenario(scenario)?.intro.replaceAll('`', '') ?? strings.question(),
+  question:
+    findChallengeForScenario(scenario)?.intro.replaceAll('`', '') ?? 'How does the program behave in this scenario?',
   expect: [],
 })
 
@@ -95,7 +97,10 @@ const withScenarioProgram = (scenario: Scenario, text: string): Scenario => ({
 export async function replayWithProgram({ player }: Workspace, text: string, signal: AbortSignal): Promise<Workspace> {
   if (text.length > untrustedInputLimits.programChars) {
     const line = text.slice(0, untrustedInputLimits.programChars).split('\n').length
-    throw new ProgramLoadError({ line, text: strings.tooLong({ max: untrustedInputLimits.programChars }) })
+    throw new ProgramLoadError({
+      line,
+      text: `the program exceeds the limit of ${untrustedInputLimits.programChars} characters`,
+    })
   }
   const { plan } = player.run()
   const scenario = withScenarioProgram({ ...plan.scenario, script: plan.script }, text)
@@ -116,9 +121,7 @@ async function openFirstRun(challenge: CodingChallenge, text: string, signal?: A
   // Ignore failures here: the grading panel reports them.
   const grade = (abortSignal: AbortSignal) =>
     runInWorker('challenge', (grader) => grader.gradeRun(challenge, text, 1), abortSignal).catch(() => undefined)
-  const graded = await (signal
-    ? grade(signal)
-    : runLongTask(strings.opening({ title: translate(challenge.title) }), grade))
+  const graded = await (signal ? grade(signal) : runLongTask(`Opening “${challenge.title}”…`, grade))
   return openProgramScenario(graded?.scenario ?? buildChallengeScenario(challenge, text), undefined, signal)
 }
 

@@ -8,7 +8,6 @@ import { parseChallengeFile } from '../../runtime/challenge-grading/challenge-fi
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { FileOpenError } from '../saved-work/file-open-error.ts'
 import { assertProgramHandlesOps, openChallenge } from './open-program.ts'
-import { strings } from './strings.ts'
 
 /** Parses a challenge file and checks that its starter can run. Throws `FileOpenError`. */
 export async function readChallengeFile(content: string, file: string): Promise<CodingChallenge> {
@@ -19,7 +18,7 @@ export async function readChallengeFile(content: string, file: string): Promise<
     return challenge
   } catch (error) {
     if (error instanceof ProgramLoadError)
-      throw new FileOpenError(strings.invalidStarter({ file, line: error.line, problem: error.text }))
+      throw new FileOpenError(`${file}, line ${error.line} of the starter: ${error.text}.`)
     throw error instanceof ScenarioError || error instanceof HistoryParseError
       ? new FileOpenError(error.message)
       : error

@@ -12,7 +12,6 @@ import {
   type TraceEventWithCodeLine,
 } from './program-line-events.ts'
 import { showProgramOrRunPane, useChallengeEditorUi } from './ui-state.ts'
-import { strings } from './strings.ts'
 import { runOrRetryAsLongTask } from '../../ui/state/time-slicing.ts'
 
 /** How long a line stays highlighted during playback, in real seconds. */
@@ -65,7 +64,10 @@ export const seekToNextLineExecution = (player: Player, line: number): void =>
 
 function seekNow(player: Player, line: number): void {
   const next = findNextLineExecution(player.run(), line, player.getState().moment)
-  if (!next) return useUiStore.getState().showToast({ text: strings.lineNeverHit({ line }) })
+  if (!next)
+    return useUiStore.getState().showToast({
+      text: `In this run, no handler that starts on line ${line} is called, and no message is sent from that line.`,
+    })
   useUiStore.getState().select(null)
   player.seekToMoment(next)
   showProgramOrRunPane('run')

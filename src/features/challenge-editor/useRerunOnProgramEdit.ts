@@ -3,7 +3,6 @@ import { ScenarioError } from '../../core/engine/scenario-errors.ts'
 import { ProgramLoadError, type ProgramErrorDetails } from '../../core/engine/user-program-types-and-errors.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { translate } from '../../lib/i18n.ts'
 import { getProgramText } from './editing-context.ts'
 import { replayWithProgram } from './open-program.ts'
 
@@ -24,7 +23,7 @@ export type ProgramRerunProblem = { readonly failure: ProgramErrorDetails } | { 
 /** Converts a `ProgramLoadError` or `ScenarioError` to a problem to display. Rethrows any other error. */
 function toProblem(error: unknown): ProgramRerunProblem {
   if (error instanceof ProgramLoadError) return { failure: error }
-  if (error instanceof ScenarioError) return { message: translate(error.message) }
+  if (error instanceof ScenarioError) return { message: error.message }
   throw error
 }
 

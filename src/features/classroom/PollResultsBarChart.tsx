@@ -1,9 +1,8 @@
 import type { LessonStop } from '../../core/engine/scenario-schema.ts'
 import type { SavedPollResult } from '../../runtime/lecture/lecture-schema.ts'
-import { translate } from '../../lib/i18n.ts'
-import { formatEpochDay } from '../../ui/locale/epoch-day.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
+import { formatEpochDay } from '../../ui/browser/epoch-day.ts'
 import { sum } from '../../lib/lists.ts'
-import { strings } from './strings.ts'
 import './room.css'
 
 type Options = NonNullable<LessonStop['options']>
@@ -19,8 +18,8 @@ interface VoteChartProps {
 /** Formats the number of correct votes, or the total if no option is marked as correct. */
 export function formatCorrectVoteCount(options: Options, counts: readonly number[]): string {
   const count = sum(counts)
-  if (!options.some(({ right }) => right)) return strings.votes({ count })
-  return strings.correctCount({ right: sum(counts.filter((_, index) => options[index]?.right)), count })
+  if (!options.some(({ right }) => right)) return countWithNoun(count, 'vote')
+  return `${sum(counts.filter((_, index) => options[index]?.right))} of ${count} answered correctly.`
 }
 
 const toFractions = (counts: readonly number[]) => counts.map((count) => count / Math.max(sum(counts), 1))
@@ -31,7 +30,7 @@ export function PollResultsBarChart({ options, counts, previous, ownAnswer }: Vo
   const max = Math.max(...fractions, ...past, Number.MIN_VALUE)
   const barLength = (fraction = 0) => `${(100 * fraction) / max}%`
   return (
-    <ol aria-label={strings.results()} className="poll-bars">
+    <ol aria-label="Voting results" className="poll-bars">
       {options.map(({ say, right }, index) => (
         // oxlint-disable-next-line react/no-array-index-key -- two options may have the same text
         <li key={index} data-correct={right || undefined}>
@@ -39,9 +38,9 @@ export function PollResultsBarChart({ options, counts, previous, ownAnswer }: Vo
             {right ? '✓' : index + 1}
           </span>
           <span className="bar-label">
-            {right && <span className="sr-only">{strings.correctAnswer()} </span>}
-            {translate(say)}
-            {index === ownAnswer && <span className="bar-own">{strings.yourAnswer()}</span>}
+            {right && <span className="sr-only">Correct answer: </span>}
+            {say}
+            {index === ownAnswer && <span className="bar-own">your answer</span>}
           </span>
           <span className="bar-track">
             <span className="bar" style={{ width: barLength(fractions[index]) }} />
@@ -50,9 +49,8 @@ export function PollResultsBarChart({ options, counts, previous, ownAnswer }: Vo
           <span className="bar-count">
             <span aria-hidden="true">{counts[index] ?? 0}</span>
             <span className="sr-only">
-              {strings.votes({ count: counts[index] ?? 0 })}
-              {previous &&
-                `; ${strings.previousResult({ share: Math.round(100 * (past[index] ?? 0)), day: formatEpochDay(previous.day) })}`}
+              {countWithNoun(counts[index] ?? 0, 'vote')}
+              {previous && `; ${Math.round(100 * (past[index] ?? 0))}% on ${formatEpochDay(previous.day)}`}
             </span>
           </span>
         </li>

@@ -35,26 +35,26 @@ export function DiagnosticLogView({ order, onSort, onClose }: DiagnosticLogViewP
     lines.findIndex(({ id }) => id === (selectedId ?? latestId)),
   )
   return (
-    <section aria-label={strings.logs()} className="logs">
+    <section aria-label="Server logs" className="logs">
       <div className="logs-bar">
-        <fieldset aria-label={strings.sortBy()} className="logs-sort">
-          <span aria-hidden="true">{strings.sortBy()}</span>
+        <fieldset aria-label="Sort by" className="logs-sort">
+          <span aria-hidden="true">Sort by</span>
           {diagnosticLogSortOrders.map((option) => (
             <button key={option} type="button" aria-pressed={option === order} onClick={() => onSort(option)}>
               {orderLabels[option]()}
             </button>
           ))}
         </fieldset>
-        <Button variant="bare" aria-label={strings.close()} title={strings.close()} onClick={onClose}>
+        <Button variant="bare" aria-label="Back to the graph" title="Back to the graph" onClick={onClose}>
           <Icon name="close" />
         </Button>
       </div>
       <p className="logs-hint" aria-live="polite">
         {lines.length === 0
-          ? strings.empty()
+          ? 'No log lines yet.'
           : selectedId === undefined
             ? orderHints[order]()
-            : strings.selectionHint()}
+            : 'Each line shows whether it happened before, after or concurrently with the selected line.'}
       </p>
       <ol ref={pane} className="logs-lines">
         {/* Keep the DOM order fixed, so that lines animate when they are re-sorted. */}

@@ -16,7 +16,6 @@ import { EssayArticle, EssayHeader } from './components/EssayArticle.tsx'
 import { EssayPageLayout, ChapterFileInput, ChapterNav } from './components/EssayPageLayout.tsx'
 import { listenForChapterFileDrops } from './custom/chapter-file-drop.ts'
 import { loadCustomChapter } from './custom/custom-chapter-storage.ts'
-import { strings } from './strings.ts'
 import { runLongTask, isAbortError } from '../../ui/state/long-task.ts'
 
 /** Renders an essay that has no static page: a custom chapter, or any essay in the single-file build. */
@@ -34,18 +33,23 @@ export async function loadEssayPage(chapterNumber: number | undefined): Promise<
 
 async function loadCustomPage(): Promise<ReactNode> {
   const custom = loadCustomChapter()
-  if (!custom) return renderPrompt(strings.customChapter(), strings.dropTitle(), strings.dropHint())
-  const errorPage = (reason: string) => renderPrompt(custom.file, strings.openFailed(), reason)
-  if (custom.markdown === null) return errorPage(strings.tooLarge())
+  if (!custom)
+    return renderPrompt(
+      'Custom chapter',
+      'Drop a chapter file here',
+      'A Markdown file opens as a chapter with interactive figures. The file stays in your browser.',
+    )
+  const errorPage = (reason: string) => renderPrompt(custom.file, 'Cannot open this chapter', reason)
+  if (custom.markdown === null) return errorPage('The file is too large for a chapter. Shorten it and try again.')
   const { compileEssay } = await import('../../view-model/essay/compile-essay.ts')
   const { markdown } = custom
   try {
-    const essay = await runLongTask(strings.checkingFigures(), (signal) =>
+    const essay = await runLongTask('Running the simulations for the figures', (signal) =>
       compileEssay(markdown, () => yieldToBrowser().then(() => signal.throwIfAborted())),
     )
     return await renderEssay(essay, undefined)
   } catch (error) {
-    if (isAbortError(error)) return errorPage(strings.cancelled())
+    if (isAbortError(error)) return errorPage('Opening the file was canceled. Reload the page to try again.')
     if (error instanceof EssayError) return errorPage(error.message)
     throw error
   }
@@ -65,7 +69,7 @@ async function renderEssay(essay: Essay, number: number | undefined): Promise<Re
 }
 
 function renderPage(title: string, main: ReactNode, footer?: ReactNode, figures: Essay['figures'] = []): ReactNode {
-  document.title = strings.title({ title })
+  document.title = `${title} · Faultline`
   return (
     <EssayPageLayout context={{ covers: chapterCardSummaries, figures }} footer={footer}>
       {main}

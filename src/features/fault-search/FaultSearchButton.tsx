@@ -1,9 +1,7 @@
 import type { ReactNode } from 'react'
 import { describeFaultSearchProgress } from '../../view-model/narration/search/counterexample-report.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { translate } from '../../lib/i18n.ts'
 import type { useFaultSearch } from './useFaultSearch.ts'
-import { strings } from './strings.ts'
 
 interface SearchButtonProps {
   readonly search: ReturnType<typeof useFaultSearch<unknown>>
@@ -16,7 +14,7 @@ interface SearchButtonProps {
 /** Starts, stops and resumes a search, and shows its status. A single button does all three, to keep the focus. */
 export function FaultSearchButton({ search: { state, start, stop }, label, ariaLabel, children }: SearchButtonProps) {
   const isRunning = state?.status === 'running'
-  const text = isRunning ? strings.stop() : state?.status === 'stopped' ? strings.resume() : label
+  const text = isRunning ? 'Stop' : state?.status === 'stopped' ? 'Resume search' : label
   return (
     <>
       <Button
@@ -29,13 +27,13 @@ export function FaultSearchButton({ search: { state, start, stop }, label, ariaL
       </Button>
       {isRunning && (
         <div className="mt-2 text-13 text-muted tabular-nums">
-          <progress aria-label={strings.searching()} className="mb-1 block w-full accent-ink" />
+          <progress aria-label="Searching" className="mb-1 block w-full accent-ink" />
           {children}
         </div>
       )}
       <output className="mt-2 block text-14 empty:hidden">
         {state?.status === 'stopped' && describeFaultSearchProgress(state, true)}
-        {state?.status === 'failed' && strings.failed({ why: translate(state.reason) })}
+        {state?.status === 'failed' && `The search failed: ${state.reason}`}
       </output>
     </>
   )

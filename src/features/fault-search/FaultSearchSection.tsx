@@ -40,16 +40,16 @@ export function FaultSearchSection({ scenario, underTest, name, startsAtOnce }: 
   useEffect(() => (startsAtOnce ? start() : undefined), [startsAtOnce, start])
   return (
     <div className="mt-2">
-      {!underTest && <p className="mt-4 mb-2 text-14">{strings.allRulesOn()}</p>}
-      {usesManualDelivery(scenario) && <p className="mb-2 text-14">{strings.automaticDelivery()}</p>}
+      {!underTest && <p className="mt-4 mb-2 text-14">All safety rules are on. Can the protocol still fail?</p>}
+      {usesManualDelivery(scenario) && (
+        <p className="mb-2 text-14">
+          The search does not use this run’s manual schedule. It tries random delays and faults instead.
+        </p>
+      )}
       {state?.status === 'found' ? (
         <CounterexampleCard found={state.found} request={request} />
       ) : (
-        <FaultSearchButton
-          search={search}
-          label={strings.findViolation()}
-          ariaLabel={name && strings.findViolationFor({ suspect: name })}
-        >
+        <FaultSearchButton search={search} label="Find a failure" ariaLabel={name && `Find a failure: ${name}`}>
           {state && state.stage !== 'shrinking' && (
             <p className="font-semibold text-ink">{describeFaultSearchProgress(state, false)}</p>
           )}
@@ -86,7 +86,7 @@ function CounterexampleCard({ found, request }: { found: FaultSearchCounterexamp
       const workspace = await createUserScenarioWorkspace(failing, protocol)
       const { getSandboxUrlPath } = await import('../share/sandbox-url-path.ts')
       const parentPage = (await getSandboxUrlPath(current)) ?? current.parentPage
-      const actions = parentPage ? [{ label: strings.backToSandbox(), onClick: () => navigate(parentPage.href) }] : []
+      const actions = parentPage ? [{ label: 'Back to the sandbox', onClick: () => navigate(parentPage.href) }] : []
       const showViolation = () => useUiStore.getState().setNotice({ text: `${violation.text} ${why}`, actions })
       if (withFix) addFixRun(workspace)
       else pauseAtViolation(workspace.player, violation.at, showViolation)
@@ -98,7 +98,7 @@ function CounterexampleCard({ found, request }: { found: FaultSearchCounterexamp
     <section
       ref={box}
       tabIndex={-1}
-      aria-label={strings.counterexample()}
+      aria-label="Counterexample"
       className="rounded-card border-[1.5px] border-lost bg-bg p-3 text-14 outline-none"
     >
       <p className="font-bold">{headline}</p>
@@ -113,7 +113,7 @@ function CounterexampleCard({ found, request }: { found: FaultSearchCounterexamp
       <p className="font-semibold text-lost">{why}</p>
       <div className="my-2 flex flex-wrap gap-2">
         <Button variant="filled" onClick={() => open(scenario, false)}>
-          {strings.watch()}
+          Play the counterexample
         </Button>
         {request.underTest && (
           <Button variant="outline" onClick={() => open(scenario, true)}>

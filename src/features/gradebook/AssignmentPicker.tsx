@@ -2,7 +2,6 @@ import { codingChallenges } from '../../content/challenges/registry.ts'
 import { formatAssignmentFile, listLectureExercises } from '../../grading/assignment-file.ts'
 import type { GradingAssignment } from '../../grading/assignment.ts'
 import { matchesAssignmentGuess } from '../../grading/lms/guess-assignment.ts'
-import { translate } from '../../lib/i18n.ts'
 import { isSameJsonValue } from '../../lib/is-same-json-value.ts'
 import { truncate } from '../../lib/truncate.ts'
 import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
@@ -10,7 +9,6 @@ import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { textFieldClass } from '../../ui/components/TextArea.tsx'
 import { updateGradingSession, useGradebook } from './gradebook-store.ts'
-import { strings } from './strings.ts'
 
 const challenges = codingChallenges.map((challenge): GradingAssignment => ({
   kind: 'challenge',
@@ -19,10 +17,10 @@ const challenges = codingChallenges.map((challenge): GradingAssignment => ({
 }))
 
 export function formatAssignmentLabel(assignment: GradingAssignment): string {
-  const title = translate(assignment.title)
-  const goal = assignment.kind === 'goal' ? truncate(translate(assignment.part.goal?.say ?? ''), 60) : ''
-  const label = [title, goal].filter(Boolean).join(': ') || strings.untitled()
-  return assignment.kind === 'goal' && assignment.part.goal?.perStudent ? strings.withVariants({ label }) : label
+  const title = assignment.title
+  const goal = assignment.kind === 'goal' ? truncate(assignment.part.goal?.say ?? '', 60) : ''
+  const label = [title, goal].filter(Boolean).join(': ') || 'Untitled assignment'
+  return assignment.kind === 'goal' && assignment.part.goal?.perStudent ? `${label} (with variants)` : label
 }
 
 const withoutDuplicates = (list: readonly GradingAssignment[]): GradingAssignment[] =>
@@ -40,9 +38,9 @@ export function AssignmentPicker({ lectures }: { lectures: readonly Lecture[] })
     [assignment, ...dropped, ...others.map((other) => other.assignment)].filter((item) => item !== undefined),
   )
   const groups = [
-    [strings.recent(), recent.filter((item) => !listed.some((other) => isSameJsonValue(other, item)))],
-    [strings.exercises(), exercises],
-    [strings.challenges(), challenges],
+    ['Recent', recent.filter((item) => !listed.some((other) => isSameJsonValue(other, item)))],
+    ['Exercises in your lectures', exercises],
+    ['Challenges', challenges],
   ] as const
   const all = groups.flatMap(([, items]) => items)
 
@@ -51,18 +49,18 @@ export function AssignmentPicker({ lectures }: { lectures: readonly Lecture[] })
   const offers =
     assignment && fits(assignment) ? [] : own.length > 0 ? own.slice(0, 4) : guess.assignment ? [guess.assignment] : []
   const save = (saved: GradingAssignment) =>
-    downloadText(toSafeFileName(saved.title || strings.assignment()), formatAssignmentFile(saved), 'application/json')
+    downloadText(toSafeFileName(saved.title || 'Assignment'), formatAssignmentFile(saved), 'application/json')
 
   return (
     <section className="min-w-0">
-      <h2 className="pb-2 text-20 font-bold">{strings.assignmentStep()}</h2>
+      <h2 className="pb-2 text-20 font-bold">1. Assignment</h2>
       <select
-        aria-label={strings.assignment()}
+        aria-label="Assignment"
         className={`${textFieldClass} h-11`}
         value={all.findIndex((item) => isSameJsonValue(item, assignment))}
         onChange={({ target }) => updateGradingSession({ assignment: all[Number(target.value)] })}
       >
-        <option value={-1}>{strings.chooseAssignment()}</option>
+        <option value={-1}>Choose an assignment</option>
         {groups.map(
           ([label, items]) =>
             items.length > 0 && (
@@ -76,23 +74,30 @@ export function AssignmentPicker({ lectures }: { lectures: readonly Lecture[] })
             ),
         )}
       </select>
-      {assignment?.kind === 'goal' && (
-        <p className="pt-2 wrap-anywhere">{translate(assignment.part.goal?.say ?? '')}</p>
-      )}
+      {assignment?.kind === 'goal' && <p className="pt-2 wrap-anywhere">{assignment.part.goal?.say ?? ''}</p>}
       {assignment?.kind === 'challenge' && !assignment.challenge.isCustom && (
-        <p className="pt-2 text-14">{strings.publicSolutions()}</p>
+        <p className="pt-2 text-14">
+          The solutions of the built-in challenges are in Faultline’s public repository, so students can copy them. For
+          graded work, consider writing your own challenge file.
+        </p>
       )}
       {assignment ? (
         <Button variant="link" className="-ms-1 text-14" onClick={() => save(assignment)}>
-          {strings.saveAssignment()}
+          Save assignment as a file
         </Button>
       ) : (
-        <p className="pt-1 text-14 text-muted">{strings.assignmentHint()}</p>
+        <p className="pt-1 text-14 text-muted">
+          You can also drop a lecture file, a challenge file or a practice assignment file.
+        </p>
       )}
       {(offers.length > 0 || (hasFiles && !assignment)) && (
         <div className="mt-2 flex flex-col items-start gap-2 rounded-card border-[1.5px] border-ink p-3">
           <output className="font-semibold">
-            {offers.length === 0 ? strings.needsAssignment() : assignment ? strings.otherAssignment() : strings.offer()}
+            {offers.length === 0
+              ? 'Choose the assignment that these files are for.'
+              : assignment
+                ? 'The submitted links point to a different assignment:'
+                : 'The submitted links point to this assignment:'}
           </output>
           {offers.map((offer) => (
             <Button
@@ -101,12 +106,15 @@ export function AssignmentPicker({ lectures }: { lectures: readonly Lecture[] })
               className="py-1 text-start"
               onClick={() => updateGradingSession({ assignment: offer })}
             >
-              {strings.gradeAs({
-                title: (offers.length === 1 && translate(offer.title)) || formatAssignmentLabel(offer),
-              })}
+              {`Grade as “${(offers.length === 1 && offer.title) || formatAssignmentLabel(offer)}”`}
             </Button>
           ))}
-          {own.length === 0 && offers.length > 0 && <p className="text-14 text-muted">{strings.offerHint()}</p>}
+          {own.length === 0 && offers.length > 0 && (
+            <p className="text-14 text-muted">
+              This assignment was inferred from the students’ links. If you set a different goal, choose your own
+              assignment instead.
+            </p>
+          )}
         </div>
       )}
     </section>

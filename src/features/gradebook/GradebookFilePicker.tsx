@@ -5,7 +5,6 @@ import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { TextArea } from '../../ui/components/TextArea.tsx'
 import { addGradebookFiles, removeGradebookFiles, useGradebook } from './gradebook-store.ts'
-import { strings } from './strings.ts'
 
 const LINK = /(?:#|%23)[A-Z][\w-]{8,}/
 
@@ -29,21 +28,24 @@ export function GradebookFilePicker() {
   }
   return (
     <section className="min-w-0" onPaste={paste}>
-      <h2 className="pb-2 text-20 font-bold">{strings.filesStep()}</h2>
+      <h2 className="pb-2 text-20 font-bold">2. Submissions</h2>
       <div className="rounded-card border-2 border-dashed border-border p-4 [&_textarea]:max-h-32">
-        <p>{strings.dropHint()}</p>
+        <p>
+          Drop the ZIP of submissions and the table from Moodle (grading worksheet) or Canvas (gradebook export)
+          anywhere on this page. They stay in this browser, and nothing is uploaded.
+        </p>
         <div className="flex flex-wrap gap-2 py-3 text-14">
-          <FilePickerButton variant="outline" label={strings.filesInput()}>
-            {strings.chooseFiles()}
+          <FilePickerButton variant="outline" label="Submission files">
+            Choose files
           </FilePickerButton>
-          <FilePickerButton variant="outline" label={strings.folderInput()} isFolder>
-            {strings.chooseFolder()}
+          <FilePickerButton variant="outline" label="Submission folder" isFolder>
+            Choose folder
           </FilePickerButton>
         </div>
-        <TextArea label={strings.paste()} value={text} onChange={setText} />
+        <TextArea label="Or paste links or a table" value={text} onChange={setText} />
         {text.trim() !== '' && (
           <Button variant="filled" className="mt-1" disabled={isBusy} onClick={() => void addText()}>
-            {strings.addText()}
+            Add submissions
           </Button>
         )}
       </div>
@@ -53,22 +55,18 @@ export function GradebookFilePicker() {
         </p>
       )}
       <ul className="flex max-h-40 flex-wrap gap-x-2 overflow-y-auto pt-1 text-14">
-        {[...groupBy(files, ({ name }) => name.split('/')[0] || strings.pastedText())].map(([name, group]) => (
+        {[...groupBy(files, ({ name }) => name.split('/')[0] || 'Pasted text')].map(([name, group]) => (
           <li key={name} className="flex min-w-0 items-center">
             <span className="truncate font-semibold">
-              {group.length > 1 ? strings.fileGroup({ name, count: group.length }) : name}
+              {group.length > 1 ? `${name} (${group.length} files)` : name}
             </span>
-            <Button
-              variant="bare"
-              aria-label={strings.removeFile({ name })}
-              onClick={() => void removeGradebookFiles(group)}
-            >
+            <Button variant="bare" aria-label={`Remove ${name}`} onClick={() => void removeGradebookFiles(group)}>
               <Icon name="close" size={16} />
             </Button>
           </li>
         ))}
       </ul>
-      <output className="block font-semibold">{isBusy && strings.reading()}</output>
+      <output className="block font-semibold">{isBusy && 'Reading files…'}</output>
     </section>
   )
 }

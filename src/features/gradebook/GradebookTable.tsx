@@ -1,3 +1,4 @@
+import { plural } from '../../lib/format-text.ts'
 import { useState, type ReactNode } from 'react'
 import {
   formatGradebookReport,
@@ -39,27 +40,26 @@ export function GradebookTable({ gradebook, children }: { gradebook: Gradebook; 
   const done = rows.filter(({ result }) => result).length
   const full = rows.filter(({ result }) => result?.score === 1).length
   const downloadReport = () =>
-    downloadText(
-      toSafeFileName(strings.reportName({ title: options.title }), 'csv'),
-      formatGradebookReport(gradebook),
-      'text/csv',
-    )
+    downloadText(toSafeFileName(`${options.title} report`, 'csv'), formatGradebookReport(gradebook), 'text/csv')
   return (
     <>
       <div className="flex flex-wrap items-center gap-2 py-3">
         <div className="me-auto font-semibold tabular-nums">
           {/* Screen readers announce only the final result, not the progress. */}
-          <output>{done === rows.length && strings.summary({ count: rows.length, full })}</output>
+          <output>
+            {done === rows.length &&
+              plural(rows.length, `1 row, ${full} with full points`, `${rows.length} rows, ${full} with full points`)}
+          </output>
           {done < rows.length && (
             <label>
-              {strings.progress({ done, count: rows.length })}
+              {`Graded ${done} of ${rows.length}`}
               <progress className="mt-1 block h-2 w-64 accent-ink" value={done} max={rows.length} />
             </label>
           )}
         </div>
         {children}
         <Button variant="outline" disabled={done < rows.length} onClick={downloadReport}>
-          {strings.downloadReport()}
+          Download report
         </Button>
       </div>
       <div className="flex flex-wrap items-center gap-2 pb-2">
@@ -71,12 +71,12 @@ export function GradebookTable({ gradebook, children }: { gradebook: Gradebook; 
             aria-pressed={kind === filter}
             onClick={() => setFilter(kind)}
           >
-            {kind ? gradebookFlagLabels[kind]() : strings.all()}{' '}
+            {kind ? gradebookFlagLabels[kind]() : 'All'}{' '}
             <span className="font-normal">{kind ? counts.get(kind)?.length : rows.length}</span>
           </button>
         ))}
         <Select
-          label={strings.order()}
+          label="Sort by"
           className="ms-auto"
           options={(['files', 'name', 'points'] as const).map((id) => ({ id, title: strings[`${id}Order`]() }))}
           value={order}
@@ -87,12 +87,12 @@ export function GradebookTable({ gradebook, children }: { gradebook: Gradebook; 
         aria-hidden
         className={`${columns} border-b border-border ps-6 pb-1 text-14 font-semibold text-muted max-laptop:hidden`}
       >
-        <span>{strings.student()}</span>
-        <span className="text-end">{strings.points()}</span>
-        <span>{strings.result()}</span>
-        <span>{strings.flags()}</span>
+        <span>Student</span>
+        <span className="text-end">Points</span>
+        <span>Result</span>
+        <span>Flags</span>
       </div>
-      <ul aria-label={strings.students()}>
+      <ul aria-label="Students">
         {shown.map(([index, row]) => (
           <StudentRow key={index} row={row} maxPoints={maxPoints} />
         ))}
@@ -121,7 +121,7 @@ function StudentRow({ row, maxPoints }: { row: GradebookRow; maxPoints: number }
               <b>{points ?? '–'}</b> <span className="text-14 text-muted">/ {maxPoints}</span>
             </span>
             <span className="text-14 max-laptop:col-span-2">
-              <span className={isOpen ? '' : 'line-clamp-2'}>{result?.summary ?? strings.waiting()}</span>
+              <span className={isOpen ? '' : 'line-clamp-2'}>{result?.summary ?? 'Waiting to be graded…'}</span>
               {result?.explanation && (
                 <q className={`text-muted ${isOpen ? 'block' : 'line-clamp-1'}`}>{result.explanation}</q>
               )}
@@ -145,11 +145,11 @@ function StudentDetails({ row, maxPoints }: { row: GradebookRow; maxPoints: numb
   const { result, marks, notes, submission } = row
   const remarks = new Set([...marks.map(({ text }) => text), ...notes].filter((text) => text !== result?.summary))
   const details = [
-    [strings.studentIds(), submission.studentIds.join(', ')],
-    [strings.typedName(), [result?.typedName, result?.typedStudentId].filter(Boolean).join(', ')],
-    [strings.answer(), result?.answer],
-    [strings.filesRead(), submission.texts.map(({ name }) => name).join(', ')],
-    [strings.notes(), [...remarks].join('\n')],
+    ['IDs in the LMS', submission.studentIds.join(', ')],
+    ['Name in the answer', [result?.typedName, result?.typedStudentId].filter(Boolean).join(', ')],
+    ['Answer', result?.answer],
+    ['Read from', submission.texts.map(({ name }) => name).join(', ')],
+    ['Notes for you', [...remarks].join('\n')],
   ].filter(([, value]) => value)
   return (
     <div className="grid grid-cols-1 gap-x-10 gap-y-3 ps-6 pt-2 pb-4 text-14 whitespace-pre-line laptop:grid-cols-2">
@@ -162,7 +162,7 @@ function StudentDetails({ row, maxPoints }: { row: GradebookRow; maxPoints: numb
             </div>
           ))}
         </dl>
-        <EvidenceLink link={result?.link}>{strings.openSubmission()}</EvidenceLink>
+        <EvidenceLink link={result?.link}>Open the submission</EvidenceLink>
       </div>
       <ul>
         {result?.requirements.map(({ id, title, score, weight, feedback, link }) => (
@@ -175,7 +175,7 @@ function StudentDetails({ row, maxPoints }: { row: GradebookRow; maxPoints: numb
               </span>
             </p>
             <p>{feedback}</p>
-            <EvidenceLink link={link}>{strings.openDetails()}</EvidenceLink>
+            <EvidenceLink link={link}>Show details</EvidenceLink>
           </li>
         ))}
       </ul>

@@ -49,10 +49,12 @@ export function GradingPage({ heading, lectures }: GradingPageProps) {
       <OtherSessions />
       {!isSingleFileBuild && (
         <section className="pt-8">
-          <h2 className="text-20 font-bold">{strings.commandLine()}</h2>
-          <p className="max-w-prose text-15 text-muted">{strings.commandLineHint()}</p>
+          <h2 className="text-20 font-bold">Command line and Gradescope</h2>
+          <p className="max-w-prose text-15 text-muted">
+            The same grader runs with Node.js 20.19 or later. Run it with --help to list its options.
+          </p>
           <a className="site-link" href="./faultline-grader.mjs" download>
-            {strings.downloadGrader()}
+            Download faultline-grader.mjs
           </a>
         </section>
       )}
@@ -67,14 +69,14 @@ function SessionActions() {
   return (
     <div className="mb-4 flex flex-wrap gap-2 text-14">
       <Button variant="outline" onClick={() => void startGradingSession()}>
-        <Icon name="plus" size={18} /> {strings.newSession()}
+        <Icon name="plus" size={18} /> {'New gradebook'}
       </Button>
       <Button
         variant={isConfirming ? 'filled' : 'outline'}
         onClick={() => (isConfirming ? void deleteGradingSession() : setConfirming(true))}
         onBlur={() => setConfirming(false)}
       >
-        <Icon name="trash" size={18} /> {isConfirming ? strings.confirmDelete() : strings.deleteSession()}
+        <Icon name="trash" size={18} /> {isConfirming ? 'Press again to delete' : 'Delete files and results'}
       </Button>
     </div>
   )
@@ -85,7 +87,7 @@ function OtherSessions() {
   if (others.length === 0) return null
   return (
     <section className="pt-8">
-      <h2 className="text-20 font-bold">{strings.otherSessions()}</h2>
+      <h2 className="text-20 font-bold">Other gradebooks in this browser</h2>
       <ul>
         {others.map((session) => (
           <li key={session.id} className="flex flex-wrap items-center gap-x-3">
@@ -94,7 +96,7 @@ function OtherSessions() {
               className="site-link text-start"
               onClick={() => void switchGradingSession(session).then(() => scrollTo(0, 0))}
             >
-              {session.assignment ? formatAssignmentLabel(session.assignment) : strings.noAssignment()}
+              {session.assignment ? formatAssignmentLabel(session.assignment) : 'Files without an assignment'}
             </button>
             <span className="text-14 text-muted">{new Date(session.savedAt).toLocaleDateString()}</span>
           </li>
@@ -122,14 +124,14 @@ function Results({ assignment, submissions }: { assignment: GradingAssignment; s
   const download = () => {
     const name = table.fileName?.replace(/^.*\//, '').replace(/(?:\.\w{3})?$/, '-graded.csv')
     downloadText(
-      name ?? toSafeFileName(strings.tableName({ title: assignment.title }), 'csv'),
+      name ?? toSafeFileName(`${assignment.title} grades`, 'csv'),
       formatLmsTable(gradebook) ?? '',
       'text/csv',
     )
   }
   return (
     <section className="mt-5 border-t border-line pt-5">
-      <h2 className="pb-2 text-20 font-bold">{strings.gradesStep()}</h2>
+      <h2 className="pb-2 text-20 font-bold">3. Grades</h2>
       <Settings gradebook={gradebook} seed={assignment.kind === 'challenge' ? session.seed : undefined} />
       <ul>
         {notices.map((notice) => (
@@ -152,12 +154,12 @@ function Results({ assignment, submissions }: { assignment: GradingAssignment; s
 function Settings({ gradebook, seed }: { gradebook: Gradebook; seed: number | undefined }) {
   const { table, options, gradeColumn, maxPoints, rows } = gradebook
   const titles = table.gradeColumns.map(({ title }) => title)
-  const newTitle = options.title || strings.untitled()
+  const newTitle = options.title || 'Untitled assignment'
   const hasEarlierGrades = options.overwrite || rows.some(({ hasExistingEntry }) => hasExistingEntry)
   return (
     <div className="flex flex-wrap items-center gap-x-8 gap-y-2">
       <NumberField
-        label={strings.maxPoints()}
+        label="Maximum points"
         value={maxPoints}
         min={0.01}
         step="any"
@@ -165,14 +167,14 @@ function Settings({ gradebook, seed }: { gradebook: Gradebook; seed: number | un
       />
       {table.format !== 'moodle-worksheet' && titles.length > 0 && (
         <Select
-          label={strings.gradeColumn()}
+          label="Grade column"
           className="max-w-full"
           options={[
-            ...(gradeColumn ? [] : [{ id: '', title: strings.chooseColumn() }]),
+            ...(gradeColumn ? [] : [{ id: '', title: 'Choose a column' }]),
             ...titles.map((title) => ({ id: title, title })),
             ...(gradeColumn && !titles.includes(gradeColumn.title) ? [gradeColumn.title] : [newTitle]).map((title) => ({
               id: title,
-              title: strings.newColumn({ title }),
+              title: `New column: ${title}`,
             })),
           ]}
           value={gradeColumn?.title ?? ''}
@@ -181,19 +183,19 @@ function Settings({ gradebook, seed }: { gradebook: Gradebook; seed: number | un
       )}
       {hasEarlierGrades && (
         <Checkbox checked={options.overwrite ?? false} onChange={(overwrite) => updateGradingSession({ overwrite })}>
-          {strings.overwrite()}
+          Replace existing grades and feedback
         </Checkbox>
       )}
       {seed !== undefined && (
         <div className="flex flex-wrap items-center gap-x-3">
           <NumberField
-            label={strings.seed()}
+            label="Test seed"
             value={seed}
             min={0}
             step="1"
             onChange={(next) => updateGradingSession({ seed: next ?? 0 })}
           />
-          <p className="text-14 text-muted">{strings.seedHint()}</p>
+          <p className="text-14 text-muted">Students see seed 0. Any other number gives hidden tests.</p>
         </div>
       )}
     </div>

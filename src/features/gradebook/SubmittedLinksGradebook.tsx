@@ -6,7 +6,6 @@ import type { SubmissionResult } from '../../grading/submission.ts'
 import { toShareUrl } from '../share/share-url.ts'
 import { gradeClassInWebWorkers, listGradingJobs } from './grade-in-workers.ts'
 import { GradebookTable } from './GradebookTable.tsx'
-import { strings } from './strings.ts'
 
 interface GradedLinksProps {
   /** Must keep its identity between renders. */
@@ -34,7 +33,7 @@ export function SubmittedLinksGradebook({ assignment, links, children }: GradedL
   const graded = jobs.keys.map((key) => results.get(key))
   const rows = submissions.rows.map((row, i) => ({
     ...row,
-    name: graded[i]?.typedName ?? graded[i]?.typedStudentId ?? strings.numbered({ number: i + 1 }),
+    name: graded[i]?.typedName ?? graded[i]?.typedStudentId ?? `Submission ${i + 1}`,
   }))
   const gradebook = buildGradebook({ ...submissions, rows }, graded, {
     title: assignment.title,

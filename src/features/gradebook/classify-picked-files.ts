@@ -7,7 +7,6 @@ import {
   MAX_LMS_TABLE_BYTES,
 } from '../../grading/lms/student-paths-and-size-limits.ts'
 import { tryParseJson } from '../../ui/browser/web-storage.ts'
-import { strings } from './strings.ts'
 import type { GradingSessionFile } from './database.ts'
 
 const getPath = (file: File): string => file.webkitRelativePath || file.name
@@ -54,11 +53,13 @@ export async function partitionGradebookFiles(picked: readonly File[]) {
     }
     const isClassArchive = isZipName(name) && !findStudentInLmsPath(name)
     if (isClassArchive && file.size > MAX_ARCHIVE_BYTES)
-      throw new Error(strings.archiveTooLarge({ name, megabytes: MAX_ARCHIVE_BYTES / 1e6 }))
+      throw new Error(
+        `${name} is too large. An archive can have at most ${MAX_ARCHIVE_BYTES / 1e6} MB. Download the submissions in several parts.`,
+      )
     // No other file is read beyond this size, and one more byte shows that it is too large.
     const content = isClassArchive ? file : file.slice(0, MAX_LMS_TABLE_BYTES + 1)
     const bytes = await content.arrayBuffer().catch(() => {
-      throw new Error(strings.cannotRead({ name }))
+      throw new Error(`${name} cannot be read. Choose it again.`)
     })
     files.push({ name, blob: new Blob([bytes]) })
   }

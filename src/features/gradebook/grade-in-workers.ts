@@ -5,7 +5,6 @@ import type { SubmissionRow } from '../../grading/lms/read-class-files.ts'
 import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '../../grading/submission.ts'
 import { reportIfDownloadError } from '../../ui/browser/load-error.ts'
 import { getWorkerCount, runInWorker, withTimeout } from '../../ui/browser/workers.ts'
-import { strings } from './strings.ts'
 
 /** The graders limit their own work, so only a worker that the browser has killed takes this long. */
 const TIMEOUT_MS = 15 * 60_000
@@ -81,7 +80,7 @@ export function gradeClassInWebWorkers(
       // The grader also returns `not-graded` if a module fails to load, so a reload tries those rows again.
       onResult(
         key,
-        result ?? createUngradedResult('not-graded', strings.workerFailed()),
+        result ?? createUngradedResult('not-graded', 'The grader crashed or did not respond.'),
         result !== undefined && result.status !== 'not-graded',
       )
     }

@@ -3,7 +3,6 @@ import type { GradingAssignment } from '../../grading/assignment.ts'
 import type { AssignmentGuess } from '../../grading/lms/guess-assignment.ts'
 import type { ClassSubmissions } from '../../grading/lms/read-class-files.ts'
 import type { SubmissionResult } from '../../grading/submission.ts'
-import { translate } from '../../lib/i18n.ts'
 import { isSameJsonValue } from '../../lib/is-same-json-value.ts'
 import {
   deleteStoredGradingSession,
@@ -73,7 +72,7 @@ async function runAction(action: () => Promise<void>): Promise<void> {
   try {
     await action()
   } catch (error) {
-    setState({ error: translate(error instanceof Error ? error.message : String(error)) })
+    setState({ error: error instanceof Error ? error.message : String(error) })
   }
   setState({ isBusy: false })
 }

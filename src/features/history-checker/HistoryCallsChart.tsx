@@ -6,7 +6,6 @@ import { OperationHistoryChart } from '../../ui/timeline/history/OperationHistor
 import { Button } from '../../ui/components/Button.tsx'
 import { assignProcessesToChartRows } from './process-chart-rows.ts'
 import type { DisplayedHistoryCheck } from './store.ts'
-import { strings } from './strings.ts'
 import { isIsolationCheckResult, isLinearizabilityResult, createHistoryTimeFormatter } from './format-check-results.ts'
 
 interface CallsChartProps {
@@ -40,7 +39,7 @@ export function HistoryCallsChart(props: CallsChartProps) {
   }, [history, selectedKey, onlyFailing, violation])
   const axis = useMemo(() => getTimeRange(visible), [visible])
   return (
-    <section aria-label={strings.callsTitle()} className="flex min-h-40 flex-initial flex-col">
+    <section aria-label="Operations" className="flex min-h-40 flex-initial flex-col">
       <div className="flex flex-wrap items-center gap-x-2 gap-y-1 px-4 py-1.5 laptop:px-6">
         {violation && (
           <Button
@@ -49,7 +48,7 @@ export function HistoryCallsChart(props: CallsChartProps) {
             aria-pressed={onlyFailing}
             onClick={() => setOnlyFailing(!onlyFailing)}
           >
-            {strings.onlyFailing()}
+            Counterexample only
           </Button>
         )}
         {violation && (
@@ -60,7 +59,7 @@ export function HistoryCallsChart(props: CallsChartProps) {
               setScrollCount(scrollCount + 1)
             }}
           >
-            {strings.showCulprit()}
+            Show the failing operation
           </Button>
         )}
         {keys.length > 1 && (
@@ -79,7 +78,7 @@ export function HistoryCallsChart(props: CallsChartProps) {
           // Remounting the chart scrolls it to the selected call.
           key={`${onlyFailing} ${selectedKey} ${scrollCount}`}
           history={visible}
-          label={strings.callsOfHistory()}
+          label="Operations in the history"
           result={linearizability}
           selected={selected}
           violating={involved}
@@ -120,7 +119,7 @@ function KeyPicker({ keys, chosen, onChoose }: KeyPickerProps) {
   return (
     <div className="flex items-center gap-1 text-14">
       <label className="flex items-center gap-2">
-        <span className="text-muted">{strings.key()}</span>
+        <span className="text-muted">Key</span>
         <select
           className="min-h-11 rounded-cell border-[1.5px] border-border bg-bg px-2"
           value={chosen}
@@ -134,7 +133,7 @@ function KeyPicker({ keys, chosen, onChoose }: KeyPickerProps) {
         </select>
       </label>
       <Button className="text-14" onClick={() => onChoose(keys[(index + 1) % keys.length] ?? chosen)}>
-        {strings.nextKey()}
+        Next key
       </Button>
     </div>
   )

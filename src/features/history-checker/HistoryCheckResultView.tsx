@@ -60,7 +60,7 @@ export function HistoryCheckResultView({ checked, entry, showId }: HistoryResult
           {call && <CallDetail key={call.id} call={call} checked={checked} />}
         </div>
         <aside
-          aria-label={strings.why()}
+          aria-label="Explanation"
           // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be keyboard-accessible
           tabIndex={0}
           className="min-h-0 shrink-0 overflow-y-auto border-line bg-panel p-5 outline-offset-[-3px] max-laptop:border-t laptop:w-[clamp(320px,30vw,440px)] laptop:border-s"
@@ -130,7 +130,7 @@ function Verdict({ checked, entry, title, historyId }: VerdictProps) {
             className="mt-2 text-14"
             onClick={() => void checkAndShowHistory(index, { ...overrides, initial: holdsIf })}
           >
-            {strings.checkWithInitial({ value: formatRegisterInitialValue(holdsIf) })}
+            {`Set the initial value to ${formatRegisterInitialValue(holdsIf)}`}
           </Button>
         )}
         {holdsAs && (
@@ -139,7 +139,7 @@ function Verdict({ checked, entry, title, historyId }: VerdictProps) {
             className="mt-2 text-14"
             onClick={() => void checkAndShowHistory(index, { ...overrides, model: holdsAs })}
           >
-            {strings.checkAs({ model: holdsAs })}
+            {`Check with the ${holdsAs} model`}
           </Button>
         )}
       </div>
@@ -164,7 +164,7 @@ function CallDetail({ call, checked }: { call: HistoryCall; checked: DisplayedHi
   useEffect(() => void fetchHistoryFileExcerpt(index, call.id).then(setExcerpt), [index, call.id])
   return (
     <section
-      aria-label={strings.selectedCall()}
+      aria-label="Selected operation"
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be keyboard-accessible
       tabIndex={0}
       className="shrink-0 overflow-y-auto border-t outline-offset-[-3px] laptop:max-h-1/2 border-line px-4 py-3 laptop:px-6"
@@ -187,7 +187,7 @@ function CallDetail({ call, checked }: { call: HistoryCall; checked: DisplayedHi
 function SourceLines({ excerpt: { marked, lines } }: { excerpt: HistoryFileExcerpt }) {
   const digits = String(lines.at(-1)?.number ?? 0).length
   return (
-    <ol dir="ltr" aria-label={strings.linesOfFile()} className="mt-2 font-mono text-13">
+    <ol dir="ltr" aria-label="Source lines" className="mt-2 font-mono text-13">
       {lines.map(({ number, text }, i) => (
         <li key={number} value={number}>
           {i > 0 && lines[i - 1]?.number !== number - 1 && (
@@ -222,15 +222,15 @@ function OverridesForm({ index, entry, overrides }: OverridesFormProps) {
   return (
     <div className="mb-6">
       <SelectFieldRow
-        label={strings.model()}
+        label="Model"
         value={model}
         choices={historyModelNames.map((name) => ({ value: name, label: name }))}
         onChange={(name) => recheck(name, overrides.initial)}
       />
       <CommitOnBlurTextField
-        label={strings.initialValue()}
+        label="Initial value"
         value={formatRegisterInitialValue(overrides.initial ?? entry.initial)}
-        suggestions={[strings.anything()]}
+        suggestions={['any value']}
         // An empty field restores the file's value.
         onChange={(text) => {
           const isDefault = text === '' || text === formatRegisterInitialValue(entry.initial)
@@ -242,4 +242,4 @@ function OverridesForm({ index, entry, overrides }: OverridesFormProps) {
 }
 
 const parseInitialField = (text: string): HistoryInitialValue =>
-  text === strings.anything() ? 'any' : parseHistoryInitialValue(text.trim())
+  text === 'any value' ? 'any' : parseHistoryInitialValue(text.trim())

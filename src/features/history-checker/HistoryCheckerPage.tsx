@@ -5,7 +5,6 @@ import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { exampleHistories } from './examples.ts'
 import { HistoryCheckerView } from './HistoryCheckerView.tsx'
 import { checkPastedHistory, setPastedHistory, usePastedHistory } from './pasted-history.ts'
-import { strings } from './strings.ts'
 
 /** The page that checks a history of client operations for consistency, from pasted text or from files. */
 export const HistoryCheckerPage = (heading: { title: string; description: string }) => (
@@ -25,7 +24,7 @@ function HistoryInput() {
   return (
     <div className="flex flex-col gap-3">
       <fieldset className="flex min-w-0 flex-wrap gap-2">
-        <legend className="pb-1.5 text-14 font-semibold text-muted">{strings.examples()}</legend>
+        <legend className="pb-1.5 text-14 font-semibold text-muted">Examples</legend>
         {Object.entries(exampleHistories).map(([id, example]) => (
           <Button key={id} variant="outline" className="text-14" onClick={() => checkPastedHistory(example.text)}>
             {example.title()}
@@ -38,10 +37,10 @@ function HistoryInput() {
         wrap="off"
         spellCheck={false}
         autoCapitalize="off"
-        aria-label={strings.history()}
+        aria-label="History"
         aria-invalid={error !== null}
         aria-describedby={error === null ? undefined : errorId}
-        placeholder={strings.placeholder()}
+        placeholder="Paste a history here, or choose an example."
         className="w-full grow rounded-card border-[1.5px] border-border bg-bg p-3 font-mono text-14 placeholder:font-sans placeholder:text-muted aria-invalid:border-lost"
         value={text}
         onChange={({ target }) => setPastedHistory(target.value)}
@@ -57,9 +56,9 @@ function HistoryInput() {
       )}
       <div className="flex flex-wrap gap-2">
         <Button variant="filled" onClick={() => checkPastedHistory(text)}>
-          {strings.check()}
+          Check history
         </Button>
-        <FilePickerButton variant="outline">{strings.openFile()}</FilePickerButton>
+        <FilePickerButton variant="outline">Open a file…</FilePickerButton>
       </div>
     </div>
   )
@@ -67,13 +66,24 @@ function HistoryInput() {
 
 const Formats = () => (
   <div className="space-y-3 rounded-card bg-panel p-5 text-14 laptop:col-start-2 laptop:row-start-1">
-    <p>{strings.definition()}</p>
-    <h2 className="text-16 font-bold">{strings.formats()}</h2>
+    <p>
+      A history lists the operations that clients invoked and the responses that they received. It is linearizable if
+      every operation appears to take effect at one instant between its invocation and its response.
+    </p>
+    <h2 className="text-16 font-bold">Accepted formats</h2>
     <ul className="list-disc space-y-1.5 ps-5">
-      <li>{strings.jsonFormat()}</li>
-      <li>{strings.jepsenFormat()}</li>
-      <li>{strings.otherFormats()}</li>
+      <li>
+        JSON with one operation per line: the process (p), the function (f), the value written (v) or read (out), and
+        the positions of the invocation (call) and the response (ret) in the order of all events.
+      </li>
+      <li>
+        Jepsen histories as EDN, JSON or log lines. Each operation has an :invoke event, followed by :ok, :fail or :info
+        (outcome unknown).
+      </li>
+      <li>Histories from Maelstrom, and Porcupine operations or events as JSON.</li>
     </ul>
-    <p className="text-muted">{strings.privacy()}</p>
+    <p className="text-muted">
+      You can also drop files on this page. The check runs in your browser, and nothing is uploaded.
+    </p>
   </div>
 )

@@ -1,11 +1,10 @@
 import { memo } from 'react'
 import type { OperationHistory } from '../../core/checkers/history.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { HistoryCheckResultView } from './HistoryCheckResultView.tsx'
 import { HistoryVerdictList } from './HistoryVerdictList.tsx'
 import { usePastedHistory } from './pasted-history.ts'
 import { joinFileNames, useHistoryCheckerStore } from './store.ts'
-import { strings } from './strings.ts'
 
 /** The check result, memoized so that typing in the text box does not redraw a long history. */
 const MemoizedResult = memo(HistoryCheckResultView)
@@ -20,7 +19,7 @@ export function HistoryCheckerView() {
   const { files, entries, skipped, checked } = opened
   const entry = checked && entries[checked.index]
   const title = joinFileNames(files)
-  const isPasted = title === strings.pastedName()
+  const isPasted = title === 'Pasted history'
   const isOutdated = isPasted && files[0]?.text !== pastedText
   const reveal = (section: HTMLElement | null) => {
     if (!section || revealed.has(files) || (!checked && entries.length === 1)) return
@@ -38,22 +37,30 @@ export function HistoryCheckerView() {
     <section
       ref={reveal}
       tabIndex={-1}
-      aria-label={strings.checkOf({ file: title })}
+      aria-label={`Result: ${title}`}
       className="flex flex-col overflow-hidden rounded-card border border-line outline-none laptop:col-span-2 laptop:max-h-[max(32rem,100dvh-9rem)]"
     >
       <p className="flex shrink-0 flex-wrap gap-x-3 border-b border-line px-4 py-2 text-14 laptop:px-6">
         <span className="min-w-0 truncate font-bold">{title}</span>
         {checked && <span className="text-muted">{formatHistorySize(checked.history)}</span>}
-        {isOutdated && <span className="font-semibold text-lost">{strings.outdated()}</span>}
+        {isOutdated && (
+          <span className="font-semibold text-lost">
+            You edited the history after this check. Check it again to update the result.
+          </span>
+        )}
       </p>
       {skipped.length > 0 && (
         <details className="shrink-0 border-b border-line px-4 text-14 [overflow-wrap:anywhere] laptop:px-6">
           <summary className="min-h-11 cursor-pointer content-center font-semibold">
-            {strings.skipped({ count: skipped.length, files: skipped.map(({ name }) => name).join(', ') })}
+            {plural(
+              skipped.length,
+              `Skipped ${skipped.length} file that cannot be read as a history: ${skipped.map(({ name }) => name).join(', ')}`,
+              `Skipped ${skipped.length} files that cannot be read as histories: ${skipped.map(({ name }) => name).join(', ')}`,
+            )}
           </summary>
           {skipped.map(({ why }) => (
             <p key={why} className="pb-2 text-muted">
-              {translate(why)}
+              {why}
             </p>
           ))}
         </details>
@@ -78,5 +85,7 @@ export function HistoryCheckerView() {
 function formatHistorySize({ calls }: OperationHistory): string {
   const processes = new Set(calls.map((call) => call.process)).size
   const count = calls.length
-  return processes === 1 ? strings.callsOfOneProcess({ count }) : strings.callsOfProcesses({ count, processes })
+  return processes === 1
+    ? plural(count, `${count} operation by 1 process`, `${count} operations by 1 process`)
+    : plural(count, `${count} operation by ${processes} processes`, `${count} operations by ${processes} processes`)
 }

@@ -1,3 +1,4 @@
+import { countWithNoun, plural } from '../../lib/format-text.ts'
 import { useState, type KeyboardEvent } from 'react'
 import { isLinearizabilityModel } from '../../core/checkers/history.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -49,7 +50,7 @@ export function HistoryVerdictList({ opened }: { opened: OpenHistoryFilesState }
   const tabStop = listed.some(({ index }) => index === checked?.index) ? checked?.index : listed[0]?.index
   return (
     <section
-      aria-label={strings.histories()}
+      aria-label="Histories"
       className="flex min-h-0 shrink-0 flex-col border-line bg-panel max-laptop:max-h-[42dvh] max-laptop:border-b laptop:w-76 laptop:border-e"
     >
       <div className="border-b border-line px-3 pt-2 pb-1">
@@ -59,7 +60,7 @@ export function HistoryVerdictList({ opened }: { opened: OpenHistoryFilesState }
           </output>
           {isChecking && (
             <Button variant="link" className="text-14" onClick={cancelHistoryCheck}>
-              {strings.stop()}
+              Stop
             </Button>
           )}
         </div>
@@ -93,9 +94,9 @@ export function HistoryVerdictList({ opened }: { opened: OpenHistoryFilesState }
             >
               <VerdictIcon verdict={tags[0]} />
               <span className="min-w-0 flex-1 [overflow-wrap:anywhere]">{entry.id}</span>
-              {tags.includes('differs') && <span className="font-semibold">{strings.differs()}</span>}
+              {tags.includes('differs') && <span className="font-semibold">unexpected</span>}
               <span className="text-13 font-normal whitespace-nowrap text-muted">
-                {strings.calls({ count: entry.calls })}
+                {countWithNoun(entry.calls, 'operation')}
               </span>
             </button>
           </li>
@@ -103,7 +104,7 @@ export function HistoryVerdictList({ opened }: { opened: OpenHistoryFilesState }
         {listed.length > limit && (
           <li>
             <Button className="w-full text-14" onClick={() => setLimit(limit + PAGE_SIZE)}>
-              {strings.showMore({ count: listed.length })}
+              {`Show more (${listed.length} in total)`}
             </Button>
           </li>
         )}
@@ -134,15 +135,26 @@ function formatSummary(
 ): string {
   const checked = verdicts.length
   const count = entries.length
-  if (isChecking) return strings.checkProgress({ checked, all: count })
-  if (checked < count) return strings.checkStopped({ checked, all: count })
+  if (isChecking) return `Checked ${checked} of ${count} histories…`
+  if (checked < count) return `Stopped after ${checked} of ${count} histories`
   const hasExpectations = entries.some(({ expected }) => isKnown(expected))
-  if (hasExpectations && differing > 0) return strings.someNotAsExpected({ count, differing })
-  return hasExpectations && undecided === 0 ? strings.allAsExpected({ count }) : strings.historyCount({ count })
+  if (hasExpectations && differing > 0)
+    return plural(
+      count,
+      `${count} history, ${differing} with an unexpected result`,
+      `${count} histories, ${differing} with an unexpected result`,
+    )
+  return hasExpectations && undecided === 0
+    ? plural(
+        count,
+        `${count} history checked, with the expected result`,
+        `${count} histories, all with the expected result`,
+      )
+    : countWithNoun(count, 'history', 'histories')
 }
 
 function VerdictIcon({ verdict }: { verdict: Tag | undefined }) {
-  if (!verdict || verdict === 'differs') return <span className="sr-only">{strings.notCheckedYet()}</span>
+  if (!verdict || verdict === 'differs') return <span className="sr-only">not checked yet</span>
   const { label, icon } = verdictIcons[verdict]
   return (
     <span className={tagClasses[verdict]}>

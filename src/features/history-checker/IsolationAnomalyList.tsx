@@ -5,14 +5,13 @@ import {
   type TxnDependency,
 } from '../../core/checkers/isolation/anomalies.ts'
 import type { IsolationResult } from '../../core/checkers/isolation/result.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { layOutStatechart } from '../../view-model/scene/statechart/layout.ts'
 import { StatechartDiagram } from '../statechart/StatechartDiagram.tsx'
 import { type HistoryCallSelectionProps, HistoryCallRows } from './LinearizabilityEvidenceView.tsx'
 import type { DisplayedHistoryCheck } from './store.ts'
-import { strings } from './strings.ts'
 import { formatAnomalyName, formatTxnDependency } from './format-check-results.ts'
 
 interface SelectionProps extends HistoryCallSelectionProps {
@@ -29,14 +28,14 @@ export function IsolationAnomalyList({
   return (
     <>
       {rulesOut.length > 0 && (
-        <TitledSection title={strings.ruledOut()}>
+        <TitledSection title="Violated isolation levels (all stronger levels are violated too)">
           <ul className="flex flex-wrap gap-1.5">
             {rulesOut.map((level) => (
               <li
                 key={level}
                 className="rounded-cell border-[1.5px] border-lost bg-lost-soft px-2 py-0.5 text-14 font-semibold"
               >
-                {translate(level.replaceAll('-', ' '))}
+                {level.replaceAll('-', ' ')}
               </li>
             ))}
           </ul>
@@ -60,7 +59,7 @@ function AnomalyGroup({ group, ...selection }: SelectionProps & { group: readonl
       ))}
       {hidden > 0 && (
         <Button variant="outline" className="-mt-4 mb-8 text-14" onClick={() => setCount(count + PAGE_SIZE)}>
-          {strings.moreAnomalies({ count: hidden })}
+          {plural(hidden, `Show ${hidden} more anomaly of this type`, `Show more anomalies of this type (${hidden})`)}
         </Button>
       )}
     </>
@@ -72,7 +71,7 @@ function AnomalyDetail({ anomaly, ...selection }: SelectionProps & { anomaly: Is
   return (
     <section className="mb-8">
       <h3 className="text-18 font-bold">{formatAnomalyName(anomaly)}</h3>
-      <p className="mt-1 text-14">{translate(why)}</p>
+      <p className="mt-1 text-14">{why}</p>
       <div className="mt-3">
         <HistoryCallRows ids={transactions} {...selection} />
       </div>
@@ -85,7 +84,7 @@ function AnomalyDetail({ anomaly, ...selection }: SelectionProps & { anomaly: Is
                 <span className="font-semibold whitespace-nowrap">
                   {edge.from} —{formatTxnDependency(edge)}→ {edge.to}
                 </span>{' '}
-                <span className="text-muted">{translate(edge.why)}</span>
+                <span className="text-muted">{edge.why}</span>
               </li>
             ))}
           </ol>
@@ -115,5 +114,12 @@ function CycleDiagram({ cycle }: { cycle: readonly TxnDependency[] }) {
       }),
     [cycle],
   )
-  return cycle.length <= MAX_CYCLE_NODES && <StatechartDiagram label={strings.cycle()} layout={layout} />
+  return (
+    cycle.length <= MAX_CYCLE_NODES && (
+      <StatechartDiagram
+        label="Dependency cycle between transactions. The list below describes each dependency."
+        layout={layout}
+      />
+    )
+  )
 }

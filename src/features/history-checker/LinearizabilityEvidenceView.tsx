@@ -4,11 +4,10 @@ import { formatHistoryOp } from '../../view-model/scene/format-requests.ts'
 import { ViolationIcon, Icon } from '../../ui/components/Icon.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import type { DisplayedHistoryCheck } from './store.ts'
-import { strings } from './strings.ts'
 import { formatHistoryProcessName, formatCallTimeSpan, translateCheckerExplanation } from './format-check-results.ts'
 import { useState, type ReactNode } from 'react'
 import type { HistoryCall } from '../../core/checkers/history.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
 type EvidenceProps = HistoryCallSelectionProps & {
@@ -19,11 +18,15 @@ type EvidenceProps = HistoryCallSelectionProps & {
 /** Shows a valid linearization, or the calls that prove that none exists. */
 export function LinearizabilityEvidenceView({ result, checked, ...selection }: EvidenceProps) {
   if (result.holds === null) {
-    return <p className="text-14 text-muted">{strings.noProof()}</p>
+    return (
+      <p className="text-14 text-muted">
+        The checker could neither prove nor disprove that this history is linearizable.
+      </p>
+    )
   }
   if (result.holds) {
     return (
-      <TitledSection title={strings.linearization()}>
+      <TitledSection title="A valid linearization">
         <Linearization ids={result.order} {...selection} />
       </TitledSection>
     )
@@ -31,12 +34,18 @@ export function LinearizabilityEvidenceView({ result, checked, ...selection }: E
   const { part, culprit, order, places } = result
   return (
     <>
-      <TitledSection title={strings.failingPart({ part: part.length, count: selection.calls.size })}>
+      <TitledSection
+        title={plural(
+          selection.calls.size,
+          `Counterexample: ${part.length} of ${selection.calls.size} operation`,
+          `Counterexample: ${part.length} of ${selection.calls.size} operations`,
+        )}
+      >
         <ExpandableTail ids={part} initialCount={12}>
           {(ids) => <HistoryCallRows ids={ids} checked={checked} culprit={culprit} {...selection} />}
         </ExpandableTail>
       </TitledSection>
-      <TitledSection title={strings.longestOrder()}>
+      <TitledSection title="The longest valid ordering of operations, and why the failing operation cannot be added to it">
         <PartialLinearizationView order={order} places={places} {...selection} />
       </TitledSection>
     </>
@@ -49,9 +58,9 @@ export function MaelstromViolationView({
 }: Omit<EvidenceProps, 'result'> & { readonly result: MaelstromCheckResult }) {
   return (
     <>
-      <p className="mb-6 text-14">{translate(result.rule)}</p>
+      <p className="mb-6 text-14">{result.rule}</p>
       {result.operations.length > 0 && (
-        <TitledSection title={strings.involved()}>
+        <TitledSection title="Operations involved">
           <ExpandableTail ids={result.operations} initialCount={12}>
             {(ids) => <HistoryCallRows ids={ids} {...rest} />}
           </ExpandableTail>
@@ -87,13 +96,10 @@ export const HistoryCallRows = ({ ids, checked, culprit, calls, selected, onSele
               {call.kind === 'txn' && <span className="font-bold">{call.id}</span>}
               <span className="me-auto font-mono font-semibold">
                 <span aria-hidden={isCulprit}>{text}</span>
-                {isCulprit && <span className="sr-only">{strings.culprit({ call: text })}</span>}
+                {isCulprit && <span className="sr-only">{`${text}, the failing operation`}</span>}
               </span>
               <span className="text-13 text-muted">
-                {strings.processAndTime({
-                  process: formatHistoryProcessName(call.process),
-                  when: formatCallTimeSpan(call, checked),
-                })}
+                {`${formatHistoryProcessName(call.process)}, ${formatCallTimeSpan(call, checked)}`}
               </span>
             </button>
           </li>
@@ -124,7 +130,7 @@ function ExpandableTail({ ids, initialCount = PAGE_SIZE, children }: ExpandableT
     <>
       {hidden > 0 && (
         <Button variant="link" className="text-14" onClick={() => setCount(count + PAGE_SIZE)}>
-          {strings.callsBefore({ count: hidden })}
+          {plural(hidden, `Show ${hidden} earlier operation`, `Show earlier operations (${hidden})`)}
         </Button>
       )}
       {children(ids.slice(hidden))}
@@ -170,9 +176,7 @@ export const PartialLinearizationView = ({ order, places, ...selection }: Histor
             <span className="mt-0.5 text-lost">
               <Icon name="close" size={14} />
             </span>
-            <span>
-              {ids.length === 0 ? strings.beforeAll({ why: translate(why) }) : translateCheckerExplanation(why)}
-            </span>
+            <span>{ids.length === 0 ? `If placed first: ${why}` : translateCheckerExplanation(why)}</span>
           </p>
         )}
       </li>

@@ -5,11 +5,9 @@ import type { IsolationResult } from '../../core/checkers/isolation/result.ts'
 import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import type { LinearizabilityResult } from '../../core/checkers/linearizability/result.ts'
 import { toCanonicalEdn } from '../../core/checkers/edn-value-encoding.ts'
-import { translate } from '../../lib/i18n.ts'
-import { capitalize } from '../../lib/format-text.ts'
+import { capitalize, countWithNoun } from '../../lib/format-text.ts'
 import type { ImportedHistoryMetadata } from '../../worker/history.ts'
 import type { DisplayedHistoryCheck } from './store.ts'
-import { strings } from './strings.ts'
 
 export const isIsolationCheckResult = (result: HistoryCheckResult): result is IsolationResult => 'anomalies' in result
 
@@ -28,12 +26,12 @@ export function createHistoryTimeFormatter(
       const { calls } = checked.history
       // In a short history, different times would round to the same millisecond.
       const digits = (calls.at(-1)?.when.start ?? 0) - (calls[0]?.when.start ?? 0) < 100_000 ? 6 : 3
-      return (micros) => strings.seconds({ number: (micros / 1_000_000).toFixed(digits) })
+      return (micros) => `${(micros / 1_000_000).toFixed(digits)} s`
     }
     case 'line':
-      return (number) => strings.line({ number })
+      return (number) => `line ${number}`
     case 'event':
-      return (number) => strings.event({ number })
+      return (number) => `event ${number}`
   }
 }
 
@@ -42,20 +40,21 @@ export function formatHistoryVerdictHeadline(
   calls: ReadonlyMap<string, HistoryCall>,
 ): string {
   const { result, sinceLine } = checked
-  if (result.holds === null) return strings.undecidedHeadline()
-  if (isIsolationCheckResult(result)) return result.holds ? strings.noAnomaly() : formatAnomalies(result.anomalies)
-  if ('rule' in result) return result.holds ? strings.isValid() : strings.isInvalid()
-  if (result.holds) return strings.isLinearizable()
+  if (result.holds === null) return 'Undecided'
+  if (isIsolationCheckResult(result)) return result.holds ? 'No anomalies found' : formatAnomalies(result.anomalies)
+  if ('rule' in result)
+    return result.holds ? 'Valid for this Maelstrom workload' : 'Invalid for this Maelstrom workload'
+  if (result.holds) return 'Linearizable'
   const culprit = calls.get(result.culprit)
   const { unit, end: respondedAt } = culprit?.location ?? culprit?.when ?? {}
-  if (sinceLine !== undefined) return strings.notLinearizableSince({ when: strings.line({ number: sinceLine }) })
+  if (sinceLine !== undefined) return `Not linearizable at line ${sinceLine}`
   return respondedAt === undefined
-    ? strings.isNotLinearizable()
-    : strings.notLinearizableSince({ when: createHistoryTimeFormatter(checked, unit)(respondedAt) })
+    ? 'Not linearizable'
+    : `Not linearizable at ${createHistoryTimeFormatter(checked, unit)(respondedAt)}`
 }
 
 export function formatRegisterInitialValue(initial: HistoryInitialValue): string {
-  if (initial === 'any') return strings.anything()
+  if (initial === 'any') return 'any value'
   return toCanonicalEdn(initial.value)
 }
 
@@ -67,16 +66,13 @@ export function describeGuessedHistoryModel(
   const parts = [
     ...(assumed.model === undefined || overrides.model !== undefined
       ? []
-      : [strings.assumedModel({ model, why: translate(assumed.model) })]),
+      : [`The checker assumed the ${model} model because ${assumed.model}.`]),
     ...(assumed.initial === undefined ||
     overrides.initial !== undefined ||
     ['mutex', 'echo', 'unique-ids'].includes(history.model)
       ? []
       : [
-          strings.assumedInitial({
-            value:
-              history.model === 'rw-register' ? strings.unwrittenValue() : formatRegisterInitialValue(history.initial),
-          }),
+          `The history specifies no initial value, so the checker assumed ${history.model === 'rw-register' ? 'a value that no transaction writes' : formatRegisterInitialValue(history.initial)}.`,
         ]),
   ]
   return parts.join(' ')
@@ -86,17 +82,17 @@ export function describeGuessedHistoryModel(
 export function formatCallTimeSpan({ when, location = when }: HistoryCall, checked: DisplayedHistoryCheck): string {
   const { unit, start, end } = location
   const formatTime = createHistoryTimeFormatter(checked, unit)
-  if (end === undefined) return strings.openSpan({ start: formatTime(start) })
-  return strings.span({ start: formatTime(start), end: unit === 'us' ? formatTime(end) : end })
+  if (end === undefined) return `from ${formatTime(start)}`
+  return `${formatTime(start)} to ${unit === 'us' ? formatTime(end) : end}`
 }
 
 /** Formats a client's name for display: `3` becomes `process 3`, and `Ana (2)` becomes `Ana`. */
 export const formatHistoryProcessName = (process: string): string =>
-  /^\d/.test(process) ? strings.process({ number: process }) : getClientSessionId({ process })
+  /^\d/.test(process) ? `process ${process}` : getClientSessionId({ process })
 
 /** Formats an anomaly's Adya/Elle name and its common name, for example `G2-item · write skew`. */
 export const formatAnomalyName = ({ type, called }: IsolationAnomaly): string =>
-  called === undefined ? type : `${type} · ${translate(called)}`
+  called === undefined ? type : `${type} · ${called}`
 
 /** Formats a dependency between transactions as its kind and key, for example `rw x`. */
 export const formatTxnDependency = ({ kind, key }: TxnDependency): string =>
@@ -104,9 +100,9 @@ export const formatTxnDependency = ({ kind, key }: TxnDependency): string =>
 
 function formatAnomalies(anomalies: readonly IsolationAnomaly[]): string {
   const [first, ...rest] = anomalies
-  return first && rest.length === 0 ? formatAnomalyName(first) : strings.anomalies({ count: anomalies.length })
+  return first && rest.length === 0 ? formatAnomalyName(first) : countWithNoun(anomalies.length, 'anomaly', 'anomalies')
 }
 
 /** Translates a checker's explanation. Capitalizes a leading "before", "it", "process" or "then". */
 export const translateCheckerExplanation = (text: string): string =>
-  translate(text.replace(/^(before|it|process|then) /, capitalize))
+  text.replace(/^(before|it|process|then) /, capitalize)

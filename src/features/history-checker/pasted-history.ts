@@ -1,7 +1,6 @@
 import { create } from 'zustand'
 import { webStorageItem } from '../../ui/browser/web-storage.ts'
 import { closeHistoryChecker, openHistoryFiles } from './store.ts'
-import { strings } from './strings.ts'
 
 const storedText = webStorageItem('sessionStorage', 'faultline.pasted-history')
 
@@ -27,6 +26,6 @@ export function checkPastedHistory(text: string): void {
     closeHistoryChecker()
     usePastedHistory.setState({ error })
   }
-  if (text.trim() === '') onError(strings.emptyInput())
-  else void openHistoryFiles([new File([text], strings.pastedName())], { onError })
+  if (text.trim() === '') onError('There is no history to check. Paste one, or choose an example.')
+  else void openHistoryFiles([new File([text], 'Pasted history')], { onError })
 }

@@ -4,7 +4,7 @@ import type { HistoryCall, OperationHistory } from '../../core/checkers/history.
 import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
 import type { TextFile, SkippedHistoryFile } from '../../core/history-formats/read-history.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { runLongTask, isAbortError } from '../../ui/state/long-task.ts'
 import { reserveWorker, type ReservedWorker } from '../../ui/browser/workers.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
@@ -15,7 +15,6 @@ import type {
   HistoryFileExcerpt,
   HistoryVerdictSummary,
 } from '../../worker/history.ts'
-import { strings } from './strings.ts'
 
 export interface DisplayedHistoryCheck {
   /** Unique to each check, for use as a React key. */
@@ -72,11 +71,14 @@ export async function openHistoryFiles(
   const file = joinFileNames(inputs)
   const size = inputs.reduce((sum, input) => sum + input.size, 0)
   const maxBytes = untrustedInputLimits.logFileBytes
-  if (size > maxBytes) return onError(strings.tooLarge({ file, size: Math.ceil(size / MiB), max: maxBytes / MiB }))
+  if (size > maxBytes)
+    return onError(
+      `${file} is ${Math.ceil(size / MiB)} MiB, but the limit is ${maxBytes / MiB} MiB. Convert it to JSON Lines with one history per line, then check it on the command line: npm run -s check -- FILE`,
+    )
   useUiStore.setState({ drawer: null, menu: null, notice: null })
   const next = reserveWorker('history')
   try {
-    const { files, entries, skipped } = await runLongTask(strings.reading({ file }), async () => {
+    const { files, entries, skipped } = await runLongTask(`Reading ${file}…`, async () => {
       // Read on the main thread: in WebKit, a worker of a `file:` page cannot read a `File`.
       const results = await Promise.allSettled(
         inputs.map(async (input) => ({ name: input.name, text: await input.text() })),
@@ -85,7 +87,10 @@ export async function openHistoryFiles(
       if (texts.length === 0) throw new DOMException('No file can be read', 'NotReadableError')
       const unreadable = inputs
         .filter((_, i) => results[i]?.status === 'rejected')
-        .map(({ name }) => ({ name, why: strings.unreadable({ file: name }) }))
+        .map(({ name }) => ({
+          name,
+          why: `The browser cannot read ${name}. It may be a folder, or it may have been moved or changed. Select the file again.`,
+        }))
       return {
         files: texts,
         entries: await next.api.read(texts),
@@ -123,12 +128,16 @@ export async function checkAndShowHistory(index: number, overrides: HistoryModel
   if (!opened || !entry) return
   requestId += 1
   const id = requestId
-  const text = strings.checking({ count: entry.calls, model: overrides.model ?? entry.model })
+  const text = plural(
+    entry.calls,
+    `Checking ${entry.calls} operation against the ${overrides.model ?? entry.model} model…`,
+    `Checking ${entry.calls} operations against the ${overrides.model ?? entry.model} model…`,
+  )
   try {
     const checked = await runLongTask(text, async (_, reportProgress, setText) => {
       const { api } = ensureWorker(opened)
       const report = (progress: HistoryCheckProgress) =>
-        progress === 'violated' ? setText(strings.explaining()) : reportProgress(progress)
+        progress === 'violated' ? setText('Not linearizable. Looking for an explanation…') : reportProgress(progress)
       const { history, ...rest } = await api.check(index, overrides, proxy(report))
       const calls: HistoryCall[] = []
       let chunk: readonly HistoryCall[]
@@ -187,9 +196,15 @@ const isHistoryError = (error: unknown): error is Error => error instanceof Erro
 
 function reportFailure(error: unknown, file: string, show = showError): void {
   if (isAbortError(error)) return
-  if (isHistoryError(error)) show(translate(error.message))
-  else if (error instanceof DOMException) show(strings.unreadable({ file }))
-  else show(strings.checkAborted({ file }))
+  if (isHistoryError(error)) show(error.message)
+  else if (error instanceof DOMException)
+    show(
+      `The browser cannot read ${file}. It may be a folder, or it may have been moved or changed. Select the file again.`,
+    )
+  else
+    show(
+      `The check of ${file} failed. The browser may have run out of memory. Try the command line: npm run -s check -- FILE`,
+    )
 }
 
 const showError = (text: string): void => useUiStore.getState().setNotice({ text, actions: [] })

@@ -9,7 +9,4 @@ export const strings = defineStrings('inspector', {
   node: 'Node',
   script: 'Setup',
   recording: 'Recording',
-  allHold: 'No guarantee is violated',
-  violated: 'A guarantee is violated',
-  close: 'Close',
 })

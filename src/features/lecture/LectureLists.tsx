@@ -1,10 +1,7 @@
-import { translate } from '../../lib/i18n.ts'
 import type { Lecture, LecturePart } from '../../runtime/lecture/lecture-schema.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
-import { strings as headerStrings } from '../../ui/header-strings.ts'
 import { buildCourseLectures, universityCourseSchedules } from '../catalog/preset-lectures.ts'
-import { strings } from '../catalog/strings.ts'
 import type { UniversityCourse } from '../catalog/university-course-topics.ts'
 import { ExternalCitationLink } from '../lesson/ScenarioCitations.tsx'
 import { openLectureInEditor } from './editor/editor-store.ts'
@@ -21,25 +18,25 @@ interface LectureProps {
   readonly onPresent: (lecture: Lecture) => void
 }
 
-const getTitle = ({ title }: Lecture) => title || strings.untitled()
+const getTitle = ({ title }: Lecture) => title || 'Untitled lecture'
 
 const LectureSize = ({ lecture: { parts } }: { lecture: Lecture }) => (
   <p className="text-14 text-muted">{formatLectureLength(parts)}</p>
 )
 
 function LectureActions({ lecture, id, onPresent, isPrimary = false }: LectureProps & { isPrimary?: boolean }) {
-  const getLabel = (action: string) => strings.lectureAction({ action, lecture: getTitle(lecture) })
-  const edit = id === undefined ? strings.copyAndEdit() : strings.edit()
+  const getLabel = (action: string) => `${action}: ${getTitle(lecture)}`
+  const edit = id === undefined ? 'Copy and edit' : 'Edit'
   return (
     <p className="flex flex-wrap gap-x-1 py-1 text-14">
       <Button
         variant={isPrimary ? 'filled' : 'outline'}
         className="rounded-pill"
-        aria-label={getLabel(headerStrings.present())}
+        aria-label={getLabel('Present')}
         disabled={lecture.parts.length === 0}
         onClick={() => onPresent(lecture)}
       >
-        {isPrimary && <Icon name="play" size={16} />} {headerStrings.present()}
+        {isPrimary && <Icon name="play" size={16} />} {'Present'}
       </Button>
       <Button aria-label={getLabel(edit)} onClick={() => openLectureInEditor(lecture, id)}>
         {edit}
@@ -50,7 +47,7 @@ function LectureActions({ lecture, id, onPresent, isPrimary = false }: LecturePr
 
 function PartPreview({ part, hasTitle = false }: { part: LecturePart; hasTitle?: boolean }) {
   const info = useLecturePartInfo(part)
-  const title = translate(info?.title ?? '')
+  const title = info?.title ?? ''
   return (
     <li title={title} className="min-w-0">
       <LecturePartThumbnail part={part} info={info} />
@@ -63,8 +60,7 @@ export const LatestLectureBanner = (props: LectureProps) => (
   <section className="mb-7 flex flex-wrap items-center gap-x-6 gap-y-2 rounded-card border border-line p-4 laptop:px-5">
     <div className="min-w-0 flex-1 basis-56">
       <h2 className="text-24 leading-tight font-bold wrap-anywhere">
-        <span className="block text-14 font-normal text-muted">{strings.latestLecture()}</span>{' '}
-        {getTitle(props.lecture)}
+        <span className="block text-14 font-normal text-muted">Your latest lecture</span> {getTitle(props.lecture)}
       </h2>
       <LectureSize lecture={props.lecture} />
     </div>
@@ -126,17 +122,19 @@ export function UniversityCourseLectureList({
   )
   return (
     <>
-      <h2 className="text-20 font-bold">{translate(course)}</h2>
+      <h2 className="text-20 font-bold">{course}</h2>
       <p className="mb-2 text-muted">
-        {plan ? strings.bySchedule() : strings.byTopic()}{' '}
-        {plan && <ExternalCitationLink url={plan.source.url}>{translate(plan.source.title)}</ExternalCitationLink>}
+        {plan
+          ? 'The lectures are in the same order as in'
+          : 'These lectures are grouped by topic. They do not follow the course’s schedule.'}{' '}
+        {plan && <ExternalCitationLink url={plan.source.url}>{plan.source.title}</ExternalCitationLink>}
       </p>
       {renderRows(steps)}
-      {plan && <h2 className="mt-4 mb-2 text-18 font-bold">{strings.otherTopics()}</h2>}
+      {plan && <h2 className="mt-4 mb-2 text-18 font-bold">Other topics in this course</h2>}
       {renderRows(others)}
       {missing.length > 0 && (
         <p className="border-t border-line py-3 text-muted">
-          {strings.missing({ topics: missing.map(({ title }) => title).join('; ') })}
+          {`Topics that no scenario covers: ${missing.map(({ title }) => title).join('; ')}.`}
         </p>
       )}
     </>

@@ -6,9 +6,7 @@ import { refreshLectures, useLectureStore } from './lecture-store.ts'
 import { getLecturePosition, useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { isExternalLecture } from './is-external-lecture.ts'
 import { useSavedWork } from '../saved-work/saved-work-store.ts'
-import { strings as playbackStrings } from './playback/strings.ts'
 import './external-content.css'
-import { strings } from '../share/strings.ts'
 
 type ExternalContent = 'run' | 'lecture'
 
@@ -16,12 +14,17 @@ type ExternalContent = 'run' | 'lecture'
 export function SharedLinkContentLabel({ only }: { only?: ExternalContent }) {
   const external = useExternalContent()
   const { protocol, origin } = useWorkspace()
-  const programText = origin.challenge ? strings.customChallenge() : strings.programFromLink()
-  const text = external === 'run' && protocol.source ? programText : strings.fromLink()
+  const programText = origin.challenge
+    ? 'Third-party challenge, not part of Faultline'
+    : 'Third-party program from a shared link, not part of Faultline'
+  const text =
+    external === 'run' && protocol.source
+      ? programText
+      : 'User-created content from a shared link, not part of Faultline'
   const isGoal = useExerciseKind() === 'goal'
   if (external === undefined || external !== (only ?? external)) return null
   // Anyone can add a goal to a link, so its shorter label must also say that the text is not Faultline's.
-  return <p className="shared-label">{isGoal ? playbackStrings.sharedExercise() : text}</p>
+  return <p className="shared-label">{isGoal ? 'Shared exercise, not part of Faultline' : text}</p>
 }
 
 /** Returns the kind of content that came from a link and has not been saved in this browser. */

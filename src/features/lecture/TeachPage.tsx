@@ -1,18 +1,15 @@
 import { useEffect, useState, type ReactNode } from 'react'
 import { Link } from 'wouter'
-import { translate } from '../../lib/i18n.ts'
 import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
 import { isSingleFileBuild } from '../../ui/browser/page-url.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
-import { strings as headerStrings } from '../../ui/header-strings.ts'
 import { useUiStore, type DrawerId } from '../../ui/state/ui-store.ts'
 import { useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
 import { getPresetLectures } from '../catalog/preset-lectures.ts'
 import { OpenChallengeFileButton } from '../catalog/OpenChallengeFileButton.tsx'
 import { getTopLevelPage } from '../catalog/site-pages.ts'
-import { strings } from '../catalog/strings.ts'
 import { universityCourses, type UniversityCourse } from '../catalog/university-course-topics.ts'
 import { UnreadableSavesNotice } from '../saved-work/UnreadableSavesNotice.tsx'
 import { OfflineButtons } from '../share/DownloadOfflineAppSection.tsx'
@@ -39,13 +36,13 @@ export function TeachPage({ hasLiveVoting, onStart }: TeachPageProps) {
       <div className="flex flex-wrap items-center justify-between gap-x-6">
         <PageHeading {...getTopLevelPage('teach')} />
         <Button variant="outline" className="mb-4 text-14" onClick={createLecture}>
-          <Icon name="plus" size={18} /> {strings.newLecture()}
+          <Icon name="plus" size={18} /> {'New lecture'}
         </Button>
       </div>
       {latest && <LatestLectureBanner id={latest.id} lecture={latest.lecture} onPresent={present} />}
       {others.length > 0 && (
         <section className="pb-6">
-          <h2 className="pb-2 text-20 font-bold">{strings.otherLectures()}</h2>
+          <h2 className="pb-2 text-20 font-bold">Your other lectures</h2>
           <ul>
             {others.map(({ id, lecture }) => (
               <LectureRow key={id} id={id} lecture={lecture} onPresent={present} />
@@ -55,7 +52,7 @@ export function TeachPage({ hasLiveVoting, onStart }: TeachPageProps) {
       )}
       <UnreadableSavesNotice storeName="lectures" records={unreadable} refresh={refreshLectures} />
       <section className="pb-7">
-        <h2 className="pb-2 text-20 font-bold">{strings.presetLectures()}</h2>
+        <h2 className="pb-2 text-20 font-bold">Ready-made lectures</h2>
         <ul className="grid gap-x-6 gap-y-4 tablet:grid-cols-2 laptop:grid-cols-5">
           {getPresetLectures().map((lecture) => (
             <LectureCard key={lecture.title} lecture={lecture} onPresent={present} />
@@ -63,41 +60,61 @@ export function TeachPage({ hasLiveVoting, onStart }: TeachPageProps) {
         </ul>
       </section>
       <div className="flex flex-wrap gap-x-10 gap-y-6 border-t border-line pt-6">
-        <Tool title={strings.writeScenario()} hint={strings.writeScenarioHint()}>
+        <Tool title="Write a scenario" hint="Choose a protocol, the servers and the faults. Add the run to a lecture.">
           <Link href="/editor/" className="site-chip">
-            {headerStrings.build()}
+            Build your own cluster
           </Link>
-          <DrawerButton drawer="saved">{headerStrings.saved()}</DrawerButton>
+          <DrawerButton drawer="saved">Saved work</DrawerButton>
         </Tool>
-        <Tool title={strings.writeChallenge()} hint={strings.writeChallengeHint()}>
+        <Tool
+          title="Write a challenge"
+          hint="A JSON file sets the task, faults and checks. To start from a built-in challenge, save it under “Programs and files”."
+        >
           <OpenChallengeFileButton />
         </Tool>
-        <Tool title={strings.setExercise()} hint={strings.setExerciseHint()}>
+        <Tool
+          title="Set a goal as homework"
+          hint="Add a scenario to a lecture, choose “Edit details” and set its goal. Each student can get their own variant."
+        >
           <button type="button" className="site-chip" onClick={createLecture}>
-            {strings.chooseScenario()}
+            Choose a scenario
           </button>
         </Tool>
-        <Tool title={strings.setQuestions()} hint={strings.sheetsDescription()}>
+        <Tool
+          title="Set homework or exam questions"
+          hint="Give each student their own questions, online or on paper, or export a question bank to Moodle."
+        >
           <Link href="/practice/sheets/" className="site-chip">
-            {strings.sheets()}
+            Assignments and exam sheets
           </Link>
         </Tool>
-        <Tool title={strings.gradeHomework()} hint={strings.gradingDescription()}>
+        <Tool title="Grade homework" hint="Grade a class’s files from Moodle or Canvas, and get a table to import.">
           <Link href="/teach/grading/" className="site-chip">
-            {strings.grading()}
+            Grade submissions
           </Link>
         </Tool>
         {hasLiveVoting && (
-          <Tool title={strings.askClass()} hint={strings.askClassHint()}>
-            <DrawerButton drawer="room">{headerStrings.liveVoting()}</DrawerButton>
+          <Tool
+            title="Ask the class"
+            hint="Students answer the questions on their phones. The room code appears when you present."
+          >
+            <DrawerButton drawer="room">Live voting</DrawerButton>
           </Tool>
         )}
         {!isSingleFileBuild && (
-          <Tool title={strings.elsewhere()} hint={strings.elsewhereHint()} className="basis-xs">
+          <Tool
+            title="Embedding and offline use"
+            hint="To embed a run in your own page, open its scenario and choose Share. For offline use, download the site into this browser or as one file."
+            className="basis-xs"
+          >
             <OfflineButtons />
           </Tool>
         )}
-        <Tool title={strings.followSyllabus()} hint={strings.followSyllabusHint()} className="basis-md">
+        <Tool
+          title="Follow a syllabus"
+          hint="Choose a university course to see ready-made lectures on its topics."
+          className="basis-md"
+        >
           {universityCourses.map((option) => (
             <button
               key={option}
@@ -106,7 +123,7 @@ export function TeachPage({ hasLiveVoting, onStart }: TeachPageProps) {
               aria-pressed={option === course}
               onClick={() => setCourse(option === course ? undefined : option)}
             >
-              {translate(option)}
+              {option}
             </button>
           ))}
         </Tool>
@@ -118,7 +135,7 @@ export function TeachPage({ hasLiveVoting, onStart }: TeachPageProps) {
       )}
       <p className="mt-6 border-t border-line pt-2">
         <Link href="/accessibility/" className="inline-flex min-h-11 items-center text-15 underline underline-offset-4">
-          {strings.accessibility()}
+          Accessibility statement
         </Link>
       </p>
     </div>

@@ -3,9 +3,7 @@ import { isSameLecture, type Lecture } from '../../runtime/lecture/lecture-schem
 import { decodeLectureWithProgress, encodeLectureLink, isLectureLink } from '../../runtime/share-link/lecture-link.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { openShareLinkAsWorkspace, type Workspace } from '../../ui/state/workspace.ts'
-import { translate } from '../../lib/i18n.ts'
 import { addPartNumberToLectureUrl, parseLecturePartIndex } from './lecture-url.ts'
-import { strings } from './playback/strings.ts'
 import { openLectureAtSlide } from './open-part.ts'
 import { useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { validateLecturePart } from './read-lecture-file.ts'
@@ -40,7 +38,7 @@ export async function openShareLinkBundle(link: string): Promise<Workspace> {
 }
 
 const decodeWithProgress = (link: string): Promise<Lecture> =>
-  runLongTask(strings.openingLecture(), async (signal, report) => {
+  runLongTask('Opening the lecture', async (signal, report) => {
     const steps = decodeLectureWithProgress(link)
     for (;;) {
       const step = steps.next()
@@ -59,6 +57,6 @@ function getExerciseNotice(lecture: Lecture): Pick<Workspace, 'notice'> {
   const onClick = () => {
     location.hash = addPartNumberToLectureUrl(encodeLectureLink(lecture), partIndex)
   }
-  const text = strings.upcomingExercise({ number: partIndex + 1, goal: translate(goal.say) })
-  return { notice: { text, actions: [{ label: strings.goToExercise(), onClick }] } }
+  const text = `Part ${partIndex + 1} of this lecture is an exercise: “${goal.say}”`
+  return { notice: { text, actions: [{ label: 'Go to exercise', onClick }] } }
 }

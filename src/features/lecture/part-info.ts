@@ -11,8 +11,6 @@ import { openShareLink } from '../../runtime/share-link/create-and-open-link.ts'
 import { locateAllLessonStops } from '../../runtime/player/sync-between-players.ts'
 import { getApplicableLessonStops } from '../../runtime/player/lesson-stops.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
-import { translate } from '../../lib/i18n.ts'
-import { strings } from './playback/strings.ts'
 import { enqueueBackgroundJob, simulateRunTimeSliced, createTimeSlicedRun } from '../../ui/state/time-slicing.ts'
 import { omit } from '../../lib/omit.ts'
 
@@ -116,13 +114,13 @@ export function useLecturePartInfo(part: LecturePart): LecturePartInfo | null | 
 }
 
 export const getTextSlideTitle = ({ kind, title }: TextSlide): string =>
-  title.trim() || (kind === 'title' ? strings.titleSlide() : strings.textSlide())
+  title.trim() || (kind === 'title' ? 'Title slide' : 'Text slide')
 
 export function useLecturePartTitle(part: LecturePart): string {
   // The title does not depend on the range of stops, and resolving a range simulates the run.
   const whole = useMemo(() => omit(part, 'from', 'to'), [part])
   const info = useLecturePartInfo(infoCache.has(cacheKey(part)) ? part : whole)
-  return info === null ? strings.cannotOpen() : translate(info?.title ?? '…')
+  return info === null ? 'This part of the lecture cannot be opened' : (info?.title ?? '…')
 }
 
 /** Returns a lecture part's title and id from the catalog, or `undefined` for a variant or custom run. */

@@ -1,10 +1,8 @@
 import { isRecord } from '../../core/engine/scenario-errors.ts'
 import { parseLecture, type Lecture, type LecturePart } from '../../runtime/lecture/lecture-schema.ts'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
-import { translate } from '../../lib/i18n.ts'
 import { FileOpenError } from '../saved-work/file-open-error.ts'
 import { scenarioErrorToFileError, parseJsonFile } from '../saved-work/workspace-file.ts'
-import { strings } from '../saved-work/strings.ts'
 import { preloadLecturePartInfo } from './part-info.ts'
 import { forEachWithProgress } from '../../ui/state/time-slicing.ts'
 import { openLecturePartCustomRun } from './open-part.ts'
@@ -17,7 +15,9 @@ export async function readLectureFile(content: string, file: string): Promise<Le
   const json = parseJsonFile(content, file)
   const found = isRecord(json) ? json['lecture'] : undefined
   if (typeof found === 'number' && found > LATEST_VERSION) {
-    throw new FileOpenError(strings.newerFile({ file, found, newest: LATEST_VERSION }))
+    throw new FileOpenError(
+      `“${file}” was saved by a newer version of Faultline (format ${found}). This version reads formats up to ${LATEST_VERSION}. Reload the page or update Faultline, then open the file again.`,
+    )
   }
   let path = ''
   try {
@@ -29,7 +29,7 @@ export async function readLectureFile(content: string, file: string): Promise<Le
     return lecture
   } catch (error) {
     if (!(error instanceof ShareLinkError)) throw scenarioErrorToFileError(file, error, path)
-    throw new FileOpenError(strings.invalidLink({ file, place: `${path}.run`, problem: translate(error.message) }))
+    throw new FileOpenError(`“${file}” cannot be opened because the link at ${path}.run is invalid. ${error.message}`)
   }
 }
 

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { translate } from '../../lib/i18n.ts'
+import { countWithNoun, plural } from '../../lib/format-text.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { recordScenarioProgress } from './progress/store.ts'
@@ -27,7 +27,7 @@ import { CaptionBox } from './caption/CaptionBox.tsx'
 export function useLearnerGoalText(): string | undefined {
   const task = getExerciseOrScenarioGoal(useWorkspace())
   const isGoalOpen = useIsLearnerGoalShown()
-  return isGoalOpen && task ? translate(task.say) : undefined
+  return isGoalOpen && task ? task.say : undefined
 }
 
 /** Shows in one line how the learner's attempt at the goal is going, with buttons such as Hint. */
@@ -45,10 +45,10 @@ function StudentIdPrompt() {
     if (useUiStore.getState().drawer === null) openDrawer('handIn')
   }, [openDrawer])
   return (
-    <section aria-label={strings.goal()} className="goal">
-      <output>{strings.notOwnVariant()}</output>
+    <section aria-label="Goal" className="goal">
+      <output>Only a solution of your own variant counts.</output>
       <Button variant="link" className="goal-action font-semibold" onClick={() => openDrawer('handIn')}>
-        {strings.openOwnVariant()}
+        Open my variant
       </Button>
     </section>
   )
@@ -62,7 +62,7 @@ export function GoalInspectorSection() {
   )
   return (
     goal && (
-      <TitledSection title={strings.yourTurn()}>
+      <TitledSection title="Your turn">
         <p className="font-semibold">{goal}</p>
         <p className="mt-1 text-muted">{statusText}</p>
       </TitledSection>
@@ -90,16 +90,16 @@ function GoalControls() {
   // The projector shows only the goal, because the status names controls on the students' screens.
   if (isExercise && !isInExercise && status.kind === 'attempt' && status.isUntouched) return null
   return (
-    <section aria-label={strings.goal()} className="goal">
+    <section aria-label="Goal" className="goal">
       <output data-reached={isReached || undefined}>{describeStatus(status, task)}</output>
       {isInExercise && ownRun >= 0 && ownRun !== shown && (
         <Button variant="link" className="goal-action" onClick={() => switchToRun(workspace.player, ownRun)}>
-          {strings.backToOwnRun()}
+          Back to your run
         </Button>
       )}
       {isInExercise && (at > 0 || isEdited) && (
         <Button variant="link" className="goal-action laptop:hidden" onClick={() => openInspector('evidence')}>
-          {strings.showGoal()}
+          Show goal
         </Button>
       )}
       {hint && !isReached && !isSolution && (
@@ -108,18 +108,18 @@ function GoalControls() {
           className="goal-action"
           onClick={() => updateLessonState(workspace, { isHintOpen: true })}
         >
-          {strings.hint()}
+          Hint
         </Button>
       )}
       {/* After a reload, the student's earlier changes cannot be undone. */}
       {(status.kind !== 'attempt' || (isInExercise && isEdited && !isReached && !canUndo)) && (
         <Button variant="link" className="goal-action" onClick={() => startGoalAttempt(workspace)}>
-          {isEdited ? strings.startOver() : strings.begin()}
+          {isEdited ? 'Start over' : 'Start'}
         </Button>
       )}
       {solution && !isReached && !isSolution && (
         <Button variant="link" className="goal-action" onClick={() => showGoalSolutionRun(workspace)}>
-          {strings.giveUp()}
+          Give up
         </Button>
       )}
       {narration === 'none' && (
@@ -131,7 +131,7 @@ function GoalControls() {
             workspace.player.seekToStart()
           }}
         >
-          {strings.startNarration()}
+          Play with narration
         </Button>
       )}
       {(isReached || isSolution) && !isExercise && (
@@ -140,7 +140,7 @@ function GoalControls() {
           className="goal-action"
           onClick={() => updateLessonState(workspace, { isGoalOpen: false })}
         >
-          {strings.closeGoal()}
+          Close
         </Button>
       )}
     </section>
@@ -149,14 +149,14 @@ function GoalControls() {
 
 /** Describes whether the learner reached the goal or, until that is known, the changes made and allowed. */
 function describeStatus(status: GoalAttemptStatus, task: GoalWithScenario | undefined): string {
-  if (status.kind === 'solution') return strings.isSolution()
+  if (status.kind === 'solution') return 'This is a sample solution.'
   if (status.kind === 'none') return ''
   const { state, reason, isUntouched } = status
   const par = task && countGoalSolutionFaults(task)
   if (state === 'reached') return describeGoalReached(status.changeCount.faults, par)
-  if (state === 'disallowed') return strings.notAllowed({ why: reason })
+  if (state === 'disallowed') return `This exercise does not allow that change. ${reason}`
   if (state === 'open' || isUntouched) return describeChanges(status, task?.reached, par)
-  return strings.missed({ why: reason })
+  return `Goal not reached. ${reason}`
 }
 
 function describeChanges(
@@ -171,17 +171,17 @@ function describeChanges(
   const isMovable = !may || [...move, ...alter, ...change].some(isFaultKind)
   const added =
     faultsMax === undefined
-      ? strings.faultsAdded({ count: faults })
+      ? countWithNoun(faults, 'fault added', 'faults added')
       : faultsMax === 0 && faults === 0
         ? strings[isMovable ? 'onlyMoved' : 'noFaults']()
-        : strings.faultsOfMax({ count: faults, max: faultsMax })
+        : `Faults added: ${faults} of ${faultsMax}.`
   const isHolding = faults === 0 && goal?.faultKinds?.join() === 'hold'
   return [
     added,
     par !== undefined && faultsMax !== 0 && describeParFaultCount(par),
-    isHolding && strings.holdHint(),
-    (settingsMax > 0 || settings > 0) && strings.settingsOfMax({ count: settings, max: settingsMax }),
-    settingsMax > 0 && settings === 0 && strings.settingsHint(),
+    isHolding && 'To delay a message, right-click or long-press it and choose Hold.',
+    (settingsMax > 0 || settings > 0) && `Settings and safety rules changed: ${settings} of ${settingsMax}.`,
+    settingsMax > 0 && settings === 0 && 'You can change settings in the Setup tab.',
   ]
     .filter((part) => part !== false)
     .join(' ')
@@ -198,11 +198,11 @@ export function GoalHint() {
   return (
     <CaptionBox
       tone="plain"
-      heading={strings.hint()}
-      text={translate(getExerciseOrScenarioGoal(workspace)?.hint ?? '')}
+      heading="Hint"
+      text={getExerciseOrScenarioGoal(workspace)?.hint ?? ''}
       action={
         <Button variant="outline" onClick={() => updateLessonState(workspace, { isHintOpen: false })}>
-          {strings.goBack()}
+          Back
         </Button>
       }
     />
@@ -219,10 +219,18 @@ export const countGoalSolutionFaults = ({
 }: Pick<GoalWithScenario, 'solution' | 'authored'>): number | undefined =>
   solution && countLearnerScenarioEdits({ ...authored, script: solution }, authored).faults
 
-const describeParFaultCount = (par: number): string => (par === 0 ? strings.parZero() : strings.par({ count: par }))
+const describeParFaultCount = (par: number): string =>
+  par === 0
+    ? 'The goal can be reached without adding a fault.'
+    : plural(par, `The goal can be reached with ${par} fault.`, `The goal can be reached with ${par} faults.`)
 
 export function describeGoalReached(faults: number, par: number | undefined): string {
-  if (par === undefined || faults + par === 0) return strings.reached()
-  if (faults < par) return strings.belowPar({ count: par })
-  return `${strings.reached()} ${faults === par ? strings.atPar() : describeParFaultCount(par)}`
+  if (par === undefined || faults + par === 0) return '✓ Goal reached!'
+  if (faults < par)
+    return plural(
+      par,
+      `✓ Goal reached, and you beat us! Our best solution needs ${par} fault.`,
+      `✓ Goal reached, and you beat us! Our best solution needs ${par} faults.`,
+    )
+  return `✓ Goal reached! ${faults === par ? 'We know of no solution with fewer faults.' : describeParFaultCount(par)}`
 }

@@ -4,7 +4,6 @@ import { Button } from '../../ui/components/Button.tsx'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
 import { GlossaryText } from './glossary/GlossaryText.tsx'
 import { splitAtGlossaryTerms } from './glossary/find-terms.ts'
-import { strings } from './strings.ts'
 import './lesson.css'
 
 interface AnswerOptionsProps {
@@ -16,7 +15,7 @@ export function LessonAnswerButtons({ options, onAnswer }: AnswerOptionsProps) {
   const player = usePlayer()
   const { at } = usePlayerState()
   return (
-    <section aria-label={strings.answers()} className="page-timeline answers">
+    <section aria-label="Answers" className="page-timeline answers">
       <ol className="answers-list">
         {options.map((option, index) => (
           <li key={option}>
@@ -27,10 +26,10 @@ export function LessonAnswerButtons({ options, onAnswer }: AnswerOptionsProps) {
         ))}
       </ol>
       <p className="answers-footer">
-        <span className="answers-time">{strings.stopped({ time: formatTime(at, player.run().plan) })}</span>
+        <span className="answers-time">{`Paused at ${formatTime(at, player.run().plan)}. Answer the question to return to the timeline.`}</span>
         <Terms options={options} />
         <Button variant="link" onClick={() => onAnswer('skip')}>
-          {strings.skipQuestion()}
+          Just show me
         </Button>
       </p>
     </section>
@@ -43,7 +42,7 @@ function Terms({ options }: { options: readonly string[] }) {
   return (
     terms.length > 0 && (
       <span className="answers-terms">
-        <GlossaryText text={strings.termsExplained({ terms: terms.join(', ') })} />
+        <GlossaryText text={`Definitions: ${terms.join(', ')}`} />
       </span>
     )
   )

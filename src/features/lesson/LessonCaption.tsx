@@ -4,7 +4,6 @@ import { isLessonStopAfterUserEdit } from '../../runtime/player/lesson-stops.ts'
 import { Caption } from './caption/Caption.tsx'
 import { useScrollToCaption, CaptionBox } from './caption/CaptionBox.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../ui/state/usePlayer.ts'
-import { translate } from '../../lib/i18n.ts'
 import { useAdHocQuestion } from './ad-hoc-question.ts'
 import { isAtLessonEnd } from './is-at-lesson-end.ts'
 import { strings } from './strings.ts'
@@ -31,14 +30,15 @@ export function LessonCaption({ stop, status }: LessonCaptionProps) {
   const state = usePlayerState()
   const sideQuestion = useAdHocQuestion()
   const player = usePlayer()
-  const heading = stop && isLessonStopAfterUserEdit(player.run().plan, stop) ? strings.outdatedStop() : undefined
+  const heading =
+    stop && isLessonStopAfterUserEdit(player.run().plan, stop)
+      ? 'This text was written before the run was changed, so it may no longer apply.'
+      : undefined
   if (stop && stop.stop.ask === undefined) return <Explanation stop={stop} heading={heading} />
   if (sideQuestion) return <Question {...sideQuestion} />
   if (stop && status === 'asking') {
     const { say, ask = '' } = stop.stop
-    return (
-      <Question question={translate(ask)} subtitle={state.narration !== 'half' && translate(say)} heading={heading} />
-    )
+    return <Question question={ask} subtitle={state.narration !== 'half' && say} heading={heading} />
   }
   if (stop?.stop.options && status === 'paused' && state.at === stop.at)
     return <AnswerFeedback stop={stop} heading={heading} />
@@ -57,7 +57,7 @@ function Explanation({ stop: shown, heading }: { stop: ShownLessonStop; heading:
   useShowStageCallout(callout)
   const chosen = question && getChosenAndCorrectOptions(question).chosen
   return (
-    <CaptionBox tone="plain" heading={heading} text={translate(stop.say)} action={<ContinueButton />}>
+    <CaptionBox tone="plain" heading={heading} text={stop.say} action={<ContinueButton />}>
       {chosen && (
         <p className="caption-detail">
           {strings[chosen.right ? 'youSaidRight' : 'youSaid'](formatAnswerForSentence(chosen))}
@@ -77,7 +77,7 @@ interface QuestionProps {
 /** Shows a question that asks the learner to predict what happens next. Does not block the page. */
 function Question({ question, subtitle, heading }: QuestionProps) {
   return (
-    <CaptionBox label={strings.question()} tone="plain" heading={heading} text={question}>
+    <CaptionBox label="Question" tone="plain" heading={heading} text={question}>
       {subtitle && (
         <p className="caption-detail">
           <GlossaryText text={subtitle} />
@@ -98,14 +98,14 @@ function AnswerFeedback({ stop, heading }: { stop: ShownLessonStop; heading: str
       text={
         correct
           ? strings[chosen && !chosen.right ? 'wrong' : 'right'](formatAnswerForSentence(correct))
-          : strings.noAnswer()
+          : 'Your lecturer will give the correct answer.'
       }
       action={<ContinueButton />}
     >
       {!correct && chosen && <p className="caption-detail">{strings.youSaid(formatAnswerForSentence(chosen))}</p>}
       {because && (
         <p className="caption-detail">
-          <GlossaryText text={translate(because)} />
+          <GlossaryText text={because} />
         </p>
       )}
     </CaptionBox>
@@ -114,7 +114,7 @@ function AnswerFeedback({ stop, heading }: { stop: ShownLessonStop; heading: str
 
 function Principle() {
   const { principle = '', textbook } = usePlayer().run().plan.scenario.lesson ?? {}
-  const heading = textbook === undefined ? strings.rule() : strings.ruleWithName({ name: translate(textbook) })
+  const heading = textbook === undefined ? 'Takeaway' : `Takeaway · *${textbook}*`
   const [before, name = '', after] = heading.split('*')
   return (
     <CaptionBox
@@ -128,7 +128,7 @@ function Principle() {
           {after}
         </>
       }
-      text={translate(principle)}
+      text={principle}
     >
       <GoalStatusBar />
     </CaptionBox>
@@ -139,7 +139,7 @@ function ContinueButton() {
   const player = usePlayer()
   return (
     <Button variant="filled" className="continue-button rounded-pill" onClick={() => player.continueFromStop()}>
-      {strings.continueLabel()}
+      Continue
     </Button>
   )
 }

@@ -1,4 +1,3 @@
-import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { RadioGroup } from '../../ui/components/Select.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
@@ -19,20 +18,20 @@ export function LessonInfoSection() {
   return (
     <>
       {(task ?? lesson?.goal) !== undefined && (
-        <TitledSection title={strings.yourTurn()}>
-          <p>{translate(task?.say ?? lesson?.goal ?? '')}</p>
+        <TitledSection title="Your turn">
+          <p>{task?.say ?? lesson?.goal ?? ''}</p>
           {task && (
             <Button variant="outline" className="mt-2 text-14" onClick={() => startGoalAttempt(workspace)}>
-              {strings.begin()}
+              Start
             </Button>
           )}
-          {task?.hint !== undefined && <Details title={strings.hint()}>{translate(task.hint)}</Details>}
-          {lesson && <Details title={strings.principle()}>{translate(lesson.principle)}</Details>}
+          {task?.hint !== undefined && <Details title="Hint">{task.hint}</Details>}
+          {lesson && <Details title="Takeaway">{lesson.principle}</Details>}
         </TitledSection>
       )}
       <EssayLink chapter={origin.chapter} />
       {isPreset && <NarrationSetting />}
-      <TitledSection title={strings.sources()}>
+      <TitledSection title="Sources">
         <ScenarioCitations scenario={origin} />
       </TitledSection>
     </>
@@ -58,9 +57,9 @@ const choices = [
 function NarrationSetting() {
   const preference = useLearnerProgress((progress) => progress.telling)
   return (
-    <TitledSection title={strings.narration()}>
+    <TitledSection title="Narration">
       <RadioGroup
-        label={strings.narration()}
+        label="Narration"
         options={choices.map(({ id, title }) => ({ id, title: title() }))}
         value={preference}
         onChange={setNarrationPreference}
@@ -75,10 +74,10 @@ function EssayLink({ chapter }: { chapter: string }) {
   const cover = findChapterCardSummary(chapter)
   if (!cover) return null
   return (
-    <TitledSection title={strings.essay()}>
+    <TitledSection title="Related reading">
       <a href={toPageHref(getEssayPath(cover))} className="block min-h-11 text-14">
-        <span className="block underline underline-offset-4">{translate(cover.title)}</span>{' '}
-        <span className="text-muted">{translate(cover.question)}</span>
+        <span className="block underline underline-offset-4">{cover.title}</span>{' '}
+        <span className="text-muted">{cover.question}</span>
       </a>
     </TitledSection>
   )

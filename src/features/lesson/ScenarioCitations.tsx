@@ -1,6 +1,4 @@
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { translate } from '../../lib/i18n.ts'
-import { strings } from './strings.ts'
 import type { ReactNode } from 'react'
 import { ExternalLinkHostname } from '../../ui/components/ExternalLinkHostname.tsx'
 
@@ -28,7 +26,7 @@ export function ScenarioCitations({ scenario: { sources, model } }: { scenario: 
           </li>
         ))}
       </ul>
-      {model && <p className="mt-2 text-14 text-muted">{strings.model({ model: translate(model) })}</p>}
+      {model && <p className="mt-2 text-14 text-muted">{`Our model: ${model}`}</p>}
     </>
   )
 }

@@ -1,6 +1,5 @@
 import { use } from 'react'
 import type { RunListEntry } from '../../runtime/player/run-list.ts'
-import { translate } from '../../lib/i18n.ts'
 import {
   areBrokenAndFixedRuns,
   getRunWithFixApplied,
@@ -9,10 +8,7 @@ import {
 import { WorkspaceOpenerContext, usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { showDiagnosticLog, useDiagnosticLogSortOrder } from '../diagnostic-log/view-state.ts'
-import { strings as logStrings } from '../diagnostic-log/strings.ts'
-import { strings as transportStrings } from '../../ui/timeline/transport/strings.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { strings } from './strings.ts'
 
 interface Fix {
   readonly title: string
@@ -29,11 +25,11 @@ export function useScenarioFix(): Fix | undefined {
   const logOrder = useDiagnosticLogSortOrder()
   // For logs sorted by wall clock, the fix is to sort them in causal order.
   if (workspace.origin.logs && logOrder !== null && logOrder !== 'cause') {
-    return { title: logStrings.byCause(), show: () => showDiagnosticLog(workspace.player, 'cause') }
+    return { title: 'Causes are listed above their effects.', show: () => showDiagnosticLog(workspace.player, 'cause') }
   }
   const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
   if (!fix || beside || !getRunWithFixApplied(run, workspace)) return undefined
-  return { title: translate(fix.title), show: isFullApp ? () => showFix(workspace) : undefined }
+  return { title: fix.title, show: isFullApp ? () => showFix(workspace) : undefined }
 }
 
 function showFix(workspace: Workspace): void {
@@ -51,7 +47,7 @@ export function findFixRunIndex({ player, origin, isPreset }: Workspace): number
 
 export function addFixRun(workspace: Workspace): void {
   const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
-  if (fix) showVariantSideBySide(workspace, fix, transportStrings.withFix())
+  if (fix) showVariantSideBySide(workspace, fix, 'with the fix')
 }
 
 export function ShowFixButton() {
@@ -59,7 +55,7 @@ export function ShowFixButton() {
   if (!fix?.show) return null
   return (
     <Button variant="filled" className="rounded-pill" title={fix.title} onClick={fix.show}>
-      {strings.seeTheFix()}
+      See the fix
     </Button>
   )
 }

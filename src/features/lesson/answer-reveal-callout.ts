@@ -1,5 +1,4 @@
 import type { ShownLessonStop } from '../../runtime/player/session.ts'
-import { translate } from '../../lib/i18n.ts'
 import { useEffect } from 'react'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { Player } from '../../runtime/player/player.ts'
@@ -23,7 +22,7 @@ export function getChosenAndCorrectOptions({
 
 /** Returns an option's translated text without its final period, as the `{answer}` parameter of a string. */
 export const formatAnswerForSentence = ({ say }: { readonly say: string }) => ({
-  answer: translate(say).replace(/\.$/, ''),
+  answer: say.replace(/\.$/, ''),
 })
 
 /**

@@ -6,7 +6,6 @@ import type { LecturePart } from '../../runtime/lecture/lecture-schema.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { RunListEntry } from '../../runtime/player/run-list.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { strings as runStrings } from './counterfactual/strings.ts'
 
 /** A goal for the learner (its text `say` and its conditions `reached`) and the scenario it applies to. */
 export interface GoalWithScenario {
@@ -55,7 +54,7 @@ export const needsStudentId = (task: GoalWithScenario | undefined): boolean =>
 
 /** Returns true for a run that was opened to attempt the goal. The original run inherits `kind` if it is added again. */
 export const isGoalAttemptRun = (entry: RunListEntry | undefined): boolean =>
-  entry?.kind === 'attempt' && entry.title !== runStrings.authoredRun()
+  entry?.kind === 'attempt' && entry.title !== 'Original'
 
 /** Returns the lecturer's exercise if one is set, otherwise the scenario's own goal. */
 export function getExerciseOrScenarioGoal({ player, origin }: Workspace): GoalWithScenario | undefined {

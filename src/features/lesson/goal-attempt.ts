@@ -6,7 +6,6 @@ import {
 } from '../../runtime/exercise-grading/evaluate-goal-attempt.ts'
 import type { RunListEntry } from '../../runtime/player/run-list.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { strings as runStrings } from './counterfactual/strings.ts'
 import { updateLessonState } from './store.ts'
 import { getExerciseOrScenarioGoal, isGoalAttemptRun, type GoalWithScenario } from './exercise-or-scenario-goal.ts'
 import { strings } from './strings.ts'
@@ -48,7 +47,7 @@ function isAttempt(
 ): boolean {
   if (variant !== task.variant || (source?.origin ?? origin).id !== origin.id) return false
   // The original run gets a title when it is added again beside the learner's run.
-  if (title !== undefined && title !== runStrings.authoredRun() && kind !== 'attempt') return false
+  if (title !== undefined && title !== 'Original' && kind !== 'attempt') return false
   return findChangedLockedFields(run.plan.scenario, task.authored).length === 0
 }
 

@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../lib/format-text.ts'
 import { useEffect } from 'react'
 import { Button } from '../../ui/components/Button.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
@@ -41,17 +42,17 @@ export function ManualDeliveryBar() {
   if (status === undefined && !isQueueHidden) return null
   const summary =
     messages.length > 0
-      ? strings.waiting({ count: messages.length })
+      ? countWithNoun(messages.length, 'message is waiting.', 'messages are waiting.')
       : strings[timers.length > 0 ? 'noMessages' : 'nothing']()
   return (
     <div className="manual-delivery-bar">
       {status === undefined ? <p>{summary}</p> : <output>{status}</output>}
       {status === undefined && findOldestDeliverableMessage(choices) && (
-        <Button onClick={() => deliverOldestMessage(player)}>{strings.deliverOldest()}</Button>
+        <Button onClick={() => deliverOldestMessage(player)}>Deliver oldest</Button>
       )}
       {isQueueHidden && !isEmbedded && (
         <Button aria-expanded={isOpen} onClick={toggleQueueTab}>
-          {strings.openQueue()}
+          Queue
         </Button>
       )}
     </div>

@@ -1,3 +1,4 @@
+import { plural } from '../../lib/format-text.ts'
 import { useEffect, useLayoutEffect, useRef, type KeyboardEvent } from 'react'
 import { isEndlessRun } from '../../core/engine/extend-run.ts'
 import type { NodeId } from '../../core/engine/protocol.ts'
@@ -54,7 +55,7 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
     <section
       ref={box}
       tabIndex={-1}
-      aria-label={strings.queue()}
+      aria-label="Waiting messages and running timers"
       className="delivery-queue"
       data-above={isAboveTabs || undefined}
     >
@@ -66,18 +67,21 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
           aria-disabled={!findOldestDeliverableMessage(choices)}
           onClick={() => deliverOldestMessage(player)}
         >
-          {strings.deliverOldest()} <kbd aria-hidden="true">{DELIVER_OLDEST_KEY}</kbd>
+          {'Deliver oldest'} <kbd aria-hidden="true">{DELIVER_OLDEST_KEY}</kbd>
         </Button>
-        <Button aria-label={strings.undo()} title={strings.undo()} disabled={!canUndo} onClick={() => player.undo()}>
+        <Button aria-label="Undo" title="Undo" disabled={!canUndo} onClick={() => player.undo()}>
           <Icon name="undo" size={18} />
         </Button>
         {isEndlessRun(plan) ? (
-          <Button title={strings.restartHint()} onClick={() => void restartWithManualDelivery(player)}>
-            {strings.restart()}
+          <Button
+            title="Restart the run with manual delivery from the first event"
+            onClick={() => void restartWithManualDelivery(player)}
+          >
+            Restart
           </Button>
         ) : (
-          <Button title={strings.finishHint()} onClick={() => player.seekToEnd()}>
-            {strings.finish()}
+          <Button title="Go to the end of the run without further deliveries" onClick={() => player.seekToEnd()}>
+            End run
           </Button>
         )}
       </div>
@@ -91,7 +95,11 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
             </Checkbox>
             {irrelevant.length > 0 && (
               <Button variant="outline" onClick={() => applyManualDeliveries(player, irrelevant)}>
-                {strings.deliverIrrelevant({ count: irrelevant.length })}
+                {plural(
+                  irrelevant.length,
+                  `Deliver ${irrelevant.length} irrelevant message`,
+                  `Deliver ${irrelevant.length} irrelevant messages`,
+                )}
               </Button>
             )}
           </div>
@@ -103,8 +111,20 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
         {[...reasons].map((reason) => (
           <p key={reason}>{reason}</p>
         ))}
-        {messages.length > listed.length && <p>{strings.more({ count: messages.length - listed.length })}</p>}
-        <p className="text-muted">{byNode.size > 0 ? strings.instructions() : strings.nothing()}</p>
+        {messages.length > listed.length && (
+          <p>
+            {plural(
+              messages.length - listed.length,
+              `${messages.length - listed.length} newer message is not listed.`,
+              `${messages.length - listed.length} newer messages are not listed.`,
+            )}
+          </p>
+        )}
+        <p className="text-muted">
+          {byNode.size > 0
+            ? 'Select a message to deliver it, or a timer to fire it.'
+            : 'No message is waiting and no timer is running.'}
+        </p>
       </div>
     </section>
   )
@@ -159,7 +179,7 @@ function NodeChoices({ node, group, keys }: NodeChoicesProps) {
       <p>
         <b>{name}</b> {up !== 'up' && <span className="text-muted">{strings[up]()}</span>}
       </p>
-      <ul aria-label={strings.eventsOf({ node: name })}>
+      <ul aria-label={`Messages to ${name}, and its timers`}>
         {group.map((choice) => (
           <ChoiceItem key={choice.id} choice={choice} shortcut={keys.get(choice.id)} />
         ))}
@@ -175,8 +195,8 @@ function ChoiceItem({ choice, shortcut }: { choice: ManualDeliveryChoice; shortc
   const advice = getVisibleManualDeliveryHint(choice)?.kind
   const route = { message: text, from: getNodeName(plan, messageId?.from ?? node), to: getNodeName(plan, node) }
   const leftUs = dueAt - player.getState().at
-  const due = leftUs > 0 ? strings.dueIn({ time: formatDuration(leftUs, plan.protocol) }) : strings.overdue()
-  const action = messageId ? strings.deliver(route) : strings.fire({ node: route.to, timer: text, due })
+  const due = leftUs > 0 ? `due in ${formatDuration(leftUs, plan.protocol)}` : 'overdue'
+  const action = messageId ? strings.deliver(route) : `Fire ${route.to}’s ${text} timer, ${due}`
   const label = [action, ...describeAdvice(choice)].join('. ')
   return (
     <li data-advice={advice} data-timer={!messageId || undefined}>

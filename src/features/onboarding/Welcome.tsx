@@ -1,3 +1,4 @@
+import { plural } from '../../lib/format-text.ts'
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { curveNatural, line } from 'd3-shape'
 import { getUserScriptEdits } from '../../core/engine/user-script-edits.ts'
@@ -7,7 +8,6 @@ import {
   getWelcomeTourMessage,
   type WelcomeTourMessage,
 } from '../../view-model/narration/welcome-tour-messages.ts'
-import { strings as transportStrings } from '../../ui/timeline/transport/strings.ts'
 import { applyUserInterventions } from '../../ui/state/intervene.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Link } from 'wouter'
@@ -100,7 +100,7 @@ export function WelcomeCaption() {
   const prevent = () => {
     const firstFaultAt = msToMicros(getUserScriptEdits(player.run().plan)[0]?.intervention.atMs ?? 0)
     const fixed = getRunWithFixApplied(player.run(), workspace)
-    if (fixed) player.addRun(fixed, { title: transportStrings.withFix(), kind: 'fix' })
+    if (fixed) player.addRun(fixed, { title: 'with the fix', kind: 'fix' })
     player.seek(firstFaultAt - FIX_LEAD_TIME)
     player.play()
   }
@@ -112,42 +112,38 @@ export function WelcomeCaption() {
   }
   const courseLink = (
     <Link key="course" href="/course/" className="welcome-course" data-primary={step === 'safe' || undefined}>
-      {strings.startCourse()}
+      Start the course
     </Link>
   )
-  const ending = [renderButton(strings.prevent(), 'filled', prevent), courseLink]
+  const ending = [renderButton('Prevent it', 'filled', prevent), courseLink]
   const buttons: Partial<Record<WelcomeTourMessage['step'], ReactNode>> = {
-    invite: renderButton(strings.showMe(), 'outline', () => applyUserInterventions(player, welcomeTourPartition)),
+    invite: renderButton('Show me', 'outline', () => applyUserInterventions(player, welcomeTourPartition)),
     predict: [
-      renderButton(strings.predictKept({ count }), 'outline', heal('predictedKept')),
-      renderButton(strings.predictLost({ count }), 'outline', heal('predictedLost')),
+      renderButton(plural(count, 'It survives', 'They survive'), 'outline', heal('predictedKept')),
+      renderButton(plural(count, 'It is lost', 'They are lost'), 'outline', heal('predictedLost')),
     ],
     lost: ending,
     splitBrain: ending,
-    safe: [courseLink, renderButton(strings.experiment(), 'outline', experiment)],
+    safe: [courseLink, renderButton('Open the simulator', 'outline', experiment)],
   }
-  const gestures = isTouch ? strings.gesturesByTouch() : strings.gesturesByMouse()
+  const gestures = isTouch
+    ? 'Draw a line to partition the network, or tap a server to crash it.'
+    : 'Draw a line to partition the network, or click a server to crash it.'
   return (
-    <section
-      ref={section}
-      tabIndex={-1}
-      aria-label={strings.welcome()}
-      className="page-caption welcome"
-      data-step={step}
-    >
+    <section ref={section} tabIndex={-1} aria-label="Welcome" className="page-caption welcome" data-step={step}>
       <output>
         <span key={text} className="welcome-text">
           {text}
         </span>{' '}
         <span className="welcome-detail" data-missed={misses > 0 || undefined}>
-          {misses > 0 ? strings.missed() : detail || gestures}{' '}
+          {misses > 0 ? 'Draw across the links to cut them.' : detail || gestures}{' '}
           {misses === 0 && isLost && prediction && strings[prediction]()}
         </span>
       </output>
       <div className="welcome-actions">
-        {buttons[step] ?? (!isPlaying && renderButton(strings.resume(), 'filled', () => player.play()))}
+        {buttons[step] ?? (!isPlaying && renderButton('Continue', 'filled', () => player.play()))}
         {step !== 'invite' &&
-          renderButton(strings.startOver(), buttons[step] ? 'link' : 'outline', () => player.setSession(start, true))}
+          renderButton('Start over', buttons[step] ? 'link' : 'outline', () => player.setSession(start, true))}
       </div>
     </section>
   )

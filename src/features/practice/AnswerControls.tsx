@@ -1,11 +1,9 @@
-import { translate } from '../../lib/i18n.ts'
 import {
   getListAnswer,
   getSingleValueAnswer,
   toggleAnswerOption,
 } from '../../practice/questions/read-and-grade-answers.ts'
 import type { AnswerField, QuestionAnswer } from '../../practice/questions/question-type.ts'
-import { strings } from './strings.ts'
 
 interface AnswerControlProps {
   readonly field: AnswerField
@@ -18,7 +16,7 @@ interface AnswerControlProps {
 export function AnswerInput({ field, answer, onChange }: AnswerControlProps) {
   const props = {
     name: field.id,
-    'aria-label': translate(field.label),
+    'aria-label': field.label,
     value: getSingleValueAnswer(answer, field.id),
     onChange: ({ target }: { target: { value: string } }) => onChange?.({ ...answer, [field.id]: target.value }),
   }
@@ -27,7 +25,7 @@ export function AnswerInput({ field, answer, onChange }: AnswerControlProps) {
       <select {...props} disabled={!onChange}>
         {[{ value: '', label: '' }, ...field.options].map(({ value, label }) => (
           <option key={value} value={value}>
-            {translate(label)}
+            {label}
           </option>
         ))}
       </select>
@@ -42,7 +40,7 @@ export function AnswerControl({ field, answer, onChange }: AnswerControlProps) {
   if (!('options' in field))
     return (
       <label className="answer-text">
-        {translate(field.label)}
+        {field.label}
         <AnswerInput {...{ field, answer, onChange }} />
       </label>
     )
@@ -50,9 +48,9 @@ export function AnswerControl({ field, answer, onChange }: AnswerControlProps) {
   const chosen = isChoice ? [getSingleValueAnswer(answer, field.id)] : getListAnswer(answer, field.id)
   return (
     <fieldset disabled={!onChange} className="answer-options">
-      <legend>{translate(field.label)}</legend>
+      <legend>{field.label}</legend>
       {field.options.map((option) => {
-        const [label, position] = [translate(option.label), chosen.indexOf(option.value) + 1]
+        const [label, position] = [option.label, chosen.indexOf(option.value) + 1]
         return (
           <label key={option.value} className="site-chip">
             <input
@@ -68,7 +66,7 @@ export function AnswerControl({ field, answer, onChange }: AnswerControlProps) {
                 )
               }
             />
-            {field.type === 'sequence' && position > 0 ? strings.position({ position, label }) : label}
+            {field.type === 'sequence' && position > 0 ? `${position}. ${label}` : label}
           </label>
         )
       })}

@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { worksheetKindIds, worksheetKindTitles } from '../../practice/cases/kind-ids.ts'
 import {
   findQuestionTrapsDueForReview,
@@ -14,7 +14,6 @@ import { clearAttemptLog, getLocalEpochDay, recordQuestionAttempts } from './att
 import { createUnseededRandom, openReviewQuestion } from './answer-state-store.ts'
 import { QuestionTypeList } from './QuestionTypeList.tsx'
 import { RelatedScenarioLink } from './RelatedScenarioLink.tsx'
-import { strings } from './strings.ts'
 import { usePracticeProgress } from './useQuestionTypes.ts'
 import './practice.css'
 
@@ -26,7 +25,9 @@ export function PracticePage({ title, description }: { title: string; descriptio
   const recurring = findRecurringMisconceptions(log, types)
   const reset = () => {
     clearAttemptLog()
-    useUiStore.getState().showToast({ text: strings.progressWasReset(), undo: () => void recordQuestionAttempts(log) })
+    useUiStore
+      .getState()
+      .showToast({ text: 'Your practice progress was reset.', undo: () => void recordQuestionAttempts(log) })
   }
   return (
     <div className="site-content">
@@ -35,14 +36,16 @@ export function PracticePage({ title, description }: { title: string; descriptio
         <section className="min-w-0 rounded-card border border-line p-4">
           <h2 className="text-20 font-bold">
             <Link href="/practice/worksheet/" className="hover:underline">
-              {strings.worksheetTitle()}
+              Solve your own case
             </Link>
           </h2>
-          <p className="pb-3 text-15 text-muted">{strings.worksheetHint()}</p>
+          <p className="pb-3 text-15 text-muted">
+            Type or draw a case from your course. The worksheet gives every answer with its reason.
+          </p>
           <p className="-mx-4 -my-1 flex gap-2 overflow-x-auto px-4 py-1 tablet:flex-wrap">
             {worksheetKindIds.map((id) => (
               <Link key={id} href={`/practice/worksheet/#${id}`} className="site-chip">
-                {translate(worksheetKindTitles[id])}
+                {worksheetKindTitles[id]}
               </Link>
             ))}
           </p>
@@ -50,11 +53,15 @@ export function PracticePage({ title, description }: { title: string; descriptio
         <section
           className={`flex flex-col items-start rounded-card bg-panel p-4 ${log.length === 0 ? 'max-laptop:hidden' : ''}`}
         >
-          <h2 className="text-20 font-bold">{strings.reviewing()}</h2>
+          <h2 className="text-20 font-bold">Review</h2>
           <p className="flex-1 pb-3 text-15 text-muted">
-            {strings.reviewHint()}{' '}
+            {'Each kind of question that you master comes back after 1, 3, 7 and 21 days.'}{' '}
             {!isLoading && (
-              <b className="text-ink">{dueCount > 0 ? strings.dueCount({ count: dueCount }) : strings.nothingDue()}</b>
+              <b className="text-ink">
+                {dueCount > 0
+                  ? plural(dueCount, `${dueCount} question is due today.`, `${dueCount} questions are due today.`)
+                  : 'Nothing is due for review today.'}
+              </b>
             )}
           </p>
           <Button
@@ -64,13 +71,13 @@ export function PracticePage({ title, description }: { title: string; descriptio
               openReviewQuestion(pickReviewQuestion(log, types, getLocalEpochDay(), createUnseededRandom()))
             }
           >
-            {strings.review()}
+            Review what is due
           </Button>
         </section>
       </div>
       {recurring.length > 0 && (
         <section className="pb-6">
-          <h2 className="pb-1 text-20 font-bold">{strings.recurring()}</h2>
+          <h2 className="pb-1 text-20 font-bold">Your recurring mistakes</h2>
           <ul>
             {recurring.map(({ entry, title: mistake, count }) => (
               <li
@@ -78,9 +85,9 @@ export function PracticePage({ title, description }: { title: string; descriptio
                 className="flex flex-wrap items-center justify-between gap-x-6 border-t border-line"
               >
                 <p className="py-2">
-                  <b className="me-1">{translate(mistake)}</b>{' '}
+                  <b className="me-1">{mistake}</b>{' '}
                   <span className="text-14 text-muted">
-                    {translate(entry.title)} · {strings.times({ count })}
+                    {entry.title} · {`${count} times recently`}
                   </span>
                 </p>
                 <RelatedScenarioLink id={entry.scenario} />
@@ -96,13 +103,13 @@ export function PracticePage({ title, description }: { title: string; descriptio
       </div>
       <div className="flex flex-wrap items-center justify-between gap-x-7 rounded-card bg-panel px-5 py-1 text-15">
         <Link href="/practice/sheets/" className="site-link">
-          {strings.forLecturers()}
+          For lecturers: set an assignment, print sheets or export to Moodle
         </Link>
         <p className="py-2 text-14 text-muted">
-          {strings.progressIsLocal()}{' '}
+          {'Your progress is stored only in this browser.'}{' '}
           {log.length > 0 && (
             <Button variant="link" onClick={reset}>
-              {strings.resetProgress()}
+              Reset progress
             </Button>
           )}
         </p>

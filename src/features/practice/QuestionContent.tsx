@@ -1,5 +1,4 @@
 import { useCallback, type KeyboardEvent, type ReactNode, type Ref } from 'react'
-import { translate } from '../../lib/i18n.ts'
 import { getAnswerFieldValues } from '../../practice/assignments/format-answers.ts'
 import type { FigureLayoutMode } from '../../practice/figure/figure.ts'
 import type { QuestionAnswer, QuestionFeedback, QuestionType } from '../../practice/questions/question-type.ts'
@@ -12,7 +11,7 @@ export function describeUnansweredPart(type: QuestionType, given: unknown, answe
   const empty = type
     .getFields(given)
     .find((field) => field.type !== 'set' && getAnswerFieldValues(field, answer).join('').trim() === '')
-  return empty && strings.missingField({ label: translate(empty.label) })
+  return empty && `Your answer is incomplete. Missing: ${empty.label}.`
 }
 
 /** Makes Enter in a text field go to an empty text field, if there is one, instead of submitting the form. */
@@ -33,7 +32,7 @@ export const QuestionFeedbackText = ({ feedback }: { readonly feedback: Question
     <strong>{strings[getFeedbackCorrectness(feedback)]()}</strong>
     {[...new Set(feedback.notes)].map((note, at) => (
       <span key={note} className={at === 0 && feedback.misconceptions.length ? 'font-bold' : ''}>
-        {translate(note)}{' '}
+        {note}{' '}
       </span>
     ))}
   </>
@@ -75,13 +74,13 @@ export function QuestionContent(props: QuestionContentProps) {
   return (
     <>
       <div className="question-prompt">
-        <p>{translate(situation)}</p>
-        <h2>{translate(question)}</h2>
-        <p className="text-muted">{translate(instruction)}</p>
+        <p>{situation}</p>
+        <h2>{question}</h2>
+        <p className="text-muted">{instruction}</p>
       </div>
       {children}
       <InteractiveFigure
-        label={strings.figure()}
+        label="Figure for the question"
         draw={draw}
         onGesture={
           onChange && ((gesture, layout) => onChange(type.applyGesture?.(given, answer, gesture, layout) ?? answer))

@@ -1,6 +1,5 @@
 import { useLayoutEffect } from 'react'
 import { Link } from 'wouter'
-import { translate } from '../../lib/i18n.ts'
 import { getMasteryStreakLength, pickNextQuestion } from '../../practice/progress/mastery.ts'
 import {
   formatQuestionFragment,
@@ -37,32 +36,33 @@ export function QuestionPage({ entry }: { entry: QuestionCatalogEntry }) {
   })
   const error = address
     ? !isLoading && !loaded && strings.unknownVersion(address)
-    : fragment !== '' && strings.badLink({ max: MAX_QUESTION_SEED })
+    : fragment !== '' &&
+      `This link does not name a question. It must end with a version and a seed from 0 to ${MAX_QUESTION_SEED}, such as #v1/42.`
   return (
     <div className="flex flex-1">
       {address && loaded ? (
         <QuestionView key={getQuestionUrlPath(address)} {...{ address, loaded }} />
       ) : (
         <div className="site-content">
-          <PageHeading title={translate(entry.title)} description={translate(entry.summary)} />
+          <PageHeading title={entry.title} description={entry.summary} />
           {error && (
             <>
               <p role="alert" className="mb-4 rounded-card bg-lost-soft p-4">
                 {error}
               </p>
               <Link href={getQuestionTypePath(entry.id)} className="site-action">
-                {strings.newQuestion()}
+                Open a new question
               </Link>
             </>
           )}
         </div>
       )}
-      <nav aria-label={strings.types()} className="question-sidebar">
+      <nav aria-label="Question types" className="question-sidebar">
         <QuestionTypeList topic={entry.topic} currentId={entry.id} />
-        <p className="pt-3 pb-2 text-14 text-muted">{strings.masteryRule({ count: getMasteryStreakLength(entry) })}</p>
+        <p className="pt-3 pb-2 text-14 text-muted">{`To master this type, answer each of its kinds of question correctly ${getMasteryStreakLength(entry)} times in a row.`}</p>
         <RelatedScenarioLink id={entry.scenario} />
         <Link href="/practice/" className="site-link text-14">
-          {strings.allTypes()}
+          All question types
         </Link>
       </nav>
     </div>

@@ -1,7 +1,7 @@
 import { useEffect, useState, type ComponentProps } from 'react'
 import { create } from 'zustand'
 import { practiceAssignmentLimits } from '../../grading/practice/practice-assignment.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { getLatestQuestionVersion } from '../../practice/questions/question-registry.ts'
@@ -12,7 +12,6 @@ import { isAbortError } from '../../ui/state/long-task.ts'
 import { OnlineAssignmentSection } from './assignment/OnlineAssignmentSection.tsx'
 import { countRequestedQuestions, downloadMoodleBank, printQuestionSheetsOrKey } from './print-and-moodle-export.ts'
 import { removePrintout } from './printout.ts'
-import { strings } from './strings.ts'
 import './printout.css'
 
 const MAX_PER_TYPE = 500
@@ -55,18 +54,18 @@ function TypeCheckboxes() {
   return (
     <section>
       <div className="flex items-center gap-2">
-        <h2 className="flex-1 text-20 font-bold">{strings.types()}</h2>
+        <h2 className="flex-1 text-20 font-bold">Question types</h2>
         <Button variant="link" onClick={() => select(questionCatalog.map(({ id }) => id))}>
-          {strings.selectAll()}
+          Select all
         </Button>
         <Button variant="link" onClick={() => select([])}>
-          {strings.selectNone()}
+          Clear
         </Button>
       </div>
       <div className="grid gap-x-6 gap-y-4 tablet:grid-cols-2">
         {[...groupBy(questionCatalog, ({ topic }) => topic)].map(([topic, entries]) => (
           <fieldset key={topic}>
-            <legend className="text-14 font-semibold text-muted">{translate(topic)}</legend>
+            <legend className="text-14 font-semibold text-muted">{topic}</legend>
             {entries.map(({ id, title }) => (
               <label key={id} className="flex min-h-11 items-center gap-3">
                 <input
@@ -77,7 +76,7 @@ function TypeCheckboxes() {
                     select(target.checked ? [...typeIds, id] : typeIds.filter((other) => other !== id))
                   }
                 />
-                {translate(title)}
+                {title}
               </label>
             ))}
           </fieldset>
@@ -94,7 +93,7 @@ export function QuestionSheetsPage({ title, description }: { title: string; desc
   useEffect(() => removePrintout, [])
   const names = form.names.split('\n').flatMap((line) => line.trim() || [])
   const students = names.length > 0 ? names : ['']
-  const name = form.name.trim() || strings.defaultAssignmentName()
+  const name = form.name.trim() || 'Distributed systems'
   const entries = questionCatalog.filter(({ id }) => form.typeIds.includes(id))
 
   async function produce(output: 'sheets' | 'key' | 'bank') {
@@ -108,10 +107,11 @@ export function QuestionSheetsPage({ title, description }: { title: string; desc
     }
     const [perType, count] = [request.questionsPerType, countRequestedQuestions(request)]
     const fail = (text: string) => setError({ isBank, text, form })
-    if (request.entries.length === 0) return fail(strings.noTypes())
+    if (request.entries.length === 0) return fail('Select at least one question type.')
     if (!Number.isInteger(perType) || perType < 1 || perType > MAX_PER_TYPE)
-      return fail(strings.badCount({ max: MAX_PER_TYPE }))
-    if (count > MAX_QUESTIONS) return fail(strings.tooMany({ count, max: MAX_QUESTIONS }))
+      return fail(`The number of questions per type must be a whole number from 1 to ${MAX_PER_TYPE}.`)
+    if (count > MAX_QUESTIONS)
+      return fail(`That is ${count} questions, and the limit is ${MAX_QUESTIONS}. Use fewer names, types or questions.`)
     try {
       await (isBank ? downloadMoodleBank(request) : printQuestionSheetsOrKey(request, output))
     } catch (failure) {
@@ -136,29 +136,34 @@ export function QuestionSheetsPage({ title, description }: { title: string; desc
             <div className="grid gap-2 tablet:grid-cols-2">
               <TextField
                 id="name"
-                label={strings.assignmentName()}
-                placeholder={strings.defaultAssignmentName()}
+                label="Assignment name"
+                placeholder="Distributed systems"
                 maxLength={practiceAssignmentLimits.textChars}
               />
-              <TextField id="secret" label={strings.secret()} />
+              <TextField id="secret" label="Secret (optional)" />
             </div>
-            <p className="text-13 text-muted">{strings.secretHint()}</p>
+            <p className="text-13 text-muted">
+              The same entries always give the same questions. Without a secret, a student can recreate the key of a
+              printed sheet or a Moodle bank. An online assignment ignores the secret.
+            </p>
           </section>
           <section>
-            <h2 className="text-20 font-bold">{strings.online()}</h2>
-            <p className="text-13 text-muted">{strings.onlineHint()}</p>
+            <h2 className="text-20 font-bold">Online assignment</h2>
+            <p className="text-13 text-muted">
+              Each student opens the same link, enters their id and gets their own questions.
+            </p>
             <div className="grid gap-2 tablet:grid-cols-2">
               <TextField
                 id="onlineCount"
-                label={strings.onlineCount()}
+                label="Questions per type"
                 type="number"
                 min={1}
                 max={practiceAssignmentLimits.questions}
               />
               <TextField
                 id="studentIdLabel"
-                label={strings.studentIdLabel()}
-                placeholder={strings.defaultStudentIdLabel()}
+                label="Id that students enter"
+                placeholder="Email address"
                 maxLength={practiceAssignmentLimits.textChars}
               />
             </div>
@@ -166,40 +171,42 @@ export function QuestionSheetsPage({ title, description }: { title: string; desc
               assignment={{
                 kind: 'practice',
                 title: name,
-                studentIdLabel: form.studentIdLabel.trim() || strings.defaultStudentIdLabel(),
+                studentIdLabel: form.studentIdLabel.trim() || 'Email address',
                 types: entries.map(({ id }) => ({ id, version: getLatestQuestionVersion(id) })),
                 questionsPerType: Number(form.onlineCount),
               }}
             />
           </section>
           <section>
-            <h2 className="text-20 font-bold">{strings.paper()}</h2>
+            <h2 className="text-20 font-bold">Printed sheets</h2>
             <div className="[&_textarea]:max-h-40 [&_textarea]:min-h-20">
               <TextArea
-                label={strings.students()}
-                hint={strings.studentsHint()}
+                label="Student names, one per line"
+                hint="Each name gets a different sheet. Without names, you get one sheet."
                 value={form.names}
                 onChange={(text) => useSheetsForm.setState({ names: text })}
               />
             </div>
-            <TextField id="sheetCount" label={strings.sheetCount()} type="number" min={1} max={MAX_PER_TYPE} />
+            <TextField id="sheetCount" label="Questions per type on a sheet" type="number" min={1} max={MAX_PER_TYPE} />
             <p className="flex flex-wrap gap-2">
               <Button variant="filled" onClick={() => void produce('sheets')}>
-                {strings.printSheets({ count: students.length })}
+                {plural(students.length, `Print ${students.length} sheet`, `Print ${students.length} sheets`)}
               </Button>
               <Button variant="outline" onClick={() => void produce('key')}>
-                {strings.printKey()}
+                Print the key
               </Button>
             </p>
             {renderError(false)}
           </section>
           <section>
-            <h2 className="text-20 font-bold">{strings.moodle()}</h2>
-            <TextField id="bankCount" label={strings.bankCount()} type="number" min={1} max={MAX_PER_TYPE} />
-            <p className="text-13 text-muted">{strings.bankHint()}</p>
+            <h2 className="text-20 font-bold">Moodle</h2>
+            <TextField id="bankCount" label="Questions per type in the bank" type="number" min={1} max={MAX_PER_TYPE} />
+            <p className="text-13 text-muted">
+              Each type becomes a category. Add a random question from a category to a quiz.
+            </p>
             <p>
               <Button variant="outline" onClick={() => void produce('bank')}>
-                {strings.exportMoodle()}
+                Export Moodle XML
               </Button>
             </p>
             {renderError(true)}

@@ -1,9 +1,7 @@
 import { Link } from 'wouter'
-import { translate } from '../../lib/i18n.ts'
 import { getQuestionTypeMastery } from '../../practice/progress/mastery.ts'
 import { getQuestionTypePath, questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
-import { strings } from './strings.ts'
 import { usePracticeProgress } from './useQuestionTypes.ts'
 
 /** Links to the question types of a topic, each with the student's progress. */
@@ -11,14 +9,14 @@ export function QuestionTypeList({ topic, currentId }: { topic: string; currentI
   const { log, types } = usePracticeProgress()
   return (
     <section>
-      <h2 className="pb-1 text-14 font-semibold text-muted">{translate(topic)}</h2>
+      <h2 className="pb-1 text-14 font-semibold text-muted">{topic}</h2>
       <ul>
         {questionCatalog
           .filter((entry) => entry.topic === topic)
           .map((entry) => {
             const loaded = types.find((candidate) => candidate.entry === entry)
             const mastery = loaded ? getQuestionTypeMastery(log, loaded) : 0
-            const title = translate(entry.title)
+            const title = entry.title
             return (
               <li key={entry.id} className="question-type">
                 <Link href={getQuestionTypePath(entry.id)} aria-current={entry.id === currentId ? 'page' : undefined}>
@@ -26,12 +24,12 @@ export function QuestionTypeList({ topic, currentId }: { topic: string; currentI
                 </Link>
                 {mastery === 1 ? (
                   <span className="flex items-center gap-1 text-13 font-semibold text-committed">
-                    <Icon name="check" size={16} /> {strings.mastered()}
+                    <Icon name="check" size={16} /> {'Mastered'}
                   </span>
                 ) : (
-                  <progress aria-label={strings.mastery({ title })} value={mastery} />
+                  <progress aria-label={`Progress in ${title}`} value={mastery} />
                 )}
-                {currentId === undefined && <p className="col-span-2 text-14 text-muted">{translate(entry.summary)}</p>}
+                {currentId === undefined && <p className="col-span-2 text-14 text-muted">{entry.summary}</p>}
               </li>
             )
           })}

@@ -1,7 +1,6 @@
 import { useMemo, useRef, useState, type MouseEvent, type SyntheticEvent } from 'react'
 import { flushSync } from 'react-dom'
 import { Link } from 'wouter'
-import { translate } from '../../lib/i18n.ts'
 import { findQuestionTrapsDueForReview, pickNextQuestion, pickReviewQuestion } from '../../practice/progress/mastery.ts'
 import { getQuestionUrlPath, type GeneratedQuestionRef } from '../../practice/questions/question-url.ts'
 import type { LoadedQuestionType } from '../../practice/questions/question-registry.ts'
@@ -9,7 +8,6 @@ import { generateQuestion, type QuestionAnswer } from '../../practice/questions/
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
-import { strings as headerStrings } from '../../ui/header-strings.ts'
 import { navigate } from '../../ui/state/navigation.ts'
 import { copyPageLink } from '../case-figure/copy-page-link.ts'
 import { useOpenPracticeRun } from '../case-figure/useOpenPracticeRun.ts'
@@ -29,7 +27,6 @@ import {
   getFeedbackCorrectness,
   QuestionContent,
 } from './QuestionContent.tsx'
-import { strings } from './strings.ts'
 import { usePracticeProgress } from './useQuestionTypes.ts'
 
 interface QuestionViewProps {
@@ -51,7 +48,7 @@ export function QuestionView({ address, loaded }: QuestionViewProps) {
   const [missingPart, setMissingPart] = useState<string>()
   const controls = useRef<HTMLDivElement>(null)
   const footer = useRef<HTMLDivElement>(null)
-  const title = translate(entry.title)
+  const title = entry.title
   const feedback = isChecked ? type.grade(given, answer) : undefined
 
   const changeAnswer = (next: QuestionAnswer) => {
@@ -86,11 +83,11 @@ export function QuestionView({ address, loaded }: QuestionViewProps) {
             className="flex min-h-11 min-w-11 shrink-0 items-center gap-1 text-muted hover:text-ink"
           >
             <Icon name="chevron" size={18} className="rotate-90 rtl:-rotate-90" />
-            <span className="max-tablet:sr-only">{headerStrings.practice()}</span>
+            <span className="max-tablet:sr-only">Practice</span>
           </Link>
-          <PageHeading title={isReview ? strings.reviewTitle({ title }) : title} />
+          <PageHeading title={isReview ? `Review: ${title}` : title} />
           <Button className="-me-3" onClick={() => void copyPageLink(getQuestionUrlPath(address))}>
-            <Icon name="copy" size={16} /> <span className="max-tablet:sr-only">{strings.copyLink()}</span>
+            <Icon name="copy" size={16} /> <span className="max-tablet:sr-only">Copy link</span>
           </Button>
         </div>
         <QuestionContent {...{ type, given, answer, isChecked, onChange }} controlsRef={controls} />
@@ -102,16 +99,20 @@ export function QuestionView({ address, loaded }: QuestionViewProps) {
         data-verdict={feedback && getFeedbackCorrectness(feedback)}
       >
         <output className="question-feedback">
-          {missingPart !== undefined && <b>{translate(missingPart)}</b>}
+          {missingPart !== undefined && <b>{missingPart}</b>}
           {feedback && <QuestionFeedbackText feedback={feedback} />}
-          {isRepeat && <span className="text-14">{strings.repeated()}</span>}
+          {isRepeat && (
+            <span className="text-14">
+              You answered this question before. Only the first answer counts towards your progress.
+            </span>
+          )}
         </output>
         <div className="question-actions" onClickCapture={ignoreRepeatedClick}>
           {isChecked ? (
             <CheckedActions {...{ address, loaded, given }} />
           ) : (
             <Button type="submit" variant="filled">
-              {strings.check()}
+              Check
             </Button>
           )}
         </div>
@@ -136,18 +137,18 @@ function CheckedActions({ address, loaded, given }: QuestionViewProps & { readon
       <Button
         variant="outline"
         className="bg-bg"
-        onClick={() => openRun(loaded.type.toScenario(given, answer), strings.back())}
+        onClick={() => openRun(loaded.type.toScenario(given, answer), 'Back to the question')}
       >
-        <Icon name="play" size={16} /> {strings.watch()}
+        <Icon name="play" size={16} /> {'Watch it happen'}
       </Button>
       <Button variant="filled" onClick={openNext}>
         {isReview && findQuestionTrapsDueForReview(log, types, getLocalEpochDay()).length === 0
-          ? strings.finishReview()
-          : strings.next()}
+          ? 'Finish the review'
+          : 'Next'}
       </Button>
       {caseText !== undefined && (
         <Link href={getWorksheetUrlPath(caseText)} className="site-link basis-full justify-center text-14">
-          {strings.openInWorksheet()}
+          Open in the worksheet
         </Link>
       )}
     </>

@@ -1,4 +1,3 @@
-import { translate } from '../../lib/i18n.ts'
 import { generateAssignedQuestions } from '../../practice/assignments/question-sheets.ts'
 import type { AssignedQuestion, QuestionSheetSpec } from '../../practice/assignments/question-sheets.ts'
 import { formatMoodleBank, formatMoodleQuestion } from '../../practice/assignments/moodle-xml.ts'
@@ -8,7 +7,6 @@ import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { runLongTask } from '../../ui/state/long-task.ts'
 import { runTimeSliced } from '../../ui/state/time-slicing.ts'
 import { createAnswerKeyEntry, createPrintedQuestion, createStudentSheet, openPrintDialog } from './printout.ts'
-import { strings } from './strings.ts'
 
 export interface QuestionSheetRequest extends Omit<QuestionSheetSpec, 'types'> {
   readonly entries: readonly QuestionCatalogEntry[]
@@ -19,7 +17,7 @@ export const countRequestedQuestions = ({ entries, questionsPerType, students }:
 
 /** Generates the questions in time slices, with a progress bar. Rejects with an `AbortError` if the user cancels. */
 const forEachQuestion = (request: QuestionSheetRequest, visit: (question: AssignedQuestion) => void): Promise<void> =>
-  runLongTask(strings.generating(), async (signal, report) => {
+  runLongTask('Generating questions…', async (signal, report) => {
     const types = await Promise.all(request.entries.map(loadLatestQuestionType))
     const questions = generateAssignedQuestions({ ...request, types })
     let count = 0
@@ -36,7 +34,7 @@ const forEachQuestion = (request: QuestionSheetRequest, visit: (question: Assign
   })
 
 export async function printQuestionSheetsOrKey(request: QuestionSheetRequest, kind: 'sheets' | 'key'): Promise<void> {
-  const title = kind === 'key' ? strings.answerKey({ assignment: request.name }) : request.name
+  const title = kind === 'key' ? `Answer key: ${request.name}` : request.name
   const sections = request.students.map((student) => createStudentSheet(title, student))
   await forEachQuestion(request, (question) => {
     const section = sections[question.student]
@@ -50,7 +48,7 @@ export async function printQuestionSheetsOrKey(request: QuestionSheetRequest, ki
 export async function downloadMoodleBank(request: QuestionSheetRequest): Promise<void> {
   const questions: { title: string; xml: string }[] = []
   await forEachQuestion(request, (question) =>
-    questions.push({ title: translate(question.entry.title), xml: formatMoodleQuestion(question) }),
+    questions.push({ title: question.entry.title, xml: formatMoodleQuestion(question) }),
   )
   downloadText(toSafeFileName(request.name, 'xml'), formatMoodleBank(request.name, questions), 'application/xml')
 }

@@ -1,5 +1,4 @@
 /** Builds the printed sheets and keys without React, so that a large class takes many short steps. */
-import { translate } from '../../lib/i18n.ts'
 import { formatQuestionAnswer, getAllCorrectAnswers } from '../../practice/assignments/format-answers.ts'
 import type { AssignedQuestion } from '../../practice/assignments/question-sheets.ts'
 import { figureToSvg } from '../../practice/figure/to-svg.ts'
@@ -19,17 +18,17 @@ function createElement<Tag extends keyof HTMLElementTagNameMap>(
 }
 
 function createAnswerSpace(field: AnswerField): HTMLElement {
-  const label = translate(field.label)
+  const label = field.label
   const blank = createElement('span', 'printout-blank')
-  if (!('options' in field)) return createElement('p', '', strings.fieldLabel({ label }), blank)
-  const options = field.options.map((option) => translate(option.label))
+  if (!('options' in field)) return createElement('p', '', `${label}:`, blank)
+  const options = field.options.map((option) => option.label)
   if (field.type === 'sequence')
     return createElement(
       'p',
       'printout-line',
-      strings.inOrder({ label }),
+      `${label} (in order):`,
       blank,
-      createElement('small', '', strings.options({ options: options.join('; ') })),
+      createElement('small', '', `Choose from: ${options.join('; ')}`),
     )
   const boxes = options.map((option) => createElement('span', `printout-${field.type}`, option))
   return createElement(
@@ -52,9 +51,9 @@ export function createPrintedQuestion({ entry, type, given }: AssignedQuestion, 
   return createElement(
     'article',
     '',
-    createElement('h2', '', strings.numbered({ number, text: translate(entry.title) })),
-    createElement('p', '', translate(situation)),
-    createElement('p', 'font-bold', translate(question)),
+    createElement('h2', '', `${number}. ${entry.title}`),
+    createElement('p', '', situation),
+    createElement('p', 'font-bold', question),
     svg,
     createElement('div', 'printout-answer', ...spaces.map(createAnswerSpace)),
   )
@@ -63,15 +62,15 @@ export function createPrintedQuestion({ entry, type, given }: AssignedQuestion, 
 export function createAnswerKeyEntry({ entry, type, given, address }: AssignedQuestion, number: number): HTMLElement {
   const fields = type.getFields(given)
   const [key = '', ...others] = new Set(
-    getAllCorrectAnswers(type, given).map((answer) => translate(formatQuestionAnswer(fields, answer))),
+    getAllCorrectAnswers(type, given).map((answer) => formatQuestionAnswer(fields, answer)),
   )
   const href = toSharedPageUrl(getQuestionUrlPath(address))
   return createElement(
     'article',
     '',
-    createElement('p', '', strings.numbered({ number, text: translate(entry.title) })),
+    createElement('p', '', `${number}. ${entry.title}`),
     createElement('p', 'font-bold', key),
-    ...others.map((answer) => createElement('p', '', strings.alsoRight({ answer }))),
+    ...others.map((answer) => createElement('p', '', `Also right: ${answer}`)),
     Object.assign(createElement('a', '', href), { href }),
   )
 }
@@ -80,7 +79,7 @@ export function createStudentSheet(title: string, student: string): HTMLElement 
   const name = createElement(
     'span',
     '',
-    strings.name({ name: student }),
+    `Name: ${student}`,
     student === '' ? createElement('span', 'printout-blank') : '',
   )
   return createElement(

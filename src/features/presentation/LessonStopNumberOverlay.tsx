@@ -3,7 +3,6 @@ import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { goToLessonStopOrToast } from '../stop-editor/go-to-stop.ts'
 import { presentationStore, usePresentation } from './presentation-store.ts'
-import { strings } from './strings.ts'
 
 const INPUT_TIMEOUT_MS = 4000
 
@@ -36,7 +35,7 @@ function TypedDigits({ digits }: { digits: string }) {
   return (
     <output className="pointer-events-none fixed inset-x-0 top-1/3 z-40 flex justify-center">
       <span className="rounded-card bg-ink px-6 py-2 text-28 font-bold text-bg">
-        {strings.pressEnter({ number: digits })}
+        {`Press Enter to go to pause point ${digits}`}
       </span>
     </output>
   )

@@ -5,9 +5,7 @@ import { SideDrawer } from '../../ui/components/SideDrawer.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
-import { strings } from './strings.ts'
 import { goToLessonStopOrToast } from '../stop-editor/go-to-stop.ts'
-import { strings as stopStrings } from '../stop-editor/strings.ts'
 
 /** A panel for jumping to one of the run's pause points. Shows only numbers, as the audience can see it. */
 export function LessonStopsDrawer() {
@@ -17,15 +15,17 @@ export function LessonStopsDrawer() {
   const openDrawer = useUiStore((ui) => ui.openDrawer)
   const close = () => openDrawer(null)
   return (
-    <SideDrawer title={strings.stopsAndDemo()} onClose={close}>
-      <TitledSection title={strings.stops()}>
+    <SideDrawer title="Pause points and demos" onClose={close}>
+      <TitledSection title="Pause points">
         <p className="mb-3 text-14 text-muted">
-          {locateAllLessonStops(player.run()).length === 0 ? stopStrings.noStopsInScenario() : strings.aboutStops()}
+          {locateAllLessonStops(player.run()).length === 0
+            ? 'This scenario has no pause points.'
+            : 'You can also type the number and press Enter.'}
         </p>
         <JumpToLessonStopButtons onNavigate={close} />
-        <p className="mt-5 mb-3 text-14">{strings.aboutPreparing()}</p>
+        <p className="mt-5 mb-3 text-14">Add your own pause points, with captions, questions and private notes.</p>
         <Button variant="outline" onClick={showLessonStopEditor}>
-          {strings.prepare()}
+          Prepare a demo
         </Button>
       </TitledSection>
     </SideDrawer>
@@ -37,13 +37,13 @@ export function JumpToLessonStopButtons({ onNavigate }: { onNavigate?: () => voi
   const { stop } = usePlayerState()
   return (
     <fieldset className="flex flex-wrap gap-2">
-      <legend className="sr-only">{strings.stops()}</legend>
+      <legend className="sr-only">Pause points</legend>
       {locateAllLessonStops(player.run()).map(({ index }, position) => (
         <Button
           key={index}
           variant="outline"
           className="px-0! aria-[current=step]:bg-ink aria-[current=step]:text-bg"
-          aria-label={strings.stop({ number: position + 1 })}
+          aria-label={`Pause point ${position + 1}`}
           aria-current={stop?.index === index ? 'step' : undefined}
           onClick={() => {
             goToLessonStopOrToast(player, position + 1)

@@ -1,4 +1,3 @@
-import { translate } from '../../lib/i18n.ts'
 import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
@@ -23,21 +22,20 @@ export function LessonStopsPanel() {
   const player = usePlayer()
   usePlayerState()
   const rename = (title: string) =>
-    title !== '' && setRunTitleAndStopsOrToast(player, { title }, strings.renamed({ title }))
+    title !== '' && setRunTitleAndStopsOrToast(player, { title }, `Renamed the demo to “${title}”.`)
   return (
     <>
       <div className="mb-6">
-        <CommitOnBlurTextField
-          label={strings.title()}
-          value={translate(player.run().plan.scenario.title)}
-          onChange={rename}
-        />
+        <CommitOnBlurTextField label="Title" value={player.run().plan.scenario.title} onChange={rename} />
       </div>
-      <TitledSection title={strings.stops()}>
-        <p className="mb-3 text-14">{strings.about()}</p>
+      <TitledSection title="Pause points">
+        <p className="mb-3 text-14">
+          Start playback and inject the faults you want to show. Add a pause point wherever you want to explain
+          something or ask a question.
+        </p>
         <div className="mb-3 flex flex-wrap items-center gap-x-3">
           <Button variant="filled" onClick={() => openNewLessonStopForm(player)}>
-            {strings.addHere()}
+            Add a pause point here
           </Button>
           <CurrentTime />
         </div>
@@ -50,7 +48,7 @@ export function LessonStopsPanel() {
 
 function CurrentTime() {
   const time = usePlayerSelector((player) => formatTime(player.getState().at, player.run().plan))
-  return <span className="text-14 text-muted tabular-nums">{strings.at({ time })}</span>
+  return <span className="text-14 text-muted tabular-nums">{`at ${time}`}</span>
 }
 
 function ShareDemo() {
@@ -63,9 +61,12 @@ function ShareDemo() {
   const bytes = result && 'link' in result ? utf8ByteLength(toShareUrl(result.link)) : 0
   const tooLong = run.plan.scenario.stops?.length ? strings.tooLongWithStops : strings.tooLongForCode
   return (
-    <TitledSection title={strings.exportTitle()}>
-      <p className="mb-2 text-14 text-muted">{strings.opensAtBeginning()}</p>
-      {result && 'link' in result && <ShareLinkBox link={result.link} title={translate(run.plan.scenario.title)} />}
+    <TitledSection title="Share and present">
+      <p className="mb-2 text-14 text-muted">
+        The link, QR code and file all open at the start of the run. After the last pause point and the last event,
+        playback fast-forwards to the end.
+      </p>
+      {result && 'link' in result && <ShareLinkBox link={result.link} title={run.plan.scenario.title} />}
       {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
       {bytes > MAX_QR_URL_BYTES && <p className="mt-2 text-14">{tooLong({ bytes, max: MAX_QR_URL_BYTES })}</p>}
       <div className="mt-3 flex flex-col items-start gap-2">
@@ -76,15 +77,18 @@ function ShareDemo() {
             useUiStore.getState().openDrawer('qr')
           }}
         >
-          {strings.showCode()}
+          Show QR code
         </Button>
         <Button variant="outline" onClick={() => downloadScenario(workspace)}>
-          {strings.saveFile()}
+          Save as scenario file
         </Button>
         <Button variant="filled" className="mt-2" onClick={() => startDemo(workspace)}>
-          {strings.present()}
+          Present with speaker view
         </Button>
-        <p className="text-14 text-muted">{strings.presentHint()}</p>
+        <p className="text-14 text-muted">
+          This window becomes the audience view. It returns to the start of the run, with all answers cleared. Your
+          notes open in a separate window.
+        </p>
       </div>
     </TitledSection>
   )

@@ -14,7 +14,6 @@ import { usePresentation, presentationStore } from './presentation-store.ts'
 import { LessonStopNumberOverlay } from './LessonStopNumberOverlay.tsx'
 import './presentation.css'
 import { Modal } from '../../ui/components/FullPageDialog.tsx'
-import { strings } from './strings.ts'
 
 const MainWindowLectureMenu = lazyComponent<'MainWindowLectureMenu', { showsPartTitle: boolean }>(
   () => import('../lecture/playback/LectureMenu.tsx'),
@@ -77,7 +76,7 @@ const endBlackout = () => presentationStore.setState({ isBlackedOut: false })
 /** A black screen that blocks the page until any key press, click or touch. */
 const Blackout = () => (
   <Modal
-    aria-label={strings.blackoutHint()}
+    aria-label="The screen is blacked out. Click or press any key to return."
     className="black-screen"
     onClose={endBlackout}
     onClick={endBlackout}

@@ -83,17 +83,17 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
   if (!isSimulator)
     return (
       <Button variant="filled" className="fixed end-4 bottom-18 z-15 tablet:bottom-4" onClick={endPresentation}>
-        {strings.end()}
+        End presentation
       </Button>
     )
   return (
     <div ref={wrapperRef} className="presentation-menu">
       <MenuTrigger isOpen={isOpen} onOpenChange={setOpen}>
-        <AriaButton aria-label={strings.menu()}>
+        <AriaButton aria-label="Presentation menu">
           <Icon name="more" size={28} />
         </AriaButton>
         <Popover placement="bottom start" className="stage-menu">
-          <Menu aria-label={strings.menu()} className="outline-none">
+          <Menu aria-label="Presentation menu" className="outline-none">
             {presentationEntries.filter(isAvailable).map((entry) => (
               <Item key={entry.title()} entry={entry} onAction={choose(toFunction(entry.action))} />
             ))}

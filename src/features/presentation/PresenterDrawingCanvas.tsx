@@ -3,7 +3,6 @@ import { createPortal } from 'react-dom'
 import { Button } from '../../ui/components/Button.tsx'
 import { useEscapeOrClickOutside } from '../../ui/hooks/useEscapeOrClickOutside.ts'
 import { presentationStore } from './presentation-store.ts'
-import { strings } from './strings.ts'
 
 const stopDrawing = () => presentationStore.setState({ isDrawing: false })
 
@@ -17,9 +16,9 @@ export function PresenterDrawingCanvas() {
     <div ref={box} className="absolute inset-0 z-10">
       <DrawingSurface />
       <div className="absolute inset-x-0 top-3 mx-auto flex w-fit max-w-full items-center gap-2 rounded-card bg-ink py-0.5 ps-4 pe-1 text-14 text-bg">
-        <output>{strings.drawing()}</output>
+        <output>Draw with the mouse or a finger</output>
         <Button variant="bare" className="font-bold underline underline-offset-4" onClick={stopDrawing}>
-          {strings.stopDrawing()}
+          Stop drawing
         </Button>
       </div>
     </div>,

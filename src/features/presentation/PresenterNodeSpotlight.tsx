@@ -2,7 +2,6 @@ import { useEffect, useId, useRef, useState } from 'react'
 import { useEscapeOrClickOutside } from '../../ui/hooks/useEscapeOrClickOutside.ts'
 import { getElementStageTarget } from '../../ui/stage/input/element-target-map.ts'
 import { presentationStore } from './presentation-store.ts'
-import { strings } from './strings.ts'
 import { getFocusedOrSelectedNode } from '../../ui/stage/input/focused-node.ts'
 
 const POLL_INTERVAL_MS = 100
@@ -46,7 +45,7 @@ export function PresenterNodeSpotlight() {
     <div ref={box} className="pointer-events-none fixed inset-0 z-20">
       {!target && (
         <output className="absolute inset-x-0 top-3 mx-auto w-fit rounded-card bg-ink px-4 py-2 text-14 text-bg">
-          {strings.chooseNode()}
+          Click a server or client to spotlight it. Press Esc to cancel.
         </output>
       )}
       {target && (
@@ -67,7 +66,7 @@ export function PresenterNodeSpotlight() {
             </mask>
             <rect className="spotlight" width="100%" height="100%" mask={`url(#${mask})`} />
           </svg>
-          <output className="sr-only">{strings.spotlightOn({ node: target.node })}</output>
+          <output className="sr-only">{`The spotlight is on ${target.node}. Press Esc to turn it off.`}</output>
         </>
       )}
     </div>

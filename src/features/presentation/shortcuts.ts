@@ -1,6 +1,5 @@
 import { presentationStore, joinWindowToLecture } from './presentation-store.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { strings } from './strings.ts'
 
 export const toggleBlackout = (): void =>
   presentationStore.setState(({ isBlackedOut }) => ({ isBlackedOut: !isBlackedOut }))
@@ -44,5 +43,8 @@ export function openSpeakerWindow(): void {
   query.delete('theme')
   query.set('speaker', lectureId)
   const opened = open(`?${query}`, `faultline-${lectureId}`, 'popup,width=1280,height=720')
-  if (!opened) useUiStore.getState().showToast({ text: strings.popupBlocked() })
+  if (!opened)
+    useUiStore
+      .getState()
+      .showToast({ text: 'The browser blocked the speaker view. Allow pop-ups for this page and try again.' })
 }

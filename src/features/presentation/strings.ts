@@ -1,7 +1,6 @@
 import { defineStrings } from '../../lib/i18n.ts'
 
 export const strings = defineStrings('hall', {
-  menu: 'Presentation menu',
   stopsAndDemo: 'Pause points and demos',
   liveVoting: 'Live voting',
   qrCode: 'QR code for this point in the run',
@@ -19,18 +18,4 @@ export const strings = defineStrings('hall', {
   saved: 'Saved work',
   help: 'Help and settings',
   end: 'End presentation',
-  popupBlocked: 'The browser blocked the speaker view. Allow pop-ups for this page and try again.',
-
-  stops: 'Pause points',
-  aboutStops: 'You can also type the number and press Enter.',
-  stop: 'Pause point {number}',
-  prepare: 'Prepare a demo',
-  aboutPreparing: 'Add your own pause points, with captions, questions and private notes.',
-  pressEnter: 'Press Enter to go to pause point {number}',
-
-  blackoutHint: 'The screen is blacked out. Click or press any key to return.',
-  spotlightOn: 'The spotlight is on {node}. Press Esc to turn it off.',
-  chooseNode: 'Click a server or client to spotlight it. Press Esc to cancel.',
-  drawing: 'Draw with the mouse or a finger',
-  stopDrawing: 'Stop drawing',
 })

@@ -3,7 +3,7 @@ import { loadPseudocode } from '../../content/protocol-displays.ts'
 import type { Config } from '../../core/engine/protocol.ts'
 import type { Pseudocode } from '../../core/engine/pseudocode-types.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { disabledRuleUnderTest, withSettingsFixedForWholeRun } from '../../runtime/fault-search/setting-under-test.ts'
 import { markPagePartLoading } from '../../ui/browser/page-ready-marker.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -114,7 +114,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
     isCovered(line) ? (
       (line.depth === 0 || !isCovered(lines[lines.indexOf(line) - 1])) && (
         <div key={line.index} className="pseudocode-line" data-depth={line.depth}>
-          <p className="pseudocode-covered">{strings.covered()}</p>
+          <p className="pseudocode-covered">This line appears after you answer.</p>
         </div>
       )
     ) : (
@@ -132,14 +132,22 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
       </PseudocodeRow>
     )
   const offCount = new Set(offLines.map(({ rule }) => rule)).size
-  const hint = lines.some(({ rule }) => rule !== undefined) ? strings.switchOffHint() : strings.clickHint()
+  const hint = lines.some(({ rule }) => rule !== undefined)
+    ? 'Switch off a line to see why it is needed.'
+    : 'Select a line to run to it.'
   // A phone or a projector has few lines to spare.
   const isFooterFixed = (isWide && !isPresenting) || offCount > 0
   const footer = (
     <div className="pseudocode-footer">
-      <p>{covered.length > 0 ? strings.answerFirst() : offCount > 0 ? strings.rulesOff({ count: offCount }) : hint}</p>
+      <p>
+        {covered.length > 0
+          ? 'Answer the question to search for failures.'
+          : offCount > 0
+            ? plural(offCount, `${offCount} safety rule is off.`, `${offCount} safety rules are off.`)
+            : hint}
+      </p>
       <Button variant={offCount > 0 ? 'filled' : 'outline'} disabled={covered.length > 0} onClick={findFailure}>
-        {strings.findFailure()}
+        Find a failure
       </Button>
     </div>
   )
@@ -147,9 +155,9 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
     <>
       {node !== undefined && (
         <p className="pseudocode-filter">
-          {strings.onlyNode({ node: getNodeName(plan, node) })}
+          {`Showing only the steps of ${getNodeName(plan, node)}`}
           <Button variant="outline" className="bg-bg text-ink" onClick={() => useUiStore.getState().select(null)}>
-            {strings.showAllNodes()}
+            Show all nodes
           </Button>
         </p>
       )}
@@ -186,7 +194,7 @@ function ModelDepartureNotice() {
     const { moment } = player.getState()
     return describeBrokenAssumption(run.checkInputAt(moment), moment.at)
   })
-  return departure !== undefined && <p className="pseudocode-departure">{translate(departure)}</p>
+  return departure !== undefined && <p className="pseudocode-departure">{departure}</p>
 }
 
 function SystemModelList({ pseudocode, config }: { pseudocode: Pseudocode; config: Config }) {
@@ -196,7 +204,7 @@ function SystemModelList({ pseudocode, config }: { pseudocode: Pseudocode; confi
       {(['timing', 'links', 'failures'] as const).map((aspect) => (
         <div key={aspect} className="contents">
           <dt>{strings[aspect]()}</dt>
-          <dd>{translate(model[aspect])}</dd>
+          <dd>{model[aspect]}</dd>
         </div>
       ))}
     </dl>

@@ -14,7 +14,6 @@ import {
   type PseudocodeHandlerExecution,
   type PseudocodeHighlight,
 } from './highlight.ts'
-import { strings } from './strings.ts'
 import { useStablePseudocodeScroll } from './useStablePseudocodeScroll.ts'
 
 interface PseudocodeListingProps {
@@ -50,7 +49,7 @@ export function PseudocodeListing({
   useStablePseudocodeScroll(box, hasStarted && followsHighlight ? highlight.step : undefined, isPlaying)
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- handles the keys of the lines in it
-    <section ref={box} aria-label={strings.pseudocode()} className="pseudocode" onKeyDown={moveFocusBetweenLines}>
+    <section ref={box} aria-label="Pseudocode" className="pseudocode" onKeyDown={moveFocusBetweenLines}>
       {header}
       {outline.map((section) => (
         <Section key={section.title} section={section} highlight={highlight} {...rest} />
@@ -132,9 +131,7 @@ const Handler = memo(function Handler({ handler: { number, lines }, run, isLit, 
       data-routine={shown?.isRoutine || undefined}
     >
       <span className="pseudocode-number">{number}</span>
-      {shown && (
-        <span className="pseudocode-label">{isLit ? shown.label : strings.earlier({ step: shown.label })}</span>
-      )}
+      {shown && <span className="pseudocode-label">{isLit ? shown.label : `Earlier: ${shown.label}`}</span>}
       {lines.map((line) => (
         <Line key={line.index} line={line} renderLine={renderLine} {...shown?.outcomes[line.index]} />
       ))}

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import type { SwitchableSafetyRule } from '../../core/engine/protocol-settings.ts'
-import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import type { PseudocodeLineOutcome } from '../../core/engine/pseudocode-types.ts'
 import type { PseudocodeLine } from '../../view-model/scene/pseudocode/parse-pseudocode.ts'
@@ -37,7 +36,7 @@ export function PseudocodeRow({ line, outcome, rule, isOff, isOpen, isTouch, act
       role="switch"
       className="pseudocode-switch"
       data-rule={rule.id}
-      aria-label={translate(rule.title)}
+      aria-label={rule.title}
       aria-checked={!isOff}
       checked={!isOff}
       onChange={({ target }) => actions.switchRule(line, target.checked)}
@@ -50,7 +49,7 @@ export function PseudocodeRow({ line, outcome, rule, isOff, isOpen, isTouch, act
           type="button"
           className="pseudocode-text"
           tabIndex={line.depth === 0 ? 0 : -1}
-          title={opensOnTap || isOff ? undefined : strings.runToLine()}
+          title={opensOnTap || isOff ? undefined : 'Run to this line'}
           aria-expanded={opensOnTap ? isOpen : undefined}
           onClick={() => (opensOnTap || isOff ? actions.toggleDetails(line) : actions.runTo(line))}
         >
@@ -62,8 +61,8 @@ export function PseudocodeRow({ line, outcome, rule, isOff, isOpen, isTouch, act
             <button
               type="button"
               className="pseudocode-why"
-              aria-label={strings.aboutRule({ rule: translate(rule.title) })}
-              title={strings.withoutRule({ why: translate(rule.why) })}
+              aria-label={`Why is this rule needed? ${rule.title}`}
+              title={`Without this rule: ${rule.why}`}
               aria-expanded={isOpen}
               onClick={() => actions.toggleDetails(line)}
             >
@@ -74,7 +73,7 @@ export function PseudocodeRow({ line, outcome, rule, isOff, isOpen, isTouch, act
         )}
       </div>
       <p className="pseudocode-values">
-        {result === 'ran' && values === undefined && <span className="sr-only">{strings.ran()}</span>}
+        {result === 'ran' && values === undefined && <span className="sr-only">This line ran.</span>}
         {result && result !== 'ran' && (
           <>
             <span aria-hidden="true">{MARKS[result]} </span>
@@ -87,17 +86,17 @@ export function PseudocodeRow({ line, outcome, rule, isOff, isOpen, isTouch, act
         <div className="pseudocode-card">
           {isTouch ? (
             <label className="flex min-h-11 items-center justify-between gap-3 font-semibold">
-              {translate(rule.title)}
+              {rule.title}
               {ruleSwitch}
             </label>
           ) : (
-            <p className="font-semibold">{translate(rule.title)}</p>
+            <p className="font-semibold">{rule.title}</p>
           )}
-          <p>{strings.withoutRule({ why: translate(rule.why) })}</p>
+          <p>{`Without this rule: ${rule.why}`}</p>
           <cite className="block text-muted">{rule.source}</cite>
           {isTouch && !isOff && (
             <Button variant="outline" className="mt-2" onClick={() => actions.runTo(line)}>
-              {strings.runToLine()}
+              Run to this line
             </Button>
           )}
         </div>

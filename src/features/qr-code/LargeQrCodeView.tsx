@@ -6,7 +6,6 @@ import type { ShareLinkResult } from '../share/useShareLink.ts'
 import { MAX_QR_URL_BYTES, utf8ByteLength, encodeQrCode, isReachableFromPhones } from './encode.ts'
 import { QrCode } from './QrCode.tsx'
 import { closeQrDialog } from '../share/qr-dialog-store.ts'
-import { strings } from './strings.ts'
 
 interface QrPosterProps {
   readonly title: string
@@ -39,13 +38,15 @@ export function LargeQrCodeView({
         {details}
         {code && (
           <p className="text-18 text-muted">
-            {description} {shareLinkDeployment.reach === 'network' && strings.sameNetwork()}
-            {shareLinkDeployment.reach === 'frame' && strings.iframeWarning()}
+            {description}{' '}
+            {shareLinkDeployment.reach === 'network' && 'Only phones on your local network can open the link.'}
+            {shareLinkDeployment.reach === 'frame' &&
+              'This page is embedded in another page, so test the QR code with your own phone first.'}
           </p>
         )}
         {children}
       </div>
-      {code && <QrCode label={strings.code()} modules={code} />}
+      {code && <QrCode label="QR code for the address below" modules={code} />}
       {code && (
         <p className="qr-url text-16" dir="ltr">
           {url}
@@ -62,8 +63,9 @@ export function LargeQrCodeView({
 
 function describeProblem(result: ShareLinkResult, url: string): string {
   if ('problem' in result) return result.problem
-  if (!isReachableFromPhones) return strings.localOnly()
-  return strings.tooLong({ over: utf8ByteLength(url) - MAX_QR_URL_BYTES, max: MAX_QR_URL_BYTES })
+  if (!isReachableFromPhones)
+    return 'Phones cannot open this page because it is only available on this computer. To show a QR code, open Faultline from a web address.'
+  return `The link is ${utf8ByteLength(url) - MAX_QR_URL_BYTES} bytes too long for a QR code that can be scanned from the back of the room. The limit is ${MAX_QR_URL_BYTES} bytes.`
 }
 
 interface QrErrorProps {
@@ -79,7 +81,7 @@ function QrError({ reason, fallbackDrawer, children }: QrErrorProps) {
         <p>{reason}</p>
         {children}
         <Button variant="outline" onClick={() => closeQrDialog(fallbackDrawer)}>
-          {strings.shareAnotherWay()}
+          Share a link or file instead
         </Button>
       </div>
     </div>

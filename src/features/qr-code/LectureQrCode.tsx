@@ -1,11 +1,10 @@
 import { useMemo, useState, type ReactNode } from 'react'
 import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
-import { translate } from '../../lib/i18n.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useLecturePartTitle } from '../lecture/part-info.ts'
 import { createLecturePartLink, type LecturePartLink } from './shorten-link.ts'
 import { LargeQrCodeView } from './LargeQrCodeView.tsx'
-import { strings } from './strings.ts'
 import { tryCreateAudienceLink } from '../share/useShareLink.ts'
 import { fitsInQrCode } from './encode.ts'
 
@@ -18,16 +17,16 @@ interface LectureQrCodeProps {
 export function LectureQrCode({ lecture, children }: LectureQrCodeProps) {
   const result = useMemo(() => tryCreateAudienceLink(lecture), [lecture])
   const [selected, setSelected] = useState<SelectedPart>()
-  const title = translate(lecture.title) || strings.lecture()
+  const title = lecture.title || 'Untitled lecture'
   if (selected) return <PartQrCode {...selected} lectureTitle={title} onBack={() => setSelected(undefined)} />
   return (
     <LargeQrCodeView
       title={title}
       result={result}
-      description={strings.scanLecture()}
+      description="Scan to open the lecture. Notes and the correct answers to custom questions are not included."
       fallbackDrawer="lecture"
       shortenOptions={<PartList lecture={lecture} onChoose={setSelected} />}
-      details={<p className="text-20">{strings.parts({ count: lecture.parts.length })}</p>}
+      details={<p className="text-20">{countWithNoun(lecture.parts.length, 'part')}</p>}
     >
       {children}
     </LargeQrCodeView>
@@ -58,7 +57,7 @@ function PartList({ lecture, onChoose }: PartListProps) {
   )
   return (
     <>
-      <p className="font-semibold">{strings.choosePart()}</p>
+      <p className="font-semibold">Show the QR code for one part:</p>
       <ol className="min-h-0 w-full overflow-y-auto">
         {parts.map(({ partLink, ...rest }) => (
           <PartRow key={rest.number} {...rest} onChoose={partLink && (() => onChoose({ ...rest, partLink }))} />
@@ -85,10 +84,8 @@ function PartRow({ part, number, onChoose }: PartRowProps) {
         <span className="w-6 shrink-0 text-end text-muted tabular-nums">{number}</span>
         <span className="min-w-0">
           <span className="block font-semibold wrap-anywhere">{useLecturePartTitle(part)}</span>
-          {part.goal && (
-            <span className="block text-16 wrap-anywhere">{strings.exercise({ goal: translate(part.goal.say) })}</span>
-          )}
-          {!onChoose && <span className="block text-16">{strings.partTooLong()}</span>}
+          {part.goal && <span className="block text-16 wrap-anywhere">{`Exercise: ${part.goal.say}`}</span>}
+          {!onChoose && <span className="block text-16">Even this single part is too long for a QR code.</span>}
         </span>
       </Button>
     </li>
@@ -106,18 +103,18 @@ function PartQrCode({ part, number, partLink, lectureTitle, onBack }: PartQrCode
     <LargeQrCodeView
       title={useLecturePartTitle(part)}
       result={partLink}
-      description={`${goal ? strings.scanExercise() : strings.scanPart()}${partLink.areStopsOmitted ? ` ${strings.stopsOmitted()}` : ''}`}
+      description={`${goal ? 'Scan to open the exercise.' : 'Scan to open this part of the lecture.'}${partLink.areStopsOmitted ? ` This code opens the same run, without its custom pause points.` : ''}`}
       fallbackDrawer="lecture"
       shortenOptions={null}
       details={
         <>
-          <p className="text-20">{strings.partOf({ number, lecture: lectureTitle })}</p>
-          {goal && <p className="text-20">{strings.exercise({ goal: translate(goal.say) })}</p>}
+          <p className="text-20">{`Part ${number} of “${lectureTitle}”`}</p>
+          {goal && <p className="text-20">{`Exercise: ${goal.say}`}</p>}
         </>
       }
     >
       <Button variant="outline" className="self-start" onClick={onBack}>
-        {strings.otherPart()}
+        Choose another part
       </Button>
     </LargeQrCodeView>
   )

@@ -7,10 +7,8 @@ import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { getTextSlide, isLectureWorkspace, useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { LectureQrCode } from './LectureQrCode.tsx'
 import { closeQrDialog, useQrDialogLecture } from '../share/qr-dialog-store.ts'
-import { strings } from './strings.ts'
 import './qr.css'
 import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
-import { translate } from '../../lib/i18n.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { useShareLink } from '../share/useShareLink.ts'
 import { LargeQrCodeView } from './LargeQrCodeView.tsx'
@@ -31,7 +29,7 @@ export function QrDialog() {
   useEffect(() => workspace.player.pause(), [workspace])
   return (
     <Modal
-      aria-label={strings.page()}
+      aria-label="QR code"
       className="qr-page"
       onKeyDown={({ key, currentTarget }) => closingKeys.includes(key) && currentTarget.close()}
       onClick={({ target, currentTarget }) => {
@@ -46,19 +44,19 @@ export function QrDialog() {
       <Button
         variant="outline"
         className="qr-close"
-        aria-label={strings.close()}
+        aria-label="Close"
         onClick={({ currentTarget }) => currentTarget.closest('dialog')?.close()}
       >
         <Icon name="close" />
       </Button>
       {lecture ? (
         <LectureQrCode lecture={lecture}>
-          {isLectureWorkspace(workspace) && !isTextSlide && <SwitchButton text={strings.showMoment()} lecture={null} />}
+          {isLectureWorkspace(workspace) && !isTextSlide && <SwitchButton text="Show this moment" lecture={null} />}
         </LectureQrCode>
       ) : (
         <RunQrCode workspace={workspace}>
           {currentLecture && isLectureWorkspace(workspace) && (
-            <SwitchButton text={strings.showLecture()} lecture={currentLecture} />
+            <SwitchButton text="Show the whole lecture" lecture={currentLecture} />
           )}
         </RunQrCode>
       )}
@@ -86,15 +84,18 @@ function RunQrCode({ workspace, children }: { workspace: Workspace; children: Re
   const { timeline, plan } = shown.player.run()
   return (
     <LargeQrCodeView
-      title={translate(plan.scenario.title)}
+      title={plan.scenario.title}
       result={result}
-      description={shortened?.description ?? strings.scan()}
+      description={
+        shortened?.description ??
+        'Scan to open the run at this point. Your phone should show the same four-character checksum as this screen.'
+      }
       fallbackDrawer="share"
       shortenOptions={<ShortenOptions workspace={workspace} onChoose={setShortened} />}
       details={
         <>
-          <p className="text-20">{strings.pausedAt({ time: formatTime(shown.player.getState().at, plan) })}</p>
-          <output aria-label={strings.checksum()} className="qr-checksum">
+          <p className="text-20">{`Paused at ${formatTime(shown.player.getState().at, plan)}`}</p>
+          <output aria-label="Run checksum" className="qr-checksum">
             {getRunChecksumIfCheap(timeline)}
           </output>
         </>
@@ -119,16 +120,16 @@ function ShortenOptions({ workspace, onChoose }: ShortenOptionsProps) {
     <>
       {withoutStops && (
         <ShortenButton
-          text={strings.showWithoutStops()}
+          text="Show the run without pause points"
           workspace={withoutStops}
-          description={strings.stopsOmitted()}
+          description="This code opens the same run, without its custom pause points."
           onChoose={onChoose}
         />
       )}
       <ShortenButton
-        text={strings.showWithoutEdits()}
+        text="Show the original scenario"
         workspace={original}
-        description={strings.editsOmitted()}
+        description="This QR code opens the original scenario, without the changes made here."
         onChoose={onChoose}
       />
     </>

@@ -2,7 +2,6 @@ import { useState } from 'react'
 import { usePlayer, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
 import { getStderrViewRows, MAX_STDERR_VIEW_ROWS, type StderrViewRow } from './stderr-view-rows.ts'
-import { strings } from './strings.ts'
 
 const rowClassNames: Readonly<Record<StderrViewRow['kind'], string>> = {
   stderr: 'font-mono whitespace-pre-wrap',
@@ -24,7 +23,7 @@ export function RecordedStderrView({ node }: { node: string }) {
   return (
     <section className="mb-6">
       <div className="-mt-2 flex min-h-11 items-center justify-between gap-3">
-        <h3 className="text-14 font-semibold text-muted">{isProcess ? strings.log() : strings.messages()}</h3>
+        <h3 className="text-14 font-semibold text-muted">{isProcess ? 'Log (stderr)' : 'Messages'}</h3>
         {isProcess && (
           <label className="flex min-h-11 items-center gap-2 text-14">
             <input
@@ -33,7 +32,7 @@ export function RecordedStderrView({ node }: { node: string }) {
               checked={wantsMessages}
               onChange={({ target }) => setWantsMessages(target.checked)}
             />
-            {strings.showMessages()}
+            {'Show messages'}
           </label>
         )}
       </div>
@@ -44,8 +43,8 @@ export function RecordedStderrView({ node }: { node: string }) {
         className="flex max-h-[max(8.5rem,50dvh-13.5rem)] laptop:max-h-[max(9rem,100dvh-28rem)] flex-col-reverse overflow-y-auto rounded-card border border-line bg-bg text-13"
       >
         <ol dir="ltr">
-          {rows.length === 0 && <li className="p-2 text-muted">{strings.noLines()}</li>}
-          {rows.length === MAX_STDERR_VIEW_ROWS && <li className="p-2 text-muted">{strings.earlierLines()}</li>}
+          {rows.length === 0 && <li className="p-2 text-muted">Nothing has been recorded for this node yet.</li>}
+          {rows.length === MAX_STDERR_VIEW_ROWS && <li className="p-2 text-muted">Rewind to see earlier lines.</li>}
           {rows.map(({ key, at, kind, text, detail }) => (
             <li key={key} className={`flex gap-2 px-2 py-0.5 ${kind === 'stderr' ? 'bg-panel' : ''}`}>
               <time className="min-w-[4.2em] shrink-0 text-muted tabular-nums">{formatTime(at, plan)}</time>

@@ -1,10 +1,8 @@
 import { Link } from 'wouter'
 import { recordingCatalog, type RecordingCatalogEntry } from '../../content/recording-catalog.ts'
 import { getScenarioPath } from '../../content/scenario-registry.ts'
-import { translate } from '../../lib/i18n.ts'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
-import { strings } from './strings.ts'
 
 /** Returns the built-in recordings that show the subject of the open scenario or sandbox in a real system. */
 export function useRelatedRecordings(): readonly RecordingCatalogEntry[] {
@@ -17,7 +15,7 @@ export function RelatedRecordingsSection() {
   const recordings = useRelatedRecordings()
   return (
     recordings.length > 0 && (
-      <TitledSection title={strings.sameInEtcd()}>
+      <TitledSection title="The same in etcd">
         <RecordingLinks recordings={recordings} />
       </TitledSection>
     )
@@ -29,7 +27,7 @@ export const RecordingLinks = ({ recordings }: { recordings: readonly RecordingC
     {recordings.map(({ id, title }) => (
       <li key={id}>
         <Link href={getScenarioPath(id)} className="site-link">
-          {translate(title)}
+          {title}
         </Link>
       </li>
     ))}

@@ -2,7 +2,6 @@ import { useIsPresenting } from '../../ui/state/theme.ts'
 import { revealInspectorTab } from '../../ui/state/inspector-actions.ts'
 import { getRecordingReadOnlyReason } from '../../ui/state/read-only-recording.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
-import { strings } from './strings.ts'
 import '../../ui/stage/tools/tools.css'
 
 /** Replaces the fault tools below the graph, and says why there are none. */
@@ -17,7 +16,7 @@ export function RecordingReadOnlyNotice() {
         className="min-h-11 rounded-card px-2 text-13 leading-tight hover:bg-panel laptop:text-14"
         onClick={() => revealInspectorTab('script')}
       >
-        {namesSource && <b>{strings.source({ source: String(recording?.['source']) })} · </b>}
+        {namesSource && <b>{`Recording of ${String(recording?.['source'])}`} · </b>}
         {getRecordingReadOnlyReason()}
       </button>
     </div>

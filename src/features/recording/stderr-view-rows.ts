@@ -1,10 +1,10 @@
+import { countWithNoun } from '../../lib/format-text.ts'
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
 import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { truncate } from '../../lib/truncate.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 import { getMessageLabel } from '../../view-model/scene/protocol-view-cache.ts'
-import { strings } from './strings.ts'
 
 export interface StderrViewRow {
   readonly key: string
@@ -49,7 +49,7 @@ export function getStderrViewRows(
     const isRepeated = row.kind === 'heartbeats' && rows.at(-1)?.kind === 'heartbeats'
     heartbeats = isRepeated ? heartbeats + 1 : 1
     if (isRepeated) rows.pop()
-    rows.push(row.kind === 'heartbeats' ? { ...row, text: strings.heartbeats({ count: heartbeats }) } : row)
+    rows.push(row.kind === 'heartbeats' ? { ...row, text: countWithNoun(heartbeats, 'heartbeat message') } : row)
   }
   return rows.toReversed()
 }
@@ -59,14 +59,14 @@ const isEncodedBlob = (value: unknown): boolean => typeof value === 'string' && 
 
 function describeEvent(event: TraceEvent, { plan }: Timeline): StderrViewRow | undefined {
   const common = { key: `event ${event.id}`, at: event.at }
-  if (event.kind === 'start' && event.again) return { ...common, kind: 'restart', text: strings.restarted() }
+  if (event.kind === 'start' && event.again) return { ...common, kind: 'restart', text: 'A new process was started.' }
   if (event.kind !== 'send' && event.kind !== 'deliver') return undefined
   if (getMessageLabel(plan.protocol, event.message).routine) return { ...common, kind: 'heartbeats', text: '' }
   const { type, ...fields } = event.message
   const text =
     event.kind === 'send'
-      ? strings.sent({ type, node: getNodeName(plan, event.birth.to) })
-      : strings.received({ type, node: getNodeName(plan, event.birth.from) })
+      ? `↑ ${type} to ${getNodeName(plan, event.birth.to)}`
+      : `↓ ${type} from ${getNodeName(plan, event.birth.from)}`
   const detail = Object.entries(fields)
     .filter(([, value]) => !isEncodedBlob(value))
     .map(([name, value]) => `${name}: ${truncate(JSON.stringify(value) ?? '', MAX_FIELD_CHARS)}`)

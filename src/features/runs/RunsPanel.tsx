@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../lib/format-text.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { useId, useState } from 'react'
 import type { RunListEntry } from '../../runtime/player/run-list.ts'
@@ -9,7 +10,6 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { describeRunFork } from '../../view-model/narration/compare/setup-differences.ts'
 import './runs.css'
-import { strings } from './strings.ts'
 import { InlineRenameField } from '../../ui/components/InlineRenameField.tsx'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
@@ -21,16 +21,20 @@ export function RunsPanel() {
   const openDrawer = useUiStore((ui) => ui.openDrawer)
   const radioGroup = useId()
   return (
-    <SideDrawer title={strings.title()} onClose={() => openDrawer(null)}>
+    <SideDrawer title="All runs" onClose={() => openDrawer(null)}>
       <fieldset className="min-w-0">
-        <legend className="sr-only">{strings.shown()}</legend>
+        <legend className="sr-only">Run to show</legend>
         <ul>
           {buildRunTree(runs).map((node) => (
             <RunSubtree key={node.entry.id} node={node} radioGroup={radioGroup} />
           ))}
         </ul>
       </fieldset>
-      {runs.length === 1 && <p className="mt-4 text-14 text-muted">{strings.onlyOne()}</p>}
+      {runs.length === 1 && (
+        <p className="mt-4 text-14 text-muted">
+          There is only one run so far. If you rewind and inject a fault, a new run branches off and this one is kept.
+        </p>
+      )}
       <PrunedRuns />
     </SideDrawer>
   )
@@ -61,7 +65,7 @@ function PrunedRuns() {
     <details className="mt-6 border-t border-line pt-2">
       <summary className="flex min-h-11 cursor-pointer items-center gap-2 text-14 font-semibold text-muted">
         <Icon name="chevron" size={16} />
-        {strings.pruned({ count: pruned.length })}
+        {countWithNoun(pruned.length, 'hidden run')}
       </summary>
       <ul>
         {pruned.map(({ entry, index }) => {
@@ -77,12 +81,8 @@ function PrunedRuns() {
                   )}
                 </p>
               </div>
-              <Button
-                className="text-14"
-                aria-label={strings.restoreRun({ id })}
-                onClick={() => restoreRun(player, index)}
-              >
-                {strings.restore()}
+              <Button className="text-14" aria-label={`Restore run ${id}`} onClick={() => restoreRun(player, index)}>
+                Restore
               </Button>
             </li>
           )
@@ -121,9 +121,7 @@ function RunItem({ entry, index, radioGroup }: RunItemProps) {
           {id}
         </span>
         <span className="min-w-0 py-1">
-          {!isRenaming && (
-            <span className="block text-16 font-semibold wrap-anywhere">{name || strings.run({ id })}</span>
-          )}
+          {!isRenaming && <span className="block text-16 font-semibold wrap-anywhere">{name || `Run ${id}`}</span>}
           <span className="block text-14 text-muted">
             {describeRunFork(
               entry,
@@ -135,7 +133,7 @@ function RunItem({ entry, index, radioGroup }: RunItemProps) {
       </label>
       {isRenaming && (
         <InlineRenameField
-          label={strings.nameOf({ id })}
+          label={`Name of run ${id}`}
           name={name}
           onSubmit={(text) => {
             setRenaming(false)
@@ -145,33 +143,28 @@ function RunItem({ entry, index, radioGroup }: RunItemProps) {
         />
       )}
       <div className="run-actions">
-        <Button
-          variant="link"
-          className="text-14"
-          aria-label={strings.renameRun({ id })}
-          onClick={() => setRenaming(true)}
-        >
-          {strings.rename()}
+        <Button variant="link" className="text-14" aria-label={`Rename run ${id}`} onClick={() => setRenaming(true)}>
+          Rename
         </Button>
         {!isShown && (
           <Button
             variant="link"
             className="text-14"
-            aria-label={strings.compareRun({ id })}
+            aria-label={`Compare run ${id} with the current run`}
             aria-pressed={isCompared}
             onClick={() => player.compare(isCompared ? null : index)}
           >
-            {strings.compare()}
+            Compare
           </Button>
         )}
         {!isOnlyRun && (
           <Button
             variant="link"
             className="text-14"
-            aria-label={strings.pruneRun({ id })}
+            aria-label={`Hide run ${id}`}
             onClick={() => pruneRun(player, index)}
           >
-            {strings.prune()}
+            Hide
           </Button>
         )}
       </div>
@@ -184,21 +177,21 @@ function ViolationCount({ index }: { index: number }) {
     const entry = player.getState().runs[index]
     return entry && entry.frontier.step > 0 ? countViolations(entry.frontier, entry.run) : undefined
   })
-  if (count === undefined) return <span className="block text-14 text-muted">{strings.notPlayed()}</span>
+  if (count === undefined) return <span className="block text-14 text-muted">not simulated yet</span>
   if (count === 0) {
     return (
       <span className="block text-14 text-muted">
         <span aria-hidden="true" className="font-bold text-committed">
           ✓{' '}
         </span>
-        {strings.noViolations()}
+        {'no violations so far'}
       </span>
     )
   }
   return (
     <span className="flex items-center gap-1.5 text-14 font-semibold">
       <ViolationIcon size={16} />
-      {strings.broken({ count })}
+      {countWithNoun(count, 'guarantee violated', 'guarantees violated')}
     </span>
   )
 }
@@ -216,17 +209,17 @@ const showUndoToast = (text: string): void => useUiStore.getState().showToast({ 
 function renameRun(player: Player, index: number, name: string): void {
   const id = getRunId(player, index)
   player.rename(index, name)
-  showUndoToast(name === '' ? strings.nameClearedToast({ id }) : strings.renamedToast({ id, name }))
+  showUndoToast(name === '' ? `Removed the name of run ${id}.` : `Renamed run ${id} to “${name}”.`)
 }
 
 function pruneRun(player: Player, index: number): void {
   player.hide(index)
-  showUndoToast(strings.prunedToast({ id: getRunId(player, index) }))
+  showUndoToast(`Run ${getRunId(player, index)} is now hidden.`)
 }
 
 function restoreRun(player: Player, index: number): void {
   player.restore(index)
-  showUndoToast(strings.restoredToast({ id: getRunId(player, index) }))
+  showUndoToast(`Restored run ${getRunId(player, index)}.`)
 }
 
 export interface RunTreeNode<Entry> {

@@ -5,7 +5,7 @@ import { algorithmCatalog, algorithmGroups } from '../../content/algorithms.ts'
 import { countUnjoinedServers, supportsMembershipChanges } from '../../content/sandbox-membership.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { getScenarioPath } from '../../content/scenario-registry.ts'
-import { translate } from '../../lib/i18n.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import { getQuestionTypePath, questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { isPlayheadAtStepLimit } from '../../runtime/player/session.ts'
 import { getChapterPath } from '../../ui/browser/page-url.ts'
@@ -35,11 +35,7 @@ export function SandboxSubtitle() {
   const source = useAlgorithmSandbox()?.source
   const group = algorithmGroups.find(({ algorithms }) => algorithms.some((algorithm) => algorithm.slug === slug))
   if (!group || source === undefined) return null
-  return (
-    <span className="max-[559px]:hidden laptop:text-15">
-      {strings.subtitle({ group: translate(group.title), source })}
-    </span>
-  )
+  return <span className="max-[559px]:hidden laptop:text-15">{`${group.title} · ${source}`}</span>
 }
 
 export function DisabledRulesBadge() {
@@ -50,7 +46,7 @@ export function DisabledRulesBadge() {
   if (count === 0) return null
   return (
     <span className="shrink-0 rounded-pill border-[1.5px] border-ink px-2.5 py-0.5 text-13 font-semibold">
-      {strings.rulesOff({ count })}
+      {countWithNoun(count, 'rule off', 'rules off')}
     </span>
   )
 }
@@ -90,11 +86,8 @@ function Controls({ sandbox }: { sandbox: AlgorithmSandbox }) {
   return (
     <>
       {sandbox.sizes.length > 1 && (
-        <fieldset
-          aria-label={strings.clusterSize()}
-          className="me-2 flex items-center rounded-card ring ring-line ring-inset"
-        >
-          {renderStep('minus', strings.smaller(), smaller)}
+        <fieldset aria-label="Cluster size" className="me-2 flex items-center rounded-card ring ring-line ring-inset">
+          {renderStep('minus', 'Restart with fewer servers', smaller)}
           {supportsMembershipChanges(plan) ? (
             <DropdownMenu label={sizeLabel} className="px-1">
               <MembershipMenuItems />
@@ -102,11 +95,11 @@ function Controls({ sandbox }: { sandbox: AlgorithmSandbox }) {
           ) : (
             <output className="min-w-16 text-center text-14 font-semibold">{sizeLabel}</output>
           )}
-          {renderStep('plus', strings.larger(), larger)}
+          {renderStep('plus', 'Restart with more servers', larger)}
         </fieldset>
       )}
       {sandbox.topologies && (
-        <DropdownMenu label={topology ? strings[topology]() : strings.topology()}>
+        <DropdownMenu label={topology ? strings[topology]() : 'Topology'}>
           {sandbox.topologies.map((name) => (
             <DropdownMenuItem key={name} title={strings[name]()} onAction={() => setTopology(name)} />
           ))}
@@ -114,11 +107,11 @@ function Controls({ sandbox }: { sandbox: AlgorithmSandbox }) {
       )}
       {hasRoomForAll && (
         <>
-          <DropdownMenu label={strings.scenarios({ count: cards.length })}>
+          <DropdownMenu label={countWithNoun(cards.length, 'scenario')}>
             <ScenarioItems />
           </DropdownMenu>
           <Button className="text-14" onClick={reset}>
-            {strings.reset()}
+            Reset
           </Button>
         </>
       )}
@@ -131,7 +124,10 @@ function useStepLimitNotice(restart: () => void): void {
   const onClick = useStableCallback(restart)
   useEffect(() => {
     if (!isAtLimit) return undefined
-    const notice = { text: strings.stepLimit(), actions: [{ label: strings.restart(), onClick }] }
+    const notice = {
+      text: 'This run has reached the step limit and cannot continue. You can still rewind and share it.',
+      actions: [{ label: 'Restart with the same setup', onClick }],
+    }
     useUiStore.getState().setNotice(notice)
     return () => {
       if (useUiStore.getState().notice === notice) useUiStore.getState().setNotice(null)
@@ -154,23 +150,19 @@ function ScenarioItems() {
   return (
     <>
       {cards.map(({ id, title }) => (
-        <DropdownMenuItem key={id} title={translate(title)} onAction={() => navigate(getScenarioPath(id))} />
+        <DropdownMenuItem key={id} title={title} onAction={() => navigate(getScenarioPath(id))} />
       ))}
       <MenuSeparator />
       {chapter && (
         <DropdownMenuItem
-          title={strings.chapter({ number: chapter.number, title: translate(chapter.title) })}
+          title={`Chapter ${chapter.number}: ${chapter.title}`}
           onAction={() => navigate(getChapterPath(chapter))}
         />
       )}
       {questionCatalog
         .filter(({ algorithms }) => algorithms.includes(slug))
         .map(({ id, title }) => (
-          <DropdownMenuItem
-            key={id}
-            title={strings.practice({ title: translate(title) })}
-            onAction={() => navigate(getQuestionTypePath(id))}
-          />
+          <DropdownMenuItem key={id} title={`Practice: ${title}`} onAction={() => navigate(getQuestionTypePath(id))} />
         ))}
     </>
   )
@@ -200,7 +192,7 @@ function OtherRequestItems() {
     .map((request) => (
       <DropdownMenuItem
         key={request.label}
-        title={translate(request.label)}
+        title={request.label}
         onAction={() => sendSandboxRequest(player, request)}
       />
     ))
@@ -215,24 +207,20 @@ function CompactControls({ sandbox }: { sandbox: AlgorithmSandbox }) {
       {isNarrow && (
         <>
           <MembershipMenuItems isBrief />
-          {larger && <DropdownMenuItem title={strings.larger()} onAction={larger} />}
-          {smaller && <DropdownMenuItem title={strings.smaller()} onAction={smaller} />}
+          {larger && <DropdownMenuItem title="Restart with more servers" onAction={larger} />}
+          {smaller && <DropdownMenuItem title="Restart with fewer servers" onAction={smaller} />}
           {sandbox.topologies
             ?.filter((name) => name !== topology)
             .map((name) => (
-              <DropdownMenuItem
-                key={name}
-                title={strings.topologyIs({ name: strings[name]() })}
-                onAction={() => setTopology(name)}
-              />
+              <DropdownMenuItem key={name} title={`Topology: ${strings[name]()}`} onAction={() => setTopology(name)} />
             ))}
         </>
       )}
-      <DropdownMenuItem title={strings.reset()} onAction={reset} />
+      <DropdownMenuItem title="Reset" onAction={reset} />
       <MenuSeparator />
       <MenuSection>
         <Header className="px-3 pt-2 text-13 font-semibold text-muted">
-          {strings.scenarios({ count: cards.length })}
+          {countWithNoun(cards.length, 'scenario')}
         </Header>
         <ScenarioItems />
       </MenuSection>

@@ -1,4 +1,3 @@
-import { translate } from '../../lib/i18n.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
 import { sendSandboxRequest } from './send-request.ts'
@@ -21,7 +20,7 @@ export function SandboxRequestButtons() {
       {index === 0 && request.restartsRun !== 'withNewSeed' && (
         <Icon name="plus" className={request.label.includes(' ') ? 'max-laptop:hidden' : ''} />
       )}
-      {translate(request.label)}
+      {request.label}
     </button>
   ))
 }

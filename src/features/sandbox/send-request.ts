@@ -1,7 +1,6 @@
 import type { AlgorithmSandboxRequest } from '../../content/algorithm-sandbox.ts'
 import { planWithInterventions } from '../../core/engine/run-plan.ts'
 import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
-import { translate } from '../../lib/i18n.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { tryEditOrShowErrorToast } from '../../ui/state/intervene.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
@@ -72,7 +71,7 @@ export function sendSandboxRequest(player: Player, request: AlgorithmSandboxRequ
   // A crashed server ignores an operator's command, so nothing would happen.
   const isDown = (id?: string) => player.world().nodes.some(({ state }) => state.id === id && state.up === 'down')
   if (interventions.every((entry) => 'node' in entry && isDown(entry.node)))
-    return useUiStore.getState().showToast({ text: strings.cannotSend({ request: translate(request.label) }) })
+    return useUiStore.getState().showToast({ text: `${request.label} is not possible at this moment.` })
   const queued = describeQueueing(player, request)
   if (!tryEditOrShowErrorToast(() => player.intervene(...interventions))) return
   requestCounts.set(player, count)

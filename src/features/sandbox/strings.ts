@@ -1,17 +1,10 @@
 import { defineStrings } from '../../lib/i18n.ts'
 
 export const strings = defineStrings('sandbox', {
-  subtitle: '{group} · {source}',
-  practice: 'Practice: {title}',
-  rulesOff: { one: '{count} rule off', other: '{count} rules off' },
-  clusterSize: 'Cluster size',
   servers: { one: '{count} server', other: '{count} servers' },
   joinedServers: '{joined} of {count} servers joined',
-  restarted: { one: 'Restarted with {count} server.', other: 'Restarted with {count} servers.' },
   liveChangeHint: 'To add or remove a server without a restart, click the number of servers.',
   liveChangeHintInTools: 'To add or remove a server without a restart, use the Tools menu.',
-  smaller: 'Restart with fewer servers',
-  larger: 'Restart with more servers',
   add: 'Add {server} to the running cluster',
   remove: 'Remove {server}',
   noLeader: 'Raft needs a leader to add or remove a server',
@@ -22,15 +15,6 @@ export const strings = defineStrings('sandbox', {
   grid: 'Grid',
   tree: 'Tree',
   racks: 'Racks',
-  topology: 'Topology',
-  topologyIs: 'Topology: {name}',
-  scenarios: { one: '{count} scenario', other: '{count} scenarios' },
-  chapter: 'Chapter {number}: {title}',
-  reset: 'Reset',
-  cannotSend: '{request} is not possible at this moment.',
   queuedBehindRequest: 'The request is queued. {client} is still waiting for the response to an earlier one.',
   queuedUntilRunning: 'The request is queued until {client} is running again.',
-  stepLimit: 'This run has reached the step limit and cannot continue. You can still rewind and share it.',
-  restart: 'Restart with the same setup',
-  openInSandbox: 'Open in the {algorithm} sandbox',
 })

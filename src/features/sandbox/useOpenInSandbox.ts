@@ -1,9 +1,7 @@
 import { use } from 'react'
 import { algorithmCatalog } from '../../content/algorithms.ts'
-import { translate } from '../../lib/i18n.ts'
 import { useWorkspace, WorkspaceOpenerContext } from '../../ui/state/usePlayer.ts'
 import { getShownRunSource } from '../../ui/state/workspace.ts'
-import { strings } from './strings.ts'
 
 /** Returns the action that opens the shown scenario's cluster in its algorithm's sandbox, if it has one. */
 export function useOpenInSandbox(): { readonly label: string; readonly open: () => void } | undefined {
@@ -14,7 +12,7 @@ export function useOpenInSandbox(): { readonly label: string; readonly open: () 
   const algorithm = algorithmCatalog.find(({ scenarios }) => isPreset && scenarios.includes(origin.id))
   if (!opener || !algorithm) return undefined
   return {
-    label: strings.openInSandbox({ algorithm: translate(algorithm.name) }),
+    label: `Open in the ${algorithm.name} sandbox`,
     open: () =>
       void opener.workspace(async () =>
         (await import('./open-sandbox.ts')).openScenarioInSandbox(workspace.player, algorithm.slug),

@@ -1,3 +1,4 @@
+import { plural } from '../../lib/format-text.ts'
 import type { AlgorithmSandbox, AlgorithmSandboxTopology } from '../../content/algorithm-sandbox.ts'
 import { supportsMembershipChanges } from '../../content/sandbox-membership.ts'
 import { getSandboxScenarioId } from '../../content/sandbox-registry.ts'
@@ -44,7 +45,11 @@ export function useSandboxActions(
       const next = await switchSandboxCluster(player, getSandboxScenarioId(slug, size, topology))
       const { plan } = next.player.run()
       const canChangeLive = supportsMembershipChanges(plan) && !plan.scenario.network?.topology
-      const restarted = strings.restarted({ count: countServers(size) })
+      const restarted = plural(
+        countServers(size),
+        `Restarted with ${countServers(size)} server.`,
+        `Restarted with ${countServers(size)} servers.`,
+      )
       useUiStore.getState().showToast({
         text: canChangeLive ? `${restarted} ${strings[hint]()}` : restarted,
         ...(previous && { undo: () => navigate(previous.href) }),

@@ -1,5 +1,4 @@
 import { useEffect, useState, type ReactNode } from 'react'
-import { translate } from '../../lib/i18n.ts'
 import { FilePickerButton } from '../../ui/components/FilePickerButton.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { SingleFieldForm } from '../../ui/components/SingleFieldForm.tsx'
@@ -21,7 +20,6 @@ import type { AutosaveRecord, NamedSaveRecord } from './record-schemas.ts'
 import { MAX_AUTOSAVES } from './autosave-slots.ts'
 import { useSavedWork } from './saved-work-store.ts'
 import { UnreadableSavesNotice } from './UnreadableSavesNotice.tsx'
-import { strings } from './strings.ts'
 import { InlineRenameField } from '../../ui/components/InlineRenameField.tsx'
 import { getWorkspaceTitle } from '../../ui/state/workspace-title-and-demo-copy.ts'
 import type { SavedWorkspaceRef, Workspace } from '../../ui/state/workspace.ts'
@@ -40,12 +38,12 @@ export function SavedWorkPanel() {
     return () => removeEventListener('focus', onFocus)
   }, [])
   return (
-    <SideDrawer title={strings.title()} onClose={() => openDrawer(null)}>
-      <TitledSection title={strings.currentWork()}>
+    <SideDrawer title="Saved work" onClose={() => openDrawer(null)}>
+      <TitledSection title="Current work">
         <SaveForm />
       </TitledSection>
-      <TitledSection title={strings.named()}>
-        {named.length === 0 && <p className="text-14 text-muted">{strings.nothingNamed()}</p>}
+      <TitledSection title="Named saves">
+        {named.length === 0 && <p className="text-14 text-muted">Nothing saved yet.</p>}
         <ul>
           {named.map((record) => (
             <NamedRow key={record.id} named={record} />
@@ -54,13 +52,18 @@ export function SavedWorkPanel() {
         <UnreadableSavesNotice storeName="works" records={unreadable} refresh={refreshSavedWork} />
       </TitledSection>
       <AutosaveList />
-      <TitledSection title={strings.fromFile()}>
-        <p className="mb-2 text-14 text-muted">{strings.fromFileHint()}</p>
-        <FilePickerButton variant="outline" label={strings.workFile()}>
-          {strings.chooseFile()}
+      <TitledSection title="Open from a file">
+        <p className="mb-2 text-14 text-muted">
+          Open saved work, a scenario or a lecture. You can also drop the file anywhere on the page.
+        </p>
+        <FilePickerButton variant="outline" label="Saved work or scenario file">
+          Open a file…
         </FilePickerButton>
       </TitledSection>
-      <p className="text-14 text-muted">{strings.storageHint()}</p>
+      <p className="text-14 text-muted">
+        Your work is stored only in this browser, and nothing is uploaded. Clearing your browser data deletes it, so
+        save important work as a file.
+      </p>
     </SideDrawer>
   )
 }
@@ -69,8 +72,8 @@ function AutosaveList() {
   const autosaves = useSavedWork((state) => state.orphaned)
   if (autosaves.length === 0) return null
   return (
-    <TitledSection title={strings.autosaves()}>
-      <p className="mb-2 text-14 text-muted">{strings.autosavesHint({ max: MAX_AUTOSAVES })}</p>
+    <TitledSection title="Autosaves">
+      <p className="mb-2 text-14 text-muted">{`Your work is autosaved when you close a tab or open something else. The ${MAX_AUTOSAVES} most recent autosaves are kept.`}</p>
       <ul>
         {autosaves.map((slot) => (
           <AutosaveRow key={slot.id} slot={slot} />
@@ -111,10 +114,10 @@ function useOpen(): (load: () => Promise<Workspace>) => void {
 
 function AutosaveRow({ slot }: { slot: AutosaveRecord }) {
   const open = useOpen()
-  const name = translate(slot.title)
+  const name = slot.title
   const actions = [
-    { label: strings.openWork({ name }), text: strings.open(), onClick: () => open(() => openAutosave(slot)) },
-    { label: strings.removeWork({ name }), text: strings.remove(), onClick: () => void deleteAutosave(slot) },
+    { label: `Open “${name}”`, text: 'Open', onClick: () => open(() => openAutosave(slot)) },
+    { label: `Delete “${name}”`, text: 'Delete', onClick: () => void deleteAutosave(slot) },
   ]
   return (
     <Row record={slot} actions={actions}>
@@ -130,12 +133,12 @@ function NamedRow({ named }: { named: NamedSaveRecord }) {
   const isCurrent = useSavedWork(({ currentSave }) => currentSave?.id === id)
   const [isRenaming, setRenaming] = useState(false)
   const actions = [
-    { label: strings.openWork({ name }), text: strings.open(), onClick: () => open(() => openNamedSave(named)) },
-    { label: strings.renameWork({ name }), text: strings.rename(), onClick: () => setRenaming(true) },
-    { label: strings.saveWorkAsFile({ name }), text: strings.file(), onClick: () => downloadNamedSave(named) },
+    { label: `Open “${name}”`, text: 'Open', onClick: () => open(() => openNamedSave(named)) },
+    { label: `Rename “${name}”`, text: 'Rename', onClick: () => setRenaming(true) },
+    { label: `Save “${name}” as a file`, text: 'Save as file', onClick: () => downloadNamedSave(named) },
     {
-      label: strings.removeWork({ name }),
-      text: strings.remove(),
+      label: `Delete “${name}”`,
+      text: 'Delete',
       onClick: () => void deleteNamedSave(named, workspace),
     },
   ]
@@ -143,7 +146,7 @@ function NamedRow({ named }: { named: NamedSaveRecord }) {
     <Row record={named} isCurrent={isCurrent} actions={actions}>
       {isRenaming ? (
         <InlineRenameField
-          label={strings.renameLabel({ name })}
+          label={`Name of “${name}”`}
           name={name}
           onSubmit={(text) => {
             setRenaming(false)
@@ -154,7 +157,7 @@ function NamedRow({ named }: { named: NamedSaveRecord }) {
       ) : (
         <p className="font-semibold wrap-anywhere">{name}</p>
       )}
-      {translate(title) !== name && <p className="text-14 text-muted">{translate(title)}</p>}
+      {title !== name && <p className="text-14 text-muted">{title}</p>}
     </Row>
   )
 }
@@ -163,27 +166,30 @@ function SaveForm() {
   const workspace = useWorkspace()
   const currentSave = useSavedWork((state) => state.currentSave)
   usePlayerState()
-  const suggested = currentSave?.name ?? workspace.saved?.name ?? translate(getWorkspaceTitle(workspace))
+  const suggested = currentSave?.name ?? workspace.saved?.name ?? getWorkspaceTitle(workspace)
   return (
     <>
       <p className="mb-3 text-14">{describeSaveStatus(workspace, currentSave)}</p>
       <SingleFieldForm
         key={suggested}
-        label={strings.nameLabel()}
-        submitLabel={strings.save()}
+        label="Name"
+        submitLabel="Save"
         defaultValue={suggested}
         onSubmit={(name) => void saveWorkspace(workspace, name)}
       />
       <Button variant="link" className="mt-1 text-14" onClick={() => downloadWorkspace(workspace)}>
-        {strings.saveAsFile()}
+        Save as file
       </Button>
     </>
   )
 }
 
 function describeSaveStatus(workspace: Workspace, currentSave: SavedWorkspaceRef | null): string {
-  if (!currentSave) return hasUserChanges(workspace) ? strings.notNamed() : strings.untouched()
+  if (!currentSave)
+    return hasUserChanges(workspace)
+      ? 'Your work has only been autosaved temporarily. To keep it, save it with a name.'
+      : 'No changes yet.'
   const { name, savedAt } = currentSave
   const ago = formatTimeAgo(savedAt, Date.now())
-  return hasUnsavedChanges(workspace) ? strings.isChanged({ name, ago }) : strings.isNamed({ name, ago })
+  return hasUnsavedChanges(workspace) ? `Changed since it was saved as “${name}” ${ago}.` : `Saved as “${name}” ${ago}.`
 }

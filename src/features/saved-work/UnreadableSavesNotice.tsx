@@ -1,9 +1,9 @@
+import { plural } from '../../lib/format-text.ts'
 import { downloadText } from '../../ui/browser/download.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { type IndexedDbStoreName, workspaceDb } from './database.ts'
 import { reportStorageError } from './storage-errors.ts'
-import { strings } from './strings.ts'
 
 interface UnreadableRecordsProps {
   readonly storeName: IndexedDbStoreName
@@ -25,11 +25,20 @@ export function UnreadableSavesNotice({ storeName, records, refresh }: Unreadabl
   const remove = async () => {
     await updateAll(() => undefined)
     const undo = () => void updateAll((record) => record)
-    useUiStore.getState().showToast({ text: strings.unreadableRemoved({ count }), undo })
+    useUiStore.getState().showToast({
+      text: plural(count, `Deleted ${count} unreadable item.`, `Deleted ${count} unreadable items.`),
+      undo,
+    })
   }
   return (
     <div className="mb-2 text-14 text-muted">
-      <p>{strings.unreadable({ count })}</p>
+      <p>
+        {plural(
+          count,
+          `${count} more saved item cannot be read. It is corrupted or was saved by a newer version of Faultline.`,
+          `${count} more saved items cannot be read. They are corrupted or were saved by a newer version of Faultline.`,
+        )}
+      </p>
       <div className="-ms-1 flex flex-wrap gap-x-3">
         <Button
           variant="link"
@@ -37,10 +46,14 @@ export function UnreadableSavesNotice({ storeName, records, refresh }: Unreadabl
             downloadText(`faultline-${storeName}.json`, JSON.stringify(records, null, 2), 'application/json')
           }
         >
-          {strings.file()}
+          Save as file
         </Button>
-        <Button variant="link" aria-label={strings.removeUnreadable({ count })} onClick={() => void remove()}>
-          {strings.remove()}
+        <Button
+          variant="link"
+          aria-label={plural(count, `Delete unreadable items (${count})`, `Delete unreadable items (${count})`)}
+          onClick={() => void remove()}
+        >
+          Delete
         </Button>
       </div>
     </div>

@@ -1,4 +1,4 @@
-import { strings } from './strings.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import type { AutosaveRecord } from './record-schemas.ts'
 
 const MINUTE_MS = 60_000
@@ -8,13 +8,13 @@ const DAY_MS = 24 * HOUR_MS
 /** Formats the time from `then` to `now`, both in milliseconds since the Unix epoch. */
 export function formatTimeAgo(then: number, now: number): string {
   const elapsedMs = now - then
-  if (elapsedMs < MINUTE_MS) return strings.justNow()
-  if (elapsedMs < HOUR_MS) return strings.minutesAgo({ count: Math.floor(elapsedMs / MINUTE_MS) })
-  if (elapsedMs < DAY_MS) return strings.hoursAgo({ count: Math.floor(elapsedMs / HOUR_MS) })
-  return strings.daysAgo({ count: Math.floor(elapsedMs / DAY_MS) })
+  if (elapsedMs < MINUTE_MS) return 'just now'
+  if (elapsedMs < HOUR_MS) return countWithNoun(Math.floor(elapsedMs / MINUTE_MS), 'minute ago', 'minutes ago')
+  if (elapsedMs < DAY_MS) return countWithNoun(Math.floor(elapsedMs / HOUR_MS), 'hour ago', 'hours ago')
+  return countWithNoun(Math.floor(elapsedMs / DAY_MS), 'day ago', 'days ago')
 }
 
 /** Formats a saved workspace's run count and age, such as "3 runs · 5 minutes ago". */
 export function formatSaveRunCountAndAge({ runs, savedAt }: Pick<AutosaveRecord, 'runs' | 'savedAt'>): string {
-  return strings.summary({ runs: strings.runs({ count: runs }), ago: formatTimeAgo(savedAt, Date.now()) })
+  return `${countWithNoun(runs, 'run')} · ${formatTimeAgo(savedAt, Date.now())}`
 }

@@ -16,7 +16,6 @@ import { getRunLetter } from '../../runtime/player/run-edits-and-undo.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { simulateToTimeAndStep } from '../../runtime/player/session.ts'
 import { assertKnownCheckIds } from '../../runtime/verdicts.ts'
-import { translate } from '../../lib/i18n.ts'
 import { forEachWithProgress, createTimeSlicedRun, simulateRunWithProgress } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { FileOpenError } from './file-open-error.ts'
@@ -30,7 +29,6 @@ import {
   parseWorkspaceFile,
 } from './workspace-file.ts'
 import { markWorkspaceSaved } from './unsaved-changes.ts'
-import { strings } from './strings.ts'
 import { restoreLessonStopDrafts } from '../stop-editor/stop-drafts-and-actions.ts'
 import { parseAutosaveRecords, type NamedSaveRecord, type AutosaveRecord } from './record-schemas.ts'
 import { workspaceDb } from './database.ts'
@@ -178,7 +176,9 @@ async function withFilePath<Result>(file: string, path: string, open: () => Prom
     return await open()
   } catch (error) {
     if (error instanceof ShareLinkError) {
-      throw new FileOpenError(strings.invalidLink({ file, place: `${path}.plays`, problem: translate(error.message) }))
+      throw new FileOpenError(
+        `“${file}” cannot be opened because the link at ${path}.plays is invalid. ${error.message}`,
+      )
     }
     throw scenarioErrorToFileError(file, error, path)
   }
@@ -193,7 +193,7 @@ export async function openNamedSave({ id, name, savedAt, work: json }: NamedSave
 /** Restores an autosave. Later changes overwrite the same record. Throws `FileOpenError`. */
 export async function openAutosave(slot: AutosaveRecord): Promise<Workspace> {
   const { id, title, named, isUnsaved, drafts, hasSentWords: shareLinkHasCustomText, work: json } = slot
-  const name = named?.name ?? translate(title)
+  const name = named?.name ?? title
   const workspace = await restoreWorkspace(parseWorkspaceFile(json, name), name, true)
   if (isUnsaved) markWorkspaceSaved(workspace, [])
   else markWorkspaceSaved(workspace)

@@ -1,5 +1,4 @@
 import { isRecord } from '../../core/engine/scenario-errors.ts'
-import { translate } from '../../lib/i18n.ts'
 import { getWorkspaceTitle } from '../../ui/state/workspace-title-and-demo-copy.ts'
 import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
@@ -17,7 +16,6 @@ import { getOrphanedAutosaves, getLockedAutosaveSlots } from './autosave-slots.t
 import { useSavedWork } from './saved-work-store.ts'
 import { reportStorageError } from './storage-errors.ts'
 import { markWorkspaceSaved } from './unsaved-changes.ts'
-import { strings } from './strings.ts'
 import { workspaceDb, type WorkspaceDb } from './database.ts'
 import { runOrRetryAsLongTask } from '../../ui/state/time-slicing.ts'
 
@@ -66,7 +64,11 @@ export const saveWorkspace = (workspace: Workspace, name: string): Promise<void>
     markWorkspaceSaved(workspace, runs)
     setState({ currentSave: { id: record.id, name: record.name, savedAt: record.savedAt } })
     const isCopy = previous !== undefined && record.id !== previous.id
-    toast(isCopy ? strings.savedAsCopy({ was: name, name: record.name }) : strings.isSaved({ name: record.name }))
+    toast(
+      isCopy
+        ? `Another tab saved “${name}” in the meantime, so this version was saved as “${record.name}”. Both are kept.`
+        : `Saved as “${record.name}”.`,
+    )
     // Ask the browser not to evict the database, now that it holds user data.
     void navigator.storage?.persist?.()
     await reload()
@@ -92,15 +94,15 @@ export const deleteNamedSave = (named: NamedSaveRecord, workspace: Workspace): P
       markWorkspaceSaved(workspace, [])
     }
     await reload()
-    toast(strings.isRemoved({ name }), () => void tryStorage(() => workspaceDb.put('works', named).then(reload)))
+    toast(`Deleted “${name}”.`, () => void tryStorage(() => workspaceDb.put('works', named).then(reload)))
   })
 
 export const deleteAutosave = (slot: AutosaveRecord): Promise<void> =>
   tryStorage(async () => {
     await workspaceDb.update('slots', slot.id, () => undefined)
     await reload()
-    const name = translate(slot.title)
-    toast(strings.isRemoved({ name }), () => void tryStorage(() => workspaceDb.put('slots', slot).then(reload)))
+    const name = slot.title
+    toast(`Deleted “${name}”.`, () => void tryStorage(() => workspaceDb.put('slots', slot).then(reload)))
   })
 
 /** Downloads `work` as a JSON file without validating it, so that unreadable data can be exported too. */
@@ -113,7 +115,7 @@ export const downloadNamedSave = ({ name, work }: NamedSaveRecord): void => expo
 
 export const downloadWorkspace = (workspace: Workspace): void =>
   runOrRetryAsLongTask(() =>
-    exportAs(getState().currentSave?.name ?? translate(getWorkspaceTitle(workspace)), serializeWorkspace(workspace)),
+    exportAs(getState().currentSave?.name ?? getWorkspaceTitle(workspace), serializeWorkspace(workspace)),
   )
 
 /**

@@ -1,13 +1,15 @@
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { strings } from './strings.ts'
 
 /** Returns the user-facing message for a storage error. Rethrows anything but a `DOMException`. */
 export function describeStorageError(error: unknown): string {
   if (!(error instanceof DOMException)) throw error
-  if (error.name === 'QuotaExceededError') return strings.storageFull()
-  if (error.name === 'VersionError') return strings.newerDatabase()
-  if (error.name === 'NetworkError') return strings.storageNotLoaded()
-  return strings.storageDenied()
+  if (error.name === 'QuotaExceededError')
+    return 'Browser storage is full, so your work will be lost when you close the page. Save it as a file, or delete saved work that you no longer need.'
+  if (error.name === 'VersionError')
+    return 'This browser contains work saved by a newer version of Faultline, so this version cannot open or save work in the browser. Reload the page to update. Until then, save your work as a file.'
+  if (error.name === 'NetworkError')
+    return 'Autosave failed to load, so your work will be lost if you close the page. Faultline will try again after each change you make.'
+  return 'Browser storage is blocked by private browsing or your settings, so your work will be lost when you close the page. Save it as a file, or copy its link.'
 }
 
 const reported = new Set<string>()

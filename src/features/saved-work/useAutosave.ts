@@ -1,5 +1,4 @@
 import { useEffect, useRef } from 'react'
-import { translate } from '../../lib/i18n.ts'
 import { isLoadErrorShown } from '../../ui/browser/load-error.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { readLastVisitedScenario, useNavigation } from '../../ui/state/navigation.ts'
@@ -8,7 +7,6 @@ import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { formatTimeAgo } from './relative-time.ts'
 import { parseAutosaveRecords, type AutosaveRecord } from './record-schemas.ts'
 import { getOrphanedAutosaves, getLockedAutosaveSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
-import { strings } from './strings.ts'
 import { workspaceDb } from './database.ts'
 import { hasLessonStopDrafts, getLessonStopDrafts } from '../stop-editor/stop-drafts-and-actions.ts'
 import { getWorkspaceTitle } from '../../ui/state/workspace-title-and-demo-copy.ts'
@@ -30,7 +28,7 @@ export function useAutosave(): void {
       const { openAutosave } = await import('./restore-workspace.ts')
       await opener.workspace(() => openAutosave(slot))
     }
-    const seeAll = { label: strings.seeAll(), onClick: () => useUiStore.getState().openDrawer('saved') }
+    const seeAll = { label: 'See all', onClick: () => useUiStore.getState().openDrawer('saved') }
     offered.current = {
       text,
       actions: [{ label, onClick: () => void open() }, ...(hasMore ? [seeAll] : [])],
@@ -49,7 +47,7 @@ export function useAutosave(): void {
   }, [workspace])
   useEffect(() => {
     const onAbandoned = (slot: AutosaveRecord) => {
-      if (!isPresenting()) offer(strings.autosaved({ scenario: translate(slot.title) }), strings.goBack(), slot, false)
+      if (!isPresenting()) offer(`Your work on “${slot.title}” was autosaved.`, 'Reopen', slot, false)
     }
     return startAutosave(workspace, onAbandoned)
   }, [workspace, offer])
@@ -60,8 +58,8 @@ export function useAutosave(): void {
       if (!slot || slot.isOffered) return
       await workspaceDb.put('slots', { ...slot, isOffered: true }).catch(ignoreError)
       const ago = formatTimeAgo(slot.savedAt, Date.now())
-      const text = strings.restorePrompt({ scenario: translate(slot.title), ago })
-      offer(text, strings.restore(), slot, others.length > 0)
+      const text = `You were working on “${slot.title}” ${ago}.`
+      offer(text, 'Continue', slot, others.length > 0)
     }
     // The course page has its own offer to continue.
     const isOffered = useNavigation.getState().path.startsWith('/course/') && readLastVisitedScenario() !== undefined

@@ -17,11 +17,9 @@ import {
 } from '../../core/engine/schema-primitives.ts'
 import { isJsonTooDeep } from '../../core/history-formats/json-scanner.ts'
 import { FileOpenError } from './file-open-error.ts'
-import { strings } from './strings.ts'
 import type { LessonStopAnswer } from '../../runtime/player/session.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { AlteredRecordingError } from '../../core/engine/tape.ts'
-import { translate } from '../../lib/i18n.ts'
 
 /**
  * The JSON format of a saved workspace, in IndexedDB and in files: `{ "faultline": 1, … }`. A run is stored as a share
@@ -93,7 +91,10 @@ export function parseWorkspaceOrScenario(content: string, fileName: string): Wor
 
 export function parseJsonFile(content: string, fileName: string): unknown {
   const json = tryParseFileContent(content)
-  if (json === undefined) throw new FileOpenError(strings.notJson({ file: fileName }))
+  if (json === undefined)
+    throw new FileOpenError(
+      `“${fileName}” is not valid JSON and may be corrupted. Export it again, or use another copy.`,
+    )
   return json
 }
 
@@ -101,7 +102,9 @@ export function parseJsonFile(content: string, fileName: string): unknown {
 export function parseWorkspaceFile(json: unknown, fileName: string): WorkspaceFile {
   const version = isRecord(json) ? json['faultline'] : undefined
   if (typeof version === 'number' && version > LATEST_VERSION) {
-    throw new FileOpenError(strings.newerFile({ file: fileName, found: version, newest: LATEST_VERSION }))
+    throw new FileOpenError(
+      `“${fileName}” was saved by a newer version of Faultline (format ${version}). This version reads formats up to ${LATEST_VERSION}. Reload the page or update Faultline, then open the file again.`,
+    )
   }
   return withFileErrors(fileName, () => {
     const saved = parseWithSchema(workspaceSchema, json, '', untrustedInputLimits.linkChars)
@@ -121,11 +124,12 @@ function withFileErrors<Result>(file: string, parse: () => Result): Result {
 /** Converts a `ScenarioError` to a `FileOpenError`. `basePath` is the scenario's JSON path in the file. */
 export function scenarioErrorToFileError(file: string, error: unknown, basePath = ''): unknown {
   if (!(error instanceof ScenarioError)) return error
-  if (error instanceof AlteredRecordingError)
-    return new FileOpenError(strings.cannotOpen({ file, problem: translate(error.message) }))
+  if (error instanceof AlteredRecordingError) return new FileOpenError(`“${file}” cannot be opened. ${error.message}`)
   const { path, found, expected } = error
-  const fullPath = [basePath, path].filter((part) => part !== '').join('.') || strings.rootPath()
-  return new FileOpenError(strings.invalidFile({ file, place: fullPath, found, expected }))
+  const fullPath = [basePath, path].filter((part) => part !== '').join('.') || 'the top level'
+  return new FileOpenError(
+    `“${file}” cannot be opened because of an invalid value at ${fullPath}. Expected ${expected}, but found ${found}. Fix the file, or use another copy.`,
+  )
 }
 
 function validateRunIndexes({ runs, shown: shownIndex }: WorkspaceFile): void {

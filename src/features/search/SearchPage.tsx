@@ -6,9 +6,8 @@ import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { navigate } from '../../ui/state/navigation.ts'
 import { SEARCH_FIELD_ID, takeBufferedSearchKeys } from '../../ui/state/open-search.ts'
 import { groupSearchHits, matchesSearchQuery, searchSite } from '../catalog/search/search.ts'
-import { strings as catalogStrings } from '../catalog/strings.ts'
 import { splitAtGlossaryTerms } from '../lesson/glossary/find-terms.ts'
-import { translate } from '../../lib/i18n.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import { glossary } from '../lesson/glossary/glossary.ts'
 import { SearchResultRow, type SearchResultItem } from './SearchResultRow.tsx'
 import { strings } from './strings.ts'
@@ -35,9 +34,16 @@ function search(query: string, userWork: readonly SearchResultItem[]) {
     results: members.map((hit): SearchResultItem => Object.assign({ icon: groupIcons[name], target: hit.path }, hit)),
   }))
   const position = Number(hits.some(({ kind, isNameMatch }) => kind === 'algorithm' && isNameMatch))
-  if (own.length > 0) groups.splice(position, 0, { title: strings.userWork(), results: own })
-  if (groups.length === 0) return { groups, notice: query.trim() === '' ? undefined : strings.noResults() }
-  return { groups, notice: absence ?? (isApproximate && !isOnlyOwn ? strings.approximate() : undefined) }
+  if (own.length > 0) groups.splice(position, 0, { title: 'Your work', results: own })
+  if (groups.length === 0)
+    return {
+      groups,
+      notice: query.trim() === '' ? undefined : 'No results. Try another word, or browse the course or the algorithms.',
+    }
+  return {
+    groups,
+    notice: absence ?? (isApproximate && !isOnlyOwn ? 'No exact match. These results are the closest.' : undefined),
+  }
 }
 
 function openFirstResult({ groups }: ReturnType<typeof search>): void {
@@ -104,8 +110,8 @@ export function SearchPage({ isNotFound = false }: { isNotFound?: boolean }) {
     <div className="site-content group/search max-w-200!" onKeyDown={moveFocus}>
       <PageHeading
         {...(isNotFound
-          ? { title: strings.notFound(), description: strings.notFoundHelp() }
-          : { title: catalogStrings.search() })}
+          ? { title: 'Page not found', description: 'There is no page at this address. Try searching for it below.' }
+          : { title: 'Search' })}
       />
       <search className="relative block">
         <Icon name="search" className="pointer-events-none absolute inset-y-0 start-4 my-auto text-muted" />
@@ -117,8 +123,8 @@ export function SearchPage({ isNotFound = false }: { isNotFound?: boolean }) {
           autoCapitalize="off"
           spellCheck={false}
           maxLength={200}
-          aria-label={catalogStrings.search()}
-          placeholder={catalogStrings.searchPlaceholder()}
+          aria-label="Search"
+          placeholder="Raft, 2PC, vector clock…"
           className="h-13 w-full -outline-offset-1! rounded-pill border-[1.5px] border-border bg-bg ps-12 pe-4 text-18 placeholder:text-muted [&::-webkit-search-cancel-button]:grayscale"
           value={query}
           onChange={({ target }) => changeQuery(target.value)}
@@ -127,11 +133,11 @@ export function SearchPage({ isNotFound = false }: { isNotFound?: boolean }) {
       </search>
       <output className="block">
         {found.notice && <span className="block px-2 pt-4 text-18 font-semibold">{found.notice}</span>}{' '}
-        {results.length > 0 && <span className="sr-only">{strings.resultCount({ count: results.length })}</span>}
+        {results.length > 0 && <span className="sr-only">{countWithNoun(results.length, 'result')}</span>}
       </output>
       {query.trim() === '' && (
         <p className="flex flex-wrap items-center gap-x-2 px-2 pt-2 text-15 text-muted">
-          {strings.examples()}
+          {'For example:'}
           {examples.map((example) => (
             <Button
               key={example}
@@ -178,7 +184,7 @@ function Definition({ query }: { query: string }) {
   if (!match?.term || !/^(e?s)?$/i.test(rest)) return null
   return (
     <p className="mx-2 mt-4 border-s-2 border-border ps-3 text-15">
-      <dfn className="font-bold not-italic">{match.term}</dfn>: {translate(glossary[match.term] ?? '')}
+      <dfn className="font-bold not-italic">{match.term}</dfn>: {glossary[match.term] ?? ''}
     </p>
   )
 }

@@ -1,7 +1,6 @@
 import { Link } from 'wouter'
 import { Icon, type IconName } from '../../ui/components/Icon.tsx'
 import { ScenarioThumbnail } from '../catalog/thumbnails/ScenarioThumbnail.tsx'
-import { strings } from './strings.ts'
 
 export interface SearchResultItem {
   readonly id: string
@@ -43,7 +42,7 @@ export function SearchResultRow({ result, isFirst }: { result: SearchResultItem;
             aria-hidden="true"
             className="invisible rounded-cell border border-line px-2 text-13 text-muted group-has-[input:focus]/search:visible max-laptop:hidden"
           >
-            {strings.enter()}
+            Enter
           </kbd>
         )}
       </>

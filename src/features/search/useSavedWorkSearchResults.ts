@@ -7,7 +7,6 @@ import { refreshSavedWork } from '../saved-work/saved-work-actions.ts'
 import { useSavedWork } from '../saved-work/saved-work-store.ts'
 import { sortProgramsByRecency, useStoredPrograms } from '../challenge-editor/program-storage.ts'
 import type { SearchResultItem } from './SearchResultRow.tsx'
-import { strings } from './strings.ts'
 
 /** Returns the saved runs, lectures and programs in this browser, except attempts at challenges. */
 export function useSavedWorkSearchResults(): readonly SearchResultItem[] {
@@ -23,14 +22,14 @@ export function useSavedWorkSearchResults(): readonly SearchResultItem[] {
     ...saves.map((save): SearchResultItem => ({
       id: `save ${save.id}`,
       title: save.name,
-      description: strings.savedRun(),
+      description: 'Saved run',
       icon: 'disk',
       target: () => void opener.workspace(() => openNamedSave(save)),
     })),
     ...lectures.map(({ id, lecture }): SearchResultItem => ({
       id: `lecture ${id}`,
       title: lecture.title,
-      description: strings.lecture(),
+      description: 'Lecture',
       icon: 'screen',
       target: () => openLectureInEditor(lecture, id),
     })),
@@ -39,7 +38,7 @@ export function useSavedWorkSearchResults(): readonly SearchResultItem[] {
       .map(({ key, title }): SearchResultItem => ({
         id: `program ${key}`,
         title,
-        description: strings.program(),
+        description: 'Program',
         icon: 'code',
         target: `/simulator/?workshop=${encodeURIComponent(key)}`,
       })),

@@ -2,7 +2,6 @@ import { Suspense, use } from 'react'
 import { loadProtocolTitles } from '../../content/protocol-registry.ts'
 import { microsToMs } from '../../core/engine/protocol.ts'
 import type { RunPlanNode } from '../../core/engine/run-plan.ts'
-import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CommitOnBlurTextField, NumberFieldRow, SelectFieldRow } from '../../ui/components/form-fields.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
@@ -20,7 +19,6 @@ import {
   moveServerInList,
   setServerCount,
 } from './edits/nodes.ts'
-import { strings } from './strings.ts'
 import { selectSetupNode, toNodeSelectOption, useRunSetup, useSelectedSetupNode } from './useRunSetup.ts'
 import { appliesWithSettings } from '../../core/engine/protocol-settings.ts'
 
@@ -56,20 +54,20 @@ export function ClusterSetupSection() {
         <LoadedProtocolSelect />
       </Suspense>
       <NumberFieldRow
-        label={strings.serverCount()}
+        label="Number of servers"
         value={plan.nodes.filter(({ client }) => !client).length}
         min={1}
         max={MAX_SERVERS}
         onChange={(count) => change((scenario) => setServerCount(scenario, Math.round(count)))}
       />
       <div className="flex flex-wrap gap-2 py-3">
-        {renderAddButton('n', strings.addServer())}
-        {canHaveClients && renderAddButton('c', strings.addClient())}
+        {renderAddButton('n', 'Add server')}
+        {canHaveClients && renderAddButton('c', 'Add client')}
       </div>
       {node && <NodeForm node={node} />}
-      <p className="mt-2 text-13 text-muted">{strings.moveHint()}</p>
+      <p className="mt-2 text-13 text-muted">To move a node, drag it in the graph.</p>
       <Button variant="link" className="-ms-1 text-14" onClick={() => replace(getNewClusterScenario)}>
-        {strings.newCluster()}
+        Start a new scenario
       </Button>
     </>
   )
@@ -80,10 +78,10 @@ const LoadedProtocolSelect = () => <ProtocolSelect titles={use(loadProtocolTitle
 function ProtocolSelect({ titles }: { titles: ReadonlyMap<string, string> }) {
   const { plan, replace } = useRunSetup()
   const { id, title } = plan.protocol
-  const choices = [...new Map(titles).set(id, title)].map(([value, label]) => ({ value, label: translate(label) }))
+  const choices = [...new Map(titles).set(id, title)].map(([value, label]) => ({ value, label: label }))
   return (
     <SelectFieldRow
-      label={strings.protocol()}
+      label="Protocol"
       value={id}
       choices={choices.toSorted((a, b) => a.label.localeCompare(b.label))}
       onChange={(other) => replace((workspace) => getScenarioWithProtocol(workspace, other))}
@@ -101,21 +99,16 @@ function NodeForm({ node: { id, name, client, role, region = '', offset, driftPp
   }
   return (
     <div className="rounded-card border border-line bg-bg px-3 *:last:border-0">
-      <SelectFieldRow
-        label={strings.node()}
-        value={id}
-        choices={plan.nodes.map(toNodeSelectOption)}
-        onChange={selectSetupNode}
-      />
+      <SelectFieldRow label="Node" value={id} choices={plan.nodes.map(toNodeSelectOption)} onChange={selectSetupNode} />
       <CommitOnBlurTextField
         key={`name ${id}`}
-        label={strings.name()}
+        label="Name"
         value={name}
         onChange={(next) => change((scenario) => renameNode(scenario, id, next))}
       />
       {!client && servers.length > 1 && (
         <NumberFieldRow
-          label={strings.position()}
+          label="Position in the list of servers"
           value={servers.findIndex((other) => other.id === id) + 1}
           min={1}
           max={servers.length}
@@ -124,29 +117,29 @@ function NodeForm({ node: { id, name, client, role, region = '', offset, driftPp
       )}
       {!client && roles.length > 1 && (
         <SelectFieldRow
-          label={strings.role()}
+          label="Role"
           value={role}
-          choices={roles.map((value) => ({ value, label: translate(value) }))}
+          choices={roles.map((value) => ({ value, label: value }))}
           onChange={(next) => change((scenario) => setNodeKind(scenario, id, next))}
         />
       )}
       <CommitOnBlurTextField
         key={`region ${id}`}
-        label={strings.region()}
+        label="Region"
         value={region}
         suggestions={getScenarioRegions(plan.scenario)}
         onChange={(next) => change((scenario) => setNodeRegion(scenario, id, next))}
       />
       <NumberFieldRow
-        label={strings.clockOffset()}
-        unit={strings.ms()}
+        label="Clock offset"
+        unit="ms"
         value={microsToMs(offset)}
         min={-MAX_CLOCK_OFFSET_MS}
         onChange={(offsetMs) => change((scenario) => setNodeClock(scenario, id, { offsetMs }))}
       />
       <NumberFieldRow
-        label={strings.clockDrift()}
-        unit={strings.ppm()}
+        label="Clock drift"
+        unit="ppm"
         value={driftPpm}
         min={MIN_DRIFT_PPM}
         max={MAX_DRIFT_PPM}
@@ -155,7 +148,7 @@ function NodeForm({ node: { id, name, client, role, region = '', offset, driftPp
       {canRemoveNode(plan.scenario, id) && (
         <Button className="-ms-3 text-14" onClick={remove}>
           <Icon name="trash" size={18} />
-          {strings.remove({ node: name })}
+          {`Remove ${name}`}
         </Button>
       )}
     </div>

@@ -33,15 +33,15 @@ export function NetworkSetupSection() {
   return (
     <>
       <MinMaxFieldRow
-        label={strings.delay()}
-        unit={strings.ms()}
+        label="Delay between servers"
+        unit="ms"
         value={getDefaultLinkDelay(scenario)}
         onChange={(delayMs) => change((current) => setNetworkDefaults(current, { delayMs }))}
       />
       {planHasClients(plan) && (
         <MinMaxFieldRow
-          label={strings.clientDelay()}
-          unit={strings.ms()}
+          label="Delay to clients"
+          unit="ms"
           value={getDefaultLinkDelay(scenario, { client: true })}
           onChange={(clientDelayMs) => change((current) => setNetworkDefaults(current, { clientDelayMs }))}
         />
@@ -49,15 +49,15 @@ export function NetworkSetupSection() {
       {pairs.map(([a, b]) => (
         <MinMaxFieldRow
           key={`${a} ${b}`}
-          label={strings.between({ a, b })}
-          unit={strings.ms()}
+          label={`${a} – ${b}`}
+          unit="ms"
           value={getDefaultLinkDelay(scenario, { region: a }, { region: b })}
           onChange={(delayMs) => change((current) => setRegionDelay(current, a, b, delayMs))}
         />
       ))}
       <NumberFieldRow
-        label={strings.loss()}
-        unit={strings.percent()}
+        label="Message loss"
+        unit="%"
         value={scenario.network?.lossPct ?? 0}
         max={100}
         onChange={(lossPct) => change((current) => setNetworkDefaults(current, { lossPct }))}
@@ -83,7 +83,9 @@ export function NetworkSetupSection() {
         )
       })}
       {hasExtraDelayDistributions(scenario.network) && (
-        <p className="mt-2 text-13 text-muted">{strings.extraDelays()}</p>
+        <p className="mt-2 text-13 text-muted">
+          Actual message delays may be longer, because the scenario’s JSON specifies additional random delays.
+        </p>
       )}
       {node && <LinkForm from={node} />}
     </>
@@ -112,19 +114,14 @@ function LinkForm({ from }: { from: RunPlanNode }) {
   return (
     <div className="mt-3 rounded-card border border-line bg-bg px-3 *:last:border-0">
       <SelectFieldRow
-        label={strings.linkFrom()}
+        label="Link between"
         value={from.id}
         choices={nodes.map(toNodeSelectOption)}
         onChange={selectSetupNode}
       />
-      <SelectFieldRow
-        label={strings.linkTo()}
-        value={to.id}
-        choices={others.map(toNodeSelectOption)}
-        onChange={setChosen}
-      />
+      <SelectFieldRow label="and" value={to.id} choices={others.map(toNodeSelectOption)} onChange={setChosen} />
       <ProtocolKnobFormRow
-        knob={{ kind: 'flag', default: true, label: strings.connected() }}
+        knob={{ kind: 'flag', default: true, label: 'Connected' }}
         value={isLinked}
         onChange={() => change((current) => (isLinked ? removeNetworkLink : addNetworkLink)(current, from.id, to.id))}
       />
@@ -134,21 +131,21 @@ function LinkForm({ from }: { from: RunPlanNode }) {
             knob={{
               kind: 'flag',
               default: true,
-              label: strings.bothWays(),
-              ...(isOneWay && { help: strings.oneWayHint({ from: from.name, to: to.name }) }),
+              label: 'Same in both directions',
+              ...(isOneWay && { help: `The delay and loss below apply only from ${from.name} to ${to.name}.` }),
             }}
             value={!isOneWay}
             onChange={toggleOneWay}
           />
           <MinMaxFieldRow
-            label={strings.linkDelay()}
-            unit={strings.ms()}
+            label="Link delay"
+            unit="ms"
             value={overrides.delayMs ?? getDefaultLinkDelay(scenario, from, to)}
             onChange={(delayMs) => override({ ...overrides, delayMs })}
           />
           <NumberFieldRow
-            label={strings.linkLoss()}
-            unit={strings.percent()}
+            label="Link loss"
+            unit="%"
             value={overrides.lossPct ?? scenario.network?.lossPct ?? 0}
             max={100}
             onChange={(lossPct) => override({ ...overrides, lossPct })}
@@ -157,7 +154,7 @@ function LinkForm({ from }: { from: RunPlanNode }) {
       )}
       {Object.keys(overrides).length > 0 && (
         <Button className="-ms-3 text-14" onClick={() => override({})}>
-          {strings.resetLink()}
+          Reset to network defaults
         </Button>
       )}
     </div>

@@ -7,7 +7,6 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspace, useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
 import { createCustomScenarioWorkspace, replaceWorkspaceUndoably } from './change-setup.ts'
 import { openScenarioJsonEditor, replaceScenarioDraft, useScenarioDrafts } from './drafts.ts'
-import { strings } from './strings.ts'
 
 /** Reads a field from JSON that may have syntax errors. */
 const findField = (text: string, name: string) => new RegExp(`"${name}"\\s*:\\s*"([^"]{1,80})`).exec(text)?.[1] ?? '?'
@@ -29,13 +28,13 @@ export function ScenarioDraftList() {
   return (
     <ul>
       {useScenarioDrafts(({ drafts }) => drafts).map((text) => {
-        const name = strings.draft({ title: findField(text, 'title'), protocol: findField(text, 'protocol') })
+        const name = `${findField(text, 'title')} (${findField(text, 'protocol')})`
         return (
           <li key={text} className="flex items-center justify-between gap-2">
             <Button variant="link" className="shrink! text-start text-14 wrap-anywhere" onClick={() => void open(text)}>
               {name}
             </Button>
-            <Button aria-label={strings.deleteDraft({ name })} className="text-muted" onClick={() => deleteDraft(text)}>
+            <Button aria-label={`Delete the draft “${name}”`} className="text-muted" onClick={() => deleteDraft(text)}>
               <Icon name="trash" size={18} />
             </Button>
           </li>
@@ -47,5 +46,5 @@ export function ScenarioDraftList() {
 
 function deleteDraft(text: string): void {
   replaceScenarioDraft(text)
-  useUiStore.getState().showToast({ text: strings.draftDeleted(), undo: () => replaceScenarioDraft(undefined, text) })
+  useUiStore.getState().showToast({ text: 'Deleted the draft.', undo: () => replaceScenarioDraft(undefined, text) })
 }

@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
-import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
@@ -12,7 +11,6 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspace, useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
 import { createCustomScenarioWorkspace, getEditableScenario, replaceWorkspaceUndoably } from './change-setup.ts'
 import { replaceScenarioDraft, useScenarioDrafts } from './drafts.ts'
-import { strings } from './strings.ts'
 import { prettyPrintJson } from '../../lib/format-json.ts'
 import { JsonEditor } from './text/JsonEditor.tsx'
 import { parseScenarioText, type ScenarioTextProblem } from './text/parse-scenario.ts'
@@ -41,29 +39,31 @@ export function ScenarioJsonDialog() {
   const run = async () => {
     const parsed = await parseScenarioText(text)
     if ('problem' in parsed)
-      return showError(strings.invalidText({ line: parsed.problem.line, problem: parsed.problem.message }))
+      return showError(
+        `The scenario cannot run because of an error on line ${parsed.problem.line}. ${parsed.problem.message}`,
+      )
     try {
       const next = await createCustomScenarioWorkspace(parsed.scenario, workspace)
       close()
       replaceScenarioDraft(text)
       await replaceWorkspaceUndoably(opener, workspace, () => Promise.resolve(next))
     } catch (error) {
-      if (error instanceof ScenarioError) showError(translate(error.message))
+      if (error instanceof ScenarioError) showError(error.message)
       else if (!isAbortError(error)) throw error
     }
   }
   const actions = (
     <div className="ms-auto flex shrink-0 items-center gap-2">
       <Button variant="filled" className="text-14" onClick={() => void run()}>
-        {strings.run()}
+        Run
       </Button>
-      <Button aria-label={strings.close()} aria-keyshortcuts="Escape" onClick={close}>
+      <Button aria-label="Back to the run" aria-keyshortcuts="Escape" onClick={close}>
         <Icon name="close" />
       </Button>
     </div>
   )
   return (
-    <FullPageDialog label={strings.jsonTitle()} title={strings.jsonTitle()} onClose={close} actions={actions}>
+    <FullPageDialog label="Edit as JSON" title="Edit as JSON" onClose={close} actions={actions}>
       <div className="grid min-h-0 flex-1 grid-cols-1 p-4">
         <JsonEditor text={text} {...useScenarioTextProblems(text)} onChange={onChange} />
       </div>

@@ -5,7 +5,6 @@ import { NumberFieldRow } from '../../ui/components/form-fields.tsx'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { getEditableScenario } from './change-setup.ts'
 import { toCustomScenario } from './edits/new-scenario.ts'
-import { strings } from './strings.ts'
 import { useRunSetup } from './useRunSetup.ts'
 
 function getScenarioWithEnd(workspace: Workspace) {
@@ -19,29 +18,31 @@ export function SimulationSetupSection() {
   return (
     <>
       <NumberFieldRow
-        label={strings.seed()}
+        label="Random seed"
         value={plan.seed}
         max={Number.MAX_SAFE_INTEGER}
         onChange={(seed) => change((scenario) => ({ ...scenario, seed: Math.round(seed) }))}
       />
       <NumberFieldRow
-        label={strings.pace()}
-        unit={strings.paceUnit()}
+        label="Playback speed"
+        unit="ms per second"
         value={Math.round(plan.pace * 100) / 100}
         min={0.001}
         onChange={(pace) => change((scenario) => ({ ...scenario, pace }))}
       />
       {isEndlessRun(plan) ? (
         <>
-          <p className="py-2 text-14 text-muted">{strings.noEnd()}</p>
+          <p className="py-2 text-14 text-muted">
+            A sandbox has no end time, so guarantees about the final state, such as convergence, stay undecided.
+          </p>
           <Button variant="outline" className="text-14" onClick={() => replace(getScenarioWithEnd)}>
-            {strings.convertToScenario()}
+            Convert to a scenario
           </Button>
         </>
       ) : (
         <NumberFieldRow
-          label={strings.end()}
-          unit={strings.ms()}
+          label="End time"
+          unit="ms"
           value={plan.scenario.endMs}
           min={1}
           onChange={(endMs) => change((scenario) => ({ ...scenario, endMs }))}

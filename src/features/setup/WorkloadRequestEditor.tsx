@@ -7,7 +7,6 @@ import {
   parseNodeIds,
 } from '../../view-model/scene/request-target-servers.ts'
 import { formatRequest, parseOpValue, formatOpValue } from '../../view-model/scene/format-requests.ts'
-import { translate } from '../../lib/i18n.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { isEndlessRun } from '../../core/engine/extend-run.ts'
@@ -24,7 +23,6 @@ import {
   fillMissingRequestArgs,
   getServerArgumentChoices,
 } from './edits/workload.ts'
-import { strings } from './strings.ts'
 import { SelectFieldRow, CommitOnBlurTextField, NumberFieldRow } from '../../ui/components/form-fields.tsx'
 import type { ServerIdArgumentSpec } from '../../core/engine/protocol-operations.ts'
 import { CheckboxGroup } from '../../ui/components/CheckboxGroup.tsx'
@@ -58,15 +56,15 @@ export function WorkloadRequestEditor({ spec, index }: RequestEditorProps) {
       </summary>
       <div className="mb-3 rounded-card border border-line bg-bg px-3">
         <SelectFieldRow
-          label={isClientOp ? strings.sender() : strings.node()}
+          label={isClientOp ? 'Sender' : 'Node'}
           value={(isClientOp ? spec.client : spec.node) ?? ''}
           choices={senders.map(toNodeSelectOption)}
           onChange={(id) => set({ ...spec, ...(isClientOp ? { client: id } : { node: id }) })}
         />
         <SelectFieldRow
-          label={strings.operation()}
+          label="Request"
           value={spec.op}
-          choices={operations.map(({ op, label }) => ({ value: op, label: translate(label) }))}
+          choices={operations.map(({ op, label }) => ({ value: op, label: label }))}
           onChange={(op) => {
             const next = operations.find((candidate) => candidate.op === op)
             if (next) replace(setWorkloadOpType(scenario, spec, next))
@@ -81,31 +79,31 @@ export function WorkloadRequestEditor({ spec, index }: RequestEditorProps) {
         )}
         {operation?.takes.includes('key') && (!operation.serverArgument || operation.serverArgument.in === 'value') && (
           <CommitOnBlurTextField
-            label={strings.key()}
+            label="Key"
             value={spec.key ?? ''}
             onChange={(key) => set(key === '' ? omit(spec, 'key') : { ...spec, key })}
           />
         )}
         {operation?.takes.includes('value') && operation.serverArgument?.in !== 'value' && (
           <CommitOnBlurTextField
-            label={strings.value()}
+            label="Value"
             value={spec.value === undefined ? '' : formatOpValue(spec.value)}
-            placeholder={strings.valueHint()}
+            placeholder="automatic"
             onChange={(text) => set(text === '' ? omit(spec, 'value') : { ...spec, value: parseOpValue(text) })}
           />
         )}
         {isClientOp && recipients.length > 0 && (
           <SelectFieldRow
-            label={strings.to()}
+            label="Send to"
             value={spec.to ?? ''}
-            choices={[{ value: '', label: strings.defaultRecipient() }, ...recipients.map(toNodeSelectOption)]}
+            choices={[{ value: '', label: 'default server' }, ...recipients.map(toNodeSelectOption)]}
             onChange={(to) => set(to === '' ? omit(spec, 'to') : { ...spec, to })}
           />
         )}
         <TimingFields spec={spec} endMs={isEndlessRun(plan) ? undefined : scenario.endMs} set={set} />
         <Button className="-ms-3 text-14" onClick={() => change((current) => removeWorkloadOp(current, index))}>
           <Icon name="trash" size={18} />
-          {strings.removeRequest()}
+          {'Remove this request'}
         </Button>
       </div>
     </details>
@@ -123,28 +121,28 @@ function TimingFields({ spec, endMs, set }: TimingFieldsProps) {
   const timing = getRequestArrivalPattern(spec)
   const lastMs = spec.untilMs ?? endMs
   const choices: readonly { readonly value: RequestArrivalPattern; readonly label: string }[] = [
-    { value: 'once', label: strings.once() },
-    { value: 'every', label: strings.every() },
-    { value: 'poisson', label: strings.poisson() },
+    { value: 'once', label: 'Once' },
+    { value: 'every', label: 'Repeating' },
+    { value: 'poisson', label: 'Random (Poisson)' },
   ]
   return (
     <>
       <SelectFieldRow
-        label={strings.when()}
+        label="Timing"
         value={timing}
         choices={choices}
         onChange={(value) => set(withRequestArrivalPattern(spec, value as RequestArrivalPattern))}
       />
       <NumberFieldRow
-        label={timing === 'every' ? strings.firstAt() : strings.at()}
-        unit={strings.ms()}
+        label={timing === 'every' ? 'Start time' : 'Time'}
+        unit="ms"
         value={spec.atMs ?? 0}
         onChange={(atMs) => set({ ...spec, atMs })}
       />
       {timing === 'every' && (
         <NumberFieldRow
-          label={strings.interval()}
-          unit={strings.ms()}
+          label="Interval"
+          unit="ms"
           value={spec.every ?? 1}
           min={1}
           onChange={(every) => set({ ...spec, every })}
@@ -152,8 +150,8 @@ function TimingFields({ spec, endMs, set }: TimingFieldsProps) {
       )}
       {timing === 'poisson' && (
         <NumberFieldRow
-          label={strings.rate()}
-          unit={strings.perSecond()}
+          label="Average rate"
+          unit="per second"
           value={spec.poissonPerSecond ?? 1}
           min={0.001}
           max={1000}
@@ -161,12 +159,7 @@ function TimingFields({ spec, endMs, set }: TimingFieldsProps) {
         />
       )}
       {timing !== 'once' && lastMs !== undefined && (
-        <NumberFieldRow
-          label={strings.until()}
-          unit={strings.ms()}
-          value={lastMs}
-          onChange={(untilMs) => set({ ...spec, untilMs })}
-        />
+        <NumberFieldRow label="End time" unit="ms" value={lastMs} onChange={(untilMs) => set({ ...spec, untilMs })} />
       )}
     </>
   )
@@ -174,7 +167,7 @@ function TimingFields({ spec, endMs, set }: TimingFieldsProps) {
 
 function formatSummary(spec: WorkloadOpSpec, plan: RunPlan): string {
   const text = describeRequest(spec, plan)
-  return !isEndlessRun(plan) && (spec.atMs ?? 0) > plan.scenario.endMs ? strings.requestAfterEnd({ line: text }) : text
+  return !isEndlessRun(plan) && (spec.atMs ?? 0) > plan.scenario.endMs ? `${text} (after the run ends)` : text
 }
 
 function describeRequest(spec: WorkloadOpSpec, plan: RunPlan): string {
@@ -184,15 +177,15 @@ function describeRequest(spec: WorkloadOpSpec, plan: RunPlan): string {
     serverArgument && serverArgument.in !== 'pair'
       ? formatRequest(spec, plan)
       : spec.key === undefined
-        ? translate(label)
-        : strings.operationOnKey({ operation: translate(label), key: formatServerIdOrPair(spec.key, plan) })
+        ? label
+        : `${label} ${formatServerIdOrPair(spec.key, plan)}`
   switch (getRequestArrivalPattern(spec)) {
     case 'once':
-      return strings.requestOnce({ who: sender, what, at: spec.atMs ?? 0 })
+      return `${sender}: ${what}, once at ${spec.atMs ?? 0} ms`
     case 'every':
-      return strings.requestEvery({ who: sender, what, every: spec.every ?? 0 })
+      return `${sender}: ${what}, every ${spec.every ?? 0} ms`
     case 'poisson':
-      return strings.requestPoisson({ who: sender, what, rate: spec.poissonPerSecond ?? 0 })
+      return `${sender}: ${what}, ${spec.poissonPerSecond ?? 0} per second on average`
   }
 }
 
@@ -207,7 +200,7 @@ interface ServerArgumentFieldProps {
 function ServerArgumentField({ argument, servers, plan, spec, set }: ServerArgumentFieldProps) {
   const toChoices = (values: readonly string[]) =>
     values.map((value) => ({ value, label: formatServerIdOrPair(value, plan) }))
-  const label = translate(argument.label)
+  const label = argument.label
   if (argument.in === 'value') {
     return (
       <div className="border-b border-line py-2 text-14">

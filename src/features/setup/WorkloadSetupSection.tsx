@@ -1,6 +1,5 @@
 import { Button } from '../../ui/components/Button.tsx'
 import { addWorkloadOp, getAddableWorkloadOpTypes } from './edits/workload.ts'
-import { strings } from './strings.ts'
 import { useRunSetup } from './useRunSetup.ts'
 import { WorkloadRequestEditor } from './WorkloadRequestEditor.tsx'
 
@@ -10,7 +9,7 @@ export function WorkloadSetupSection() {
   const { workload, scenario, protocol } = plan
   return (
     <>
-      {workload.length === 0 && <p className="text-14 text-muted">{strings.noRequests()}</p>}
+      {workload.length === 0 && <p className="text-14 text-muted">No automatic requests.</p>}
       <ul>
         {workload.map((spec, index) => (
           // oxlint-disable-next-line react/no-array-index-key -- requests have no ids
@@ -21,7 +20,7 @@ export function WorkloadSetupSection() {
       </ul>
       {getAddableWorkloadOpTypes(scenario, protocol).length > 0 && (
         <Button variant="outline" className="mt-3 text-14" onClick={() => change(addWorkloadOp)}>
-          {strings.addRequest()}
+          Add a request
         </Button>
       )}
       {workload.length > 1 && (
@@ -30,7 +29,7 @@ export function WorkloadSetupSection() {
           className="ms-3 text-14"
           onClick={() => change((current) => ({ ...current, workload: [] }))}
         >
-          {strings.removeAllRequests()}
+          Remove all requests
         </Button>
       )}
     </>

@@ -21,13 +21,11 @@ import {
   toCustomScenario,
 } from './edits/new-scenario.ts'
 import { addWorkloadOp } from './edits/workload.ts'
-import { strings } from './strings.ts'
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
 import { getAlgorithmKnobNames, hasNodeInitiatedCommands } from '../../core/engine/applicable-settings.ts'
 import { expandNodeCounts } from './edits/node-spec-queries.ts'
 import { addNodeToScenario } from './edits/nodes.ts'
 import { describeSetupError } from './setup-error.ts'
-import { translate } from '../../lib/i18n.ts'
 
 type SetupUpdate = (scenario: Scenario, protocol: Protocol) => Scenario
 
@@ -42,10 +40,13 @@ export function tryChangeRunSetup(player: Player, update: SetupUpdate): Scenario
     if (error instanceof ScenarioError) return error
     throw error
   }
-  if (!warnIfEditInvalidatesLesson(player, before, strings.restarted()))
-    useUiStore
-      .getState()
-      .showToast({ text: strings.restarted(), undo: true, hasExtraInfo: true, editCount: player.session().past.length })
+  if (!warnIfEditInvalidatesLesson(player, before, 'The run restarted with the new setup.'))
+    useUiStore.getState().showToast({
+      text: 'The run restarted with the new setup.',
+      undo: true,
+      hasExtraInfo: true,
+      editCount: player.session().past.length,
+    })
   return undefined
 }
 
@@ -110,7 +111,7 @@ export async function replaceWorkspaceUndoably(
   const undo = () => void opener.workspace(() => Promise.resolve(previous))
   // If `previous` has unsaved changes, the autosave's notice already offers the way back.
   if (title !== undefined && !hasUnsavedChanges(previous))
-    useUiStore.getState().showToast({ text: strings.opened({ title }), undo })
+    useUiStore.getState().showToast({ text: `Opened “${title}”.`, undo })
 }
 
 /** Returns the shown cluster with the protocol `id` and at least one request. */
@@ -118,7 +119,7 @@ export async function getScenarioWithProtocol({ player }: Workspace, id: string)
   const protocol = await loadProtocolById(id)
   const { scenario, authored, protocol: previous } = player.run().plan
   const endMs = scenario.sandbox === undefined ? scenario.endMs : authored.endMs
-  const title = scenario.title === translate(previous.title) ? translate(protocol.title) : scenario.title
+  const title = scenario.title === previous.title ? protocol.title : scenario.title
   const switched = switchScenarioProtocol({ ...scenario, title, endMs }, protocol)
   if (hasNodeInitiatedCommands(protocol)) return switched
   const lacksClient = hasNodeInitiatedCommands(previous) && expandNodeCounts(switched).clients.length === 0

@@ -56,7 +56,7 @@ export function HistoryExportSection() {
     })
   }
   return (
-    <TitledSection title={strings.historyOfRun()}>
+    <TitledSection title="Export the full history of this run">
       <ul>
         {formats.map((format) => (
           <li key={format.suffix} className="flex items-center justify-between gap-3 border-b border-line py-1">
@@ -67,10 +67,10 @@ export function HistoryExportSection() {
             <Button
               variant="link"
               className="text-14"
-              aria-label={strings.saveFormat({ format: format.title() })}
+              aria-label={`Save ${format.title()}`}
               onClick={() => save(format)}
             >
-              {strings.save()}
+              Save
             </Button>
           </li>
         ))}

@@ -21,20 +21,29 @@ export function NonPublicLinkWarning({ title, getLink }: LinkReachabilityProps) 
     const { showToast } = useUiStore.getState()
     const result = getLink()
     if ('problem' in result) showToast({ text: result.problem })
-    else if (!(await downloadStandalonePage(result.link, title))) showToast({ text: strings.pageNotSaved() })
+    else if (!(await downloadStandalonePage(result.link, title)))
+      showToast({ text: 'The page cannot be saved because the server is not responding. Try again later.' })
   }
   return (
     <div className="my-2 rounded-cell border-s-4 border-ink bg-panel px-3 py-2 text-14">
       <p className="font-semibold">{strings[reach]()}</p>
       {singleFileBuildUrl !== undefined && (
         <>
-          <p className="mt-1">{strings.savePageHint()}</p>
+          <p className="mt-1">
+            Send a file instead. The file includes Faultline along with the shared content, and it opens on any
+            computer, even offline.
+          </p>
           <Button variant="outline" className="my-2" onClick={() => void save()}>
-            <Icon name="outside" size={16} /> {strings.savePage()}
+            <Icon name="outside" size={16} /> {'Save as standalone page'}
           </Button>
         </>
       )}
-      {reach === 'machine' && <p className="text-muted">{strings.hostedCopy()}</p>}
+      {reach === 'machine' && (
+        <p className="text-muted">
+          To make links point to a hosted copy of Faultline, start this copy with that address: FAULTLINE_URL=https://…
+          npm start
+        </p>
+      )}
     </div>
   )
 }

@@ -20,7 +20,7 @@ export function ShareLinkBox({ link, title }: LinkBoxProps) {
   const url = toShareUrl(link, path)
   return (
     <>
-      <CopyableTextBox label={strings.link()} text={url} labels={strings}>
+      <CopyableTextBox label="Link" text={url} labels={strings}>
         <span className="text-13 text-muted">
           {strings[link.length > MAX_CONVENIENT_LINK_LENGTH ? 'tooLong' : 'length']({ count: url.length })}
         </span>

@@ -1,6 +1,5 @@
 import { useMemo } from 'react'
 import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
-import { translate } from '../../lib/i18n.ts'
 import { EmbedSection } from './embed/EmbedSection.tsx'
 import { Button } from '../../ui/components/Button.tsx'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
@@ -15,7 +14,6 @@ import { ShareLinkBox } from './ShareLinkBox.tsx'
 import { HistoryExportSection } from './HistoryExportSection.tsx'
 import { downloadScenario } from './download-scenario.ts'
 import { useShareLink, tryCreateAudienceLink } from './useShareLink.ts'
-import { strings } from './strings.ts'
 import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
 import { openQrDialog } from './qr-dialog-store.ts'
 import { getRunChecksumIfCheap } from './workspace-link.ts'
@@ -33,34 +31,39 @@ export function SharePanel() {
   const isFileOnly = plan.scenario.recording !== undefined && result !== null && 'problem' in result
 
   return (
-    <SideDrawer title={strings.share()} onClose={() => openDrawer(null)}>
+    <SideDrawer title="Share" onClose={() => openDrawer(null)}>
       {lecture && isLectureWorkspace(workspace) && <LectureLink lecture={lecture} />}
-      <TitledSection title={strings.pausedAt({ time: formatTime(at, plan) })}>
-        {result && 'link' in result && <ShareLinkBox link={result.link} title={translate(plan.scenario.title)} />}
+      <TitledSection title={`This run, paused at ${formatTime(at, plan)}`}>
+        {result && 'link' in result && <ShareLinkBox link={result.link} title={plan.scenario.title} />}
         {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
         <p className="mt-4 text-14">
-          {isFileOnly ? strings.fileChecksumHint() : strings.checksumHint()}{' '}
-          <output aria-label={strings.checksum()} className="font-mono text-20 font-bold">
+          {isFileOnly
+            ? 'Everyone who opens the file sees the same run and the same checksum:'
+            : 'Everyone who opens the link sees the same run and the same checksum:'}{' '}
+          <output aria-label="Run checksum" className="font-mono text-20 font-bold">
             {getRunChecksumIfCheap(timeline)}
           </output>
         </p>
         <div className="mt-4 flex flex-col items-start gap-2">
           {!isFileOnly && (
             <Button variant="outline" onClick={() => openQrDialog(null)}>
-              {strings.showQrCode()}
+              Show QR code
             </Button>
           )}
           <Button variant="link" className="text-14" onClick={() => downloadScenario(workspace)}>
-            {plan.scenario.recording ? strings.saveRecording() : strings.saveRun()}
+            {plan.scenario.recording ? 'Download the recording' : 'Download this run for the command-line tool'}
           </Button>
         </div>
       </TitledSection>
       {result && 'link' in result && <EmbedSection link={result.link} />}
       <IfEditable>
-        <TitledSection title={strings.allRuns()}>
-          <p className="mb-2 text-14 text-muted">{strings.allRunsHint()}</p>
+        <TitledSection title="All runs">
+          <p className="mb-2 text-14 text-muted">
+            The link and the file contain only the current run. To keep all runs and their names, save your work in this
+            browser or as a file.
+          </p>
           <Button variant="outline" onClick={() => openDrawer('saved')}>
-            {strings.openSaved()}
+            Saved work…
           </Button>
         </TitledSection>
       </IfEditable>{' '}
@@ -75,11 +78,11 @@ export function SharePanel() {
 function OpenLink() {
   const opener = useWorkspaceOpener()
   return (
-    <TitledSection title={strings.openLink()}>
+    <TitledSection title="Open a link">
       <SingleFieldForm
-        label={strings.linkToOpen()}
-        submitLabel={strings.open()}
-        urlPlaceholder={strings.linkExample()}
+        label="Link to open"
+        submitLabel="Open"
+        urlPlaceholder="https://…#A…"
         onSubmit={(link) => void opener.link(link)}
       />
     </TitledSection>
@@ -89,14 +92,14 @@ function OpenLink() {
 function LectureLink({ lecture }: { lecture: Lecture }) {
   const result = useMemo(() => tryCreateAudienceLink(lecture), [lecture])
   return (
-    <TitledSection title={strings.wholeLecture()}>
+    <TitledSection title="Whole lecture, for the audience">
       {'link' in result ? (
-        <ShareLinkBox link={result.link} title={translate(lecture.title) || strings.lecture()} />
+        <ShareLinkBox link={result.link} title={lecture.title || 'Untitled lecture'} />
       ) : (
         <p className="text-14">{result.problem}</p>
       )}
       <Button variant="outline" className="mt-4" onClick={() => openQrDialog(lecture)}>
-        {strings.showQrCode()}
+        Show QR code
       </Button>
     </TitledSection>
   )

@@ -1,6 +1,5 @@
 import { toStandaloneScenario } from '../../core/engine/parse-scenario.ts'
 import { runToSharedScenario } from '../../runtime/player/lesson-stops.ts'
-import { translate } from '../../lib/i18n.ts'
 import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { getShownRunSource, type Workspace } from '../../ui/state/workspace.ts'
 
@@ -9,5 +8,5 @@ export function downloadScenario(workspace: Workspace): void {
     runToSharedScenario(workspace.player.run()),
     getShownRunSource(workspace).isPreset,
   )
-  downloadText(toSafeFileName(translate(scenario.title)), JSON.stringify(scenario, null, 2), 'application/json')
+  downloadText(toSafeFileName(scenario.title), JSON.stringify(scenario, null, 2), 'application/json')
 }

@@ -1,7 +1,5 @@
 import { algorithmCatalog } from '../../content/algorithms.ts'
-import { translate } from '../../lib/i18n.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { strings } from './strings.ts'
 import { createWorkspaceLink } from './workspace-link.ts'
 
 /** Returns the page that reopens the shown sandbox at this moment, or `undefined` if no sandbox is shown. */
@@ -12,6 +10,6 @@ export async function getSandboxUrlPath(workspace: Workspace): Promise<Workspace
   const link = await createWorkspaceLink(workspace).catch(() => '')
   return {
     href: `/algorithms/${algorithm.slug}/${link}`,
-    title: strings.sandboxOf({ algorithm: translate(algorithm.name) }),
+    title: `${algorithm.name} sandbox`,
   }
 }

@@ -1,6 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
-import { translate } from '../../lib/i18n.ts'
 import { toPageHref } from '../../ui/browser/page-url.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
@@ -15,7 +14,7 @@ async function tryCreateLink(workspace: Workspace): Promise<ShareLinkResult> {
     return { link: await createWorkspaceLink(workspace) }
   } catch (error) {
     if (!(error instanceof ShareLinkError)) throw error
-    return { problem: translate(error.message) }
+    return { problem: error.message }
   }
 }
 
@@ -64,6 +63,6 @@ export function tryCreateAudienceLink(lecture: Lecture): ShareLinkResult {
     return { link: encodeLectureLink(toAudienceLecture(lecture)) }
   } catch (error) {
     if (!(error instanceof ShareLinkError)) throw error
-    return { problem: translate(error.message) }
+    return { problem: error.message }
   }
 }

@@ -1,7 +1,6 @@
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
 import type { Run } from '../../runtime/run.ts'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
-import { translate } from '../../lib/i18n.ts'
 import { FileOpenError } from '../saved-work/file-open-error.ts'
 import { hasStorageFailed } from '../saved-work/storage-errors.ts'
 import { hasUnsavedChanges } from '../saved-work/unsaved-changes.ts'
@@ -11,17 +10,16 @@ import { navigate } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { getWorkspaceTitle } from '../../ui/state/workspace-title-and-demo-copy.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { strings } from './strings.ts'
 
 /** Calls `replace`, asking first only if unsaved changes would be lost because storage has failed. */
 export function confirmReplaceWorkspace(current: Workspace, next: Workspace, replace: () => void): void {
   if (!hasStorageFailed() || !hasUnsavedChanges(current)) return replace()
   useUiStore.getState().setNotice({
-    text: strings.confirmReplace({ scenario: translate(getWorkspaceTitle(next)) }),
+    text: `Opening “${getWorkspaceTitle(next)}” will replace your current work, which this browser cannot autosave.`,
     actions: [
-      { label: strings.openAnyway(), onClick: replace },
-      { label: strings.keepCurrent(), onClick: () => undefined },
-      { label: strings.saveCurrent(), onClick: () => useUiStore.getState().openDrawer('saved') },
+      { label: 'Open anyway', onClick: replace },
+      { label: 'Keep my work', onClick: () => undefined },
+      { label: 'Save my work…', onClick: () => useUiStore.getState().openDrawer('saved') },
     ],
   })
 }
@@ -32,12 +30,12 @@ export function reportWorkspaceOpenError(error: unknown): void {
   const { drawer, setNotice, showToast, openDrawer } = useUiStore.getState()
   const isFile = error instanceof FileOpenError
   if (!isFile && !(error instanceof ShareLinkError) && !(error instanceof ScenarioError)) throw error
-  const text = isFile ? error.message : translate(error.message)
+  const text = isFile ? error.message : error.message
   // The lecture editor covers the notification banner, so use a toast.
   if (drawer === 'lecture') return showToast({ text })
   const actions = [
-    { label: strings.pasteLink(), onClick: () => openDrawer('share') },
-    { label: strings.chooseScenario(), onClick: () => navigate('/course/') },
+    { label: 'Paste a link', onClick: () => openDrawer('share') },
+    { label: 'Choose a scenario', onClick: () => navigate('/course/') },
   ]
   setNotice({ text, actions: isFile ? [] : actions })
 }
@@ -54,14 +52,16 @@ export function reportLinkChecksumMatch(workspace: Workspace, opened: Run): void
       !workspace.player.getState().canUndo &&
       !isLectureWorkspace(workspace)
     )
-      showToast({ text: strings.sameRun({ checksum: workspace.shared.checksum }) })
+      showToast({ text: `This run matches the shared run (checksum ${workspace.shared.checksum}).` })
   })
 }
 
 function describeDeletedServers({ origin }: Workspace, opened: Run): string | undefined {
   const { nodes } = opened.plan
   const missing = origin.deletedServers?.filter((id) => nodes.every((node) => node.id !== id)) ?? []
-  return missing.length === 0 ? undefined : strings.deletedServers({ servers: missing.join(', ') })
+  return missing.length === 0
+    ? undefined
+    : `This scenario refers to deleted servers: ${missing.join(', ')}. Messages to them are not sent.`
 }
 
 /** Returns a warning if the protocol version or checksum differs from the link's. Simulates the full run. */
@@ -69,14 +69,10 @@ function describeMismatch({ shared, protocol }: Workspace, opened: Run): string 
   if (!shared) return undefined
   if (shared.protocolVersion !== protocol.version) {
     const present = protocol.version
-    return strings.versionMismatch({
-      shared: shared.protocolVersion,
-      protocol: translate(protocol.title),
-      present,
-    })
+    return `This link was created with version ${shared.protocolVersion} of ${protocol.title}, but this page has version ${present}. The run may differ from the one that was shared.`
   }
   const checksum = opened.timeline.checksum()
   return checksum === shared.checksum
     ? undefined
-    : strings.checksumMismatch({ shared: shared.checksum, present: checksum })
+    : `This run differs from the one that was shared. Its checksum is ${checksum} instead of ${shared.checksum}.`
 }

@@ -29,8 +29,8 @@ const keys: readonly KeyRow[] = [
   [strings.controlZ, strings.undo],
   [strings.shiftControlZ, strings.redo],
 ]
-const withShift = (letter: string) => () => strings.withShift({ letter })
-const withOrWithoutShift = (letter: string) => () => strings.withOrWithoutShift({ letter })
+const withShift = (letter: string) => () => `Shift + ${letter}`
+const withOrWithoutShift = (letter: string) => () => `${letter}, Shift + ${letter}`
 const letterKeys: readonly KeyRow[] = [
   ['W', strings.write],
   ['D P K S', strings.tools],
@@ -66,7 +66,7 @@ const letterKeys: readonly KeyRow[] = [
 ]
 const navigationKeys: readonly KeyRow[] = [
   ['/', strings.search],
-  ...skipLinkTargets.map(({ letter, title }): KeyRow => [withShift(letter), () => strings.goTo({ panel: title() })]),
+  ...skipLinkTargets.map(({ letter, title }): KeyRow => [withShift(letter), () => `go to ${title()}`]),
 ]
 
 const pointerTips = [
@@ -96,9 +96,9 @@ export function HelpPanel() {
   const hasKeyboard = !useMediaQuery('(pointer: coarse)')
   const { letterKeys: isOn, setLetterKeys, theme, setTheme } = useUiStore()
   return (
-    <SideDrawer title={strings.help()} onClose={() => openDrawer(null)}>
+    <SideDrawer title="Help and settings" onClose={() => openDrawer(null)}>
       {isRecording && <p className="mb-6 text-14 font-semibold">{getRecordingReadOnlyReason()}</p>}
-      <TitledSection title={strings.pointerSection()}>
+      <TitledSection title="Mouse and touch">
         <ul className="list-disc space-y-1.5 ps-5 text-14">
           {pointerTips.map((tip) => (
             <li key={tip()}>{tip()}</li>
@@ -107,31 +107,34 @@ export function HelpPanel() {
       </TitledSection>
       {hasKeyboard && (
         <>
-          <TitledSection title={strings.keys()}>
+          <TitledSection title="Keyboard shortcuts">
             <KeyList keys={keys} />
           </TitledSection>
-          <TitledSection title={strings.navigationKeys()}>
-            <p className="mb-2 text-14">{strings.navigationHint()}</p>
+          <TitledSection title="Navigation shortcuts">
+            <p className="mb-2 text-14">
+              These shortcuts also work in the side panel. If you disable single-key shortcuts, use the skip links,
+              which come first in the Tab order.
+            </p>
             <KeyList keys={navigationKeys} />
           </TitledSection>
-          <TitledSection title={strings.letterKeys()}>
+          <TitledSection title="Single-key shortcuts (inactive while a panel has focus)">
             <Checkbox checked={isOn} onChange={setLetterKeys}>
-              {strings.enableLetterKeys()}
+              Enable single-key shortcuts
             </Checkbox>
             <KeyList keys={letterKeys} />
           </TitledSection>
         </>
       )}
-      <TitledSection title={strings.colours()}>
+      <TitledSection title="Theme">
         <RadioGroup
-          label={strings.colours()}
+          label="Theme"
           options={themes.map(({ id, title }) => ({ id, title: title() }))}
           value={theme}
           onChange={setTheme}
         />
       </TitledSection>
-      <TitledSection title={strings.about()}>
-        <p className="text-14 text-muted">{strings.version({ version: import.meta.env.FAULTLINE_VERSION })}</p>
+      <TitledSection title="About">
+        <p className="text-14 text-muted">{`Faultline ${import.meta.env.FAULTLINE_VERSION}`}</p>
       </TitledSection>
     </SideDrawer>
   )

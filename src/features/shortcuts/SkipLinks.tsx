@@ -3,7 +3,6 @@ import { isTextField, listenForShortcuts } from '../../ui/browser/keyboard-short
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { focusSimulatorPanel, skipLinkTargets, type SkipLinkTarget } from './skip-link-panels.ts'
-import { strings } from './strings.ts'
 
 /** Buttons, first in the tab order, that move the focus to each panel. Also installs the panels' shortcuts. */
 export function SkipLinks() {
@@ -11,7 +10,7 @@ export function SkipLinks() {
   const panels = useAvailablePanels()
   useEffect(() => (hasShortcuts ? listenForPanelShortcuts(panels) : undefined), [hasShortcuts, panels])
   return (
-    <nav aria-label={strings.skipLinks()} className="skip-links">
+    <nav aria-label="Skip links" className="skip-links">
       {panels.map((panel) => (
         <button
           key={panel.letter}
@@ -19,8 +18,8 @@ export function SkipLinks() {
           aria-keyshortcuts={hasShortcuts ? `Shift+${panel.letter}` : undefined}
           onClick={() => focusSimulatorPanel(panel)}
         >
-          {strings.skipTo({ panel: panel.title() })}
-          {hasShortcuts && <kbd aria-hidden="true">{strings.withShift({ letter: panel.letter })}</kbd>}
+          {`Skip to ${panel.title()}`}
+          {hasShortcuts && <kbd aria-hidden="true">{`Shift + ${panel.letter}`}</kbd>}
         </button>
       ))}
     </nav>

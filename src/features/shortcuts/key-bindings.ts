@@ -20,7 +20,6 @@ import {
 } from '../../ui/timeline/stepping/loop-range.ts'
 import { seekUntilCondition } from '../../ui/timeline/stepping/seek-until-condition.ts'
 import { stepToSignificantEvent } from '../../ui/timeline/stepping/next-violation.ts'
-import { strings } from './strings.ts'
 import type { StageClickTarget } from '../../ui/state/stage-target-and-tool-types.ts'
 import { getFocusedOrSelectedNode } from '../../ui/stage/input/focused-node.ts'
 import { isRecordingShown, showRecordingReadOnlyToast } from '../../ui/state/read-only-recording.ts'
@@ -66,7 +65,7 @@ const letterShortcuts: Readonly<Record<string, Handler>> = {
   '\\': (player) => {
     if (!player.getState().loop) return
     player.loop(null)
-    useUiStore.getState().showToast({ text: strings.loopCleared() })
+    useUiStore.getState().showToast({ text: 'Loop cleared.' })
   },
   ...presentationKeyBindings,
 }
@@ -176,15 +175,14 @@ function getFocusCenter(): { readonly x: number; readonly y: number } {
 
 function setLoopPoint(player: Player, edge: PlaybackLoopBound): void {
   setLoopBoundAtPlayhead(player, edge)
-  if (player.getState().loop)
-    useUiStore.getState().showToast({ text: strings.loopSet({ interval: formatPlaybackLoop(player) }) })
+  if (player.getState().loop) useUiStore.getState().showToast({ text: `Loop: ${formatPlaybackLoop(player)}.` })
 }
 
 /** Steps to the next or previous event of the focused or selected node. */
 function stepNodeEvent(player: Player, direction: 1 | -1): void {
   const node = getFocusedOrSelectedNode()
   if (node) player.step(direction, { node: node.id })
-  else useUiStore.getState().showToast({ text: strings.selectNode() })
+  else useUiStore.getState().showToast({ text: 'Select a node first.' })
 }
 
 /** Returns the focused or selected node, or else the first node. */

@@ -23,7 +23,7 @@ const firstOf =
 
 const tabPanel = (letter: string, tab: InspectorTab): SkipLinkTarget => ({
   letter,
-  title: () => strings.tabPanel({ tab: tabStrings[tab]() }),
+  title: () => `the ${tabStrings[tab]()} tab`,
   needs: 'singleRun',
   tab,
   find: firstOf(`.page-side [role=tab][data-key=${tab}][aria-selected=true]`),

@@ -1,11 +1,6 @@
 import { defineStrings } from '../../lib/i18n.ts'
 
 export const strings = defineStrings('keys', {
-  help: 'Help and settings',
-  about: 'About',
-  version: 'Faultline {version}',
-
-  pointerSection: 'Mouse and touch',
   toolsTip:
     'Select Drop, Partition, Kill or Skew clock, then select a target. The ⋯ button lists all other faults and actions.',
   repairTip: 'Use Partition on a cut link to heal it. Use Kill on a crashed server to restart it.',
@@ -22,7 +17,6 @@ export const strings = defineStrings('keys', {
     'Every fault and action is listed in the Setup tab, where you can undo it or change its time. Shared links include them all.',
   branchTip: 'If you rewind and inject a fault, a new run starts from that point. The earlier run is kept.',
 
-  keys: 'Keyboard shortcuts',
   space: 'Space',
   arrows: '← →',
   shiftArrows: 'Shift + ← →',
@@ -50,8 +44,6 @@ export const strings = defineStrings('keys', {
   shiftControlZ: 'Shift + Ctrl or ⌘ + Z',
   redo: 'redo',
 
-  letterKeys: 'Single-key shortcuts (inactive while a panel has focus)',
-  enableLetterKeys: 'Enable single-key shortcuts',
   write: 'send a write',
   tools: 'Drop, Partition, Kill, Skew clock (then press the target’s number)',
   manualDelivery: 'switch between automatic and manual delivery',
@@ -65,17 +57,12 @@ export const strings = defineStrings('keys', {
   algorithm: 'show the pseudocode, also while presenting',
   details: 'show or hide the side panel while presenting',
   undo: 'undo',
-  withShift: 'Shift + {letter}',
-  withOrWithoutShift: '{letter}, Shift + {letter}',
   stepMessage: 'next or previous message event',
   stepNode: 'next or previous event on the selected node',
-  selectNode: 'Select a node first.',
   untilViolation: 'run until a guarantee is violated',
   untilLeader: 'run until there is a new leader',
   untilQuiet: 'run until the cluster is idle',
   loop: 'set the start or end of the loop',
-  loopSet: 'Loop: {interval}.',
-  loopCleared: 'Loop cleared.',
   clearLoop: 'clear the playback loop',
   runs: 'show all runs',
   qrCode: 'show a QR code that links to this point in the run',
@@ -90,25 +77,17 @@ export const strings = defineStrings('keys', {
   fullScreen: 'full screen',
   thisList: 'show this help',
 
-  colours: 'Theme',
   system: 'system default',
   light: 'light',
   dark: 'dark',
   projector: 'projector',
 
-  skipLinks: 'Skip links',
-  skipTo: 'Skip to {panel}',
-  goTo: 'go to {panel}',
   editorPanel: 'the code editor',
   graphPanel: 'the graph',
   captionPanel: 'the caption or question',
   timelinePanel: 'the timeline',
   rulesPanel: 'the safety rules',
   toolsPanel: 'the fault tools',
-  tabPanel: 'the {tab} tab',
-  navigationKeys: 'Navigation shortcuts',
-  navigationHint:
-    'These shortcuts also work in the side panel. If you disable single-key shortcuts, use the skip links, which come first in the Tab order.',
   search: 'search the site',
   verticalArrows: '↓ ↑',
   shiftVerticalArrows: 'Shift + ↓ ↑',

@@ -54,7 +54,7 @@ function OpenCard({ messageId, isLow }: HoveredOrSelectedMessage) {
         : undefined
   return (
     <section
-      aria-label={strings.card()}
+      aria-label="Message"
       className="message-card"
       data-low={isLow || undefined}
       onPointerMove={() => status === 'inFlight' && !hasActed.current && player.holdPlayback(MESSAGE_HOVER_PAUSE_MS)}
@@ -78,11 +78,11 @@ function OpenCard({ messageId, isLow }: HoveredOrSelectedMessage) {
           {toggle && <Button onClick={apply(toggle)}>{strings[status === 'scheduler' ? 'deliver' : toggle]()}</Button>}
           {(toggle || status === 'onCutLink' || status === 'link') && (
             <Button variant="outline" onClick={apply('drop')}>
-              {strings.drop()}
+              Drop
             </Button>
           )}
         </IfEditable>{' '}
-        <Button variant="bare" data-close aria-label={strings.close()}>
+        <Button variant="bare" data-close aria-label="Close the message">
           <Icon name="close" size={18} />
         </Button>
       </header>

@@ -4,7 +4,6 @@ import { usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { buildMessageCountTables } from './message-count-table.ts'
 import { createStateTableSelector } from './state-table-selector.ts'
 import { StateTableView } from './StateTableView.tsx'
-import { strings } from './strings.ts'
 
 interface MessageCountsProps {
   readonly definition: StateTableDefinition | undefined
@@ -19,7 +18,7 @@ export function MessageCountSection({ definition }: MessageCountsProps) {
         <CountTable definition={definition} />
       ) : (
         <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-          <summary>{strings.messagesSent()}</summary>
+          <summary>Messages sent</summary>
           {isOpen && <CountTable definition={definition} />}
         </details>
       )}
@@ -34,6 +33,6 @@ function CountTable({ definition }: MessageCountsProps) {
   return table ? (
     <StateTableView table={table} selected={undefined} />
   ) : (
-    <p className="state-footnote">{strings.countsHidden()}</p>
+    <p className="state-footnote">The message counts are hidden while a node’s state is hidden.</p>
   )
 }

@@ -15,10 +15,8 @@ import { StateTableLegend } from './StateTableView.tsx'
 import './state-graph.css'
 
 const strings = defineStrings('stateGraph', {
-  noEdges: 'No edges.',
   edge: 'Edge from {from} to {to}.',
   edgeInCycle: 'Edge from {from} to {to}, in a cycle.',
-  label: 'Label: {label}.',
   cycle: 'cycle',
 })
 
@@ -52,7 +50,7 @@ export function StateGraphsView(props: { definition: StateTableDefinition; selec
 }
 
 const describeEdge = ({ from, to, label, isInCycle }: StateTableGraph['edges'][number]): string =>
-  `${strings[isInCycle ? 'edgeInCycle' : 'edge']({ from, to })} ${label ? strings.label({ label }) : ''}`
+  `${strings[isInCycle ? 'edgeInCycle' : 'edge']({ from, to })} ${label ? `Label: ${label}.` : ''}`
 
 function StateGraphView({ graph }: { graph: StateGraphModel }) {
   const { vertices, edges, top, width, height } = layOutStateGraph(graph)
@@ -63,11 +61,9 @@ function StateGraphView({ graph }: { graph: StateGraphModel }) {
   return (
     <div className="state-table state-graph">
       <h2>
-        {graph.title} {edges.some(({ isInCycle }) => isInCycle) && <mark>{strings.cycle()}</mark>}
+        {graph.title} {edges.some(({ isInCycle }) => isInCycle) && <mark>cycle</mark>}
       </h2>
-      <p className={vertices.length > 0 ? 'sr-only' : 'state-footnote'}>
-        {descriptions.join(' ') || strings.noEdges()}
-      </p>
+      <p className={vertices.length > 0 ? 'sr-only' : 'state-footnote'}>{descriptions.join(' ') || 'No edges.'}</p>
       <svg aria-hidden className={vertices.length > 0 ? undefined : 'hidden'} viewBox={`0 ${top} ${width} ${height}`}>
         {edges.map(({ key, label, isInCycle, path, arrow, labelAt }) => (
           <g key={key} data-cycle={isInCycle || undefined}>

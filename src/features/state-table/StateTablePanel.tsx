@@ -6,7 +6,6 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { createStateTableSelector } from './state-table-selector.ts'
 import { StateTableView } from './StateTableView.tsx'
-import { strings } from './strings.ts'
 import { useStateTableDefinition } from './useStateTableDefinition.ts'
 import { MessageCountSection } from './MessageCountSection.tsx'
 import './state-table.css'
@@ -23,7 +22,7 @@ const MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM = 5
 export function StateTablePanel({ isBesideGraph = false }: { isBesideGraph?: boolean }) {
   const loaded = useStateTableDefinition()
   return (
-    <section aria-label={strings.region()} dir="ltr" className={`state-tables ${isBesideGraph ? 'page-table' : ''}`}>
+    <section aria-label="State table" dir="ltr" className={`state-tables ${isBesideGraph ? 'page-table' : ''}`}>
       {loaded && <TableList key={loaded.id} definition={loaded.definition} isBesideGraph={isBesideGraph} />}
       {loaded && <MessageCountSection key={`counts ${loaded.id}`} definition={loaded.definition} />}
     </section>
@@ -44,7 +43,7 @@ function UnshownTables({ definition }: { definition: StateTableDefinition | unde
 function TableList(props: { definition: StateTableDefinition | undefined; isBesideGraph: boolean }) {
   const isProjector = useUiStore(({ theme }) => theme === 'projector')
   const { tables, selected } = useTables(props.definition, props.isBesideGraph, isProjector)
-  if (tables.length === 0) return <p className="text-14 text-muted">{strings.empty()}</p>
+  if (tables.length === 0) return <p className="text-14 text-muted">No state to show yet.</p>
   // oxlint-disable-next-line react/no-array-index-key -- a title may change while its table stays
   const [first, ...others] = tables.map((table, i) => <StateTableView key={i} table={table} selected={selected} />)
   return (

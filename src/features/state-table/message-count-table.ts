@@ -3,7 +3,6 @@ import { getProtocolIdentifierLabel } from '../../view-model/scene/format-names-
 import { getNodesWithHiddenState } from '../../view-model/scene/scenario-hidden-nodes.ts'
 import { sum } from '../../lib/lists.ts'
 import { buildStateTableModels, type StateTableModel, type StateTableSource } from './state-table-model.ts'
-import { strings } from './strings.ts'
 
 /** Builds the table of messages sent by type. Returns no table while the counts could reveal a hidden node's state. */
 export function buildMessageCountTables(source: StateTableSource): readonly StateTableModel[] {
@@ -17,8 +16,8 @@ export function buildMessageCountTables(source: StateTableSource): readonly Stat
     })
     const total = sum([...world.sentByType.values()])
     return {
-      title: strings.messagesSent(),
-      columns: [{ label: strings.soFar() }, ...(cost ? [{ label: cost.per }] : [])],
+      title: 'Messages sent',
+      columns: [{ label: 'so far' }, ...(cost ? [{ label: cost.per }] : [])],
       rows: [
         ...types.map((type) =>
           toRow(
@@ -27,7 +26,7 @@ export function buildMessageCountTables(source: StateTableSource): readonly Stat
             cost?.byType[type],
           ),
         ),
-        toRow(strings.total(), total, cost?.total),
+        toRow('Total', total, cost?.total),
       ],
       footnote: cost?.footnote ?? '',
     }

@@ -2,7 +2,6 @@ import type { Message, NodeId } from '../../core/engine/protocol.ts'
 import type { MessageCardField, StateTableDefinition } from '../../core/engine/state-table-types.ts'
 import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
 import type { MessageId, MessageLossReason } from '../../core/engine/trace.ts'
-import { translate } from '../../lib/i18n.ts'
 import { truncate } from '../../lib/truncate.ts'
 import { getNodeName, getProtocolIdentifierLabel } from '../../view-model/scene/format-names-and-times.ts'
 import { isLinkBlocked } from '../../view-model/scene/link-model.ts'
@@ -105,6 +104,6 @@ export function getMessageDetails(
     status: secret.has(id.from) || secret.has(id.to) ? 'sent' : found.status,
     fields: fields
       .slice(0, MAX_FIELDS)
-      .map(([name, value]) => [translate(name), replaceNodeIdsWithNames(truncate(value, MAX_VALUE_LENGTH), nameOf)]),
+      .map(([name, value]) => [name, replaceNodeIdsWithNames(truncate(value, MAX_VALUE_LENGTH), nameOf)]),
   }
 }

@@ -1,7 +1,6 @@
 import type { CollectionItemStatus } from '../../core/engine/protocol-visuals.ts'
 import type { StateTableGraph, StateTableGraphVertex } from '../../core/engine/state-table-types.ts'
 import { groupBy } from '../../lib/lists.ts'
-import { translate } from '../../lib/i18n.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 import { replaceNodeIdsWithNames } from '../../view-model/scene/protocol-view-cache.ts'
 import { getNodesWithHiddenState } from '../../view-model/scene/scenario-hidden-nodes.ts'
@@ -17,7 +16,7 @@ export function buildStateGraphs({ definition, world, plan, spoilers, selected }
   const servers = nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
   if (servers.length === 0 || (getNodesWithHiddenState(plan) ?? spoilers).size > 0) return []
   const names = new Map(nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
-  const format = (text: string) => replaceNodeIdsWithNames(translate(text), (id) => names.get(id) ?? id)
+  const format = (text: string) => replaceNodeIdsWithNames(text, (id) => names.get(id) ?? id)
   return (definition?.graphs?.({ servers, nodes, config, at, selected } as never) ?? []).map((graph) => {
     const vertices = graph.vertices.map((vertex): StateTableGraphVertex =>
       typeof vertex === 'string' ? { id: vertex, text: vertex } : vertex,

@@ -8,7 +8,6 @@ import type {
   StateTableInput,
 } from '../../core/engine/state-table-types.ts'
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import { translate } from '../../lib/i18n.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 import { getNodeRoleDisplay, replaceNodeIdsWithNames } from '../../view-model/scene/protocol-view-cache.ts'
 import { getNodesWithHiddenState, getWorldWithoutHiddenNodes } from '../../view-model/scene/scenario-hidden-nodes.ts'
@@ -54,7 +53,7 @@ export function buildStateTableModels(source: StateTableSource): readonly StateT
   // Replicas mostly hold the same values.
   const formatted = new Map<string, string>()
   const format = (text: string): string => {
-    const result = formatted.get(text) ?? replaceNodeIdsWithNames(translate(text), (id) => names.get(id) ?? id)
+    const result = formatted.get(text) ?? replaceNodeIdsWithNames(text, (id) => names.get(id) ?? id)
     formatted.set(text, result)
     return result
   }

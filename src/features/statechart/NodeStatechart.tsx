@@ -11,7 +11,6 @@ import {
 } from './node-statechart-status.ts'
 import { StatechartDiagram } from './StatechartDiagram.tsx'
 import { strings } from './strings.ts'
-import { strings as modelStrings } from '../../view-model/scene/statechart/strings.ts'
 import { joinWithCommas } from '../../view-model/scene/format-names-and-times.ts'
 import { transitionExitsState } from '../../view-model/scene/statechart/handled-events.ts'
 import {
@@ -36,7 +35,7 @@ export function NodeStatechart({ node }: { node: string }) {
     <>
       <StatechartDiagram
         {...status}
-        label={strings.diagramLabel({ node: status.name })}
+        label={`Statechart of ${status.name}. The list below describes it in text.`}
         layout={layout}
         taken={taken}
       />
@@ -49,17 +48,17 @@ export function NodeStatechart({ node }: { node: string }) {
       {diagram}
       {chart.states.length > 2 && (
         <Button variant="link" className="text-14" onClick={() => setEnlarged(true)}>
-          {strings.enlarge()}
+          Enlarge the statechart
         </Button>
       )}
       {isEnlarged && (
         <FullPageDialog
-          label={strings.title({ node: status.name })}
-          title={strings.title({ node: status.name })}
+          label={`Statechart of ${status.name}`}
+          title={`Statechart of ${status.name}`}
           onClose={close}
           actions={
             <Button className="ms-auto" onClick={close}>
-              {strings.close()}
+              Close
             </Button>
           }
         >
@@ -96,25 +95,30 @@ function CurrentState({ status, chart }: { status: StatechartStatus; chart: Stat
 
 function describeState({ name: node, up, activeStates, change }: StatechartStatus, chart: StatechartModel): string {
   const state = formatStatePath(chart, activeStates)
-  if (up === 'down') return strings.isDown({ node, state })
+  if (up === 'down')
+    return `*${node} has crashed*. A restart resets the machine to *${state}*, where it handles the event start.`
   const since = change?.isStart ? strings.startedIn : strings.isInSince
-  const sentence = change ? since({ node, state, time: change.at, event: change.event }) : strings.isIn({ node, state })
-  return up === 'paused' ? `${sentence} ${strings.isPaused()}` : sentence
+  const sentence = change
+    ? since({ node, state, time: change.at, event: change.event })
+    : `${node} is in state *${state}*.`
+  return up === 'paused' ? `${sentence} It is *paused* and handles no events.` : sentence
 }
 
 function describeLastEvent({ at: time, event, transitions }: StatechartEventSummary): string {
-  return transitions.length > 0 ? strings.eventHandled({ time, event }) : strings.eventIgnored({ time, event })
+  return transitions.length > 0
+    ? `${time}: ${event} was handled without leaving this state.`
+    : `${time}: ${event} was ignored in this state.`
 }
 
 function Guards({ guards }: Pick<StatechartEventSummary, 'guards'>) {
   if (guards.length === 0) return null
   return (
-    <ul aria-label={strings.guardsAtEvent()} className="mt-1 flex flex-wrap gap-x-4">
-      <li className="text-muted">{strings.guards()}</li>
+    <ul aria-label="Guard conditions evaluated for this event" className="mt-1 flex flex-wrap gap-x-4">
+      <li className="text-muted">Guards:</li>
       {guards.map(({ guard, passed }) => (
         <li key={`${guard} ${passed}`} className={passed ? 'font-semibold' : 'text-muted'}>
           <span aria-hidden="true">{passed ? '✓ ' : '✗ '}</span>
-          {passed ? strings.guardPassed({ guard }) : strings.guardFailed({ guard })}
+          {passed ? `${guard}: true` : `${guard}: false`}
         </li>
       ))}
     </ul>
@@ -124,7 +128,7 @@ function Guards({ guards }: Pick<StatechartEventSummary, 'guards'>) {
 function Timers({ timers, paused }: { timers: readonly NodeTimerCountdown[]; paused: boolean }) {
   if (timers.length === 0) return null
   return (
-    <ul aria-label={strings.runningTimers()} className="statechart-timers my-3 text-14">
+    <ul aria-label="Running timers" className="statechart-timers my-3 text-14">
       {timers.map(({ name, remaining, percentLeft }) => (
         <li key={name} className="statechart-timer">
           <span>{name}</span>
@@ -148,14 +152,14 @@ interface TransitionListProps {
 /** A text alternative to the diagram: every state with its outgoing transitions. */
 function TransitionList({ status, chart, taken, isOpen }: TransitionListProps) {
   const active = status.up === 'down' ? [] : status.activeStates
-  const anywhere = { id: null, name: modelStrings.anyState(), parent: null }
+  const anywhere = { id: null, name: 'any state', parent: null }
   const rows = [...chart.states, anywhere].map((state) => ({
     ...state,
     outgoing: chart.transitions.filter(({ from }) => from === state.id),
   }))
   return (
     <details open={isOpen} className="statechart-list text-14">
-      <summary className="min-h-11 cursor-pointer content-center font-semibold">{strings.all()}</summary>
+      <summary className="min-h-11 cursor-pointer content-center font-semibold">All states and transitions</summary>
       <dl>
         {rows
           .filter(({ id, outgoing }) => id !== null || outgoing.length > 0)
@@ -163,21 +167,18 @@ function TransitionList({ status, chart, taken, isOpen }: TransitionListProps) {
             <div key={id} className="border-t border-line py-2">
               <dt className="font-semibold">
                 {name}
-                {id !== null && active.includes(id) && <span className="statechart-now"> {strings.now()}</span>}
+                {id !== null && active.includes(id) && <span className="statechart-now"> current</span>}
                 {parent !== null && (
-                  <span className="font-normal text-muted">
-                    {' '}
-                    {strings.inState({ state: getStateName(chart, parent) })}
-                  </span>
+                  <span className="font-normal text-muted"> {`in ${getStateName(chart, parent)}`}</span>
                 )}
               </dt>
-              {outgoing.length === 0 && <dd className="text-muted">{strings.noTransitions()}</dd>}
+              {outgoing.length === 0 && <dd className="text-muted">No outgoing transitions.</dd>}
               {outgoing.map((transition) => {
                 const isJustTaken = taken.includes(transition.id)
                 const text = describeTransition(chart, transition)
                 return (
                   <dd key={transition.id} className={isJustTaken ? 'font-semibold' : 'text-muted'}>
-                    {isJustTaken ? strings.justTaken({ transition: text }) : text}
+                    {isJustTaken ? `${text} (last taken)` : text}
                   </dd>
                 )
               })}
@@ -210,6 +211,6 @@ const getStateName = (chart: StatechartModel, id: string): string =>
 function describeTransition(chart: StatechartModel, transition: StatechartTransition): string {
   const { from, to, edge } = transition
   const what = formatTransitionTrigger(transition)
-  if (to === null || !transitionExitsState(edge)) return strings.internalTransition({ what })
-  return to === from ? strings.selfTransition({ what }) : strings.transitionTo({ what, state: getStateName(chart, to) })
+  if (to === null || !transitionExitsState(edge)) return `${what}: stay in this state`
+  return to === from ? `${what}: re-enter this state` : `${what}: go to ${getStateName(chart, to)}`
 }

@@ -12,7 +12,6 @@ import {
   type PlacedStatechartState,
   type StatechartLayout,
 } from '../../view-model/scene/statechart/layout.ts'
-import { strings as modelStrings } from '../../view-model/scene/statechart/strings.ts'
 import type { StatechartStatus } from './node-statechart-status.ts'
 import './statechart.css'
 import { strings } from './strings.ts'
@@ -79,7 +78,7 @@ const PseudoStates = memo(function PseudoStates({ layout: { initialDots, anyStat
         <g key={id} className="statechart-any-state">
           <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={height / 2} />
           <text x={x} y={y + 4}>
-            {modelStrings.anyState()}
+            any state
           </text>
         </g>
       ))}

@@ -20,7 +20,6 @@ import type { NodeRoleDisplay, NodeId } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { NodeSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import { strings } from './strings.ts'
 
 /** A node's position in its statechart at the playhead. Plain data, so that it can be compared by value. */
 export interface StatechartStatus {
@@ -84,10 +83,7 @@ function summarizeEvent(
     at: formatTime(event.at, plan),
     event:
       event.kind === 'deliver'
-        ? strings.eventFrom({
-            event: getStatechartEventLabel(plan.protocol, type),
-            node: getNodeName(plan, event.birth.from),
-          })
+        ? `${getStatechartEventLabel(plan.protocol, type)} from ${getNodeName(plan, event.birth.from)}`
         : getStatechartEventLabel(plan.protocol, type),
     isStart: event.kind === 'start',
     transitions: edges.flatMap((edge) => findStatechartTransition(chart, edge)?.id ?? []),

@@ -21,7 +21,6 @@ import {
 } from './draft.ts'
 import { TextArea, textFieldClass, FieldErrorMessage } from '../../ui/components/TextArea.tsx'
 import { type LessonStopListEntry, isSameLessonStopTime } from './stop-order-and-anchors.ts'
-import { strings } from './strings.ts'
 import { getRunLetter } from '../../runtime/player/run-edits-and-undo.ts'
 
 interface StopFormProps {
@@ -71,7 +70,9 @@ export function LessonStopForm({ draft, listed, title, savedMessage }: StopFormP
   }
   const discard = () => {
     removeLessonStopDraft(player, draft)
-    useUiStore.getState().showToast({ text: strings.discarded(), undo: () => setLessonStopDraft(player, draft, 'say') })
+    useUiStore
+      .getState()
+      .showToast({ text: 'Changes discarded.', undo: () => setLessonStopDraft(player, draft, 'say') })
   }
   return (
     <form
@@ -87,15 +88,15 @@ export function LessonStopForm({ draft, listed, title, savedMessage }: StopFormP
       {draft.places.length > 1 && <AnchorPicker draft={draft} onChange={change} />}
       <TextArea
         inputRef={sayField}
-        label={strings.say()}
+        label="Caption"
         error={errors.say}
         value={draft.say}
         onChange={(say) => change({ say })}
       />
       <TextArea
         inputRef={askField}
-        label={strings.ask()}
-        hint={draft.ask === '' ? strings.askHint() : undefined}
+        label="Question"
+        hint={draft.ask === '' ? 'Leave this empty if you do not want to ask a question.' : undefined}
         error={errors.ask}
         value={draft.ask}
         onChange={(ask) => change({ ask })}
@@ -104,8 +105,8 @@ export function LessonStopForm({ draft, listed, title, savedMessage }: StopFormP
         <>
           <AnswerFields draft={draft} error={errors.answers} onChange={change} />
           <TextArea
-            label={strings.because()}
-            hint={strings.becauseHint()}
+            label="Explanation"
+            hint="Shown after the question is answered."
             error={errors.because}
             value={draft.because}
             onChange={(because) => change({ because })}
@@ -113,16 +114,16 @@ export function LessonStopForm({ draft, listed, title, savedMessage }: StopFormP
         </>
       )}
       <TextArea
-        label={strings.note()}
-        hint={strings.noteHint()}
+        label="Speaker note"
+        hint="Shown only in the speaker view."
         error={errors.note}
         value={draft.note}
         onChange={(note) => change({ note })}
       />
       <div className="flex flex-wrap justify-end gap-2">
-        <Button onClick={discard}>{strings.discard()}</Button>
+        <Button onClick={discard}>Discard</Button>
         <Button type="submit" variant="filled">
-          {listed ? strings.save() : strings.add()}
+          {listed ? 'Save pause point' : 'Add pause point'}
         </Button>
       </div>
     </form>
@@ -139,7 +140,7 @@ function AnchorPicker({ draft, onChange }: AnchorPickerProps) {
   const id = useId()
   return (
     <fieldset>
-      <legend className="text-14 font-semibold">{strings.when()}</legend>
+      <legend className="text-14 font-semibold">When</legend>
       {draft.places.map(({ when, time, event }) => (
         <label key={JSON.stringify(when)} className="flex min-h-11 items-center gap-3 text-14">
           <input
@@ -149,10 +150,14 @@ function AnchorPicker({ draft, onChange }: AnchorPickerProps) {
             checked={isSameLessonStopTime(when, draft.when)}
             onChange={() => onChange({ when })}
           />
-          {event === undefined ? strings.atTime({ time }) : strings.after({ event })}
+          {event === undefined ? `At ${time}` : `Right after this event: ${event}`}
         </label>
       ))}
-      {typeof draft.when !== 'number' && <p className="text-13 text-muted">{strings.afterHint()}</p>}
+      {typeof draft.when !== 'number' && (
+        <p className="text-13 text-muted">
+          The pause point stays attached to this event even if the time of the event changes.
+        </p>
+      )}
     </fieldset>
   )
 }
@@ -168,15 +173,15 @@ function AnswerFields({ draft, error, onChange }: AnswerFieldsProps) {
   const fields = Array.from({ length: countAnswerInputsToShow(draft) }, (_, index) => draft.answers[index] ?? '')
   return (
     <fieldset aria-describedby={error === undefined ? undefined : `${id}-problem`} className="flex flex-col gap-2">
-      <legend className="sr-only">{strings.answers()}</legend>
+      <legend className="sr-only">Answers</legend>
       {fields.map((answer, index) => {
         const letter = getRunLetter(index)
         return (
           <div key={letter} className="flex items-center gap-2">
             <input
-              aria-label={strings.answer({ letter })}
+              aria-label={`Answer ${letter}`}
               aria-invalid={error !== undefined && (index < 2 || answer !== '')}
-              placeholder={strings.answer({ letter })}
+              placeholder={`Answer ${letter}`}
               autoComplete="off"
               className={`${textFieldClass} h-11 min-w-0 flex-1`}
               value={answer}
@@ -186,12 +191,12 @@ function AnswerFields({ draft, error, onChange }: AnswerFieldsProps) {
               <input
                 type="radio"
                 name={`${id}-right`}
-                aria-label={strings.markCorrect({ letter })}
+                aria-label={`Mark answer ${letter} as correct`}
                 className="size-5"
                 checked={draft.right === index}
                 onChange={() => onChange({ right: index })}
               />
-              {strings.right()}
+              {'correct'}
             </label>
           </div>
         )

@@ -10,9 +10,7 @@ import {
   listLessonStopsInTimeOrder,
   type LessonStopListEntry,
 } from './stop-order-and-anchors.ts'
-import { strings } from './strings.ts'
 import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
-import { translate } from '../../lib/i18n.ts'
 import { microsToMs } from '../../core/engine/protocol.ts'
 import { goToLessonStopOrToast } from './go-to-stop.ts'
 import type { LessonStopDraft } from './draft.ts'
@@ -40,7 +38,7 @@ export function LessonStopList({ isStandalone = false }: StopListProps) {
     }
     const [one, later] = [position + 1, position + delta + 1].toSorted((a, b) => a - b) as [number, number]
     return (button: HTMLElement) => {
-      flushSync(() => setRunTitleAndStopsOrToast(player, annotations, strings.swapped({ one, other: later })))
+      flushSync(() => setRunTitleAndStopsOrToast(player, annotations, `Swapped pause points ${one} and ${later}.`))
       // Reordering drops the focus, so restore it. At either end of the list, the button is now disabled.
       const row = button.closest('li')
       const next = button.matches(':disabled') ? row?.querySelector<HTMLElement>('button:enabled') : button
@@ -56,7 +54,7 @@ export function LessonStopList({ isStandalone = false }: StopListProps) {
           return (
             <section key={draft.of} className="mb-3 rounded-card border-[1.5px] border-ink bg-bg px-3">
               <h3 className="pt-2 text-16 font-semibold">{newTitle(anchor?.time)}</h3>
-              <LessonStopForm draft={draft} title={newTitle(anchor?.time)} savedMessage={strings.added()} />
+              <LessonStopForm draft={draft} title={newTitle(anchor?.time)} savedMessage="Pause point added." />
             </section>
           )
         })}
@@ -83,23 +81,23 @@ function NoStops() {
   const player = usePlayer()
   const { runs } = usePlayerState()
   const other = runs.find(({ run, isHidden }) => !isHidden && getUserAddedLessonStops(run.plan).length > 0)
-  if (!other) return <p className="text-14 text-muted">{strings.noStops()}</p>
+  if (!other) return <p className="text-14 text-muted">No pause points yet.</p>
   const copy = () => {
     const stops = getUserAddedLessonStops(other.run.plan).map((stop) => ({ ...stop, mayBeUntrue: true }))
-    setRunTitleAndStopsOrToast(player, { stops }, strings.copied())
+    setRunTitleAndStopsOrToast(player, { stops }, 'Pause points copied to this run.')
   }
   return (
     <p className="text-14">
-      {strings.stopsInOtherRun({ id: other.id })}{' '}
+      {`You created your pause points in run ${other.id}.`}{' '}
       <Button variant="link" className="text-14" onClick={copy}>
-        {strings.copy()}
+        Copy them to this run
       </Button>
     </p>
   )
 }
 
 const newTitle = (time: string | undefined): string =>
-  time === undefined ? strings.newStopWithoutTime() : strings.newStop({ time })
+  time === undefined ? 'New pause point' : `New pause point at ${time}`
 
 interface StopRowProps {
   readonly listed: LessonStopListEntry
@@ -119,35 +117,36 @@ function StopRow({ listed, number, isStandalone, draft, onEarlier, onLater }: St
   const { plan } = player.run()
   const { index, stop, moment } = listed
   const details = [
-    moment ? strings.at({ time: formatTime(moment.at, plan) }) : strings.notReached(),
-    ...(stop.ask === undefined ? [] : [strings.hasQuestion()]),
-    ...(stop.note === undefined ? [] : [strings.hasNote()]),
-    ...(typeof stop.when === 'number' ? [] : [strings.followsEvent()]),
+    moment ? `at ${formatTime(moment.at, plan)}` : 'not reached in this run',
+    ...(stop.ask === undefined ? [] : ['has a question']),
+    ...(stop.note === undefined ? [] : ['has a note']),
+    ...(typeof stop.when === 'number' ? [] : ['attached to an event']),
   ]
   const stops = () => getLessonStopsForExport(player.run().timeline)
   const { mayBeUntrue = false, ...confirmed } = stop
   const move = () => {
     const { at } = player.getState()
     const moved = stops().with(index, { ...confirmed, when: microsToMs(at) })
-    setRunTitleAndStopsOrToast(player, { stops: moved }, strings.moved({ time: formatTime(at, plan) }))
+    setRunTitleAndStopsOrToast(player, { stops: moved }, `Pause point moved to ${formatTime(at, plan)}.`)
   }
-  const remove = () => setRunTitleAndStopsOrToast(player, { stops: stops().toSpliced(index, 1) }, strings.deleted())
+  const remove = () =>
+    setRunTitleAndStopsOrToast(player, { stops: stops().toSpliced(index, 1) }, 'Pause point deleted.')
   const confirm = () =>
-    setRunTitleAndStopsOrToast(player, { stops: stops().with(index, confirmed) }, strings.confirmed())
+    setRunTitleAndStopsOrToast(player, { stops: stops().with(index, confirmed) }, 'Confirmed for this run.')
   const stageActions = [
     {
-      text: strings.goThere(),
-      label: strings.goToStop({ number }),
+      text: 'Go there',
+      label: `Go to pause point ${number}`,
       onClick: moment && (() => goToLessonStopOrToast(player, number)),
     },
-    { text: strings.moveHere(), label: strings.moveStop({ number }), onClick: move },
+    { text: 'Move here', label: `Move pause point ${number} to the current time`, onClick: move },
   ]
   const actions = [
-    { text: strings.edit(), label: strings.editStop({ number }), onClick: () => openLessonStopForm(player, listed) },
+    { text: 'Edit', label: `Edit pause point ${number}`, onClick: () => openLessonStopForm(player, listed) },
     ...(isStandalone ? [] : stageActions),
-    { text: strings.earlier(), label: strings.moveEarlier({ number }), onClick: onEarlier },
-    { text: strings.later(), label: strings.moveLater({ number }), onClick: onLater },
-    { text: strings.delete(), label: strings.deleteStop({ number }), onClick: remove },
+    { text: 'Earlier', label: `Swap pause point ${number} with the previous one`, onClick: onEarlier },
+    { text: 'Later', label: `Swap pause point ${number} with the next one`, onClick: onLater },
+    { text: 'Delete', label: `Delete pause point ${number}`, onClick: remove },
   ]
   return (
     <li
@@ -155,17 +154,17 @@ function StopRow({ listed, number, isStandalone, draft, onEarlier, onLater }: St
       className="mb-2 rounded-card border-[1.5px] border-line bg-bg px-3 pt-2 pb-1 aria-[current=step]:border-ink"
     >
       <p className="flex flex-wrap gap-x-3 text-14 text-muted">
-        <span className="font-semibold text-ink">{strings.stop({ number })}</span>
+        <span className="font-semibold text-ink">{`Pause point ${number}`}</span>
         {details.map((detail) => (
           <span key={detail}>{detail}</span>
         ))}
       </p>
-      <p className="line-clamp-2 text-16 wrap-anywhere">{translate(stop.say)}</p>
+      <p className="line-clamp-2 text-16 wrap-anywhere">{stop.say}</p>
       {mayBeUntrue && (
         <p className="flex flex-wrap items-center gap-x-2 text-14">
-          {strings.mayBeOutdated()}
+          {'This text was written before the run was changed. Is it still true?'}
           <Button variant="link" className="text-14" onClick={confirm}>
-            {strings.confirm()}
+            Yes, it is
           </Button>
         </p>
       )}
@@ -187,8 +186,8 @@ function StopRow({ listed, number, isStandalone, draft, onEarlier, onLater }: St
         <LessonStopForm
           draft={draft}
           listed={listed}
-          title={strings.editedStop({ number })}
-          savedMessage={strings.saved()}
+          title={`Pause point ${number}`}
+          savedMessage="Pause point saved."
         />
       )}
     </li>

@@ -1,8 +1,6 @@
 import * as v from 'valibot'
 import type { ScenarioError } from '../../core/engine/scenario-errors.ts'
 import { lessonStopTimeSchema, type LessonStop } from '../../core/engine/scenario-schema.ts'
-import { translate } from '../../lib/i18n.ts'
-import { strings } from './strings.ts'
 import type { LessonStopAnchor } from './stop-order-and-anchors.ts'
 
 /** The contents of the form for a pause point (a "stop"). Also saved in browser storage. */
@@ -77,13 +75,13 @@ export function countAnswerInputsToShow({ answers }: LessonStopDraft): number {
 export function validateLessonStopDraft(draft: LessonStopDraft): LessonStopFormErrors {
   const { options = [], ask } = draftToLessonStop(draft)
   const answers = ask === undefined ? undefined : validateAnswers(options)
-  return { ...(isBlank(draft.say) && { say: strings.noText() }), ...(answers !== undefined && { answers }) }
+  return { ...(isBlank(draft.say) && { say: 'Enter a caption.' }), ...(answers !== undefined && { answers }) }
 }
 
 function validateAnswers(options: NonNullable<LessonStop['options']>): string | undefined {
-  if (options.length < MIN_ANSWERS) return strings.tooFewAnswers()
-  if (new Set(options.map(({ say }) => say)).size < options.length) return strings.duplicateAnswers()
-  if (!options.some(({ right }) => right)) return strings.noCorrectAnswer()
+  if (options.length < MIN_ANSWERS) return 'A question needs at least two answers.'
+  if (new Set(options.map(({ say }) => say)).size < options.length) return 'Two of the answers are the same.'
+  if (!options.some(({ right }) => right)) return 'Mark the correct answer.'
   return undefined
 }
 
@@ -97,5 +95,5 @@ const fieldNames: Readonly<Record<string, Field>> = {
 /** Maps a `ScenarioError` with a path such as `stops[2].options[0].say` to the matching form field. */
 export function toLessonStopFormErrors({ path, expected }: ScenarioError): LessonStopFormErrors {
   const field = /^stops\[\d+\]\.(\w+)/.exec(path)?.[1] ?? ''
-  return { [fieldNames[field] ?? 'say']: strings.invalidValue({ expected: translate(expected) }) }
+  return { [fieldNames[field] ?? 'say']: `Expected ${expected}.` }
 }

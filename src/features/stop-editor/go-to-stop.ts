@@ -1,6 +1,6 @@
+import { plural } from '../../lib/format-text.ts'
 import { locateAllLessonStops, jumpToLessonStop } from '../../runtime/player/sync-between-players.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { strings } from './strings.ts'
 import type { Player } from '../../runtime/player/player.ts'
 
 /** Jumps to the run's pause point with the given 1-based number, or shows a toast if there is none. */
@@ -9,8 +9,15 @@ export function goToLessonStopOrToast(player: Player, number: number): void {
   if (session) player.setSession(session, false)
   else {
     const count = locateAllLessonStops(player.run()).length
-    useUiStore
-      .getState()
-      .showToast({ text: count === 0 ? strings.noStopsInScenario() : strings.noSuchStop({ number, count }) })
+    useUiStore.getState().showToast({
+      text:
+        count === 0
+          ? 'This scenario has no pause points.'
+          : plural(
+              count,
+              `There is no pause point ${number}. This run has only one.`,
+              `There is no pause point ${number}. This run has ${count}.`,
+            ),
+    })
   }
 }

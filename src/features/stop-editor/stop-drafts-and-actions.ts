@@ -9,7 +9,6 @@ import { type LessonStopListEntry, getLessonStopAnchors } from './stop-order-and
 import { assertXmlSafeText } from '../../core/engine/xml-safe-text.ts'
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
 import type { RunTitleAndLessonStops } from '../../core/engine/run-plan.ts'
-import { translate } from '../../lib/i18n.ts'
 
 type FocusField = 'say' | 'ask'
 
@@ -124,5 +123,5 @@ export function setRunTitleAndStops(
 /** Like `setRunTitleAndStops`, but shows an error as a toast instead of returning it. */
 export function setRunTitleAndStopsOrToast(player: Player, annotations: RunTitleAndLessonStops, message: string): void {
   const error = setRunTitleAndStops(player, annotations, message)
-  if (error) useUiStore.getState().showToast({ text: translate(error.message) })
+  if (error) useUiStore.getState().showToast({ text: error.message })
 }

@@ -1,6 +1,5 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { shivizEventHappensBefore, type ShivizLog, type ShivizEvent } from '../../core/history-formats/read-shiviz.ts'
-import { strings } from './strings.ts'
 
 interface TraceChartProps {
   readonly log: ShivizLog
@@ -62,7 +61,7 @@ export function ShivizTraceChart({ log, isIndirect, selected, isMatch, onSelect 
   return (
     <section
       ref={paneRef}
-      aria-label={strings.chart()}
+      aria-label="Space-time diagram with one lane per host. Causes appear to the left of their effects."
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
       tabIndex={0}
       onScroll={syncView}
@@ -105,7 +104,7 @@ export function ShivizTraceChart({ log, isIndirect, selected, isMatch, onSelect 
           <button
             key={getShivizEventKey(event)}
             type="button"
-            aria-label={strings.eventOf({ host: event.host, text: event.text })}
+            aria-label={`${event.host}: ${event.text}`}
             aria-pressed={event === selected}
             title={event.text}
             onClick={() => onSelect(event)}

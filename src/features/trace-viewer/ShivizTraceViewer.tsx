@@ -1,3 +1,4 @@
+import { countWithNoun, plural } from '../../lib/format-text.ts'
 import { useMemo, useState } from 'react'
 import { shivizEventHappensBefore, type ShivizLog, type ShivizEvent } from '../../core/history-formats/read-shiviz.ts'
 import { hideShivizHosts } from '../../core/history-formats/shiviz-clock-analysis.ts'
@@ -7,10 +8,8 @@ import { Collapsible } from '../../ui/components/Collapsible.tsx'
 import { downloadText } from '../../ui/browser/download.ts'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { NoticeBar } from '../../ui/notifications/NoticeBar.tsx'
-import { strings as shareStrings } from '../share/strings.ts'
 import { closeTraceViewer, useTraceViewerStore, type OpenedShivizTrace } from './trace-store.ts'
 import { getShivizEventKey, ShivizTraceChart } from './ShivizTraceChart.tsx'
-import { strings } from './strings.ts'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { encodeShivizLink } from '../../runtime/share-link/trace-link.ts'
 import { LongTaskProgressBar } from '../../ui/components/LongTaskProgressBar.tsx'
@@ -51,13 +50,17 @@ function TraceDialog({ open }: { open: OpenedShivizTrace }) {
   const listed = term === '' ? log.events : log.events.filter(isMatch)
   return (
     <FullPageDialog
-      label={strings.traceOf({ file: name })}
+      label={`Trace of ${name}`}
       title={name}
-      subtitle={isFromLink ? `${shareStrings.fromLink()} · ${describeLogSize(fullLog)}` : describeLogSize(fullLog)}
+      subtitle={
+        isFromLink
+          ? `User-created content from a shared link, not part of Faultline · ${describeLogSize(fullLog)}`
+          : describeLogSize(fullLog)
+      }
       onClose={closeTraceViewer}
       actions={
         <Button variant="filled" className="text-14" aria-keyshortcuts="Escape" onClick={closeTraceViewer}>
-          {strings.backToTheRun()}
+          Back to the run
         </Button>
       }
     >
@@ -71,13 +74,13 @@ function TraceDialog({ open }: { open: OpenedShivizTrace }) {
         />
         <aside className="flex min-h-0 shrink-0 flex-col overflow-y-auto border-line bg-panel p-4 max-laptop:h-1/2 max-laptop:border-t laptop:w-90 laptop:border-s">
           {skipped.length > 0 && (
-            <p className="mb-2 text-14 [overflow-wrap:anywhere]">{strings.skipped({ files: skipped.join(', ') })}</p>
+            <p className="mb-2 text-14 [overflow-wrap:anywhere]">{`Skipped because no vector clocks were found: ${skipped.join(', ')}`}</p>
           )}
           <ShareTrace {...open} />
-          <Collapsible id="hosts" title={strings.shownHosts({ shown: log.hosts.length, count: fullLog.hosts.length })}>
+          <Collapsible id="hosts" title={`Hosts: ${log.hosts.length} of ${fullLog.hosts.length} shown`}>
             <div className="max-h-56 overflow-y-auto [overflow-wrap:anywhere]">
               <CheckboxGroup
-                label={strings.hostsToShow()}
+                label="Hosts to show"
                 isLabelHidden
                 options={fullLog.hosts.map((host) => ({ value: host, label: host }))}
                 selected={log.hosts}
@@ -85,22 +88,26 @@ function TraceDialog({ open }: { open: OpenedShivizTrace }) {
               />
             </div>
           </Collapsible>
-          {hidden.size > 0 && <p className="mb-2 text-14 text-muted">{strings.hiddenHosts()}</p>}
+          {hidden.size > 0 && (
+            <p className="mb-2 text-14 text-muted">
+              A dashed line is a causal path through hidden hosts. The counts do not include hidden events.
+            </p>
+          )}
           <EventDetails event={selected} open={{ ...open, log }} />
           <input
             type="search"
-            aria-label={strings.search()}
-            placeholder={strings.search()}
+            aria-label="Find events"
+            placeholder="Find events"
             value={query}
             onChange={({ target }) => setQuery(target.value)}
             className="mt-3 min-h-11 shrink-0 rounded-cell border-[1.5px] border-border bg-bg px-3 text-16"
           />
           <output className="py-1 text-14 text-muted">
             {listed.length > MAX_LISTED
-              ? strings.firstOf({ shown: MAX_LISTED, count: listed.length })
-              : strings.found({ count: listed.length })}
+              ? `First ${MAX_LISTED} of ${listed.length} events`
+              : countWithNoun(listed.length, 'event')}
           </output>
-          <ul aria-label={strings.events()} className="min-h-33 flex-1 overflow-y-auto">
+          <ul aria-label="Events" className="min-h-33 flex-1 overflow-y-auto">
             {listed.slice(0, MAX_LISTED).map((event) => (
               <li key={getShivizEventKey(event)}>
                 <Button
@@ -109,7 +116,7 @@ function TraceDialog({ open }: { open: OpenedShivizTrace }) {
                   className="w-full justify-start! text-start text-14 aria-pressed:bg-bg"
                   onClick={() => setSelected(event)}
                 >
-                  <span className="min-w-0 truncate">{strings.eventOf({ host: event.host, text: event.text })}</span>
+                  <span className="min-w-0 truncate">{`${event.host}: ${event.text}`}</span>
                 </Button>
               </li>
             ))}
@@ -131,30 +138,36 @@ const getEdgeKeys = ({ events }: ShivizLog): ReadonlySet<string> =>
 
 function EventDetails({ event, open }: { event: ShivizEvent | undefined; open: OpenedShivizTrace }) {
   const { log, files } = open
-  if (!event) return <p className="text-14 text-muted">{strings.choose()}</p>
+  if (!event) return <p className="text-14 text-muted">Select an event to see its possible causes and effects.</p>
   const file = files?.[event.file ?? -1]
   const before = log.events.filter((other) => shivizEventHappensBefore(other, event)).length
   const after = log.events.filter((other) => shivizEventHappensBefore(event, other)).length
   return (
     <div aria-live="polite">
-      <h2 className="text-18 font-bold [overflow-wrap:anywhere]">
-        {strings.eventOf({ host: event.host, text: event.text })}
-      </h2>
-      <p className="text-14 text-muted">
-        {file === undefined ? strings.line({ number: event.line }) : strings.lineOf({ file, number: event.line })}
-      </p>
+      <h2 className="text-18 font-bold [overflow-wrap:anywhere]">{`${event.host}: ${event.text}`}</h2>
+      <p className="text-14 text-muted">{file === undefined ? `line ${event.line}` : `${file}, line ${event.line}`}</p>
       <ul className="mt-2 text-16">
-        <li>{strings.before({ count: before })}</li>
-        <li>{strings.after({ count: after })}</li>
-        <li>{strings.concurrent({ count: log.events.length - before - after - 1 })}</li>
+        <li>{plural(before, `${before} event happens before this one`, `${before} events happen before this one`)}</li>
+        <li>{plural(after, `${after} event happens after this one`, `${after} events happen after this one`)}</li>
+        <li>
+          {plural(
+            log.events.length - before - after - 1,
+            `${log.events.length - before - after - 1} event is concurrent with this one`,
+            `${log.events.length - before - after - 1} events are concurrent with this one`,
+          )}
+        </li>
       </ul>
     </div>
   )
 }
 
 function describeLogSize({ events, hosts, skipped }: ShivizLog): string {
-  const size = strings.eventsOfHosts({ count: events.length, hosts: strings.hosts({ count: hosts.length }) })
-  return skipped.length === 0 ? size : `${size} · ${strings.linesSkipped({ count: skipped.length })}`
+  const size = plural(
+    events.length,
+    `${events.length} event on ${countWithNoun(hosts.length, 'host')}`,
+    `${events.length} events on ${countWithNoun(hosts.length, 'host')}`,
+  )
+  return skipped.length === 0 ? size : `${size} · ${countWithNoun(skipped.length, 'line skipped', 'lines skipped')}`
 }
 
 const toShivizText = ({ events }: ShivizLog) =>
@@ -170,17 +183,21 @@ function ShareTrace({ name, log }: OpenedShivizTrace) {
     <div className="pb-1">
       <div className="mb-2 flex flex-wrap gap-2">
         <Button variant="outline" className="text-14" onClick={() => setLink(tryEncodeLink(name, log) ?? null)}>
-          {strings.makeLink()}
+          Link to this trace
         </Button>
         <Button
           variant="outline"
           className="text-14"
           onClick={() => downloadText(`${name}.shiviz.log`, toShivizText(log), 'text/plain')}
         >
-          {strings.save()}
+          Save for ShiViz
         </Button>
       </div>
-      {link === null && <output className="text-14 text-muted">{strings.tooLarge()}</output>}
+      {link === null && (
+        <output className="text-14 text-muted">
+          This trace is too large for a link. Save it as a file and share the file instead.
+        </output>
+      )}
       {link && <ShareLinkBox link={link} title={name} />}
     </div>
   )

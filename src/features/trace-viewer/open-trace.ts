@@ -4,7 +4,7 @@ import { parseShivizPattern } from '../../core/history-formats/shiviz-pattern.ts
 import type { ImpossibleVectorClockPair } from '../../core/history-formats/shiviz-clock-analysis.ts'
 import { isAbortError, runLongTask } from '../../ui/state/long-task.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { useTraceViewerStore, type OpenedShivizTrace } from './trace-store.ts'
 import type { TraceFileTextsOrLink, ParsedShivizTrace, TraceParseResult } from '../../worker/trace.ts'
 import { strings } from './strings.ts'
@@ -39,7 +39,7 @@ export async function openShivizLogFiles(files: readonly File[], skipped: readon
   if (rest.length === 0) validateAndShow(toTrace(first), first.conflict)
   else {
     useUiStore.getState().setNotice({
-      text: strings.whichRun({ file: name, count: runs.length }),
+      text: `${name} contains ${runs.length} runs. Which one do you want to open?`,
       actions: runs.map((run) => ({
         label: run.name ?? name,
         onClick: () => validateAndShow(toTrace(run), run.conflict),
@@ -50,7 +50,7 @@ export async function openShivizLogFiles(files: readonly File[], skipped: readon
 
 /** Opens a trace from a link. If the link is damaged, only shows a notice. */
 export async function openTraceLink(link: string): Promise<void> {
-  for (const { name = '', log, conflict } of await loadRuns(link, strings.theLink()))
+  for (const { name = '', log, conflict } of await loadRuns(link, 'the link'))
     validateAndShow({ name, log, isFromLink: true }, conflict)
 }
 
@@ -67,24 +67,22 @@ async function loadRuns(
   try {
     const { runs, clockEntries, runCount } = await parseInWorker(source, name, timeoutMs)
     if (runCount !== undefined)
-      return fail(strings.tooManyRuns({ file: name, count: runCount, max: untrustedInputLimits.shortListItems }))
+      return fail(
+        `${name} contains ${runCount} runs, but the limit is ${untrustedInputLimits.shortListItems}. Put the run you want to view in a separate file.`,
+      )
     return clockEntries === undefined
       ? runs
       : fail(
-          strings.tooManyClockEntries({
-            file: name,
-            counts: clockEntries,
-            max: untrustedInputLimits.vectorClockEntries,
-          }),
+          `${name} has ${clockEntries} vector clock entries, but the limit is ${untrustedInputLimits.vectorClockEntries}. Reduce the number of hosts or events.`,
         )
   } catch (error) {
     if (isAbortError(error)) return []
-    if (error instanceof Error && error.name === 'LinkError') return fail(translate(error.message))
+    if (error instanceof Error && error.name === 'LinkError') return fail(error.message)
     const isTimeout = error instanceof DOMException && error.name === 'TimeoutError'
     return fail(
       isTimeout
-        ? strings.patternTooSlow({ file: name, seconds: PATTERN_TIMEOUT_SECONDS })
-        : strings.parseFailed({ file: name }),
+        ? `The regular expression on the first line of ${name} timed out after ${PATTERN_TIMEOUT_SECONDS} seconds. Try a simpler one.`
+        : `${name} could not be read. The browser may have run out of memory.`,
     )
   }
 }
@@ -92,9 +90,8 @@ async function loadRuns(
 function describeConflict(conflict: ImpossibleVectorClockPair, { name, files }: OpenedShivizTrace): string {
   const locate = ({ host, line, file }: ShivizEvent): string => {
     const fileName = files?.[file ?? -1]
-    const position =
-      fileName === undefined ? strings.line({ number: line }) : strings.lineOf({ file: fileName, number: line })
-    return strings.eventAt({ host, place: position })
+    const position = fileName === undefined ? `line ${line}` : `${fileName}, line ${line}`
+    return `the event on ${host} (${position})`
   }
   const events = { file: name, event: locate(conflict.event), cause: locate(conflict.cause) }
   return conflict.kind === 'cycle'
@@ -106,14 +103,18 @@ function validateAndShow(trace: OpenedShivizTrace, conflict: ImpossibleVectorClo
   const { name, log, files = [] } = trace
   const [first] = log.skipped
   const { setNotice } = useUiStore.getState()
-  if (log.events.length === 0) setNotice({ text: strings.noReadableLines({ file: name }), actions: [] })
+  if (log.events.length === 0) setNotice({ text: `${name} has no lines with a readable vector clock.`, actions: [] })
   else if (conflict) setNotice({ text: describeConflict(conflict, trace), actions: [] })
   else if (first) {
     const count = log.skipped.length
     const file = files[first.file ?? 0] ?? name
     setNotice({
-      text: strings.unreadableLines({ file, line: first.line, why: translate(first.why), count }),
-      actions: [{ label: strings.skip({ count }), onClick: () => show(trace) }],
+      text: plural(
+        count,
+        `${file}, line ${first.line}: ${first.why}. You can skip this line and view the rest.`,
+        `${count} lines cannot be read, starting with ${file}, line ${first.line}: ${first.why}. You can skip these lines and view the rest.`,
+      ),
+      actions: [{ label: plural(count, 'Skip this line', 'Skip these lines'), onClick: () => show(trace) }],
     })
   } else show(trace)
 }
@@ -128,7 +129,7 @@ function show(trace: OpenedShivizTrace): void {
  * `AbortError` if the user cancels, and `TimeoutError` after `timeoutMs`.
  */
 const parseInWorker = (source: TraceFileTextsOrLink, name: string, timeoutMs?: number): Promise<TraceParseResult> =>
-  runLongTask(strings.reading({ file: name }), (signal) =>
+  runLongTask(`Reading ${name}…`, (signal) =>
     runInWorker(
       'trace',
       (api) => {

@@ -1,6 +1,5 @@
 import { useState, type ReactNode } from 'react'
 import type { ForgeableMessageField, ForgedMessageFields, ForgedFieldValue } from '../../core/engine/byzantine-types.ts'
-import { translate } from '../../lib/i18n.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { CheckboxGroup } from '../../ui/components/CheckboxGroup.tsx'
@@ -10,7 +9,6 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { formatTime, getNodeName, getProtocolIdentifierLabel } from '../../view-model/scene/format-names-and-times.ts'
 import { replaceNodeIdsWithNames } from '../../view-model/scene/protocol-view-cache.ts'
-import { strings } from './strings.ts'
 import {
   explainInvalidTraitorSend,
   coerceTraitorFormValues,
@@ -22,7 +20,7 @@ import {
 function useNames() {
   const { plan } = usePlayer().run()
   return {
-    withNames: (text: string) => replaceNodeIdsWithNames(translate(text), (id) => getNodeName(plan, id)),
+    withNames: (text: string) => replaceNodeIdsWithNames(text, (id) => getNodeName(plan, id)),
     getTypeLabel: (type: string) => getProtocolIdentifierLabel(plan.protocol, 'messages', type),
   }
 }
@@ -50,25 +48,25 @@ export function TraitorTurnForm({ traitor }: { traitor: TraitorViewModel }) {
     <SendForm
       traitor={traitor}
       sends={groupIntoTraitorSends(traitor.node.id, chosen)}
-      label={strings.sendAndPlay()}
+      label="Send and play"
       onSent={play}
       secondary={
         <Button variant="outline" onClick={play}>
-          {strings.skipAndPlay()}
+          Send nothing
         </Button>
       }
     >
       <p className="text-14">
         {turnAt === player.getState().at && player.getState().status !== 'playing'
-          ? strings.turn()
-          : strings.earlierTurn({ time: formatTime(turnAt, player.run().plan) })}
+          ? 'A correct server would now send these messages. Change them, or clear a box to send nothing.'
+          : `A correct server would have sent these messages at ${formatTime(turnAt, player.run().plan)}. You can still send them.`}
       </p>
       {[...groupBy(rows, ({ form }) => form)].map(([form, sameType]) => (
         <table key={form.type} className="w-full text-14">
           <caption className="text-start font-bold">{getTypeLabel(form.type)}</caption>
           <thead className="text-13 text-muted">
             <tr>
-              {[strings.to(), ...form.fields.map(({ label }) => translate(label))].map((label) => (
+              {['To', ...form.fields.map(({ label }) => label)].map((label) => (
                 <th key={label} scope="col" className="px-1 text-start font-normal">
                   {label}
                 </th>
@@ -90,7 +88,7 @@ export function TraitorTurnForm({ traitor }: { traitor: TraitorViewModel }) {
                   <td key={field.name} className="px-1">
                     <PartInput
                       field={field}
-                      label={strings.part({ part: translate(field.label), node: withNames(to) })}
+                      label={`${field.label} for ${withNames(to)}`}
                       value={parts[field.name]}
                       isChanged={parts[field.name] !== original[field.name]}
                       onChange={(value) =>
@@ -116,7 +114,7 @@ export function TraitorMessageComposer({ traitor }: { traitor: TraitorViewModel 
   const [skipped, setSkipped] = useState<readonly string[]>([])
   const { forms, node } = traitor
   const form = forms.find((other) => other.type === type) ?? forms[0]
-  if (!form) return <p className="text-14 text-muted">{strings.nothingKnown({ node: withNames(node.id) })}</p>
+  if (!form) return <p className="text-14 text-muted">{`${withNames(node.id)} has not seen any message yet.`}</p>
   const parts = coerceTraitorFormValues(form, values)
   const recipients = form.recipients.filter((id) => !skipped.includes(id))
   return (
@@ -126,10 +124,10 @@ export function TraitorMessageComposer({ traitor }: { traitor: TraitorViewModel 
         node.id,
         recipients.map((to) => ({ to, type: form.type, parts })),
       )}
-      label={strings.send()}
+      label="Send"
     >
       <Select
-        label={strings.type()}
+        label="Message"
         className="justify-between"
         options={forms.map((other) => ({ id: other.type, title: getTypeLabel(other.type) }))}
         value={form.type}
@@ -137,17 +135,17 @@ export function TraitorMessageComposer({ traitor }: { traitor: TraitorViewModel 
       />
       {form.fields.map((field) => (
         <div key={`${form.type} ${field.name}`} className="grid min-h-11 grid-cols-2 items-center gap-2 text-14">
-          <span aria-hidden="true">{translate(field.label)}</span>
+          <span aria-hidden="true">{field.label}</span>
           <PartInput
             field={field}
-            label={translate(field.label)}
+            label={field.label}
             value={parts[field.name]}
             onChange={(value) => setValues({ ...values, [field.name]: value })}
           />
         </div>
       ))}
       <CheckboxGroup
-        label={strings.to()}
+        label="To"
         options={form.recipients.map((value) => ({ value, label: withNames(value) }))}
         selected={recipients}
         onChange={(selected) => setSkipped(form.recipients.filter((id) => !selected.includes(id)))}
@@ -181,9 +179,7 @@ function SendForm({ traitor, sends, label, onSent, secondary, children }: SendFo
       }}
     >
       <div className="flex flex-col gap-1 overflow-x-auto">{children}</div>
-      <output className="text-14 font-semibold empty:hidden">
-        {refusal && strings.refused({ reason: withNames(refusal) })}
-      </output>
+      <output className="text-14 font-semibold empty:hidden">{refusal && `Cannot send: ${withNames(refusal)}.`}</output>
       <div className="flex flex-wrap gap-2">
         <Button type="submit" variant="filled" disabled={refusal !== undefined || sends.length === 0}>
           {label}

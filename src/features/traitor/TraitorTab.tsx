@@ -2,7 +2,7 @@ import { getByzantineStrategies } from '../../core/engine/byzantine-strategies.t
 import { getRoundAt } from '../../core/engine/round-schedule.ts'
 import { getInitialServerIds } from '../../core/engine/run-plan.ts'
 import { getUserScriptEdits } from '../../core/engine/user-script-edits.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { findNextByzantineTurn } from '../../runtime/player/byzantine-turn-pauses.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Select } from '../../ui/components/Select.tsx'
@@ -14,7 +14,6 @@ import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 import { formatNodeStatus } from '../../view-model/scene/node-model.ts'
 import { getNodesWithHiddenState } from '../../view-model/scene/scenario-hidden-nodes.ts'
 import { TraitorMessageComposer, TraitorTurnForm } from './MessageForms.tsx'
-import { strings } from './strings.ts'
 import { getTraitorViewModels, type TraitorViewModel } from './traitor-view-model.ts'
 
 /** Lets the user make servers Byzantine, pick their strategies and compose their messages. */
@@ -34,18 +33,22 @@ export function TraitorTab() {
   const isDesignedForTraitors = (model ?? plan.protocol).tolerates.includes('byzantine')
   return (
     <div className="flex flex-col gap-4">
-      {traitors.length === 0 && <p className="text-14">{strings.intro()}</p>}
+      {traitors.length === 0 && (
+        <p className="text-14">
+          A Byzantine server, or traitor, may send anything that it can build from what it has received.
+        </p>
+      )}
       {traitors.map((traitor) => (
         <TraitorSection key={traitor.node.id} traitor={traitor} />
       ))}
       <section className="flex flex-col gap-2">
-        <h2 className="font-bold">{traitors.length === 0 ? strings.choose() : strings.chooseAnother()}</h2>
+        <h2 className="font-bold">{traitors.length === 0 ? 'Choose a traitor' : 'Add another traitor'}</h2>
         <div className="flex flex-wrap gap-2">
           {correct.map((node) => (
             <Button
               key={node}
               variant="outline"
-              aria-label={strings.makeByzantine({ node: getNodeName(plan, node) })}
+              aria-label={`Make ${getNodeName(plan, node)} Byzantine`}
               onClick={() => applyUserInterventions(player, { do: 'byzantine', node, strategy: 'manual' })}
             >
               {getNodeName(plan, node)}
@@ -54,8 +57,13 @@ export function TraitorTab() {
         </div>
         <p className="text-14 text-muted">
           {isDesignedForTraitors
-            ? model?.maxFaulty !== undefined && strings.tolerates({ count: model.maxFaulty })
-            : strings.notDesigned()}
+            ? model?.maxFaulty !== undefined &&
+              plural(
+                model.maxFaulty,
+                `With this setup, the algorithm tolerates ${model.maxFaulty} faulty server.`,
+                `With this setup, the algorithm tolerates ${model.maxFaulty} faulty servers.`,
+              )
+            : 'This algorithm is not designed for Byzantine faults.'}
         </p>
       </section>
     </div>
@@ -70,29 +78,29 @@ function TraitorSection({ traitor }: { traitor: TraitorViewModel }) {
   const strategies = getByzantineStrategies(plan.protocol, player.world().config)
   const isManual = strategy === 'manual'
   return (
-    <section aria-label={strings.heading({ node: name })} className="flex flex-col gap-2 border-b border-line pb-3">
+    <section aria-label={`${name} is Byzantine`} className="flex flex-col gap-2 border-b border-line pb-3">
       <div className="flex flex-wrap items-center justify-between gap-x-3">
-        <h2 className="font-bold">{strings.heading({ node: name })}</h2>
+        <h2 className="font-bold">{`${name} is Byzantine`}</h2>
         <Select
-          label={strings.strategy()}
+          label="Strategy"
           className="max-w-full"
-          options={[...strategies].map(([id, { label }]) => ({ id, title: translate(label) }))}
+          options={[...strategies].map(([id, { label }]) => ({ id, title: label }))}
           value={strategy}
           onChange={(id) => applyUserInterventions(player, { do: 'byzantine', node: node.id, strategy: id })}
         />
       </div>
-      {!isManual && <p className="text-14 text-muted">{translate(strategies.get(strategy)?.help ?? '')}</p>}
+      {!isManual && <p className="text-14 text-muted">{strategies.get(strategy)?.help ?? ''}</p>}
       {node.up === 'up' ? (
         <>
           {turn.length > 0 && <TraitorTurnForm key={`${turn[0]?.at} ${turn.length}`} traitor={traitor} />}
           {isManual && turn.length === 0 && <WaitingForTurn />}
           <details>
-            <summary className="cursor-pointer py-2.5 text-14 font-semibold">{strings.compose()}</summary>
+            <summary className="cursor-pointer py-2.5 text-14 font-semibold">Compose any message</summary>
             <TraitorMessageComposer traitor={traitor} />
           </details>
         </>
       ) : (
-        <p className="text-14">{strings.inactive({ node: name, state: formatNodeStatus(node.up) })}</p>
+        <p className="text-14">{`${name} is ${formatNodeStatus(node.up)} and cannot send anything.`}</p>
       )}
     </section>
   )
@@ -106,21 +114,21 @@ function WaitingForTurn() {
   const isOver = rounds && getRoundAt(rounds, player.getState().at) > rounds.count
   const goToNextTurn = () => {
     const at = findNextByzantineTurn(timeline, player.getState().moment, plan.endsAt)
-    if (at === undefined) useUiStore.getState().showToast({ text: strings.noNextTurn() })
+    if (at === undefined) useUiStore.getState().showToast({ text: 'There is no further turn in this run so far.' })
     else player.seek(at)
   }
   return (
     <>
-      <p className="text-14 text-muted">{strings.noTurn()}</p>
+      <p className="text-14 text-muted">No message is waiting for your decision.</p>
       <div className="flex flex-wrap gap-2">
         {!isOver && (
           <Button variant="outline" onClick={goToNextTurn}>
-            {strings.nextTurn()}
+            Go to the next turn
           </Button>
         )}
         {(hasSent || rounds) && (
           <Button variant="outline" onClick={() => replayWithoutComposedMessages(player)}>
-            {strings.startOver()}
+            Try again
           </Button>
         )}
       </div>

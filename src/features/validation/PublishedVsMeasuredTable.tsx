@@ -1,6 +1,5 @@
 import type { PublishedValueComparison } from '../../runtime/validation/compare-with-published.ts'
 import type { StudySeries } from '../../runtime/validation/study-types.ts'
-import { translate } from '../../lib/i18n.ts'
 import { isPublishedStudy, type ValidationPageEntry } from './experiment-entries.ts'
 import type { ValidationExperimentProgress } from './store.ts'
 import {
@@ -9,7 +8,6 @@ import {
   formatPublishedValue,
   formatTolerance,
 } from './format-study-values.ts'
-import { strings } from './strings.ts'
 
 interface StudyTableProps {
   readonly entry: ValidationPageEntry
@@ -31,10 +29,10 @@ export function PublishedVsMeasuredTable({ entry, series, rows, status, canOpen,
             {formatTitleWithUnit(entry.experiment.axis)}
           </th>
           <th scope="col" className="w-3/10 text-end">
-            {isPublishedStudy(entry) && !series.isDerived ? strings.publishedColumn() : strings.expected()}
+            {isPublishedStudy(entry) && !series.isDerived ? 'Published' : 'Expected'}
           </th>
           <th scope="col" className="w-3/10 text-end">
-            {strings.measured()}
+            Faultline
           </th>
         </tr>
       </thead>
@@ -65,13 +63,13 @@ function PointLabel({
   row: PublishedValueComparison
   onOpen: (() => void) | undefined
 }) {
-  const label = translate(point.label)
+  const label = point.label
   return (
     <>
       {onOpen ? (
         <button
           type="button"
-          aria-label={strings.openRun({ point: label })}
+          aria-label={`${label}: open a run in the simulator`}
           className="min-h-11 min-w-11 text-start underline decoration-border underline-offset-4 hover:decoration-ink"
           onClick={onOpen}
         >
@@ -80,7 +78,7 @@ function PointLabel({
       ) : (
         <span className="block min-h-11 content-center">{label}</span>
       )}
-      {published.note && <span className="block text-13 text-muted">{translate(published.note)}</span>}
+      {published.note && <span className="block text-13 text-muted">{published.note}</span>}
     </>
   )
 }
@@ -94,15 +92,15 @@ function MeasuredValue({
   return (
     <>
       <span className={status === 'done' ? 'font-semibold' : 'text-muted'}>
-        {status ? formatMeasuredValue(actual) : strings.notRun()}
+        {status ? formatMeasuredValue(actual) : 'not run'}
       </span>
       <span className="block text-13">
         {hasVerdict && (
           <>
-            <CheckOrCrossIcon isMatch={isMatch} /> {isMatch ? strings.matches() : strings.differs()}
+            <CheckOrCrossIcon isMatch={isMatch} /> {isMatch ? 'matches' : 'does not match'}
           </>
         )}
-        {!hasVerdict && published.discrepancy && strings.knownToDiffer()}
+        {!hasVerdict && published.discrepancy && 'known mismatch'}
       </span>
     </>
   )

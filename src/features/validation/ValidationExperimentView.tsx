@@ -11,7 +11,7 @@ import { getBatchChecksAndMetrics, type BatchChecksAndMetrics } from '../../runt
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { useWorkspaceOpener } from '../../ui/state/usePlayer.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { ScenarioCitations } from '../lesson/ScenarioCitations.tsx'
 import { LineChart } from '../batch/LineChart.tsx'
 import type { LineChartPoint } from '../batch/chart-layout.ts'
@@ -31,7 +31,6 @@ import {
   formatMeasuredValue,
   formatPublishedValue,
 } from './format-study-values.ts'
-import { strings } from './strings.ts'
 
 export function ValidationExperimentView({ entry }: { entry: ValidationPageEntry }) {
   const { id, experiment } = entry
@@ -48,9 +47,9 @@ export function ValidationExperimentView({ entry }: { entry: ValidationPageEntry
   return (
     <div className="gap-x-12 pb-8 laptop:grid laptop:grid-cols-[3fr_2fr]">
       <div className="min-w-0">
-        <p className="max-w-prose">{translate(experiment.claim)}</p>
+        <p className="max-w-prose">{experiment.claim}</p>
         <Controls entry={entry} state={state} comparisons={comparisons} />
-        {columns === null && <p>{strings.notLoaded()}</p>}
+        {columns === null && <p>The scenarios could not be loaded. Close this page and open it again.</p>}
         {Object.values(experiment.series).map((series) => {
           const rows = comparisons.filter((row) => row.series === series)
           return (
@@ -68,8 +67,9 @@ export function ValidationExperimentView({ entry }: { entry: ValidationPageEntry
           )
         })}
         <p className="text-14 text-muted">
-          {fitting.length > 0 && strings.choosePoint()}{' '}
-          {fitting.length < experiment.points.length && strings.tooManyNodes({ count: untrustedInputLimits.nodes })}
+          {fitting.length > 0 && 'Select a case to open one of its runs in the simulator.'}{' '}
+          {fitting.length < experiment.points.length &&
+            `The graph shows at most ${untrustedInputLimits.nodes} nodes, so larger runs cannot be opened in the simulator.`}
         </p>
       </div>
       <Methodology entry={entry} />
@@ -104,9 +104,11 @@ function Controls({ entry: { id, experiment, study }, state, comparisons }: Cont
   const statusTexts = {
     running: () => '',
     done: () =>
-      comparisons.length === 0 ? '' : strings.done({ verdict: formatStudyMatchSummary(comparisons, study) }),
+      comparisons.length === 0 ? '' : `Simulated on this computer. ${formatStudyMatchSummary(comparisons, study)}.`,
     stopped: () =>
-      state?.error === undefined ? strings.stopped({ done, runs }) : strings.failed({ why: translate(state.error) }),
+      state?.error === undefined
+        ? `Stopped after ${done} of ${runs} runs, so the results were not compared.`
+        : `Some runs could not be simulated, so the results were not compared. ${state.error}`,
   }
   return (
     <div className="flex flex-wrap items-center gap-x-4 gap-y-2 py-4">
@@ -114,9 +116,9 @@ function Controls({ entry: { id, experiment, study }, state, comparisons }: Cont
         variant={isRunning ? 'outline' : 'filled'}
         onClick={() => (isRunning ? cancelValidationExperiment() : runValidationExperiment(id, experiment))}
       >
-        {isRunning ? strings.stop() : state ? strings.runAgain() : strings.run({ count, runs })}
+        {isRunning ? 'Stop' : state ? 'Run again' : plural(count, `Start ${runs} run`, `Start ${runs} runs`)}
       </Button>
-      {isRunning && <span className="text-14 text-muted tabular-nums">{strings.progress({ done, runs })}</span>}
+      {isRunning && <span className="text-14 text-muted tabular-nums">{`${done} of ${runs} runs`}</span>}
       <output className="text-14 font-semibold">{state && statusTexts[state.status]()}</output>
     </div>
   )
@@ -129,19 +131,23 @@ function Methodology({ entry: { experiment, study } }: { entry: ValidationPageEn
   ]
   return (
     <div className="min-w-0 text-14 max-laptop:pt-4">
-      <TextSection title={strings.modelDiffers()} texts={reasons('model')} />
-      <TextSection title={strings.notReproducible()} texts={reasons('source')} />
-      <TextSection title={strings.calibration()} texts={study?.calibration ? [study.calibration] : []} />
-      <TextSection title={strings.assumptions()} texts={experiment.assumptions} />
+      <TextSection title="Where our model differs" texts={reasons('model')} />
+      <TextSection title="Why the paper’s number cannot be reproduced" texts={reasons('source')} />
+      <TextSection title="Calibration" texts={study?.calibration ? [study.calibration] : []} />
+      <TextSection title="Assumptions" texts={experiment.assumptions} />
       <TextSection
-        title={strings.tolerance()}
-        texts={[experiment.tolerance, ...(values.some(hasWideStudyTolerance) ? [strings.aboutWeakChecks()] : [])]}
+        title="Tolerance"
+        texts={[
+          experiment.tolerance,
+          ...(values.some(hasWideStudyTolerance)
+            ? [
+                'A comparison is marked “weak check” if its tolerance exceeds a third of the value. In that case, a match says little about the model’s accuracy.',
+              ]
+            : []),
+        ]}
       />
       {study && (
-        <TextSection
-          title={strings.source()}
-          texts={[strings.where({ where: translate(study.source.where), readIn: translate(study.provenance) })]}
-        >
+        <TextSection title="Source" texts={[`Location in the source: ${study.source.where}. ${study.provenance}`]}>
           <ScenarioCitations scenario={{ sources: [study.source] }} />
         </TextSection>
       )}
@@ -157,7 +163,7 @@ function TextSection({ title, texts, children }: { title: string; texts: readonl
       {children}
       {texts.map((text) => (
         <p key={text} className="pb-2 wrap-anywhere">
-          {translate(text)}
+          {text}
         </p>
       ))}
     </section>
@@ -178,8 +184,8 @@ function StudyChart({ axis, rows, onOpen }: StudyChartProps) {
     <LineChart
       xLabel={formatTitleWithUnit(axis)}
       yLabel={formatTitleWithUnit(first.series)}
-      ticks={rows.map(({ point: { label, x } }) => ({ label: translate(label), x }))}
-      lines={[{ title: strings.measured(), points: rows.map(toPoint) }]}
+      ticks={rows.map(({ point: { label, x } }) => ({ label: label, x }))}
+      lines={[{ title: 'Faultline', points: rows.map(toPoint) }]}
       onSelect={({ step }) => onOpen(rows[step] ?? first)}
     />
   )
@@ -191,10 +197,6 @@ function toPoint({ point, actual, published }: PublishedValueComparison): LineCh
     amount: actual,
     // A one-sided bound has no tolerance band.
     published: { value, tolerance: typeof tolerance === 'number' && bound === undefined ? tolerance : 0 },
-    description: strings.pointDescription({
-      point: translate(point.label),
-      ours: formatMeasuredValue(actual),
-      theirs: formatPublishedValue(published),
-    }),
+    description: `${point.label}: Faultline ${formatMeasuredValue(actual)}, published ${formatPublishedValue(published)}`,
   }
 }

@@ -1,7 +1,6 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { createQueryParamAccessor } from '../../ui/browser/query-param.ts'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
-import { translate } from '../../lib/i18n.ts'
 import {
   isPublishedStudy,
   loadScenarioValidationEntries,
@@ -22,14 +21,23 @@ export function ValidationPage() {
   useEffect(() => void loadScenarioValidationEntries().then(setScenarios, () => setScenarios(null)), [])
   return (
     <div className="site-content">
-      <PageHeading title={strings.title()} description={strings.intro()} />
-      <Group title={strings.published()} entries={validationStudyEntries.filter(isPublishedStudy)} />
+      <PageHeading
+        title="Validation"
+        description="Faultline is a model, so it could be wrong. This page compares its results with published results, including those it does not match. Our automated tests track which numbers match and which do not. Open a result and run it to recompute the numbers on your own computer."
+      />
+      <Group title="Published results" entries={validationStudyEntries.filter(isPublishedStudy)} />
       <Group
-        title={strings.derivedStudies()}
+        title="Results derived from formulas and models"
         entries={validationStudyEntries.filter((entry) => !isPublishedStudy(entry))}
       />
-      <Group title={strings.scenarioExpectations()} entries={scenarios ?? []}>
-        {!scenarios && <p className="text-muted">{scenarios === null ? strings.notLoaded() : strings.loading()}</p>}
+      <Group title="Expected results of the course scenarios" entries={scenarios ?? []}>
+        {!scenarios && (
+          <p className="text-muted">
+            {scenarios === null
+              ? 'The scenarios could not be loaded. Close this page and open it again.'
+              : 'Loading scenarios…'}
+          </p>
+        )}
       </Group>
     </div>
   )
@@ -83,10 +91,10 @@ function CollapsibleEntry({ entry }: { entry: ValidationPageEntry }) {
         >
           <span className="block flex-1">
             <span className="block font-semibold underline decoration-border decoration-1 underline-offset-4 group-hover:decoration-ink">
-              {translate(experiment.title)}
+              {experiment.title}
             </span>
             <span className="block text-14 text-muted">
-              {study ? strings.citation(study.source) : strings.scenario({ id })}
+              {study ? strings.citation(study.source) : `Scenario ${id}`}
             </span>
           </span>
           <span className="block text-14">

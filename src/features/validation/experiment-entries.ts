@@ -6,7 +6,6 @@ import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { getBatchChecksAndMetrics } from '../../runtime/batch/run-outcome.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { formatBatchExpectationLabel } from '../batch/format-batch-stats.ts'
-import { strings } from './strings.ts'
 
 /** A row of the validation page: an experiment that compares the simulator with a known result. */
 export interface ValidationPageEntry {
@@ -35,11 +34,11 @@ async function loadEntry(id: string): Promise<readonly ValidationPageEntry[]> {
   const experiment = toValidationExperiment(scenario, {
     series: (expectation, statistic) => {
       const what = formatBatchExpectationLabel(expectation, statistic, columns)
-      return statistic === 'share' ? strings.fractionOfRuns({ what }) : what
+      return statistic === 'share' ? `${what} (fraction of all runs)` : what
     },
-    baseCase: strings.baseCase(),
-    axis: strings.variant(),
-    tolerance: strings.scenarioTolerance(),
+    baseCase: 'Original',
+    axis: 'Variant',
+    tolerance: 'The range in which the scenario expects the result to fall for this number of runs.',
   })
   return experiment ? [{ id, experiment }] : []
 }

@@ -9,7 +9,7 @@ import type {
 } from '../../runtime/validation/study-types.ts'
 import { isCensoredNumber, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { strings } from './strings.ts'
 
 /** Formats with four significant digits, even for small fractions that `formatNumber` would round to 0. */
@@ -26,26 +26,25 @@ export const formatMeasuredValue = (measured: CensoredNumber | null): string =>
   measured === null
     ? '–'
     : isCensoredNumber(measured)
-      ? strings.atLeast({ number: formatSignificant(measured.atLeast) })
+      ? `at least ${formatSignificant(measured.atLeast)}`
       : formatSignificant(measured)
 
 export function formatPublishedValue({ value, bound }: PublishedValue): string {
   const number = formatAsPrinted(value)
-  return bound === undefined ? number : bound === 'upper' ? strings.atMost({ number }) : strings.atLeast({ number })
+  return bound === undefined ? number : bound === 'upper' ? `at most ${number}` : `at least ${number}`
 }
 
 export const formatTolerance = (published: PublishedValue): string =>
-  hasWideStudyTolerance(published) ? strings.weakCheck({ tolerance: formatRange(published) }) : formatRange(published)
+  hasWideStudyTolerance(published) ? `${formatRange(published)} (weak check)` : formatRange(published)
 
 function formatRange({ tolerance, bound }: PublishedValue): string {
-  if (typeof tolerance !== 'number')
-    return strings.fromTo({ from: formatAsPrinted(tolerance[0]), to: formatAsPrinted(tolerance[1]) })
-  if (tolerance > 0) return strings.plusMinus({ number: formatAsPrinted(tolerance) })
-  return bound === undefined ? strings.exactly() : ''
+  if (typeof tolerance !== 'number') return `${formatAsPrinted(tolerance[0])} to ${formatAsPrinted(tolerance[1])}`
+  if (tolerance > 0) return `± ${formatAsPrinted(tolerance)}`
+  return bound === undefined ? 'exactly' : ''
 }
 
 export const formatTitleWithUnit = ({ title, unit }: { title: string; unit?: string }): string =>
-  unit ? strings.inUnit({ title: translate(title), unit: translate(unit) }) : translate(title)
+  unit ? `${title} (${unit})` : title
 
 export const getPublishedValues = ({ points }: ValidationExperiment): readonly PublishedValue[] =>
   points.flatMap(({ published }) => Object.values(published))
@@ -61,7 +60,7 @@ export function formatStudyMatchSummary(
   study: PaperReproductionStudy | undefined,
 ): string {
   const verdict = formatCounts(results)
-  return study?.calibration === undefined ? verdict : strings.calibrated({ verdict })
+  return study?.calibration === undefined ? verdict : `${verdict} (after calibration)`
 }
 
 function formatCounts(results: readonly MatchResult[]): string {
@@ -75,5 +74,7 @@ function formatCounts(results: readonly MatchResult[]): string {
       all,
     })
   }
-  return unknown > 0 ? strings.someUnknown({ count: unknown, all }) : strings.allMatch({ count: all })
+  return unknown > 0
+    ? plural(unknown, `${unknown} of ${all} numbers is unknown`, `${unknown} of ${all} numbers are unknown`)
+    : plural(all, 'The result matches', `${all} of ${all} numbers match`)
 }

@@ -9,7 +9,6 @@ import { createPlayer } from '../../runtime/player/player.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { createTimeSlicedRun, simulateRunWithProgress } from '../../ui/state/time-slicing.ts'
 import type { WorkspaceOpener } from '../../ui/state/workspace.ts'
-import { strings } from './strings.ts'
 
 const countNodes = (nodes: Scenario['clients'] = 0): number => (typeof nodes === 'number' ? nodes : nodes.length)
 
@@ -27,10 +26,13 @@ export async function openStudyPointRun(
   const runs = sample.entries.length
   const seed = findRunAtPercentile(sample, 50)?.seed ?? scenario.seed
   const base = applySweepPoint(scenario, point)
-  const title = strings.runTitle({ title: base.title, point: point.label })
+  const title = `${base.title} (${point.label})`
   const origin = { ...base, title, seed }
-  const text = runs > 1 ? strings.openedMedian({ runs: formatNumber(runs), seed }) : strings.opened({ seed })
-  const notice = { text, actions: [{ label: strings.back(), onClick: () => history.back() }] }
+  const text =
+    runs > 1
+      ? `This is the median of ${formatNumber(runs)} runs (seed ${seed}).`
+      : `This is one run of the experiment (seed ${seed}).`
+  const notice = { text, actions: [{ label: 'Back to Validation', onClick: () => history.back() }] }
   await opener.workspace(async () => {
     const protocol = await loadProtocolById(origin.protocol)
     const run = createTimeSlicedRun(origin, protocol)

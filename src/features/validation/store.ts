@@ -3,7 +3,6 @@ import type { ValidationExperiment } from '../../runtime/validation/study-types.
 import { mergeOutcomesBySeed, type BatchRunOutcome } from '../../runtime/batch/run-outcome.ts'
 import { applySweepPoint } from '../../runtime/batch/apply-sweep-point.ts'
 import { runBatchInWorkers } from '../batch/run-batch.ts'
-import { strings } from './strings.ts'
 
 /** Results are written to the store at this interval, because workers report more often. */
 const FLUSH_INTERVAL_MS = 250
@@ -56,7 +55,7 @@ export function runValidationExperiment(
         }
         timer ??= setTimeout(flush, FLUSH_INTERVAL_MS)
       },
-      onFailed: () => flush({ status: 'stopped', error: strings.noWorkers() }),
+      onFailed: () => flush({ status: 'stopped', error: 'The browser stopped the background workers.' }),
       onFinished: () => flush({ status: state.error === undefined ? 'done' : 'stopped' }),
     },
   )

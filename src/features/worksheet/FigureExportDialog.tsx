@@ -8,7 +8,6 @@ import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { FullPageDialog } from '../../ui/components/FullPageDialog.tsx'
 import { RadioGroup } from '../../ui/components/Select.tsx'
-import { strings } from './strings.ts'
 import { resetWorksheetView } from './worksheet-store.ts'
 
 interface FigureExportDialogProps {
@@ -34,25 +33,27 @@ export function FigureExportDialog({ valid: { id, kind, parsed }, solution, view
   const save = (text: string, extension: string, type: string) =>
     downloadText(toSafeFileName(hasAnswers ? `${id} answers` : id, extension), `${text}\n`, type)
   const copyTikz = async () =>
-    setStatus((await copyToClipboard(figureToTikz(figure))) ? strings.tikzCopied() : strings.notCopied())
+    setStatus(
+      (await copyToClipboard(figureToTikz(figure))) ? 'TikZ code copied.' : 'The browser did not allow copying.',
+    )
   return (
     <FullPageDialog
-      label={strings.exportTitle()}
-      title={strings.exportTitle()}
+      label="Export figure"
+      title="Export figure"
       onClose={onClose}
       actions={
         <Button variant="outline" className="ms-auto" onClick={onClose}>
-          {strings.close()}
+          Close
         </Button>
       }
     >
       <div className="mx-auto grid w-full max-w-4xl grid-cols-1 gap-3 p-4">
         <div className="flex flex-wrap items-center justify-between gap-2">
           <RadioGroup
-            label={strings.answers()}
+            label="Answers"
             options={[
-              { id: 'question', title: strings.withoutAnswers() },
-              { id: 'answers', title: strings.withAnswers() },
+              { id: 'question', title: 'Without answers' },
+              { id: 'answers', title: 'With answers' },
             ]}
             value={content}
             onChange={(next) => {
@@ -62,23 +63,23 @@ export function FigureExportDialog({ valid: { id, kind, parsed }, solution, view
           />
           <fieldset className="flex flex-wrap gap-2 text-14" disabled={!isReady}>
             <Button variant="filled" onClick={() => save(svg, 'svg', 'image/svg+xml')}>
-              {strings.downloadSvg()}
+              Download SVG
             </Button>
             <Button variant="outline" onClick={() => save(figureToTikz(figure), 'tex', 'application/x-tex')}>
-              {strings.downloadTikz()}
+              Download TikZ
             </Button>
             <Button variant="outline" onClick={() => void copyTikz()}>
-              {strings.copyTikz()}
+              Copy TikZ
             </Button>
           </fieldset>
         </div>
         <div className="worksheet-paper">
-          <img alt={strings.preview()} src={`data:image/svg+xml,${encodeURIComponent(svg)}`} />
+          <img alt="Preview of the exported figure" src={`data:image/svg+xml,${encodeURIComponent(svg)}`} />
         </div>
         <p className="text-14 text-muted">
-          {strings.exportSize({ width: formatCm(figure.width), height: formatCm(figure.height), package: '{tikz}' })}
+          {`Black and white, ${formatCm(figure.width)} × ${formatCm(figure.height)} cm. The TikZ code needs only \\usepackage{tikz}.`}
         </p>
-        <output className="font-semibold">{isReady ? status : strings.notSolved()}</output>
+        <output className="font-semibold">{isReady ? status : 'The answers are not available yet.'}</output>
       </div>
     </FullPageDialog>
   )

@@ -4,7 +4,6 @@ import { Icon } from '../../ui/components/Icon.tsx'
 import { copyPageLink } from '../case-figure/copy-page-link.ts'
 import { useOpenPracticeRun } from '../case-figure/useOpenPracticeRun.ts'
 import { getWorksheetUrlPath, MAX_WORKSHEET_CHARS } from './case-link.ts'
-import { strings } from './strings.ts'
 import { writeWorksheetToUrl } from './useWorksheetInUrl.ts'
 import { useWorksheet } from './worksheet-store.ts'
 
@@ -22,19 +21,19 @@ export function OpenRunAndCopyLinkButtons({
     const scenario = solution && valid?.editor.toScenario?.(valid.parsed, solution, view)
     if (typeof scenario !== 'object') return useWorksheet.setState({ message: scenario })
     writeWorksheetToUrl()
-    openRun(scenario, strings.back())
+    openRun(scenario, 'Back to the worksheet')
   }
   return (
     <div className={`flex flex-wrap gap-1 text-14 ${className}`}>
       {valid && 'toScenario' in valid.editor && (
         <Button disabled={!solution || error !== undefined} onClick={openAsRun}>
           <Icon name="play" size={16} />
-          {strings.openRun()}
+          {'Open as a run'}
         </Button>
       )}
       <Button disabled={text.length > MAX_WORKSHEET_CHARS} onClick={() => void copyPageLink(getWorksheetUrlPath(text))}>
         <Icon name="copy" size={16} />
-        {strings.copyLink()}
+        {'Copy link'}
       </Button>
     </div>
   )

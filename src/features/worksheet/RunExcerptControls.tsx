@@ -10,7 +10,6 @@ import {
   getRunDiagramEvents,
 } from './run-excerpt-to-case.ts'
 import type { RunDiagramEvents, RunExcerptRange } from './run-excerpt-to-case.ts'
-import { strings } from './strings.ts'
 import { setWorksheetText, useWorksheet } from './worksheet-store.ts'
 
 const useExcerpt = create<{ run: RunDiagramEvents; stretch: RunExcerptRange; text: string } | undefined>()(
@@ -28,7 +27,11 @@ export function openRunExcerptInWorksheet(player: Player): void {
   const { timeline, plan } = player.run()
   const run = getRunDiagramEvents(plan, timeline.trace.slice(0, timeline.traceCount(getFurthestPlayedMoment(player))))
   if (run.actions.length > 0) showExcerpt(run, getDefaultRunExcerptRange(run, player.getState().at), 'open')
-  else useUiStore.getState().setNotice({ text: strings.emptyRun(), actions: [] })
+  else
+    useUiStore.getState().setNotice({
+      text: 'This run has no messages so far, except for routine ones such as heartbeats. Play more of it first.',
+      actions: [],
+    })
 }
 
 /** Sliders that choose the excerpt of a run. They disappear once the user edits the case. */
@@ -39,11 +42,11 @@ export function RunExcerptControls() {
   const { run, stretch: excerpt } = opened
   const time = formatTime(run.actions[excerpt.first]?.at ?? 0, run.plan)
   const sliders = [
-    ['first', strings.stretchStart({ time }), time, 0, run.actions.length - 1],
-    ['length', strings.stretchLength(), undefined, 1, Math.min(MAX_RUN_EXCERPT_EVENTS, run.actions.length)],
+    ['first', `Start: ${time}`, time, 0, run.actions.length - 1],
+    ['length', 'Length', undefined, 1, Math.min(MAX_RUN_EXCERPT_EVENTS, run.actions.length)],
   ] as const
   return (
-    <fieldset aria-label={strings.stretch()} className="grid gap-x-8 text-14 font-semibold tablet:grid-cols-2">
+    <fieldset aria-label="Stretch of the run" className="grid gap-x-8 text-14 font-semibold tablet:grid-cols-2">
       {sliders.map(([field, label, valueText, min, max]) => (
         <label key={field} className="flex items-center gap-3">
           <span className="min-w-24">{label}</span>

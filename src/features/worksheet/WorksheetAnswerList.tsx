@@ -1,4 +1,3 @@
-import { translate } from '../../lib/i18n.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection } from '../../practice/cases/case-kind.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
@@ -15,12 +14,13 @@ export function WorksheetSolverNotice({
   const isSolving = status === 'solving'
   return (
     <output className="worksheet-status" data-solving={isSolving || undefined}>
-      {solution?.hasGivenUp && strings.gaveUp()}
+      {solution?.hasGivenUp &&
+        'A search reached its limit and gave up, so some answers are undecided. Try a smaller case.'}
       {status !== 'solved' && (
         <>
           {strings[status]()}
           <Button variant="outline" onClick={isSolving ? cancel : retry}>
-            {isSolving ? strings.cancel() : strings.solveAgain()}
+            {isSolving ? 'Cancel' : 'Solve again'}
           </Button>
         </>
       )}
@@ -36,11 +36,11 @@ export function WorksheetAnswerList({ sections }: { sections: readonly Worksheet
         const answerKeys = toUniqueKeys(answers.map(({ statement }) => statement))
         return (
           <section key={keys[index]}>
-            <h2 className="text-18 font-bold">{translate(title)}</h2>
+            <h2 className="text-18 font-bold">{title}</h2>
             {answers.map((answer, i) => (
               <WorksheetAnswerView key={answerKeys[i]} {...answer} />
             ))}
-            {table && <AnswerTable title={translate(title)} table={table} />}
+            {table && <AnswerTable title={title} table={table} />}
           </section>
         )
       })}
@@ -60,9 +60,9 @@ export function WorksheetAnswerView({ statement, verdict, reason }: WorksheetAns
     <p className="text-15 wrap-anywhere">
       <b className={`flex gap-1.5 font-semibold ${color}`}>
         {icon && <Icon name={icon} size={16} className="mt-0.5" />}
-        {translate(statement)}
+        {statement}
       </b>{' '}
-      {reason && <span className="block">{translate(reason)}</span>}
+      {reason && <span className="block">{reason}</span>}
     </p>
   )
 }
@@ -78,7 +78,7 @@ function AnswerTable({ title, table }: { title: string; table: readonly (readonl
           <tr>
             {header.map((cell, column) => {
               const Cell = cell === '' ? 'td' : 'th'
-              return <Cell key={columnKeys[column]}>{translate(cell)}</Cell>
+              return <Cell key={columnKeys[column]}>{cell}</Cell>
             })}
           </tr>
         </thead>

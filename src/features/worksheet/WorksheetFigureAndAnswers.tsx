@@ -1,5 +1,4 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
-import { translate } from '../../lib/i18n.ts'
 import type { WorksheetAction } from '../../practice/cases/case-kind.ts'
 import { parseWorksheetCase, type EditableWorksheetCase } from '../../practice/cases/editor-registry.ts'
 import { worksheetKindTitles } from '../../practice/cases/kind-ids.ts'
@@ -9,7 +8,6 @@ import { OpenRunAndCopyLinkButtons } from './OpenRunAndCopyLinkButtons.tsx'
 import { WorksheetAnswerView, WorksheetAnswerList, WorksheetSolverNotice } from './WorksheetAnswerList.tsx'
 import { WorksheetToolbar, WorksheetSelectionControls } from './WorksheetToolbar.tsx'
 import { RunExcerptControls } from './RunExcerptControls.tsx'
-import { strings } from './strings.ts'
 import type { WorksheetSolveState } from './useWorksheetSolver.ts'
 import { applyWorksheetAction, useWorksheet } from './worksheet-store.ts'
 
@@ -77,7 +75,7 @@ export function WorksheetFigureAndAnswers({
         <WorksheetToolbar onAction={onAction} />
         <RunExcerptControls />
         <InteractiveFigure
-          label={translate(worksheetKindTitles[shown.id])}
+          label={worksheetKindTitles[shown.id]}
           className={error ? 'opacity-35' : ''}
           draw={draw}
           onGesture={error ? undefined : applyWorksheetAction}
@@ -85,23 +83,23 @@ export function WorksheetFigureAndAnswers({
         />
         <div className="worksheet-selection">
           <output className="worksheet-response" data-answer={(!message && firstAnswer !== undefined) || undefined}>
-            {message ? <b>{translate(message)}</b> : firstAnswer && <WorksheetAnswerView {...firstAnswer} />}
+            {message ? <b>{message}</b> : firstAnswer && <WorksheetAnswerView {...firstAnswer} />}
           </output>
           {!error && <WorksheetSelectionControls onAction={onAction} />}
         </div>
         <ul className="worksheet-hints">
           {error ? (
-            <li className="font-semibold text-lost">{strings.staleFigure({ line: error.line })}</li>
+            <li className="font-semibold text-lost">{`Line ${error.line} has an error. This is the last valid figure.`}</li>
           ) : (
-            shown.editor.gestureHints.map((hint) => <li key={hint}>{translate(hint)}</li>)
+            shown.editor.gestureHints.map((hint) => <li key={hint}>{hint}</li>)
           )}
         </ul>
         <OpenRunAndCopyLinkButtons solution={solver.solution} className="justify-center laptop:hidden" />
       </div>
       {showsAnswers && (
-        <section className="worksheet-answers" aria-label={strings.answers()}>
+        <section className="worksheet-answers" aria-label="Answers">
           {error ? (
-            <p className="text-muted">{strings.noAnswers({ line: error.line })}</p>
+            <p className="text-muted">{`Correct line ${error.line} to see the answers.`}</p>
           ) : (
             <WorksheetSolverNotice solver={solver} />
           )}

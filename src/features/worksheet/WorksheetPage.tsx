@@ -1,14 +1,11 @@
 import { useEffect, useId, useState } from 'react'
-import { translate } from '../../lib/i18n.ts'
 import { worksheetKindIds, worksheetKindTitles, type WorksheetKindId } from '../../practice/cases/kind-ids.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
-import { strings as headerStrings } from '../../ui/header-strings.ts'
 import { OpenRunAndCopyLinkButtons } from './OpenRunAndCopyLinkButtons.tsx'
 import { WorksheetFigureAndAnswers } from './WorksheetFigureAndAnswers.tsx'
 import { WorksheetTextPanel, openWorksheetExample } from './WorksheetTextPanel.tsx'
 import { FigureExportDialog } from './FigureExportDialog.tsx'
-import { strings } from './strings.ts'
 import { useWorksheetInUrl } from './useWorksheetInUrl.ts'
 import { useWorksheetSolver } from './useWorksheetSolver.ts'
 import { getFirstWorksheetExampleText, redoWorksheetEdit, undoWorksheetEdit, useWorksheet } from './worksheet-store.ts'
@@ -41,18 +38,18 @@ export function WorksheetPage() {
   return (
     <div className="worksheet">
       <div className="sr-only">
-        <PageHeading title={headerStrings.worksheet()} />
+        <PageHeading title="Worksheet" />
       </div>
       <div className="worksheet-header">
         <select
-          aria-label={strings.kind()}
+          aria-label="Kind of case"
           className="worksheet-kind"
           value={kindId}
           onChange={({ target }) => openWorksheetExample(getFirstWorksheetExampleText(target.value as WorksheetKindId))}
         >
           {worksheetKindIds.map((id) => (
             <option key={id} value={id}>
-              {translate(worksheetKindTitles[id])}
+              {worksheetKindTitles[id]}
             </option>
           ))}
         </select>
@@ -64,10 +61,10 @@ export function WorksheetPage() {
           aria-controls={textPanelId}
           onClick={() => setTextOpen(!isTextOpen)}
         >
-          {strings.text()}
+          Edit
         </button>
         <Button variant="filled" className="text-14" disabled={error !== undefined} onClick={() => setExporting(true)}>
-          {strings.export()}
+          Export
         </Button>
       </div>
       <div id={textPanelId} className={`worksheet-text ${isTextOpen ? '' : 'max-laptop:hidden'}`}>
@@ -76,7 +73,9 @@ export function WorksheetPage() {
         </div>
       </div>
       {valid && <WorksheetFigureAndAnswers valid={valid} solver={solver} />}
-      {!valid && error && <p className="worksheet-board text-muted">{strings.noFigure({ line: error.line })}</p>}
+      {!valid && error && (
+        <p className="worksheet-board text-muted">{`Correct line ${error.line} to see the figure.`}</p>
+      )}
       {isExporting && valid && (
         <FigureExportDialog {...{ valid, view }} solution={solver.solution} onClose={() => setExporting(false)} />
       )}

@@ -1,10 +1,8 @@
 import { Fragment, useId, useLayoutEffect, useRef } from 'react'
-import { translate } from '../../lib/i18n.ts'
 import type { WorksheetEditor } from '../../practice/cases/case-kind.ts'
 import { getWorksheetEditor } from '../../practice/cases/editor-registry.ts'
 import type { WorksheetKindId } from '../../practice/cases/kind-ids.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { strings } from './strings.ts'
 import { setWorksheetText, useWorksheet } from './worksheet-store.ts'
 
 /** Replaces the case with an example. If the user had edited it, a toast offers to bring it back. */
@@ -13,7 +11,7 @@ export function openWorksheetExample(text: string): void {
   setWorksheetText(text, 'open')
   const wasExample = !error && valid?.editor.examples.some((example) => example.text === previous)
   if (!wasExample && cause !== 'slider')
-    useUiStore.getState().showToast({ text: strings.replaced(), undo: () => setWorksheetText(previous, 'open') })
+    useUiStore.getState().showToast({ text: 'Your case was replaced.', undo: () => setWorksheetText(previous, 'open') })
 }
 
 /** The text of the case, with the examples and the notation of its kind. */
@@ -24,20 +22,20 @@ export function WorksheetTextPanel({ kindId }: { kindId: WorksheetKindId }) {
     <>
       <div className="flex items-center justify-between gap-3">
         <label htmlFor={id} className="shrink-0 font-bold">
-          {strings.yourCase()}
+          Your case
         </label>
         <select
-          aria-label={strings.examples()}
+          aria-label="Examples"
           className="worksheet-select w-36"
           value=""
           onChange={({ target }) => openWorksheetExample(target.value)}
         >
           <option value="" hidden>
-            {strings.examples()}
+            Examples
           </option>
           {examples.map(({ title, text }) => (
             <option key={title} value={text}>
-              {translate(title)}
+              {title}
             </option>
           ))}
         </select>
@@ -87,8 +85,7 @@ function CaseTextField({ id }: { id: string }) {
       <output id={`${id}-error`} className="worksheet-error">
         {error && (
           <>
-            <b className="text-lost">{strings.lineError({ line: error.line, message: translate(error.message) })}</b>{' '}
-            {translate(error.remedy)}
+            <b className="text-lost">{`Line ${error.line}: ${error.message}`}</b> {error.remedy}
           </>
         )}
       </output>
@@ -117,12 +114,12 @@ function TextLine({ line, hasError }: { line: string; hasError: boolean }) {
 
 const NotationHelp = ({ entries }: { entries: WorksheetEditor['notationHelp'] }) => (
   <details className="worksheet-notation" open={matchMedia('(min-width: 1000px)').matches}>
-    <summary className="min-h-11 cursor-pointer content-center text-14 font-semibold">{strings.notation()}</summary>
+    <summary className="min-h-11 cursor-pointer content-center text-14 font-semibold">Notation</summary>
     <dl>
-      {[...entries, ['# …', strings.comment()] as const].map(([example, meaning]) => (
+      {[...entries, ['# …', 'a comment'] as const].map(([example, meaning]) => (
         <Fragment key={example}>
           <dt dir="ltr">{example}</dt>
-          <dd>{translate(meaning)}</dd>
+          <dd>{meaning}</dd>
         </Fragment>
       ))}
     </dl>

@@ -1,10 +1,8 @@
-import { translate } from '../../lib/i18n.ts'
 import { omit } from '../../lib/omit.ts'
 import type { WorksheetAction, WorksheetControl } from '../../practice/cases/case-kind.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon, type IconName } from '../../ui/components/Icon.tsx'
 import { Checkbox } from '../../ui/components/Select.tsx'
-import { strings } from './strings.ts'
 import { redoWorksheetEdit, undoWorksheetEdit, useWorksheet } from './worksheet-store.ts'
 
 /** A choice whose labels are no longer than this in total is a row of buttons. */
@@ -30,24 +28,24 @@ export function WorksheetToolbar({ onAction }: ToolbarProps) {
   const { selected } = view
   return (
     <div className="worksheet-toolbar">
-      <fieldset className="worksheet-controls" aria-label={strings.controls()} disabled={error !== undefined}>
+      <fieldset className="worksheet-controls" aria-label="Edit the figure" disabled={error !== undefined}>
         {useControls().general.map((control) => (
           <Control key={control.id} control={control} onAction={onAction} />
         ))}
       </fieldset>
       <div className="flex items-center justify-between gap-2 whitespace-nowrap">
         <Checkbox checked={showsAnswers} onChange={(isChecked) => useWorksheet.setState({ showsAnswers: isChecked })}>
-          <b className="font-semibold">{strings.showAnswers()}</b>
+          <b className="font-semibold">Show answers</b>
         </Checkbox>
         <div className="flex">
           <IconButton
             icon="trash"
-            label={strings.delete()}
+            label="Delete"
             isEnabled={Boolean(selected) && !error}
             onClick={() => selected && onAction({ type: 'delete', target: selected })}
           />
-          <IconButton icon="undo" label={strings.undo()} isEnabled={past.length > 0} onClick={undoWorksheetEdit} />
-          <IconButton icon="redo" label={strings.redo()} isEnabled={future.length > 0} onClick={redoWorksheetEdit} />
+          <IconButton icon="undo" label="Undo" isEnabled={past.length > 0} onClick={undoWorksheetEdit} />
+          <IconButton icon="redo" label="Redo" isEnabled={future.length > 0} onClick={redoWorksheetEdit} />
         </div>
       </div>
     </div>
@@ -58,7 +56,7 @@ export function WorksheetSelectionControls({ onAction }: ToolbarProps) {
   const { forSelection } = useControls()
   if (forSelection.length === 0) return null
   return (
-    <fieldset className="worksheet-controls" aria-label={strings.selectionControls()}>
+    <fieldset className="worksheet-controls" aria-label="Edit the selection">
       {forSelection.map((control) => (
         <Control key={control.id} control={control} onAction={onAction} />
       ))}
@@ -81,7 +79,7 @@ const IconButton = ({ icon, label, isEnabled, onClick }: IconButtonProps) => (
 
 function Control({ control, onAction }: { control: WorksheetControl } & ToolbarProps) {
   const { id, options, value: current } = control
-  const label = translate(control.label)
+  const label = control.label
   const choose = (value: string) => onAction({ type: 'control', id, value })
   if (!options)
     return (
@@ -102,7 +100,7 @@ function Control({ control, onAction }: { control: WorksheetControl } & ToolbarP
             aria-pressed={value === current}
             onClick={() => choose(value)}
           >
-            {translate(text)}
+            {text}
           </button>
         ))}
       </fieldset>
@@ -115,7 +113,7 @@ function Control({ control, onAction }: { control: WorksheetControl } & ToolbarP
       <select className="worksheet-select" value={current} onChange={({ target }) => choose(target.value)}>
         {options.map(({ value, label: text }) => (
           <option key={value} value={value}>
-            {translate(text)}
+            {text}
           </option>
         ))}
       </select>

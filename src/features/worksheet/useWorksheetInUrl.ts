@@ -5,7 +5,6 @@ import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { replacePageFragment, usePageFragment } from '../case-figure/usePageFragment.ts'
 import { decodeWorksheetFragment, encodeWorksheetFragment, MAX_WORKSHEET_CHARS } from './case-link.ts'
 import { openRunExcerptInWorksheet } from './RunExcerptControls.tsx'
-import { strings } from './strings.ts'
 import { getFirstWorksheetExampleText, setWorksheetText, useWorksheet } from './worksheet-store.ts'
 
 /** Browsers limit how often a page may change its URL. */
@@ -36,8 +35,13 @@ export function useWorksheetInUrl(): void {
     const kind = worksheetKindIds.find((id) => id === fragment)
     const linked = kind ? getFirstWorksheetExampleText(kind) : decodeWorksheetFragment(fragment)
     const { notice, setNotice } = useUiStore.getState()
-    if (linked === undefined) return setNotice({ text: strings.damagedLink(), actions: [] })
-    if (notice?.text === strings.damagedLink()) setNotice(null)
+    if (linked === undefined)
+      return setNotice({
+        text: 'This link is incomplete or damaged, so its case cannot be opened. Copy the whole link again.',
+        actions: [],
+      })
+    if (notice?.text === 'This link is incomplete or damaged, so its case cannot be opened. Copy the whole link again.')
+      setNotice(null)
     setWorksheetText(linked, 'open')
   }, [fragment, player])
   useEffect(() => {

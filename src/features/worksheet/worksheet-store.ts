@@ -6,7 +6,6 @@ import { readWorksheetKindId, type WorksheetKindId } from '../../practice/cases/
 import { NotationError, splitNotationLines } from '../../practice/cases/notation.ts'
 import type { FigureLayoutMode } from '../../practice/figure/figure.ts'
 import { MAX_WORKSHEET_CHARS } from './case-link.ts'
-import { strings } from './strings.ts'
 
 /** The cause of a change. `open` is a link, an example or a run. */
 type ChangeCause = 'open' | 'typing' | 'slider' | 'history' | WorksheetAction['type']
@@ -55,7 +54,12 @@ export const useWorksheet = create<WorksheetState>()(() => ({
 function parseOrExplain(text: string): EditableWorksheetCase | NotationError {
   if (text.length > MAX_WORKSHEET_CHARS) {
     const line = text.slice(0, MAX_WORKSHEET_CHARS).split('\n').length
-    return new NotationError(line, 'range', strings.tooLong({ count: MAX_WORKSHEET_CHARS }), strings.tooLongRemedy())
+    return new NotationError(
+      line,
+      'range',
+      `The case has more than ${MAX_WORKSHEET_CHARS} characters.`,
+      'Shorten it, or use the solve command.',
+    )
   }
   try {
     return parseWorksheetCase(text)

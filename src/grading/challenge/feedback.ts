@@ -1,7 +1,6 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
 import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { translate } from '../../lib/i18n.ts'
 import { Run } from '../../runtime/run.ts'
 import { createShareLink } from '../../runtime/share-link/create-and-open-link.ts'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
@@ -11,7 +10,6 @@ import {
   buildMinimalFailureReport,
   type ProgramFailureReport,
 } from '../../view-model/narration/challenges/failure-report.ts'
-import { strings } from './strings.ts'
 import type { ChallengeRun } from './test-case-groups.ts'
 import type { ProgramWorkMeter } from './work-meter.ts'
 
@@ -52,7 +50,7 @@ export function explainFailingRun(meter: ProgramWorkMeter, run: ChallengeRun, sh
     ? attempt(SHRINK_WORK_LIMIT, () => buildMinimalFailureReport(run.challenge, protocol, run))
     : undefined
   const report = minimal ?? attempt(RERUN_WORK_LIMIT, () => buildProgramFailureReport(protocol, run))
-  const headline = report?.headline ?? strings.violates({ title: translate(run.violation?.title ?? '') })
+  const headline = report?.headline ?? `Your program violated “${run.violation?.title ?? ''}”.`
   const lines = minimal?.size
     ? [`${headline} ${minimal.size}`, ...minimal.steps.map(({ time, summary }) => `  ${time}  ${summary}`)]
     : [`${headline} ${report?.why ?? ''}`.trim()]

@@ -11,7 +11,6 @@ import type { StudentNameAndExplanation } from '../../runtime/share-link/link-pa
 import { decodeRunLink } from '../../runtime/share-link/run-link.ts'
 import type { SubmittedText } from '../submission.ts'
 import { getProgramFingerprint, getProgramTokens } from './program-fingerprint.ts'
-import { strings } from './strings.ts'
 
 /** A part of a submission that should contain a program. `problem` says why it cannot be graded. */
 export interface SubmittedProgramCandidate {
@@ -58,14 +57,16 @@ function readCandidates(challenge: CodingChallenge, submitted: SubmittedText): r
     try {
       return [readScenario(challenge, name, JSON.parse(text))]
     } catch {
-      return [{ name, problem: strings.invalidJson({ name }) }]
+      return [
+        { name, problem: `${name} is not valid JSON. Save the file again, or hand in the program as a .js file.` },
+      ]
     }
   }
   if (isProgramFile(name) && !/^\s*(?:https?:|#[A-Z])\S+\s*$/.test(text))
     return text.length > untrustedInputLimits.programChars || getProgramTokens(text).length > 0 ? [{ name, text }] : []
   const links = findShareLinks(text).slice(-MAX_CANDIDATES)
   return [
-    ...links.map(({ link }, i) => readLink(challenge, strings.linkName({ number: i + 1, name }), link)),
+    ...links.map(({ link }, i) => readLink(challenge, `link ${i + 1} in ${name}`, link)),
     ...(HANDLER_DECLARATION.test(text) ? [{ name, text: CODE_FENCE.exec(text)?.[1] ?? text }] : []),
   ]
 }
@@ -84,9 +85,10 @@ function readLink(challenge: CodingChallenge, name: string, link: string): Submi
 function readScenario(challenge: CodingChallenge, name: string, scenario: unknown): SubmittedProgramCandidate {
   const { id, title, program } = isRecord(scenario) ? scenario : {}
   const text = isRecord(program) ? program['text'] : undefined
-  if (typeof text !== 'string') return { name, problem: strings.noProgramIn({ name }) }
+  if (typeof text !== 'string')
+    return { name, problem: `There is no program in ${name}. Hand in the program as a .js file.` }
   return typeof id === 'string' && id.startsWith('rung-') && id !== buildChallengeScenario(challenge, '').id
-    ? { name, problem: strings.otherChallenge({ name, title: String(title).slice(0, 100) }) }
+    ? { name, problem: `The program in ${name} is for another challenge, “${String(title).slice(0, 100)}”.` }
     : { name, text }
 }
 
@@ -94,12 +96,13 @@ async function load(candidate: SubmittedProgramCandidate): Promise<SubmittedProg
   const { name, text } = candidate
   if (text === undefined) return candidate
   const limit = untrustedInputLimits.programChars
-  if (text.length > limit) return { name, problem: strings.tooLong({ name, length: text.length, limit }) }
+  if (text.length > limit)
+    return { name, problem: `The program in ${name} has ${text.length} characters. The limit is ${limit}.` }
   const identified = { ...candidate, fingerprint: getProgramFingerprint(text) }
   try {
     return { ...identified, protocol: await loadProtocolFor(toScenarioProgramFields(text)) }
   } catch (error) {
     if (!(error instanceof ProgramLoadError)) throw error
-    return { ...identified, problem: strings.doesNotLoad({ name, line: error.line, error: error.text }) }
+    return { ...identified, problem: `The program does not load: ${name}, line ${error.line}: ${error.text}.` }
   }
 }

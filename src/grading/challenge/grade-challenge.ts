@@ -15,7 +15,6 @@ import { findSubmittedPrograms } from './find-submitted-programs.ts'
 import { getProgramFingerprint } from './program-fingerprint.ts'
 import { scoreChallengeRequirements } from './score-requirements.ts'
 import { publishedSolutionFingerprints } from './published-solution-fingerprints.ts'
-import { strings } from './strings.ts'
 import { runProgramTests } from './run-program-tests.ts'
 import { getTestWeights } from './weights.ts'
 import { ProgramWorkMeter } from './work-meter.ts'
@@ -33,17 +32,30 @@ export async function gradeChallengeSubmission(
   options: GradingOptions,
 ): Promise<SubmissionResult> {
   const [program, ...others] = await findSubmittedPrograms(challenge, texts)
-  if (!program) return createUngradedResult('missing', strings.noProgram())
+  if (!program)
+    return createUngradedResult(
+      'missing',
+      'The submission contains no program. Hand in a .js file, or a link to the program.',
+    )
   const { name, protocol, problem = '', fingerprint, handedIn } = program
   const isStarter = fingerprint === getProgramFingerprint(challenge.starter)
   const result = protocol
     ? await gradeProgram(challenge, protocol, options, isStarter)
     : createUngradedResult('unreadable', problem)
-  const choice = others.length > 0 && strings.severalPrograms({ name, others: others.map((o) => o.name).join(', ') })
+  const choice =
+    others.length > 0 &&
+    `The submission has several possible answers. The result is for ${name}, not for ${others.map((o) => o.name).join(', ')}.`
   const file = fingerprint === undefined || isStarter ? undefined : publishedSolutionFingerprints.get(fingerprint)
   const flags: readonly SubmissionFlag[] = [
     ...(choice ? [{ kind: 'several-answers', text: choice } as const] : []),
-    ...(file ? [{ kind: 'shipped-solution', text: strings.shippedSolution({ file }) } as const] : []),
+    ...(file
+      ? [
+          {
+            kind: 'shipped-solution',
+            text: `Apart from comments and layout, the program equals ${file}, which is published with Faultline.`,
+          } as const,
+        ]
+      : []),
   ]
   return {
     ...result,
@@ -64,7 +76,11 @@ async function gradeProgram(
   const plan = { challenge, seed, runs, searchEvents: canSearchForBugs(challenge) ? searchEvents : 0 }
   const meter = new ProgramWorkMeter(protocol)
   const results = runProgramTests(plan, meter)
-  if (!results) return createUngradedResult('not-graded', strings.tooSlow())
+  if (!results)
+    return createUngradedResult(
+      'not-graded',
+      'The program could not be graded, because it reached the work limit during the test cases. Check for long loops and for timers that fire very often.',
+    )
   const weights = await getTestWeights(challenge, plan.searchEvents > 0)
   const { requirements, summary } = scoreChallengeRequirements(plan, results, weights, meter, counterexamples)
   const common = {
@@ -75,12 +91,14 @@ async function gradeProgram(
     const unscored = requirements.map((requirement) => ({
       ...requirement,
       score: 0,
-      ...(requirement.score !== 0 && { feedback: `${requirement.feedback}\n${strings.unchangedStarter()}` }),
+      ...(requirement.score !== 0 && {
+        feedback: `${requirement.feedback}\nThe program is the unchanged starter, which earns no points.`,
+      }),
     }))
     return {
       status: 'graded',
       score: 0,
-      summary: `${strings.unchangedStarter()} ${summary}`,
+      summary: `The program is the unchanged starter, which earns no points. ${summary}`,
       requirements: unscored,
       ...common,
     }

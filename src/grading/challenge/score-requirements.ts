@@ -1,3 +1,4 @@
+import { plural } from '../../lib/format-text.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import type { RequirementResult } from '../submission.ts'
 import { explainFailingRun, explainUndecidedRun, type FailedRunFeedback } from './feedback.ts'
@@ -48,14 +49,27 @@ export function scoreChallengeRequirements(
   }
 
   function scoreSearch(): Outcome {
-    if (!search) return toOutcome(all.score === null ? null : 0, strings.searchSkipped())
+    if (!search)
+      return toOutcome(
+        all.score === null ? null : 0,
+        'Not started, because the program did not pass every run of the test cases.',
+      )
     const { failure, isComplete, undecidedRuns } = search
     const counts = { runs: formatNumber(search.runs), undecided: formatNumber(undecidedRuns) }
     if (failure) return explain(0, strings.searchFailed(counts), [{ ...failure, challenge }])
-    if (!isComplete) return toOutcome(null, strings.searchTooSlow())
+    if (!isComplete)
+      return toOutcome(
+        null,
+        'The bug search reached the work limit before it finished, so the program could not be graded. It had found no bug until then.',
+      )
     if (2 * undecidedRuns > search.runs) return toOutcome(null, strings.searchUndecided(counts))
-    const passed = strings.noBugFound({ runs: formatNumber(search.runs - undecidedRuns) })
-    return toOutcome(1, undecidedRuns > 0 ? `${passed} ${strings.moreUndecided({ count: undecidedRuns })}` : passed)
+    const passed = `Bug search: no bug found in ${formatNumber(search.runs - undecidedRuns)} runs.`
+    return toOutcome(
+      1,
+      undecidedRuns > 0
+        ? `${passed} ${plural(undecidedRuns, 'One more run was undecided.', `${undecidedRuns} more runs were undecided.`)}`
+        : passed,
+    )
   }
 
   function scoreGroup(group: TestCaseGroup): Outcome {
@@ -71,11 +85,18 @@ export function scoreChallengeRequirements(
   }
 
   const { holds } = withoutFaults
-  const scope = challenge.guarantees.some(isLivenessGuarantee) ? ` ${strings.endCheckedLater()}` : ''
+  const scope = challenge.guarantees.some(isLivenessGuarantee)
+    ? ` Only the combined runs and the search check how a run ends, such as whether the messages stop or the logs converge.`
+    : ''
   const basicLead =
-    holds === null ? strings.basicsUndecided() : holds ? strings.basicsPassed() + scope : strings.basicsFailed()
+    holds === null
+      ? 'The run without faults could not be checked.'
+      : holds
+        ? 'No bug found in a run without faults.' + scope
+        : 'The program fails in a run without faults.'
   const basics = explain(holds === null ? null : Number(holds), basicLead, [withoutFaults])
-  const unlessBasicsFail = (score: () => Outcome) => (holds === false ? toOutcome(0, strings.notRun()) : score())
+  const unlessBasicsFail = (score: () => Outcome) =>
+    holds === false ? toOutcome(0, 'Not tested, because the program fails in a run without faults.') : score()
   // These two are explained before the groups, so that the counterexample that the challenge editor shows is shrunk.
   const all = unlessBasicsFail(scoreCombinedRuns)
   const searched = searchEvents > 0 ? unlessBasicsFail(scoreSearch) : undefined

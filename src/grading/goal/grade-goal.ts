@@ -58,11 +58,11 @@ export async function gradeGoalSubmission(
     // A run that could not be graded needs a look only if no other run earns points.
     .sort((a, b) => (b.score ?? Number.MIN_VALUE) - (a.score ?? Number.MIN_VALUE))
   if (best) {
-    const text = strings.severalAnswers({ count: runs.length, graded: Math.min(runs.length, MAX_GRADED_RUNS) })
+    const text = `The submission contains ${runs.length} runs of this scenario. The best of the last ${Math.min(runs.length, MAX_GRADED_RUNS)} counts.`
     return runs.length > 1 ? { ...best, flags: [...best.flags, { kind: 'several-answers', text }] } : best
   }
   const last = answers.findLast((answer) => 'problem' in answer)
-  if (!last) return createUngradedResult('missing', strings.noLink())
+  if (!last) return createUngradedResult('missing', 'The submission contains no link to a run.')
   return { ...createUngradedResult('unreadable', last.problem), ...getTypedFields(last) }
 }
 
@@ -82,7 +82,10 @@ function gradeVariantRun(run: SubmittedRun, exercise: GoalExercise, studentIds: 
     const isOwn = run.scenario.endMs === authored.endMs && findChangedLockedFields(run.scenario, authored).length === 0
     if (isOwn) return gradeRun(run, variant)
   }
-  return createUngradedResult('unreadable', strings.notOwnVariant())
+  return createUngradedResult(
+    'unreadable',
+    'Each student has their own variant of this exercise, but this run has no id and is not this student’s variant.',
+  )
 }
 
 function getVariant(exercise: GoalExercise, studentId: string): GoalExercise {
@@ -106,12 +109,16 @@ function gradeRun(run: SubmittedRun, exercise: GoalExercise): SubmissionResult {
     flags: [],
   })
   const changedFields = findChangedLockedFields(scenario, authored).map((field) => strings[field]())
-  if (changedFields.length > 0) return reject(strings.otherSetup({ what: formatList(changedFields) }))
+  if (changedFields.length > 0)
+    return reject(`This run does not match the exercise because of a difference in the ${formatList(changedFields)}.`)
   if (scenario.script.length > authored.script.length + MAX_ADDED_SCRIPT_ENTRIES) {
-    return createUngradedResult('not-graded', strings.tooLarge({ max: MAX_ADDED_SCRIPT_ENTRIES }))
+    return createUngradedResult(
+      'not-graded',
+      `The run could not be graded, because it has more than ${MAX_ADDED_SCRIPT_ENTRIES} added script entries.`,
+    )
   }
   const [solution, untouched] = [toExerciseSolution(scenario), toExerciseSolution(authored)]
-  if (isSameJsonValue(solution, untouched)) return reject(strings.untouched())
+  if (isSameJsonValue(solution, untouched)) return reject('The run has no changes, so it earns no points.')
   try {
     const { checksum, summary, ...scored } = scoreGoalSolution(solution, exercise)
     const plan = createRunPlan(authored, protocol)
@@ -120,11 +127,15 @@ function gradeRun(run: SubmittedRun, exercise: GoalExercise): SubmissionResult {
       shippedSolution !== undefined &&
         isNearlySameGoalAnswer(solution, shippedSolution, authored) && {
           kind: 'shipped-solution',
-          text: strings.shippedSolution(),
+          text: 'The answer equals the scenario’s own solution, which is public. A student can also find it without help.',
         },
-      hasSameEnd && (run.checksum ?? checksum) !== checksum && { kind: 'other-version', text: strings.otherVersion() },
+      hasSameEnd &&
+        (run.checksum ?? checksum) !== checksum && {
+          kind: 'other-version',
+          text: 'The run was created with another version of Faultline, so the student may have seen another result.',
+        },
     ]
-    const endNote = strings.otherEnd({ time: formatTime(msToMicros(authored.endMs), plan) })
+    const endNote = `The run is graded at ${formatTime(msToMicros(authored.endMs), plan)}, where the exercise ends.`
     return {
       ...scored,
       summary: hasSameEnd || scored.score === 1 ? summary : `${summary} ${endNote}`,
@@ -133,7 +144,11 @@ function gradeRun(run: SubmittedRun, exercise: GoalExercise): SubmissionResult {
       answer: truncate(describeExerciseSolution(solution, plan), MAX_ANSWER_CHARS),
     }
   } catch (error) {
-    if (error instanceof InputLimitExceededError) return createUngradedResult('not-graded', strings.tooLong())
+    if (error instanceof InputLimitExceededError)
+      return createUngradedResult(
+        'not-graded',
+        'The run could not be graded, because it exceeds the limit on simulation steps.',
+      )
     if (error instanceof ScenarioError) return createUngradedResult('unreadable', error.message)
     throw error
   }

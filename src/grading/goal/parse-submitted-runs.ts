@@ -2,7 +2,6 @@ import { parseScenario } from '../../core/engine/parse-scenario.ts'
 import { createRunPlan } from '../../core/engine/run-plan.ts'
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { translate } from '../../lib/i18n.ts'
 import { openShareLink } from '../../runtime/share-link/create-and-open-link.ts'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { findShareLinks } from '../../runtime/share-link/find-links.ts'
@@ -10,7 +9,6 @@ import type { ShareLinkPayload } from '../../runtime/share-link/link-payload-cod
 import { decodeRunLink } from '../../runtime/share-link/run-link.ts'
 import type { SubmittedText } from '../submission.ts'
 import { scenarioLoader, type GoalExercise } from './load-exercise.ts'
-import { strings } from './strings.ts'
 
 interface AnswerSource {
   readonly link?: string
@@ -47,7 +45,7 @@ export function parseSubmittedRuns(
 const findOtherScenario = ({ id, protocol, title }: Scenario, { authored }: GoalExercise) =>
   id === authored.id && protocol === authored.protocol
     ? undefined
-    : { problem: strings.otherScenario({ title: translate(title) }) }
+    : { problem: `This run belongs to a different scenario: “${title}”.` }
 
 async function readLink(link: string, exercise: GoalExercise): Promise<SubmittedRunOrProblem> {
   try {
@@ -60,7 +58,7 @@ async function readLink(link: string, exercise: GoalExercise): Promise<Submitted
     const { scenario, shared } = await openShareLink(link, { ...scenarioLoader, loadProtocolFor })
     return { link, handedIn, ...(findOtherScenario(scenario, exercise) ?? { scenario, checksum: shared?.checksum }) }
   } catch (error) {
-    if (error instanceof ShareLinkError) return { problem: translate(error.message) }
+    if (error instanceof ShareLinkError) return { problem: error.message }
     throw error
   }
 }
@@ -72,7 +70,7 @@ function readFile({ name, text }: SubmittedText, exercise: GoalExercise): Submit
   } catch (error) {
     if (!(error instanceof ScenarioError || error instanceof SyntaxError)) throw error
     return {
-      problem: strings.invalidFile({ name, problem: error instanceof ScenarioError ? error.message : '' }).trim(),
+      problem: `${name} is not a valid scenario file. ${error instanceof ScenarioError ? error.message : ''}`.trim(),
     }
   }
 }

@@ -1,5 +1,5 @@
 import type { LearnerGoalCondition } from '../../core/engine/scenario-schema.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { GoalAttemptResult } from '../../runtime/exercise-grading/evaluate-goal-attempt.ts'
 import {
@@ -45,24 +45,32 @@ function describeCondition(
   clients: GoalExercise['authored']['clients'],
 ): string {
   if ('check' in condition) {
-    return strings[condition.holds ? 'holds' : 'violated']({ guarantee: translate(title ?? condition.check) })
+    return strings[condition.holds ? 'holds' : 'violated']({ guarantee: title ?? condition.check })
   }
   const { measure: id, min, max, by } = condition
   const label = getMetricLabel(id, [{ id, title }])
   const client = (typeof clients === 'object' && clients.find((other) => other.id === by)?.name) || by
-  const metric = client === undefined ? label : strings.forClient({ metric: label, client })
-  if (min === undefined) return strings.atMost({ metric, max: max ?? 0 })
-  if (max === undefined) return strings.atLeast({ metric, min })
-  return min === max ? strings.exactly({ metric, min }) : strings.between({ metric, min, max })
+  const metric = client === undefined ? label : `${label} (${client})`
+  if (min === undefined) return `${metric}: at most ${max ?? 0}`
+  if (max === undefined) return `${metric}: at least ${min}`
+  return min === max ? `${metric}: exactly ${min}` : `${metric}: between ${min} and ${max}`
 }
 
 /** Lists all requirements of an exercise, each with the score 0 and `why` as its feedback. */
 export function scoreAllRequirementsZero(exercise: GoalExercise, why: string): readonly RequirementResult[] {
   const { faultsMax = 0 } = exercise.goal
   const scored = getScoredConditions(exercise).map(({ title }) => title)
-  const titles = scored.length > 0 ? scored : [strings.wholeGoal()]
+  const titles = scored.length > 0 ? scored : ['Reach the goal']
   const weight = (faultsMax > 0 ? 1 - FAULT_LIMIT_WEIGHT : 1) / titles.length
-  const limit = { id: 'fault-limit', title: strings.faultLimit({ count: faultsMax }), weight: FAULT_LIMIT_WEIGHT }
+  const limit = {
+    id: 'fault-limit',
+    title: plural(
+      faultsMax,
+      `Reach the goal with at most ${faultsMax} fault`,
+      `Reach the goal with at most ${faultsMax} faults`,
+    ),
+    weight: FAULT_LIMIT_WEIGHT,
+  }
   return [
     ...titles.map((title, index) => ({ id: `condition-${index + 1}`, title, weight })),
     ...(faultsMax > 0 ? [limit] : []),
@@ -85,13 +93,13 @@ export function scoreGoalSolution(solution: ExerciseSolution, exercise: GoalExer
   const why = explainMissedGoal({ excess, unmet: [...blocking, ...unmet] })
   const summary =
     state !== 'reached'
-      ? strings.missed({ why })
+      ? `Goal not reached. ${why}`
       : isOverLimit
-        ? strings.oneFaultTooMany({ count: changeCount.faults, max: faultsMax })
-        : strings.reached()
+        ? `Goal reached, but with ${changeCount.faults} faults. The limit is ${faultsMax}.`
+        : 'Goal reached.'
   const hasPartialCredit = state === 'missed' && blocking.length === 0 && !isOverLimit
   const requirements = scoreAllRequirementsZero(exercise, summary).map((requirement, index) => {
-    const met = { ...requirement, score: 1, feedback: strings.met() }
+    const met = { ...requirement, score: 1, feedback: 'Met.' }
     if (requirement.id === 'fault-limit') return state === 'reached' && !isOverLimit ? met : requirement
     const condition = scored[index]
     const item = condition && unmet.find((other) => isAbout(other, condition))

@@ -11,7 +11,6 @@ import {
 } from './student-paths-and-size-limits.ts'
 import type { StudentInLmsPath } from './student-paths-and-size-limits.ts'
 import { recognizeLmsTable, type ParsedLmsTable } from './lms-table.ts'
-import { strings } from './strings.ts'
 import { readStudentFiles, withoutSystemFiles, type StudentFiles } from './student-files.ts'
 import { decodeText } from './decode-and-normalize-text.ts'
 import { listZipEntries, type LazyFile } from './zip.ts'
@@ -37,8 +36,11 @@ export interface CollectedStudentFiles extends StudentFiles {
 }
 
 function readTable(file: LazyFile): ParsedLmsTable | undefined {
-  const name = file.path || strings.pastedText()
-  if (/\.(?:xlsx?|ods|numbers)$/i.test(name)) throw new LmsFileError(strings.spreadsheet({ name }))
+  const name = file.path || 'Pasted text'
+  if (/\.(?:xlsx?|ods|numbers)$/i.test(name))
+    throw new LmsFileError(
+      `${name} is not a CSV file. Export the table as CSV, or save it as CSV in your spreadsheet program.`,
+    )
   const mustBeTable = /\.[ct]sv$/i.test(name)
   if (!mustBeTable && !/^$|\.txt$/i.test(file.path)) return undefined
   const bytes = file.read(MAX_LMS_TABLE_BYTES)
@@ -47,18 +49,25 @@ function readTable(file: LazyFile): ParsedLmsTable | undefined {
     if (!mustBeTable) return undefined
     const megabytes = MAX_LMS_TABLE_BYTES / MEGABYTE
     throw new LmsFileError(
-      bytes === 'tooLarge' ? strings.tableTooLarge({ name, megabytes }) : strings.spreadsheet({ name }),
+      bytes === 'tooLarge'
+        ? `${name} is too large. A table can have at most ${megabytes} MB. Export one group or section at a time.`
+        : `${name} is not a CSV file. Export the table as CSV, or save it as CSV in your spreadsheet program.`,
     )
   }
   const csv = parseCsv(text, (bytes[0] ?? 0) >= 0xef)
   const recognized = recognizeLmsTable(csv, name)
   const isTable = mustBeTable || (recognized !== undefined && recognized.table.format !== 'roster')
   if (csv.malformedRecord !== undefined) {
-    if (isTable) throw new LmsFileError(strings.tableMalformed({ name, row: csv.malformedRecord + 1 }))
+    if (isTable)
+      throw new LmsFileError(
+        `${name}, row ${csv.malformedRecord + 1}: a quotation mark is not closed, or the row has more cells than the header. Correct the row, or export the table again.`,
+      )
     return undefined
   }
   if (!recognized && mustBeTable && findShareLinks(text).length === 0)
-    throw new LmsFileError(strings.notRoster({ name }))
+    throw new LmsFileError(
+      `${name} does not list any students. Use Moodle’s grading worksheet, Canvas’s gradebook export, or a table with a header and a column of email addresses or links.`,
+    )
   return isTable || recognized?.students.every((student) => student.id !== '') ? recognized : undefined
 }
 
@@ -68,12 +77,14 @@ function openArchive(file: LazyFile): LazyFile[] {
   const entries = typeof bytes === 'string' ? bytes : listZipEntries(bytes, MAX_ARCHIVE_ENTRIES)
   if (entries === 'tooLarge')
     throw new LmsFileError(
-      strings.archiveTooLarge({ name, megabytes: MAX_ARCHIVE_BYTES / MEGABYTE, count: MAX_ARCHIVE_ENTRIES }),
+      `${name} is too large. An archive can have at most ${MAX_ARCHIVE_BYTES / MEGABYTE} MB and ${MAX_ARCHIVE_ENTRIES} files. Download the submissions in several parts.`,
     )
-  if (typeof entries === 'string') throw new LmsFileError(strings.archiveDamaged({ name }))
+  if (typeof entries === 'string')
+    throw new LmsFileError(`${name} is not a ZIP archive, or it is damaged or incomplete. Download it again.`)
   const files = withoutSystemFiles(entries)
-  if (files.length === 0) throw new LmsFileError(strings.archiveEmpty({ name }))
-  if (files.every((entry) => entry.isEncrypted)) throw new LmsFileError(strings.archiveEncrypted({ name }))
+  if (files.length === 0) throw new LmsFileError(`${name} contains no files. Download the submissions again.`)
+  if (files.every((entry) => entry.isEncrypted))
+    throw new LmsFileError(`${name} is protected by a password. Unpack it and use the folder instead.`)
   return files
 }
 
@@ -93,20 +104,22 @@ function readOwnedFiles(files: readonly OwnedFile[]): CollectedStudentFiles {
     ...readStudentFiles(latest.map((file) => ({ ...file, path: file.owner.fileName }))),
     owner: { ...owner, isLate: latest.some((file) => file.owner.isLate) },
     name: owner.name,
-    notes: replaced.slice(0, 5).map((file) => strings.olderUpload({ name: file.owner.fileName })),
+    notes: replaced
+      .slice(0, 5)
+      .map((file) => `${file.owner.fileName} was not graded, because the student uploaded a newer version.`),
   }
 }
 
 /** Returns one entry for a file, or one for each link if the file is a list of links. */
 function readLooseFile(file: LazyFile, prefix: string): CollectedStudentFiles[] {
-  const name = prefix + file.path || strings.pastedText()
+  const name = prefix + file.path || 'Pasted text'
   const files = readStudentFiles([{ ...file, path: name.slice(name.lastIndexOf('/') + 1) }])
   const isList = prefix === '' && !/\.(?:[cm]?js|json|zip)$/i.test(name)
   const links = isList ? findShareLinks(files.texts[0]?.text ?? '') : []
   if (links.length < (file.path === '' ? 1 : 2) || links.length > MAX_STUDENTS) return [{ ...files, name, notes: [] }]
   return links.map(({ link, label }, index) => ({
-    name: label || strings.linkInFile({ name, number: index + 1 }),
-    texts: [{ name: strings.link(), text: link }],
+    name: label || `${name}, link ${index + 1}`,
+    texts: [{ name: 'Link', text: link }],
     problems: [],
     notes: [],
   }))
@@ -131,7 +144,9 @@ export function collectFilesByStudent(files: readonly UploadedLmsFile[]): {
   function add(work: CollectedStudentFiles): void {
     textChars += work.texts.reduce((sum, { text }) => sum + text.length, 0)
     if (works.push(work) > MAX_STUDENTS || textChars > MAX_CLASS_TEXT_CHARS)
-      throw new LmsFileError(strings.classTooLarge({ count: MAX_STUDENTS, megabytes: MAX_CLASS_TEXT_CHARS / MEGABYTE }))
+      throw new LmsFileError(
+        `The files have more than ${MAX_STUDENTS} submissions or ${MAX_CLASS_TEXT_CHARS / MEGABYTE} MB of text. Grade the class in several parts.`,
+      )
   }
 
   function collect(source: readonly LazyFile[], archiveName?: string): void {

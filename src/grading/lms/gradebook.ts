@@ -1,3 +1,4 @@
+import { plural } from '../../lib/format-text.ts'
 /** Turns a class's results into marked, scored rows, and into the table that the LMS imports. */
 import { groupBy } from '../../lib/lists.ts'
 import { normalizeStudentId } from '../../lib/student-id.ts'
@@ -105,7 +106,7 @@ function listNames(rows: readonly SubmissionRow[], except?: SubmissionRow): stri
   const listed = rows.slice(0, 5).filter((row) => row !== except)
   const count = rows.length - listed.length - (except ? 1 : 0)
   const names = listed.map(formatLabel).join(', ')
-  return count > 0 ? strings.andMore({ names, count }) : names
+  return count > 0 ? `${names} and ${count} more` : names
 }
 
 /** Writes the feedback for a student. `hidden` are the names and ids that must not appear in it. */
@@ -124,7 +125,7 @@ function formatFeedback(
   const summary = clean(result.summary)
   const requirements = result.requirements.flatMap(({ title, score, weight, feedback, link }) => {
     const points = score === null ? '?' : fractionToPoints(score * weight, maxPoints)
-    const heading = strings.requirement({ title, points, max: fractionToPoints(weight, maxPoints) })
+    const heading = `${title} (${points}/${fractionToPoints(weight, maxPoints)} points).`
     const isLinked =
       siteUrl !== undefined &&
       link !== undefined &&
@@ -136,7 +137,7 @@ function formatFeedback(
     return [...(isNeeded ? [clean(`${heading} ${details}`.trim())] : []), ...(isLinked ? [siteUrl + link] : [])]
   })
   return [
-    result.score === null ? strings.notGradedFeedback({ reason: summary }) : summary,
+    result.score === null ? `Not graded automatically. ${summary}` : summary,
     ...requirements,
     ...row.problems.filter((problem) => !result.summary.includes(problem)).map(clean),
   ].join('\n')
@@ -164,19 +165,19 @@ export function buildGradebook(
     const mark = (kind: GradebookFlagKind, text: string): number => marks.push({ kind, text })
     if (result && result.status !== 'graded') mark(result.status, result.summary)
     if (result?.status === 'not-graded' && row.submission.texts.length === 0) mark('missing', result.summary)
-    if (row.isDraft) mark('draft', strings.draft())
-    if (row.record === undefined) mark('unmatched', strings.unmatched())
-    if (row.isLate) mark('late', strings.late())
+    if (row.isDraft) mark('draft', 'Moodle lists this submission as a draft. It is graded like any other.')
+    if (row.record === undefined) mark('unmatched', 'This submission matches no student in the table.')
+    if (row.isLate) mark('late', 'The LMS marks this submission as late. No points were deducted.')
     if (row.problems.length > 0 && result?.status !== 'unreadable') mark('skipped-file', row.problems.join(' '))
     const duplicates = result?.fingerprint === undefined ? [] : (byFingerprint.get(result.fingerprint) ?? [])
-    if (duplicates.length > 1) mark('identical', strings.identical({ names: listNames(duplicates, row) }))
+    if (duplicates.length > 1) mark('identical', `Other students gave the same answer: ${listNames(duplicates, row)}.`)
     const typedName = normalizeStudentName(result?.typedName ?? '') === '' ? undefined : result?.typedName
     const namesakes = typedName === undefined ? undefined : byName.get(normalizeStudentName(typedName))
     const isOtherName = namesakes !== undefined && !namesakes.includes(row)
-    if (isOtherName) mark('other-name', strings.otherName({ name: listNames(namesakes) }))
+    if (isOtherName) mark('other-name', `The answer has another student’s name: ${listNames(namesakes)}.`)
     // Without an LMS, the typed name is all that identifies a student.
     if (row.id === '' && typedName !== undefined && (byTypedName.get(normalizeStudentName(typedName))?.length ?? 0) > 1)
-      mark('same-name', strings.sameTypedName({ name: typedName }))
+      mark('same-name', `Several answers have the name ${typedName}.`)
     marks.push(...(result?.flags ?? []))
 
     const [cell = '', comment = ''] = [gradeColumn?.index, gradeColumn?.feedbackIndex].map((index) =>
@@ -200,15 +201,37 @@ export function buildGradebook(
   const kept = count((row) => row.keepsExistingGrade)
   const replaced = count((row) => !row.keepsExistingGrade && row.marks.some(({ kind }) => kind === 'existing-grade'))
   const ungraded = count((row) => row.record !== undefined && row.result?.score === null && !row.keepsExistingGrade)
-  if (!gradeColumn) notices.push(strings.chooseColumn())
-  if (ungraded > 0) notices.push(strings.ungraded({ count: ungraded }))
-  if (kept > 0) notices.push(strings.gradesKept({ count: kept }))
-  if (replaced > 0) notices.push(strings.gradesReplaced({ count: replaced }))
-  if (tableMax !== undefined && maxPoints > tableMax) notices.push(strings.abovePoints({ points: tableMax }))
+  if (!gradeColumn) notices.push('The table has several assignments. Choose the grade column.')
+  if (ungraded > 0)
+    notices.push(
+      plural(
+        ungraded,
+        '1 student is not graded, so that grade stays empty. Add any missing files, or enter the grade in your LMS.',
+        `${ungraded} students are not graded, so their grades stay empty. Add any missing files, or enter the grades in your LMS.`,
+      ),
+    )
+  if (kept > 0)
+    notices.push(
+      plural(
+        kept,
+        '1 student already has a different grade in the table. That grade is kept.',
+        `${kept} students already have a different grade in the table. Those grades are kept.`,
+      ),
+    )
+  if (replaced > 0)
+    notices.push(plural(replaced, '1 existing grade is replaced.', `${replaced} existing grades are replaced.`))
+  if (tableMax !== undefined && maxPoints > tableMax)
+    notices.push(`The table’s maximum is ${tableMax} points. The LMS may reject higher grades.`)
   if (gradeColumn && tableMax === undefined && options.points === undefined && rows.some((row) => row.id !== ''))
-    notices.push(strings.defaultPoints({ points: maxPoints }))
+    notices.push(
+      `The files do not give a maximum grade, so the grades are out of ${maxPoints}. Set the points if the LMS has another maximum.`,
+    )
   if (gradeColumn && gradeColumn.feedbackIndex === undefined)
-    notices.push(table.format === 'canvas' ? strings.canvasFeedback() : strings.noFeedbackColumn())
+    notices.push(
+      table.format === 'canvas'
+        ? 'Canvas does not import feedback from a table. The feedback is in the report.'
+        : 'The table has no feedback column. The feedback is in the report.',
+    )
   return { table, options, maxPoints, gradeColumn, rows, notices }
 }
 
@@ -224,7 +247,7 @@ const toHtml = (feedback: string, siteUrl: string | undefined): string =>
     .split('\n')
     .map((line) =>
       siteUrl !== undefined && line.startsWith(`${siteUrl}#`)
-        ? `<a href="${escapeHtml(line)}">${strings.showDetails()}</a>`
+        ? `<a href="${escapeHtml(line)}">Show details</a>`
         : escapeHtml(line),
     )
     .join('<br>')
@@ -271,17 +294,17 @@ export function formatGradebookReport({ table, options, maxPoints, rows }: Grade
   const separator = usesDecimalComma(table) ? ',' : '.'
   const formatPoints = (points: number | null): string => String(points ?? '').replace('.', separator)
   const columns: readonly (readonly [string, (row: GradebookRow) => string | undefined])[] = [
-    [strings.idColumn(), (row) => row.id],
-    [strings.nameColumn(), (row) => row.name],
-    [strings.pointsColumn(), (row) => formatPoints(row.points)],
-    [strings.maxPointsColumn(), () => formatPoints(maxPoints)],
-    [strings.marksColumn(), (row) => row.marks.map(({ kind }) => gradebookFlagLabels[kind]()).join(', ')],
-    [strings.feedbackColumn(), (row) => row.feedback],
-    [strings.notesColumn(), (row) => [...new Set(row.marks.map(({ text }) => text)), ...row.notes].join('\n')],
-    [strings.typedNameColumn(), (row) => row.result?.typedName],
-    [strings.answerColumn(), (row) => row.result?.answer],
-    [strings.explanationColumn(), (row) => row.result?.explanation],
-    [strings.link(), (row) => row.result?.link && (options.siteUrl ?? '') + row.result.link],
+    ['ID', (row) => row.id],
+    ['Name', (row) => row.name],
+    ['Points', (row) => formatPoints(row.points)],
+    ['Maximum points', () => formatPoints(maxPoints)],
+    ['Flags', (row) => row.marks.map(({ kind }) => gradebookFlagLabels[kind]()).join(', ')],
+    ['Feedback', (row) => row.feedback],
+    ['Notes for the lecturer', (row) => [...new Set(row.marks.map(({ text }) => text)), ...row.notes].join('\n')],
+    ['Name in the answer', (row) => row.result?.typedName],
+    ['Answer', (row) => row.result?.answer],
+    ['Explanation', (row) => row.result?.explanation],
+    ['Link', (row) => row.result?.link && (options.siteUrl ?? '') + row.result.link],
   ]
   const records = rows.map((row) => columns.map(([, read]) => escapeCsvFormula(read(row) ?? '')))
   return formatCsv([columns.map(([title]) => title), ...records, ['']], {

@@ -1,3 +1,4 @@
+import { plural } from '../../lib/format-text.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { normalizeStudentId } from '../../lib/student-id.ts'
 import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '../submission.ts'
@@ -109,7 +110,15 @@ const keepLatest = (works: readonly CollectedStudentFiles[]): CollectedStudentFi
     (all) => {
       const last = all.at(-1) as CollectedStudentFiles
       const differs = all.some((work) => JSON.stringify(work.texts) !== JSON.stringify(last.texts))
-      return differs ? { ...last, notes: [...last.notes, strings.olderArchive()] } : last
+      return differs
+        ? {
+            ...last,
+            notes: [
+              ...last.notes,
+              'Several archives have different work from this student. The archive that was added last is graded.',
+            ],
+          }
+        : last
     },
   )
 
@@ -127,7 +136,7 @@ function createRow(
       ? createUngradedResult('unreadable', problems.join(' '))
       : whyAbsent !== undefined && works.length === 0
         ? createUngradedResult('not-graded', whyAbsent)
-        : createUngradedResult('missing', strings.nothingSubmitted())
+        : createUngradedResult('missing', 'Nothing was submitted.')
   const hasRemark = student.status !== undefined && / - |\(/.test(student.status)
   return {
     id: student.id,
@@ -139,7 +148,7 @@ function createRow(
     result: texts.length === 0 ? absence : undefined,
     problems,
     notes: [
-      ...(hasRemark ? [strings.lmsStatus({ status: student.status ?? '' })] : []),
+      ...(hasRemark ? [`Status in Moodle: ${student.status ?? ''}`] : []),
       ...works.flatMap((work) => work.notes),
     ],
   }
@@ -160,7 +169,7 @@ function listWithoutTable(works: readonly CollectedStudentFiles[]): ClassSubmiss
 
 /** Lists each link as the submission of one unnamed student. */
 export function linksToClassSubmissions(links: readonly string[]): ClassSubmissions {
-  const works = links.map((text) => ({ name: '', texts: [{ name: strings.link(), text }], problems: [], notes: [] }))
+  const works = links.map((text) => ({ name: '', texts: [{ name: 'Link', text }], problems: [], notes: [] }))
   return listWithoutTable(works)
 }
 
@@ -191,7 +200,12 @@ export function readClassSubmissions(files: readonly UploadedLmsFile[]): ClassSu
     const notes =
       by === 'id'
         ? work.notes
-        : [...work.notes, by === 'name' ? strings.matchedByName() : strings.matchedByGroup({ name: work.name })]
+        : [
+            ...work.notes,
+            by === 'name'
+              ? 'The submission was matched by name, because the table and the file share no id.'
+              : `This is the submission of the group ${work.name}.`,
+          ]
     for (const student of students) {
       if (isAmbiguous) namesakes.add(student)
       else worksByStudent.get(student)?.push({ ...work, notes })
@@ -200,8 +214,10 @@ export function readClassSubmissions(files: readonly UploadedLmsFile[]): ClassSu
 
   const lacksSubmissions = !preferred.hasTextColumn && unmatched.length === works.length
   const explainAbsence = (student: LmsTableStudent): string | undefined => {
-    if (namesakes.has(student)) return strings.sameName()
-    return (student.hasSubmitted ?? lacksSubmissions) ? strings.submissionNotAdded() : undefined
+    if (namesakes.has(student)) return 'Several students have this name, so the submission could not be matched.'
+    return (student.hasSubmitted ?? lacksSubmissions)
+      ? 'The student’s work is not in the files that were graded.'
+      : undefined
   }
   const name = preferred.table.fileName ?? ''
   return {
@@ -215,9 +231,19 @@ export function readClassSubmissions(files: readonly UploadedLmsFile[]): ClassSu
     notices: [
       ...tables
         .filter((other) => other !== preferred)
-        .map(({ table }) => strings.tableNotUsed({ name: table.fileName ?? '', used: name })),
-      ...(lacksSubmissions && works.length === 0 ? [strings.tableAlone({ name })] : []),
-      ...(unmatched.length > 0 ? [strings.unmatchedSubmissions({ count: unmatched.length, name })] : []),
+        .map(({ table }) => `${table.fileName ?? ''} is not used. The grades are written to one table, ${name}.`),
+      ...(lacksSubmissions && works.length === 0
+        ? [`${name} lists the students but not their work. Add the ZIP archive of the submissions.`]
+        : []),
+      ...(unmatched.length > 0
+        ? [
+            plural(
+              unmatched.length,
+              `1 submission matches no student in ${name}. Its result is only in the report. Check that all files are from the same assignment.`,
+              `${unmatched.length} submissions match no student in ${name}. Their results are only in the report. Check that all files are from the same assignment.`,
+            ),
+          ]
+        : []),
     ],
   }
 }

@@ -49,13 +49,13 @@ export function readStudentFiles(files: readonly LazyFile[]): StudentFiles {
       else for (const entry of withoutSystemFiles(entries)) read(entry, `${name}/${entry.path}`, depth + 1)
     } else {
       const text = decodeText(bytes)
-      if (text === undefined) return void problems.push(strings.notText({ name }))
+      if (text === undefined) return void problems.push(`${name} is not a text file.`)
       left.textBytes -= bytes.length
       texts.push({ name, text: /\.html?$/i.test(name) ? htmlToText(withoutPageHeader(text)) : text })
     }
   }
 
   for (const file of files) read(file, file.path, 0)
-  if (left.files < 0) problems.unshift(strings.tooManyFiles({ count: limits.files }))
+  if (left.files < 0) problems.unshift(`Only the first ${limits.files} files were read.`)
   return { texts, problems: problems.slice(0, 5) }
 }

@@ -3,7 +3,6 @@ import { generateAssignedQuestions, type AssignedQuestion } from '../../practice
 import { questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { loadQuestionType, type LoadedQuestionType } from '../../practice/questions/question-registry.ts'
 import type { PracticeAssignment } from './practice-assignment.ts'
-import { strings } from './strings.ts'
 
 /** A text field cannot contain a line break, so no printed key has the questions of an online assignment. */
 const ONLINE_SECRET = 'online\n'
@@ -13,7 +12,10 @@ export const loadAssignmentQuestionTypes = ({ types }: PracticeAssignment): Prom
   Promise.all(
     types.map(async ({ id, version }) => {
       const [entry, type] = [questionCatalog.find((other) => other.id === id), await loadQuestionType(id, version)]
-      if (!entry || !type) throw new Error(strings.unknownTypeVersion({ id, version }))
+      if (!entry || !type)
+        throw new Error(
+          `The assignment needs version ${version} of the questions “${id}”, which this copy of Faultline does not have. Reload the page or update Faultline.`,
+        )
       return { entry, version, type }
     }),
   )

@@ -5,7 +5,6 @@ import type {
   QuestionFeedback,
   QuestionType,
 } from '../../practice/questions/question-type.ts'
-import { strings } from './strings.ts'
 
 /** Returns true if selecting nothing is a possible answer. The student must then choose it, as an empty list. */
 export const allowsEmptySelection = (fields: readonly AnswerField[]): boolean =>
@@ -30,13 +29,17 @@ export const isWellFormedAnswer = (fields: readonly AnswerField[], answer: Quest
 /** Grades an untrusted answer. An unanswered question scores 0, even if selecting nothing would be right. */
 export function gradePracticeAnswer(type: QuestionType, given: unknown, answer: QuestionAnswer): QuestionFeedback {
   const fields = type.getFields(given)
-  if (!isWellFormedAnswer(fields, answer)) return { score: 0, misconceptions: [], notes: [strings.invalidAnswer()] }
-  if (!isQuestionAnswered(fields, answer)) return { score: 0, misconceptions: [], notes: [strings.unanswered()] }
+  if (!isWellFormedAnswer(fields, answer))
+    return { score: 0, misconceptions: [], notes: ['The answer does not fit this question.'] }
+  if (!isQuestionAnswered(fields, answer)) return { score: 0, misconceptions: [], notes: ['Not answered.'] }
   const [feedback, { guessScore }] = [type.grade(given, answer), type]
   if (guessScore === undefined || feedback.score === 1) return feedback
   return {
     ...feedback,
     score: Math.max(0, (feedback.score - guessScore) / (1 - guessScore)),
-    notes: [...feedback.notes, strings.guessCorrection({ percent: 100 * guessScore })],
+    notes: [
+      ...feedback.notes,
+      `Partial credit starts above ${100 * guessScore}% right, because a guess usually gets that much.`,
+    ],
   }
 }

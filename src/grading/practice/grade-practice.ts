@@ -1,4 +1,3 @@
-import { translate } from '../../lib/i18n.ts'
 import { normalizeStudentId } from '../../lib/student-id.ts'
 import { formatQuestionAnswer } from '../../practice/assignments/format-answers.ts'
 import type { AssignedQuestion } from '../../practice/assignments/question-sheets.ts'
@@ -23,7 +22,8 @@ import { strings } from './strings.ts'
 function readAnswers(assignment: PracticeAssignment, link: string): PracticeSubmission | string {
   try {
     const payload = decodePracticeLink(link)
-    if (payload.kind !== 'submission') return strings.noAnswers()
+    if (payload.kind !== 'submission')
+      return 'The link contains no answers. Answer the questions, select “Hand in” and submit that link.'
     if (getAssignmentFingerprint(payload.assignment) === getAssignmentFingerprint(assignment)) return payload
     const { title } = payload.assignment
     return strings[title === assignment.title ? 'otherQuestions' : 'otherAssignment']({ title })
@@ -39,15 +39,15 @@ function gradeQuestion({ entry, type, given, address }: AssignedQuestion, answer
   const isValid = isWellFormedAnswer(fields, answer)
   const isAnswered = isQuestionAnswered(fields, answer)
   const verdict = isValid && !isAnswered ? [] : [strings[score > 0 ? 'partlyCorrect' : 'wrong']()]
-  const text = isAnswered ? translate(formatQuestionAnswer(fields, answer)) : strings.unanswered()
+  const text = isAnswered ? formatQuestionAnswer(fields, answer) : 'Not answered.'
   return {
     isAnswered,
-    answer: strings.numbered({ number, text }),
+    answer: `${number}. ${text}`,
     requirement: {
       id: `question-${number}`,
-      title: strings.question({ number, title: translate(entry.title) }),
+      title: `Question ${number}: ${entry.title}`,
       score,
-      feedback: score === 1 ? strings.correct() : [...verdict, ...new Set(notes.map(translate))].join(' '),
+      feedback: score === 1 ? 'Correct.' : [...verdict, ...new Set(notes)].join(' '),
       link: encodePracticeLink({ kind: 'solution', address, answer: isValid ? answer : {} }),
     },
   }
@@ -59,12 +59,12 @@ export async function gradePracticeSubmission(
   { studentIds, texts }: StudentSubmission,
 ): Promise<SubmissionResult> {
   const links = new Set(texts.flatMap(({ text }) => findShareLinks(text).map(({ link }) => link)))
-  if (links.size === 0) return createUngradedResult('missing', strings.noLink())
+  if (links.size === 0) return createUngradedResult('missing', 'The submission contains no link with answers.')
   const read = [...links].map((link) => readAnswers(assignment, link))
   const candidates = read.filter((item) => typeof item !== 'string')
   const problem = read.findLast((item) => typeof item === 'string')
   const chosen = candidates.at(-1)
-  if (!chosen) return createUngradedResult('unreadable', problem ?? strings.noLink())
+  if (!chosen) return createUngradedResult('unreadable', problem ?? 'The submission contains no link with answers.')
 
   const { studentId, answers } = chosen
   const questions = derivePracticeQuestions(assignment, await loadAssignmentQuestionTypes(assignment), studentId)
@@ -72,18 +72,15 @@ export async function gradePracticeSubmission(
   const scores = graded.map(({ requirement }) => requirement.score)
   const count = scores.length
   const notes = [
-    ...(candidates.length > 1 ? [strings.severalAnswers({ count: candidates.length })] : []),
-    ...(problem === undefined ? [] : [strings.unusedLink({ reason: problem })]),
+    ...(candidates.length > 1
+      ? [`The submission contains ${candidates.length} different links with answers. The last one was graded.`]
+      : []),
+    ...(problem === undefined ? [] : [`Another link in the submission was not graded. ${problem}`]),
   ]
   const result: SubmissionResult = {
     status: 'graded',
     score: sum(scores) / count,
-    summary: strings.summary({
-      count,
-      right: scores.filter((score) => score === 1).length,
-      partly: scores.filter((score) => score > 0 && score < 1).length,
-      unanswered: graded.filter(({ isAnswered }) => !isAnswered).length,
-    }),
+    summary: `${scores.filter((score) => score === 1).length} of ${count} questions correct, ${scores.filter((score) => score > 0 && score < 1).length} partly correct, ${graded.filter(({ isAnswered }) => !isAnswered).length} not answered.`,
     requirements: graded.map(({ requirement }) => ({ ...requirement, weight: 1 / count })),
     flags: notes.map((text): SubmissionFlag => ({ kind: 'several-answers', text })),
     // Equal answers to different questions are a coincidence, so the id is part of the fingerprint.

@@ -18,7 +18,7 @@ export const practiceAssignmentLimits = { questions: 60, textChars: 100 } as con
 export const countPracticeQuestions = (assignment: Pick<PracticeAssignment, 'types' | 'questionsPerType'>): number =>
   assignment.types.length * assignment.questionsPerType
 
-const expectedText = () => strings.expectedText({ max: practiceAssignmentLimits.textChars })
+const expectedText = () => `It must be a text with 1 to ${practiceAssignmentLimits.textChars} characters.`
 const text = v.pipe(
   v.string(expectedText),
   v.regex(/\S/, expectedText),
@@ -28,8 +28,8 @@ const { expectedCount, expectedTypes } = strings
 const count = v.pipe(v.number(expectedCount), v.safeInteger(expectedCount), v.minValue(1, expectedCount))
 const typeIds = questionCatalog.map(({ id }) => id)
 const type = v.strictObject(
-  { id: v.picklist(typeIds, () => strings.expectedType({ ids: typeIds.join(', ') })), version: count },
-  () => strings.expectedFields({ fields: 'id, version' }),
+  { id: v.picklist(typeIds, () => `It must be one of these question types: ${typeIds.join(', ')}.`), version: count },
+  () => `The fields must be: id, version.`,
 )
 
 export const practiceAssignmentSchema = v.pipe(
@@ -43,12 +43,12 @@ export const practiceAssignmentSchema = v.pipe(
       ),
       questionsPerType: count,
     },
-    () => strings.expectedFields({ fields: 'title, studentIdLabel, types, questionsPerType' }),
+    () => `The fields must be: title, studentIdLabel, types, questionsPerType.`,
   ),
   v.forward(
     v.check(
       (fields) => countPracticeQuestions(fields) <= practiceAssignmentLimits.questions,
-      () => strings.expectedFewer({ max: practiceAssignmentLimits.questions }),
+      () => `An assignment can have at most ${practiceAssignmentLimits.questions} questions.`,
     ),
     ['questionsPerType'],
   ),

@@ -10,7 +10,6 @@ import {
   practiceAssignmentLimits,
   type PracticeAssignment,
 } from './practice-assignment.ts'
-import { strings } from './strings.ts'
 
 /** Link format D. See `runtime/share-link/format.md`. */
 
@@ -67,9 +66,17 @@ export const encodePracticeLink = (payload: PracticeLinkPayload): string => enco
 /** Decodes a URL or a link fragment. Throws only `ShareLinkError`, whatever the input. */
 export function decodePracticeLink(text: string): PracticeLinkPayload {
   const { letter, body } = unwrapShareLinkBody(text)
-  if (letter !== 'D') throw new ShareLinkError(strings.notPracticeLink(), strings.useAssignmentLink())
+  if (letter !== 'D')
+    throw new ShareLinkError(
+      'The link does not contain practice questions.',
+      'Use the link of the practice assignment.',
+    )
   const { success, output } = v.safeParse(payloadSchema, decodeJsonLinkBody(body))
-  if (!success) throw new ShareLinkError(strings.unreadableLink(), RELOAD_PAGE_HINT)
+  if (!success)
+    throw new ShareLinkError(
+      'The link contains practice questions that this version of Faultline cannot read.',
+      RELOAD_PAGE_HINT,
+    )
   if (output[0] === 0) return { kind: 'assignment', assignment: output[1] }
   if (output[0] === 2) {
     const [, type, version, seed, answer] = output
@@ -77,6 +84,9 @@ export function decodePracticeLink(text: string): PracticeLinkPayload {
   }
   const [, assignment, studentId, answers] = output
   if (answers.length !== countPracticeQuestions(assignment))
-    throw new ShareLinkError(strings.unreadableLink(), COPY_LINK_AGAIN_HINT)
+    throw new ShareLinkError(
+      'The link contains practice questions that this version of Faultline cannot read.',
+      COPY_LINK_AGAIN_HINT,
+    )
   return { kind: 'submission', assignment, studentId, answers }
 }

@@ -1,6 +1,5 @@
 import { use, useRef, type ComponentProps } from 'react'
 import { Button } from './Button.tsx'
-import { strings } from './strings.ts'
 import { WorkspaceOpenerContext } from '../state/usePlayer.ts'
 
 interface FilePickerButtonProps extends Omit<ComponentProps<typeof Button>, 'onClick'> {
@@ -12,12 +11,7 @@ interface FilePickerButtonProps extends Omit<ComponentProps<typeof Button>, 'onC
 }
 
 /** A button that opens the file picker, as an alternative to drag and drop. */
-export function FilePickerButton({
-  label = strings.historyFile(),
-  isFolder,
-  onFiles,
-  ...props
-}: FilePickerButtonProps) {
+export function FilePickerButton({ label = 'History file', isFolder, onFiles, ...props }: FilePickerButtonProps) {
   // A page that is rendered at build time has no opener.
   const opener = use(WorkspaceOpenerContext)
   const input = useRef<HTMLInputElement>(null)

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
 import { Button } from './Button.tsx'
-import { strings } from './strings.ts'
 import { useUiStore } from '../state/ui-store.ts'
 
 export function LongTaskProgressBar() {
@@ -25,7 +24,7 @@ function DelayedProgress() {
         {progress !== undefined && <progress aria-label={text} value={progress} />}
       </span>
       <Button variant="outline" onClick={cancel}>
-        {strings.cancel()}
+        Cancel
       </Button>
     </output>
   )

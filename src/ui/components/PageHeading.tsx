@@ -1,5 +1,4 @@
 import { useEffect, useRef, type ReactNode } from 'react'
-import { strings } from '../strings.ts'
 
 interface PageHeadingProps {
   readonly title: string
@@ -12,7 +11,7 @@ interface PageHeadingProps {
 export function PageHeading({ title, description, prefix, tabTitle = title }: PageHeadingProps) {
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => {
-    document.title = strings.title({ scenario: tabTitle })
+    document.title = `${tabTitle} · Faultline`
     const isNavigation = document.documentElement.hasAttribute('data-navigated')
     if (isNavigation && !document.activeElement?.closest('input, dialog'))
       heading.current?.focus({ preventScroll: true })

@@ -4,7 +4,6 @@ import { Icon } from './Icon.tsx'
 import { IsInDrawerContext } from './TitledSection.tsx'
 import { useEscapeOrClickOutside } from '../hooks/useEscapeOrClickOutside.ts'
 import { useReturnFocus } from '../hooks/useReturnFocus.ts'
-import { strings } from './strings.ts'
 
 interface DrawerPanelProps {
   readonly title: string
@@ -28,7 +27,7 @@ export function SideDrawer({ title, onClose, children }: DrawerPanelProps) {
     >
       <div className="flex items-center justify-between border-b border-line py-1 pe-2 ps-5">
         <h2 className="text-18 font-bold">{title}</h2>
-        <Button aria-label={strings.close({ panel: title })} onClick={onClose}>
+        <Button aria-label={`Close ${title}`} onClick={onClose}>
           <Icon name="close" />
         </Button>
       </div>

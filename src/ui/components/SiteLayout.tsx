@@ -37,11 +37,11 @@ export function SiteNav() {
   const [path] = useLocation()
   return (
     <div className="site-nav">
-      <Link href="/?welcome" className="site-logo" aria-label={strings.faultline()}>
+      <Link href="/?welcome" className="site-logo" aria-label="Faultline">
         <Logo />
-        <span>{strings.faultline()}</span>
+        <span>Faultline</span>
       </Link>
-      <nav aria-label={strings.site()}>
+      <nav aria-label="Site">
         {sections.map(({ href, title, icon, paths }) => (
           <Link key={href} href={href} aria-current={path === href ? 'page' : paths.test(path) || undefined}>
             <Icon name={icon} />
@@ -51,7 +51,7 @@ export function SiteNav() {
       </nav>
       <Link href="/search/" className="site-search" aria-keyshortcuts="/" onClick={handleSearchLinkClick}>
         <Icon name="search" />
-        <span>{strings.search()}</span>
+        <span>Search</span>
         <kbd aria-hidden="true">/</kbd>
       </Link>
     </div>
@@ -64,7 +64,7 @@ export const SiteLayout = ({ children }: { children: ReactNode }) => (
     <header className="site-header">
       <div className="skip-links">
         <button type="button" onClick={skipToContent}>
-          {strings.skipToContent()}
+          Skip to content
         </button>
       </div>
       <SiteNav />

@@ -5,7 +5,6 @@ import type { Player } from '../../runtime/player/player.ts'
 import { getCaptionCues } from '../../runtime/player/caption-cue-pacing.ts'
 import { formatTime, getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 import { isCaptionWorthy, narrateEvent, toSentence } from '../../view-model/scene/narrate-events.ts'
-import { translate } from '../../lib/i18n.ts'
 import { getStageCaption, getRecentNarratedEvents } from '../../view-model/narration/caption.ts'
 import { usePlayer } from '../state/usePlayer.ts'
 import { getRunVerdictSummary, type TranslatedVerdict } from '../../view-model/narration/verdict-summary.ts'
@@ -57,7 +56,7 @@ export function RunAnnouncerLiveRegion() {
       if (hasEnded && status === 'playing' && region.current) region.current.textContent = ''
       hasEnded = status === 'ended'
       if (status === 'asking' && stop) announce(describeStop(stop.stop))
-      if (status === 'ended') announce(`${strings.ended()} ${describePosition(player)} ${describeChanges()}`.trim())
+      if (status === 'ended') announce(`The run has ended. ${describePosition(player)} ${describeChanges()}`.trim())
     }
     const unsubscribes = [player.onFrame(onFrame), player.subscribe(onChange)]
     return () => unsubscribes.forEach((unsubscribe) => unsubscribe())
@@ -69,8 +68,7 @@ const getViolations = (player: Player) => getRunVerdictSummary(player.run(), pla
 
 const getTraceCount = (player: Player) => player.run().timeline.traceCount(player.getState().moment)
 
-const describeStop = ({ say, ask }: LessonStop) =>
-  ask === undefined ? translate(say) : `${translate(say)} ${translate(ask)}`
+const describeStop = ({ say, ask }: LessonStop) => (ask === undefined ? say : `${say} ${ask}`)
 
 function describePosition(player: Player): string {
   const run = player.run()
@@ -81,7 +79,7 @@ function describePosition(player: Player): string {
   const isPast = last !== undefined && last.at < at
   return strings[isPast ? 'positionAfterEvent' : 'position']({
     time: formatTime(at, run.plan),
-    caption: heading === '' ? text : strings.captionWithHeading({ over: heading, text }),
+    caption: heading === '' ? text : `${heading}: ${text}`,
   })
 }
 
@@ -113,7 +111,7 @@ export function describeViolationChanges(
     all.filter((verdict) => !list.some(({ check }) => check === verdict.check))
   const describeGone = isRewind ? strings.notYetBroken : strings.noLongerBroken
   return [
-    ...missingFrom(before, after).map(({ title, why }) => strings.violated({ guarantee: title, why })),
+    ...missingFrom(before, after).map(({ title, why }) => `Violated: ${title}. ${why}`),
     ...missingFrom(after, before).map(({ title }) => describeGone({ guarantee: title })),
   ].join(' ')
 }
@@ -127,5 +125,5 @@ export function describeRoleChange({ node, step }: TraceEventOf<'state'>, timeli
   }
   const before = labelAfter(step - 1)
   const label = labelAfter(step)
-  return label === before ? '' : toSentence(strings.roleChanged({ node: getNodeName(plan, node), label }))
+  return label === before ? '' : toSentence(`${getNodeName(plan, node)}: ${label}`)
 }

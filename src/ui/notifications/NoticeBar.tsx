@@ -1,7 +1,6 @@
 import { Button } from '../components/Button.tsx'
 import { Icon } from '../components/Icon.tsx'
 import { useUiStore } from '../state/ui-store.ts'
-import { strings } from './strings.ts'
 
 export function NoticeBar() {
   const notice = useUiStore((ui) => ui.notice)
@@ -25,7 +24,7 @@ export function NoticeBar() {
           {label}
         </Button>
       ))}
-      <Button className="absolute end-1 top-1" aria-label={strings.dismissNotice()} onClick={() => notify(null)}>
+      <Button className="absolute end-1 top-1" aria-label="Dismiss this notice" onClick={() => notify(null)}>
         <Icon name="close" size={18} />
       </Button>
     </div>

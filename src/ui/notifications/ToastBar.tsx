@@ -3,7 +3,6 @@ import { Button } from '../components/Button.tsx'
 import { Icon } from '../components/Icon.tsx'
 import { useUiStore } from '../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../state/usePlayer.ts'
-import { strings } from './strings.ts'
 
 /** Toasts with an Undo button stay longer, to give the user time to decide. */
 const UNDO_TOAST_MS = 8000
@@ -42,10 +41,10 @@ export function ToastBar() {
                 dismiss()
               }}
             >
-              {strings.undo()}
+              Undo
             </Button>
           )}
-          <Button variant="bare" aria-label={strings.dismiss()} onClick={dismiss}>
+          <Button variant="bare" aria-label="Dismiss" onClick={dismiss}>
             <Icon name="close" size={16} />
           </Button>
         </div>

@@ -4,7 +4,6 @@ import { ErrorBoundary, useThrowToBoundary } from '../components/error-boundary/
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
 import { useUiStore } from '../state/ui-store.ts'
 import { bindStageToPlayer } from './bind-player.ts'
-import { strings } from './draw/strings.ts'
 import { attachStageInput } from './input/attach-input.ts'
 import './stage.css'
 
@@ -25,7 +24,7 @@ function StageSvg({ player }: { player: Player }) {
 
   return (
     // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no group tag, and its default role hides its children
-    <svg ref={svg} className="stage" role="group" aria-label={strings.stage()} />
+    <svg ref={svg} className="stage" role="group" aria-label="Graph of nodes, messages and links" />
   )
 }
 

@@ -5,7 +5,6 @@ import { getManualDeliveryChoices } from './manual-delivery-store.ts'
 import { useUiStore } from './ui-store.ts'
 
 const strings = defineStrings('schedulerMoves', {
-  forked: 'Run {id} continues from here with your new move. The earlier schedule is kept as another run.',
   forbidden: 'You may not deliver this message now. {why}',
 })
 
@@ -21,6 +20,6 @@ export function applyManualDeliveries(player: Player, moves: readonly UntimedInt
   player.intervene(...moves)
   const { runs, shown } = player.getState()
   if (runs.length === runCount) return dismissToast()
-  const text = strings.forked({ id: runs[shown]?.id ?? '' })
+  const text = `Run ${runs[shown]?.id ?? ''} continues from here with your new move. The earlier schedule is kept as another run.`
   showToast({ text, undo: true, editCount: player.session().past.length, hasExtraInfo: true })
 }

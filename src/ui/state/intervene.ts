@@ -4,10 +4,9 @@ import { describeIntervention } from '../../view-model/scene/intervention-labels
 import type { UntimedIntervention, Player } from '../../runtime/player/player.ts'
 import { getLessonStopsForExport } from '../../runtime/player/lesson-stops.ts'
 import type { Run } from '../../runtime/run.ts'
-import { translate } from '../../lib/i18n.ts'
+import { plural } from '../../lib/format-text.ts'
 import { openTraitorTab, replayWithTraitor } from './traitor-actions.ts'
 import { useUiStore } from './ui-store.ts'
-import { strings } from '../strings.ts'
 
 /** Runs `edit`. If it throws a `ScenarioError`, shows the message in a toast and returns false. */
 export function tryEditOrShowErrorToast(edit: () => void): boolean {
@@ -16,7 +15,7 @@ export function tryEditOrShowErrorToast(edit: () => void): boolean {
     return true
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
-    useUiStore.getState().showToast({ text: translate(error.message) })
+    useUiStore.getState().showToast({ text: error.message })
     return false
   }
 }
@@ -48,9 +47,7 @@ export function applyUserInterventions(player: Player, ...interventions: readonl
     .join('. ')
   const forkId = runs.length > runCount ? runs[shown]?.id : undefined
   const message =
-    forkId === undefined
-      ? strings.actionApplied({ action: description })
-      : strings.actionForkedRun({ action: description, id: forkId })
+    forkId === undefined ? `${description}.` : `${description}. This starts run ${forkId}. The other runs are kept.`
   if (!warnIfEditInvalidatesLesson(player, previousRun, message)) {
     useUiStore.getState().showToast({ text: message, undo: true, editCount: player.session().past.length })
   }
@@ -60,7 +57,11 @@ export function applyUserInterventions(player: Player, ...interventions: readonl
 export function warnIfEditInvalidatesLesson(player: Player, previousRun: Run, message = ''): boolean {
   const count = countOutdatedStops(player.run()) - countOutdatedStops(previousRun)
   if (count <= 0) return false
-  const text = strings.outdatedStops({ done: message, count }).trim()
+  const text = plural(
+    count,
+    `${message} One pause point was written before this change. Check that its text is still true.`,
+    `${message} ${count} pause points were written before this change. Check that their text is still true.`,
+  ).trim()
   useUiStore.getState().showToast({ text, undo: true, editCount: player.session().past.length, hasExtraInfo: true })
   return true
 }

@@ -1,5 +1,4 @@
 import { RecordingEditError } from '../../core/engine/tape.ts'
-import { translate } from '../../lib/i18n.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { useUiStore, type DrawerId } from './ui-store.ts'
 
@@ -7,7 +6,7 @@ import { useUiStore, type DrawerId } from './ui-store.ts'
 
 export const isRecordingShown = (player: Player): boolean => player.run().plan.protocol.tape !== undefined
 
-export const getRecordingReadOnlyReason = (): string => translate(new RecordingEditError().message)
+export const getRecordingReadOnlyReason = (): string => new RecordingEditError().message
 
 export const showRecordingReadOnlyToast = (): void =>
   useUiStore.getState().showToast({ text: getRecordingReadOnlyReason() })

@@ -1,6 +1,5 @@
 import type { Player } from '../../runtime/player/player.ts'
 import { useUiStore } from './ui-store.ts'
-import { strings } from '../strings.ts'
 import { startAnimationLoop } from './animation-loop.ts'
 
 let stopLoop: (() => void) | undefined
@@ -9,7 +8,9 @@ let stopLoop: (() => void) | undefined
 export function tickWhilePlaying(player: Player): () => void {
   stopLoop?.()
   stopLoop = startAnimationLoop(player, () =>
-    useUiStore.getState().setNotice({ text: strings.playbackFailed(), actions: [] }),
+    useUiStore
+      .getState()
+      .setNotice({ text: 'The run cannot continue from here. Rewind, or undo your last change.', actions: [] }),
   )
   return stopLoop
 }

@@ -5,7 +5,6 @@ import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
 import { Run } from '../../runtime/run.ts'
 import { runLongTask, isAbortError, type LongTaskContext } from './long-task.ts'
-import { strings } from '../strings.ts'
 
 const SLICE_MS = 8
 const STEPS_PER_CHECK = 8
@@ -46,7 +45,7 @@ export async function runTimeSliced(step: () => boolean, beforeYield?: () => voi
 }
 
 function retry(work: () => void, onCancel?: () => void): void {
-  const pending = runLongTask(strings.computing(), async (signal) => {
+  const pending = runLongTask('Simulating the run', async (signal) => {
     signal.addEventListener('abort', () => onCancel?.())
     await yieldToBrowser()
     await runTimeSliced(() => {
@@ -100,7 +99,7 @@ export async function simulateRunTimeSliced({ timeline }: Run, beforeYield?: () 
  */
 export async function simulateRunWithProgress(run: Run, task?: LongTaskContext): Promise<void> {
   if (!task)
-    return runLongTask(strings.recordingRun(), (signal, report) => simulateRunWithProgress(run, { signal, report }))
+    return runLongTask('Preparing the run', (signal, report) => simulateRunWithProgress(run, { signal, report }))
   const { timeline, plan } = run
   const beforeYield = () => {
     task.signal.throwIfAborted()
@@ -116,7 +115,7 @@ export const forEachWithProgress = <Item>(
   items: readonly Item[],
   process: (item: Item, index: number, task: LongTaskContext) => Promise<void>,
 ): Promise<void> =>
-  runLongTask(strings.recordingRun(), async (signal, reportAll) => {
+  runLongTask('Preparing the run', async (signal, reportAll) => {
     for (const [index, item] of items.entries()) {
       const report = (progress: number) => reportAll((index + progress) / items.length)
       await yieldToBrowser()

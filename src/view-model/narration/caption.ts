@@ -15,7 +15,6 @@ import {
 } from './counterfactual/user-visible-run-state.ts'
 import { spellOutSmallCount, describeImpactMetric } from './counterfactual/phrases.ts'
 import { formatVerdictTitle, getViolatedProperties, type TranslatedVerdict } from './verdict-summary.ts'
-import { translate } from '../../lib/i18n.ts'
 import { strings } from './strings.ts'
 
 /** The one-sentence caption under the stage. */
@@ -51,14 +50,14 @@ export function getStageCaption(run: Run, moment: RunMoment): StageCaption {
   const { plan } = run
   const cue = captionCueAt(plan, moment.at)
   if (cue) {
-    const caption = plain(translate(cue.text))
+    const caption = plain(cue.text)
     const from = getPreviousCaptionTime(plan, cue)
     const violation = cue.isBroken
       ? getViolations(run, moment).find((verdict) => since(verdict) <= cue.at && since(verdict) >= from)
       : undefined
     return violation ? { ...caption, ...describeViolation(violation, run, moment, caption.text) } : caption
   }
-  if (getCaptionCues(plan).length > 0) return plain(translate(plan.scenario.question))
+  if (getCaptionCues(plan).length > 0) return plain(plan.scenario.question)
   const events = getRecentNarratedEvents(run, moment, 8)
   const latestEvent = events.find(({ kind }) => kind !== 'return')
   const isOver = moment.at >= plan.endsAt
@@ -68,13 +67,13 @@ export function getStageCaption(run: Run, moment: RunMoment): StageCaption {
   const [last] = events
   if (last) {
     const isOld = isEndlessRun(plan) && moment.at - last.at > msToMicros(plan.pace * CURRENT_CAPTION_SECONDS)
-    const heading = isOld ? strings.earlierAt({ time: formatTime(last.at, plan) }) : ''
+    const heading = isOld ? `Earlier, at ${formatTime(last.at, plan)}` : ''
     return { ...plain(narrateSimultaneousEvents(last, { plan, trace: run.timeline.trace })), heading }
   }
-  if (isRunUneditedUpTo(plan, moment.at)) return plain(translate(plan.authored.question))
+  if (isRunUneditedUpTo(plan, moment.at)) return plain(plan.authored.question)
   // If the user renamed the run, show its title.
   const { title } = plan.scenario
-  return plain(title === plan.authored.title ? strings.nothingYet() : translate(title))
+  return plain(title === plan.authored.title ? 'Nothing has happened yet.' : title)
 }
 
 const plain = (text: string): StageCaption => ({ tone: 'plain', heading: '', text, detail: '' })
@@ -100,7 +99,7 @@ function describeViolation(
 ): StageCaption {
   const { plan } = run
   const time = formatViolationTime(violation, plan)
-  const heading = strings.brokenAt({ guarantee: formatVerdictTitle(violation), time })
+  const heading = `${formatVerdictTitle(violation)} · violated at ${time}`
   const lost = describeLostWrites(run, moment)
   const isLoss = violation.check === 'acked-writes-survive' && lost !== undefined
   if (isLoss) return { tone: 'broken', heading, text: lost, detail: authoredText ?? describeLossCause(run, moment) }

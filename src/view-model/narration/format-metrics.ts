@@ -1,6 +1,5 @@
-import { translate } from '../../lib/i18n.ts'
 import { capitalize } from '../../lib/format-text.ts'
-import { metricNames, strings } from './strings.ts'
+import { metricNames } from './strings.ts'
 
 type MetricTitles = readonly { readonly id: string; readonly title?: string | undefined }[]
 
@@ -9,15 +8,15 @@ const isCommonMetric = (id: string): id is keyof typeof metricNames => Object.ha
 /** Returns a metric's name without its unit: `ackLatencyMs` → `Median write latency`. */
 export function getMetricName(id: string, metrics: MetricTitles): string {
   const title = metrics.find((metric) => metric.id === id)?.title
-  if (title !== undefined) return translate(title)
+  if (title !== undefined) return title
   if (isCommonMetric(id)) return metricNames[id]()
-  return translate(capitalize(splitCamelCase(id.replace(/Ms$/, ''))))
+  return capitalize(splitCamelCase(id.replace(/Ms$/, '')))
 }
 
 /** Returns a metric's name with its unit: `ackLatencyMs` → `Median write latency (ms)`. */
 export function getMetricLabel(id: string, metrics: MetricTitles): string {
   const measure = getMetricName(id, metrics)
-  return id.endsWith('Ms') ? strings.inMs({ measure }) : measure
+  return id.endsWith('Ms') ? `${measure} (ms)` : measure
 }
 
 /** Formats 12345.678 as `12,345.68` in every locale. Magnitudes below 1 get up to four decimals. */

@@ -48,7 +48,7 @@ export function getOperationTableRows(run: Run, moment: RunMoment): readonly Ope
     .map((record) => {
       const row = buildRow(record, durabilities.get(record.op.id), plan, { down, isOver })
       const client = foreign.get(record.op.id)
-      return client === undefined ? row : { ...row, risk: 'foreign', outcomeText: strings.otherClientsRow({ client }) }
+      return client === undefined ? row : { ...row, risk: 'foreign', outcomeText: `returned ${client}’s row` }
     })
 }
 
@@ -59,7 +59,7 @@ function buildRow(
   { down, isOver }: { readonly down: ReadonlySet<string>; readonly isOver: boolean },
 ): OperationTableRow {
   // A real server may report a failure and apply the request anyway.
-  const noEffect = plan.protocol.tape ? '' : strings.noEffect()
+  const noEffect = plan.protocol.tape ? '' : 'no effect'
   const semantics = plan.protocol.operations.find(({ op }) => op === record.op.op)?.semantics
   // Whether an operation took effect is irrelevant if it is read-only.
   const isRead = isReadOnlyOp(record.op, plan.protocol)
@@ -73,7 +73,7 @@ function buildRow(
   } as const
   switch (record.outcome) {
     case 'open':
-      return { ...row, outcome: 'waiting', outcomeText: strings.waiting() }
+      return { ...row, outcome: 'waiting', outcomeText: 'waiting for a response' }
     case 'failed':
       return {
         ...row,
@@ -85,7 +85,7 @@ function buildRow(
       const { late } = record
       if (!late) {
         const detail = row.detail || (isRead ? '' : describeUnknownOutcome(durability, isOver, row.clientName))
-        return { ...row, outcome: 'unknown', outcomeText: strings.unknown(), detail }
+        return { ...row, outcome: 'unknown', outcomeText: 'no response', detail }
       }
       const hadNoEffect = late.outcome === 'failed' && !isRead
       const isGone = isOver && durability?.isGone === true
@@ -93,15 +93,15 @@ function buildRow(
         ...row,
         outcome: late.outcome === 'ok' ? 'answered' : 'failed',
         outcomeText: formatLateResponse(record, late.at, plan),
-        detail: row.detail || (hadNoEffect ? noEffect : isGone ? strings.noLongerStored() : ''),
+        detail: row.detail || (hadNoEffect ? noEffect : isGone ? 'no longer on any server' : ''),
       }
     }
     case 'ok': {
-      const acknowledged = { ...row, outcome: 'acknowledged', outcomeText: strings.ok() } as const
+      const acknowledged = { ...row, outcome: 'acknowledged', outcomeText: 'OK' } as const
       if (semantics === 'txn')
-        return { ...acknowledged, outcomeText: strings.committed(), detail: formatTransactionSteps(record.value) }
+        return { ...acknowledged, outcomeText: 'committed', detail: formatTransactionSteps(record.value) }
       if (isNoEffectResponse(record, semantics))
-        return { ...row, outcome: 'failed', outcomeText: strings.refused(), detail: noEffect }
+        return { ...row, outcome: 'failed', outcomeText: 'rejected', detail: noEffect }
       // An operation with no replicated write and no return value is shown as a plain OK.
       if (!durability && record.value === undefined) return acknowledged
       if (!durability) return { ...row, outcome: 'answered', outcomeText: formatResponseValue(record.value) }
@@ -120,8 +120,8 @@ function buildRow(
 
 /** Describes a timed-out operation. Whether a write took effect is revealed only when the run is over. */
 function describeUnknownOutcome(durability: WriteDurability | undefined, isOver: boolean, clientName: string): string {
-  if (!durability || !isOver) return strings.unknownHint({ who: clientName })
-  return durability.isGone ? strings.noLongerStored() : strings.noEffect()
+  if (!durability || !isOver) return `${clientName} cannot know whether the request took effect`
+  return durability.isGone ? 'no longer on any server' : 'no effect'
 }
 
 function describeWriteLocation(
@@ -138,11 +138,11 @@ function describeWriteLocation(
     const isOnly = isNamed && targetCopies > 1 && downNodes.length === 0
     const node = name(liveOn[0] ?? '')
     const named = isOnly ? strings.onOnly : strings.on
-    const running = isNamed ? named({ node }) : strings.onSome({ copies, of: targetCopies })
+    const running = isNamed ? named({ node }) : `on ${copies} of ${targetCopies}`
     const where = downNodes.length > 0 ? strings.andOnDisks({ ...disks, running }) : running
-    return status === 'overwritten' ? strings.replacedButStored({ where }) : where
+    return status === 'overwritten' ? `overwritten, but still ${where}` : where
   }
   if (downNodes.length > 0) return strings.onDisks(disks)
-  if (inactiveOn.length > 0) return strings.discardedOn({ nodes: formatList(inactiveOn.map(name)) })
-  return status === 'none' ? '' : strings.onNone()
+  if (inactiveOn.length > 0) return `stored on ${formatList(inactiveOn.map(name))} but not in use`
+  return status === 'none' ? '' : 'not on any server'
 }

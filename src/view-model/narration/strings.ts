@@ -2,10 +2,6 @@ import { writeDurabilityLabels } from '../../lib/acknowledged-write-status.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 
 export const strings = defineStrings('tell', {
-  nothingYet: 'Nothing has happened yet.',
-  earlierAt: 'Earlier, at {time}',
-  brokenAt: '{guarantee} · violated at {time}',
-  notGuaranteed: '{title} (not guaranteed)',
   lost: `{client} got an OK for {write}, but the write is ${writeDurabilityLabels.lost}.`,
   lostMany: {
     one: `{clients} got an OK for {number} writes that are now ${writeDurabilityLabels.lost}.`,
@@ -16,28 +12,17 @@ export const strings = defineStrings('tell', {
   waiting: 'waiting for a response',
   ok: 'OK',
   refused: 'rejected',
-  noEffect: 'no effect',
   unknown: 'no response',
-  unknownHint: '{who} cannot know whether the request took effect',
-  noLongerStored: 'no longer on any server',
-  otherClientsRow: 'returned {client}’s row',
-  committed: 'committed',
   rolledBack: 'rolled back',
   thenLost: `OK, then ${writeDurabilityLabels.lost}`,
   atRisk: `OK, ${writeDurabilityLabels.atRisk}`,
   outOfReach: `OK, ${writeDurabilityLabels.outOfReach}`,
   overwritten: 'overwritten by another write',
-  replacedButStored: 'overwritten, but still {where}',
   removed: 'later removed',
   on: 'on {node}',
   onOnly: 'on {node} only',
-  onSome: 'on {copies} of {of}',
   onDisks: { one: 'on disk at {nodes}', other: 'on disk at {nodes}' },
   andOnDisks: { one: '{running}, and on disk at {nodes}', other: '{running}, and on disk at {nodes}' },
-  discardedOn: 'stored on {nodes} but not in use',
-  onNone: 'not on any server',
-
-  inMs: '{measure} (ms)',
 })
 
 /** Names of the common metrics, by their ids in `core/checkers/checkers-and-metrics.ts`. Protocols name their own. */

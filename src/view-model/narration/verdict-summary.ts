@@ -5,8 +5,6 @@ import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
 import { humanizeIdsAndTimes } from '../scene/narrate-events.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
-import { translate } from '../../lib/i18n.ts'
-import { strings } from './strings.ts'
 
 /** A checker's result with translated, readable text. `since` is when the result began to apply, if known. */
 export interface TranslatedVerdict extends Verdict {
@@ -33,8 +31,8 @@ const computeRunStatus = memoizeWeak((_input: object, run: Run, moment: RunMomen
   const { plan } = run
   const all = verdictsAt(run, moment).map((verdict): TranslatedVerdict => ({
     ...verdict,
-    title: translate(verdict.title),
-    why: translate(humanizeIdsAndTimes(verdict.why, plan)),
+    title: verdict.title,
+    why: humanizeIdsAndTimes(verdict.why, plan),
     ...(verdict.at !== undefined && { since: verdict.at }),
   }))
   const verdicts = all.filter(({ isNotGuaranteed }) => !isNotGuaranteed)
@@ -58,4 +56,4 @@ export function getViolatedProperties(run: Run, moment: RunMoment): readonly Tra
 
 /** Returns a verdict's translated title, with a remark if the algorithm does not guarantee the property. */
 export const formatVerdictTitle = ({ title, isNotGuaranteed }: Pick<Verdict, 'title' | 'isNotGuaranteed'>): string =>
-  isNotGuaranteed ? strings.notGuaranteed({ title: translate(title) }) : translate(title)
+  isNotGuaranteed ? `${title} (not guaranteed)` : title

@@ -8,58 +8,18 @@ import { isLinkBlocked } from '../scene/link-model.ts'
 import { toSentence } from '../scene/narrate-events.ts'
 import type { UntimedIntervention } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
+import { plural } from '../../lib/format-text.ts'
 import { defineStrings } from '../../lib/i18n.ts'
 import { getWritesWithDurability, getLeadershipIntervalsUpTo } from './counterfactual/user-visible-run-state.ts'
 import { spellOutSmallCount } from './counterfactual/phrases.ts'
 
 const strings = defineStrings('welcome tour', {
-  invite: 'Three servers store Ana’s data.\nCan you make them lose it?',
-
-  crashed: 'You crashed {node}.',
-  restarted: 'You restarted {node}.',
-  dropped: 'You dropped a message.',
-  linkCut: 'You cut a link.',
-  linkHealed: 'You healed a link.',
-  partitioned: 'The network is partitioned.',
-  healed: 'The network has healed.',
-  recovered: 'All servers are back online.',
-
-  noLoss: 'No data lost so far.',
-  unavailable: 'Some data is unavailable.',
-  clientBlocked: 'Ana cannot reach S1, so her new writes time out.',
-  noPrimary: 'No server is primary.',
-  failedOver: '{primary} is the new primary and has every acknowledged write.',
-  reaches: '{primary} can still reach {replicas}.',
-  isolated: '{primary} cannot replicate to any server.',
-  noMajority: 'The others cannot form a majority to elect a new primary.',
-  noHeartbeats: 'S2 and S3 get no heartbeats from S1. They cannot tell whether it has crashed. Watch what they do.',
-  tryPartition: 'Now cut S1 off from both replicas.',
-  tryWaiting: 'Wait for an election.',
-  tryAgain: 'Start over and draw along the dotted line.',
-
-  twoPrimaries: 'Now there are two primaries.',
-  newPrimary: '{primary} is the new primary.',
   unreplicated: {
     one: 'Ana got an OK for a write that {primary} does not have.',
     other: 'Ana got an OK for {number} writes that {primary} does not have.',
   },
-  askHeal: 'What happens when the network heals?',
-  askRecover: 'What happens when all servers are back online?',
-  mustCopy: '{primary} won the latest election, so the other servers must copy its log.',
 
   lost: { one: 'One write is lost.', other: '{number} writes are lost.' },
-  whyLost: {
-    one: 'Ana got an OK for this write, but the new primary did not have it.',
-    other: 'Ana got an OK for these writes, but the new primary did not have them.',
-  },
-  splitBrain: 'This is split brain.',
-  overlap: '{primaries} were primary at the same time.',
-
-  replay: 'Replay with one change.',
-  majority: 'Now a write must reach a majority.',
-  waits: 'The primary acknowledges a write only after two of the three servers store it.',
-  safe: 'This time no data is lost.',
-  cost: 'Every acknowledged write is stored on a majority of servers. In exchange, writes are slower, and an isolated primary cannot acknowledge new ones.',
 })
 
 /** The partition that the welcome tour asks the user to draw. It separates S1 and Ana from S2 and S3. */
@@ -117,27 +77,39 @@ export function getWelcomeTourMessage(run: Run, moment: RunMoment): WelcomeTourM
   const last = plan.script.findLast(({ atMs }) => msToMicros(atMs) <= moment.at)
   if (plan.scenario.knobs?.['ack'] === 'majority') {
     return moment.at >= msToMicros((plan.script.at(-1)?.atMs ?? 0) + REPLAY_TAIL_MS)
-      ? message('safe', [strings.safe()], [strings.cost()])
-      : message('replay', [last ? describeAction(last, plan) : strings.replay(), strings.majority()], [strings.waits()])
+      ? message(
+          'safe',
+          ['This time no data is lost.'],
+          [
+            'Every acknowledged write is stored on a majority of servers. In exchange, writes are slower, and an isolated primary cannot acknowledge new ones.',
+          ],
+        )
+      : message(
+          'replay',
+          [last ? describeAction(last, plan) : 'Replay with one change.', 'Now a write must reach a majority.'],
+          ['The primary acknowledges a write only after two of the three servers store it.'],
+        )
   }
-  return last ? describeCluster(run, moment, describeAction(last, plan)) : message('invite', [strings.invite()], [])
+  return last
+    ? describeCluster(run, moment, describeAction(last, plan))
+    : message('invite', ['Three servers store Ana’s data.\nCan you make them lose it?'], [])
 }
 
 function describeAction(action: Intervention, plan: RunPlan): string {
   switch (action.do) {
     case 'crash':
-      return strings.crashed({ node: getNodeName(plan, action.node) })
+      return `You crashed ${getNodeName(plan, action.node)}.`
     case 'restart':
-      return strings.restarted({ node: getNodeName(plan, action.node) })
+      return `You restarted ${getNodeName(plan, action.node)}.`
     case 'drop':
-      return strings.dropped()
+      return 'You dropped a message.'
     case 'cut':
-      return strings.linkCut()
+      return 'You cut a link.'
     case 'partition':
-      return strings.partitioned()
+      return 'The network is partitioned.'
     case 'heal':
-      if (action.from || action.partitionOnly) return strings.linkHealed()
-      return action.all ? strings.recovered() : strings.healed()
+      if (action.from || action.partitionOnly) return 'You healed a link.'
+      return action.all ? 'All servers are back online.' : 'The network has healed.'
     default:
       return toSentence(describeIntervention(action, plan))
   }
@@ -158,47 +130,74 @@ function describeCluster(run: Run, moment: RunMoment, action: string): WelcomeTo
   const count = acknowledged.filter(({ liveOn }) => !liveOn.includes(newest?.id ?? '')).length
 
   if (newest && count > 0 && servers.every(({ epoch }) => epoch <= newest.epoch)) {
-    const lines = [action, primaries.length === 2 ? strings.twoPrimaries() : strings.newPrimary({ primary })]
+    const lines = [action, primaries.length === 2 ? 'Now there are two primaries.' : `${primary} is the new primary.`]
     const question =
       up.length < servers.length
-        ? strings.askRecover()
-        : world.sides.length + world.links.length > 0 && strings.askHeal()
+        ? 'What happens when all servers are back online?'
+        : world.sides.length + world.links.length > 0 && 'What happens when the network heals?'
     return question
       ? message('predict', lines, [strings.unreplicated({ ...countValues(count), primary }), question], count)
-      : message('healed', [action], [strings.mustCopy({ primary })], count)
+      : message(
+          'healed',
+          [action],
+          [`${primary} won the latest election, so the other servers must copy its log.`],
+          count,
+        )
   }
 
   const peersOf = (id: NodeId) =>
     up.flatMap((peer) => (peer.id === id || isLinkBlocked(id, peer.id, world) ? [] : peer.id))
   const canElect = up.some(({ id }) => id !== newest?.id && peersOf(id).some((peer) => peer !== newest?.id))
   const isClientBlocked = !peersOf('c1').includes('n1')
-  const lines = [action, acknowledged.every(({ copies }) => copies > 0) ? strings.noLoss() : strings.unavailable()]
+  const lines = [
+    action,
+    acknowledged.every(({ copies }) => copies > 0) ? 'No data lost so far.' : 'Some data is unavailable.',
+  ]
   const explain = (...sentences: readonly (string | false)[]) =>
-    message('fault', lines, [isClientBlocked && strings.clientBlocked(), ...sentences])
+    message('fault', lines, [isClientBlocked && 'Ana cannot reach S1, so her new writes time out.', ...sentences])
 
-  if (!newest) return explain(strings.noPrimary(), canElect ? strings.tryWaiting() : strings.tryAgain())
-  if (newest.id !== 'n1' && count === 0) return explain(strings.failedOver({ primary }), strings.tryAgain())
+  if (!newest)
+    return explain(
+      'No server is primary.',
+      canElect ? 'Wait for an election.' : 'Start over and draw along the dotted line.',
+    )
+  if (newest.id !== 'n1' && count === 0)
+    return explain(
+      `${primary} is the new primary and has every acknowledged write.`,
+      'Start over and draw along the dotted line.',
+    )
   const canLoseWrites = newest.id === 'n1' && canElect && !isClientBlocked
   const replicas = peersOf(newest.id).map((id) => getNodeName(plan, id))
   if (replicas.length === 0) {
-    if (canLoseWrites) return explain(strings.noHeartbeats())
-    const noMajority = !canElect && !isClientBlocked && strings.noMajority()
-    return explain(strings.isolated({ primary }), noMajority, strings.tryAgain())
+    if (canLoseWrites)
+      return explain(
+        'S2 and S3 get no heartbeats from S1. They cannot tell whether it has crashed. Watch what they do.',
+      )
+    const noMajority = !canElect && !isClientBlocked && 'The others cannot form a majority to elect a new primary.'
+    return explain(
+      `${primary} cannot replicate to any server.`,
+      noMajority,
+      'Start over and draw along the dotted line.',
+    )
   }
-  const reaches = strings.reaches({ primary, replicas: formatList(replicas) })
+  const reaches = `${primary} can still reach ${formatList(replicas)}.`
   return canLoseWrites
-    ? message('retry', lines, [reaches, strings.tryPartition()])
-    : explain(reaches, strings.tryAgain())
+    ? message('retry', lines, [reaches, 'Now cut S1 off from both replicas.'])
+    : explain(reaches, 'Start over and draw along the dotted line.')
 }
 
 function describeLoss(run: Run, moment: RunMoment, count: number): WelcomeTourMessage {
   const lost = toSentence(strings.lost(countValues(count)))
   const interval = getLeadershipIntervalsUpTo(run, moment).findLast(({ leaders }) => leaders.length > 1)
   const primaries = interval?.leaders.map((id) => getNodeName(run.plan, id))
-  const why = strings.whyLost({ count })
+  const why = plural(
+    count,
+    'Ana got an OK for this write, but the new primary did not have it.',
+    'Ana got an OK for these writes, but the new primary did not have them.',
+  )
   if (!primaries) return message('lost', [lost], [why], count)
-  const overlap = strings.overlap({ primaries: formatList(primaries) })
-  return message('splitBrain', [lost, strings.splitBrain()], [overlap, why], count)
+  const overlap = `${formatList(primaries)} were primary at the same time.`
+  return message('splitBrain', [lost, 'This is split brain.'], [overlap, why], count)
 }
 
 const countValues = (count: number) => ({ count, number: spellOutSmallCount(count) })

@@ -2,11 +2,10 @@ import type { NodeId, Op } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { OperationRecord } from '../../core/engine/world-snapshot-types.ts'
-import { fillTemplate } from '../../lib/i18n.ts'
+import { countWithNoun, fillTemplate } from '../../lib/format-text.ts'
 import { joinWithCommas, formatList, getNodeName } from './format-names-and-times.ts'
 import { formatResponseValue, formatShortRequest, formatOpValue } from './format-requests.ts'
 import { groupStoredValuesIntoRanges, type AckedWriteRiskByOp } from './stored-item-cells.ts'
-import { strings } from './strings.ts'
 
 /** A card beside a client that lists its acknowledged writes that are at risk or lost. */
 export interface AtRiskWritesCard {
@@ -42,13 +41,13 @@ export function buildWriteReceipts(
       others.length === 0
         ? firstText
         : joinWithCommas(groupStoredValuesIntoRanges(items, new Map(), true).map(({ text }) => text))
-    const countText = strings.entries({ count: shown.length })
+    const countText = countWithNoun(shown.length, 'entry', 'entries')
     const servers = new Set(shown.flatMap((record) => findRespondingNode(record, trace)))
     const server = formatList([...servers].map((node) => getNodeName(plan, node)))
     return {
       client: id,
       requestTexts: shown.length > 1 && summary !== countText ? [summary, countText] : [summary],
-      ackTexts: servers.size > 0 ? [strings.acknowledgedBy({ server }), strings.ok()] : [strings.ok()],
+      ackTexts: servers.size > 0 ? [`OK from ${server}`, 'OK'] : ['OK'],
       // `10 entries` already includes the count.
       count: summary === countText ? 1 : shown.length,
       isLost: lost.length > 0,

@@ -56,7 +56,6 @@ import {
   type NodePositions,
   type MessageFlightPath,
 } from './message-flight-path.ts'
-import { strings } from './strings.ts'
 
 export interface SceneNode extends Point {
   readonly model: NodeViewModel
@@ -149,7 +148,7 @@ export function buildStageScene(input: StageSceneInput): StageScene {
     receipts: stepData.receipts,
     packets: getScenePackets(stepData.packets, input, getPath),
     markers: buildUndeliveredMarkers(undelivered, at, markerLifetimeUs(plan), plan.protocol, nameOf, getPath),
-    partitionLabel: since === undefined ? '' : strings.cutAt({ time: formatTime(since, plan) }),
+    partitionLabel: since === undefined ? '' : `cut at ${formatTime(since, plan)}`,
     partitionLabelSlot: findPartitionLabelSlot(layout, clients),
   }
 }
@@ -231,7 +230,7 @@ function buildStepData({ world, plan, trace, eventCount, risks, hidden, hidesRow
   return {
     nodes: buildNodeModels(world, plan.protocol, nameOf, risks, plan.scenario.stage).map((model) =>
       hidden?.has(model.id)
-        ? toHiddenStateNodeModel(model, isCovered ? strings.covered() : strings.silent())
+        ? toHiddenStateNodeModel(model, isCovered ? 'hidden' : 'silent')
         : hidesRows
           ? { ...model, store: withoutRows(model.store) }
           : model,

@@ -224,7 +224,7 @@ function getSettingTransition(intervention: Intervention, nodes: readonly NodeId
   if (!lasting.isActive(intervention)) return { ends }
   const node = getNodeName(plan, nodes[0] ?? '')
   const text = isOnOffNodeFault(intervention)
-    ? faultBandStrings.switched({ node, state: onOffNodeFaultStrings[intervention.do].state() })
+    ? `${node}: ${onOffNodeFaultStrings[intervention.do].state()}`
     : describeIntervention(intervention, plan)
   const cut = intervention.do === 'cut' && intervention.type === undefined && { sides: nodes.map((id) => [id]) }
   return { ends, begins: { kind, nodes, text, isHealable: target === 'link', ...cut } }
@@ -242,7 +242,7 @@ const isInactiveFault = (node: NodeId) => (fault: FaultKey) =>
 
 const getCrashTransition = (node: NodeId, plan: RunPlan): FaultTransition => ({
   ends: isInactiveFault(node),
-  begins: { kind: 'down', nodes: [node], text: faultBandStrings.down({ node: getNodeName(plan, node) }) },
+  begins: { kind: 'down', nodes: [node], text: `${getNodeName(plan, node)} down` },
 })
 
 /** Describes a partition as `S1 isolated` if it isolates a single node, and otherwise by listing its sides. */
@@ -257,7 +257,7 @@ function describePartition(sides: readonly (readonly string[])[], plan: RunPlan)
   const named = sides.flat().filter((id) => !clients.has(id))
   const coversAllServers = named.length === plan.nodes.length - clients.size
   if (coversAllServers && servers.length === 2 && singletons.length === 1 && only?.[0] !== undefined)
-    return faultBandStrings.cutOff({ node: only[0] })
+    return `${only[0]} isolated`
   return servers.map((side) => formatList(side)).join(' | ')
 }
 

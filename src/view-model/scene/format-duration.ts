@@ -1,5 +1,5 @@
+import { countWithNoun } from '../../lib/format-text.ts'
 import { microsToMs, type Micros, type Protocol } from '../../core/engine/protocol.ts'
-import { strings } from './strings.ts'
 
 type TimeUnitSource = Pick<Protocol, 'timeUnit'>
 
@@ -9,17 +9,17 @@ const SECONDS_PER_DAY = 86_400
 export function formatDuration(us: Micros, { timeUnit }: TimeUnitSource = {}): string {
   const ms = Math.abs(microsToMs(us))
   if (timeUnit === 'day') return formatDays(ms / 1000)
-  if (ms >= 1000) return strings.seconds({ number: formatRounded(ms / 1000, 1) })
-  return strings.milliseconds({ number: formatRounded(ms, ms < 10 ? 2 : 0) })
+  if (ms >= 1000) return `${formatRounded(ms / 1000, 1)} s`
+  return `${formatRounded(ms, ms < 10 ? 2 : 0)} ms`
 }
 
 /** Formats a number of days, rounded to the largest unit that fits at least twice. */
 function formatDays(days: number): string {
   const seconds = days * SECONDS_PER_DAY
-  if (days >= 2) return strings.days({ count: Math.round(days) })
-  if (seconds >= 2 * 3600) return strings.hours({ number: Math.round(seconds / 3600) })
-  if (seconds >= 2 * 60) return strings.minutes({ number: Math.round(seconds / 60) })
-  return strings.seconds({ number: Math.round(seconds) })
+  if (days >= 2) return countWithNoun(Math.round(days), 'day')
+  if (seconds >= 2 * 3600) return `${Math.round(seconds / 3600)} h`
+  if (seconds >= 2 * 60) return `${Math.round(seconds / 60)} min`
+  return `${Math.round(seconds)} s`
 }
 
 /** Formats a duration with its sign: `+50 ms`, `−5 s`. */

@@ -1,8 +1,6 @@
 import { microsToMs, type Micros, type NodeId, type Protocol } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { translate } from '../../lib/i18n.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { strings } from './strings.ts'
 
 export type NodeNameLookup = (id: NodeId) => string
 
@@ -23,11 +21,11 @@ const COMMON_NOUNS =
 /** Returns a node's name for use in the middle of a sentence: `S1`, `Ana`, `the bank`. */
 export function getNodeNameInSentence(plan: RunPlan, id: string): string {
   const name = getNodeName(plan, id)
-  return COMMON_NOUNS.test(name) ? strings.withArticle({ name: name.toLowerCase() }) : name
+  return COMMON_NOUNS.test(name) ? `the ${name.toLowerCase()}` : name
 }
 
 export const joinWithCommas = (texts: readonly string[]): string =>
-  texts.length === 0 ? '' : texts.reduce((before, next) => strings.comma({ before, next }))
+  texts.length === 0 ? '' : texts.reduce((before, next) => `${before}, ${next}`)
 
 const MAX_LISTED_NAMES = 9
 const TRUNCATED_LIST_LENGTH = 3
@@ -36,11 +34,11 @@ const TRUNCATED_LIST_LENGTH = 3
 export function formatList(names: readonly string[]): string {
   if (names.length > MAX_LISTED_NAMES) {
     const before = joinWithCommas(names.slice(0, TRUNCATED_LIST_LENGTH))
-    return strings.andMore({ before, count: names.length - TRUNCATED_LIST_LENGTH })
+    return `${before} and ${names.length - TRUNCATED_LIST_LENGTH} more`
   }
   const last = names.at(-1)
   if (last === undefined || names.length < 2) return names.join('')
-  return strings.and({ before: joinWithCommas(names.slice(0, -1)), last })
+  return `${joinWithCommas(names.slice(0, -1))} and ${last}`
 }
 
 export type TimeFormatContext = Pick<RunPlan, 'pace' | 'protocol'>
@@ -56,8 +54,8 @@ export function formatTime(at: Micros, { pace, protocol }: TimeFormatContext, ti
   const defaultDigits = isDay ? 0 : pace < 100 ? 3 : 2
   const digits =
     tickSpacing === undefined ? defaultDigits : Math.max(0, Math.ceil(-Math.log10(tickSpacing / 1_000_000)))
-  if (!isDay) return strings.seconds({ number: seconds.toFixed(digits) })
-  return strings.day({ number: digits === 0 ? Math.floor(seconds) : seconds.toFixed(digits) })
+  if (!isDay) return `${seconds.toFixed(digits)} s`
+  return `day ${digits === 0 ? Math.floor(seconds) : seconds.toFixed(digits)}`
 }
 
 interface ViolationTimes {
@@ -67,13 +65,11 @@ interface ViolationTimes {
 
 /** Formats the time at which a guarantee was violated, or "the end" if only the final state violates it. */
 export const formatViolationTime = ({ at = 0, violatedAt = at }: ViolationTimes, plan: RunPlan): string =>
-  violatedAt >= plan.endsAt ? strings.theEnd() : formatTime(violatedAt, plan)
+  violatedAt >= plan.endsAt ? 'the end' : formatTime(violatedAt, plan)
 
 /** Splits a camelCase name of a timer, event or state into lower-case words: `stepDown` → `step down`. */
 export const camelCaseToWords = (name: string): string =>
-  translate(
-    name.replaceAll(/([a-z])([A-Z])/g, (_, before: string, after: string) => `${before} ${after.toLowerCase()}`),
-  )
+  name.replaceAll(/([a-z])([A-Z])/g, (_, before: string, after: string) => `${before} ${after.toLowerCase()}`)
 
 export type ProtocolLabelSource = Pick<Protocol, 'idLabels' | 'source'>
 
@@ -85,16 +81,16 @@ export function getProtocolIdentifierLabel(
 ) {
   if (source && kind === 'messages') return id
   const labels = idLabels?.[kind] ?? {}
-  return Object.hasOwn(labels, id) ? translate(labels[id] ?? id) : camelCaseToWords(id)
+  return Object.hasOwn(labels, id) ? (labels[id] ?? id) : camelCaseToWords(id)
 }
 
 /** Returns the display name of a statechart event, which is a message type or `<timer>Timeout`. */
 export function getStatechartEventLabel(protocol: ProtocolLabelSource, type: string): string {
-  if (type === 'op') return strings.operationEvent()
+  if (type === 'op') return 'operation'
   const timer = /^(.+)Timeout$/.exec(type)?.[1]
   if (timer === undefined) return getProtocolIdentifierLabel(protocol, 'messages', type)
-  return strings.timeoutEvent({ timer: getProtocolIdentifierLabel(protocol, 'timers', timer) })
+  return `${getProtocolIdentifierLabel(protocol, 'timers', timer)} timeout`
 }
 
 /** Returns the name of one side of a network partition: `Side 1` for index 0. */
-export const formatPartitionSideName = (index: number): string => strings.side({ number: index + 1 })
+export const formatPartitionSideName = (index: number): string => `Side ${index + 1}`

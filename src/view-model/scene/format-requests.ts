@@ -2,20 +2,20 @@ import type { Micros, Op, OpOutcome, Protocol, Value } from '../../core/engine/p
 import type { ProtocolOperationSpec } from '../../core/engine/protocol-operations.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import { wasResponseAwaited, type OperationRecord } from '../../core/engine/world-snapshot-types.ts'
-import { fillTemplate, translate } from '../../lib/i18n.ts'
+import { fillTemplate } from '../../lib/format-text.ts'
 import { joinWithCommas, formatList, getNodeName, formatTime } from './format-names-and-times.ts'
 import { parseNodeIds } from './request-target-servers.ts'
 import { strings } from './intervention-label-strings.ts'
 
 export function formatOpValue(value: Value | undefined): string {
-  if (value === undefined || value === null || value === '') return strings.nothing()
+  if (value === undefined || value === null || value === '') return 'nothing'
   return typeof value === 'object' ? `[${value.map(formatOpValue).join(', ')}]` : String(value)
 }
 
 /** Parses user input as a number, boolean, `null` or list if possible, and as a string otherwise. */
 export function parseOpValue(text: string): Value {
   const trimmed = text.trim()
-  if (['', 'nil', strings.nothing()].includes(trimmed)) return null
+  if (['', 'nil', 'nothing'].includes(trimmed)) return null
   try {
     const value: unknown = JSON.parse(trimmed)
     return typeof value === 'object' && value !== null && !Array.isArray(value) ? trimmed : (value as Value)
@@ -26,7 +26,7 @@ export function parseOpValue(text: string): Value {
 
 export function formatResponseValue(value: Value | undefined): string {
   if (!Array.isArray(value)) return formatOpValue(value)
-  return value.length === 0 ? strings.nothing() : joinWithCommas(value.map(formatOpValue))
+  return value.length === 0 ? 'nothing' : joinWithCommas(value.map(formatOpValue))
 }
 
 export function isReadOnlyOp({ op, txn }: Op, { operations }: Protocol): boolean {
@@ -70,19 +70,19 @@ export function formatRequest({ op, key, value, to }: Request, plan: RunPlan): s
     const values = Array.isArray(argument)
       ? formatList(argument.map((item) => name(formatOpValue(item))))
       : name(formatOpValue(argument))
-    return fillTemplate(translate(template), {
+    return fillTemplate(template, {
       key: keyName,
-      value: values === '' ? strings.nothing() : values,
-      to: to === undefined ? strings.anybody() : name(to),
+      value: values === '' ? 'nothing' : values,
+      to: to === undefined ? 'any server' : name(to),
     })
   }
   // A write whose key the service assigns is shown as `insert Ana`, not as `3 = Ana`.
   const isKeyless = key === undefined && operation?.semantics === 'write' && !operation.takes.includes('key')
   const standard = isKeyless ? undefined : formatStandardOp(operation?.semantics ?? op, key ?? '', value)
   if (standard !== undefined) return standard
-  const label = translate(operation?.label ?? op).toLowerCase()
+  const label = (operation?.label ?? op).toLowerCase()
   const what = [keyName, ...(value === undefined ? [] : [formatOpValue(value)])].filter(Boolean).join(' ')
-  return what === '' ? label : strings.operationOn({ operation: label, what })
+  return what === '' ? label : `${label} ${what}`
 }
 
 /** Formats a request without the key of an append or add: `append 2` instead of `append 2 to x`. */
@@ -95,7 +95,7 @@ export function formatShortRequest(op: Request, plan: RunPlan): string {
 /** Formats a request for use in a sentence: in quotes, unless it is an assignment such as `x = 2`. */
 export function formatQuotedRequest(request: Request, plan: RunPlan): string {
   const text = formatRequest(request, plan)
-  return /^\S+ = /.test(text) ? text : strings.quoted({ request: text })
+  return /^\S+ = /.test(text) ? text : `“${text}”`
 }
 
 /** Formats a standard operation such as a read, write or CAS. Returns `undefined` for other kinds. */
@@ -103,26 +103,26 @@ function formatStandardOp(opKind: string, key: string, input: Value | undefined)
   const value = formatOpValue(input)
   switch (opKind) {
     case 'write':
-      return key === '' ? strings.write({ value }) : `${key} = ${value}`
+      return key === '' ? `write ${value}` : `${key} = ${value}`
     case 'read':
-      return key === '' ? strings.read() : strings.readKey({ key })
+      return key === '' ? 'read' : `read ${key}`
     case 'cas': {
       const [expected, next] = Array.isArray(input) ? (input as readonly Value[]) : []
       const change = { expected: formatOpValue(expected), next: formatOpValue(next) }
       return key === '' ? strings.cas(change) : strings.casKey({ key, ...change })
     }
     case 'append':
-      return key === '' ? strings.append({ value }) : strings.appendTo({ value, key })
+      return key === '' ? `append ${value}` : `append ${value} to ${key}`
     case 'add':
-      return key === '' ? strings.add({ value }) : strings.addTo({ value, key })
+      return key === '' ? `add ${value}` : `add ${value} to ${key}`
     case 'enqueue':
-      return key === '' ? strings.enqueue({ value }) : strings.enqueueIn({ value, key })
+      return key === '' ? `enqueue ${value}` : `enqueue ${value} in ${key}`
     case 'dequeue':
-      return key === '' ? strings.dequeue() : strings.dequeueFrom({ key })
+      return key === '' ? 'dequeue' : `dequeue from ${key}`
     case 'acquire':
-      return key === '' ? strings.lock() : strings.lockKey({ key })
+      return key === '' ? 'acquire' : `acquire ${key}`
     case 'release':
-      return key === '' ? strings.unlock() : strings.unlockKey({ key })
+      return key === '' ? 'release' : `release ${key}`
     default:
       return undefined
   }
@@ -148,7 +148,7 @@ export function formatTransactionSteps(steps: Value | undefined): string {
     else groups.push({ format, rows })
   }
   return joinWithCommas(
-    groups.map(({ format, rows }) => format({ rows: rows.length === 0 ? strings.nothing() : formatList(rows) })),
+    groups.map(({ format, rows }) => format({ rows: rows.length === 0 ? 'nothing' : formatList(rows) })),
   )
 }
 

@@ -3,15 +3,12 @@ import type { ProtocolKnob } from '../../core/engine/protocol-settings.ts'
 import { isOnOffNodeFault, type Intervention, type InterventionOf } from '../../core/engine/interventions.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import { isLifecycleIntervention } from '../../core/engine/user-script-edits.ts'
-import { translate } from '../../lib/i18n.ts'
 import { formatList, getNodeName, getProtocolIdentifierLabel, formatTime } from './format-names-and-times.ts'
 import { onOffNodeFaultStrings } from './on-off-node-fault-strings.ts'
 import { formatRequest } from './format-requests.ts'
 import { strings } from './intervention-label-strings.ts'
-import { strings as sceneStrings } from './strings.ts'
 
-const formatMs = (ms: number) =>
-  Math.abs(ms) >= 1000 ? sceneStrings.seconds({ number: ms / 1000 }) : sceneStrings.milliseconds({ number: ms })
+const formatMs = (ms: number) => (Math.abs(ms) >= 1000 ? `${ms / 1000} s` : `${ms} ms`)
 const formatSignedMs = (ms: number) => `${ms < 0 ? '−' : '+'}${formatMs(Math.abs(ms))}`
 
 export const isCrashWhileSending = (
@@ -25,7 +22,9 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
   const node = 'node' in intervention ? name(intervention.node ?? '') : ''
   if (isCrashWhileSending(intervention)) {
     const nodes = formatList(intervention.reaching.map(name))
-    return nodes === '' ? strings.crashReachingNone({ node }) : strings.crashReaching({ node, nodes })
+    return nodes === ''
+      ? `Crash ${node} while sending, reaching no node`
+      : `Crash ${node} while sending, reaching only ${nodes}`
   }
   if (isLifecycleIntervention(intervention)) return strings[intervention.do]({ node })
   if (isOnOffNodeFault(intervention))
@@ -33,57 +32,50 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
   switch (intervention.do) {
     case 'slow':
       return intervention.delayMs === 0
-        ? strings.fullSpeed({ node })
-        : strings.slow({ node, time: formatMs(intervention.delayMs) })
+        ? `Restore ${node} to full speed`
+        : `Slow ${node} by ${formatMs(intervention.delayMs)} per event`
     case 'skew':
-      return strings.skew({ node, offset: formatSignedMs(intervention.offsetMs) })
+      return `Set ${node}’s clock offset to ${formatSignedMs(intervention.offsetMs)}`
     case 'drift':
-      return strings.drift({ node, number: intervention.driftPpm })
+      return `Set ${node}’s clock drift to ${intervention.driftPpm} ppm`
     case 'timeout': {
       const { times = 1 } = intervention
       const timer = getProtocolIdentifierLabel(plan.protocol, 'timers', intervention.timer)
-      return times > 1 ? strings.timeoutRepeated({ node, timer, times }) : strings.timeout({ node, timer })
+      return times > 1 ? `Fire ${node}’s ${timer} timer ${times} times` : `Fire ${node}’s ${timer} timer`
     }
     case 'byzantine':
-      return strings.byzantine({ node, strategy: getByzantineStrategyLabel(intervention.strategy, plan) })
+      return `Make ${node} Byzantine: “${getByzantineStrategyLabel(intervention.strategy, plan)}”`
     case 'send':
       return strings.send({ node, ...formatComposedMessage(intervention, plan) })
     case 'manual':
-      return intervention.on ? strings.manualDelivery() : strings.automaticDelivery()
+      return intervention.on ? 'Switch to manual delivery' : 'Switch to automatic delivery'
     case 'add':
-      return strings.addNode({ node })
+      return `Add ${node}`
     case 'remove':
-      return strings.remove({ node })
+      return `Remove ${node}`
     case 'partition':
-      return strings.partition({
-        sides: intervention.sides.map((side) => formatList(side.map(name)) || strings.nobody()).join(' | '),
-      })
+      return `Partition ${intervention.sides.map((side) => formatList(side.map(name)) || 'no nodes').join(' | ')}`
     case 'cut':
-      return strings.cut({ link: formatLink(intervention, plan) })
+      return `Cut ${formatLink(intervention, plan)}`
     case 'lossy': {
       const [link, number] = [formatLink(intervention, plan), intervention.pct]
-      return number === 0
-        ? strings.noLoss({ link })
-        : strings.setLoss({ link, share: sceneStrings.percent({ number }) })
+      return number === 0 ? `Stop message loss on ${link}` : `Drop ${number}% of messages on ${link}`
     }
     case 'slowLink': {
       const [link, ms] = [formatLink(intervention, plan), intervention.delayMs]
-      return ms === 0 ? strings.linkAtFullSpeed({ link }) : strings.slowLink({ link, time: formatMs(ms) })
+      return ms === 0 ? `Restore ${link} to full speed` : `Slow ${link} by ${formatMs(ms)}`
     }
     case 'bandwidth': {
       const link = formatLink(intervention, plan)
-      if (intervention.kbps === null) return strings.fullBandwidth({ link })
-      return strings.limitBandwidth({ link, bandwidth: sceneStrings.bandwidth({ number: intervention.kbps }) })
+      if (intervention.kbps === null) return `Restore ${link} to full bandwidth`
+      return `Limit ${link} to ${intervention.kbps} kbit/s`
     }
     case 'heal': {
-      if (intervention.partitionOnly) return strings.healPartition()
+      if (intervention.partitionOnly) return 'Heal the partition'
       const [end, other] = [intervention.from, intervention.to].flatMap((id) => id ?? [])
-      if (end === undefined) return intervention.all ? strings.healAll() : strings.heal()
-      const label =
-        other === undefined
-          ? strings.healLinks({ node: name(end) })
-          : strings.healLink({ link: `${name(end)} ↔ ${name(other)}` })
-      return intervention.all ? strings.andRestart({ action: label }) : label
+      if (end === undefined) return intervention.all ? 'Heal the network and restart all nodes' : 'Heal the network'
+      const label = other === undefined ? `Heal all links of ${name(end)}` : `Heal ${name(end)} ↔ ${name(other)}`
+      return intervention.all ? `${label} and restart all nodes` : label
     }
     case 'drop':
     case 'duplicate':
@@ -98,28 +90,27 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
     case 'hold': {
       const message = formatMessageTarget(intervention, plan)
       return intervention.forMs === undefined
-        ? strings.hold({ message })
-        : strings.holdFor({ message, time: formatMs(intervention.forMs) })
+        ? `Hold ${message}`
+        : `Hold ${message} for ${formatMs(intervention.forMs)}`
     }
     case 'op': {
       const request = formatRequest(intervention, plan)
       return intervention.client === undefined
-        ? strings.request({ node, request })
-        : strings.readOnlyRequest({ node: name(intervention.client), request })
+        ? `${node}: ${request}`
+        : `${name(intervention.client)} requests: ${request}`
     }
     case 'set': {
       const { knobs, rules } = plan.protocol
       const knob = knobs[intervention.knob ?? '']
-      if (knob)
-        return strings.setKnob({ knob: getKnobName(knob), value: formatKnobValueWithUnit(knob, intervention.value) })
-      const rule = translate(rules.find(({ id }) => id === intervention.rule)?.title ?? intervention.rule ?? '')
-      return intervention.on ? strings.enableRule({ rule }) : strings.disableRule({ rule })
+      if (knob) return `Set “${getKnobName(knob)}” to ${formatKnobValueWithUnit(knob, intervention.value)}`
+      const rule = rules.find(({ id }) => id === intervention.rule)?.title ?? intervention.rule ?? ''
+      return intervention.on ? `Turn on: ${rule}` : `Turn off: ${rule}`
     }
   }
 }
 
 export const getByzantineStrategyLabel = (strategy: string, { protocol }: RunPlan): string =>
-  translate(getByzantineStrategies(protocol).get(strategy)?.label ?? strategy)
+  getByzantineStrategies(protocol).get(strategy)?.label ?? strategy
 
 /** Formats a message that the user composed, such as `PREPARE(0, 1, A)`, and its recipients. */
 export const formatComposedMessage = ({ type, parts, recipients }: InterventionOf<'send'>, plan: RunPlan) => ({
@@ -141,7 +132,7 @@ export function describeInterventionGroup(interventions: readonly Intervention[]
     nodes.length === interventions.length &&
     !interventions.some(isCrashWhileSending)
     ? strings[first.do]({ node: formatList(nodes.map((id) => getNodeName(plan, id))) })
-    : strings.andMore({ action: describeIntervention(first, plan), count: others.length })
+    : `${describeIntervention(first, plan)} and ${others.length} more at the same time`
 }
 
 interface LinkTarget {
@@ -155,32 +146,30 @@ type MessageIntervention = Extract<Intervention, { do: 'drop' | 'duplicate' | 'h
 /** Formats a link as `S1 ↔ S2` or `S1 → S2 for vote`. */
 function formatLink({ from, to, oneWay, type }: LinkTarget, plan: RunPlan): string {
   const link = `${getNodeName(plan, from)} ${oneWay ? '→' : '↔'} ${getNodeName(plan, to)}`
-  return type ? strings.linkFor({ link, type: getProtocolIdentifierLabel(plan.protocol, 'messages', type) }) : link
+  return type ? `${link} for ${getProtocolIdentifierLabel(plan.protocol, 'messages', type)}` : link
 }
 
 /** Formats the message that an intervention targets: `the next vote S1 → S2`. */
 function formatMessageTarget({ type, from, to, nth, sentAtMs }: MessageIntervention, plan: RunPlan): string {
-  const label = type === undefined ? strings.anyMessage() : getProtocolIdentifierLabel(plan.protocol, 'messages', type)
+  const label = type === undefined ? 'message' : getProtocolIdentifierLabel(plan.protocol, 'messages', type)
   const message = `${label} ${getNodeName(plan, from)} → ${getNodeName(plan, to)}`
-  if (sentAtMs !== undefined) return strings.sentMessage({ message, time: formatTime(sentAtMs * 1000, plan) })
-  return nth === undefined || nth === 1
-    ? strings.nextMessage({ message })
-    : strings.laterMessage({ message, number: nth })
+  if (sentAtMs !== undefined) return `${message}, sent at ${formatTime(sentAtMs * 1000, plan)}`
+  return nth === undefined || nth === 1 ? `the next ${message}` : `upcoming ${message} (#${nth})`
 }
 
 /** Returns a protocol setting's label without the explanation that follows a colon or parenthesis. */
-export const getKnobName = ({ label }: ProtocolKnob): string => translate(label).split(/:| \(/, 1)[0] ?? ''
+export const getKnobName = ({ label }: ProtocolKnob): string => label.split(/:| \(/, 1)[0] ?? ''
 
 export function formatKnobValueWithUnit(knob: ProtocolKnob, value: unknown): string {
-  const text = translate(formatKnobValue(value, knob))
-  return knob.unit === undefined ? text : `${text}${knob.unit.startsWith('%') ? '' : ' '}${translate(knob.unit)}`
+  const text = formatKnobValue(value, knob)
+  return knob.unit === undefined ? text : `${text}${knob.unit.startsWith('%') ? '' : ' '}${knob.unit}`
 }
 
 /** Formats a protocol setting's value: `150–300` for a range, `on` or `off` for a flag, or a choice's label. */
 export function formatKnobValue(value: unknown, knob?: ProtocolKnob): string {
   if (knob?.kind === 'choice') return knob.choiceLabels?.[String(value)] ?? String(value)
-  if (value === '') return strings.automatic()
+  if (value === '') return 'automatic'
   if (Array.isArray(value)) return value.join('–')
-  if (typeof value === 'boolean') return value ? strings.on() : strings.off()
+  if (typeof value === 'boolean') return value ? 'on' : 'off'
   return String(value)
 }

@@ -5,7 +5,7 @@ import {
   type InterventionOf,
 } from '../../core/engine/interventions.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { translate, defineStrings } from '../../lib/i18n.ts'
+import { defineStrings } from '../../lib/i18n.ts'
 import { getProtocolIdentifierLabel } from './format-names-and-times.ts'
 import type { DownOrPaused } from './fault-intervals.ts'
 import { onOffNodeFaultStrings } from './on-off-node-fault-strings.ts'
@@ -23,54 +23,32 @@ import { hasNodeInitiatedCommands } from '../../core/engine/applicable-settings.
 /** Sentence templates that describe a fault or other scripted action as it happens. */
 const strings = defineStrings('happened', {
   slow: '{node} now takes {time} longer than usual to handle each event.',
-  fullSpeed: '{node} runs at normal speed.',
   clockAhead: '{node}’s clock is set {time} ahead.',
   clockBehind: '{node}’s clock is set {time} behind.',
-  clockCorrect: '{node}’s clock is set to the correct time.',
   driftFast: '{node}’s clock now runs {number} ppm fast.',
   driftSlow: '{node}’s clock now runs {number} ppm slow.',
-  noDrift: '{node}’s clock now has no drift.',
   byzantine: '{node} is Byzantine. Its strategy is now “{strategy}”.',
   send: '{node} is Byzantine and sends {message} to {recipients}.',
-  manualDelivery: 'Delivery is now manual. No message arrives and no timer fires until you pick it.',
-  automaticDelivery: 'Delivery is automatic again.',
-  added: '{node} is added.',
-  removed: '{node} is removed.',
 
-  // For a server that is down or paused.
-  wouldBeSlow: '{node} is {state}. If it were running, it would take {time} longer than usual to handle each event.',
-  wouldBeFullSpeed: '{node} is {state}. If it were running, it would run at normal speed.',
   wouldNotSync: '{node} is {state}. If it were running, it would not sync its writes to disk.',
   wouldSync: '{node} is {state}. If it were running, it would sync its writes to disk.',
-  whileInactive: '{text} However, {node} is {state}.',
 
   // Links.
   oneWay: 'from {from} to {to}',
   bothWays: 'between {from} and {to}',
   messages: 'Messages {way}',
-  messagesOf: '“{type}” messages {way}',
   cut: '{messages} are now blocked.',
   lossy: '{messages} are now lost with a probability of {share}.',
   lossier: '{messages} are now lost with a probability of {share}, in addition to the network’s normal loss.',
-  lossless: '{messages} are not subject to any extra loss.',
   slowLink: '{messages} now take {time} longer than usual.',
-  linkAtFullSpeed: '{messages} have no extra delay.',
-  typedFaultsRemain: '{text} Faults that affect only specific message types still apply.',
-  limitedBandwidth: 'The link {way} is now limited to {bandwidth}.',
-  fullBandwidth: 'The link {way} has full bandwidth.',
 
-  // Single messages.
-  message: 'The message {way}',
-  messageOf: 'The “{type}” message {way}',
   drop: '{message} is dropped.',
   duplicate: '{message} is duplicated.',
   replay: '{message} was sent earlier, and a copy of it arrives now.',
   hold: '{message} is held in the network.',
-  holdFor: '{message} is held in the network for up to {time}.',
   release: '{message} is released.',
   tamper: '{message} is tampered with.',
 
-  setKnob: '“{knob}” is set to {value}.',
   ruleEnabled: 'Rule turned on: {rule}.',
   ruleDisabled: 'Rule turned off: {rule}.',
 })
@@ -80,7 +58,7 @@ type NarratedElsewhere = 'crash' | 'restart' | 'wipe' | 'pause' | 'resume' | 'pa
 type NarratedIntervention = Extract<Intervention, { do: Exclude<InterventionKind, NarratedElsewhere> }>
 type LinkIntervention = InterventionOf<'cut' | 'lossy' | 'slowLink' | 'bandwidth'>
 
-const formatMs = (ms: number) => sceneStrings.milliseconds({ number: Math.abs(ms) })
+const formatMs = (ms: number) => `${Math.abs(ms)} ms`
 
 /**
  * Returns a sentence for an applied intervention: `The “verdict” message from S1 to S3 is dropped.` The second argument
@@ -96,33 +74,32 @@ export function narrateIntervention(
   switch (intervention.do) {
     case 'slow':
       return intervention.delayMs === 0
-        ? strings.fullSpeed({ node })
-        : strings.slow({ node, time: formatMs(intervention.delayMs) })
+        ? `${node} runs at normal speed.`
+        : `${node} now takes ${formatMs(intervention.delayMs)} longer than usual to handle each event.`
     case 'skew': {
       const ms = intervention.offsetMs
-      if (ms === 0) return strings.clockCorrect({ node })
+      if (ms === 0) return `${node}’s clock is set to the correct time.`
       return strings[ms > 0 ? 'clockAhead' : 'clockBehind']({ node, time: formatMs(ms) })
     }
     case 'drift': {
       const ppm = intervention.driftPpm
-      if (ppm === 0) return strings.noDrift({ node })
+      if (ppm === 0) return `${node}’s clock now has no drift.`
       return strings[ppm > 0 ? 'driftFast' : 'driftSlow']({ node, number: Math.abs(ppm) })
     }
     case 'timeout':
-      return narrateStrings.timerForced({
-        node,
-        timer: getProtocolIdentifierLabel(plan.protocol, 'timers', intervention.timer),
-      })
+      return `${node}’s ${getProtocolIdentifierLabel(plan.protocol, 'timers', intervention.timer)} timer is triggered manually.`
     case 'byzantine':
-      return strings.byzantine({ node, strategy: getByzantineStrategyLabel(intervention.strategy, plan) })
+      return `${node} is Byzantine. Its strategy is now “${getByzantineStrategyLabel(intervention.strategy, plan)}”.`
     case 'send':
       return strings.send({ node, ...formatComposedMessage(intervention, plan) })
     case 'manual':
-      return intervention.on ? strings.manualDelivery() : strings.automaticDelivery()
+      return intervention.on
+        ? 'Delivery is now manual. No message arrives and no timer fires until you pick it.'
+        : 'Delivery is automatic again.'
     case 'add':
-      return strings.added({ node })
+      return `${node} is added.`
     case 'remove':
-      return strings.removed({ node })
+      return `${node} is removed.`
     case 'cut':
     case 'lossy':
     case 'slowLink':
@@ -134,13 +111,13 @@ export function narrateIntervention(
     case 'release':
     case 'replay':
     case 'tamper': {
-      const way = strings.oneWay({ from: node, to: other })
+      const way = `from ${node} to ${other}`
       const message =
         intervention.type === undefined
-          ? strings.message({ way })
-          : strings.messageOf({ way, type: getProtocolIdentifierLabel(plan.protocol, 'messages', intervention.type) })
+          ? `The message ${way}`
+          : `The “${getProtocolIdentifierLabel(plan.protocol, 'messages', intervention.type)}” message ${way}`
       return intervention.do === 'hold' && intervention.forMs !== undefined
-        ? strings.holdFor({ message, time: formatMs(intervention.forMs) })
+        ? `${message} is held in the network for up to ${formatMs(intervention.forMs)}.`
         : strings[intervention.do]({ message })
     }
     case 'op': {
@@ -152,9 +129,8 @@ export function narrateIntervention(
     case 'set': {
       const { knobs, rules } = plan.protocol
       const knob = knobs[intervention.knob ?? '']
-      if (knob)
-        return strings.setKnob({ knob: getKnobName(knob), value: formatKnobValueWithUnit(knob, intervention.value) })
-      const rule = translate(rules.find(({ id }) => id === intervention.rule)?.title ?? intervention.rule ?? '')
+      if (knob) return `“${getKnobName(knob)}” is set to ${formatKnobValueWithUnit(knob, intervention.value)}.`
+      const rule = rules.find(({ id }) => id === intervention.rule)?.title ?? intervention.rule ?? ''
       return strings[intervention.on ? 'ruleEnabled' : 'ruleDisabled']({ rule })
     }
   }
@@ -172,39 +148,41 @@ export function narrateFaultOnInactiveNode(
   switch (intervention.do) {
     case 'slow':
       return intervention.delayMs === 0
-        ? strings.wouldBeFullSpeed({ node, state })
-        : strings.wouldBeSlow({ node, state, time: formatMs(intervention.delayMs) })
+        ? `${node} is ${state}. If it were running, it would run at normal speed.`
+        : `${node} is ${state}. If it were running, it would take ${formatMs(intervention.delayMs)} longer than usual to handle each event.`
     case 'noFsync':
       return strings[intervention.on ? 'wouldNotSync' : 'wouldSync']({ node, state })
     default:
-      return strings.whileInactive({ text: narrateIntervention(intervention, names, plan), node, state })
+      return `${narrateIntervention(intervention, names, plan)} However, ${node} is ${state}.`
   }
 }
 
 function narrateLinkFault(intervention: LinkIntervention, from: string, to: string, plan: RunPlan): string {
   const way = strings[intervention.oneWay ? 'oneWay' : 'bothWays']({ from, to })
   if (intervention.do === 'bandwidth') {
-    if (intervention.kbps === null) return strings.fullBandwidth({ way })
-    return strings.limitedBandwidth({ way, bandwidth: sceneStrings.bandwidth({ number: intervention.kbps }) })
+    if (intervention.kbps === null) return `The link ${way} has full bandwidth.`
+    return `The link ${way} is now limited to ${intervention.kbps} kbit/s.`
   }
   const messages =
     intervention.type === undefined
-      ? strings.messages({ way })
-      : strings.messagesOf({ way, type: getProtocolIdentifierLabel(plan.protocol, 'messages', intervention.type) })
-  if (intervention.do === 'cut') return strings.cut({ messages })
+      ? `Messages ${way}`
+      : `“${getProtocolIdentifierLabel(plan.protocol, 'messages', intervention.type)}” messages ${way}`
+  if (intervention.do === 'cut') return `${messages} are now blocked.`
   const text =
     intervention.do === 'lossy'
       ? narrateLoss(intervention.pct, messages, plan)
       : narrateDelay(intervention.delayMs, messages)
   const hasTypedFault = plan.script.some((other) => other.do === intervention.do && other.type !== undefined)
-  return intervention.type === undefined && hasTypedFault ? strings.typedFaultsRemain({ text }) : text
+  return intervention.type === undefined && hasTypedFault
+    ? `${text} Faults that affect only specific message types still apply.`
+    : text
 }
 
 function narrateLoss(pct: number, messages: string, { scenario: { network = {} } }: RunPlan): string {
-  if (pct === 0) return strings.lossless({ messages })
+  if (pct === 0) return `${messages} are not subject to any extra loss.`
   const hasBaseLoss = [network, ...(network.links ?? [])].some(({ lossPct = 0 }) => lossPct > 0)
-  return strings[hasBaseLoss ? 'lossier' : 'lossy']({ messages, share: sceneStrings.percent({ number: pct }) })
+  return strings[hasBaseLoss ? 'lossier' : 'lossy']({ messages, share: `${pct}%` })
 }
 
 const narrateDelay = (delayMs: number, messages: string): string =>
-  delayMs === 0 ? strings.linkAtFullSpeed({ messages }) : strings.slowLink({ messages, time: formatMs(delayMs) })
+  delayMs === 0 ? `${messages} have no extra delay.` : `${messages} now take ${formatMs(delayMs)} longer than usual.`

@@ -6,7 +6,6 @@ import { getNodeName } from './format-names-and-times.ts'
 import { replaceNodeIdsWithNames } from './protocol-view-cache.ts'
 import { findRespondingNode, formatTemplatedResponse, getResponseTemplate } from './at-risk-write-cards.ts'
 import { formatResponseValue, isReadOnlyOp, formatOperationRecord, formatRequest } from './format-requests.ts'
-import { strings } from './strings.ts'
 
 export interface LastClientResponse {
   readonly client: NodeId
@@ -40,7 +39,7 @@ function buildLastResponse(record: OperationRecord, trace: readonly TraceEvent[]
   const { client, op, outcome } = record
   const base = { client, isReadOnly: isReadOnlyOp(op, plan.protocol) }
   if (outcome !== 'ok') {
-    const detail = outcome === 'failed' ? strings.refused() : strings.noResponse()
+    const detail = outcome === 'failed' ? 'rejected' : 'no response'
     return { ...base, text: formatRequest(op, plan), detail, isOk: false }
   }
   const nameOf = (id: string) => getNodeName(plan, id)
@@ -51,15 +50,14 @@ function buildLastResponse(record: OperationRecord, trace: readonly TraceEvent[]
     formatTemplatedResponse(record, plan) ?? formatDefaultResponse(record, plan),
     nameOf,
   )
-  const detail = showsResponder ? strings.reportedBy({ server: nameOf(server) }) : ''
+  const detail = showsResponder ? `from ${nameOf(server)}` : ''
   return { ...base, text, detail, isOk: true }
 }
 
 function formatDefaultResponse(record: OperationRecord, plan: RunPlan): string {
   const { op, key } = record.op
   const isRead = plan.protocol.operations.some((operation) => operation.op === op && operation.semantics === 'read')
-  if (record.value === undefined && !isRead)
-    return strings.requestSucceeded({ request: formatRequest(record.op, plan) })
+  if (record.value === undefined && !isRead) return `${formatRequest(record.op, plan)} → OK`
   return isRead && key !== undefined
     ? `${key} = ${formatResponseValue(record.value)}`
     : formatOperationRecord(record, plan)

@@ -6,7 +6,6 @@ import type { FaultyLinkSnapshot, NodeSnapshot, WorldSnapshot } from '../../core
 import { joinWithCommas, type NodeNameLookup } from './format-names-and-times.ts'
 import { usesRingLayout } from './layout/ring-layout-threshold.ts'
 import { formatDuration } from './format-duration.ts'
-import { strings } from './strings.ts'
 import { getNodeRoleDisplay } from './protocol-view-cache.ts'
 
 /** View model of the link between two nodes. Both directions are drawn as one line. */
@@ -237,7 +236,7 @@ function buildLinkModel(
 ): Omit<NetworkLinkViewModel, 'idle' | 'isFaint' | 'arrowsTo'> {
   const find = (from: NodeId, to: NodeId) => world.links.find((link) => link.from === from && link.to === to)
   const [ab, ba] = [find(a, b), find(b, a)]
-  const name = strings.link({ a: nameOf(a), b: nameOf(b) })
+  const name = `Link ${nameOf(a)} – ${nameOf(b)}`
   const faultLabel = describeLinkFaults(ab, ba, [nameOf(a), nameOf(b)])
   return {
     key: unorderedNodePairKey(a, b),
@@ -248,7 +247,7 @@ function buildLinkModel(
     lineStyle: getLineStyle(ab, ba),
     faultLabel,
     name,
-    title: severed ? strings.severedLink({ link: name }) : joinWithCommas([name, faultLabel].filter(Boolean)),
+    title: severed ? `${name}, cut by the partition` : joinWithCommas([name, faultLabel].filter(Boolean)),
   }
 }
 
@@ -265,18 +264,18 @@ function describeLinkFaults(
 ): string {
   type Fault = Exclude<keyof FaultyLinkSnapshot, 'from' | 'to' | 'since' | 'isPartialCut'>
   const formatters: Record<Fault, (link: FaultyLinkSnapshot) => string> = {
-    cut: (link) => (link.cut ? strings.isCut() : ''),
-    slowUs: (link) => (link.slowUs > 0 ? strings.slowBy({ time: formatDuration(link.slowUs) }) : ''),
-    lossPct: (link) => (link.lossPct > 0 ? strings.lossRate({ share: strings.percent({ number: link.lossPct }) }) : ''),
-    kbps: (link) => (link.kbps === undefined ? '' : strings.bandwidth({ number: link.kbps })),
+    cut: (link) => (link.cut ? 'cut' : ''),
+    slowUs: (link) => (link.slowUs > 0 ? `slow +${formatDuration(link.slowUs)}` : ''),
+    lossPct: (link) => (link.lossPct > 0 ? `${link.lossPct}% loss` : ''),
+    kbps: (link) => (link.kbps === undefined ? '' : `${link.kbps} kbit/s`),
   }
   return Object.values(formatters)
     .map((format) => {
       const [forward, backward] = [ab ? format(ab) : '', ba ? format(ba) : '']
       if (forward === backward) return forward
       return joinWithCommas([
-        ...(forward === '' ? [] : [strings.oneWay({ what: forward, from: a, to: b })]),
-        ...(backward === '' ? [] : [strings.oneWay({ what: backward, from: b, to: a })]),
+        ...(forward === '' ? [] : [`${forward} ${a} → ${b}`]),
+        ...(backward === '' ? [] : [`${backward} ${b} → ${a}`]),
       ])
     })
     .filter((text) => text !== '')

@@ -8,7 +8,6 @@ import type {
 } from '../../core/engine/state-table-types.ts'
 import type { MessageId } from '../../core/engine/trace.ts'
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import { translate } from '../../lib/i18n.ts'
 import { getNodeName, getProtocolIdentifierLabel } from './format-names-and-times.ts'
 import { isLinkBlocked } from './link-model.ts'
 import { messageIdToKey } from './packet-model.ts'
@@ -45,7 +44,7 @@ export function buildManualDeliveryChoices(
   const { nodes, inFlight, config, at } = world
   const names = new Map(nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
   const nameOf = (id: string) => names.get(id) ?? id
-  const format = (text: string) => replaceNodeIdsWithNames(translate(text), nameOf)
+  const format = (text: string) => replaceNodeIdsWithNames(text, nameOf)
   const secret = getNodesWithHiddenState(plan) ?? spoilers
   const servers = nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
   const input: ManualDeliveryHintInput = { servers, nodes, config, at, inFlight, selected: undefined }

@@ -4,8 +4,7 @@ import type { RunPlan } from '../../core/engine/run-plan.ts'
 import { isManualDeliveryMove } from '../../core/engine/manual-delivery-moves.ts'
 import { engineFailureNoteNames, type TraceEvent, type TraceEventOf } from '../../core/engine/trace.ts'
 import { isLifecycleIntervention } from '../../core/engine/user-script-edits.ts'
-import { translate } from '../../lib/i18n.ts'
-import { capitalize } from '../../lib/format-text.ts'
+import { capitalize, plural } from '../../lib/format-text.ts'
 import { replaceNodeIdsWithNames } from './protocol-view-cache.ts'
 import {
   joinWithCommas,
@@ -33,7 +32,6 @@ import { narrateIntervention, narrateFaultOnInactiveNode } from './intervention-
 import { getEventNarrationStrings, strings } from './narrate-events-strings.ts'
 import { describeIntervention, isCrashWhileSending } from './intervention-labels.ts'
 import { formatDuration } from './format-duration.ts'
-import { strings as sceneStrings } from './strings.ts'
 import { hasNodeInitiatedCommands } from '../../core/engine/applicable-settings.ts'
 
 // This module is pure, so that the CLI can use it too.
@@ -46,7 +44,7 @@ export interface NarrationContext {
 export const toSentence = (text: string) => {
   // A one-letter key keeps its case: `x = 2` is not `X = 2`.
   const first = /^[a-z] = /.test(text) ? text : capitalize(text)
-  return /[.!?…]$/.test(first) ? first : strings.sentence({ text: first })
+  return /[.!?…]$/.test(first) ? first : `${first}.`
 }
 
 export const withNodeDisplayNames = (text: string, plan: RunPlan): string =>
@@ -82,7 +80,7 @@ function applyOpTemplates(text: string, { protocol }: RunPlan): string {
     if (template === undefined) return result
     const pattern = new RegExp(`(['’]s) ${op} of (\\S+) to ([\\w-]+)`, 'g')
     return result.replaceAll(pattern, (_, possessive: string, value: string, key: string) => {
-      const request = translate(template).replace('{value}', value).replace('{key}', key)
+      const request = template.replace('{value}', value).replace('{key}', key)
       return `${possessive} “${request}”`
     })
   }, text)
@@ -96,10 +94,7 @@ export function humanizeIdsAndTimes(text: string, plan: RunPlan): string {
   )
 }
 
-const formatMs = (ms: number) =>
-  ms >= 1000
-    ? sceneStrings.seconds({ number: Number((ms / 1000).toFixed(2)) })
-    : sceneStrings.milliseconds({ number: Number(ms.toFixed(1)) })
+const formatMs = (ms: number) => (ms >= 1000 ? `${Number((ms / 1000).toFixed(2))} s` : `${Number(ms.toFixed(1))} ms`)
 
 /** Fills the placeholders of a protocol's explanation, such as `{node}`. One without a value stays visible. */
 export function fillProtocolNoteTemplate(template: string, event: TraceEventOf<'note'>): string {
@@ -118,9 +113,11 @@ function narrateNote(event: TraceEventOf<'note'>, plan: RunPlan): string {
       messages: humanizeIdsAndTimes(String(event.values['messages'] ?? ''), plan),
     })
   const template = plan.protocol.noteTemplates[event.note]
-  const text = toSentence(humanizeIdsAndTimes(fillProtocolNoteTemplate(translate(template ?? event.note), event), plan))
+  const text = toSentence(humanizeIdsAndTimes(fillProtocolNoteTemplate(template ?? event.note, event), plan))
   const isTimed = template !== undefined && template.includes('Ms}') && !/\bclock\b/.test(template)
-  return isTimed && hasDrifted(event, plan) ? strings.byOwnClock({ text, node: getNodeName(plan, event.node) }) : text
+  return isTimed && hasDrifted(event, plan)
+    ? `${text} These times are from ${getNodeName(plan, event.node)}’s own clock.`
+    : text
 }
 
 /** Returns true if the node's clock may have drifted by now. A selector such as `@leader` may match any node. */
@@ -136,7 +133,7 @@ const hasDrifted = ({ node, at }: TraceEventOf<'note'>, { nodes, script }: RunPl
 
 /** Returns a message's label, or its type if the label is empty, with node ids replaced by names. */
 export const formatMessageText = (message: Message, plan: RunPlan): string =>
-  withNodeDisplayNames(translate(plan.protocol.label(message).text || message.type), plan)
+  withNodeDisplayNames(plan.protocol.label(message).text || message.type, plan)
 
 /** Formats the last segment of a state path: `candidate.dryRun` → `pre-vote`. */
 const formatStateName = (path: string, { protocol }: RunPlan): string =>
@@ -162,7 +159,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
       return event.kind === 'send' ? strings.sends(values) : strings.receives(values)
     }
     case 'stall':
-      return strings.stalls({ from: name(event.birth.from), to: name(event.birth.to) })
+      return `A message from ${name(event.birth.from)} to ${name(event.birth.to)} waits on its link.`
     case 'timer': {
       const values = { node: name(event.node), timer: getProtocolIdentifierLabel(plan.protocol, 'timers', event.name) }
       return event.forced ? strings.timerForced(values) : strings.timerFires(values)
@@ -178,12 +175,8 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
       return narrateNote(event, plan)
     case 'state':
       if (event.machine !== undefined)
-        return strings.machineStart({ node: name(event.node), machine: formatStateName(event.machine, plan) })
-      return strings.stateChange({
-        node: name(event.node),
-        from: formatStateName(event.from, plan),
-        to: formatStateName(event.to, plan),
-      })
+        return `${name(event.node)} starts the state machine “${formatStateName(event.machine, plan)}”.`
+      return `${name(event.node)} changes from ${formatStateName(event.from, plan)} to ${formatStateName(event.to, plan)}.`
     case 'clock': {
       const values = { node: name(event.node), time: formatMs(Math.abs(event.byUs) / 1000) }
       if (event.byUs === 0) return strings.endsSlew(values)
@@ -191,16 +184,16 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
       return strings[event.byUs > 0 ? 'stepsForward' : 'stepsBack'](values)
     }
     case 'persist':
-      return strings.persists({ node: name(event.node) })
+      return `${name(event.node)} writes to disk.`
     case 'script': {
       const intervention = plan.script[event.line]
-      if (!intervention) return strings.unknownIntervention({ number: event.line })
+      if (!intervention) return `Line ${event.line} of the script.`
       const effect =
         event.applied && isManualDeliveryMove(plan, intervention) ? findEffectOfMove(event, trace) : undefined
       if (effect) return narrateEvent(effect, context)
       if (event.applied) return narrateScriptEvent(intervention, event, context)
-      const reason = translate(humanizeIdsAndTimes(event.reason ?? '', plan))
-      return toSentence(strings.didNotApply({ action: describeIntervention(intervention, plan), reason }))
+      const reason = humanizeIdsAndTimes(event.reason ?? '', plan)
+      return toSentence(`${describeIntervention(intervention, plan)}: skipped because ${reason}`)
     }
   }
 }
@@ -231,7 +224,13 @@ export function narrateSimultaneousEvents(event: TraceEvent, context: NarrationC
       group.unshift(other)
   }
   if (!isLifecycleIntervention(intervention) || group.some(({ line }) => isCrashWhileSending(plan.script[line])))
-    return group.length > 1 ? strings.withOthers({ text, count: group.length - 1 }) : text
+    return group.length > 1
+      ? plural(
+          group.length - 1,
+          `${text} One more change of this kind happens at the same time.`,
+          `${text} ${group.length - 1} more changes of this kind happen at the same time.`,
+        )
+      : text
   const names = [...new Set(group.flatMap(({ nodes }) => nodes))].map((id) => getNodeName(plan, id))
   return names.length > 1 ? strings[`${intervention.do}Together`]({ nodes: formatList(names) }) : text
 }
@@ -247,18 +246,20 @@ function narrateScriptEvent(
   const [node = '', other = ''] = names
   switch (intervention.do) {
     case 'crash': {
-      if (!intervention.reaching) return strings.crashes({ node })
+      if (!intervention.reaching) return `${node} crashes. Only the data on its disk survives.`
       const nodes = formatList(intervention.reaching.map((id) => getNodeName(plan, id)))
-      return nodes === '' ? strings.crashesReachingNone({ node }) : strings.crashesReaching({ node, nodes })
+      return nodes === ''
+        ? `${node} crashes while sending. All its messages in flight are lost.`
+        : `${node} crashes while sending. Its messages in flight are lost, except those to ${nodes}.`
     }
     case 'restart':
-      return strings.isRestarted({ node })
+      return `${node} is restarted.`
     case 'wipe': {
       const starts = trace.some(({ kind, cause }) => kind === 'start' && cause === event.id)
       return strings[starts ? 'isWiped' : 'isWipedDown']({ node })
     }
     case 'pause':
-      return strings.isPaused({ node })
+      return `${node} is paused. Its messages and timers wait until it resumes.`
     case 'resume':
       return getEventNarrationStrings(plan).resumes({ node })
     case 'partition': {
@@ -268,12 +269,12 @@ function narrateScriptEvent(
           return formatList(names.slice(first, first + members.length))
         })
         .filter((side) => side !== '')
-      if (groups.length < 2) return strings.emptyPartition()
+      if (groups.length < 2) return 'All the listed nodes are on the same side, so the network is not partitioned now.'
       const next = groups.length === 2 ? strings.onTheOther : strings.onAnother
       const sides = groups.map((side, i) => (i === 0 ? strings.onOneSide : next)({ side }))
-      const text = strings.partition({ sides: joinWithCommas(sides) })
+      const text = `The network is partitioned: ${joinWithCommas(sides)}.`
       const unaffected = getNodesOnNoSide(event, context).map((id) => getNodeName(plan, id))
-      return unaffected.length > 0 ? strings.notPartitioned({ text, nodes: formatList(unaffected) }) : text
+      return unaffected.length > 0 ? `${text} The partition does not affect ${formatList(unaffected)}.` : text
     }
     case 'cut': {
       if (intervention.type !== undefined) return narrateIntervention(intervention, names, plan)
@@ -299,16 +300,16 @@ function narrateHeal(
   event: TraceEventOf<'script'>,
   context: NarrationContext,
 ): string {
-  if (intervention.partitionOnly) return strings.healedPartition()
+  if (intervention.partitionOnly) return 'The partition is healed. Any faults on individual links remain.'
   const [node, other] = event.nodes.map((id) => getNodeName(context.plan, id))
   const describeLinks = (from: string) =>
-    other === undefined ? strings.healedLinks({ node: from }) : strings.healedLink({ from, to: other })
-  const base = node === undefined ? strings.healed() : describeLinks(node)
+    other === undefined ? `All of ${from}’s links are healed.` : `The link between ${from} and ${other} is healed.`
+  const base = node === undefined ? 'The network is healed.' : describeLinks(node)
   const isSplit = getFaultIntervals(context, context.trace.length).some(
     (fault) => fault.kind === 'partition' && isFaultActiveAtEvent(fault, event.id),
   )
-  const text = node !== undefined && isSplit ? strings.staysPartitioned({ text: base }) : base
-  return intervention.all ? strings.allUp({ text }) : text
+  const text = node !== undefined && isSplit ? `${base} The partition remains.` : base
+  return intervention.all ? `${text} Any crashed or paused nodes are running again.` : text
 }
 
 /** Returns the nodes that exist at the time of a partition but are on none of its sides. */
@@ -332,21 +333,22 @@ function narrateResponse(event: TraceEventOf<'return'>, plan: RunPlan, trace: re
   const request = call ? formatQuotedRequest({ ...call.op, ...chosen }, plan) : event.op
   const semantics = plan.protocol.operations.find(({ op }) => op === call?.op.op)?.semantics
   // A response is not late if the client never waited for it.
-  if (event.late && !(call && returnsImmediately(call, trace))) return strings.lateResponse({ client, request })
+  if (event.late && !(call && returnsImmediately(call, trace)))
+    return `${client} receives a late response to ${request}. Until now, the outcome was unknown.`
   switch (event.outcome) {
     case 'ok': {
       const value = formatResponseValue(event.value)
-      if (semantics === 'txn') return strings.committed({ client, steps: formatTransactionSteps(event.value) })
-      if (semantics === 'read') return strings.reads({ client, key: call?.op.key ?? '', value })
+      if (semantics === 'txn') return `${client}’s transaction commits: ${formatTransactionSteps(event.value)}.`
+      if (semantics === 'read') return `${client} reads ${call?.op.key ?? ''} = ${value}.`
       if (isNoEffectResponse(event, semantics)) return getEventNarrationStrings(plan).rejected({ client, request })
       if (semantics === undefined && event.value !== undefined)
-        return strings.response({ client, request, value: withNodeDisplayNames(value, plan) })
-      return strings.done({ client, request })
+        return `The response to ${client}’s ${request} is ${withNodeDisplayNames(value, plan)}.`
+      return `${client} gets an OK for ${request}.`
     }
     case 'failed':
       if (semantics === 'txn') return getEventNarrationStrings(plan).rolledBack({ client })
       return semantics === 'read'
-        ? strings.readFailed({ client, request })
+        ? `${client}’s request ${request} fails.`
         : getEventNarrationStrings(plan).failed({ client, request })
     case 'unknown':
       return strings[call && isReadOnlyOp(call.op, plan.protocol) ? 'noResponse' : 'unknown']({ client, request })

@@ -6,7 +6,7 @@ import { getHighestEpochLeader } from '../../core/engine/highest-epoch-leader.ts
 import type { StageDisplayOptions } from '../../core/engine/scenario-schema.ts'
 import type { NodeSnapshot, TimerSnapshot, WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { createWeakCache } from '../../lib/memoize.ts'
-import { fillTemplate, translate } from '../../lib/i18n.ts'
+import { countWithNoun, fillTemplate } from '../../lib/format-text.ts'
 import {
   getNodeRoleDisplay,
   getCachedNodeVisuals,
@@ -110,10 +110,7 @@ export function buildNodeModels(
 }
 
 /** Returns a model that shows only the node's name, for a node whose state is hidden from the viewer. */
-export const toHiddenStateNodeModel = (
-  { id, name, client }: NodeViewModel,
-  label = strings.silent(),
-): NodeViewModel => ({
+export const toHiddenStateNodeModel = ({ id, name, client }: NodeViewModel, label = 'silent'): NodeViewModel => ({
   id,
   name,
   client,
@@ -142,9 +139,8 @@ const EPOCH_SUFFIX = / ([A-Z])\d+(\??)$/
 
 /** Formats a role label in lower case without its epoch: `LEADER T4` → `leader`. */
 export const formatRoleLabel = ({ label, epoch }: Pick<NodeRoleDisplay, 'label' | 'epoch'>): string =>
-  (epoch === undefined ? translate(label) : translate(label).replace(EPOCH_SUFFIX, '$2')).replaceAll(
-    /\b[A-Z]{2,}\b/g,
-    (word) => word.toLowerCase(),
+  (epoch === undefined ? label : label.replace(EPOCH_SUFFIX, '$2')).replaceAll(/\b[A-Z]{2,}\b/g, (word) =>
+    word.toLowerCase(),
   )
 
 /** Returns the scenario's own name for a role, or the role itself. */
@@ -231,13 +227,19 @@ function describeNode(
   // A crashed node's state is rebuilt from its disk, so without a disk nothing has survived.
   // A figure that renames the roles uses simpler terms than the protocol.
   const hasDetail = !client && !options.roles && (!isDown || view.disk !== undefined)
-  const detail = hasDetail ? replaceNodeIdsWithNames(translate(role.detail ?? ''), nameOf) : ''
+  const detail = hasDetail ? replaceNodeIdsWithNames(role.detail ?? '', nameOf) : ''
   // A node that has not written anything has no unsaved data.
   const hasWritten = view.disk !== undefined || view.noFsync
   const unsaved = !isDown && hasWritten && !isSaved(state, view.disk)
-  const takeover = newerLeader === undefined ? [] : [strings.stale({ leader: newerLeader })]
+  const takeover = newerLeader === undefined ? [] : [`${newerLeader} has taken over`]
   const faultLabel = [...takeover, ...describeNodeFaults(view)].join(' · ')
-  const parts = [label || formatRoleLabel(role), detail, role.badge ?? '', faultLabel, unsaved ? strings.unsaved() : '']
+  const parts = [
+    label || formatRoleLabel(role),
+    detail,
+    role.badge ?? '',
+    faultLabel,
+    unsaved ? 'has unsynced data' : '',
+  ]
   return {
     label,
     detail,
@@ -256,14 +258,14 @@ function findCountdown(
     const timer = visual.is === 'dial' ? timers.find(({ name }) => name === visual.timer) : undefined
     if (visual.is !== 'dial' || !timer) continue
     const { text } = visual.withoutRule && !config.rules[visual.withoutRule.id] ? visual.withoutRule : visual
-    return { text: translate(text), timer }
+    return { text: text, timer }
   }
   return undefined
 }
 
 export function formatNodeStatus(up: NodeState['up']): string {
   if (up === 'up') return ''
-  return up === 'down' ? strings.down() : strings.paused()
+  return up === 'down' ? 'down' : 'paused'
 }
 
 type FaultFormatter = (view: NodeSnapshot) => string
@@ -272,10 +274,9 @@ type FaultFormatter = (view: NodeSnapshot) => string
 const faultFormatters: Readonly<
   Record<Exclude<keyof NodeSnapshot, 'state' | 'client' | 'clock' | 'timers' | 'disk' | 'inbox'>, FaultFormatter>
 > = {
-  byzantine: ({ byzantine }) => (byzantine ? strings.byzantine() : ''),
+  byzantine: ({ byzantine }) => (byzantine ? 'Byzantine' : ''),
   // Slowness has no effect while a node is down or paused.
-  slowUs: ({ state, slowUs }) =>
-    slowUs > 0 && state.up === 'up' ? strings.slowBy({ time: formatDuration(slowUs) }) : '',
+  slowUs: ({ state, slowUs }) => (slowUs > 0 && state.up === 'up' ? `slow +${formatDuration(slowUs)}` : ''),
   ...(Object.fromEntries(
     onOffNodeFaultKinds.map((kind): [string, FaultFormatter] => [
       kind,
@@ -283,7 +284,7 @@ const faultFormatters: Readonly<
     ]),
   ) as Record<OnOffNodeFaultKind, FaultFormatter>),
   deferredCount: ({ state, deferredCount }) =>
-    state.up === 'paused' && deferredCount > 0 ? strings.waiting({ count: deferredCount }) : '',
+    state.up === 'paused' && deferredCount > 0 ? countWithNoun(deferredCount, 'waiting', 'waiting') : '',
 }
 
 const faultKeys = Object.keys(faultFormatters) as (keyof typeof faultFormatters)[]
@@ -322,7 +323,7 @@ export function getCountdownAt(
     fractionLeft: fractionLeft(countdown.timer, now),
     text: countdown.text.includes('{time}')
       ? fillTemplate(countdown.text, { time })
-      : joinWithCommas([countdown.text, strings.left({ time })]),
+      : joinWithCommas([countdown.text, `${time} left`]),
   }
 }
 
@@ -342,6 +343,6 @@ export function formatNodeClock({ clock }: NodeViewModel, at: Micros, context: T
 export function describeClockSkew({ clock }: NodeViewModel, at: Micros, { protocol }: TimeFormatContext): string {
   if (!clock) return ''
   const skew = readWallClock(restoreNodeClock(clock, clock.at), at) - at
-  if (skew === 0) return strings.clockCorrect()
+  if (skew === 0) return 'clock correct'
   return (skew > 0 ? strings.clockFast : strings.clockSlow)({ time: formatDuration(skew, protocol) })
 }

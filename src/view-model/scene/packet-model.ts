@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../lib/format-text.ts'
 import type { NodeRoleDisplay, Micros, NodeId, Protocol } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { MessageId } from '../../core/engine/trace.ts'
@@ -55,7 +56,7 @@ export function buildPacketModels(world: WorldSnapshot, plan: RunPlan, nameOf: N
   const getText = (inFlight: InFlightMessage) => {
     const count = bundleSizes.get(inFlight) ?? 1
     const { text, bundleName = '' } = getMessageLabel(protocol, inFlight.message)
-    return count > 1 ? strings.messageBundle({ count, message: bundleName }) : text
+    return count > 1 ? `${count} × ${bundleName}` : text
   }
   const byArrival = drawn.toSorted((a, b) => a.arrivesAt - b.arrivesAt)
   const orders = new Map(byArrival.map((inFlight, i) => [inFlight, i + 1]))
@@ -85,7 +86,7 @@ export function buildPacketModels(world: WorldSnapshot, plan: RunPlan, nameOf: N
       waitsFor,
       isQueued: queue.length > 1,
       isBlocked: arePartitioned(messageId.from, messageId.to, partition),
-      text: queue.length > 1 && queue[0] === inFlight ? strings.waiting({ count: queue.length }) : text,
+      text: queue.length > 1 && queue[0] === inFlight ? countWithNoun(queue.length, 'waiting', 'waiting') : text,
       routine,
       carriesItems: carries !== undefined && carries.length > 0,
       isRepeated: waitsFor ? queue[0] !== inFlight : !labeled.has(inFlight),
@@ -101,7 +102,7 @@ export function buildPacketModels(world: WorldSnapshot, plan: RunPlan, nameOf: N
 const packetTexts = createWeakCache<ReturnType<typeof describePacket>>()
 
 function describePacket({ messageId, heldAt, waitsFor }: InFlightMessage, text: string, nameOf: NodeNameLookup) {
-  const name = strings.message({ message: text, from: nameOf(messageId.from), to: nameOf(messageId.to) })
+  const name = `${text} from ${nameOf(messageId.from)} to ${nameOf(messageId.to)}`
   const title = waitsFor
     ? joinWithCommas([name, messageWaitReasonLabels[waitsFor]()])
     : strings[heldAt === undefined ? 'inFlight' : 'held']({ message: name })

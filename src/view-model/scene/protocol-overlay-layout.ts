@@ -5,7 +5,6 @@ import type {
   CollectionVisualItem,
   ProtocolVisual,
 } from '../../core/engine/protocol-visuals.ts'
-import { translate } from '../../lib/i18n.ts'
 import type { Rect } from './layout/geometry.ts'
 import { isPortraitStage, type StageViewport, type StageElementSizes } from './layout/stage-sizes.ts'
 import { storedItemStateLabels } from './strings.ts'
@@ -98,10 +97,8 @@ const createCollection = (collection: CollectionVisual, x: number, y: number): P
 
 /** Describes a collection for screen readers, listing identical items once. */
 const describeCollection = ({ name, text, items }: CollectionVisual): string => {
-  const labels = items.map((item) => storedItemStateLabels[item.state ?? 'plain']({ text: translate(item.text) }))
-  return [translate(name), [...new Set(labels)].join('; '), translate(text ?? '')]
-    .filter((part) => part !== '')
-    .join(': ')
+  const labels = items.map((item) => storedItemStateLabels[item.state ?? 'plain']({ text: item.text }))
+  return [name, [...new Set(labels)].join('; '), text ?? ''].filter((part) => part !== '').join(': ')
 }
 
 const layOutKeyFigure = (
@@ -110,8 +107,8 @@ const layOutKeyFigure = (
   anchor: ProtocolOverlayText['anchor'],
   { small }: StageElementSizes,
 ): readonly ProtocolOverlayText[] => [
-  { ...position, anchor, text: translate(text), size: small * 2, as: 'figure' },
-  { ...position, y: position.y + small * 1.9, anchor, text: translate(description), size: small, as: 'says' },
+  { ...position, anchor, text: text, size: small * 2, as: 'figure' },
+  { ...position, y: position.y + small * 1.9, anchor, text: description, size: small, as: 'says' },
 ]
 
 const MAX_UNCROWDED_ITEMS = 20
@@ -127,7 +124,7 @@ function layOutTracks(
 ): Omit<ProtocolOverlayModel, 'description'> {
   const { left, right, top, bottom } = area
   const { small } = sizes
-  const textOf = ({ text }: CollectionVisual): string => (isNarrow(area, sizes) ? '' : translate(text ?? ''))
+  const textOf = ({ text }: CollectionVisual): string => (isNarrow(area, sizes) ? '' : (text ?? ''))
   const hasFourLines = estimateLineCount(figure?.description ?? '', right - left, small) > 3
   const head = figure ? small * (hasFourLines ? 8 : 7) : 0
   const step = Math.min((bottom - top - head) / Math.max(1, tracks.length), small * 3)
@@ -160,7 +157,7 @@ function layOutTracks(
             })),
         ],
         texts: [
-          { ...textStyle, text: translate(track.name), x: left - from, y: 0, as: 'name' },
+          { ...textStyle, text: track.name, x: left - from, y: 0, as: 'name' },
           { ...textStyle, text: textOf(track), x: trackWidth + small * 0.8, y: 0, as: 'says' },
         ],
       }
@@ -211,7 +208,7 @@ function layOutRings(
     texts: [
       ...(figure ? layOutKeyFigure(figure, { x, y: y - small * 1.9, width }, 'middle', sizes) : []),
       ...(hasNames ? rings : []).map(({ name }, i): ProtocolOverlayText => ({
-        text: translate(name),
+        text: name,
         x,
         y: y + small * (first - 1.9 + i * LABEL_LINE_HEIGHT_EM),
         anchor: 'middle',
@@ -256,7 +253,7 @@ function buildArcs(
 }
 
 const estimateLineCount = (text: string, width: number, small: number): number =>
-  Math.ceil((translate(text).length * small * 0.55) / width)
+  Math.ceil((text.length * small * 0.55) / width)
 
 function wrapItems(
   items: readonly CollectionVisualItem[],
@@ -285,7 +282,7 @@ export function layOutProtocolOverlay(
 ): ProtocolOverlayModel {
   const collections = visuals.filter((visual) => visual.is === 'place')
   const figure = visuals.find((visual) => visual.is === 'figure')
-  const description = figure ? `${translate(figure.text)} ${translate(figure.description)}` : ''
+  const description = figure ? `${figure.text} ${figure.description}` : ''
   const layOut = collections.some(({ as }) => as === 'ring') ? layOutRings : layOutTracks
   const { left, right, top, bottom } = area
   if (figure && collections.length === 0) {

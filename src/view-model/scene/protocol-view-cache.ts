@@ -1,7 +1,6 @@
 import type { NodeRoleDisplay, Message, NodeState, MessageLabel, Protocol } from '../../core/engine/protocol.ts'
 import type { ProtocolVisual, CollectionVisual } from '../../core/engine/protocol-visuals.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { translate } from '../../lib/i18n.ts'
 
 // Node states and messages are immutable, so the results of the protocol's callbacks are memoized per object.
 const views = memoizeWeak((state: NodeState, protocol: Protocol) => protocol.view(state))
@@ -23,4 +22,4 @@ export const replaceNodeIdsWithNames = (text: string, nameOf: (id: string) => st
 
 /** Returns the translated label of a message, with node ids replaced by display names. */
 export const formatMessageLabel = (protocol: Protocol, message: Message, nameOf: (id: string) => string): string =>
-  replaceNodeIdsWithNames(translate(getMessageLabel(protocol, message).text), nameOf)
+  replaceNodeIdsWithNames(getMessageLabel(protocol, message).text, nameOf)

@@ -1,10 +1,8 @@
 import { curveCatmullRom, line } from 'd3-shape'
 import type { NodeId } from '../../core/engine/protocol.ts'
 import type { NodeGroupVisual } from '../../core/engine/protocol-visuals.ts'
-import { translate } from '../../lib/i18n.ts'
 import { lerpPoint, distance, type Point } from './layout/geometry.ts'
 import type { StageElementSizes } from './layout/stage-sizes.ts'
-import { storedItemStateLabels } from './strings.ts'
 import type { NodePositions } from './message-flight-path.ts'
 
 /** View model of the line that joins a group of nodes, such as a chain or the replicas of a shard. */
@@ -42,7 +40,7 @@ export function buildChainOrShardLines(
     })
     if (as === 'chain') {
       const d = line<Point>(...axes)(members.map(({ position }) => position)) ?? ''
-      return { key, as, d, description: translate(description), dots: [], isMissing: false }
+      return { key, as, d, description: description, dots: [], isMissing: false }
     }
     const lane = claimLane(nodeIds, taken)
     const dots = members.map(({ id, position }) => {
@@ -52,8 +50,8 @@ export function buildChainOrShardLines(
     })
     const isMissing = !dots.some((dot) => dot.isUp)
     const d = line<Point>(...axes).curve(curveCatmullRom)(dots) ?? ''
-    const text = translate(description)
-    return { key, as, d, description: isMissing ? storedItemStateLabels.empty({ text }) : text, dots, isMissing }
+    const text = description
+    return { key, as, d, description: isMissing ? `${text}, missing` : text, dots, isMissing }
   })
 }
 

@@ -3,10 +3,9 @@ import type {
   CollectionItemStatus,
   CollectionVisualItem,
 } from '../../core/engine/protocol-visuals.ts'
-import { translate } from '../../lib/i18n.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import type { NodeNameLookup } from './format-names-and-times.ts'
 import { replaceNodeIdsWithNames } from './protocol-view-cache.ts'
-import { strings } from './strings.ts'
 
 /** One stored item, or several consecutive ones, drawn as a single cell under a node. */
 export interface StoredItemCell {
@@ -43,7 +42,7 @@ export const buildNodeCollectionModels = (
     .map(({ key, as, name, items }) => ({
       key,
       as,
-      name: translate(name),
+      name: name,
       isTable: as === 'row' && items.every(({ at }) => typeof at === 'string'),
       groups: groupStoredValuesIntoRanges(
         items.map((item) => ({
@@ -85,7 +84,7 @@ export function groupStoredValuesIntoRanges(
 ): readonly StoredItemCell[] {
   const runs: ItemRun[] = []
   for (const item of items) {
-    const label = translate(item.text)
+    const label = item.text
     if (label === '') continue
     const state = getItemState(item, risks)
     let run = runs.at(-1)
@@ -98,7 +97,14 @@ export function groupStoredValuesIntoRanges(
   const keys = new Set(runs.flatMap(({ ranges }) => ranges.map(({ key }) => key)))
   return runs.flatMap(({ state, version, ranges, count }): readonly StoredItemCell[] =>
     ranges.length > (isForReceipt ? LIMITS.receiptItems : LIMITS.items)
-      ? [{ text: strings.entries({ count }), ...(version && { version }), state, ops: ranges.flatMap(getOps) }]
+      ? [
+          {
+            text: countWithNoun(count, 'entry', 'entries'),
+            ...(version && { version }),
+            state,
+            ops: ranges.flatMap(getOps),
+          },
+        ]
       : ranges.map((range) => ({
           text: formatKeyedRange(range, keys.size === 1 && !isForReceipt),
           ...(keys.size === 1 && range.key !== '' && { shortText: formatRange(range) }),
@@ -134,11 +140,11 @@ function addToRanges(ranges: ValueRange[], label: string, op: string | undefined
   if (op !== undefined) range.ops.push(op)
 }
 
-const formatRange = ({ first, last }: ValueRange): string => (first === last ? first : strings.range({ first, last }))
+const formatRange = ({ first, last }: ValueRange): string => (first === last ? first : `${first}–${last}`)
 
 const formatKeyedRange = (range: ValueRange, isOnlyKey: boolean): string =>
   range.key === '' || (isOnlyKey && range.first !== range.last)
     ? formatRange(range)
     : range.first === range.last
       ? `${range.key} = ${range.first}`
-      : strings.keyedRange({ key: range.key, first: range.first, last: range.last })
+      : `${range.key} = ${range.first} to ${range.last}`

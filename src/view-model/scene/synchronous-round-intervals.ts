@@ -1,9 +1,6 @@
 import type { Micros } from '../../core/engine/protocol.ts'
 import { getRoundStart } from '../../core/engine/round-schedule.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { defineStrings } from '../../lib/i18n.ts'
-
-const strings = defineStrings('rounds', { round: 'Round {number}' })
 
 interface RoundInterval {
   readonly from: Micros
@@ -18,6 +15,6 @@ export function getSynchronousRoundIntervals({ protocol, config }: RunPlan): rea
   return Array.from({ length: schedule.count }, (_, i) => ({
     from: getRoundStart(schedule, i + 1),
     to: getRoundStart(schedule, i + 2),
-    label: strings.round({ number: i + 1 }),
+    label: `Round ${i + 1}`,
   }))
 }

@@ -62,7 +62,7 @@ export function buildUndeliveredMarkers(
     const { birth, why: reason } = event
     const { x, y } = getMarkerPosition(event, path)
     const label = formatMessageLabel(protocol, event.message, nameOf)
-    const message = strings.message({ message: label, from: nameOf(birth.from), to: nameOf(birth.to) })
+    const message = `${label} from ${nameOf(birth.from)} to ${nameOf(birth.to)}`
     const [text, title] = [formatMessageLossReason(reason), lossTexts[reason].title({ message })]
     const opacity = age < FADE_START ? 1 : Math.max(0, (1 - age) / (1 - FADE_START))
     markers.set(key, { key, reason, x, y, from: path.start, text, side: getLabelSide(event, path), opacity, title })

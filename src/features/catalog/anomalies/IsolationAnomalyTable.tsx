@@ -1,6 +1,5 @@
 import { Suspense, useEffect, useRef, use } from 'react'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
-import { strings } from './strings.ts'
 import { useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import {
@@ -27,8 +26,8 @@ export function IsolationAnomalyTable() {
   }, [])
   return (
     <div ref={container} className="max-w-160 scroll-mt-14 pt-3 text-14">
-      <Collapsible id="anomalies" title={strings.title()}>
-        <Suspense fallback={<p className="text-muted">{strings.loading()}</p>}>
+      <Collapsible id="anomalies" title="Anomalies by isolation level">
+        <Suspense fallback={<p className="text-muted">Running the simulations…</p>}>
           <Table />
         </Suspense>
       </Collapsible>
@@ -42,11 +41,13 @@ function Table() {
     <>
       <div className="-mx-1 overflow-x-auto px-1">
         <table className="w-full table-fixed">
-          <caption className="pb-3 text-start">{strings.question()}</caption>
+          <caption className="pb-3 text-start">
+            Can the anomaly occur at this isolation level? Select an answer to open the run that demonstrates it.
+          </caption>
           <thead>
             <tr>
               <th scope="col" className="w-[5.85em] pb-1 text-start align-bottom text-13 font-normal text-muted">
-                {strings.anomaly()}
+                Anomaly
               </th>
               {isolationLevelColumns.map((level) => (
                 <th key={level.level} scope="col" className="pb-1 align-bottom text-13 leading-tight">
@@ -76,9 +77,17 @@ function Table() {
         </table>
       </div>
       <div className="my-4 space-y-2 text-muted">
-        <p>{strings.aboutPhantom()}</p>
-        <p>{strings.aboutLevels()}</p>
-        <p>{strings.aboutAnswers()}</p>
+        <p>
+          In this table, a phantom is a newly inserted row that would have changed a transaction’s decision to write,
+          had the transaction seen it. A transaction that only repeats a query sees no new rows under repeatable read in
+          either database.
+        </p>
+        <p>PostgreSQL’s repeatable read level is called “snapshot” in the simulator.</p>
+        <p>
+          Each answer comes from a simulation run in your browser. The answers match the results of the Hermitage tests
+          on the real databases. In those tests, MySQL’s repeatable read prevents non-repeatable reads only in read-only
+          transactions. Here, every transaction that reads twice is read-only.
+        </p>
       </div>
     </>
   )
@@ -93,8 +102,8 @@ interface ResultButtonProps {
 function ResultButton({ anomaly, level, occurs }: ResultButtonProps) {
   const opener = useWorkspaceOpener()
   const openDrawer = useUiStore((ui) => ui.openDrawer)
-  const answer = occurs ? strings.yes() : strings.no()
-  const label = strings.answer({ answer, anomaly: anomaly.name(), level: formatIsolationLevel(level) })
+  const answer = occurs ? 'Yes' : 'No'
+  const label = `${answer}: ${anomaly.name()}, ${formatIsolationLevel(level)}`
   return (
     <button
       type="button"

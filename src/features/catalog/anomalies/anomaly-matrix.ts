@@ -7,7 +7,6 @@ import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { createTimeSlicedRun, runTimeSliced } from '../../../ui/state/time-slicing.ts'
 import { createPlayer } from '../../../runtime/player/player.ts'
 import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { updateLessonState } from '../../lesson/store.ts'
 import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
 import { navigate } from '../../../ui/state/navigation.ts'
@@ -34,8 +33,7 @@ export type AnomalyScenario = (typeof anomalyScenarios)[number]
 export type IsolationLevelColumn = (typeof isolationLevelColumns)[number]
 
 /** Formats a level with its database, because "repeatable read" differs between MySQL and PostgreSQL. */
-export const formatIsolationLevel = ({ name, database }: IsolationLevelColumn): string =>
-  strings.levelOf({ level: name(), database: database() })
+export const formatIsolationLevel = ({ name, database }: IsolationLevelColumn): string => `${name()} (${database()})`
 
 export const withIsolationLevel = (scenario: Scenario, level: string): Scenario => ({
   ...scenario,
@@ -88,7 +86,7 @@ export async function openAnomalyRun({ id }: AnomalyScenario, level: IsolationLe
   const variant = findLevelVariant(origin, level.level)
   if (variant) return openPresetScenario(id, variant.id)
   const protocol = await loadProtocolById(origin.protocol)
-  const title = strings.scenarioAt({ scenario: translate(origin.title), level: formatIsolationLevel(level) })
+  const title = `${origin.title} · ${formatIsolationLevel(level)}`
   const run = createTimeSlicedRun({ ...withIsolationLevel(origin, level.level), title, stops: [] }, protocol, origin)
   return { origin, isPreset: true, protocol, player: createPlayer({ run, at: 0 }) }
 }

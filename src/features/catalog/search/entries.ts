@@ -1,7 +1,6 @@
 import { algorithmCatalog } from '../../../content/algorithms.ts'
 import { scenarioCards, type ScenarioCard } from '../../../content/scenario-cards.ts'
 import { getScenarioPath } from '../../../content/scenario-registry.ts'
-import { translate } from '../../../lib/i18n.ts'
 import type { WorksheetKindId } from '../../../practice/cases/kind-ids.ts'
 import { getChapterPath, getEssayPath } from '../../../ui/browser/page-url.ts'
 import { strings as headerStrings } from '../../../ui/header-strings.ts'
@@ -29,7 +28,7 @@ export interface SiteSearchEntry extends SitePage {
 /** Returns extra search phrases for `topic`, including related subjects without a scenario: "gRPC" for `rpc`. */
 export const getTopicSearchKeywords = (topic: string): readonly string[] =>
   Object.entries(universityCourseTopics).flatMap(([id, { title, keywords, closestTopic }]) => [
-    ...(closestTopic === topic ? [translate(title)] : []),
+    ...(closestTopic === topic ? [title] : []),
     ...(keywords !== undefined && (closestTopic ?? id) === topic
       ? keywords.split(', ').flatMap(getGlossarySynonyms)
       : []),
@@ -40,17 +39,16 @@ function describeScenario(card: ScenarioCard): Partial<SiteSearchEntry> {
   const [mainTopic = '', ...otherTopics] = topics
   return {
     id,
-    subtitle: translate(subtitle),
-    terms: [...terms.map(translate), ...getFaultDisplayNames(actionKinds)],
+    subtitle: subtitle,
+    terms: [...terms, ...getFaultDisplayNames(actionKinds)],
     text: {
-      synonyms: [id, ...terms.map(translate).flatMap(getGlossarySynonyms), ...actionKinds].join(' '),
-      context: `${translate(card.chapter)} ${card.protocol}`,
+      synonyms: [id, ...terms.flatMap(getGlossarySynonyms), ...actionKinds].join(' '),
+      context: `${card.chapter} ${card.protocol}`,
       topics: topics
         .flatMap((topic) => universityCourseTopics[topic] ?? [])
-        .flatMap(({ title, courses }) => [translate(title), ...courses])
+        .flatMap(({ title, courses }) => [title, ...courses])
         .join(' '),
       details: [card.textbook ?? '', card.principle ?? '', ...card.variants.map(({ title }) => title)]
-        .map(translate)
         .concat(card.sources)
         .join(' '),
       nearest: getTopicSearchKeywords(mainTopic).join(' '),
@@ -62,11 +60,9 @@ function describeScenario(card: ScenarioCard): Partial<SiteSearchEntry> {
 function getPageEntries(): readonly SiteSearchEntry[] {
   const extras = new Map<string, Partial<SiteSearchEntry>>([
     ...[...scenarioCards.values()].map((card) => [getScenarioPath(card.id), describeScenario(card)] as const),
-    ...algorithmCatalog.map(
-      (item) => [getAlgorithmPath(item), { terms: translate(item.keywords).split(', ') }] as const,
-    ),
+    ...algorithmCatalog.map((item) => [getAlgorithmPath(item), { terms: item.keywords.split(', ') }] as const),
     ...courseChapters.map(
-      (item) => [getChapterPath(item), { title: strings.chapter({ ...item, title: translate(item.title) }) }] as const,
+      (item) => [getChapterPath(item), { title: strings.chapter({ ...item, title: item.title }) }] as const,
     ),
   ])
   return getSitePages()
@@ -85,7 +81,7 @@ const getEssaySectionEntries = (): readonly SiteSearchEntry[] =>
     getChapterHeadings(chapter).map((title) => {
       // A text fragment makes the browser scroll to the heading. Its syntax reserves the hyphen.
       const path = `${getEssayPath(chapter)}#:~:text=${encodeURIComponent(title).replaceAll('-', '%2D')}`
-      const description = strings.chapter({ ...chapter, title: translate(chapter.title) })
+      const description = strings.chapter({ ...chapter, title: chapter.title })
       return { kind: 'essay', id: path, path, title, description, aliases: [] }
     }),
   )
@@ -120,7 +116,7 @@ const getWorksheetEntries = (): readonly SiteSearchEntry[] =>
       kind: 'tool',
       id: path,
       path,
-      title: strings.worksheet({ kind: title() }),
+      title: `Worksheet: ${title()}`,
       description: help(),
       aliases: pageSearchAliases[path]?.split(', ') ?? [],
     }

@@ -1,11 +1,9 @@
 import MiniSearch, { type SearchOptions } from 'minisearch'
 import { unsupportedAlgorithms, algorithmCatalog, type UnsupportedAlgorithm } from '../../../content/algorithms.ts'
 import { scenarioCards } from '../../../content/scenario-cards.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { getAlgorithmPath } from '../site-pages.ts'
 import { universityCourseTopics } from '../university-course-topics.ts'
 import { getTopicSearchKeywords, getSiteSearchEntries, type SiteSearchEntry } from './entries.ts'
-import { strings } from './strings.ts'
 import { containsPhrase, toSearchWords } from './normalize-search-words.ts'
 
 /** A page or tool that matches a search query. */
@@ -120,11 +118,11 @@ function reportAbsence({ name, closest }: UnsupportedAlgorithm): SiteSearchResul
   const [hit] = getHit(scenarioCards.has(closest) ? closest : getAlgorithmPath({ slug: closest }))
   if (!hit) throw new Error(`“${closest}” is neither an algorithm nor a scenario.`)
   // A one-word name such as "etcd" keeps its case.
-  const subject = translate(name).replace(/^.(?=.*[ -])/, (letter) => letter.toUpperCase())
+  const subject = name.replace(/^.(?=.*[ -])/, (letter) => letter.toUpperCase())
   return {
     hits: withScenarios([{ ...hit, isNameMatch: true }]),
     isApproximate: true,
-    absence: strings.notIncluded({ name: subject, closest: hit.title }),
+    absence: `${subject} is not included. Closest: ${hit.title}.`,
   }
 }
 

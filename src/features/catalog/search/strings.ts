@@ -1,7 +1,6 @@
 import { defineStrings } from '../../../lib/i18n.ts'
 
 export const strings = defineStrings('searchIndex', {
-  notIncluded: '{name} is not included. Closest: {closest}.',
   chapter: 'Chapter {number}: {title}',
 
   manyRunsHelp: 'Repeats a scenario with many random seeds or settings. In the simulator, choose Tools → Many runs.',
@@ -18,7 +17,6 @@ export const strings = defineStrings('searchIndex', {
   savedHelp: 'Lists the runs saved in this browser. In the simulator, choose Tools → Saved work.',
   helpHelp: 'Lists the keyboard shortcuts and settings. In the simulator, choose Tools → Help and settings.',
 
-  worksheet: 'Worksheet: {kind}',
   spaceTimeCase: 'Enter events and messages. Get Lamport and vector timestamps, concurrent events and consistent cuts.',
   history: 'Client history',
   historyCase: 'Enter reads and writes. Check linearizability and sequential, causal and PRAM consistency.',

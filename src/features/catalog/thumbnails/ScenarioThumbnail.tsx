@@ -4,7 +4,6 @@ import { readInlinedAsset } from '../../../ui/browser/inlined-asset.ts'
 import { markPagePartLoading } from '../../../ui/browser/page-ready-marker.ts'
 import { useLearnerProgress } from '../../lesson/progress/store.ts'
 import { hasLearnerFinishedScenario } from '../scenario-completion.ts'
-import { strings } from '../strings.ts'
 import { thumbnailSize, type ThumbnailMarkup } from './thumbnail-size.ts'
 import './thumbnails.css'
 
@@ -19,7 +18,7 @@ export function ScenarioThumbnail({ id, className = '' }: { id: string; classNam
       {done && (
         <span className="absolute end-[4%] top-[6%] rounded-pill bg-committed p-0.5 text-bg">
           <Icon name="check" size={16} />
-          <span className="sr-only">{strings.done()}</span>
+          <span className="sr-only">Done</span>
         </span>
       )}
     </span>

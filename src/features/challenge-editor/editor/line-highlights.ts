@@ -1,6 +1,6 @@
+import { plural } from '../../../lib/format-text.ts'
 import { RangeSet, StateEffect, StateField, type EditorState } from '@codemirror/state'
 import { Decoration, EditorView, gutter, GutterMarker } from '@codemirror/view'
-import { strings } from '../strings.ts'
 
 /** The program lines that a run highlights in the editor. Line numbers are 1-based. */
 export interface CodeLineHighlights {
@@ -38,7 +38,14 @@ class CountMarker extends GutterMarker {
   override toDOM(): Node {
     const { count } = this
     const textContent = count > MAX_SHOWN_COUNT ? `${MAX_SHOWN_COUNT}+` : String(count)
-    return Object.assign(document.createElement('span'), { textContent, title: strings.hitCount({ count }) })
+    return Object.assign(document.createElement('span'), {
+      textContent,
+      title: plural(
+        count,
+        'Executed once so far. Click to jump to its next execution.',
+        `Executed ${count} times so far. Click to jump to its next execution.`,
+      ),
+    })
   }
 }
 

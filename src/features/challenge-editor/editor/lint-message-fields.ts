@@ -1,5 +1,4 @@
 import { formatList } from '../../../view-model/scene/format-names-and-times.ts'
-import { strings } from '../strings.ts'
 import {
   findFunctionCallArguments,
   countVariableDefinitions,
@@ -21,7 +20,7 @@ export function findUnsentMessageFieldReads(program: ParsedProgram): readonly Li
   const inRequests = findFunctionCallArguments(program, 'serve').flatMap(([, handler]) =>
     findUnknown(handler, REQUEST_FIELDS).map((node) => ({
       node,
-      text: strings.unknownRequestField({ field: textOf(node) }),
+      text: `requests have no field “${textOf(node)}”. The client’s data is in “value”, and the other fields are id, op, key and client`,
     })),
   )
   const inMessages = findFunctionCallArguments(program, 'on').flatMap(([nameNode, handler]) => {
@@ -30,8 +29,8 @@ export function findUnsentMessageFieldReads(program: ParsedProgram): readonly Li
     if (!sent) return []
     const text = (field: string) =>
       sent.length === 0
-        ? strings.emptyMessage({ name, field })
-        : strings.unknownMessageField({ name, field, sent: formatList(sent) })
+        ? `'${name}' messages have no field “${field}”. Pass the fields as the third argument of send`
+        : `'${name}' messages have no field “${field}”. They contain only the fields passed to send: ${formatList(sent)}`
     return findUnknown(handler, [...sent, 'type']).map((node) => ({ node, text: text(textOf(node)) }))
   })
   return [...inRequests, ...inMessages]
@@ -42,7 +41,7 @@ export const lintReservedTypeField = (program: ParsedProgram): readonly LintFind
   getSendCalls(program)
     .flatMap(([, , fields]) => (fields?.name === 'ObjectExpression' ? getBracketedSyntaxNodes(fields) : []))
     .filter(({ firstChild }) => program.textOf(firstChild) === 'type')
-    .map((node) => ({ node, text: strings.typeOverwritten() }))
+    .map((node) => ({ node, text: 'send overwrites the field “type” with the message name. Rename this field' }))
 
 const getSendCalls = (program: ParsedProgram) =>
   countVariableDefinitions(program, 'send') > 0 ? [] : findFunctionCallArguments(program, 'send')

@@ -1,5 +1,4 @@
 import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
-import { strings } from '../strings.ts'
 import { findUnsentMessageFieldReads, lintReservedTypeField } from './lint-message-fields.ts'
 import {
   findFunctionCallArguments,
@@ -36,7 +35,7 @@ function findUnhandledMessages(program: ParsedProgram): readonly LintFinding[] {
   if (handled.some(({ name }) => name !== 'String') || countVariableDefinitions(program, 'send') > 0) return []
   return getArgumentsAt(program, 'send', 1)
     .filter((node) => node.name === 'String' && !handled.map(nameOf).includes(nameOf(node)))
-    .map((node) => ({ node, text: strings.unhandledMessage({ name: nameOf(node) }) }))
+    .map((node) => ({ node, text: `no handler for '${nameOf(node)}'. Add on('${nameOf(node)}', …)` }))
 }
 
 /** Finds top-level variables that a function mutates. They reset on every event, because the program is rerun. */
@@ -49,7 +48,10 @@ function findMutatedGlobals(program: ParsedProgram): readonly LintFinding[] {
     .filter(
       (node) => !['state', 'disk'].includes(textOf(node)) && countVariableDefinitions(program, textOf(node)) === 1,
     )
-    .map((node) => ({ node, text: strings.mutatedGlobal({ name: textOf(node) }) }))
+    .map((node) => ({
+      node,
+      text: `“${textOf(node)}” is reset after every event, so changes to it are lost. Store it in the state or disk object`,
+    }))
 }
 
 const MUTATING_METHOD = /\.(?:push|pop|shift|unshift|splice|add|set|delete)$/

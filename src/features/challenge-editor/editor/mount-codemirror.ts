@@ -3,7 +3,6 @@ import { javascriptLanguage } from '@codemirror/lang-javascript'
 import { bracketMatching, indentOnInput } from '@codemirror/language'
 import { setDiagnostics } from '@codemirror/lint'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
-import { strings } from '../strings.ts'
 import type { ProgramDiagnostic } from './lint.ts'
 import { lineHighlightExtension, setLineHighlightsEffect, type CodeLineHighlights } from './line-highlights.ts'
 import { codeEditorTheme } from './theme.ts'
@@ -65,7 +64,7 @@ export function mountCodeMirrorEditor(
       typeOverSelection,
       EditorView.lineWrapping,
       keymap.of([{ key: 'Mod-Enter', run: seekCursorLine }, ...defaultKeymap, ...historyKeymap]),
-      EditorView.contentAttributes.of({ 'aria-label': strings.program(), tabindex: '0' }),
+      EditorView.contentAttributes.of({ 'aria-label': 'Program code', tabindex: '0' }),
       EditorView.updateListener.of(({ docChanged, state }) => docChanged && onChange(state.doc.toString())),
     ],
   })

@@ -5,7 +5,6 @@ import { loadMqtt } from '../broker-connection.ts'
 import { mqttBrokerConfig } from '../room-config.ts'
 import { saveBrokerLogin, loadBrokerLogin } from './room-storage.ts'
 import { closeVotingRoom, openVotingRoom, useLecturerRoomStore } from './room-store.ts'
-import { strings } from './strings.ts'
 
 export function CreateVotingRoomForm({ onOpen }: { onOpen: () => void }) {
   const isOpening = useLecturerRoomStore(({ lecturer }) => lecturer !== null)
@@ -18,7 +17,13 @@ export function CreateVotingRoomForm({ onOpen }: { onOpen: () => void }) {
     if (mqttBrokerConfig) loadMqtt().catch(() => undefined)
     return useLecturerRoomStore.subscribe(({ lecturer }) => lecturer?.isOwn && onOpen())
   }, [onOpen])
-  if (!mqttBrokerConfig) return <p>{strings.noBroker()}</p>
+  if (!mqttBrokerConfig)
+    return (
+      <p>
+        This copy of Faultline has no message broker, so phones cannot join. Start one on your laptop with “npm start --
+        --classroom”, or configure one when you build the site.
+      </p>
+    )
   const { url, isEmbedded } = mqttBrokerConfig
   const open = (event: SyntheticEvent) => {
     event.preventDefault()
@@ -29,16 +34,26 @@ export function CreateVotingRoomForm({ onOpen }: { onOpen: () => void }) {
   }
   return (
     <form className="flex flex-col gap-3" onSubmit={open}>
-      <p>{strings.about()}</p>
-      {hasVotes && <p className="text-14 font-semibold">{strings.newRoomWarning()}</p>}
+      <p>
+        Students join on their phones with the code on the screen. They can answer your questions and hand in exercises
+        without signing in.
+      </p>
+      {hasVotes && (
+        <p className="text-14 font-semibold">
+          Opening a new room clears the votes below, so save them first. Grades are kept.
+        </p>
+      )}
       {!isEmbedded && (
         <>
           <p className="text-14 text-muted">
-            {strings.brokerHost({ host: new URL(url).host })} {strings.openBrokerWarning()}
+            {`Messages go through ${new URL(url).host}.`}{' '}
+            {
+              'If the broker has no access control, anyone can read votes and submissions, vote in a student’s place, flood the room with messages, or impersonate you to students who type the room code. Phones that join by QR code accept only you as the lecturer.'
+            }
           </p>
           {(['username', 'password'] as const).map((field) => (
             <label key={field} className="text-14 font-semibold">
-              {field === 'username' ? strings.name() : strings.password()}
+              {field === 'username' ? 'Broker username' : 'Password'}
               <input
                 type={field === 'username' ? 'text' : 'password'}
                 autoComplete={field === 'username' ? field : 'current-password'}
@@ -56,15 +71,15 @@ export function CreateVotingRoomForm({ onOpen }: { onOpen: () => void }) {
               checked={isRemembered}
               onChange={({ target }) => setRemembered(target.checked)}
             />
-            {strings.remember()}
+            {'Remember me on this computer'}
           </label>
         </>
       )}
       <div className="flex flex-wrap gap-2">
         <Button type="submit" variant="filled">
-          {strings.open()}
+          Open a room
         </Button>
-        {isOpening && <Button onClick={closeVotingRoom}>{strings.cancel()}</Button>}
+        {isOpening && <Button onClick={closeVotingRoom}>Cancel</Button>}
       </div>
     </form>
   )

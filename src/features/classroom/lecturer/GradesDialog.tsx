@@ -8,7 +8,6 @@ import { ToastBar } from '../../../ui/notifications/ToastBar.tsx'
 import { SubmittedLinksGradebook } from '../../gradebook/SubmittedLinksGradebook.tsx'
 import { describeAssignment, getRoomAssignment } from './room-exercises.ts'
 import { resetStudentResponses, useLecturerRoomStore } from './room-store.ts'
-import { strings } from './strings.ts'
 
 const close = () => useUiStore.getState().openDrawer(null)
 
@@ -16,11 +15,11 @@ export function GradesDialog() {
   const exercises = useLecturerRoomStore((room) => room.exercises)
   return (
     <FullPageDialog
-      label={strings.grades()}
-      title={strings.grades()}
+      label="Grades"
+      title="Grades"
       onClose={close}
       actions={
-        <Button className="ms-auto" aria-label={strings.closeGrades()} aria-keyshortcuts="Escape" onClick={close}>
+        <Button className="ms-auto" aria-label="Close grades" aria-keyshortcuts="Escape" onClick={close}>
           <Icon name="close" />
         </Button>
       }
@@ -46,13 +45,16 @@ function ExerciseGrades({ id, assignment }: { id: number; assignment: GradingAss
   return (
     <section aria-label={title} className="mx-auto w-full max-w-300 px-4 py-6 laptop:px-6">
       <h2 className="text-20 font-bold">{title}</h2>
-      <output className="block font-semibold">{isConfirming && strings.confirmClear()}</output>
+      <output className="block font-semibold">
+        {isConfirming &&
+          'Press again to clear the list. Connected phones resubmit automatically, but all other submissions will be lost.'}
+      </output>
       {links.length === 0 ? (
-        <p className="mt-2 text-muted">{strings.noSubmissions()}</p>
+        <p className="mt-2 text-muted">No submissions yet.</p>
       ) : (
         <SubmittedLinksGradebook assignment={assignment} links={links}>
           <Button variant="link" className="text-14" onClick={() => (isConfirming ? clear() : setConfirming(true))}>
-            {strings.clearList()}
+            Clear list
           </Button>
         </SubmittedLinksGradebook>
       )}

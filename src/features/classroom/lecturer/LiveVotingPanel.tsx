@@ -5,18 +5,16 @@ import { SideDrawer } from '../../../ui/components/SideDrawer.tsx'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { translate } from '../../../lib/i18n.ts'
+import { countWithNoun, plural } from '../../../lib/format-text.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { sum } from '../../../lib/lists.ts'
 import { PollResultsBarChart } from '../PollResultsBarChart.tsx'
-import { strings as roomStrings } from '../strings.ts'
 import { CreateVotingRoomForm } from './CreateVotingRoomForm.tsx'
 import { isQuestionFromLecture, saveVotesToLecture, getPreviousClassVotes } from './votes-saved-in-lecture.ts'
 import { getCurrentPollQuestion } from './broadcast-to-students.ts'
 import { closeVotingRoom, getVoteCounts, clearRoomResults, useLecturerRoomStore } from './room-store.ts'
 import { describeRoomProblem } from './room-errors.ts'
 import { SendExerciseForm } from './SendExerciseForm.tsx'
-import { strings } from './strings.ts'
 
 const closePanel = () => useUiStore.getState().openDrawer(null)
 
@@ -25,7 +23,7 @@ export function LiveVotingPanel() {
   const problem = useLecturerRoomStore(describeRoomProblem)
   const hasResults = asked.length + exercises.length > 0
   return (
-    <SideDrawer title={strings.title()} onClose={closePanel}>
+    <SideDrawer title="Live voting" onClose={closePanel}>
       <div className="mb-6 flex flex-col items-start gap-3">
         {lecturer?.isOwn ? <OpenRoomStatus lecturer={lecturer} /> : <CreateVotingRoomForm onOpen={closePanel} />}
         <output className="text-14 font-semibold empty:hidden">{problem}</output>
@@ -37,22 +35,27 @@ export function LiveVotingPanel() {
           checked={isCountingHands}
           onChange={({ target }) => useLecturerRoomStore.setState({ isCountingHands: target.checked })}
         />
-        {strings.hands()}
+        {'Count raised hands'}
       </label>
-      <p className="mb-8 text-14 text-muted">{strings.aboutHands()}</p>
+      <p className="mb-8 text-14 text-muted">
+        For each question, enter the number of raised hands. These counts are added to the votes cast by phone.
+      </p>
       {exercises.length > 0 && (
-        <TitledSection title={strings.exercises()}>
+        <TitledSection title="Exercises">
           <Button variant="outline" onClick={() => useUiStore.getState().openDrawer('grades')}>
-            {strings.showGrades()}
+            Show grades
           </Button>
-          <p className="mt-2 text-14 text-muted">{strings.aboutGrades()}</p>
+          <p className="mt-2 text-14 text-muted">
+            The grades include student names, so keep them off the projector. Download the report before you close this
+            tab.
+          </p>
         </TitledSection>
       )}
       {lecturer?.isOwn && <SendExerciseForm onSent={closePanel} />}
       <VoteResults />
       {hasResults && !lecturer && (
         <Button variant="link" className="text-14" onClick={clearRoomResults}>
-          {strings.clearResults()}
+          Clear votes and grades
         </Button>
       )}
     </SideDrawer>
@@ -69,16 +72,29 @@ function OpenRoomStatus({ lecturer: { code, inbox, dropped } }: { lecturer: Lect
     <>
       <p>
         <span className="me-3 font-mono text-28 font-bold">{shortRoomCode(code)}</span>
-        {strings.phones({ count: inbox.connected.size })}
+        {countWithNoun(inbox.connected.size, 'phone connected', 'phones connected')}
       </p>
-      {inbox.connected.size === 0 && <p className="text-14 text-muted">{strings.networkTips()}</p>}
-      {dropped > 0 && <p className="text-14">{roomStrings.dropped({ count: dropped })}</p>}
+      {inbox.connected.size === 0 && (
+        <p className="text-14 text-muted">
+          Guest networks often block traffic between devices, and some block WebSockets. Use your own hotspot or router,
+          host the site and the broker on a university server, or count raised hands.
+        </p>
+      )}
+      {dropped > 0 && (
+        <p className="text-14">
+          {plural(
+            dropped,
+            'One message was discarded because it was corrupted, was forged or exceeded a limit.',
+            `${dropped} messages were discarded because they were corrupted, were forged or exceeded a limit.`,
+          )}
+        </p>
+      )}
       <div className="flex flex-wrap gap-2">
         <Button variant="outline" onClick={toggleCode}>
-          {isCodeVisible ? strings.hideCode() : strings.showCode()}
+          {isCodeVisible ? 'Hide room code' : 'Show room code'}
         </Button>
         <Button variant="outline" onClick={closeVotingRoom}>
-          {strings.close()}
+          Close room
         </Button>
       </div>
     </>
@@ -94,12 +110,12 @@ function VoteResults() {
   const answered = asked.filter((question) => sum(getVoteCounts(question, inbox)) > 0)
   if (answered.length === 0) return null
   return (
-    <TitledSection title={strings.questions()}>
+    <TitledSection title="Votes">
       {answered.map((question) => (
         <div key={question.id} className="mb-4 text-14">
-          <p className="mb-1 font-bold">{translate(question.stop.ask ?? '')}</p>
+          <p className="mb-1 font-bold">{question.stop.ask ?? ''}</p>
           {current?.isOpen && current.asked.id === question.id ? (
-            <p className="text-muted">{strings.isOpen()}</p>
+            <p className="text-muted">Voting is open.</p>
           ) : (
             <PollResultsBarChart
               options={question.stop.options ?? []}
@@ -112,12 +128,17 @@ function VoteResults() {
       {lecture && answered.some((question) => isQuestionFromLecture(lecture, question)) ? (
         <>
           <Button variant="outline" onClick={() => void saveVotesToLecture(lecture)}>
-            {strings.save()}
+            Save votes with the lecture
           </Button>
-          <p className="mt-2 text-14 text-muted">{strings.aboutSaving()}</p>
+          <p className="mt-2 text-14 text-muted">
+            Only the vote counts are saved. The next time you present, they appear next to the new results for
+            comparison.
+          </p>
         </>
       ) : (
-        <p className="text-14 text-muted">{strings.onlyInLecture()}</p>
+        <p className="text-14 text-muted">
+          Votes can only be saved while you are presenting the lecture they belong to.
+        </p>
       )}
     </TitledSection>
   )

@@ -6,8 +6,7 @@ import { sum } from '../../../lib/lists.ts'
 import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../../lecture/playback/navigate.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { PollResultsBarChart, formatCorrectVoteCount } from '../PollResultsBarChart.tsx'
-import { formatEpochDay } from '../../../ui/locale/epoch-day.ts'
-import { strings as roomStrings } from '../strings.ts'
+import { formatEpochDay } from '../../../ui/browser/epoch-day.ts'
 import { ShowOfHandsInputs } from './ShowOfHandsInputs.tsx'
 import { getPreviousClassVotes } from './votes-saved-in-lecture.ts'
 import { describeAssignment, getRoomAssignment } from './room-exercises.ts'
@@ -22,7 +21,6 @@ import { updateAskedQuestion, getVoteCounts, useLecturerRoomStore } from './room
 import { useHasRoomStayedEmpty } from './room-errors.ts'
 import { RoomQrInvitation } from './RoomQrInvitation.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
-import { strings } from './strings.ts'
 
 /** Shows the room code and turnout next to the stage, and the vote chart once voting has closed. */
 export function LiveVotingStatusView() {
@@ -49,14 +47,14 @@ export function LiveVotingStatusView() {
 
   if (asked?.isClosed && status === 'asking') {
     return (
-      <aside aria-label={strings.overlay()} className="voting-status">
-        <p className="text-24 font-bold">{strings.wasClosed()}</p>
+      <aside aria-label="Live voting" className="voting-status">
+        <p className="text-24 font-bold">Voting is closed for this question.</p>
         <Button
           variant="outline"
           className="text-14"
           onClick={() => updateAskedQuestion(asked.id, { isClosed: false })}
         >
-          {strings.reopenVote()}
+          Reopen voting
         </Button>
       </aside>
     )
@@ -67,18 +65,15 @@ export function LiveVotingStatusView() {
     const previous = getPreviousClassVotes(asked)
     return (
       <>
-        <aside aria-label={strings.overlay()} className="voting-status">
+        <aside aria-label="Live voting" className="voting-status">
           <output className="voting-score">{formatCorrectVoteCount(options, counts)}</output>
           {previous && (
             <p className="text-20 text-muted">
-              {strings.previousResult({
-                day: formatEpochDay(previous.day),
-                score: formatCorrectVoteCount(options, previous.counts),
-              })}
+              {`The markers on the bar chart show the results from ${formatEpochDay(previous.day)}: ${formatCorrectVoteCount(options, previous.counts)}`}
             </p>
           )}
         </aside>
-        <section aria-label={roomStrings.results()} className="voting-results">
+        <section aria-label="Voting results" className="voting-results">
           <PollResultsBarChart options={options} counts={counts} previous={previous} />
         </section>
       </>
@@ -92,11 +87,15 @@ export function LiveVotingStatusView() {
   // Until playback starts, the caption already shows the goal.
   const isCaptioned = !sent && assignment?.kind === 'goal' && at === 0
   return (
-    <aside aria-label={strings.overlay()} className="voting-status" data-voting={openQuestion && ''}>
+    <aside aria-label="Live voting" className="voting-status" data-voting={openQuestion && ''}>
       {assignment && !isCaptioned && (
         <p className="line-clamp-3 shrink-0 text-18 leading-tight font-bold">{describeAssignment(assignment)}</p>
       )}
-      {isTooLarge && <p className="text-14 font-semibold">{strings.exerciseTooLarge()}</p>}
+      {isTooLarge && (
+        <p className="text-14 font-semibold">
+          This exercise is too large to send to phones. Share its link or file instead.
+        </p>
+      )}
       {lecturer && (
         <RoomQrInvitation lecturer={lecturer} questionId={openQuestion?.id} hasNobodyJoined={hasNobodyJoined} />
       )}
@@ -105,12 +104,12 @@ export function LiveVotingStatusView() {
       )}
       {openQuestion && (
         <Button variant="outline" className="text-14" aria-keyshortcuts="Enter PageDown" onClick={advance}>
-          {strings.closeVote()}
+          Close voting
         </Button>
       )}
       {sent && (
         <Button variant="outline" className="text-14" onClick={endRoomExercise}>
-          {strings.endExercise()}
+          Back to the lesson
         </Button>
       )}
     </aside>

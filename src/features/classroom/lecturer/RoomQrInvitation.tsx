@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import { useMemo } from 'react'
 import { hasMaxStudentResponses, countConnectedOrVotedPhones } from '../../../runtime/classroom/lecturer-inbox.ts'
 import { shortRoomCode } from '../../../runtime/classroom/room-code.ts'
@@ -9,7 +10,6 @@ import { QrCode } from '../../qr-code/QrCode.tsx'
 import { classroomLanUrl, shareLinkDeployment } from '../../share/share-url.ts'
 import { resetStudentResponses, useLecturerRoomStore } from './room-store.ts'
 import { describeRoomProblem } from './room-errors.ts'
-import { strings } from './strings.ts'
 
 interface RoomInvitationProps {
   readonly lecturer: LecturerSessionState
@@ -35,7 +35,7 @@ export function RoomQrInvitation({ lecturer, questionId, hasNobodyJoined }: Room
     <>
       {isOwn && isReachableFromPhones && (
         <>
-          {modules && <QrCode label={strings.scan()} modules={modules} />}
+          {modules && <QrCode label="QR code to join the room" modules={modules} />}
           <p dir="ltr" className="room-url">
             {joinUrl.replace(/^https?:\/\//, '')}
           </p>
@@ -44,26 +44,27 @@ export function RoomQrInvitation({ lecturer, questionId, hasNobodyJoined }: Room
       {isOwn && (
         <p dir="ltr" className="room-short-code">
           <span aria-hidden="true">{shortCode}</span>
-          <span className="sr-only">{strings.code({ letters: shortCode.split('').join(' ') })}</span>
+          <span className="sr-only">{`Room code: ${shortCode.split('').join(' ')}`}</span>
         </p>
       )}
       {isOwn && <p className="text-24 font-bold tabular-nums">{formatParticipation(lecturer, questionId)}</p>}
       <output className="text-14 leading-tight">
         {problem ??
           (floodedId !== undefined
-            ? strings.isFull()
+            ? 'The room cannot accept any more responses. Someone may be submitting responses with a script.'
             : isTooLong
-              ? strings.tooLong()
-              : hasNobodyJoined && strings.nobodyJoined())}
+              ? 'This run is too long to send to phones. Count raised hands instead.'
+              : hasNobodyJoined &&
+                'No phones have joined yet. If students cannot open the page, the network may be blocking traffic between devices.')}
       </output>
       {floodedId !== undefined && (
         <Button variant="link" className="text-14" onClick={() => resetStudentResponses(floodedId)}>
-          {strings.recount()}
+          Keep only connected phones
         </Button>
       )}
       {problem === undefined && hasNobodyJoined && (
         <Button variant="link" className="text-14" onClick={() => useUiStore.getState().openDrawer('room')}>
-          {strings.troubleshoot()}
+          Troubleshoot
         </Button>
       )}
     </>
@@ -72,13 +73,10 @@ export function RoomQrInvitation({ lecturer, questionId, hasNobodyJoined }: Room
 
 function formatParticipation({ inbox, content }: LecturerSessionState, questionId: number | undefined): string {
   if (questionId !== undefined) {
-    return strings.voted({
-      votes: inbox.votes.get(questionId)?.size ?? 0,
-      count: countConnectedOrVotedPhones(inbox, questionId),
-    })
+    return `${inbox.votes.get(questionId)?.size ?? 0} of ${countConnectedOrVotedPhones(inbox, questionId)} have voted`
   }
   const links = content.exercise && inbox.submissions.get(content.exercise.id)
   return links && links.size + inbox.connected.size > 0
-    ? strings.handedIn({ handedIn: links.size, count: new Set([...inbox.connected, ...links.keys()]).size })
-    : strings.phones({ count: inbox.connected.size })
+    ? `${links.size} of ${new Set([...inbox.connected, ...links.keys()]).size} have handed in`
+    : countWithNoun(inbox.connected.size, 'phone connected', 'phones connected')
 }

@@ -2,7 +2,6 @@ import { useState } from 'react'
 import { codingChallenges } from '../../../content/challenges/registry.ts'
 import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
 import type { GradingAssignment } from '../../../grading/assignment.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { questionCatalog } from '../../../practice/questions/question-catalog.ts'
 import { getLatestQuestionVersion } from '../../../practice/questions/question-registry.ts'
 import { Button } from '../../../ui/components/Button.tsx'
@@ -13,13 +12,12 @@ import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { sendExerciseToPhones } from './broadcast-to-students.ts'
 import { assignmentToRoomExercise } from './room-exercises.ts'
-import { strings } from './strings.ts'
 
 const listBuiltInAssignments = (): readonly GradingAssignment[] => [
   ...questionCatalog.map(({ id, title }): GradingAssignment => ({
     kind: 'practice',
     title,
-    studentIdLabel: strings.studentName(),
+    studentIdLabel: 'Your name',
     types: [{ id, version: getLatestQuestionVersion(id) }],
     questionsPerType: 1,
   })),
@@ -29,7 +27,10 @@ const listBuiltInAssignments = (): readonly GradingAssignment[] => [
 async function readAssignment(text: string, name: string): Promise<GradingAssignment> {
   const { parseGradingAssignments } = await import('../../../grading/assignment-file.ts')
   const [assignment, other] = await parseGradingAssignments(text, name)
-  if (!assignment || other) throw new Error(strings.severalExercises())
+  if (!assignment || other)
+    throw new Error(
+      'This lecture has several exercises. Present it, and each one opens on the phones when you reach it.',
+    )
   return assignment
 }
 
@@ -45,11 +46,11 @@ export function SendExerciseForm({ onSent }: { onSent: () => void }) {
   const send = async (source: GradingAssignment | Promise<GradingAssignment> | undefined) => {
     try {
       const exercise = source && (await assignmentToRoomExercise(await source))
-      if (!exercise) return setProblem(strings.exerciseTooLarge())
+      if (!exercise) return setProblem('This exercise is too large to send to phones. Share its link or file instead.')
       sendExerciseToPhones(workspace, exercise)
       onSent()
     } catch (error) {
-      setProblem(translate(error instanceof Error ? error.message : String(error)))
+      setProblem(error instanceof Error ? error.message : String(error))
     }
   }
   const options = (wanted: GradingAssignment['kind']) =>
@@ -57,42 +58,44 @@ export function SendExerciseForm({ onSent }: { onSent: () => void }) {
       ({ kind, title }, index) =>
         kind === wanted && (
           <option key={title} value={index}>
-            {translate(title)}
+            {title}
           </option>
         ),
     )
   return (
-    <TitledSection title={strings.sendTitle()}>
+    <TitledSection title="Send to the phones">
       <div className="grid grid-cols-1 gap-2 text-14">
         <div className="flex gap-2">
           <select
-            aria-label={strings.choose()}
+            aria-label="Practice question or challenge"
             className={`${textFieldClass} h-11 min-w-0`}
             value={selected}
             onChange={({ target }) => setSelected(Number(target.value))}
           >
-            <optgroup label={strings.practiceGroup()}>{options('practice')}</optgroup>
-            <optgroup label={strings.challengeGroup()}>{options('challenge')}</optgroup>
+            <optgroup label="Practice questions">{options('practice')}</optgroup>
+            <optgroup label="Challenges">{options('challenge')}</optgroup>
           </select>
           <Button variant="filled" onClick={() => void send(assignments[selected])}>
-            {strings.send()}
+            Send
           </Button>
         </div>
-        <p className="text-muted">{strings.aboutSending()}</p>
-        <p>{strings.ownAssignment()}</p>
+        <p className="text-muted">
+          Each student gets their own practice question. Programs are easier to write on a laptop, which can join too.
+        </p>
+        <p>Or send your own practice assignment or challenge:</p>
         <SingleFieldForm
-          label={strings.assignmentLink()}
-          submitLabel={strings.sendLink()}
+          label="Link to a practice assignment"
+          submitLabel="Send link"
           urlPlaceholder="https://…"
-          onSubmit={(text) => void send(readAssignment(text, strings.assignmentLink()))}
+          onSubmit={(text) => void send(readAssignment(text, 'Link to a practice assignment'))}
         />
         <FilePickerButton
           variant="outline"
           className="justify-self-start"
-          label={strings.assignmentFile()}
+          label="Assignment file"
           onFiles={([file]) => send(file && readAssignmentFile(file))}
         >
-          {strings.sendFile()}
+          Send a file…
         </FilePickerButton>
         <p role="alert" className="font-semibold wrap-anywhere empty:hidden">
           {problem}

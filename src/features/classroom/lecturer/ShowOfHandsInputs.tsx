@@ -2,7 +2,6 @@ import type { KeyboardEvent } from 'react'
 import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import type { AskedPollQuestion } from './room-storage.ts'
 import { updateAskedQuestion } from './room-store.ts'
-import { strings } from './strings.ts'
 
 /** Inputs in which the lecturer enters a show of hands for each answer. Enter or PageDown calls `onDone`. */
 export function ShowOfHandsInputs({
@@ -20,7 +19,7 @@ export function ShowOfHandsInputs({
   }
   return (
     <fieldset className="my-2 flex flex-wrap justify-center gap-x-4 gap-y-2">
-      <legend className="mb-1 text-18 font-bold">{strings.hands()}</legend>
+      <legend className="mb-1 text-18 font-bold">Count raised hands</legend>
       {counts.map((count, index) => (
         // oxlint-disable-next-line react/no-array-index-key -- an option is identified by its index
         <label key={index} className="flex items-center gap-2 text-20 font-bold text-muted">
@@ -29,7 +28,7 @@ export function ShowOfHandsInputs({
             inputMode="numeric"
             autoComplete="off"
             maxLength={4}
-            aria-label={strings.handsFor({ number: index + 1 })}
+            aria-label={`Raised hands for answer ${index + 1}`}
             className={`${textFieldClass} h-11 w-20! text-end`}
             value={count || ''}
             onKeyDown={onKeyDown}

@@ -2,7 +2,6 @@ import { parseScenario } from '../../../core/engine/parse-scenario.ts'
 import { ScenarioError } from '../../../core/engine/scenario-errors.ts'
 import type { GradingAssignment } from '../../../grading/assignment.ts'
 import { decodePracticeLink, encodePracticeLink } from '../../../grading/practice/practice-link.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import { truncate } from '../../../lib/truncate.ts'
 import { findChallengeForScenario } from '../../../runtime/challenge-grading/base-scenario.ts'
@@ -74,11 +73,11 @@ export const getRoomAssignment = memoizeWeak((exercise: RoomExercise): GradingAs
     return payload?.kind === 'assignment' ? payload.assignment : undefined
   }
   const { part } = exercise
-  if (part.goal) return { kind: 'goal', title: truncate(translate(part.goal.say), 40), part }
+  if (part.goal) return { kind: 'goal', title: truncate(part.goal.say, 40), part }
   const challenge = findLecturePartChallenge(part)
   return challenge && { kind: 'challenge', title: challenge.title, challenge }
 })
 
 /** Returns an assignment's title, or the full text of its goal. */
 export const describeAssignment = (assignment: GradingAssignment): string =>
-  translate((assignment.kind === 'goal' ? assignment.part.goal?.say : undefined) ?? assignment.title)
+  (assignment.kind === 'goal' ? assignment.part.goal?.say : undefined) ?? assignment.title

@@ -10,11 +10,10 @@ import { sum } from '../../../lib/lists.ts'
 import { saveLecture, refreshLectures, useLectureStore } from '../../lecture/lecture-store.ts'
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { generateSavedRecordId } from '../../saved-work/record-schemas.ts'
-import { getEpochDay } from '../../../ui/locale/epoch-day.ts'
+import { getEpochDay } from '../../../ui/browser/epoch-day.ts'
 import type { AskedPollQuestion } from './room-storage.ts'
 import { hashLecture } from './broadcast-to-students.ts'
 import { getVoteCounts, useLecturerRoomStore } from './room-store.ts'
-import { strings } from './strings.ts'
 
 export const isQuestionFromLecture = (lecture: Lecture | null, asked: AskedPollQuestion): lecture is Lecture =>
   lecture !== null && asked.lecture === hashLecture(lecture)
@@ -50,5 +49,7 @@ export async function saveVotesToLecture(presented: Lecture): Promise<void> {
     ...lecture,
     parts: lecture.parts.map((part, index) => withSavedPollResult(part, getPartVotes(index))),
   })
-  useUiStore.getState().showToast({ text: useLectureStore.getState().storageError ?? strings.saved() })
+  useUiStore.getState().showToast({
+    text: useLectureStore.getState().storageError ?? 'Votes saved with the lecture, which you can find under Teach.',
+  })
 }

@@ -6,7 +6,6 @@ import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { loadMqtt } from '../broker-connection.ts'
 import { mqttBrokerConfig, roomCodeUrlParam } from '../room-config.ts'
 import { joinRoom } from './phone-store.ts'
-import { strings } from './strings.ts'
 
 /** The room code form and connection status, shown until the lecturer's first broadcast arrives. */
 export function JoinRoomForm({ phone }: { phone: StudentPhoneState | null }) {
@@ -25,11 +24,11 @@ export function JoinRoomForm({ phone }: { phone: StudentPhoneState | null }) {
   }
   return (
     <form className="flex flex-col gap-4" onSubmit={join}>
-      <h1 className="text-24 font-bold">{strings.join()}</h1>
+      <h1 className="text-24 font-bold">Join a lecture</h1>
       {mqttBrokerConfig ? (
         <>
           <label className="font-semibold">
-            {strings.code()}
+            {'Room code'}
             <input
               dir="ltr"
               autoCapitalize="characters"
@@ -45,26 +44,35 @@ export function JoinRoomForm({ phone }: { phone: StudentPhoneState | null }) {
             />
           </label>
           <Button type="submit" variant="filled" className="min-h-12">
-            {strings.enter()}
+            Join
           </Button>
           <output className="font-semibold">
-            {isInvalid ? strings.invalidCode() : phone && describeStatus(phone)}
+            {isInvalid
+              ? 'A room code has four letters or digits. It never contains I, O, 0 or 1.'
+              : phone && describeStatus(phone)}
           </output>
-          <p className="text-14 text-muted">{strings.privacyNote()}</p>
+          <p className="text-14 text-muted">
+            No personal data is requested or sent, unless you add your name to an exercise.
+          </p>
           {!isScanned && !mqttBrokerConfig.isEmbedded && (
-            <p className="text-14 text-muted">{strings.typedCodeWarning()}</p>
+            <p className="text-14 text-muted">
+              If you type the room code, your phone cannot verify the lecturer’s identity. It trusts the first lecturer
+              it finds in the room, who could be an impostor if the server has no access control. Scan the QR code to
+              avoid this risk.
+            </p>
           )}
         </>
       ) : (
-        <p>{strings.noBroker()}</p>
+        <p>This copy of Faultline does not support live voting. Open the address shown on your lecturer’s screen.</p>
       )}
     </form>
   )
 }
 
 function describeStatus({ status, session }: StudentPhoneState): string {
-  if (status === 'unreachable') return strings.unreachable()
+  if (status === 'unreachable')
+    return 'Cannot reach the room. Retrying… Some guest networks block WebSockets, which voting requires. Try the university network or your lecturer’s hotspot, turn off your VPN, or raise your hand instead.'
   return status === 'noLecturer' || status === 'lecturerOffline'
-    ? strings.roomNotFound({ code: shortRoomCode(session.code) })
-    : strings.looking()
+    ? `No room found with the code ${shortRoomCode(session.code)}. Check the code on your lecturer’s screen. If it is correct, the room is not open right now.`
+    : 'Looking for the room…'
 }

@@ -5,7 +5,6 @@ import { StudentAssignmentView } from '../../practice/assignment/AssignmentPage.
 import { tryDecodePracticeLink } from '../../practice/assignment/useAssignmentDraft.ts'
 import { useStudentPhoneStore, type ReceivedRoomExercise } from './phone-store.ts'
 import { describeSubmissionStatus } from './SubmitToRoomButton.tsx'
-import { strings } from './strings.ts'
 
 export interface RoomPracticeQuestionsProps {
   readonly phone: StudentPhoneState
@@ -20,7 +19,7 @@ export function RoomPracticeQuestions({ phone, exercise }: RoomPracticeQuestions
   if (payload.kind !== 'assignment')
     return (
       <p role="alert" className="p-4">
-        {strings.unreadablePractice()}
+        These questions cannot be opened. Reload the page to get the latest version of Faultline.
       </p>
     )
   const isOver = phone.status === 'over'
@@ -33,7 +32,8 @@ export function RoomPracticeQuestions({ phone, exercise }: RoomPracticeQuestions
   return (
     <>
       <output className="sticky top-0 z-10 shrink-0 bg-panel px-4 py-2 text-14 font-semibold empty:hidden">
-        {describeSubmissionStatus(phone, exercise.id, sentLink) ?? (isOver ? strings.roomClosed() : undefined)}
+        {describeSubmissionStatus(phone, exercise.id, sentLink) ??
+          (isOver ? 'Your lecturer has closed the room.' : undefined)}
       </output>
       <div className="mx-auto flex w-full max-w-5xl flex-1 flex-col [--bottom-bar-height:0px]">
         <StudentAssignmentView assignment={payload.assignment} send={send} />

@@ -1,9 +1,7 @@
 import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { sum } from '../../../lib/lists.ts'
 import { PollResultsBarChart, formatCorrectVoteCount } from '../PollResultsBarChart.tsx'
 import { useStudentPhoneStore } from './phone-store.ts'
-import { strings } from './strings.ts'
 
 interface BallotProps {
   readonly stop: LessonStop
@@ -23,7 +21,7 @@ export const StudentPollBallot = ({ stop: { options }, choice }: BallotProps) =>
           <span aria-hidden="true" className="ballot-key">
             {index + 1}
           </span>
-          {translate(say)}
+          {say}
         </button>
       </li>
     ))}
@@ -34,7 +32,7 @@ export const StudentPollBallot = ({ stop: { options }, choice }: BallotProps) =>
 export function StudentPollResultView({ stop, votes, choice }: BallotProps & { readonly votes: readonly number[] }) {
   const { options = [], because } = stop
   const isGraded = choice !== undefined && options.some(({ right }) => right)
-  const verdict = isGraded ? (options[choice]?.right ? strings.right() : strings.wrong()) : strings.closed()
+  const verdict = isGraded ? (options[choice]?.right ? 'Correct!' : 'Incorrect.') : 'Voting is closed.'
   return (
     <>
       <p role="alert" className="text-20 font-bold">
@@ -44,7 +42,7 @@ export function StudentPollResultView({ stop, votes, choice }: BallotProps & { r
         )}
       </p>
       <PollResultsBarChart options={options} counts={votes} ownAnswer={choice} />
-      {because !== undefined && <p>{translate(because)}</p>}
+      {because !== undefined && <p>{because}</p>}
     </>
   )
 }

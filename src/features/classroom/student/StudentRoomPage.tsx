@@ -11,10 +11,9 @@ import { Logo } from '../../../ui/components/Icon.tsx'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { Modal } from '../../../ui/components/FullPageDialog.tsx'
 import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { translate } from '../../../lib/i18n.ts'
+import { plural } from '../../../lib/format-text.ts'
 import { getTextSlideTitle } from '../../lecture/part-info.ts'
 import { mqttBrokerConfig, roomCodeUrlParam } from '../room-config.ts'
-import { strings as roomStrings } from '../strings.ts'
 import { StudentPollBallot, StudentPollResultView } from './StudentPollBallot.tsx'
 import { JoinRoomForm } from './JoinRoomForm.tsx'
 import { findRoomExercise, openRoomExercise } from './open-exercise.ts'
@@ -26,7 +25,6 @@ import {
   useStudentViewStore,
   type ReceivedRoomExercise,
 } from './phone-store.ts'
-import { strings } from './strings.ts'
 
 const RoomPracticeQuestions = lazyComponent<'RoomPracticeQuestions', RoomPracticeQuestionsProps>(
   () => import('./RoomPracticeQuestions.tsx'),
@@ -45,7 +43,7 @@ export function StudentRoomPage() {
   const isJoined = phone?.broadcast && phone.status !== 'over' && !isInOtherTab
   return (
     <Modal
-      aria-label={strings.page()}
+      aria-label="Live voting"
       className="flex-col overflow-y-auto bg-bg text-ink open:flex"
       onClose={() => (isJoined ? useStudentViewStore.setState({ isInFront: false }) : leaveRoom())}
     >
@@ -56,7 +54,7 @@ export function StudentRoomPage() {
           className="text-14"
           onClick={isPracticing ? () => useStudentViewStore.setState({ practiceId: null }) : leaveRoom}
         >
-          {isPracticing ? strings.backToRoom() : strings.leave()}
+          {isPracticing ? 'Back to the room' : 'Leave'}
         </Button>
       </header>
       {isPracticing ? (
@@ -64,15 +62,15 @@ export function StudentRoomPage() {
       ) : (
         <div className="mx-auto flex w-full max-w-160 flex-1 flex-col gap-4 p-4">
           {phone && isInOtherTab ? (
-            <FocusedHeading text={strings.inOtherTab()}>
+            <FocusedHeading text="You have already joined in another tab.">
               <Button variant="filled" onClick={() => joinRoom(phone.session.code)}>
-                {strings.switchToThisTab()}
+                Use this tab
               </Button>
             </FocusedHeading>
           ) : phone?.status === 'over' ? (
-            <FocusedHeading text={strings.roomClosed()}>
+            <FocusedHeading text="Your lecturer has closed the room.">
               <Button variant="filled" onClick={leaveRoom}>
-                {strings.openSimulator()}
+                Continue in the simulator
               </Button>
             </FocusedHeading>
           ) : isJoined ? (
@@ -113,27 +111,51 @@ function RoomContent({ phone }: { phone: StudentPhoneState }) {
   const slide = broadcast?.slide
   const isVoting = stop !== undefined && !votes
   const problem =
-    status === 'joined' ? undefined : status === 'lecturerOffline' ? strings.lecturerAway() : strings.connectionLost()
+    status === 'joined'
+      ? undefined
+      : status === 'lecturerOffline'
+        ? 'Your lecturer is offline. Your answers will be sent when they reconnect.'
+        : 'Connection lost. Retrying… Your answers will be sent when the connection is restored.'
   return (
-    <FocusedHeading text={stop ? translate(stop.ask ?? '') : slide ? getTextSlideTitle(slide) : strings.waiting()}>
+    <FocusedHeading text={stop ? (stop.ask ?? '') : slide ? getTextSlideTitle(slide) : 'You have joined.'}>
       {slide && (
         <div dir="auto" className="text-18">
           <MarkdownText text={slide.text ?? ''} keepsLineBreaks />
         </div>
       )}
-      {!stop && !slide && <p className="text-18 text-muted">{strings.aboutWaiting()}</p>}
-      {!stop && isSpoofable() && <p className="text-14 text-muted">{strings.typedCodeWarning()}</p>}
-      {isVoting && <p className="-mt-2 text-14 text-muted">{translate(stop.say)}</p>}
+      {!stop && !slide && <p className="text-18 text-muted">The next question will appear here.</p>}
+      {!stop && isSpoofable() && (
+        <p className="text-14 text-muted">
+          If you type the room code, your phone cannot verify the lecturer’s identity. It trusts the first lecturer it
+          finds in the room, who could be an impostor if the server has no access control. Scan the QR code to avoid
+          this risk.
+        </p>
+      )}
+      {isVoting && <p className="-mt-2 text-14 text-muted">{stop.say}</p>}
       {isVoting && <StudentPollBallot stop={stop} choice={choice} />}
       {stop && votes && <StudentPollResultView stop={stop} votes={votes} choice={choice} />}
       {votes && choice !== undefined && !isStudentVoteCounted(phone) && (
-        <p className="text-14 font-semibold">{strings.notCounted()}</p>
+        <p className="text-14 font-semibold">
+          Your answer did not reach your lecturer in time, so it is not included in the results.
+        </p>
       )}
       <output className={`text-center text-14 font-semibold ${problem ? '' : 'text-muted'}`}>
-        {problem ?? (isVoting && (choice === undefined ? strings.anonymousHint() : strings.sent()))}
+        {problem ??
+          (isVoting &&
+            (choice === undefined
+              ? 'Your answer is anonymous.'
+              : 'Answer sent. You can change it until voting closes.'))}
       </output>
       <RoomActions phone={phone} isVoting={isVoting} />
-      {dropped > 0 && <p className="text-13 text-muted">{roomStrings.dropped({ count: dropped })}</p>}
+      {dropped > 0 && (
+        <p className="text-13 text-muted">
+          {plural(
+            dropped,
+            'One message was discarded because it was corrupted, was forged or exceeded a limit.',
+            `${dropped} messages were discarded because they were corrupted, were forged or exceeded a limit.`,
+          )}
+        </p>
+      )}
     </FocusedHeading>
   )
 }
@@ -150,21 +172,21 @@ function RoomActions({ phone, isVoting }: { phone: StudentPhoneState; isVoting: 
     onClick: () => useStudentViewStore.setState({ isGivingWay: true, lab }),
   })
   const [takeOver, follow] = [
-    simulatorAction(strings.tryYourself(), 'taking'),
-    simulatorAction(strings.follow(), 'following'),
+    simulatorAction('Try it yourself', 'taking'),
+    simulatorAction('Follow the lecturer', 'following'),
   ]
   const exerciseAction = (name: string, target: ReceivedRoomExercise) => ({
     name,
     onClick: () => void openRoomExercise(target, workspace, opener),
   })
   const forward = [
-    ...(exercise && opened.every(({ id }) => id !== exercise.id) ? [exerciseAction(strings.exercise(), exercise)] : []),
-    ...opened
-      .toReversed()
-      .map((other) => exerciseAction(strings.continueExercise({ title: translate(other.title) }), other)),
+    ...(exercise && opened.every(({ id }) => id !== exercise.id)
+      ? [exerciseAction('Start the exercise', exercise)]
+      : []),
+    ...opened.toReversed().map((other) => exerciseAction(`Continue “${other.title}”`, other)),
     ...(part === undefined ? [] : question ? [takeOver, follow] : [follow]),
   ]
-  const back = { name: strings.backToOwn(), onClick: () => useStudentViewStore.setState({ isInFront: false }) }
+  const back = { name: 'Back to your run', onClick: () => useStudentViewStore.setState({ isInFront: false }) }
   const isInExercise = findRoomExercise(workspace) !== undefined
   const actions = [...(isVoting ? [] : forward), ...(hasOwnRun && (isVoting || !isInExercise) ? [back] : [])]
   return (

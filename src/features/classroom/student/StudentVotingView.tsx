@@ -9,7 +9,6 @@ import { useFollowLecturer } from './follow-lecturer.ts'
 import { findRoomExercise, openRoomExercise, usePersistExerciseWork } from './open-exercise.ts'
 import { StudentRoomPage } from './StudentRoomPage.tsx'
 import { startStudentRoomSession, useStudentPhoneStore, useStudentViewStore } from './phone-store.ts'
-import { strings } from './strings.ts'
 import '../room.css'
 
 /** The student's classroom UI: either the full room page or a status bar below the simulator. */
@@ -68,8 +67,12 @@ function useAutoNavigate(phone: StudentPhoneState | null): void {
 function RoomStatusBar({ phone: { session, status, broadcast } }: { phone: StudentPhoneState }) {
   const isFollowing = useStudentViewStore(({ lab }) => lab === 'following')
   const isAsked = broadcast?.question !== undefined && !broadcast.question.votes
-  const statusText = isAsked ? strings.questionOpen() : isFollowing ? strings.following() : strings.ownRun()
-  const name = strings.bar({ code: shortRoomCode(session.code) })
+  const statusText = isAsked
+    ? 'A question is open for voting.'
+    : isFollowing
+      ? 'You are following the lecturer.'
+      : 'You are working on your own run.'
+  const name = `Room ${shortRoomCode(session.code)}`
   useEffect(() => {
     document.documentElement.toggleAttribute('data-room', true)
     return () => document.documentElement.removeAttribute('data-room')
@@ -77,16 +80,20 @@ function RoomStatusBar({ phone: { session, status, broadcast } }: { phone: Stude
   return (
     <aside aria-label={name} className="room-bar">
       <output className="min-w-0 flex-1 leading-tight">
-        {status === 'joined' ? statusText : status === 'over' ? strings.roomClosed() : strings.offline()}
+        {status === 'joined'
+          ? statusText
+          : status === 'over'
+            ? 'Your lecturer has closed the room.'
+            : 'Not connected to the lecturer.'}
       </output>
       {isFollowing && status !== 'over' && (
-        <Button onClick={() => useStudentViewStore.setState({ lab: 'taking' })}>{strings.stopFollowing()}</Button>
+        <Button onClick={() => useStudentViewStore.setState({ lab: 'taking' })}>Take control</Button>
       )}
       <Button
         variant={isAsked ? 'filled' : 'outline'}
         onClick={() => useStudentViewStore.setState({ isInFront: true })}
       >
-        {isAsked ? strings.vote() : name}
+        {isAsked ? 'Vote' : name}
       </Button>
     </aside>
   )

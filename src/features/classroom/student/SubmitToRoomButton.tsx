@@ -4,7 +4,6 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { findRoomExercise } from './open-exercise.ts'
 import { useStudentPhoneStore } from './phone-store.ts'
-import { strings } from './strings.ts'
 
 /** Says whether the last submission for an exercise has arrived. `link` is the student's current work. */
 export function describeSubmissionStatus(
@@ -14,9 +13,14 @@ export function describeSubmissionStatus(
 ): string | undefined {
   const last = phone.session.handIns.find(({ exercise }) => exercise === exerciseId)
   if (!last) return undefined
-  if (isSubmissionReceived(phone, last)) return last.link === link ? strings.received() : strings.receivedEarlier()
-  if (phone.status === 'over') return strings.notReceived()
-  return phone.status === 'joined' ? strings.sending() : `${strings.offline()} ${strings.sending()}`
+  if (isSubmissionReceived(phone, last))
+    return last.link === link
+      ? 'Your lecturer has received your submission.'
+      : 'Your lecturer has your earlier submission.'
+  if (phone.status === 'over') return 'The room was closed before your submission arrived. Send the link instead.'
+  return phone.status === 'joined'
+    ? 'Sending… Keep this page open until your submission has been received.'
+    : `Not connected to the lecturer. Sending… Keep this page open until your submission has been received.`
 }
 
 /** A button that sends a student's solution (`link`) to the lecturer, and shows whether it has arrived. */
@@ -24,7 +28,12 @@ export function SubmitToRoomButton({ link }: { link: string }) {
   const exercise = findRoomExercise(useWorkspace())
   const { phone, client } = useStudentPhoneStore()
   if (!phone || !client || !exercise) return null
-  if (link.length > classroomLimits.link) return <p className="mb-5 text-14">{strings.tooLong()}</p>
+  if (link.length > classroomLimits.link)
+    return (
+      <p className="mb-5 text-14">
+        Your work is too large to hand in through the room. Fill in both fields, and send the link that appears instead.
+      </p>
+    )
   const last = phone.session.handIns.find((submission) => submission.exercise === exercise.id)
   const isOver = phone.status === 'over'
   const submit = () => client.send({ type: 'submit', submission: { exercise: exercise.id, link } })
@@ -32,11 +41,17 @@ export function SubmitToRoomButton({ link }: { link: string }) {
     <div className="mb-5 flex flex-col gap-2">
       {!isOver && (
         <Button variant={last?.link === link ? 'outline' : 'filled'} className="min-h-12" onClick={submit}>
-          {last ? strings.resubmit() : strings.submit()}
+          {last ? 'Hand in again' : 'Hand in to your lecturer'}
         </Button>
       )}
       <output className="text-14 font-semibold">{describeSubmissionStatus(phone, exercise.id, link)}</output>
-      {!last && <p className="text-14 text-muted">{isOver ? strings.roomClosed() : strings.nameIsOptional()}</p>}
+      {!last && (
+        <p className="text-14 text-muted">
+          {isOver
+            ? 'Your lecturer has closed the room.'
+            : 'Your work and the text above will be sent. Your name is optional.'}
+        </p>
+      )}
     </div>
   )
 }

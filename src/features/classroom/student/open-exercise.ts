@@ -14,7 +14,6 @@ import { serializeWorkspace } from '../../saved-work/serialize.ts'
 import { markWorkspaceSaved } from '../../saved-work/unsaved-changes.ts'
 import { showFileOrLinkError } from '../../share/link-trust-and-errors.ts'
 import { useStudentPhoneStore, useStudentViewStore, type ReceivedRoomExercise } from './phone-store.ts'
-import { strings } from './strings.ts'
 
 /** Opens the room's exercises on a phone, and keeps the student's work on each while something else is shown. */
 
@@ -70,11 +69,7 @@ async function loadExercise({ id, link }: ReceivedRoomExercise): Promise<Workspa
     const { restoreWorkspace } = await import('../../saved-work/restore-workspace.ts')
     const { parseWorkspaceFile } = await import('../../saved-work/workspace-file.ts')
     try {
-      const workspace = await restoreWorkspace(
-        parseWorkspaceFile(file, strings.earlierWork()),
-        strings.earlierWork(),
-        true,
-      )
+      const workspace = await restoreWorkspace(parseWorkspaceFile(file, 'Your earlier work'), 'Your earlier work', true)
       await lecturePositionSync.apply(workspace, { lecture, part: 0 })
       return workspace
     } catch (error) {
@@ -101,7 +96,7 @@ function addToList(exercise: ReceivedRoomExercise, title: string): void {
 async function openPractice(exercise: ReceivedRoomExercise): Promise<void> {
   const { tryDecodePracticeLink } = await import('../../practice/assignment/useAssignmentDraft.ts')
   const payload = tryDecodePracticeLink(exercise.link)
-  addToList(exercise, payload.kind === 'assignment' ? payload.assignment.title : strings.practice())
+  addToList(exercise, payload.kind === 'assignment' ? payload.assignment.title : 'Practice questions')
   useStudentViewStore.setState(({ lab }) => ({
     practiceId: exercise.id,
     isInFront: true,

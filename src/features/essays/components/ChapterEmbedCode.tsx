@@ -1,5 +1,4 @@
 import type { ParsedChapter } from '../figure-hydration-data.ts'
-import { strings } from '../strings.ts'
 import { ChapterFileInput } from './EssayPageLayout.tsx'
 import { splitEssayIntoSegments } from './essay-segments.ts'
 
@@ -8,30 +7,30 @@ export function ChapterEmbedCode({ chapter: { name, essay } }: { chapter: Parsed
   const figures = splitEssayIntoSegments(essay).segments.filter(({ figure }) => figure !== undefined)
   return (
     <details className="book-teachers">
-      <summary>{strings.forTeachers()}</summary>
+      <summary>Embed this chapter, or write your own</summary>
       <p>
-        <select aria-label={strings.embedScope()}>
-          <option value="">{strings.wholeChapter()}</option>
+        <select aria-label="Part to embed">
+          <option value="">The whole chapter</option>
           {figures.map(({ figure, heading = essay.title }, i) => (
             <option key={figure} value={figure}>
-              {strings.oneFigure({ number: i + 1, about: heading })}
+              {`Figure ${i + 1}: ${heading}`}
             </option>
           ))}
         </select>
       </p>
       <p>
-        <textarea aria-label={strings.embedCode()} readOnly rows={4} />
+        <textarea aria-label="Embed code" readOnly rows={4} />
         <span data-local-warning="" hidden>
-          {strings.localUrlWarning()}
+          This URL is not public. Only readers with access to it will see the embedded chapter.
         </span>
       </p>
       <p>
-        {strings.customChapterHint()}{' '}
+        {'A chapter is one Markdown file. You can open your own file here. It stays in your browser.'}{' '}
         <a href={`./book/${name}.md`} download>
-          {strings.chapterSource()}
+          Download this chapter’s Markdown
         </a>
         {' · '}
-        <a href="./book/format.md">{strings.formatReference()}</a>
+        <a href="./book/format.md">Format reference</a>
       </p>
       <ChapterFileInput />
     </details>

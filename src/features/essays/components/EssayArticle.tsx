@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import { use, type ReactNode } from 'react'
 import { getChapterPath, toPageHref } from '../../../ui/browser/page-url.ts'
 import type { Essay, EssayLinkNode } from '../../../view-model/essay/essay-ast.ts'
@@ -21,13 +22,9 @@ interface ArticleProps {
 export function EssayArticle({ essay, number, keyMoments }: ArticleProps) {
   const { title, question, sources, footerLinks, figures } = essay
   const { segments, takeaway } = splitEssayIntoSegments(essay)
-  const minutes = strings.minutes({ count: essay.minutes })
+  const minutes = countWithNoun(essay.minutes, 'minute')
   const cover = use(EssayPageContext).covers.find((candidate) => candidate.number === number)
-  const source = cover ? (
-    <a href={toPageHref(getChapterPath(cover))}>{strings.chapterPage(cover)}</a>
-  ) : (
-    strings.customChapter()
-  )
+  const source = cover ? <a href={toPageHref(getChapterPath(cover))}>{strings.chapterPage(cover)}</a> : 'Custom chapter'
   return (
     <article data-chapter={number}>
       <EssayHeader
@@ -39,7 +36,11 @@ export function EssayArticle({ essay, number, keyMoments }: ArticleProps) {
         title={title}
         question={question}
       />
-      {figures.length > 0 && <p className="essay-hint">{strings.controlsHint()}</p>}
+      {figures.length > 0 && (
+        <p className="essay-hint">
+          Click a highlighted word to control the figure. To change a number shown between ‹ and ›, drag it.
+        </p>
+      )}
       {segments.map(({ heading, before, figure: name, pinned, after }, i) => {
         const figure = figures.find((candidate) => candidate.name === name)
         return (
@@ -62,7 +63,7 @@ export function EssayArticle({ essay, number, keyMoments }: ArticleProps) {
           </p>
         )}
         {footerLinks.length > 0 && (
-          <nav aria-label={strings.nextSteps()} className="essay-links">
+          <nav aria-label="Next steps" className="essay-links">
             {footerLinks.map((link, i) => (
               <FooterLink key={i} link={link} />
             ))}
@@ -91,8 +92,8 @@ function FooterLink({ link }: { link: EssayLinkNode }) {
   return (
     <a href={getEssayLinkUrl(link, context)} data-next={link.is === 'essay' || undefined}>
       <small>
-        {link.is === 'essay' && strings.chapter({ number: link.chapter })}
-        {link.is === 'scenario' && strings.scenario()}
+        {link.is === 'essay' && `Chapter ${link.chapter}`}
+        {link.is === 'scenario' && 'Scenario'}
         {link.is === 'web' && <ExternalLinkHostname url={link.url} />}
       </small>{' '}
       <EssayRichText words={link.words} />

@@ -1,7 +1,6 @@
 import { use, type ReactNode } from 'react'
 import { getEssayPath, toPageHref } from '../../../ui/browser/page-url.ts'
 import { SiteLayout } from '../../../ui/components/SiteLayout.tsx'
-import { strings } from '../strings.ts'
 import { EssayPageContext, type EssayPageContextValue } from './essay-page-context.ts'
 
 export function EssayPageLayout({
@@ -28,7 +27,7 @@ export function EssayPageLayout({
 export function ChapterNav({ current }: { current: number | undefined }) {
   const { covers } = use(EssayPageContext)
   return (
-    <nav aria-label={strings.chapters()}>
+    <nav aria-label="Chapters">
       <ol>
         {covers.map((cover) => (
           <li key={cover.number}>
@@ -46,7 +45,7 @@ export function ChapterNav({ current }: { current: number | undefined }) {
 export const ChapterFileInput = () => (
   <p>
     <label>
-      {strings.chooseFile()} <input type="file" data-chapter-file="" />
+      {'Drop a Markdown file on this page, or choose one:'} <input type="file" data-chapter-file="" />
     </label>
   </p>
 )

@@ -2,7 +2,6 @@ import { use, type CSSProperties } from 'react'
 import type { StaticStageMarkup } from '../../../ui/stage/render-static-stage.ts'
 import type { EssayFigure, FigureCaption } from '../../../view-model/essay/figure-types.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
-import { strings } from '../strings.ts'
 import { EssayPageContext } from './essay-page-context.ts'
 import { getEssayLinkUrl, longestString } from './EssayProse.tsx'
 
@@ -33,14 +32,14 @@ export function StaticEssayFigure({
         {keyMoment && <StillImage name={name} size="narrow" keyMoment={keyMoment} />}
         {keyMoment && <StillImage name={name} size="wide" keyMoment={keyMoment} />}
         {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no such tag, and its default role hides its children */}
-        <svg className="stage essay-live" role="group" aria-label={strings.stage()} />
+        <svg className="stage essay-live" role="group" aria-label="Graph of the cluster" />
         <span className="essay-progress" />
       </div>
       <figcaption>
         <p
           id={`caption-${name}`}
           className="essay-caption"
-          data-longest={`${figure.runs === 'whole' ? strings.outcomePrefix() : ''} ${longestCaption(figure)}`}
+          data-longest={`${figure.runs === 'whole' ? 'Result:' : ''} ${longestCaption(figure)}`}
         >
           {keyMoment && (
             <span className="essay-still-caption">
@@ -48,20 +47,20 @@ export function StaticEssayFigure({
               {keyMoment.caption.rest}
             </span>
           )}
-          <span className="essay-live" data-prefix={strings.outcomePrefix()} />
+          <span className="essay-live" data-prefix="Result:" />
         </p>
         <div className="essay-tools">
           <button type="button" data-tool="play" hidden={figure.strip !== undefined}>
             <Icon name="pause" size={16} />
             <Icon name="play" size={16} />
-            <span>{strings.play()}</span>
+            <span>Play</span>
           </button>
           <button type="button" data-tool="undo" aria-disabled="true" aria-keyshortcuts="U" tabIndex={-1}>
             <Icon name="undo" size={16} />
-            <span>{strings.undo()}</span>
+            <span>Undo</span>
           </button>
           <a data-tool="lab" href={getEssayLinkUrl({ is: 'scenario', scenario, words: [] }, context)}>
-            <span>{strings.openInLab()}</span>
+            <span>Open in the simulator</span>
             <Icon name="outside" size={16} />
           </a>
         </div>

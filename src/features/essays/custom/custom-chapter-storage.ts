@@ -1,6 +1,5 @@
 import { isRecord } from '../../../core/engine/scenario-errors.ts'
 import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
-import { strings } from '../strings.ts'
 
 /** A user's own chapter, saved in session storage. `?essay=own` shows it, even after a reload. */
 export interface CustomChapter {
@@ -23,7 +22,8 @@ export async function openChapterFile(file: File): Promise<string | undefined> {
   const chapter: CustomChapter = { file: file.name, markdown: file.size > MAX_FILE_BYTES ? null : await file.text() }
   const text = JSON.stringify(chapter)
   stored.write(text)
-  if (stored.read() !== text) return strings.storageBlocked({ file: file.name })
+  if (stored.read() !== text)
+    return `Cannot open “${file.name}” because browser storage is blocked. Allow this site to store data and try again.`
   // Reloading preserves the author's scroll position.
   if (location.search === `?essay=${CUSTOM_ESSAY_ID}`) location.reload()
   else location.assign(`?essay=${CUSTOM_ESSAY_ID}`)

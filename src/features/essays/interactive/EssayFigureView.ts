@@ -6,7 +6,6 @@ import type { UntimedIntervention, Player } from '../../../runtime/player/player
 import { mountGanttChart } from '../../../ui/timeline/gantt/mount-gantt-chart.ts'
 import { subscribeToPlayerThrottled } from '../../../ui/state/throttled-subscribe.ts'
 import { startAnimationLoop } from '../../../ui/state/animation-loop.ts'
-import { strings } from '../strings.ts'
 import { EssayFigureController, type EssayFigureControllerOptions } from './EssayFigureController.ts'
 import { ShareLinkError } from '../../../runtime/share-link/error.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
@@ -81,7 +80,10 @@ export class EssayFigureView {
     if (!isScenarioError) reportError(error)
     this.player?.pause()
     this.element.toggleAttribute('data-failed', true)
-    this.setCaption({ lead: '', rest: isScenarioError ? error.message : strings.figureFailed() })
+    this.setCaption({
+      lead: '',
+      rest: isScenarioError ? error.message : 'This figure stopped because of an error. Reload the page to try again.',
+    })
   }
 
   private getPart<Tag extends keyof PartElements>(tag: Tag, selector = ''): PartElements[Tag] {
@@ -97,7 +99,7 @@ export class EssayFigureView {
     if (current && current.player !== this.player) this.mount(current.player)
     const isPlaying = current?.player.getState().status === 'playing'
     this.getPart('button', '[data-tool="play"]').toggleAttribute('data-playing', isPlaying)
-    this.getPart('span', ':is([data-tool="play"] *)').textContent = isPlaying ? strings.pause() : strings.play()
+    this.getPart('span', ':is([data-tool="play"] *)').textContent = isPlaying ? 'Pause' : 'Play'
     const undoButton = this.getPart('button', '[data-tool="undo"]')
     undoButton.setAttribute('aria-disabled', String(!canUndo))
     undoButton.tabIndex = canUndo ? 0 : -1

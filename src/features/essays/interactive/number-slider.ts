@@ -1,6 +1,5 @@
 import type { FigureNumberControl } from '../../../view-model/essay/figure-types.ts'
 import { formatFigureControlValue, getNumberControlValues } from '../../../view-model/essay/figure-control-values.ts'
-import { strings } from '../strings.ts'
 import type { InlineFigureControl } from './EssayFigureView.ts'
 
 /** The drag distance that takes a slider through its whole range: about one thumb swipe. */
@@ -84,7 +83,7 @@ export function attachNumberSlider(
   element.dataset['original'] = controller.figure.written[name]
   element.role = 'slider'
   element.tabIndex = 0
-  element.ariaLabel = strings.numberAfter({ words: getPrecedingWords(element) || name })
+  element.ariaLabel = `${getPrecedingWords(element) || name} …`
   element.ariaValueMin = String(control.from)
   element.ariaValueMax = String(values[last])
   return () => {

@@ -18,7 +18,7 @@ export function ClientResponseList() {
   )
   const [firstClient, ...others] = clients
   if (firstClient === undefined) return null
-  const title = others.length === 0 ? strings.responsesOfClient({ client: firstClient }) : strings.clientResponses()
+  const title = others.length === 0 ? `Responses to ${firstClient}` : 'Responses to clients'
   return (
     <TitledSection title={title}>
       <ul aria-label={title}>
@@ -28,7 +28,7 @@ export function ClientResponseList() {
       </ul>
       {(isExpanded || groups.length < total) && (
         <Button variant="link" className="text-14" onClick={() => setExpanded(!isExpanded)}>
-          {isExpanded ? strings.showFewer() : strings.showAll({ count: total })}
+          {isExpanded ? 'Show fewer' : `Show all ${total}`}
         </Button>
       )}
     </TitledSection>
@@ -81,9 +81,7 @@ function Row({ group, showsClient }: { group: SameOutcomeRequestGroup; showsClie
       >
         <span className="min-w-0">
           <span className="block font-mono font-semibold break-words">{summary}</span>
-          <span className="block text-14 text-muted">
-            {showsClient ? strings.clientAndCount({ client: clientName, what: count }) : count}
-          </span>
+          <span className="block text-14 text-muted">{showsClient ? `${clientName} · ${count}` : count}</span>
         </span>
         <span className="max-w-[55%] shrink-0">
           <span className={`font-bold ${isSelected ? 'block' : 'line-clamp-3'} ${tone}`}>
@@ -107,7 +105,7 @@ function GroupDetails({ rows, selectedId }: { rows: SameOutcomeRequestGroup['row
   return (
     <div className="px-3 pb-2">
       {rows.length > 1 && (
-        <ul aria-label={strings.groupRequests()} className="flex max-h-40 flex-wrap gap-1 overflow-y-auto">
+        <ul aria-label="Individual requests" className="flex max-h-40 flex-wrap gap-1 overflow-y-auto">
           {rows.map(({ op, request }) => (
             <li key={op}>
               <button

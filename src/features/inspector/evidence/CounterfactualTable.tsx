@@ -4,7 +4,6 @@ import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { useLastEditCounterfactual } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
 import { getCounterfactualRows } from './counterfactual-rows.ts'
-import { strings } from './strings.ts'
 
 /** Compares the current run with the run without the user's edit, at the same time. Lists only the differences. */
 export function CounterfactualTable() {
@@ -23,18 +22,18 @@ function DiffTable() {
   const isAgainstAuthored = lastEdit.finding.original !== undefined
   if (rows.length === 0) return null
   return (
-    <TitledSection title={strings.differences()}>
+    <TitledSection title="Differences so far">
       <table className="w-full">
         <thead>
           <tr className="text-14">
             <th scope="col">
-              <span className="sr-only">{strings.what()}</span>
+              <span className="sr-only">Guarantee or metric</span>
             </th>
             <th scope="col" className="pb-1 pe-3 text-start font-bold whitespace-nowrap">
-              {strings.thisRun()}
+              This run
             </th>
             <th scope="col" className="pb-1 text-start font-semibold whitespace-nowrap text-muted">
-              {isAgainstAuthored ? strings.authoredRun() : strings.withoutEdit()}
+              {isAgainstAuthored ? 'Original' : 'Without that'}
             </th>
           </tr>
         </thead>

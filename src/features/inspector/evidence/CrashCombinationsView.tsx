@@ -1,3 +1,4 @@
+import { plural } from '../../../lib/format-text.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import { formatList, getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
@@ -24,11 +25,7 @@ export function CrashCombinationsView() {
   const failures = getShardLossByCrashCombination(run)
   if (!failures || isHidden) return null
   const { servers, combinations, crashes } = failures
-  const title = strings.allCombinations({
-    count: combinations.length,
-    dead: spellOutSmallCount(crashes.length),
-    of: spellOutSmallCount(servers.length),
-  })
+  const title = `All ${combinations.length} combinations of ${spellOutSmallCount(crashes.length)} failed servers out of ${spellOutSmallCount(servers.length)}`
   const getLabel = ({ crashed, isFatal }: ServerCrashCombination) =>
     strings[isFatal ? 'fatalCombination' : 'harmlessCombination']({
       servers: formatList(crashed.map((id) => getNodeName(run.plan, id))),
@@ -41,7 +38,11 @@ export function CrashCombinationsView() {
   return (
     <TitledSection title={title}>
       <p className="mb-2 text-14">
-        {strings.fatalCombinations({ count: combinations.filter(({ isFatal }) => isFatal).length })}
+        {plural(
+          combinations.filter(({ isFatal }) => isFatal).length,
+          'If the combination of servers shown in red fails, a shard loses all its replicas. Select any combination to simulate it.',
+          `Each of the ${combinations.filter(({ isFatal }) => isFatal).length} combinations shown in red is a set of servers whose failure destroys all replicas of a shard. Select any combination to simulate it.`,
+        )}
       </p>
       <div role="radiogroup" aria-label={title} className="grid grid-cols-[repeat(auto-fill,minmax(2.75rem,1fr))]">
         {combinations.map((combination) => (

@@ -1,3 +1,4 @@
+import { plural } from '../../../lib/format-text.ts'
 import { useState, type ReactNode } from 'react'
 import { formatViolationTime, getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
@@ -9,7 +10,6 @@ import {
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
 import { getGroupedGuaranteeStatuses, type GuaranteeStatus } from '../../../ui/state/guarantee-status.ts'
-import { strings } from './strings.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { linearizationAt } from '../../../runtime/verdicts.ts'
 import { humanizeIdsAndTimes } from '../../../view-model/scene/narrate-events.ts'
@@ -24,16 +24,26 @@ export function GuaranteeStatusList() {
   if (primary.length + rest.length === 0) return null
   return (
     <TitledSection
-      title={showsStatus || primary.length === 0 ? strings.guarantees() : strings.atStake({ count: primary.length })}
+      title={
+        showsStatus || primary.length === 0
+          ? 'Guarantees'
+          : plural(primary.length, 'One guarantee is checked', `${primary.length} guarantees are checked`)
+      }
     >
       <GuaranteeList guarantees={primary} showsStatus={showsStatus} isOver={hasEnded} />
       {!hasStarted && (
         <IfEditable>
-          <p className="border-t border-line pt-4 text-muted">{strings.startHint()}</p>
+          <p className="border-t border-line pt-4 text-muted">
+            Press Play, or inject a fault yourself: press and hold a server, swipe a message away, or draw a line
+            between servers.
+          </p>
         </IfEditable>
       )}
       {showsStatus && rest.length > 0 && (
-        <Collapsible id="guarantees" title={strings.moreGuarantees({ count: rest.length })}>
+        <Collapsible
+          id="guarantees"
+          title={plural(rest.length, 'One more guarantee', `${rest.length} more guarantees`)}
+        >
           <GuaranteeList guarantees={rest} showsStatus isOver={hasEnded} />
         </Collapsible>
       )}
@@ -89,28 +99,28 @@ function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver
       return (
         <span className={`${baseClass} font-bold text-lost`}>
           <span aria-hidden="true">✕ </span>
-          {strings.violatedAt({ time: formatViolationTime(guarantee, plan) })}
+          {`violated at ${formatViolationTime(guarantee, plan)}`}
         </span>
       )
     case 'holding':
       return (
         <span className={`${baseClass} font-bold text-committed`}>
           <span aria-hidden="true">✓ </span>
-          {isOver ? strings.holds() : strings.soFar()}
+          {isOver ? 'holds' : 'so far'}
         </span>
       )
     case 'undecided':
-      return <span className={`${baseClass} text-muted`}>{isOver ? strings.neverDecided() : strings.undecided()}</span>
+      return <span className={`${baseClass} text-muted`}>{isOver ? 'cannot be decided' : 'not decided yet'}</span>
     case 'notGuaranteed':
       return (
         <span className={`${baseClass} text-muted`}>
-          <span className="block font-semibold">{strings.notGuaranteed()}</span>
-          {guarantee.holds === false && strings.violatedAt({ time: formatViolationTime(guarantee, plan) })}
-          {guarantee.holds === true && (isOver ? strings.heldInThisRun() : strings.heldSoFar())}
+          <span className="block font-semibold">not guaranteed</span>
+          {guarantee.holds === false && `violated at ${formatViolationTime(guarantee, plan)}`}
+          {guarantee.holds === true && (isOver ? 'held in this run' : 'held so far')}
         </span>
       )
     case 'vacuous':
-      return <span className={`${baseClass} text-muted`}>{strings.vacuous()}</span>
+      return <span className={`${baseClass} text-muted`}>not tested</span>
   }
 }
 
@@ -132,7 +142,7 @@ function GuaranteeDetails({ guarantee }: { guarantee: GuaranteeStatus }) {
     <div className="pb-3 text-14">
       <p>{why}</p>
       {records.length + nodes.length > 0 && (
-        <ul aria-label={strings.evidence()} className="mt-2 flex flex-wrap gap-2">
+        <ul aria-label="Evidence" className="mt-2 flex flex-wrap gap-2">
           {records.slice(0, MAX_OPERATIONS).map((record) => (
             <EvidenceButton
               key={record.op.id}
@@ -181,7 +191,7 @@ function LinearizabilityFailure() {
   const calls = new Map(failure.calls.map((call) => [call.id, call]))
   return (
     <>
-      <p className="my-2 font-semibold">{strings.longestOrder({ call: formatHistoryOp(culprit) })}</p>
+      <p className="my-2 font-semibold">{`The longest valid order, and why ${formatHistoryOp(culprit)} does not fit anywhere in it`}</p>
       <PartialLinearizationView {...{ order, places, calls, selected }} onSelect={(id) => select({ kind: 'op', id })} />
     </>
   )

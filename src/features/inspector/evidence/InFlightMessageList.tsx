@@ -9,7 +9,6 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { strings } from './strings.ts'
 import { messageWaitReasonLabels } from '../../../view-model/scene/strings.ts'
 import { IfEditable } from '../../../ui/components/IfEditable.tsx'
 
@@ -18,7 +17,7 @@ const MAX_MESSAGES = 40
 /** Lists the in-flight messages by label, so that users can act on one without clicking a moving target. */
 export function InFlightMessageList() {
   const { groups, hiddenCount } = usePlayerSelector(getMessageGroups)
-  if (groups.length === 0) return <p className="text-14 text-muted">{strings.noneInFlight()}</p>
+  if (groups.length === 0) return <p className="text-14 text-muted">No messages are in flight right now.</p>
   return (
     <>
       <ul>
@@ -36,7 +35,7 @@ export function InFlightMessageList() {
           </li>
         ))}
       </ul>
-      {hiddenCount > 0 && <p className="mt-2 text-14 text-muted">{strings.andMore({ count: hiddenCount })}</p>}
+      {hiddenCount > 0 && <p className="mt-2 text-14 text-muted">{`And ${hiddenCount} more.`}</p>}
     </>
   )
 }
@@ -56,13 +55,13 @@ function MessageRow({ messageId, status, label }: MessageModel) {
       </span>
       <IfEditable>
         <Button
-          aria-label={strings.dropMessage({ message })}
+          aria-label={`Drop ${message}`}
           onClick={() => applyUserInterventions(player, buildDropIntervention(messageId))}
         >
-          {strings.drop()}
+          Drop
         </Button>
         <Button
-          aria-label={strings.moreFor({ message })}
+          aria-label={`More actions for ${message}`}
           aria-haspopup="menu"
           onClick={(event) => {
             const { left, bottom } = event.currentTarget.getBoundingClientRect()
@@ -96,9 +95,9 @@ function toMessageModel(message: InFlightMessage, at: number, label: string) {
 }
 
 function describeStatus({ heldAt, waitsFor, isBlocked, arrivesAt }: InFlightMessage, at: number): string {
-  if (isBlocked) return strings.blocked()
+  if (isBlocked) return 'blocked'
   if (waitsFor) return messageWaitReasonLabels[waitsFor]()
-  if (heldAt !== undefined) return strings.held()
+  if (heldAt !== undefined) return 'held'
   const remainingMs = Math.max(0, microsToMs(arrivesAt - at))
-  return strings.dueIn({ ms: remainingMs.toFixed(remainingMs < 10 ? 1 : 0) })
+  return `due in ${remainingMs.toFixed(remainingMs < 10 ? 1 : 0)} ms`
 }

@@ -1,12 +1,10 @@
 import { metricsAt } from '../../../runtime/verdicts.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { useFixCost } from '../../runs/compare/fix-cost.ts'
 import { getRunWithFixApplied, findBrokenAndFixedRuns } from '../../../ui/state/runs-with-fix-applied.ts'
 import { getMetricLabel, formatNumber } from '../../../view-model/narration/format-metrics.ts'
-import { strings } from './strings.ts'
 import { IfEditable } from '../../../ui/components/IfEditable.tsx'
 
 export function MetricsTable() {
@@ -16,7 +14,7 @@ export function MetricsTable() {
   return (
     <>
       <table className="w-full text-14">
-        <caption className="sr-only">{strings.metrics()}</caption>
+        <caption className="sr-only">Metrics so far</caption>
         <tbody>
           {metrics.map(([name, value]) => (
             <tr key={name} className="border-b border-line">
@@ -31,7 +29,7 @@ export function MetricsTable() {
       <FixCostLine />
       <IfEditable>
         <Button variant="outline" className="mt-3 text-14" onClick={() => openDrawer('batch')}>
-          {strings.openBatch()}
+          Run 1,000 times…
         </Button>
       </IfEditable>
     </>
@@ -46,10 +44,10 @@ function FixCostLine() {
   const cost = useFixCost(pair)
   const isUntried = fix?.price && !pair && getRunWithFixApplied(workspace.player.run(), workspace) !== undefined
   if (!fix?.price || !(cost || isUntried)) return null
-  const text = cost?.text ?? ('words' in fix.price ? translate(fix.price.words) : strings.fixNotTried())
+  const text = cost?.text ?? ('words' in fix.price ? fix.price.words : 'run the fixed version to compare the two runs.')
   return (
     <p className="mt-3 text-14">
-      {strings.fixCost()}, <span className="font-semibold">{translate(fix.title)}</span>: {text}
+      {'Cost of the fix'}, <span className="font-semibold">{fix.title}</span>: {text}
     </p>
   )
 }

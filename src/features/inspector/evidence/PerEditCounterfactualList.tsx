@@ -7,7 +7,6 @@ import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { describeEditWithDuration } from '../../../view-model/narration/counterfactual/describe-user-edit.ts'
 import { SeekableEventList } from './SeekableEventList.tsx'
-import { strings } from './strings.ts'
 
 /** With several user edits, shows the effect of each one by comparing with the same run without that edit. */
 export function PerEditCounterfactualList() {
@@ -41,7 +40,7 @@ function EffectList() {
     ]
   })
   return (
-    <TitledSection title={strings.perEditEffects()}>
+    <TitledSection title="Effect of each change on its own">
       <SeekableEventList moments={moments} />
     </TitledSection>
   )

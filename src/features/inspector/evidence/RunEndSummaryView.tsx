@@ -1,12 +1,10 @@
 import type { Player } from '../../../runtime/player/player.ts'
 import { getLessonStopAnswerKey, getApplicableLessonStops } from '../../../runtime/player/lesson-stops.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { withNbspAroundOperators } from '../../../ui/browser/non-breaking-spaces.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { getChosenAndCorrectOptions, formatAnswerForSentence } from '../../lesson/answer-reveal-callout.ts'
 import { SeekableEventList } from './SeekableEventList.tsx'
-import { strings } from './strings.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { getCaptionCues } from '../../../runtime/player/caption-cue-pacing.ts'
@@ -16,7 +14,7 @@ export function RunEndSummaryView() {
   const { moments, guess } = usePlayerSelector(getRecap)
   if (moments.length === 0) return null
   return (
-    <TitledSection title={strings.whatHappened()}>
+    <TitledSection title="What happened">
       <SeekableEventList moments={moments} />
       {guess && (
         <p
@@ -41,7 +39,7 @@ function getRecap(player: Player) {
     moments: selectKeyCues(plan).map(({ at, text, isBroken: isViolation }) => ({
       key: String(at),
       at,
-      text: withNbspAroundOperators(translate(text)),
+      text: withNbspAroundOperators(text),
       isViolation,
     })),
     guess: getGuess(player),
@@ -61,11 +59,8 @@ function getGuess(player: Player) {
   return {
     isRight,
     text: isRight
-      ? strings.guessRight()
-      : strings.guessWrong({
-          answer: formatAnswerForSentence(chosen).answer,
-          right: formatAnswerForSentence(correct).answer,
-        }),
+      ? 'Your answer was correct'
+      : `You answered “${formatAnswerForSentence(chosen).answer}”. The correct answer is “${formatAnswerForSentence(correct).answer}”.`,
   }
 }
 

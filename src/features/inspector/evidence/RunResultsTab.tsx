@@ -9,7 +9,6 @@ import { GuaranteeStatusList } from './GuaranteeStatusList.tsx'
 import { ClientResponseList } from './ClientResponseList.tsx'
 import { RunEndSummaryView } from './RunEndSummaryView.tsx'
 import { WritesByReplicaSection } from './WritesByReplicaSection.tsx'
-import { strings } from './strings.ts'
 import { RelatedRecordingsSection } from '../../recording/RecordingLinks.tsx'
 
 const InFlightMessageList = lazyComponent(() => import('./InFlightMessageList.tsx'), 'InFlightMessageList')
@@ -27,13 +26,13 @@ export function RunResultsTab() {
       <WritesByReplicaSection />
       <GuaranteeStatusList />
       <RelatedRecordingsSection />
-      <Collapsible id="inFlight" title={strings.inFlight()}>
+      <Collapsible id="inFlight" title="Messages in flight">
         <InFlightMessageList />
       </Collapsible>
-      <Collapsible id="metrics" title={strings.metrics()}>
+      <Collapsible id="metrics" title="Metrics so far">
         <MetricsTable />
       </Collapsible>
-      <Collapsible id="recentEvents" title={strings.recentEvents()}>
+      <Collapsible id="recentEvents" title="Event log">
         <RecentEventList />
       </Collapsible>
     </>

@@ -2,7 +2,6 @@ import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { narrateEvent } from '../../../view-model/scene/narrate-events.ts'
 import { getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
-import { strings } from './strings.ts'
 
 export interface SeekableEventItem {
   readonly key: string
@@ -49,7 +48,7 @@ export function RecentEventList() {
     }))
   })
   return events.length === 0 ? (
-    <p className="text-14 text-muted">{strings.nothingYet()}</p>
+    <p className="text-14 text-muted">No events yet.</p>
   ) : (
     <SeekableEventList moments={events} />
   )

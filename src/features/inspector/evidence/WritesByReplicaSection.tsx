@@ -16,7 +16,7 @@ export function WritesByReplicaSection() {
   const writes = usePlayerSelector(getWritesByReplica)
   if (!writes || writes.spans.length === 0) return null
   return (
-    <TitledSection title={strings.replicaContents()}>
+    <TitledSection title="Replicas">
       <SpanTable {...writes} />
     </TitledSection>
   )
@@ -28,7 +28,7 @@ function SpanTable({ spans, replicas }: WritesByReplicaTableData) {
   return (
     <div dir="ltr" className={`relative -mx-1 overflow-x-auto ${isLong ? 'max-h-80' : ''}`} onScroll={onScroll}>
       <table aria-rowcount={replicas.length} className="w-full border-separate border-spacing-1">
-        <caption className="sr-only">{strings.replicaContents()}</caption>
+        <caption className="sr-only">Replicas</caption>
         <colgroup>
           <col />
           {spans.map(({ ops }) => (
@@ -45,7 +45,7 @@ function SpanTable({ spans, replicas }: WritesByReplicaTableData) {
                   onClick={() => openNodeInInspector(replica.id)}
                 >
                   {replica.name}
-                  {replica.isDown && <span className="font-normal text-muted"> {strings.down()}</span>}
+                  {replica.isDown && <span className="font-normal text-muted"> crashed</span>}
                 </button>
               </th>
               {spans.map((span, index) => (

@@ -22,12 +22,12 @@ export function getCounterfactualRows({ verdicts, metrics }: CounterfactualDiff,
   const verdictCell = (verdict: Verdict) => ({
     text:
       verdict.holds === false
-        ? strings.violatedAt({ time: formatViolationTime(verdict, plan) })
+        ? `violated at ${formatViolationTime(verdict, plan)}`
         : verdict.isVacuous
-          ? strings.vacuous()
+          ? 'not tested'
           : verdict.holds === null
             ? strings[isOver ? 'neverDecided' : 'undecided']()
-            : strings.notViolated(),
+            : 'not violated',
     isBad: verdict.holds === false && !verdict.isNotGuaranteed,
   })
   const metricCell = (measure: string, value: number) => ({
@@ -52,6 +52,6 @@ export function getCounterfactualRows({ verdicts, metrics }: CounterfactualDiff,
 }
 
 function formatMetric(measure: string, value: number, { protocol }: RunPlan): string {
-  if (measure === 'leaderlessMs' && value === 0) return strings.never()
+  if (measure === 'leaderlessMs' && value === 0) return 'none'
   return measure.endsWith('Ms') ? formatDuration(msToMicros(value), protocol) : formatNumber(value)
 }

@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import type { WriteDurability } from '../../../core/checkers/write-durability.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getSpoilerHiddenNodes } from '../../../runtime/player/spoilers.ts'
@@ -8,7 +9,6 @@ import { formatRequest } from '../../../view-model/scene/format-requests.ts'
 import { formatRequestsAsValueRange } from './request-groups.ts'
 import { isRequestTooNewToShow } from './visible-request-rows.ts'
 import { isPausedAtQuestion } from '../../../ui/state/is-paused-at-question.ts'
-import { strings } from './strings.ts'
 
 /** Consecutive writes that are stored on the same servers, in the same state on each. */
 export interface WritesGroupedByReplicas {
@@ -102,5 +102,5 @@ const MAX_LABEL_LENGTH = 16
 /** Formats a group of writes as a range (`x = 1–51`), or as a count if that text would be too long. */
 function formatSpan(texts: readonly string[]): string {
   const text = formatRequestsAsValueRange(texts)
-  return text.length > MAX_LABEL_LENGTH && texts.length > 1 ? strings.writes({ count: texts.length }) : text
+  return text.length > MAX_LABEL_LENGTH && texts.length > 1 ? countWithNoun(texts.length, 'write') : text
 }

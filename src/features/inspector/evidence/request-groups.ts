@@ -1,5 +1,4 @@
 import type { OperationTableRow } from '../../../view-model/narration/operation-table-rows.ts'
-import { strings } from './strings.ts'
 
 /** Consecutive requests of one client with the same kind and outcome, shown as one row. */
 export interface SameOutcomeRequestGroup {
@@ -59,11 +58,10 @@ export function formatRequestsAsValueRange(texts: readonly string[]): string {
   const numbers = unique.map(splitTrailingNumber)
   const [prefix = '', from = 0] = numbers[0] ?? []
   if (numbers.every((parts, i) => parts?.[0] === prefix && parts[1] === from + i)) {
-    return `${prefix}${strings.fromTo({ first: from, last: from + unique.length - 1 })}`
+    return `${prefix}${from}–${from + unique.length - 1}`
   }
   const hasSamePrefix = numbers.every((parts) => parts?.[0] === prefix)
   const short = hasSamePrefix ? unique.map((text) => text.slice(prefix.length)) : unique
-  if (short.length > MAX_LISTED)
-    return strings.abbreviatedRange({ count: short.length, first, last: short.at(-1) ?? last })
+  if (short.length > MAX_LISTED) return `${short.length} between ${first} and ${short.at(-1) ?? last}`
   return `${hasSamePrefix ? prefix : ''}${short.join(', ')}`
 }

@@ -2,7 +2,6 @@ import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getRequestOutcomeKey } from './request-groups.ts'
 import { getOperationTableRows, type OperationTableRow } from '../../../view-model/narration/operation-table-rows.ts'
-import { strings } from '../../../view-model/narration/strings.ts'
 import { isPausedAtQuestion } from '../../../ui/state/is-paused-at-question.ts'
 
 /** How long a new request stays hidden, in playback time rather than simulated time. */
@@ -33,6 +32,6 @@ export function getVisibleRequestRows(player: Player): readonly OperationTableRo
   if (!isPausedAtQuestion(player)) return rows
   return rows.map(({ risk, ...row }) => {
     if (risk !== 'atRisk') return { ...row, ...(risk && { risk }) }
-    return { ...row, outcomeText: strings.ok(), detail: '' }
+    return { ...row, outcomeText: 'OK', detail: '' }
   })
 }

@@ -15,7 +15,6 @@ import {
   type NodeStateFieldRow,
 } from './node-summary.ts'
 import { NodeStatechart, NodeTimersView } from '../../statechart/NodeStatechart.tsx'
-import { strings } from './strings.ts'
 import { buildNodeModels } from '../../../view-model/scene/node-model.ts'
 import { planHasClients } from '../../../core/engine/applicable-settings.ts'
 import type { InterventionMenuAction } from '../../../ui/stage/input/actions/menu-action.ts'
@@ -38,7 +37,7 @@ export function NodeInspectorTab() {
   return (
     <>
       <fieldset className="-mx-1 mb-2 flex flex-wrap gap-1">
-        <legend className="sr-only">{strings.nodes()}</legend>
+        <legend className="sr-only">Select a node</legend>
         {nodes.map(({ id, name }) => (
           <Button
             key={id}
@@ -56,9 +55,11 @@ export function NodeInspectorTab() {
           {isRecording ? <RecordedStderrView node={summary.id} /> : <SimulatedNode summary={summary} />}
         </>
       ) : (
-        <p className="mb-6 text-muted">{isRecording ? strings.chooseRecorded() : strings.choose()}</p>
+        <p className="mb-6 text-muted">
+          {isRecording ? 'Select a node to see its log and its messages.' : 'Select a node here or in the graph.'}
+        </p>
       )}
-      <Collapsible id="everyNode" title={strings.everyNode()}>
+      <Collapsible id="everyNode" title="Summary of all nodes">
         <NodeList hasDetails={!isRecording} />
       </Collapsible>
     </>
@@ -67,13 +68,13 @@ export function NodeInspectorTab() {
 
 function NodeHeading({ summary, hasClock }: { summary: InspectorNodeSummary; hasClock: boolean }) {
   const { name, label, up, clock, faults } = summary
-  const state = up === 'down' ? strings.down() : up === 'paused' ? strings.paused({ state: label }) : label
+  const state = up === 'down' ? 'crashed' : up === 'paused' ? `paused, ${label}` : label
   return (
     <div className="mb-2">
       <h2 className="text-20 font-bold">
         {name} <span className="text-16 text-muted">{state}</span>
       </h2>
-      <p className="text-14 text-muted">{[...(hasClock ? [strings.clock({ clock })] : []), ...faults].join(' · ')}</p>
+      <p className="text-14 text-muted">{[...(hasClock ? [`Local clock: ${clock}`] : []), ...faults].join(' · ')}</p>
     </div>
   )
 }
@@ -86,21 +87,21 @@ function SimulatedNode({ summary: { id, name, rows, isProgram } }: { summary: In
         <ActionButtons node={id} isShown={({ isNodeOperation }) => isNodeOperation === true} />
       </div>
       {isProgram ? (
-        <TitledSection title={strings.state()}>
+        <TitledSection title="State">
           {rows.length > 0 ? (
-            <StateTable rows={rows} valueHeading={strings.value()} />
+            <StateTable rows={rows} valueHeading="value" />
           ) : (
-            <p className="text-muted">{strings.noState()}</p>
+            <p className="text-muted">This node has no state in memory or on disk.</p>
           )}
           <NodeTimersView node={id} />
         </TitledSection>
       ) : (
-        <section aria-label={strings.statechart()} className="mb-6">
+        <section aria-label="Statechart" className="mb-6">
           <NodeStatechart node={id} />
         </section>
       )}
       {beliefs.length > 0 && (
-        <TitledSection title={strings.beliefs()}>
+        <TitledSection title="Local view vs. actual state">
           <ul>
             {beliefs.map(({ belief, truth, isWrong }) => (
               <li
@@ -116,8 +117,8 @@ function SimulatedNode({ summary: { id, name, rows, isProgram } }: { summary: In
       )}
       <FaultButtons node={id} name={name} />
       {rows.length > 0 && !isProgram && (
-        <Collapsible id="memory" title={strings.state()}>
-          <StateTable rows={rows} valueHeading={strings.inMemory()} />
+        <Collapsible id="memory" title="State">
+          <StateTable rows={rows} valueHeading="in memory" />
         </Collapsible>
       )}
     </>
@@ -153,13 +154,13 @@ function FaultButtons({ node, name }: { node: string; name: string }) {
   const target = { kind: 'node', id: node } as const
   const partitionAction = planHasClients(usePlayer().run().plan) ? 'cutOff' : 'isolate'
   return (
-    <TitledSection title={strings.injectFault()}>
+    <TitledSection title="Inject a fault">
       <div className="grid grid-cols-2 gap-2">
         <ActionButtons node={node} isShown={({ id }) => COMMON_ACTIONS.has(id) || id === partitionAction} />
         <Button
           variant="outline"
           className="bg-bg"
-          aria-label={strings.menu({ node: name })}
+          aria-label={`Actions for ${name}`}
           aria-haspopup="menu"
           onClick={({ currentTarget }) => {
             const { left, bottom } = currentTarget.getBoundingClientRect()
@@ -182,11 +183,11 @@ function NodeList({ hasDetails }: { hasDetails: boolean }) {
     const models = buildNodeModels(player.world(), plan.protocol, (id) => getNodeName(plan, id), emptyMap)
     return models.map(({ id, title }) => {
       const { clock = '', timers = [] } = getNodeSummary(player, id) ?? {}
-      return { id, title, timers, details: [strings.clock({ clock }), ...describeNodeCollections(player, id)] }
+      return { id, title, timers, details: [`Local clock: ${clock}`, ...describeNodeCollections(player, id)] }
     })
   })
   return (
-    <ul aria-label={strings.everyNode()} className="text-14">
+    <ul aria-label="Summary of all nodes" className="text-14">
       {nodes.map(({ id, title, timers, details }) => (
         <li key={id} className="border-t border-line py-2">
           <p className="font-semibold">{title}</p>
@@ -205,14 +206,14 @@ function StateTable({ rows, valueHeading }: { rows: readonly NodeStateFieldRow[]
       <thead>
         <tr className="text-start text-13 text-muted">
           <th scope="col" className="text-start font-normal">
-            <span className="sr-only">{strings.what()}</span>
+            <span className="sr-only">Variable</span>
           </th>
           <th scope="col" className="text-start font-normal">
             {valueHeading}
           </th>
           {hasDisk && (
             <th scope="col" className="text-start font-normal">
-              {strings.onDisk()}
+              on disk
             </th>
           )}
         </tr>
@@ -226,7 +227,7 @@ function StateTable({ rows, valueHeading }: { rows: readonly NodeStateFieldRow[]
             <td className="py-1 pe-3 font-mono break-words whitespace-pre-line">{memory}</td>
             {hasDisk && (
               <td className={`py-1 font-mono break-words ${differs ? 'font-bold text-lost' : ''}`}>
-                {disk ?? <span className="font-sans text-muted">{strings.volatile()}</span>}
+                {disk ?? <span className="font-sans text-muted">volatile</span>}
               </td>
             )}
           </tr>

@@ -1,3 +1,4 @@
+import { plural } from '../../../lib/format-text.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import type { NodeSnapshot } from '../../../core/engine/world-snapshot-types.ts'
 import type { Player } from '../../../runtime/player/player.ts'
@@ -34,23 +35,27 @@ export function getNodeBeliefs(player: Player, id: NodeId): readonly NodeBelief[
   if (own.kind === 'leader' && plan.protocol.leaderTitle !== null) {
     const isWrong = leaders.length > 0
     const truth = isWrong
-      ? strings.otherLeaders({ count: leaders.length, who: formatNames(leaders) })
+      ? plural(
+          leaders.length,
+          `${formatNames(leaders)} also acts as leader`,
+          `${formatNames(leaders)} also act as leaders`,
+        )
       : (own.group ? strings.noOtherLeaderInGroup : strings.noOtherLeader)()
-    beliefs.push({ belief: strings.isLeader(), truth, isWrong })
+    beliefs.push({ belief: 'Acts as leader', truth, isWrong })
   }
 
   const unreachable = servers.filter(
     ({ state }) => isLinkBlocked(id, state.id, world) || isLinkBlocked(state.id, id, world),
   )
   if (unreachable.length > 0) {
-    beliefs.push({ belief: strings.linkTo({ who: formatNames(unreachable) }), truth: strings.isCut(), isWrong: false })
+    beliefs.push({ belief: `Link to ${formatNames(unreachable)}`, truth: 'cut', isWrong: false })
   }
 
   const { at } = player.getState()
   const clock = view.clock.wall + (at - world.at)
   if (formatTime(clock, plan) !== formatTime(at, plan)) {
-    const truth = strings.timeIs({ time: formatTime(at, plan) })
-    beliefs.push({ belief: strings.timeIs({ time: formatTime(clock, plan) }), truth, isWrong: false })
+    const truth = `time is ${formatTime(at, plan)}`
+    beliefs.push({ belief: `time is ${formatTime(clock, plan)}`, truth, isWrong: false })
   }
 
   if (isPausedAtQuestion(player)) return beliefs
@@ -59,8 +64,8 @@ export function getNodeBeliefs(player: Player, id: NodeId): readonly NodeBelief[
   ).length
   if (soleCopyCount > 0) {
     beliefs.push({
-      belief: strings.acknowledgedWrites({ count: soleCopyCount }),
-      truth: strings.soleCopy(),
+      belief: plural(soleCopyCount, 'One acknowledged write', `${soleCopyCount} acknowledged writes`),
+      truth: 'not stored on any other running server',
       isWrong: true,
     })
   }

@@ -14,7 +14,7 @@ import { storedItemStateLabels } from '../../../view-model/scene/strings.ts'
 import { buildNodeCollectionModels } from '../../../view-model/scene/stored-item-cells.ts'
 import { formatDuration, formatTimeOffset } from '../../../view-model/scene/format-duration.ts'
 import { strings } from './strings.ts'
-import { translate } from '../../../lib/i18n.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
 
 /** One field of a node's state, with its value in memory and, if it is persistent, on disk. */
 export interface NodeStateFieldRow {
@@ -51,7 +51,7 @@ export function getNodeSummary(player: Player, id: string): InspectorNodeSummary
   const clockParts = [
     formatTime(clock.wall + (at - world.at), plan),
     ...(clock.offset === 0 ? [] : [formatTimeOffset(clock.offset, plan.protocol)]),
-    ...(clock.driftPpm === 0 ? [] : [strings.drifts({ ppm: clock.driftPpm })]),
+    ...(clock.driftPpm === 0 ? [] : [`drifts by ${clock.driftPpm} ppm`]),
   ]
   return {
     id,
@@ -61,18 +61,13 @@ export function getNodeSummary(player: Player, id: string): InspectorNodeSummary
         ? formatRoleLabel(display)
         : strings.roleAndEpoch({
             role: formatRoleLabel(display),
-            epoch:
-              display.detail === undefined
-                ? strings.term({ term: epoch })
-                : withNodeDisplayNames(translate(display.detail), plan),
+            epoch: display.detail === undefined ? `term ${epoch}` : withNodeDisplayNames(display.detail, plan),
           }),
     up: state.up,
     clock: clockParts.join(', '),
-    timers: timers.map(({ name, dueAt }) =>
-      strings.timer({
-        timer: getProtocolIdentifierLabel(plan.protocol, 'timers', name),
-        duration: formatDuration(Math.max(0, dueAt - at), plan.protocol),
-      }),
+    timers: timers.map(
+      ({ name, dueAt }) =>
+        `${getProtocolIdentifierLabel(plan.protocol, 'timers', name)} in ${formatDuration(Math.max(0, dueAt - at), plan.protocol)}`,
     ),
     faults: describeNodeFaults(view),
     isProgram,
@@ -92,11 +87,9 @@ export function describeNodeCollections(player: Player, id: string): readonly st
   const nodeState = player.world().nodes.find((node) => node.state.id === id)?.state
   if (!nodeState) return []
   return getCachedNodeCollections(plan.protocol, nodeState).flatMap((collection) =>
-    buildNodeCollectionModels([collection], new Map(), (nodeId) => getNodeName(plan, nodeId)).map(({ name, groups }) =>
-      strings.collectionContents({
-        collection: name,
-        items: groups.map(({ text, state }) => storedItemStateLabels[state]({ text })).join('; '),
-      }),
+    buildNodeCollectionModels([collection], new Map(), (nodeId) => getNodeName(plan, nodeId)).map(
+      ({ name, groups }) =>
+        `${name}: ${groups.map(({ text, state }) => storedItemStateLabels[state]({ text })).join('; ')}`,
     ),
   )
 }
@@ -146,7 +139,7 @@ const perMemberFields = new Set(['nextIndex', 'matchIndex'])
 function formatPerMember(list: unknown, { members, self }: Readonly<Record<string, unknown>>): string {
   if (!Array.isArray(list) || !Array.isArray(members) || list.length !== members.length) return formatStateValue(list)
   const lines = members.flatMap((id, index) => (id === self ? [] : `${id}: ${formatStateValue(list[index])}`))
-  return lines.join('\n') || strings.none()
+  return lines.join('\n') || 'none'
 }
 
 function getProgramRows(context: unknown): readonly NodeStateFieldRow[] {
@@ -191,11 +184,11 @@ export function formatStateValue(value: unknown): string {
 }
 
 function formatArray(list: readonly unknown[]): string {
-  if (list.length === 0) return strings.none()
+  if (list.length === 0) return 'none'
   const text = list.map(formatStateValue).join(', ')
   return text.length > MAX_LENGTH ? formatCount(list.length) : text
 }
 
-const formatCount = (count: number) => strings.entries({ count })
+const formatCount = (count: number) => countWithNoun(count, 'entry', 'entries')
 
 const truncate = (text: string) => (text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH - 1)}…` : text)

@@ -1,13 +1,11 @@
 import { Link } from 'wouter'
 import { recordingCatalog } from '../../../content/recording-catalog.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { getRecordingReadOnlyReason } from '../../../ui/state/read-only-recording.ts'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { describeIntervention } from '../../../view-model/scene/intervention-labels.ts'
 import { RecordingLinks } from '../../recording/RecordingLinks.tsx'
-import { strings } from '../../recording/strings.ts'
 import { SeekableEventList } from '../evidence/SeekableEventList.tsx'
 import { getShownRunSource } from '../../../ui/state/workspace.ts'
 import { withNbspAroundOperators } from '../../../ui/browser/non-breaking-spaces.ts'
@@ -25,28 +23,33 @@ export function RecordingInfoTab() {
   }))
   return (
     <>
-      <h2 className="text-18 font-bold wrap-anywhere">
-        {strings.source({ source: String(origin.recording?.['source']) })}
-      </h2>
+      <h2 className="text-18 font-bold wrap-anywhere">{`Recording of ${String(origin.recording?.['source'])}`}</h2>
       <div className="mt-2 mb-6 space-y-2 text-14">
-        <p>{strings.whatIsReal()}</p>
+        <p>
+          The servers were real processes. Faultline provided the network, the clients and the faults. It recorded what
+          each process wrote, but not its memory or its disk.
+        </p>
         <p>{getRecordingReadOnlyReason()}</p>
         {builtIn && (
           <Link href="/algorithms/raft/" className="site-link">
-            {strings.simulate()}
+            Inject your own faults into simulated Raft
           </Link>
         )}
       </div>
       {origin.lesson && (
-        <TitledSection title={strings.whatToLookFor()}>
-          <p className="text-14">{withNbspAroundOperators(translate(origin.lesson.principle))}</p>
+        <TitledSection title="What to look for">
+          <p className="text-14">{withNbspAroundOperators(origin.lesson.principle)}</p>
         </TitledSection>
       )}
-      <TitledSection title={strings.faults()}>
-        {faults.length > 0 ? <SeekableEventList moments={faults} /> : <p className="text-14">{strings.noFaults()}</p>}
+      <TitledSection title="Faults">
+        {faults.length > 0 ? (
+          <SeekableEventList moments={faults} />
+        ) : (
+          <p className="text-14">No faults were injected.</p>
+        )}
       </TitledSection>
       {builtIn && (
-        <TitledSection title={strings.otherRecordings()}>
+        <TitledSection title="Other recordings">
           <RecordingLinks recordings={recordingCatalog.filter((entry) => entry !== builtIn)} />
         </TitledSection>
       )}

@@ -3,7 +3,6 @@ import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { isManualDeliveryMove } from '../../../core/engine/manual-delivery-moves.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { Button } from '../../../ui/components/Button.tsx'
-import { strings as headerStrings } from '../../../ui/header-strings.ts'
 import { openScenarioJsonEditor, useScenarioDrafts } from '../../setup/drafts.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { LessonInfoSection } from '../../lesson/LessonInfoSection.tsx'
@@ -13,7 +12,7 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { InterventionStatus } from '../../../core/engine/world-snapshot-types.ts'
 import { describeIntervention } from '../../../view-model/scene/intervention-labels.ts'
 import { humanizeIdsAndTimes } from '../../../view-model/scene/narrate-events.ts'
-import { translate } from '../../../lib/i18n.ts'
+import { plural } from '../../../lib/format-text.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { toUniqueKeys } from '../../../ui/components/react-keys.ts'
 import { tryEditOrShowErrorToast, warnIfEditInvalidatesLesson } from '../../../ui/state/intervene.ts'
@@ -49,10 +48,10 @@ export function RunSetupTab() {
     <>
       <div className="-mx-3 mb-1 flex flex-wrap justify-between text-14">
         <UndoRedo />
-        <Button onClick={() => openScenarioJsonEditor()}>{headerStrings.editJson()}</Button>
+        <Button onClick={() => openScenarioJsonEditor()}>Edit as JSON</Button>
       </div>
       {draftCount > 0 && (
-        <Collapsible id="drafts" title={strings.drafts({ count: draftCount })}>
+        <Collapsible id="drafts" title={`Drafts (${draftCount})`}>
           <ScenarioDraftList />
         </Collapsible>
       )}
@@ -90,7 +89,11 @@ function ScriptPanel() {
   }
   return (
     <>
-      {plan.script.length === 0 && <p className="text-14 text-muted">{strings.empty()}</p>}
+      {plan.script.length === 0 && (
+        <p className="text-14 text-muted">
+          No faults yet. When you drop a message, cut a link or crash a server, the fault is listed here.
+        </p>
+      )}
       <ol>
         {groupConsecutiveMoves(plan).map((indexes) =>
           indexes.length < MIN_FOLDED_MOVES ? (
@@ -102,7 +105,7 @@ function ScriptPanel() {
       </ol>
       {plan.script.length > 1 && (
         <Button variant="link" className="-ms-1 text-14" onClick={() => edit([])}>
-          {strings.clear()}
+          Remove all faults and actions
         </Button>
       )}
     </>
@@ -127,7 +130,9 @@ function FoldedMoves({ count, renderRows }: { count: number; renderRows: () => R
   return (
     <li className="border-b border-line">
       <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-        <summary className="cursor-pointer py-3 text-14">{strings.moves({ count })}</summary>
+        <summary className="cursor-pointer py-3 text-14">
+          {plural(count, `${count} move in manual delivery`, `${count} moves in manual delivery`)}
+        </summary>
         <ol>{isOpen && renderRows()}</ol>
       </details>
     </li>
@@ -148,21 +153,21 @@ function InterventionRow({ intervention, description, status, onMove, onDelete }
     <li className="grid grid-cols-[auto_1fr_auto] items-center gap-x-3 border-b border-line py-1">
       <span className="flex items-center gap-1 text-13 text-muted">
         <NumberInput
-          label={strings.timeOf({ action: description })}
+          label={`Time of “${description}” (ms)`}
           knob={{ min: 0, max: Number.MAX_SAFE_INTEGER }}
           value={intervention.atMs}
           // Round to whole microseconds.
           onChange={(atMs) => onMove(Math.round(atMs * 1000) / 1000)}
         />
-        {strings.ms()}
+        {'ms'}
       </span>
       <div className="min-w-0 py-1">
         <p className="text-14">{description}</p>
         <p className={`text-13 ${status?.state === 'unfit' ? 'font-semibold text-lost' : 'text-muted'}`}>
-          {describeStatus(status, (text) => translate(humanizeIdsAndTimes(text, player.run().plan)))}
+          {describeStatus(status, (text) => humanizeIdsAndTimes(text, player.run().plan))}
         </p>
       </div>
-      <Button aria-label={strings.delete({ action: description })} className="text-muted" onClick={onDelete}>
+      <Button aria-label={`Delete “${description}”`} className="text-muted" onClick={onDelete}>
         <Icon name="trash" size={18} />
       </Button>
     </li>
@@ -172,13 +177,13 @@ function InterventionRow({ intervention, description, status, onMove, onDelete }
 function describeStatus(status: InterventionStatus | undefined, formatReason: (text: string) => string): string {
   switch (status?.state) {
     case 'applied':
-      return strings.done()
+      return 'applied'
     case 'armed':
-      return strings.armed()
+      return 'waiting for a matching message'
     case 'unfit':
-      return strings.unfit({ reason: formatReason(status.reason) })
+      return `not applied: ${formatReason(status.reason)}`
     default:
-      return strings.pending()
+      return 'scheduled'
   }
 }
 
@@ -188,10 +193,10 @@ function UndoRedo() {
   return (
     <div className="flex">
       <Button disabled={!canUndo} onClick={() => player.undo()}>
-        <Icon name="undo" size={18} /> {strings.undo()}
+        <Icon name="undo" size={18} /> {'Undo'}
       </Button>
       <Button disabled={!canRedo} onClick={() => player.redo()}>
-        <Icon name="redo" size={18} /> {strings.redo()}
+        <Icon name="redo" size={18} /> {'Redo'}
       </Button>
     </div>
   )

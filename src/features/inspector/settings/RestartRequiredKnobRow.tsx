@@ -2,7 +2,6 @@ import { useId, useState } from 'react'
 import { scenarioWithSetting } from '../../../core/engine/knob-or-rule-setting.ts'
 import type { ProtocolKnob } from '../../../core/engine/protocol-settings.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { ProtocolKnobFormRow } from '../../../ui/components/knobs/ProtocolKnobs.tsx'
 import { FieldErrorMessage, textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { navigate } from '../../../ui/state/navigation.ts'
@@ -12,7 +11,6 @@ import { getEditableScenario, tryChangeRunSetup } from '../../setup/change-setup
 import { toCustomScenario } from '../../setup/edits/new-scenario.ts'
 import { describeSetupError } from '../../setup/setup-error.ts'
 import { useRunSetup } from '../../setup/useRunSetup.ts'
-import { strings } from './strings.ts'
 
 /** Edits a knob that cannot change during a run. A new value restarts the run, or opens another algorithm's sandbox. */
 export function RestartRequiredKnobRow({ name, knob }: { name: string; knob: ProtocolKnob }) {
@@ -33,13 +31,13 @@ export function RestartRequiredKnobRow({ name, knob }: { name: string; knob: Pro
     const slug = await findSandboxForSetting(plan, name, value)
     if (slug === plan.scenario.sandbox) return restartWith(value)
     if (slug !== undefined) return navigate(`/algorithms/${slug}/`)
-    const title = translate(plan.protocol.title)
+    const title = plan.protocol.title
     replace((workspace) => withValue({ ...toCustomScenario(getEditableScenario(workspace)), title }, value))
   }
   const notes = (
     <div id={`${id}-notes`} className="text-13 text-muted">
       <div role="alert">{error !== undefined && <FieldErrorMessage id={`${id}-error`} text={error} />}</div>
-      {strings.restartsRun()}
+      {'Changing this setting restarts the run.'}
     </div>
   )
   if (knob.kind !== 'text') {
@@ -53,7 +51,7 @@ export function RestartRequiredKnobRow({ name, knob }: { name: string; knob: Pro
   return (
     <div className="border-b border-line py-2">
       <label htmlFor={id} className="mb-1 block text-14">
-        {translate(knob.label)}
+        {knob.label}
       </label>
       <textarea
         id={id}
@@ -61,7 +59,7 @@ export function RestartRequiredKnobRow({ name, knob }: { name: string; knob: Pro
         rows={2}
         dir="ltr"
         spellCheck={false}
-        placeholder={knob.example === undefined ? undefined : strings.example({ text: knob.example })}
+        placeholder={knob.example === undefined ? undefined : `Example: ${knob.example}`}
         aria-invalid={error !== undefined}
         aria-describedby={`${id}-notes`}
         className={`${textFieldClass} field-sizing-content min-h-11 resize-none py-2 font-mono`}
@@ -74,7 +72,7 @@ export function RestartRequiredKnobRow({ name, knob }: { name: string; knob: Pro
           commit()
         }}
       />
-      {knob.help && <p className="text-13 text-muted">{translate(knob.help)}</p>}
+      {knob.help && <p className="text-13 text-muted">{knob.help}</p>}
       {notes}
     </div>
   )

@@ -1,6 +1,4 @@
 import type { Config } from '../../../core/engine/protocol.ts'
-import { translate } from '../../../lib/i18n.ts'
-import { strings } from './strings.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
@@ -45,8 +43,14 @@ export function SettingsAndRulesPanel({ part }: { part: 'settings' | 'rules' }) 
   const knobs = getApplicableKnobs(plan, config)
   const rules = getApplicableSafetyRules(protocol, config)
   const hasLiveSettings = part === 'settings' ? knobs.some(([, { isFixed }]) => !isFixed) : rules.length > 0
-  const hint = at === 0 ? strings.hintAtStart() : strings.hintAfterStart()
-  const emptyHint = part === 'rules' ? strings.noRules() : knobs.length === 0 && strings.noSettings()
+  const hint =
+    at === 0
+      ? 'Changes made at the start of the run become part of the scenario.'
+      : 'A change made now is recorded as an action at the current time. To change the scenario itself, go back to the start.'
+  const emptyHint =
+    part === 'rules'
+      ? 'This algorithm has no safety rules that can be switched off.'
+      : knobs.length === 0 && 'This algorithm has no settings.'
   return (
     <>
       <p className="mb-2 text-13 text-muted">{hasLiveSettings ? hint : emptyHint}</p>
@@ -91,9 +95,7 @@ function getChangedSetting(
 ): { underTest: SettingUnderTest; name: string } | undefined {
   const rule = protocol.rules.find(({ id }) => id === name)
   if (rule)
-    return config.rules[name] === false
-      ? { underTest: disabledRuleUnderTest(name), name: translate(rule.title) }
-      : undefined
+    return config.rules[name] === false ? { underTest: disabledRuleUnderTest(name), name: rule.title } : undefined
   const knob = protocol.knobs[name]
   const [value, before] = [config[name], authored.knobs?.[name] ?? knob?.default]
   if (!knob || hasSameJsonText(value, before)) return undefined

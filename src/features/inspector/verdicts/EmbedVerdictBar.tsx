@@ -1,3 +1,4 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import type { ReactNode } from 'react'
 import { formatViolationTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { Icon, ViolationIcon } from '../../../ui/components/Icon.tsx'
@@ -5,7 +6,6 @@ import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { seekToViolationEvidence } from '../../../ui/state/inspector-actions.ts'
 import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
 import './verdicts.css'
-import { strings } from './strings.ts'
 
 /** The maximum number of violations shown by name in addition to the worst one. */
 const MAX_NAMED = 2
@@ -20,7 +20,7 @@ export function EmbedVerdictBar({ children }: { children: ReactNode }) {
   const [worst, ...others] = violated
   const unnamed = others.length - MAX_NAMED
   return (
-    <section aria-label={strings.verdicts()} className={`verdict-bar ${worst ? 'verdict-bar-broken' : ''}`}>
+    <section aria-label="Status of guarantees" className={`verdict-bar ${worst ? 'verdict-bar-broken' : ''}`}>
       {worst && (
         <button type="button" className="verdict-worst" onClick={() => seekToViolationEvidence(player, worst)}>
           <ViolationIcon size={26} />
@@ -28,10 +28,8 @@ export function EmbedVerdictBar({ children }: { children: ReactNode }) {
             <span className="verdict-title">
               <span className="truncate">{worst.title}</span>
               <span className="shrink-0">
-                ✕ {strings.violatedAt({ time: formatViolationTime(worst, plan) })}
-                {others.length > 0 && (
-                  <span className="verdict-more">, {strings.andMore({ count: others.length })}</span>
-                )}
+                ✕ {`violated at ${formatViolationTime(worst, plan)}`}
+                {others.length > 0 && <span className="verdict-more">, {`and ${others.length} more`}</span>}
               </span>
             </span>
             <span className="verdict-detail">{worst.why}</span>
@@ -44,7 +42,7 @@ export function EmbedVerdictBar({ children }: { children: ReactNode }) {
           type="button"
           className="verdict-other"
           title={verdict.title}
-          aria-label={`${verdict.title}: ${strings.violatedAt({ time: formatViolationTime(verdict, plan) })}`}
+          aria-label={`${verdict.title}: violated at ${formatViolationTime(verdict, plan)}`}
           onClick={() => seekToViolationEvidence(player, verdict)}
         >
           <Icon name="octagon" size={14} />
@@ -52,18 +50,16 @@ export function EmbedVerdictBar({ children }: { children: ReactNode }) {
         </button>
       ))}
       <p className="verdict-rest">
-        {unnamed > 0 && <span className="font-semibold">{strings.andMore({ count: unnamed })}</span>}
+        {unnamed > 0 && <span className="font-semibold">{`and ${unnamed} more`}</span>}
         {holding.length > 0 && (
           <span className="truncate">
             <span aria-hidden="true" className="font-bold text-committed">
               ✓{' '}
             </span>
-            {strings.holdSoFar({ count: holding.length })}
+            {countWithNoun(holding.length, 'holds so far', 'hold so far')}
           </span>
         )}
-        {undecided.length > 0 && (
-          <span className="truncate text-muted">… {strings.undecided({ count: undecided.length })}</span>
-        )}
+        {undecided.length > 0 && <span className="truncate text-muted">… {`${undecided.length} undecided`}</span>}
       </p>
       {children}
     </section>

@@ -16,14 +16,11 @@ import {
   useIsLectureSaved,
 } from './editor-store.ts'
 import { commitLessonStopEdits, useExpandedLecturePart } from './expanded-part-editing.ts'
-import { strings } from './strings.ts'
-import { strings as shareStrings } from '../../share/strings.ts'
 import { formatLectureLength } from '../format-lecture-length.ts'
 import { useLectureStore } from '../lecture-store.ts'
 import { isExternalLecture } from '../is-external-lecture.ts'
 import { ShareLinkError } from '../../../runtime/share-link/error.ts'
 import { toAudienceLecture, encodeLectureLink } from '../../../runtime/share-link/lecture-link.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { openQrDialog } from '../../share/qr-dialog-store.ts'
 import { NonPublicLinkWarning } from '../../share/NonPublicLinkWarning.tsx'
 import { toShareUrl } from '../../share/share-url.ts'
@@ -66,8 +63,8 @@ export function LectureEditorPage({ onStart }: LecturePageProps) {
   }
   return (
     <FullPageDialog
-      label={strings.page()}
-      title={strings.page()}
+      label="Lecture"
+      title="Lecture"
       onClose={() => void close()}
       onKeyDown={onKeyDown}
       actions={
@@ -79,12 +76,12 @@ export function LectureEditorPage({ onStart }: LecturePageProps) {
             aria-expanded={isSharing}
             onClick={() => void share()}
           >
-            {strings.share()}
+            Share
           </Button>
           <Button variant="filled" disabled={isEmpty} onClick={() => void start()}>
-            <Icon name="play" size={18} /> {strings.start()}
+            <Icon name="play" size={18} /> {'Start'}
           </Button>
-          <Button aria-label={strings.close()} aria-keyshortcuts="Escape" onClick={() => void close()}>
+          <Button aria-label="Back to the run" aria-keyshortcuts="Escape" onClick={() => void close()}>
             <Icon name="close" />
           </Button>
         </>
@@ -117,8 +114,8 @@ function LectureHeader() {
   return (
     <div className="mb-4">
       <input
-        aria-label={strings.title()}
-        placeholder={strings.titleHint()}
+        aria-label="Title"
+        placeholder="Enter a title"
         maxLength={MAX_TITLE_CHARS}
         autoComplete="off"
         className="h-12 w-full rounded-cell border-[1.5px] border-border bg-bg px-3 text-20 font-bold placeholder:font-normal placeholder:text-muted"
@@ -131,16 +128,16 @@ function LectureHeader() {
           {isSaved && storageError === undefined && (
             // The delay keeps the "saved" text from flickering on every keystroke.
             <span className={isFlushed ? 'transition-[visibility] delay-300 duration-0' : 'invisible'}>
-              {` · ${strings.autosaveHint()}`}
+              {` · Changes are saved automatically in this browser.`}
             </span>
           )}
         </p>
       )}
       {!isSaved && isExternalLecture(getEditedLecture(), []) && (
         <p className="mt-1 flex flex-wrap items-center gap-x-3 text-14">
-          {shareStrings.fromLink()}
+          {'User-created content from a shared link, not part of Faultline'}
           <Button variant="outline" onClick={saveEditedLecture}>
-            {strings.saveLecture()}
+            Save this lecture
           </Button>
         </p>
       )}
@@ -152,33 +149,38 @@ function LectureHeader() {
 function ShareOptions() {
   const options = [
     {
-      title: strings.forAudience(),
-      hint: strings.forAudienceHint(),
-      label: strings.copyAudience(),
+      title: 'For the audience',
+      hint: 'Omits your notes and the answers to questions that you wrote or edited. For built-in questions, students see the correct answer after they respond.',
+      label: 'Copy link',
       onClick: () => copyLink(() => encodeLectureLink(toAudienceLecture(getEditedLecture()))),
     },
     {
-      title: strings.asQrCode(),
-      hint: strings.asQrCodeHint(),
-      label: strings.showQrCode(),
+      title: 'As a QR code',
+      hint: 'Shows the audience link in full screen.',
+      label: 'Show QR code',
       onClick: () => openQrDialog(getEditedLecture()),
     },
     {
-      title: strings.forColleague(),
-      hint: strings.forColleagueHint(),
-      label: strings.copyColleague(),
+      title: 'For a colleague',
+      hint: 'Includes everything, even your notes and the correct answers.',
+      label: 'Copy full link',
       onClick: () => copyLink(() => addPartNumberToLectureUrl(encodeLectureLink(getEditedLecture()), -1)),
     },
-    { title: strings.asFile(), hint: strings.asFileHint(), label: strings.saveFile(), onClick: downloadLecture },
+    {
+      title: 'As a file',
+      hint: 'Includes everything. To open the file, drop it onto the page.',
+      label: 'Save as file',
+      onClick: downloadLecture,
+    },
   ]
   return (
     <section
       ref={(section) => section?.scrollIntoView({ block: 'center' })}
-      aria-label={strings.share()}
+      aria-label="Share"
       className="mb-4 rounded-card border-[1.5px] border-ink bg-bg px-4"
     >
       <NonPublicLinkWarning
-        title={translate(getEditedLecture().title) || strings.page()}
+        title={getEditedLecture().title || 'Lecture'}
         getLink={() => tryCreateAudienceLink(getEditedLecture())}
       />
       {options.map(({ title, hint, label, onClick }) => (
@@ -200,14 +202,18 @@ async function copyLink(getLink: () => string): Promise<void> {
   const { showToast } = useUiStore.getState()
   try {
     const isCopied = await copyToClipboard(toShareUrl(getLink()))
-    showToast({ text: isCopied ? strings.copied() : strings.notCopied() })
+    showToast({
+      text: isCopied
+        ? 'Link copied.'
+        : 'The browser blocked access to the clipboard. Save the lecture as a file instead.',
+    })
   } catch (error) {
     if (!(error instanceof ShareLinkError)) throw error
-    showToast({ text: translate(error.message) })
+    showToast({ text: error.message })
   }
 }
 
 function downloadLecture(): void {
   const lecture = getEditedLecture()
-  downloadText(toSafeFileName(lecture.title || strings.page()), JSON.stringify(lecture, null, 2), 'application/json')
+  downloadText(toSafeFileName(lecture.title || 'Lecture'), JSON.stringify(lecture, null, 2), 'application/json')
 }

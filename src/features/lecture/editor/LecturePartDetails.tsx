@@ -10,7 +10,6 @@ import { ExerciseEditor } from '../exercise/ExerciseEditor.tsx'
 import { type LectureEditorListItem, updateLecturePart } from './editor-store.ts'
 import { useExpandedLecturePart, collapseLecturePart, withLecturePartSource } from './expanded-part-editing.ts'
 import { TextSlideForm } from './TextSlideForm.tsx'
-import { strings } from './strings.ts'
 import { createRewoundWorkspaceCopy } from '../../../ui/state/workspace-title-and-demo-copy.ts'
 import { showLessonStopEditor } from '../../stop-editor/stop-drafts-and-actions.ts'
 import { markWorkspaceSaved } from '../../saved-work/unsaved-changes.ts'
@@ -49,11 +48,11 @@ export function LecturePartDetails({ item, title, onCollapse }: PartDetailsProps
           </IfEditable>
         </WorkspaceContext>
       ) : (
-        <p className="py-3 text-14 text-muted">{strings.loading()}</p>
+        <p className="py-3 text-14 text-muted">Opening…</p>
       )}
       <TextArea
-        label={strings.note()}
-        hint={strings.noteHint()}
+        label="Speaker note for this part"
+        hint="The audience cannot see this note."
         maxLength={MAX_NOTE_CHARS}
         value={part.note ?? ''}
         onChange={setNote}
@@ -61,11 +60,11 @@ export function LecturePartDetails({ item, title, onCollapse }: PartDetailsProps
       <div className="mt-3 flex flex-wrap items-center justify-between gap-2">
         {!part.slide && !(workspace && isRecordingShown(workspace.player)) && (
           <Button variant="link" className="text-14" onClick={() => void editOnStage(item, title, opener)}>
-            {strings.editOnStage()}
+            Edit in the simulator
           </Button>
         )}
         <Button variant="outline" className="ms-auto" onClick={onCollapse}>
-          {strings.done()}
+          Done
         </Button>
       </div>
     </div>
@@ -92,13 +91,13 @@ function StopRange({ item: { key, part } }: { item: LectureEditorListItem }) {
   return (
     <div className="mb-3 flex flex-wrap items-center gap-2">
       <Select
-        label={strings.from()}
+        label="From pause point"
         options={getOptions(1, to)}
         value={String(from)}
         onChange={(chosen) => setRange(Number(chosen), to)}
       />
       <Select
-        label={strings.to()}
+        label="to pause point"
         options={getOptions(from, last)}
         value={String(to)}
         onChange={(chosen) => setRange(from, Number(chosen))}
@@ -129,10 +128,10 @@ async function editOnStage(
     // The lecturer edits the original run, and is not asked for a student id.
     const workspace = await openLecturePart({ ...part, from: 1, goal: part.goal && omit(part.goal, 'perStudent') })
     const actions = [
-      { label: strings.applyStageEdit(), onClick: () => void applyChanges(workspace) },
-      { label: strings.discardStageEdit(), onClick: toLecture },
+      { label: 'Save and return to the lecture', onClick: () => void applyChanges(workspace) },
+      { label: 'Discard changes', onClick: toLecture },
     ]
-    return { ...workspace, notice: { text: strings.editingOnStage({ title }), actions } }
+    return { ...workspace, notice: { text: `You are editing “${title}” for your lecture.`, actions } }
   })
   showLessonStopEditor()
 }

@@ -13,7 +13,6 @@ import {
 } from './editor-store.ts'
 import { expandLecturePartInEditor } from './expanded-part-editing.ts'
 import { useLecturePartTitle } from '../part-info.ts'
-import { strings } from './strings.ts'
 
 /** The drag data type for a scenario thumbnail. Its payload is a `DraggedLecturePart` as JSON. */
 export const LECTURE_PART_DRAG_TYPE = 'application/x-faultline-part'
@@ -52,15 +51,18 @@ export function LecturePartList() {
   return (
     <>
       <GridList
-        aria-label={strings.parts()}
+        aria-label="Parts of the lecture"
         keyboardNavigationBehavior="tab"
         disallowTypeAhead
         dragAndDropHooks={dragAndDropHooks}
         className="group/parts outline-none"
         renderEmptyState={() => (
           <div className="flex min-h-40 flex-col items-center justify-center rounded-card border-2 border-dashed border-border p-6 group-data-drop-target/parts:border-ink group-data-drop-target/parts:bg-bg text-center">
-            <p className="text-20 font-bold">{strings.empty()}</p>
-            <p className="mt-1 max-w-80 text-15 text-balance text-muted">{strings.emptyHint()}</p>
+            <p className="text-20 font-bold">Add your first scenario</p>
+            <p className="mt-1 max-w-80 text-15 text-balance text-muted">
+              Click + next to a scenario, or drag the scenario here. Scenarios are listed in the order you will present
+              them.
+            </p>
           </div>
         )}
       >
@@ -76,7 +78,7 @@ export function LecturePartList() {
       </GridList>
       {isSaved && (
         <Button variant="link" className="mt-4 text-14" onClick={deleteEditedLecture}>
-          {strings.deleteLecture()}
+          Delete this lecture
         </Button>
       )}
     </>

@@ -1,5 +1,4 @@
 import { useState, type DragEvent, type RefObject, useEffect } from 'react'
-import { translate } from '../../../lib/i18n.ts'
 import { scenarioCards, type ScenarioCard } from '../../../content/scenario-cards.ts'
 import { ScenarioThumbnail } from '../../catalog/thumbnails/ScenarioThumbnail.tsx'
 import { ScenarioSearchField, useSiteSearch } from '../../catalog/ScenarioSearchField.tsx'
@@ -11,7 +10,6 @@ import { TextSlideThumbnail } from '../LecturePartThumbnail.tsx'
 import { textSlideLimits } from '../../../runtime/lecture/text-slide.ts'
 import { addAndEditLecturePart, LECTURE_PART_DRAG_TYPE, type DraggedLecturePart } from './LecturePartList.tsx'
 import { addLecturePart, useLectureEditor } from './editor-store.ts'
-import { strings } from './strings.ts'
 import type { LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
 import { createRewoundWorkspaceCopy, getWorkspaceTitle } from '../../../ui/state/workspace-title-and-demo-copy.ts'
 import { openNamedSave } from '../../saved-work/restore-workspace.ts'
@@ -36,16 +34,16 @@ export function LecturePartPicker({ field }: { field: RefObject<HTMLInputElement
           cards: found.hits.flatMap(({ id }) => scenarioCards.get(id) ?? []),
         },
       ]
-    : curriculumChapters.map(({ title, cards }) => ({ title: translate(title), cards }))
+    : curriculumChapters.map(({ title, cards }) => ({ title: title, cards }))
   return (
-    <section aria-label={strings.chooseScenarios()} className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6">
+    <section aria-label="Choose scenarios" className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6">
       <div className="items-center gap-4 tablet:flex">
-        <h2 className="mb-2 shrink-0 text-20 font-bold tablet:mb-0">{strings.chooseScenarios()}</h2>
+        <h2 className="mb-2 shrink-0 text-20 font-bold tablet:mb-0">Choose scenarios</h2>
         <ScenarioSearchField inputRef={field} query={query} onChange={setQuery} />
       </div>
       {!found && <SlidePicker />}
       {!found && <UserWorkspaces />}
-      {found && sections[0]?.cards.length === 0 && <p className="pt-6 text-muted">{libraryStrings.noResults()}</p>}
+      {found && sections[0]?.cards.length === 0 && <p className="pt-6 text-muted">No scenarios match your search.</p>}
       {sections
         .filter(({ cards }) => cards.length > 0)
         .map(({ title, cards }) => (
@@ -72,7 +70,7 @@ function SlidePicker() {
   const lectureTitle = useLectureEditor(({ title }) => title.trim().slice(0, textSlideLimits.titleChars))
   return (
     <section className="pt-6">
-      <h3 className="text-18 font-bold">{strings.slides()}</h3>
+      <h3 className="text-18 font-bold">Slides</h3>
       <ul className="flex flex-wrap gap-3 pt-3">
         {(['title', 'text'] as const).map((kind) => {
           const title = getTextSlideTitle({ kind, title: '' })
@@ -82,7 +80,7 @@ function SlidePicker() {
               <button
                 type="button"
                 draggable
-                aria-label={strings.add({ title })}
+                aria-label={`Add ${title}`}
                 className="flex items-center gap-3 rounded-card border-[1.5px] border-border p-1.5 pe-3 text-15 font-bold hover:border-ink"
                 onDragStart={(event) => startDrag(event, dragged)}
                 onClick={() => addAndEditLecturePart(dragged)}
@@ -100,7 +98,7 @@ function SlidePicker() {
 }
 
 function Card({ card: { id, title: name, question, minutes = 0 } }: { card: ScenarioCard }) {
-  const title = translate(name)
+  const title = name
   const number = useLectureEditor(
     ({ items }) => items.findIndex(({ part }) => getLecturePartScenarioId(part) === id) + 1,
   )
@@ -110,7 +108,7 @@ function Card({ card: { id, title: name, question, minutes = 0 } }: { card: Scen
       <button
         type="button"
         draggable
-        aria-label={strings.add({ title })}
+        aria-label={`Add ${title}`}
         className="group block w-full cursor-pointer text-start"
         onDragStart={(event) => startDrag(event, dragged)}
         onClick={() => addLecturePart(dragged.part, title)}
@@ -124,7 +122,7 @@ function Card({ card: { id, title: name, question, minutes = 0 } }: { card: Scen
         </span>
         <span className="mt-1.5 block text-15 leading-tight font-bold">{title}</span>
         <span className="mt-0.5 line-clamp-3 text-14 leading-snug text-muted">
-          {libraryStrings.minutes({ count: minutes })} · {translate(question)}
+          {`${minutes} min`} · {question}
         </span>
       </button>
     </li>
@@ -142,29 +140,29 @@ function UserWorkspaces() {
       void showFileOrLinkError(error)
     }
   }
-  const openTitle = translate(getWorkspaceTitle(workspace))
+  const openTitle = getWorkspaceTitle(workspace)
   const entries = [
     // The course's list has no recordings.
     ...(hasUserChanges(workspace) || isRecordingShown(workspace.player)
-      ? [{ key: '', title: openTitle, kind: strings.openNow(), load: async () => workspace }]
+      ? [{ key: '', title: openTitle, kind: 'Currently open', load: async () => workspace }]
       : []),
     ...named.map((record) => ({
       key: record.id,
       title: record.name,
-      kind: strings.saved(),
+      kind: 'Saved work',
       load: () => openNamedSave(record),
     })),
   ]
   if (entries.length === 0) return null
   return (
     <section className="pt-6">
-      <h3 className="text-18 font-bold">{strings.yours()}</h3>
+      <h3 className="text-18 font-bold">Your work</h3>
       <ul className="flex flex-wrap gap-3 py-3">
         {entries.map(({ key, title, kind, load }) => (
           <li key={key} className="max-w-full">
             <button
               type="button"
-              aria-label={strings.add({ title })}
+              aria-label={`Add ${title}`}
               className="flex min-h-11 max-w-full items-center gap-3 rounded-card border-[1.5px] border-border px-3 py-1.5 text-start hover:border-ink"
               onClick={() => void add(title, load)}
             >

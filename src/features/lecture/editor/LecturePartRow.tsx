@@ -1,12 +1,10 @@
 import { Button as Handle } from 'react-aria-components'
-import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { formatEpochDay } from '../../../ui/locale/epoch-day.ts'
+import { formatEpochDay } from '../../../ui/browser/epoch-day.ts'
 import { getLecturePartMinutes, useLecturePartInfo, useLecturePartTitle } from '../part-info.ts'
 import { openExerciseGradebook } from '../exercise/open-exercise-gradebook.ts'
-import { strings as exerciseStrings } from '../exercise/strings.ts'
 import { LecturePartThumbnail } from '../LecturePartThumbnail.tsx'
 import {
   type LectureEditorListItem,
@@ -17,7 +15,6 @@ import {
 import { showFileOrLinkError } from '../../share/link-trust-and-errors.ts'
 import { collapseLecturePart, expandLecturePartInEditor, useExpandedLecturePart } from './expanded-part-editing.ts'
 import { LecturePartDetails } from './LecturePartDetails.tsx'
-import { strings } from './strings.ts'
 import { useState } from 'react'
 
 export interface LecturePartRowProps {
@@ -34,19 +31,19 @@ export function LecturePartRow({ item, number, isLast }: LecturePartRowProps) {
   const title = useLecturePartTitle(part)
   const actions = [
     {
-      label: strings.moveUp({ title }),
+      label: `Move ${title} up`,
       icon: 'chevron',
       isFlipped: true,
       onClick: number > 1 ? () => moveLecturePartByOne(key, -1) : undefined,
     },
     {
-      label: strings.moveDown({ title }),
+      label: `Move ${title} down`,
       icon: 'chevron',
       isFlipped: false,
       onClick: isLast ? undefined : () => moveLecturePartByOne(key, 1),
     },
     {
-      label: strings.remove({ title }),
+      label: `Remove ${title}`,
       icon: 'close',
       isFlipped: false,
       onClick: () => removeLecturePart(item, title),
@@ -57,7 +54,7 @@ export function LecturePartRow({ item, number, isLast }: LecturePartRowProps) {
       <div className="flex gap-3">
         <Handle
           slot="drag"
-          aria-label={strings.drag({ title })}
+          aria-label={`Move ${title}`}
           className="-my-2 -ms-2 -me-3 flex w-11 shrink-0 cursor-grab items-center justify-center rounded-s-card text-muted hover:bg-panel hover:text-ink"
         >
           <Icon name="grip" size={18} />
@@ -94,17 +91,24 @@ export function LecturePartRow({ item, number, isLast }: LecturePartRowProps) {
             <Button
               variant="bare"
               className="gap-1! text-14 text-muted hover:text-ink max-tablet:order-2 max-tablet:-ms-2"
-              aria-label={part.slide ? strings.editSlideLabel({ title }) : strings.changePartLabel({ title })}
+              aria-label={
+                part.slide ? `Edit slide: ${title}` : `Edit details of ${title}: pause points, note and exercise`
+              }
               aria-expanded={isOpen}
               onClick={() => void (isOpen ? collapseLecturePart() : expandLecturePartInEditor(item, false))}
             >
-              {part.slide ? strings.editSlide() : strings.changePart()}
+              {part.slide ? 'Edit slide' : 'Edit details'}
               <Icon name="chevron" size={16} className={isOpen ? 'rotate-180' : ''} />
             </Button>
           )}
         </div>
       </div>
-      {info === null && <p className="p-2 text-14">{strings.brokenHint()}</p>}
+      {info === null && (
+        <p className="p-2 text-14">
+          This part is corrupted or was created with a different version of Faultline. Remove it, or save the lecture
+          for later.
+        </p>
+      )}
       {part.note !== undefined && !isOpen && (
         <p className="line-clamp-2 px-8 text-14 text-muted italic wrap-anywhere">{part.note}</p>
       )}
@@ -114,13 +118,13 @@ export function LecturePartRow({ item, number, isLast }: LecturePartRowProps) {
             <button
               key={question}
               type="button"
-              aria-label={strings.changeQuestion({ question: translate(question) })}
+              aria-label={`Edit question: ${question}`}
               className="group flex min-h-11 w-full items-center gap-3 rounded-cell px-2 text-start text-15 hover:bg-panel"
               onClick={() => void expandLecturePartInEditor(item, true)}
             >
-              <span className="min-w-0 flex-1 py-1">{translate(question)}</span>
+              <span className="min-w-0 flex-1 py-1">{question}</span>
               <span className="shrink-0 text-14 text-muted underline underline-offset-4 group-hover:text-ink">
-                {strings.change()}
+                Edit
               </span>
             </button>
           ))}
@@ -128,14 +132,14 @@ export function LecturePartRow({ item, number, isLast }: LecturePartRowProps) {
       )}
       {info && part.goal && !isOpen && (
         <div className="flex items-center gap-3 ps-8 pe-1">
-          <p className="min-w-0 flex-1 text-15">{exerciseStrings.collapsedTitle({ goal: translate(part.goal.say) })}</p>
+          <p className="min-w-0 flex-1 text-15">{`Exercise: ${part.goal.say}`}</p>
           <Button
             variant="link"
             className="text-14"
-            aria-label={exerciseStrings.submissionsFor({ title })}
+            aria-label={`Submissions for ${title}`}
             onClick={() => void openExerciseGradebook(item.key).catch(showFileOrLinkError)}
           >
-            {exerciseStrings.submissions()}
+            Submissions
           </Button>
         </div>
       )}
@@ -152,13 +156,13 @@ function SavedVotes({ item: { key, part } }: { item: LectureEditorListItem }) {
   const deleteVotes = () => {
     updateLecturePart(key, () => rest)
     const undo = () => updateLecturePart(key, (current) => ({ ...current, votes }))
-    useUiStore.getState().showToast({ text: strings.votesDeleted(), undo })
+    useUiStore.getState().showToast({ text: 'Votes deleted.', undo })
   }
   return (
     <div className="flex items-center gap-3 ps-8 pe-1">
-      <p className="min-w-0 flex-1 text-14 text-muted">{strings.votesSaved({ days: days.join('; ') })}</p>
+      <p className="min-w-0 flex-1 text-14 text-muted">{`Saved votes from ${days.join('; ')}.`}</p>
       <Button variant="link" className="text-14" onClick={deleteVotes}>
-        {strings.deleteVotes()}
+        Delete votes
       </Button>
     </div>
   )
@@ -186,13 +190,13 @@ function MinutesInput({ title, minutes, onChange }: MinutesInputProps) {
         type="number"
         min={1}
         max={MAX_MINUTES}
-        aria-label={strings.minutes({ title })}
+        aria-label={`Duration of ${title} in minutes`}
         className="h-11 w-14 rounded-cell border border-border bg-bg px-2 text-ink"
         value={draft ?? minutes}
         onChange={({ target }) => editMinutes(target.value)}
         onBlur={() => setDraft(undefined)}
       />
-      {strings.min()}
+      {'min'}
     </label>
   )
 }

@@ -4,16 +4,18 @@ import { countSlideLines, textSlideLimits, type TextSlide } from '../../../runti
 import { TextArea, textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { TextSlideView } from '../slide/TextSlideView.tsx'
 import { updateLecturePart } from './editor-store.ts'
-import { strings } from './strings.ts'
 
 /** Texts that are too long to save, by list item. They are kept when the editor closes. */
 const useDrafts = create<Readonly<Record<string, string | undefined>>>()(() => ({}))
 
 function findLengthError(text: string): string | undefined {
   const { textChars, lines } = textSlideLimits
-  if (text.length > textChars) return strings.slideTooLong({ count: text.length, max: textChars })
+  if (text.length > textChars)
+    return `This text is not saved, because it has ${text.length} characters and a slide can have ${textChars}. Move some to another slide.`
   const count = countSlideLines(text)
-  return count > lines ? strings.slideTooManyLines({ count, max: lines }) : undefined
+  return count > lines
+    ? `This text is not saved, because it has ${count} lines and a slide can have ${lines}. Move some to another slide.`
+    : undefined
 }
 
 /** Edits a title or text slide, with a preview. */
@@ -31,7 +33,7 @@ export function TextSlideForm({ itemKey, slide }: { itemKey: string; slide: Text
   return (
     <div data-slide-form className="mb-3 grid grid-cols-1 gap-3">
       <label className="grid gap-1 text-14 font-semibold">
-        {strings.slideTitle()}
+        {'Slide title'}
         <input
           ref={titleField}
           maxLength={textSlideLimits.titleChars}
@@ -42,14 +44,14 @@ export function TextSlideForm({ itemKey, slide }: { itemKey: string; slide: Text
         />
       </label>
       <TextArea
-        label={slide.kind === 'title' ? strings.slideSubtitle() : strings.slideText()}
-        hint={strings.slideTextHint()}
+        label={slide.kind === 'title' ? 'Subtitle' : 'Text'}
+        hint="Start a line with “- ” for a bullet. Use **bold**, *italic* and `code`. HTML, images and formulas are shown as typed."
         error={findLengthError(text)}
         value={text}
         onChange={setText}
       />
       <figure>
-        <figcaption className="mb-1 text-14 font-semibold">{strings.slidePreview()}</figcaption>
+        <figcaption className="mb-1 text-14 font-semibold">Preview</figcaption>
         <div inert className="aspect-video overflow-hidden rounded-card border border-line">
           <TextSlideView slide={slide} isPreview />
         </div>

@@ -8,7 +8,6 @@ import {
 import { generateSavedRecordId } from '../../saved-work/record-schemas.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { deleteLecture, saveLecture, refreshLectures, useLectureStore } from '../lecture-store.ts'
-import { strings } from './strings.ts'
 
 interface EditorState {
   /** The lecture's key in IndexedDB. Nothing is stored until the first change. */
@@ -98,13 +97,13 @@ export function addLecturePart(
   position?: ListDropPosition,
 ): LectureEditorListItem | undefined {
   if (useLectureEditor.getState().items.length >= MAX_LECTURE_PARTS) {
-    useUiStore.getState().showToast({ text: strings.full({ max: MAX_LECTURE_PARTS }) })
+    useUiStore.getState().showToast({ text: `A lecture can have at most ${MAX_LECTURE_PARTS} parts.` })
     return undefined
   }
   const item = createItem(part)
   updateItems((items) => insertLectureEditorItems(items, [item], position))
   const number = useLectureEditor.getState().items.findIndex(({ key }) => key === item.key) + 1
-  useUiStore.getState().showToast({ text: strings.added({ title, number }), undo: () => removeItem(item.key) })
+  useUiStore.getState().showToast({ text: `Added “${title}” as part ${number}.`, undo: () => removeItem(item.key) })
   return item
 }
 
@@ -114,7 +113,7 @@ export function removeLecturePart(item: LectureEditorListItem, title: string): v
   removeItem(item.key)
   const undo = () =>
     updateItems((current) => insertLectureEditorItems(current, [item], next && { key: next.key, side: 'before' }))
-  useUiStore.getState().showToast({ text: strings.removed({ title }), undo })
+  useUiStore.getState().showToast({ text: `Removed “${title}”.`, undo })
 }
 
 export const updateLecturePart = (key: string, updater: (part: LecturePart) => LecturePart): void =>
@@ -126,7 +125,7 @@ export function deleteEditedLecture(): void {
   void deleteLecture(before.id)
   useUiStore.getState().openDrawer(null)
   useUiStore.getState().showToast({
-    text: strings.lectureRemoved(),
+    text: 'Lecture deleted.',
     undo: () => {
       updateEditor(before)
       useUiStore.getState().openDrawer('lecture')

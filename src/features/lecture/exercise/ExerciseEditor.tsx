@@ -9,7 +9,7 @@ import {
 import type { ExerciseGoal } from '../../../runtime/lecture/lecture-schema.ts'
 import { simulateToTime } from '../../../runtime/player/session.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
-import { translate } from '../../../lib/i18n.ts'
+import { plural } from '../../../lib/format-text.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
@@ -24,7 +24,6 @@ import { strings } from './strings.ts'
 import { showFileOrLinkError } from '../../share/link-trust-and-errors.ts'
 import { FaultSearchButton } from '../../fault-search/FaultSearchButton.tsx'
 import { useFaultSearch } from '../../fault-search/useFaultSearch.ts'
-import { strings as searchStrings } from '../../fault-search/strings.ts'
 import { describeSingleConditionGoal, type GoalFormRunResults } from './single-condition-goal.ts'
 import { describeExerciseSolution } from '../../../view-model/narration/goal/describe-solution.ts'
 import { isSameJsonValue } from '../../../lib/is-same-json-value.ts'
@@ -50,7 +49,7 @@ export function ExerciseEditor({ item }: { item: LectureEditorListItem }) {
   return (
     <section aria-labelledby={id} className="my-4 border-y border-line py-3">
       <p id={id} className="text-14 font-semibold">
-        {strings.exercise()}
+        Exercise for students
       </p>
       {goal ? (
         <>
@@ -58,7 +57,7 @@ export function ExerciseEditor({ item }: { item: LectureEditorListItem }) {
           <PublicAnswerNotice goal={goal.reached} basePlan={run.plan} />
           {isGoalMetWithoutEdits(run, goal.reached) ? (
             <p role="alert" className="mt-2 text-14 font-semibold text-lost">
-              {strings.alreadyReached()}
+              The run already reaches this goal without any changes. Choose a different goal.
             </p>
           ) : (
             <SimplestSolution
@@ -73,30 +72,33 @@ export function ExerciseEditor({ item }: { item: LectureEditorListItem }) {
           <StudentVariantControls goal={goal} basePlan={run.plan} origin={workspace.origin} onChange={setGoal} />
           <div className="mt-2 flex flex-wrap items-center justify-between gap-2">
             <Button variant="link" className="text-14" onClick={() => setGoal()}>
-              {strings.remove()}
+              Remove exercise
             </Button>
             <Button
               variant="outline"
               className="text-14"
               onClick={() => void openExerciseGradebook(item.key).catch(showFileOrLinkError)}
             >
-              {strings.submissions()}
+              Submissions
             </Button>
           </div>
         </>
       ) : (
         <>
-          <p className="text-14 text-muted">{strings.exerciseHint()}</p>
+          <p className="text-14 text-muted">
+            Anyone with the lecture link can do the exercise and submit a link to their run. Choose Submissions to grade
+            them.
+          </p>
           {scenarioGoal && (
             <div className="mt-2 flex items-center gap-3">
-              <p className="min-w-0 flex-1">{translate(scenarioGoal.say)}</p>
+              <p className="min-w-0 flex-1">{scenarioGoal.say}</p>
               <Button variant="outline" className="text-14" onClick={() => setGoal(scenarioGoal)}>
-                {strings.setGoal()}
+                Use this goal
               </Button>
             </div>
           )}
           <Button variant="link" className="text-14" onClick={addCustomGoal}>
-            {strings.customGoal()}
+            Set a custom goal
           </Button>
         </>
       )}
@@ -158,21 +160,28 @@ function SimplestSolution({
   const count = solution?.changeCount.faults ?? 0
   return (
     <div className="mt-3">
-      <FaultSearchButton search={search} label={searchStrings.findSolution()}>
-        {state && searchStrings.solutionProgress({ count: state.runs, number: formatNumber(state.runs) })}
+      <FaultSearchButton search={search} label="Find the simplest solution">
+        {state &&
+          plural(state.runs, `${formatNumber(state.runs)} run so far`, `${formatNumber(state.runs)} runs so far`)}
       </FaultSearchButton>
       <output className="mt-2 block text-14 empty:hidden">
         {solution && (
           <>
-            {count > 0 ? searchStrings.solution({ count }) : searchStrings.solutionWithoutFault()}
+            {count > 0
+              ? plural(
+                  count,
+                  `The goal can be reached with ${count} fault. This is the simplest solution found:`,
+                  `The goal can be reached with ${count} faults. This is the simplest solution found:`,
+                )
+              : 'The goal can be reached without adding a fault. This is the simplest solution found:'}
             <strong className="block">{describeExerciseSolution({ script: solution.script }, basePlan)}</strong>
-            <span className="text-muted">{searchStrings.tightenGoalHint()}</span>
+            <span className="text-muted">If this is not what you intended, make the goal stricter.</span>
           </>
         )}
       </output>
       {solution && onUse && (
         <Button variant="outline" className="mt-2 text-14" onClick={() => onUse(solution.script)}>
-          {strings.setReference()}
+          Use as reference solution
         </Button>
       )}
     </div>

@@ -1,7 +1,6 @@
 import { useState } from 'react'
 import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
 import type { ExerciseGoal } from '../../../runtime/lecture/lecture-schema.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { Select } from '../../../ui/components/Select.tsx'
 import { TextArea } from '../../../ui/components/TextArea.tsx'
 import { getMetricLabel } from '../../../view-model/narration/format-metrics.ts'
@@ -45,9 +44,9 @@ export function ExerciseGoalForm({ goal, context, onChange }: GoalFormProps) {
   const { faultsMax } = reached
   return (
     <div className="mt-2 flex flex-col gap-3" onBlur={() => setDraft(undefined)}>
-      <TextArea label={strings.goal()} maxLength={MAX_GOAL_CHARS} value={draft ?? say} onChange={editText} />
+      <TextArea label="Goal description" maxLength={MAX_GOAL_CHARS} value={draft ?? say} onChange={editText} />
       <label className="flex flex-col gap-1 text-14 font-semibold">
-        {strings.condition()}
+        {'Success condition'}
         <select
           className={selectClass}
           value={simple ? toOptionValue(simple) : ''}
@@ -57,17 +56,17 @@ export function ExerciseGoalForm({ goal, context, onChange }: GoalFormProps) {
             else if (kind === 'breaks' || kind === 'holds') choose({ kind, id })
           }}
         >
-          {!simple && <option value="">{strings.keepCondition()}</option>}
+          {!simple && <option value="">Keep the current condition</option>}
           {(['breaks', 'holds'] as const).map((kind) => (
             <optgroup key={kind} label={strings[kind]()}>
               {context.verdicts.map(({ check, title }) => (
                 <option key={check} value={`${kind} ${check}`}>
-                  {strings[kind === 'breaks' ? 'violatedOption' : 'holdsOption']({ guarantee: translate(title) })}
+                  {strings[kind === 'breaks' ? 'violatedOption' : 'holdsOption']({ guarantee: title })}
                 </option>
               ))}
             </optgroup>
           ))}
-          <optgroup label={strings.measured()}>
+          <optgroup label="Metric at the end of the run">
             {Object.keys(context.measures).map((id) => (
               <option key={id} value={`measure ${id}`}>
                 {getMetricLabel(id, context.protocol.metrics)}
@@ -79,7 +78,7 @@ export function ExerciseGoalForm({ goal, context, onChange }: GoalFormProps) {
       {simple && isMetricGoal(simple) && (
         <div className="flex gap-2">
           <select
-            aria-label={strings.comparison()}
+            aria-label="Comparison"
             className={selectClass}
             value={simple.kind}
             onChange={({ target }) => choose({ ...simple, kind: target.value as MetricGoalOperator })}
@@ -94,13 +93,13 @@ export function ExerciseGoalForm({ goal, context, onChange }: GoalFormProps) {
         </div>
       )}
       <Select
-        label={strings.faults()}
+        label="Maximum number of added faults"
         options={[
           ...[...new Set([...FAULT_COUNTS, faultsMax ?? 0])].map((count) => ({
             id: String(count),
             title: String(count),
           })),
-          { id: '', title: strings.anyNumber() },
+          { id: '', title: 'no limit' },
         ]}
         value={String(faultsMax ?? '')}
         onChange={(count) => {
@@ -133,7 +132,7 @@ function AmountInput({ amount, onChange }: { amount: number; onChange: (amount: 
     <input
       type="number"
       step="any"
-      aria-label={strings.amount()}
+      aria-label="Number"
       className={`${selectClass} w-24`}
       value={draft}
       onChange={({ target }) => {

@@ -6,7 +6,6 @@ import {
   MAX_STUDENT_EXPLANATION_LENGTH,
 } from '../../../runtime/share-link/link-payload-codec.ts'
 import { createSubmissionLink } from '../../../runtime/share-link/run-link.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { textFieldClass, TextArea } from '../../../ui/components/TextArea.tsx'
@@ -22,7 +21,6 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { gradeSubmissionInWorker } from '../../gradebook/grade-in-workers.ts'
 import { StudentIdForm } from './StudentIdForm.tsx'
-import { strings } from './strings.ts'
 
 const SaveProgramButton = lazyComponent(
   () => import('../../challenge-editor/SaveProgramButton.tsx'),
@@ -68,20 +66,20 @@ function SolutionForm({ SubmitToRoomButton, onChangeId }: ExerciseSubmitFormProp
     (isComplete || isInRoom) &&
     createSubmissionLink(linkResult.link, { name: name.trim(), why: why.trim(), id: task?.studentId })
   return (
-    <SideDrawer title={strings.submit()} onClose={() => openDrawer(null)}>
-      {task && <p className="font-semibold">{translate(task.say)}</p>}
+    <SideDrawer title="Hand in" onClose={() => openDrawer(null)}>
+      {task && <p className="font-semibold">{task.say}</p>}
       {task && linkResult && 'link' in linkResult && <GradePreview task={task} link={linkResult.link} />}
       {workspace.origin.program && <OutdatedProgramWarning />}
       {task?.studentId !== undefined && (
         <p className="mt-2 text-14 wrap-anywhere">
-          {strings.variantFor({ id: task.studentId })}{' '}
+          {`Variant for ${task.studentId}`}{' '}
           <Button variant="link" onClick={onChangeId}>
-            {strings.changeId()}
+            Change id
           </Button>
         </p>
       )}
       <label htmlFor={id} className="mt-5 mb-1 block text-14 font-semibold">
-        {strings.name()}
+        Your name
       </label>
       <input
         id={id}
@@ -93,7 +91,7 @@ function SolutionForm({ SubmitToRoomButton, onChangeId }: ExerciseSubmitFormProp
       />
       <div className="mt-4 mb-5">
         <TextArea
-          label={strings.why()}
+          label="Explain the result in two sentences"
           maxLength={MAX_STUDENT_EXPLANATION_LENGTH}
           value={why}
           onChange={(text) => useSubmissionDraft.setState({ why: text })}
@@ -101,10 +99,15 @@ function SolutionForm({ SubmitToRoomButton, onChangeId }: ExerciseSubmitFormProp
       </div>
       {linkResult && 'problem' in linkResult && <p className="text-14">{linkResult.problem}</p>}
       {isInRoom && submission && <SubmitToRoomButton link={submission} />}
-      {!isComplete && !isInRoom && <p className="text-14 text-muted">{strings.linkPlaceholder()}</p>}
+      {!isComplete && !isInRoom && (
+        <p className="text-14 text-muted">Enter your name and explanation to get your link.</p>
+      )}
       {isComplete && submission && (
         <>
-          <p className="mb-2 text-14">{strings.sendLinkHint()}</p>
+          <p className="mb-2 text-14">
+            Nothing has been sent yet. Paste this link into the assignment on your course’s site, or send it to your
+            lecturer. It contains your run, name and explanation.
+          </p>
           <ShareLinkBox link={submission} />
         </>
       )}
@@ -130,10 +133,13 @@ function GradePreview({ task: { part, studentId: id }, link }: { task: GoalWithS
         { studentIds: [], texts },
         abort.signal,
       )
-      setResult({ link, text: score === 1 ? strings.isReached() : summary })
+      setResult({ link, text: score === 1 ? '✓ Your run reaches the goal.' : summary })
     }
-    runGrading().catch(() => abort.signal.aborted || setResult({ link, text: strings.gradingFailed() }))
+    runGrading().catch(
+      () =>
+        abort.signal.aborted || setResult({ link, text: 'Your run could not be checked. You can still hand it in.' }),
+    )
     return () => abort.abort()
   }, [link, part, id])
-  return <output className="mt-2 block">{result?.link === link ? result.text : strings.checking()}</output>
+  return <output className="mt-2 block">{result?.link === link ? result.text : 'Checking your run…'}</output>
 }

@@ -1,5 +1,4 @@
 import { useState } from 'react'
-import { translate } from '../../../lib/i18n.ts'
 import { MAX_STUDENT_NAME_LENGTH } from '../../../runtime/share-link/link-payload-codec.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { SideDrawer } from '../../../ui/components/SideDrawer.tsx'
@@ -9,7 +8,6 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { useWorkspace, useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
 import { getExerciseOrScenarioGoal, needsStudentId } from '../../lesson/exercise-or-scenario-goal.ts'
 import { openStudentVariant, storedStudentId } from './open-student-variant.ts'
-import { strings } from './strings.ts'
 
 const close = () => useUiStore.getState().openDrawer(null)
 
@@ -36,7 +34,7 @@ export function StudentIdForm() {
     setOpening(false)
   }
   return (
-    <SideDrawer title={strings.ownVariant()} onClose={close}>
+    <SideDrawer title="Your variant" onClose={close}>
       <form
         className="grid gap-3"
         onSubmit={(event) => {
@@ -45,7 +43,7 @@ export function StudentIdForm() {
         }}
       >
         <label className="text-14 font-semibold">
-          {label === undefined ? strings.defaultStudentIdLabel() : translate(label)}
+          {label === undefined ? 'Email address' : label}
           <input
             required
             // The default id must look like an email address, or the grader could not compare it with the LMS's.
@@ -59,13 +57,16 @@ export function StudentIdForm() {
             onChange={({ target }) => setText(target.value)}
           />
         </label>
-        <p className="text-14">{strings.ownVariantHint()}</p>
+        <p className="text-14">
+          Each student solves their own variant of this exercise. It depends on what you enter here, so check it. A
+          solution under another id earns no points.
+        </p>
         <Button type="submit" variant="filled">
-          {isOpening ? strings.deriving() : strings.openVariant()}
+          {isOpening ? 'Creating the variant…' : 'Open my variant'}
         </Button>
         {needsStudentId(task) && (
           <Button variant="link" className="text-14" onClick={close}>
-            {strings.watchLesson()}
+            Watch the original run first
           </Button>
         )}
       </form>

@@ -3,7 +3,7 @@ import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { scenarioLoader, toExerciseTemplate } from '../../../grading/goal/load-exercise.ts'
-import { translate } from '../../../lib/i18n.ts'
+import { plural } from '../../../lib/format-text.ts'
 import { omit } from '../../../lib/omit.ts'
 import { findChangedLockedFields } from '../../../runtime/exercise-grading/evaluate-goal-attempt.ts'
 import { toExerciseSolution } from '../../../runtime/exercise-grading/grade.ts'
@@ -40,9 +40,13 @@ export function StudentVariantControls(props: VariantOptionsProps) {
           checked={goal.perStudent !== undefined}
           onChange={({ target }) => onChange(target.checked ? { ...goal, perStudent: {} } : omit(goal, 'perStudent'))}
         />
-        {strings.perStudent()}
+        {'Give each student their own variant'}
       </label>
-      <p className="text-muted">{goal.perStudent ? strings.perStudentHint() : strings.sameRunHint()}</p>
+      <p className="text-muted">
+        {goal.perStudent
+          ? 'Students enter an id, which should be one that your LMS exports. Where possible, the servers in their variant swap names and the events start later. A variant has no captions or questions.'
+          : 'All students now get the same run, so they can copy each other’s answers. Select this option to see how often a copied answer works with variants.'}
+      </p>
       {goal.perStudent && <VariantDetails {...props} />}
     </div>
   )
@@ -55,42 +59,49 @@ function VariantDetails({ goal, basePlan, origin, onChange }: VariantOptionsProp
   const variant = useWorkerResult([exercise, sampleId], (api) => api.deriveVariant(exercise, sampleId))
   const problem = variant?.problem
   const setLabel = (text: string) => {
-    const isDefault = text === '' || text === strings.defaultStudentIdLabel()
+    const isDefault = text === '' || text === 'Email address'
     const label = !isDefault && { studentIdLabel: text.slice(0, MAX_LABEL_CHARS) }
     onChange({ ...goal, perStudent: { ...omit(perStudent, 'studentIdLabel'), ...label } })
   }
   const readSolution = async (link: string) => {
     const { scenario } = await openShareLink(link, scenarioLoader)
     if (scenario.id !== basePlan.scenario.id || findChangedLockedFields(scenario, basePlan.scenario).length > 0)
-      useUiStore.getState().showToast({ text: strings.otherRun() })
+      useUiStore.getState().showToast({
+        text: 'This link is not a run of this exercise. Open the exercise, solve it, and copy the link from Share.',
+      })
     else onChange({ ...goal, perStudent: { ...perStudent, solution: toExerciseSolution(scenario) } })
   }
   return (
     <div className="grid gap-2 wrap-anywhere">
       <div>
         <CommitOnBlurTextField
-          label={strings.studentIdLabel()}
-          value={perStudent.studentIdLabel ?? strings.defaultStudentIdLabel()}
+          label="Id that students enter"
+          value={perStudent.studentIdLabel ?? 'Email address'}
           onChange={setLabel}
         />
-        <CommitOnBlurTextField label={strings.sampleId()} value={sampleId} onChange={setSampleId} />
+        <CommitOnBlurTextField label="Preview for the id" value={sampleId} onChange={setSampleId} />
       </div>
       <output>
-        {variant === undefined && strings.deriving()}
-        {variant === null && strings.derivationFailed()}
+        {variant === undefined && 'Creating the variant…'}
+        {variant === null && 'The variant could not be created. Reload the page and try again.'}
         {problem && <span className="font-semibold">{strings[problem]()}</span>}
         {variant && !problem && <VariantPreview variant={variant} exercise={exercise} basePlan={basePlan} />}
       </output>
       {variant && (!problem || problem === 'noCandidate') && <CopyResistance exercise={exercise} />}
       {(problem === 'noSolution' || perStudent.solution) && (
         <SingleFieldForm
-          label={strings.ownSolution()}
-          submitLabel={strings.readLink()}
-          urlPlaceholder={strings.ownSolution()}
+          label="Link to your own solution"
+          submitLabel="Use link"
+          urlPlaceholder="Link to your own solution"
           onSubmit={(link) => void readSolution(link).catch(showFileOrLinkError)}
         />
       )}
-      {perStudent.solution && <p className="font-semibold">{strings.solutionInLink()}</p>}
+      {perStudent.solution && (
+        <p className="font-semibold">
+          The students’ link contains your reference solution, because their browser needs it to create a variant. The
+          page does not show it, but a student who decodes the link can read it.
+        </p>
+      )}
     </div>
   )
 }
@@ -98,15 +109,17 @@ function VariantDetails({ goal, basePlan, origin, onChange }: VariantOptionsProp
 function VariantPreview(props: { variant: StudentExerciseVariant; exercise: ExerciseTemplate; basePlan: RunPlan }) {
   const { variant, exercise, basePlan } = props
   const { renamed, shiftMs } = variant.transform
-  const names = renamed.map(({ from, to }) => strings.renamed({ from: from.name, to: to.name }))
+  const names = renamed.map(({ from, to }) => `${from.name} is now ${to.name}`)
   const sentences = [
     names.length > 0 && `${names.join(', ')}.`,
-    shiftMs > 0 && strings.shifted({ time: formatTime(msToMicros(shiftMs), basePlan) }),
-    variant.hint === undefined && exercise.hint !== undefined && strings.hintHidden(),
+    shiftMs > 0 && `The events start ${formatTime(msToMicros(shiftMs), basePlan)} later.`,
+    variant.hint === undefined &&
+      exercise.hint !== undefined &&
+      'Students do not get the hint, because it could be untrue of their variant.',
   ]
   return (
     <span className="block border-s-2 border-line ps-3">
-      <span className="block font-semibold">{translate(variant.say)}</span>
+      <span className="block font-semibold">{variant.say}</span>
       {sentences.filter(Boolean).join(' ')}
     </span>
   )
@@ -116,13 +129,23 @@ function CopyResistance({ exercise }: { exercise: ExerciseTemplate }) {
   const report = useWorkerResult(exercise, (api) => api.sampleVariants(exercise, SAMPLE_IDS))
   const students = SAMPLE_IDS.length
   if (!report)
-    return <output className="text-muted">{report === undefined && strings.sampling({ count: students })}</output>
+    return <output className="text-muted">{report === undefined && `Testing ${students} sample students…`}</output>
   const { distinctCount: distinct, originalCount, solvedByClassmateCount: classmate } = report
-  if (originalCount === students) return <output className="font-semibold">{strings.noVariants({ students })}</output>
+  if (originalCount === students)
+    return (
+      <output className="font-semibold">{`No variants were found for ${students} sample students, so they all get the same run. With other server names or times, the solution failed or the run took another course.`}</output>
+    )
   const sentences = [
-    strings.sample({ students, distinct, classmate, original: report.solvedByOriginalCount }),
-    originalCount > 0 && strings.sampleOriginals({ count: originalCount }),
-    classmate > students / 2 ? strings.weakVariants() : strings.adaptable(),
+    `${students} sample students get ${distinct} different runs. Copied with the same servers and times, a classmate’s answer works for ${classmate} of the ${students}, and the solution of the original run works for ${report.solvedByOriginalCount}.`,
+    originalCount > 0 &&
+      plural(
+        originalCount,
+        `${originalCount} of the students gets the original run.`,
+        `${originalCount} of the students get the original run.`,
+      ),
+    classmate > students / 2
+      ? 'Variants do little against copying in this exercise.'
+      : 'A student who understands the solution of the original run can still adapt it.',
   ]
   return <output>{sentences.filter(Boolean).join(' ')}</output>
 }

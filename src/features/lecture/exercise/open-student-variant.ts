@@ -9,7 +9,6 @@ import type { Workspace } from '../../../ui/state/workspace.ts'
 import { runInWorker } from '../../../ui/browser/workers.ts'
 import { assignExerciseToWorkspace } from '../../lesson/exercise-or-scenario-goal.ts'
 import { rememberPreparedLectureRun } from '../lecturer-prepared-run.ts'
-import { strings } from './strings.ts'
 
 /** The id that the student last entered in this tab. */
 export const storedStudentId = webStorageItem('sessionStorage', 'faultline.studentId')
@@ -20,7 +19,7 @@ export async function openStudentVariant(part: LecturePart, studentId: string, t
   const { authored, say, goal, hint, transform } = await runInWorker('batch', (api) =>
     api.deriveVariant(exercise, studentId),
   )
-  const origin = { ...authored, subtitle: strings.variantFor({ id: studentId }) }
+  const origin = { ...authored, subtitle: `Variant for ${studentId}` }
   const run = createTimeSlicedRun(origin, protocol)
   const startsAt = msToMicros(transform.shiftMs)
   // Skip the idle time before the first event, unless the student must change a setting from the start.
@@ -35,7 +34,7 @@ export async function openStudentVariant(part: LecturePart, studentId: string, t
 /** Attaches the exercise to a variant that was restored after a reload. Returns false for any other workspace. */
 export async function restoreStudentVariant(workspace: Workspace, part: LecturePart): Promise<boolean> {
   const id = storedStudentId.read()
-  if (!id || workspace.origin.subtitle !== strings.variantFor({ id })) return false
+  if (!id || workspace.origin.subtitle !== `Variant for ${id}`) return false
   await openStudentVariant(part, id, workspace)
   return true
 }

@@ -1,7 +1,6 @@
 import type { ScenarioExpectation, LearnerGoalSpec } from '../../../core/engine/scenario-schema.ts'
 import type { RunVerdictsAndMetrics } from '../../../core/checkers/expectations.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { getMetricLabel } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 
@@ -51,6 +50,6 @@ export function describeSingleConditionGoal(spec: LearnerGoalSpec, { verdicts, p
       measure: getMetricLabel(goal.id, protocol.metrics),
       wanted: goal.amount,
     })
-  const guarantee = translate(verdicts.find(({ check }) => check === goal.id)?.title ?? goal.id)
+  const guarantee = verdicts.find(({ check }) => check === goal.id)?.title ?? goal.id
   return strings[goal.kind === 'breaks' ? 'violateGoal' : 'holdGoal']({ guarantee })
 }

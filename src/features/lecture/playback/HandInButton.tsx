@@ -5,7 +5,6 @@ import { useExerciseKind } from '../../../ui/state/useExerciseKind.ts'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { switchToRun } from '../../lesson/counterfactual/run-without-edits.ts'
 import { findEditedGoalAttemptIndex } from '../../lesson/goal-attempt.ts'
-import { strings } from './strings.ts'
 import './exercise-layout.css'
 
 /** Opens the hand-in form from the title bar, which no panel covers. Also sets `data-exercise` for the page layout. */
@@ -29,7 +28,7 @@ export function HandInButton() {
   return (
     kind && (
       <Button variant="filled" className="order-last text-14" aria-expanded={isOpen} onClick={open}>
-        {strings.handIn()}
+        Hand in
       </Button>
     )
   )

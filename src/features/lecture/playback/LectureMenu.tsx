@@ -5,7 +5,7 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { useAutoBlurDropdown } from '../../../ui/hooks/useAutoBlurDropdown.ts'
 import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { translate } from '../../../lib/i18n.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
 import { SharedLinkContentLabel } from '../SharedLinkContentLabel.tsx'
 import { getLecturePartMinutes, useLecturePartTitle } from '../part-info.ts'
 import { isLectureWorkspace, leaveLecture, useLecturePosition } from '../../../ui/state/lecture-position.ts'
@@ -72,7 +72,7 @@ export function LectureMenu({
     <div ref={wrapperRef} className="flex min-w-0 items-center gap-2">
       {isAside && (
         <Button variant="outline" className="shrink-0 text-14" onClick={() => void returnToLecture(showWorkspace)}>
-          {strings.back()}
+          Back to the lecture
         </Button>
       )}
       <MenuTrigger isOpen={isOpen} onOpenChange={setOpen}>
@@ -84,7 +84,7 @@ export function LectureMenu({
           {showsPartTitle && !isAside && current && !current.slide && <PartTitle part={current} />}
         </MenuButton>
         <Popover placement="bottom" className="stage-menu">
-          <Menu aria-label={strings.parts({ lecture: title })} className="outline-none">
+          <Menu aria-label={`Parts of “${title}”`} className="outline-none">
             {parts.map((part, index) => (
               <PartMenuItem
                 // oxlint-disable-next-line react/no-array-index-key -- a lecture may have the same part twice
@@ -99,11 +99,11 @@ export function LectureMenu({
             {/* Hidden in projector mode, where it would expose notes, and in the speaker window, which has no editor. */}
             {!isPresenting && !showsMinutes && (
               <MenuItem className="stage-menu-item" onAction={choose(() => void importIntoEditor(lecture))}>
-                {strings.change()}
+                Save or edit the lecture
               </MenuItem>
             )}
             <MenuItem className="stage-menu-item" onAction={choose(() => leaveLecture(workspace))}>
-              {strings.leave()}
+              Leave the lecture
             </MenuItem>
           </Menu>
         </Popover>
@@ -136,16 +136,12 @@ function PartMenuItem({ part, isCurrent, showsMinutes, onAction }: PartMenuItemP
         {title}
         {part.goal && (
           <span className="block max-w-96 text-14 text-muted">
-            {part.goal.perStudent
-              ? strings.exerciseWithVariants()
-              : strings.exercise({ goal: translate(part.goal.say) })}
+            {part.goal.perStudent ? 'Exercise, with a variant for each student' : `Exercise: ${part.goal.say}`}
           </span>
         )}
       </span>
       {showsMinutes && (
-        <span className="ms-auto text-muted tabular-nums">
-          {strings.minutes({ count: getLecturePartMinutes(part) })}
-        </span>
+        <span className="ms-auto text-muted tabular-nums">{countWithNoun(getLecturePartMinutes(part), 'minute')}</span>
       )}
     </MenuItem>
   )

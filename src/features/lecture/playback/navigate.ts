@@ -13,7 +13,6 @@ import {
   type LecturePosition,
 } from '../../../ui/state/lecture-position.ts'
 import { getShownSlidePosition } from './sync-slide-with-player.ts'
-import { strings } from './strings.ts'
 
 export type ShowWorkspaceCallback = (workspace: Workspace) => unknown
 
@@ -76,12 +75,12 @@ export async function stepToAdjacentSlide(
   )
   if (isInExercise && (action.to === 'next' || action.to === 'before'))
     useUiStore.getState().showToast({
-      text: strings.leaveExerciseByMenu({
-        position: strings.position({ number: partIndex + 1, count: lecture.parts.length }),
-      }),
+      text: `To leave the exercise, choose another part under “${partIndex + 1} of ${lecture.parts.length}”.`,
     })
   else if (action.to === 'nowhere')
-    useUiStore.getState().showToast({ text: direction === 1 ? strings.atEnd() : strings.atStart() })
+    useUiStore.getState().showToast({
+      text: direction === 1 ? 'This is the end of the lecture.' : 'This is the beginning of the lecture.',
+    })
   else if (action.to === 'play') player.continueFromStop()
   else if (action.to === 'scene') {
     showSlide(workspace, slides[action.slide])

@@ -6,7 +6,6 @@ import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../GoalStatusBar.tsx'
 import { getExerciseOrScenarioGoal } from '../exercise-or-scenario-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
-import { strings } from '../strings.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { getStageCaption } from '../../../view-model/narration/caption.ts'
@@ -44,7 +43,7 @@ function NarrationCaption() {
   const isPresenting = useUiStore((ui) => ui.theme === 'projector')
   if (goal && !hasStarted) {
     return (
-      <CaptionBox tone="plain" heading={strings.yourTurn()} text={goal} action={<BigPlayButton />}>
+      <CaptionBox tone="plain" heading="Your turn" text={goal} action={<BigPlayButton />}>
         <GoalStatusBar />
       </CaptionBox>
     )

@@ -1,5 +1,4 @@
 import { useEffect } from 'react'
-import { translate } from '../../../lib/i18n.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { BigPlayButton } from '../../../ui/timeline/transport/BigPlayButton.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
@@ -22,7 +21,7 @@ export function CaptionBand() {
     LessonCaption.load()
     FaultToolPrompt.load()
   }, [])
-  const fallback = <CaptionBox tone="plain" text={translate(question)} action={<BigPlayButton />} />
+  const fallback = <CaptionBox tone="plain" text={question} action={<BigPlayButton />} />
   if (tool) return <FaultToolPrompt tool={tool} fallback={fallback} />
   if (stop || sideQuestion || status === 'ended')
     return <LessonCaption stop={stop} status={status} fallback={fallback} />

@@ -3,7 +3,6 @@ import { Icon, ViolationIcon, type IconName } from '../../../ui/components/Icon.
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { withNbspAroundOperators } from '../../../ui/browser/non-breaking-spaces.ts'
 import type { StageCaption } from '../../../view-model/narration/caption.ts'
-import { strings } from '../../../ui/strings.ts'
 import './caption.css'
 
 const GlossaryText = lazyComponent(() => import('../glossary/GlossaryText.tsx'), 'GlossaryText')
@@ -23,7 +22,7 @@ interface CaptionBoxProps {
 
 /** A large caption with optional details below it. Violations are red; user edits show their icon. */
 export function CaptionBox({
-  label = strings.whatIsHappening(),
+  label = 'Caption',
   tone,
   isNew = false,
   editIcon,

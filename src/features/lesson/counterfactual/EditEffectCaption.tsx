@@ -23,7 +23,6 @@ import { MIN_CAPTION_MS, useMinDurationCaption } from '../caption/useMinDuration
 import { getGoalAttemptStatus } from '../goal-attempt.ts'
 import { GoalStatusBar, useLearnerGoalText } from '../GoalStatusBar.tsx'
 import { askAdHocQuestion, useAdHocQuestionFeedback } from '../ad-hoc-question.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
 import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
@@ -39,7 +38,6 @@ import {
 import { playOriginalFromFirstEdit } from './run-without-edits.ts'
 import { interventionIcons } from '../../../ui/timeline/lanes/intervention-icons.ts'
 import { useLastEditCounterfactual } from '../../../ui/timeline/counterfactual/useCounterfactual.ts'
-import { strings } from './strings.ts'
 
 export function EditEffectCaption() {
   const player = usePlayer()
@@ -114,7 +112,7 @@ export function EditEffectCaption() {
     >
       {model.detail || offered ? (
         <p className="caption-detail">
-          {offered ? [model.detail, strings.counterfactualPrompt()].filter(Boolean).join(' ') : model.detail}
+          {offered ? [model.detail, 'What would happen without that?'].filter(Boolean).join(' ') : model.detail}
           {offered && <QuestionLinks stop={offered} />}
         </p>
       ) : (
@@ -142,11 +140,11 @@ function PredictionPrompt() {
   const { prediction } = usePredictionStore()
   const isOpen = usePlayerSelector(canAskForPrediction)
   if (prediction?.run === player.run())
-    return <p className="caption-detail">{strings.yourPrediction({ answer: prediction.answer })}</p>
+    return <p className="caption-detail">{`Your prediction: “${prediction.answer}”.`}</p>
   return (
     isOpen && (
       <Button variant="link" className="caption-link" onClick={() => askForPrediction(player)}>
-        {strings.whatWillHappen()}
+        What will happen?
       </Button>
     )
   )
@@ -163,12 +161,12 @@ function UndoButtons() {
       <BigPlayButton />
       {canUndo && (
         <Button variant={hasStarted ? 'filled' : 'outline'} className="rounded-pill" onClick={() => player.undo()}>
-          {strings.undo()} <span className="text-13 opacity-70 max-tablet:hidden">{strings.undoKey()}</span>
+          {'Undo'} <span className="text-13 opacity-70 max-tablet:hidden">U</span>
         </Button>
       )}
       {(hasStarted || !canUndo) && (
         <Button variant="outline" className="play-original" onClick={() => playOriginalFromFirstEdit(workspace)}>
-          {strings.backToAuthored()}
+          Reset
         </Button>
       )}
     </>
@@ -180,9 +178,9 @@ function QuestionLinks({ stop }: { stop: LessonStop }) {
   const player = usePlayer()
   const ask = () =>
     askAdHocQuestion(player, {
-      question: translate(stop.ask ?? ''),
-      subtitle: strings.authoredSubtitle(),
-      options: (stop.options ?? []).map(({ say }) => translate(say)),
+      question: stop.ask ?? '',
+      subtitle: 'In the original run, without your change',
+      options: (stop.options ?? []).map(({ say }) => say),
       onAnswer(answer) {
         player.answerAuthored(stop, answer)
         return describeAnswerCorrectness(stop, answer)
@@ -192,10 +190,10 @@ function QuestionLinks({ stop }: { stop: LessonStop }) {
     <>
       {' '}
       <Button variant="link" className="caption-link" onClick={ask}>
-        {strings.guess()}
+        Make a prediction
       </Button>{' '}
       <Button variant="link" className="caption-link" onClick={() => player.answerAuthored(stop, 'skip')}>
-        {strings.skipQuestion()}
+        Just show me
       </Button>
     </>
   )

@@ -27,14 +27,14 @@ export function OriginalOrEditedRunToggle() {
         : strings.editedRun
   return (
     <fieldset className="flex shrink-0 items-center rounded-card border border-line">
-      <legend className="sr-only">{strings.whichRun()}</legend>
+      <legend className="sr-only">Run to show</legend>
       <Button
         variant={isAuthored ? 'filled' : 'quiet'}
         className="text-14"
         aria-pressed={isAuthored}
         onClick={() => (isAuthored ? openRuns() : showRunWithoutEdits(workspace))}
       >
-        {strings.authoredRun()}
+        Original
       </Button>
       <Button
         variant={isAuthored ? 'quiet' : 'filled'}
@@ -44,7 +44,7 @@ export function OriginalOrEditedRunToggle() {
       >
         {editedLabel()}
       </Button>
-      <Button variant="bare" aria-label={strings.allRuns()} onClick={openRuns}>
+      <Button variant="bare" aria-label="All runs" onClick={openRuns}>
         <Icon name="chevron" size={16} />
       </Button>
     </fieldset>

@@ -1,7 +1,6 @@
 import type { CounterfactualFinding } from '../../../view-model/narration/counterfactual/claim-types.ts'
 import type { CounterfactualSentences } from '../../../view-model/narration/counterfactual/describe-finding.ts'
 import type { StageCaption } from '../../../view-model/narration/caption.ts'
-import { strings } from './strings.ts'
 
 export interface EditEffectCaptionInput {
   /** A description of the edit, e.g. `You killed S1.` */
@@ -62,7 +61,7 @@ export function buildEditEffectCaption(input: EditEffectCaptionInput): EditEffec
   const isCausedByEdit = !hasGoal || finding === undefined || ['caused', 'more'].includes(finding.effect)
   const detail = [
     ...outcomes,
-    isAlsoInAuthored ? strings.alsoInAuthored() : '',
+    isAlsoInAuthored ? 'This also happens in the original run.' : '',
     usesCaption && isCausedByEdit ? joinSentences([editText, hasGoal ? '' : effectText]) : '',
     wouldSpoil || (isBroken && hasGoal) ? '' : (findingText?.without ?? ''),
   ]

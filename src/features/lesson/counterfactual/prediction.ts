@@ -4,7 +4,6 @@ import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import type { LessonStopAnswer } from '../../../runtime/player/session.ts'
 import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { getChosenAndCorrectOptions, formatAnswerForSentence } from '../answer-reveal-callout.ts'
 import { getGroupedGuaranteeStatuses } from '../../../ui/state/guarantee-status.ts'
 import { askAdHocQuestion } from '../ad-hoc-question.ts'
@@ -34,11 +33,11 @@ export function canAskForPrediction(player: Player): boolean {
 export function askForPrediction(player: Player): void {
   const run = player.run()
   const guarantees = getGroupedGuaranteeStatuses(player).primary.filter(({ isNotGuaranteed }) => !isNotGuaranteed)
-  const options = [strings.allHold(), ...guarantees.map(({ title }) => strings.violates({ guarantee: title }))]
+  const options = ['All guarantees hold', ...guarantees.map(({ title }) => `Violated: ${title}`)]
   player.pause()
   askAdHocQuestion(player, {
-    question: strings.whatWillHappen(),
-    subtitle: strings.yourRun(),
+    question: 'What will happen?',
+    subtitle: 'By the end of your run',
     options,
     onAnswer(index) {
       if (index !== 'skip') {
@@ -59,7 +58,8 @@ export function describePredictionOutcome({ run, check, answer }: Prediction, pl
   const isPredicted = (verdict: { readonly check: string }) => check === null || verdict.check === check
   if (violated.some(isPredicted)) return strings[check === null ? 'predictionWrong' : 'predictionCorrect']({ answer })
   if (at < run.plan.endsAt) return ''
-  if (undecided.some(isPredicted)) return strings.predictionUndecided({ answer })
+  if (undecided.some(isPredicted))
+    return `You predicted “${answer}”. The outcome was still undecided when the run ended.`
   return strings[check === null ? 'predictionCorrect' : 'predictionWrong']({ answer })
 }
 
@@ -68,7 +68,7 @@ export function describeAnswerCorrectness(stop: LessonStop, answer: LessonStopAn
   const { chosen, correct } = getChosenAndCorrectOptions({ stop, answer })
   if (!chosen || !correct) return ''
   return strings[chosen.right ? 'guessedRight' : 'guessedWrong']({
-    ask: translate(stop.ask ?? ''),
+    ask: stop.ask ?? '',
     ...formatAnswerForSentence(correct),
   })
 }

@@ -5,7 +5,6 @@ import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { hasFixApplied } from '../../../ui/state/runs-with-fix-applied.ts'
-import { strings } from './strings.ts'
 
 /** Returns true for a run with no user edits and no fix applied. */
 const isAuthoredEntry = ({ run }: RunListEntry, workspace: Workspace): boolean =>
@@ -61,8 +60,7 @@ export function showRunWithoutEdits(workspace: Workspace): void {
 export const deriveRunWithoutEdits = (run: Run): Run =>
   run.derive({ ...run.plan.authored, stops: run.plan.scenario.stops ?? [] }, run.plan.authored)
 
-export const addUneditedRunToPlayer = (player: Player, run: Run): void =>
-  player.addRun(run, { title: strings.authoredRun() })
+export const addUneditedRunToPlayer = (player: Player, run: Run): void => player.addRun(run, { title: 'Original' })
 
 /** Switches to the run without user edits, and plays it from the time of the first edit. */
 export function playOriginalFromFirstEdit(workspace: Workspace): void {

@@ -1,7 +1,6 @@
 import { withNbspAroundOperators } from '../../../ui/browser/non-breaking-spaces.ts'
 import { usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { splitAtGlossaryTerms } from './find-terms.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { glossary } from './glossary.ts'
 import './terms.css'
 
@@ -17,8 +16,8 @@ export function GlossaryText({ text }: { text: string }) {
         className="term"
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard focus shows the definition
         tabIndex={0}
-        aria-description={translate(glossary[term] ?? '')}
-        data-definition={`${part}: ${translate(glossary[term] ?? '')}`}
+        aria-description={glossary[term] ?? ''}
+        data-definition={`${part}: ${glossary[term] ?? ''}`}
       >
         {part}
       </dfn>

@@ -7,7 +7,7 @@ import {
   practiceAssignmentLimits,
   type PracticeAssignment,
 } from '../../../grading/practice/practice-assignment.ts'
-import { translate } from '../../../lib/i18n.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
 import { getQuestionTypePath } from '../../../practice/questions/question-catalog.ts'
 import type { LoadedQuestionType } from '../../../practice/questions/question-registry.ts'
 import { generateQuestion, type QuestionAnswer } from '../../../practice/questions/question-type.ts'
@@ -24,8 +24,6 @@ import { usePageFragment } from '../../case-figure/usePageFragment.ts'
 import { QuestionFeedbackText, getFeedbackCorrectness, QuestionContent } from '../QuestionContent.tsx'
 import { AssignmentQuestions, StudentAnswerForm, QuestionTypesLoader } from './AssignmentQuestions.tsx'
 import { getAssignmentUrlPath, CopyableLinkField } from './CopyableLinkField.tsx'
-import { strings as practiceStrings } from '../strings.ts'
-import { strings } from './strings.ts'
 import { tryDecodePracticeLink } from './useAssignmentDraft.ts'
 
 /** Shows the contents of the link in the URL's fragment: an assignment, a student's answers or a solution. */
@@ -41,10 +39,10 @@ export function AssignmentPage({ title, description }: { title: string; descript
             {link.message}
           </p>
         )}
-        <p className="pb-2">{strings.pasteLink()}</p>
+        <p className="pb-2">Paste the link that your lecturer gave you.</p>
         <SingleFieldForm
-          label={strings.assignmentLink()}
-          submitLabel={strings.open()}
+          label="Assignment link"
+          submitLabel="Open"
           urlPlaceholder={toSharedPageUrl(getAssignmentUrlPath('#D…'))}
           onSubmit={(text) => navigate(findPracticeLinkPage(text) ?? getAssignmentUrlPath('#-'))}
         />
@@ -57,7 +55,7 @@ export function AssignmentPage({ title, description }: { title: string; descript
         <>
           <header className="assignment-header">
             <PageHeading title={link.assignment.title} />
-            <p>{strings.handedInBy({ id: link.studentId })}</p>
+            <p>{`Answers of ${link.studentId} (read-only)`}</p>
           </header>
           <StudentAnswerForm {...link} />
         </>
@@ -94,12 +92,12 @@ export function StudentAssignmentView({ assignment, send }: StudentWorkProps) {
           setStarted(studentId.trim() !== '')
         }}
       >
-        <PageHeading title={title} description={strings.questionCount({ count: countPracticeQuestions(assignment) })} />
+        <PageHeading title={title} description={countWithNoun(countPracticeQuestions(assignment), 'question')} />
         <label className="font-semibold">
-          {translate(studentIdLabel)}
+          {studentIdLabel}
           <input
             required
-            type={studentIdLabel === practiceStrings.defaultStudentIdLabel() ? 'email' : 'text'}
+            type={studentIdLabel === 'Email address' ? 'email' : 'text'}
             autoCapitalize="none"
             spellCheck={false}
             maxLength={practiceAssignmentLimits.textChars}
@@ -109,30 +107,41 @@ export function StudentAssignmentView({ assignment, send }: StudentWorkProps) {
             onChange={({ target }) => setStudentId(target.value)}
           />
         </label>
-        <p id="student-id-hint">{send ? strings.roomIdHint() : strings.idHint()}</p>
+        <p id="student-id-hint">
+          {send
+            ? 'Your questions depend on what you enter here. Your lecturer sees it with your answers.'
+            : 'Enter it exactly as your course has it. Your questions depend on it, so you cannot correct it without starting again.'}
+        </p>
         <Button type="submit" variant="filled">
-          {strings.start()}
+          Start
         </Button>
-        {!send && <p className="text-14 text-muted">{strings.draftHint()}</p>}
+        {!send && (
+          <p className="text-14 text-muted">
+            Your answers are saved in this browser. You get a link to submit when you select “Hand in”.
+          </p>
+        )}
       </form>
     )
   if (link !== undefined) {
     const url = toSharedPageUrl(getAssignmentUrlPath(link))
     return (
       <div className="site-content grid max-w-xl! gap-3 wrap-anywhere">
-        <PageHeading title={strings.submitTitle()} description={`${title} · ${studentId}`} />
-        <p>{strings.submitHint()}</p>
-        <CopyableLinkField label={strings.submissionLink()} link={link}>
+        <PageHeading title="Hand in your answers" description={`${title} · ${studentId}`} />
+        <p>
+          Nothing has been sent yet. Paste this link into the assignment on your course’s site, or upload the file
+          there.
+        </p>
+        <CopyableLinkField label="Link with your answers" link={link}>
           <Button
             variant="outline"
             onClick={() => downloadText(toSafeFileName(`${title} answers`, 'txt'), `${url}\n`, 'text/plain')}
           >
-            {strings.downloadFile()}
+            Download file
           </Button>
         </CopyableLinkField>
-        <p className="text-14 text-muted">{strings.changeHint()}</p>
+        <p className="text-14 text-muted">If you change an answer, hand in again and submit the new link.</p>
         <Button variant="link" className="justify-self-start" onClick={() => setLink(undefined)}>
-          {strings.backToQuestions()}
+          Back to the questions
         </Button>
       </div>
     )
@@ -143,12 +152,8 @@ export function StudentAssignmentView({ assignment, send }: StudentWorkProps) {
         <PageHeading title={title} />
         <p>
           {studentId}{' '}
-          <Button
-            variant="link"
-            aria-label={strings.changeIdLabel({ label: translate(studentIdLabel) })}
-            onClick={() => setStarted(false)}
-          >
-            {strings.changeId()}
+          <Button variant="link" aria-label={`Change: ${studentIdLabel}`} onClick={() => setStarted(false)}>
+            Change
           </Button>
         </p>
       </header>
@@ -167,7 +172,7 @@ function Solution(props: { loaded: LoadedQuestionType; seed: number; answer: Que
   return (
     <div className="question">
       <header className="assignment-header">
-        <PageHeading title={strings.solution({ title: translate(entry.title) })} />
+        <PageHeading title={`Solution: ${entry.title}`} />
       </header>
       <div className="question-body">
         <QuestionContent {...{ type, given, answer }} isChecked />
@@ -177,7 +182,7 @@ function Solution(props: { loaded: LoadedQuestionType; seed: number; answer: Que
           <QuestionFeedbackText feedback={feedback} />
         </div>
         <Link href={getQuestionTypePath(entry.id)} className="site-link">
-          {strings.practiceMore()}
+          Practice more questions
         </Link>
       </div>
     </div>

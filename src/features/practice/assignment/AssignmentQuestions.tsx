@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom'
 import { derivePracticeQuestions } from '../../../grading/practice/derive-questions.ts'
 import { allowsEmptySelection, isQuestionAnswered, isWellFormedAnswer } from '../../../grading/practice/grade-answer.ts'
 import type { PracticeAssignment } from '../../../grading/practice/practice-assignment.ts'
-import { translate } from '../../../lib/i18n.ts'
+import { plural } from '../../../lib/format-text.ts'
 import type { AssignedQuestion } from '../../../practice/assignments/question-sheets.ts'
 import { getListAnswer } from '../../../practice/questions/read-and-grade-answers.ts'
 import { questionCatalog } from '../../../practice/questions/question-catalog.ts'
@@ -137,7 +137,7 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
     >
       <div className="question-body">
         {count > 1 && (
-          <nav ref={numbers} aria-label={strings.questions()} className="assignment-numbers">
+          <nav ref={numbers} aria-label="Questions" className="assignment-numbers">
             {questions.map(({ address }, i) => (
               <button
                 key={`${address.type}/${address.seed}`}
@@ -153,7 +153,7 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
           </nav>
         )}
         <h2 ref={heading} tabIndex={-1} className="py-1 text-14 font-semibold text-muted outline-none">
-          {strings.question({ number: index + 1, count, title: translate(entry.title) })}
+          {`Question ${index + 1} of ${count}: ${entry.title}`}
         </h2>
         <QuestionContent key={index} {...{ type, given, answer }} onChange={onChange && changeAnswer}>
           {allowsEmptySelection(fields) && (
@@ -166,7 +166,7 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
                     changeAnswer(target.checked ? Object.fromEntries(fields.map(({ id }) => [id, []])) : {})
                   }
                 />
-                {strings.none()}
+                {'None of them'}
               </label>
             </fieldset>
           )}
@@ -174,24 +174,29 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
       </div>
       <div className="question-footer">
         <output className="assignment-status">
-          {isWarned && strings.incomplete({ count: incomplete.length, numbers: incomplete.join(', ') })}
-          {!onChange && !isAnswered && (isValid ? strings.notAnswered() : strings.invalidAnswer())}
+          {isWarned &&
+            plural(
+              incomplete.length,
+              `Question ${incomplete.join(', ')} is not answered or is incomplete.`,
+              `Questions ${incomplete.join(', ')} are not answered or are incomplete.`,
+            )}
+          {!onChange && !isAnswered && (isValid ? 'Not answered.' : 'The answer does not fit this question.')}
         </output>
         {count > 1 && (
           <>
             <Button variant="outline" disabled={index === 0} onClick={() => show(index - 1)}>
               <Icon name="chevron" size={18} className="rotate-90 rtl:-rotate-90" />
-              <span className="max-tablet:sr-only">{strings.previous()}</span>
+              <span className="max-tablet:sr-only">Previous</span>
             </Button>
             <Button variant="outline" disabled={index === count - 1} onClick={() => show(index + 1)}>
-              {strings.next()}
+              {'Next'}
               <Icon name="chevron" size={18} className="-rotate-90 rtl:rotate-90" />
             </Button>
           </>
         )}
         {onHandIn && (
           <Button variant="filled" className="ms-auto" onClick={handIn}>
-            {isWarned ? strings.handInAnyway() : strings.handIn()}
+            {isWarned ? 'Hand in anyway' : 'Hand in'}
           </Button>
         )}
       </div>

@@ -5,7 +5,6 @@ import { Icon } from '../../../ui/components/Icon.tsx'
 import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { toSharedPageUrl } from '../../case-figure/copy-page-link.ts'
-import { strings } from './strings.ts'
 
 export const getAssignmentUrlPath = (link: string): string => `/practice/assignment/${link}`
 
@@ -13,7 +12,11 @@ export const getAssignmentUrlPath = (link: string): string => `/practice/assignm
 export function CopyableLinkField({ label, link, children }: { label: string; link: string; children: ReactNode }) {
   const url = toSharedPageUrl(getAssignmentUrlPath(link))
   const copy = async () =>
-    useUiStore.getState().showToast({ text: (await copyToClipboard(url)) ? strings.copied() : strings.notCopied() })
+    useUiStore.getState().showToast({
+      text: (await copyToClipboard(url))
+        ? 'Link copied.'
+        : 'The link could not be copied. Select it in the field and copy it.',
+    })
   return (
     <>
       <label className="block text-14 font-semibold">
@@ -28,7 +31,7 @@ export function CopyableLinkField({ label, link, children }: { label: string; li
       </label>
       <p className="flex flex-wrap gap-2">
         <Button variant="filled" onClick={() => void copy()}>
-          <Icon name="copy" size={16} /> {strings.copyLink()}
+          <Icon name="copy" size={16} /> {'Copy link'}
         </Button>
         {children}
       </p>

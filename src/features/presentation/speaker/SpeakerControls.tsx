@@ -10,7 +10,6 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { formatPlaybackLoop } from '../../../ui/timeline/stepping/loop-range.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { togglePlaybackUnlessEnded } from './speaker-shortcuts.ts'
-import { strings } from './strings.ts'
 
 /** The playback controls of the speaker window. They also control the audience window. */
 export function SpeakerControls({ onStep, hasRun }: { onStep: (direction: 1 | -1) => void; hasRun: boolean }) {
@@ -19,15 +18,15 @@ export function SpeakerControls({ onStep, hasRun }: { onStep: (direction: 1 | -1
   const isBlackedOut = usePresentation((state) => state.isBlackedOut)
   const isPlaying = status === 'playing'
   return (
-    <section aria-label={strings.controls()} dir="ltr" className="speaker-controls">
+    <section aria-label="Playback controls" dir="ltr" className="speaker-controls">
       <div className="flex items-center gap-2">
         <Button variant="outline" className="max-tablet:px-2.5!" onClick={() => onStep(-1)}>
           <Icon name="back" />
-          {hasRun ? strings.previousStop() : strings.previousPart()}
+          {hasRun ? 'Previous pause point' : 'Previous part'}
         </Button>
         <button
           type="button"
-          aria-label={isPlaying ? strings.pause() : strings.play()}
+          aria-label={isPlaying ? 'Pause' : 'Play'}
           disabled={!hasRun || status === 'ended'}
           onClick={() => togglePlaybackUnlessEnded(player)}
           className="flex size-14 shrink-0 items-center justify-center rounded-pill bg-ink text-bg disabled:opacity-50"
@@ -35,7 +34,7 @@ export function SpeakerControls({ onStep, hasRun }: { onStep: (direction: 1 | -1
           <Icon name={isPlaying ? 'pause' : 'play'} size={28} />
         </button>
         <Button variant="outline" className="max-tablet:px-2.5!" onClick={() => onStep(1)}>
-          {hasRun ? strings.nextStop() : strings.nextPart()}
+          {hasRun ? 'Next pause point' : 'Next part'}
           <Icon name="forward" />
         </Button>
       </div>
@@ -53,7 +52,7 @@ export function SpeakerControls({ onStep, hasRun }: { onStep: (direction: 1 | -1
         className="ms-auto aria-pressed:bg-ink aria-pressed:text-bg"
         onClick={toggleBlackout}
       >
-        {strings.blackout()}
+        Black screen
       </Button>
     </section>
   )
@@ -72,8 +71,8 @@ function LoopButton() {
   return (
     <Button variant="outline" className="text-14" onClick={() => player.loop(null)}>
       <Icon name="loop" />
-      {strings.looping({ interval: formatPlaybackLoop(player) })}
-      <span className="sr-only">{strings.endLoop()}</span>
+      {`Loop: ${formatPlaybackLoop(player)}`}
+      <span className="sr-only">Clear loop</span>
       <Icon name="close" size={16} />
     </Button>
   )
@@ -85,9 +84,13 @@ export function SpeakerKeyHelp({ hasRun }: { hasRun: boolean }) {
   const setLetterKeys = useUiStore((ui) => ui.setLetterKeys)
   return (
     <div className="mt-4 border-t border-line pt-3 text-14 text-muted">
-      <p>{hasRun ? strings.keys() : strings.slideKeys()}</p>
+      <p>
+        {hasRun
+          ? 'Page Up, Page Down: previous or next pause point · Space: play or pause · ← →: previous or next event · number, then Enter: go to that pause point · Single-key shortcuts: “.” play or pause, “B” black screen, “X” compare two runs, “[” and “]” set loop start and end, “\\” clear loop'
+          : 'Page Up or ←: previous part · Page Down, → or Space: next part · Single-key shortcut: “B” black screen'}
+      </p>
       <Checkbox checked={isOn} onChange={setLetterKeys}>
-        {strings.letterKeys()}
+        Enable single-key shortcuts
       </Checkbox>
     </div>
   )

@@ -5,7 +5,6 @@ import { createPlayer } from '../../../runtime/player/player.ts'
 import { findAdjacentLessonStop, type LessonStopWithMoment } from '../../../runtime/player/lesson-stops.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { getStageCaption } from '../../../view-model/narration/caption.ts'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { Stage } from '../../../ui/stage/Stage.tsx'
@@ -16,7 +15,6 @@ import type { TextSlide } from '../../../runtime/lecture/text-slide.ts'
 import { useLecturePartTitle } from '../../lecture/part-info.ts'
 import { TextSlideView } from '../../lecture/slide/TextSlideView.tsx'
 import { SpeakerKeyHelp } from './SpeakerControls.tsx'
-import { strings } from './strings.ts'
 import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
 import type { LessonStopAnswer } from '../../../runtime/player/session.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
@@ -32,7 +30,7 @@ export const SpeakerPreviewAndNotes = ({ slide }: { slide: TextSlide | undefined
     {slide ? <SlidePreviews slide={slide} /> : <RunPreviews />}
     <section aria-labelledby="speaker-notes" className="speaker-notes">
       <h2 id="speaker-notes" className="speaker-heading">
-        {strings.notes()}
+        Notes
       </h2>
       <Notes hasRun={!slide} />
       <SpeakerKeyHelp hasRun={!slide} />
@@ -44,7 +42,7 @@ const SlidePreviews = ({ slide }: { slide: TextSlide }) => (
   <>
     <section aria-labelledby="speaker-now" className="speaker-now">
       <h2 id="speaker-now" className="speaker-heading">
-        {strings.now()}
+        Now
       </h2>
       <div className="speaker-stage">
         <TextSlideView slide={slide} isPreview />
@@ -52,7 +50,7 @@ const SlidePreviews = ({ slide }: { slide: TextSlide }) => (
     </section>
     <section aria-labelledby="speaker-next" className="speaker-next">
       <h2 id="speaker-next" className="speaker-heading">
-        {strings.noNext()}
+        Next
       </h2>
       <NextPart />
     </section>
@@ -62,12 +60,12 @@ const SlidePreviews = ({ slide }: { slide: TextSlide }) => (
 function NextPart() {
   const { lecture, part } = useLecturePosition()
   const next = lecture?.parts[part + 1]
-  return next ? <PartPreview part={next} /> : lecture && <p>{strings.noMoreParts()}</p>
+  return next ? <PartPreview part={next} /> : lecture && <p>This is the last part of the lecture.</p>
 }
 
 const PartPreview = ({ part }: { part: LecturePart }) => (
   <>
-    <p className="text-18 font-semibold">{strings.nextPartTitle({ title: useLecturePartTitle(part) })}</p>
+    <p className="text-18 font-semibold">{`Next part: ${useLecturePartTitle(part)}`}</p>
     {part.slide && (
       <div inert className="speaker-stage">
         <TextSlideView slide={part.slide} isPreview />
@@ -91,7 +89,7 @@ function RunPreviews() {
     <>
       <section aria-labelledby="speaker-now" className="speaker-now">
         <h2 id="speaker-now" className="speaker-heading">
-          {stop ? strings.currentStop({ number: current + 1, count }) : strings.now()}
+          {stop ? `Now: pause point ${current + 1} of ${count}` : 'Now'}
         </h2>
         <div inert className="speaker-stage">
           {beside ? <SideBySideRunPanes /> : <Stage player={player} />}
@@ -127,10 +125,8 @@ function NextStop({ run, located, number, count }: NextStopProps) {
   return (
     <>
       <h2 id="speaker-next" className="speaker-heading">
-        {located ? strings.next({ number, count }) : strings.noNext()}
-        {located && (
-          <span className="ms-auto font-normal">{strings.at({ time: formatTime(located.moment.at, run.plan) })}</span>
-        )}
+        {located ? `Next: pause point ${number} of ${count}` : 'Next'}
+        {located && <span className="ms-auto font-normal">{`at ${formatTime(located.moment.at, run.plan)}`}</span>}
       </h2>
       {located ? (
         <>
@@ -141,7 +137,11 @@ function NextStop({ run, located, number, count }: NextStopProps) {
         </>
       ) : (
         <>
-          <p>{isUneditedRun(run.plan) || count > 0 ? strings.noMoreStops() : strings.runWasEdited()}</p>
+          <p>
+            {isUneditedRun(run.plan) || count > 0
+              ? 'There are no more pause points in this run.'
+              : 'This run was changed, so its pause points no longer apply.'}
+          </p>
           <NextPart />
         </>
       )}
@@ -165,7 +165,7 @@ function Notes({ hasRun }: { hasRun: boolean }) {
   usePlayerState()
   const run = usePlayer().run()
   const lesson = hasRun ? run.plan.scenario.lesson : undefined
-  const noNotes = hasRun ? strings.noNotes() : strings.noSlideNotes()
+  const noNotes = hasRun ? 'This run has no notes.' : 'This slide has no notes.'
   const notes = isUneditedRun(run.plan) ? lesson?.notes : undefined
   const partNote = useLecturePosition(({ lecture, part }) => lecture?.parts[part]?.note)
   return (
@@ -174,9 +174,9 @@ function Notes({ hasRun }: { hasRun: boolean }) {
         <p className="border-s-4 border-ink ps-3 text-18 leading-relaxed whitespace-pre-line">{partNote}</p>
       )}
       {(notes !== undefined || partNote === undefined) && (
-        <p className="text-18 leading-relaxed">{notes === undefined ? noNotes : translate(notes)}</p>
+        <p className="text-18 leading-relaxed">{notes === undefined ? noNotes : notes}</p>
       )}
-      {lesson && <p className="text-14 text-muted">{strings.principle({ principle: translate(lesson.principle) })}</p>}
+      {lesson && <p className="text-14 text-muted">{`Takeaway: ${lesson.principle}`}</p>}
     </div>
   )
 }
@@ -187,13 +187,11 @@ function StopCard({ stop, answer }: { stop: LessonStop; answer?: LessonStopAnswe
   return (
     <div className="stop-card">
       <div>
-        <p className={ask === undefined ? 'text-18 font-semibold' : 'text-14 text-muted'}>{translate(say)}</p>
-        {ask !== undefined && <p className="mt-1 text-18 leading-snug font-bold text-balance">{translate(ask)}</p>}
+        <p className={ask === undefined ? 'text-18 font-semibold' : 'text-14 text-muted'}>{say}</p>
+        {ask !== undefined && <p className="mt-1 text-18 leading-snug font-bold text-balance">{ask}</p>}
       </div>
       {note !== undefined && (
-        <p className="border-s-4 border-ink ps-3 text-16 whitespace-pre-line">
-          {strings.yourNote({ note: translate(note) })}
-        </p>
+        <p className="border-s-4 border-ink ps-3 text-16 whitespace-pre-line">{`Your note: ${note}`}</p>
       )}
       {options.length > 0 && (
         <ol className="flex flex-col gap-1">
@@ -203,14 +201,14 @@ function StopCard({ stop, answer }: { stop: LessonStop; answer?: LessonStopAnswe
               className={`flex items-start gap-2 rounded-cell px-2 py-1 ${option.right ? 'bg-committed-soft font-semibold' : ''}`}
             >
               <span className="mt-0.5 size-5 shrink-0 text-committed">{option.right && <Icon name="check" />}</span>
-              <span className="flex-1">{translate(option.say)}</span>
-              {answer === index && <span className="text-14 text-muted">{strings.chosen()}</span>}
-              {option.right && <span className="text-14 text-committed">{strings.right()}</span>}
+              <span className="flex-1">{option.say}</span>
+              {answer === index && <span className="text-14 text-muted">selected</span>}
+              {option.right && <span className="text-14 text-committed">correct</span>}
             </li>
           ))}
         </ol>
       )}
-      {because !== undefined && <p className="text-14">{strings.because({ because: translate(because) })}</p>}
+      {because !== undefined && <p className="text-14">{`Explanation: ${because}`}</p>}
     </div>
   )
 }

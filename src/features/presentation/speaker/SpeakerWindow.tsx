@@ -1,5 +1,5 @@
 import { useEffect, useState, useSyncExternalStore } from 'react'
-import { translate } from '../../../lib/i18n.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
 import { LectureMenu } from '../../lecture/playback/LectureMenu.tsx'
 import { getTextSlideTitle } from '../../lecture/part-info.ts'
 import { getTextSlide, useLecturePosition } from '../../../ui/state/lecture-position.ts'
@@ -21,7 +21,6 @@ import { SpeakerPreviewAndNotes } from './SpeakerPreviewAndNotes.tsx'
 import { listenForSpeakerKeys } from './speaker-shortcuts.ts'
 import { SpeakerControls } from './SpeakerControls.tsx'
 import { useWindowSync, type WindowSync } from './WindowSync.ts'
-import { strings } from './strings.ts'
 import './speaker.css'
 import { Button } from '../../../ui/components/Button.tsx'
 
@@ -43,15 +42,15 @@ export function SpeakerWindow({ lectureId }: { lectureId: string }) {
   )
   // The stage reports that the window is ready for input, but a slide has no stage.
   useEffect(() => slide && markPagePartLoading()(), [slide])
-  const title = slide ? getTextSlideTitle(slide) : workspace && translate(getWorkspaceTitle(workspace))
+  const title = slide ? getTextSlideTitle(slide) : workspace && getWorkspaceTitle(workspace)
   useEffect(() => {
-    document.title = title === undefined ? strings.speaker() : strings.title({ scenario: title })
+    document.title = title === undefined ? 'Speaker view' : `Speaker view · ${title} · Faultline`
   }, [title])
   return (
     <div className="speaker">
       <header className="speaker-header">
         <Logo />
-        <h1 className="min-w-0 truncate text-18 font-bold">{title ?? strings.speaker()}</h1>
+        <h1 className="min-w-0 truncate text-18 font-bold">{title ?? 'Speaker view'}</h1>
         {workspace && <LectureMenu workspace={workspace} showWorkspace={setWorkspace} showsMinutes />}
         <AudienceStatus sync={sync} />
         <TalkTimer lectureId={lectureId} />
@@ -66,7 +65,7 @@ export function SpeakerWindow({ lectureId }: { lectureId: string }) {
           <ToastBar />
         </WorkspaceContext>
       ) : (
-        <main className="grid place-items-center p-8 text-20">{strings.waiting()}</main>
+        <main className="grid place-items-center p-8 text-20">Looking for the audience window…</main>
       )}
     </div>
   )
@@ -79,11 +78,15 @@ function AudienceStatus({ sync }: { sync: WindowSync }) {
   return (
     <div className="flex flex-wrap items-center gap-x-3 text-14">
       <output className={count === 0 ? 'font-bold text-lost' : 'text-muted'}>
-        {count === 0 ? strings.noAudience() : isBlackedOut ? strings.blackedOut() : strings.audience({ count })}
+        {count === 0
+          ? 'No audience window is open.'
+          : isBlackedOut
+            ? 'The audience sees a black screen.'
+            : countWithNoun(count, 'audience window')}
       </output>
       {count === 0 && (
         <Button variant="outline" onClick={openAudienceWindow}>
-          {strings.openAudience()}
+          Open audience window
         </Button>
       )}
     </div>

@@ -12,7 +12,6 @@ import {
   getTalkRemainingMs,
   MAX_TALK_MINUTES,
 } from './talk-timer.ts'
-import { strings } from './strings.ts'
 
 /** Shows the elapsed and remaining time of the talk. The timer is stored, so it survives closing the window. */
 export function TalkTimer({ lectureId }: { lectureId: string }) {
@@ -30,24 +29,22 @@ export function TalkTimer({ lectureId }: { lectureId: string }) {
   const remainingMs = getTalkRemainingMs({ ...talk, targetMinutes: totalMinutes }, nowMs)
   const isOver = remainingMs < 0
   return (
-    <section aria-label={strings.clock()} className="flex flex-wrap items-center gap-x-4">
+    <section aria-label="Timer" className="flex flex-wrap items-center gap-x-4">
       <p
         role="timer"
-        aria-label={strings.elapsed()}
+        aria-label="Elapsed time"
         className={`font-mono text-28 font-bold tabular-nums ${isOver ? 'text-lost' : ''}`}
       >
         {formatTalkTime(getTalkElapsedMs(talk, nowMs))}
       </p>
       <p className={`min-w-24 text-14 tabular-nums ${isOver ? 'font-bold text-lost' : 'text-muted'}`}>
-        {isOver
-          ? strings.over({ time: formatTalkTime(-remainingMs) })
-          : strings.left({ time: formatTalkTime(remainingMs) })}
+        {isOver ? `${formatTalkTime(-remainingMs)} over the limit` : `${formatTalkTime(remainingMs)} left`}
       </p>
       {partMinutes ? (
         <ScheduleStatus delayMs={getMsBehindTalkSchedule(partMinutes, part, getTalkElapsedMs(talk, nowMs))} />
       ) : (
         <label className="flex items-center gap-2 text-14">
-          {strings.minutes()}
+          {'Duration (minutes)'}
           <input
             type="number"
             min={1}
@@ -69,7 +66,7 @@ export function TalkTimer({ lectureId }: { lectureId: string }) {
           setTalk({ ...talk, beganAtMs: Date.now() })
         }}
       >
-        {strings.resetTimer()}
+        Reset timer
       </Button>
     </section>
   )
@@ -79,7 +76,7 @@ function ScheduleStatus({ delayMs }: { delayMs: number }) {
   const time = formatTalkTime(Math.abs(delayMs))
   return (
     <p className={`text-14 tabular-nums ${delayMs > 0 ? 'font-bold text-lost' : 'text-muted'}`}>
-      {delayMs > 0 ? strings.behind({ time }) : delayMs < 0 ? strings.ahead({ time }) : strings.onTime()}
+      {delayMs > 0 ? `${time} behind schedule` : delayMs < 0 ? `${time} ahead of schedule` : 'on schedule'}
     </p>
   )
 }

@@ -1,7 +1,6 @@
 import { Button } from '../../../ui/components/Button.tsx'
 import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { toggleRunComparison } from './compared-runs.ts'
-import { strings } from './strings.ts'
 
 export function CompareButton() {
   const player = usePlayer()
@@ -14,7 +13,7 @@ export function CompareButton() {
       aria-pressed={beside !== undefined}
       onClick={() => toggleRunComparison(player)}
     >
-      {strings.compare()}
+      Compare
     </Button>
   )
 }

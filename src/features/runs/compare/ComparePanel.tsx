@@ -8,8 +8,7 @@ import { usePlayer, usePlayerSelector, usePlayerState, useWorkspace } from '../.
 import { diffComparedNodes } from './ComparedRunPane.tsx'
 import { getRunLabel, useComparedRuns } from './compared-runs.ts'
 import { RunResultTables, ComparisonTable } from './RunResultTables.tsx'
-import { strings } from './strings.ts'
-import { translate } from '../../../lib/i18n.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
 import { tryEditOrShowErrorToast } from '../../../ui/state/intervene.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { showFileOrLinkError } from '../../share/link-trust-and-errors.ts'
@@ -33,28 +32,28 @@ export function ComparePanel() {
   const headers = [getRunLabel(a), getRunLabel(b)] as const
   const setupDiffs = diffRunSetups(a.run.plan, b.run.plan)
   return (
-    <SideDrawer title={strings.inDetail()} onClose={close}>
+    <SideDrawer title="Details" onClose={close}>
       <RunResultTables pair={pair} />
-      <TitledSection title={strings.setup()}>
+      <TitledSection title="Differences in setup">
         {setupDiffs.length === 0 ? (
-          <p className="text-14 text-muted">{strings.setupSame()}</p>
+          <p className="text-14 text-muted">Both runs have the same scenario, seed, settings, faults and actions.</p>
         ) : (
-          <ComparisonTable caption={strings.setup()} rows={toRows(setupDiffs)} headers={headers} />
+          <ComparisonTable caption="Differences in setup" rows={toRows(setupDiffs)} headers={headers} />
         )}
       </TitledSection>
-      <TitledSection title={strings.states()}>
-        {nodes.length === 0 && <p className="text-14 text-muted">{strings.statesSame()}</p>}
+      <TitledSection title="Differences in current state">
+        {nodes.length === 0 && <p className="text-14 text-muted">Every node has the same state in both runs.</p>}
         {nodes.map(({ node, name, differences }) => (
           <div key={node} className="mb-4">
             <h3 className="text-14 font-bold">{name}</h3>
             <ComparisonTable
-              caption={strings.node({ node: name })}
+              caption={`State of ${name}`}
               rows={toRows(differences.slice(0, MAX_DIFFS_PER_NODE))}
               headers={headers}
             />
             {differences.length > MAX_DIFFS_PER_NODE && (
               <p className="pt-1 text-14 text-muted">
-                {strings.more({ count: differences.length - MAX_DIFFS_PER_NODE })}
+                {countWithNoun(differences.length - MAX_DIFFS_PER_NODE, 'more difference')}
               </p>
             )}
           </div>
@@ -67,7 +66,7 @@ export function ComparePanel() {
 
 function OtherRuns() {
   return (
-    <TitledSection title={strings.addRun()}>
+    <TitledSection title="Compare with another run">
       <Variants />
       <FromLink />
     </TitledSection>
@@ -94,7 +93,7 @@ function Variants() {
           className="text-14"
           onClick={() => tryEditOrShowErrorToast(() => showVariantSideBySide(workspace, variant, variant.title))}
         >
-          {translate(variant.title)}
+          {variant.title}
         </Button>
       ))}
     </div>
@@ -108,7 +107,7 @@ function FromLink() {
       const { player: other, origin, isPreset } = await openShareLinkAsWorkspace(link)
       const { shown } = player.getState()
       const source = { origin, isPreset, variant: other.getState().runs[0]?.variant }
-      player.addRun(other.run(), { title: strings.linkTitle(), source })
+      player.addRun(other.run(), { title: 'from a link', source })
       player.compare(shown)
     } catch (error) {
       void showFileOrLinkError(error)
@@ -116,9 +115,9 @@ function FromLink() {
   }
   return (
     <SingleFieldForm
-      label={strings.linkLabel()}
-      submitLabel={strings.linkOpen()}
-      urlPlaceholder={strings.linkLabel()}
+      label="Link or code"
+      submitLabel="Open side by side"
+      urlPlaceholder="Link or code"
       onSubmit={(link) => void open(link)}
     />
   )

@@ -9,7 +9,6 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { type FixCostSummary, useFixCost } from './fix-cost.ts'
 import { areBrokenAndFixedRuns } from '../../../ui/state/runs-with-fix-applied.ts'
-import { strings } from './strings.ts'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import {
   haveSameInitialState,
@@ -39,11 +38,11 @@ function CompareFooter({ pair: [a, b] }: { pair: readonly [RunListEntry, RunList
   const isFix = areBrokenAndFixedRuns(a.run, b.run, useWorkspace())
   const cost = useFixCost(isFix ? [a, b] : undefined)
   return (
-    <section aria-label={cost ? strings.fixCost() : strings.divergence()} className="compare-outcome">
+    <section aria-label={cost ? 'Cost of the fix' : 'Where the two runs diverge'} className="compare-outcome">
       <div className="min-w-0 flex-1">
         {cost && (
           <>
-            <p className="text-14 font-semibold text-muted">{strings.fixCost()}</p>
+            <p className="text-14 font-semibold text-muted">Cost of the fix</p>
             <p className="text-24 leading-tight font-bold text-balance">{cost.text}</p>
           </>
         )}
@@ -52,15 +51,15 @@ function CompareFooter({ pair: [a, b] }: { pair: readonly [RunListEntry, RunList
       {cost?.bars && <CostBars bars={cost.bars} />}
       <div className="compare-actions">
         <Button variant="filled" onClick={() => stopComparing(player)}>
-          {strings.done()}
+          Done
         </Button>
         {isFix && (
           <Button variant="link" className="text-14" onClick={() => tryToBreak(player, b)}>
-            {strings.breakTheFix()}
+            Try to break the fix
           </Button>
         )}
         <Button variant="link" className="text-14" onClick={() => openDrawer('compare')}>
-          {strings.inDetail()}
+          Details
         </Button>
       </div>
     </section>
@@ -100,7 +99,7 @@ function DivergenceNote({ isDetailed }: { isDetailed: boolean }) {
   })
   const { plan } = player.run()
   if (!divergence) {
-    const text = isFromBeginning ? strings.differFromStart() : strings.same()
+    const text = isFromBeginning ? 'The runs differ from the start.' : 'The two runs are identical so far.'
     return <p className={isDetailed ? 'text-20 font-bold' : 'text-14 text-muted'}>{text}</p>
   }
   const time = formatTime(divergence.at, plan)
@@ -109,10 +108,10 @@ function DivergenceNote({ isDetailed }: { isDetailed: boolean }) {
       <Button
         variant="link"
         className={isDetailed ? 'text-16' : 'text-14'}
-        aria-label={strings.seekToDivergence({ time })}
+        aria-label={`Go to ${time}, where the runs diverge`}
         onClick={() => seekToDivergence(player, divergence)}
       >
-        {time === formatTime(0, plan) ? strings.differFromStart() : strings.sameUntil({ time })}
+        {time === formatTime(0, plan) ? 'The runs differ from the start.' : `The runs are identical until ${time}.`}
       </Button>
       {isDetailed &&
         describeDivergence(divergence, plan).map((text) => (
@@ -139,7 +138,7 @@ export function TimelineRunLabel() {
   return (
     entry && (
       <p className="absolute start-6 top-2 max-w-64 truncate text-13 font-semibold max-laptop:hidden">
-        {strings.timelineOf({ run: getRunLabel(entry) })}
+        {`Timeline: ${getRunLabel(entry)}`}
       </p>
     )
   )

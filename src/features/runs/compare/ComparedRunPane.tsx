@@ -6,11 +6,9 @@ import { type ReactNode, useMemo } from 'react'
 import { Stage } from '../../../ui/stage/Stage.tsx'
 import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import { usePlayer, usePlayerState, useWorkspace, WorkspaceContext } from '../../../ui/state/usePlayer.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { describeRunFork } from '../../../view-model/narration/compare/setup-differences.ts'
 import { getComparedRunIndexes, getRunLabel, getComparedRunMoments, useComparedRuns } from './compared-runs.ts'
 import { areBrokenAndFixedRuns } from '../../../ui/state/runs-with-fix-applied.ts'
-import { strings } from './strings.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
 import type { WorldSnapshot } from '../../../core/engine/world-snapshot-types.ts'
 import type { Player, PlayerState } from '../../../runtime/player/player.ts'
@@ -56,7 +54,7 @@ function SideTitle({ entry }: { entry: RunListEntry }) {
   if (others.length === 0) return <h2 className="compare-title">{text}</h2>
   return (
     <select
-      aria-label={strings.choose()}
+      aria-label="Run to show on this side"
       className="compare-title"
       value={entry.id}
       onChange={({ target }) => player.show(state.runs.findIndex(({ id }) => id === target.value))}
@@ -78,10 +76,10 @@ function useTitle(entry: RunListEntry): string {
   const name = getRunLabel(entry)
   const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
   if (fix && other && areBrokenAndFixedRuns(other.run, entry.run, workspace)) {
-    return strings.titled({ name, what: translate(fix.title) })
+    return `${name}: ${fix.title}`
   }
   const parent = runs.find(({ id }) => id === entry.parent)
-  return parent ? strings.titled({ name, what: describeRunFork(entry, parent) }) : name
+  return parent ? `${name}: ${describeRunFork(entry, parent)}` : name
 }
 
 function RunScope({ id, children }: { id: string; children: ReactNode }) {

@@ -1,7 +1,5 @@
-import { translate } from '../../../lib/i18n.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { hasFixApplied } from '../../../ui/state/runs-with-fix-applied.ts'
-import { strings } from './strings.ts'
 import './fix-banner.css'
 
 /** Marks the stage for the banner's layout. A `:has()` rule would restyle the state table on every change. */
@@ -19,7 +17,7 @@ export function FixAppliedBanner() {
   if (beside || !fix || !hasFixApplied(workspace.player.run(), workspace)) return null
   return (
     <p ref={markParent} className="fix-banner">
-      {strings.withTheFix({ fix: translate(fix.title) })}
+      {`With the fix: ${fix.title}`}
     </p>
   )
 }

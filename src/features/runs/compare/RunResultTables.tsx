@@ -5,7 +5,6 @@ import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
@@ -14,7 +13,6 @@ import { getMetricLabel, formatNumber } from '../../../view-model/narration/form
 import { getRunLabel, getComparedRunMoments } from './compared-runs.ts'
 import { useFixCost } from './fix-cost.ts'
 import { areBrokenAndFixedRuns } from '../../../ui/state/runs-with-fix-applied.ts'
-import { strings } from './strings.ts'
 
 function getResults(player: Player) {
   const [a, b] = getComparedRunMoments(player).map(({ run, moment }) => ({
@@ -58,33 +56,33 @@ export function RunResultTables({ pair: [a, b] }: { pair: readonly [RunListEntry
     const label = (
       <>
         {getMetricLabel(name, a.run.plan.protocol.metrics)}
-        {isCost && <span className="block text-13 text-muted">{strings.fixCostOverall()}</span>}
+        {isCost && <span className="block text-13 text-muted">Cost of the fix over the whole run</span>}
       </>
     )
     return { id: name, label, a: text(first), b: text(second) }
   }
   return (
     <>
-      <TitledSection title={strings.guarantees()}>
+      <TitledSection title="Guarantees so far">
         <ComparisonTable
-          caption={strings.guarantees()}
+          caption="Guarantees so far"
           headers={headers}
           rows={(showsAll || notable.length === 0 ? guarantees : notable).map((row) => ({
             id: row.check,
-            label: translate(row.title),
+            label: row.title,
             a: <VerdictCell verdict={row.a} plan={a.run.plan} />,
             b: <VerdictCell verdict={row.b} plan={b.run.plan} />,
           }))}
         />
       </TitledSection>
-      <TitledSection title={strings.metrics()}>
+      <TitledSection title="Metrics so far">
         <ComparisonTable
-          caption={strings.metrics()}
+          caption="Metrics so far"
           headers={headers}
           rows={(showsAll ? metrics : differing).map(toMetricRow)}
         />
         <Button variant="link" className="text-14" onClick={() => setShowsAll(!showsAll)}>
-          {showsAll ? strings.differingMetrics() : strings.allMetrics()}
+          {showsAll ? 'Show only differences' : 'Show all metrics'}
         </Button>
       </TitledSection>
     </>
@@ -92,26 +90,26 @@ export function RunResultTables({ pair: [a, b] }: { pair: readonly [RunListEntry
 }
 
 function VerdictCell({ verdict, plan }: { verdict: Verdict | undefined; plan: RunPlan }) {
-  if (!verdict) return strings.unknown()
+  if (!verdict) return '–'
   const { holds, at = Infinity, violatedAt = at, isVacuous } = verdict
   if (verdict.isNotGuaranteed && holds !== null)
-    return <span className="text-muted">{holds ? strings.heldByChance() : strings.violatedAsAllowed()}</span>
-  if (isVacuous) return <span className="text-muted">{strings.vacuous()}</span>
-  if (holds === null) return <span className="text-muted">… {strings.undecided()}</span>
+    return <span className="text-muted">{holds ? 'not guaranteed, held so far' : 'not guaranteed, violated'}</span>
+  if (isVacuous) return <span className="text-muted">not tested</span>
+  if (holds === null) return <span className="text-muted">… {'undecided'}</span>
   if (holds) {
     return (
       <>
         <span aria-hidden="true" className="font-bold text-committed">
           ✓{' '}
         </span>
-        {strings.holds()}
+        {'holds'}
       </>
     )
   }
   return (
     <span className="inline-flex items-center gap-1.5 font-bold text-lost">
       <Icon name="octagon" size={14} />
-      {violatedAt >= plan.endsAt ? strings.broken() : strings.brokenSince({ time: formatTime(violatedAt, plan) })}
+      {violatedAt >= plan.endsAt ? 'violated' : `violated since ${formatTime(violatedAt, plan)}`}
     </span>
   )
 }
@@ -134,7 +132,7 @@ export function ComparisonTable({ caption, headers, rows }: ComparisonTableProps
       <thead>
         <tr className="text-13 text-muted">
           <th scope="col" className="w-[38%] text-start font-normal">
-            <span className="sr-only">{strings.what()}</span>
+            <span className="sr-only">Item</span>
           </th>
           {headers.map((header) => (
             <th key={header} scope="col" className="text-start font-normal">

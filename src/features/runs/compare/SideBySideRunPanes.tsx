@@ -9,13 +9,11 @@ import {
   type RunOutcomeSummary,
   summarizeComparedRuns,
 } from '../../../view-model/narration/compare/summarize-run-outcomes.ts'
-import { strings } from './strings.ts'
 import { isUneditedRun } from '../../../core/engine/user-script-edits.ts'
 import { areBrokenAndFixedRuns } from '../../../ui/state/runs-with-fix-applied.ts'
 import { useEffect } from 'react'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import type { RunListEntry } from '../../../runtime/player/run-list.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 
 export function SideBySideRunPanes() {
@@ -42,7 +40,12 @@ export function SideBySideRunPanes() {
 
 function SideOutcome({ summary, isFirst }: { summary: RunOutcomeSummary | undefined; isFirst: boolean }) {
   // If the outcomes are the same, say so only once.
-  if (!summary) return <p className="compare-verdict text-16 text-muted">{isFirst && strings.noDifference()}</p>
+  if (!summary)
+    return (
+      <p className="compare-verdict text-16 text-muted">
+        {isFirst && 'So far, clients have received the same responses in both runs.'}
+      </p>
+    )
   const { tone, text, cost, broken, why } = summary
   return (
     <div className="compare-verdict" data-tone={tone}>
@@ -54,7 +57,7 @@ function SideOutcome({ summary, isFirst }: { summary: RunOutcomeSummary | undefi
           ) : (
             <span className="compare-broken">
               <ViolationIcon size={16} />
-              {strings.violations({ guarantees: formatGuarantees(broken) })}
+              {`Violated: ${formatGuarantees(broken)}`}
             </span>
           ))}
         {cost}
@@ -67,16 +70,16 @@ function SideOutcome({ summary, isFirst }: { summary: RunOutcomeSummary | undefi
 const MAX_NAMED = 1
 
 function formatGuarantees(violated: readonly string[]): string {
-  const names = violated.slice(0, MAX_NAMED).map((guarantee) => strings.guarantee({ guarantee }))
+  const names = violated.slice(0, MAX_NAMED).map((guarantee) => `“${guarantee}”`)
   const more = violated.length - names.length
-  return formatList(more > 0 ? [...names, strings.moreViolations({ count: more })] : names)
+  return formatList(more > 0 ? [...names, `${more} more`] : names)
 }
 
 /** Describes, in neutral wording, the violations that remain in the better of two compared runs. */
 const formatRemainingViolations = (violated: readonly string[], why: string | undefined): string =>
   why !== undefined && violated.length === 1
-    ? strings.remainingViolation({ what: why })
-    : strings.remainingViolations({ guarantees: formatGuarantees(violated) })
+    ? `Remaining problem: ${why}`
+    : `Still violated: ${formatGuarantees(violated)}`
 
 /** Returns both runs' outcomes up to the playhead, or `undefined` if they do not differ meaningfully. */
 function useOutcomeSummaries(): readonly [RunOutcomeSummary, RunOutcomeSummary] | undefined {
@@ -108,12 +111,12 @@ function SideSwitch({ pair }: { pair: readonly [RunListEntry, RunListEntry] }) {
   return (
     <div className="compare-switch">
       {/* The page header is hidden in this layout, so provide the heading for screen readers. */}
-      <h1 className="sr-only">{translate(pair[0].run.plan.scenario.title)}</h1>
-      <Button aria-label={strings.done()} className="rotate-90" onClick={() => stopComparing(player)}>
+      <h1 className="sr-only">{pair[0].run.plan.scenario.title}</h1>
+      <Button aria-label="Done" className="rotate-90" onClick={() => stopComparing(player)}>
         <Icon name="chevron" />
       </Button>
       <fieldset>
-        <legend className="sr-only">{strings.whichSide()}</legend>
+        <legend className="sr-only">Run to show</legend>
         {pair.map((entry) => (
           <button
             key={entry.id}

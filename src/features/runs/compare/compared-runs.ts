@@ -2,11 +2,9 @@ import { isUneditedRun } from '../../../core/engine/user-script-edits.ts'
 import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import type { Player, PlayerState } from '../../../runtime/player/player.ts'
 import type { ComparedRunAtMoment } from '../../../view-model/narration/compare/summarize-run-outcomes.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { capitalize } from '../../../lib/format-text.ts'
-import { strings } from './strings.ts'
 
 export function getComparedRunIndexes({ shown, beside }: PlayerState): readonly [number, number] | undefined {
   if (!beside) return undefined
@@ -32,8 +30,8 @@ export function getComparedRunMoments(player: Player): readonly ComparedRunAtMom
 
 export function getRunLabel({ id, name, title, run }: RunListEntry): string {
   if (name !== '') return name
-  if (title !== undefined) return capitalize(translate(title))
-  return isUneditedRun(run.plan) ? strings.authored() : strings.run({ id })
+  if (title !== undefined) return capitalize(title)
+  return isUneditedRun(run.plan) ? 'Original' : `Run ${id}`
 }
 
 /** Picks a run to compare with: the current run's parent, else its latest fork, else the latest other run. */
@@ -64,6 +62,9 @@ export function toggleRunComparison(player: Player): void {
   const state = player.getState()
   if (state.beside) return stopComparing(player)
   const other = pickRunToCompare(state)
-  if (other === undefined) return useUiStore.getState().showToast({ text: strings.onlyOne() })
+  if (other === undefined)
+    return useUiStore.getState().showToast({
+      text: 'There is only one run. To get a second run to compare, rewind and inject a fault, or choose “See the fix”.',
+    })
   player.compare(other)
 }

@@ -3,7 +3,6 @@ import { createRunPlan } from '../../../core/engine/run-plan.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { metricsAt, getCostOfFix } from '../../../runtime/verdicts.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { getMetricName, formatNumber } from '../../../view-model/narration/format-metrics.ts'
 import { strings } from './strings.ts'
 import { useEffect, useReducer } from 'react'
@@ -43,13 +42,13 @@ export function computeFixCost(
   const isAuthored =
     isUneditedRun(broken.plan) &&
     scenariosProduceSameRun(broken.plan.authored, createRunPlan(origin, protocol).scenario)
-  if ('words' in cost) return isAuthored ? { text: translate(cost.words) } : undefined
+  if ('words' in cost) return isAuthored ? { text: cost.words } : undefined
   const { name, unit } = cost
   if (cost.broken === null || cost.fixed === null) return undefined
   const numbers = [cost.broken, cost.fixed] as const
   const metric = { name, numbers }
   if (isAuthored && 'says' in fix.price && fix.price.says !== undefined) {
-    const text = translate(fix.price.says)
+    const text = fix.price.says
     const bars = getBarsFromText(text, numbers, unit)
     return { text, metric, ...(bars && { bars }) }
   }
@@ -70,7 +69,7 @@ function getFinalMetrics(run: Run) {
   return metricsAt(run, timeline.momentAt(plan.endsAt))
 }
 
-const withUnit = (number: string, unit: string): string => (unit === 'ms' ? strings.ms({ number }) : number)
+const withUnit = (number: string, unit: string): string => (unit === 'ms' ? `${number} ms` : number)
 
 /** Returns chart bars for both `numbers`, or `undefined` unless `text` quotes both of them, possibly rounded. */
 function getBarsFromText(text: string, numbers: readonly [number, number], unit: string): FixCostSummary['bars'] {
@@ -88,7 +87,7 @@ function getBarsFromText(text: string, numbers: readonly [number, number], unit:
 }
 
 const withScaledUnit = (number: string, unit: string, scale: number): string =>
-  scale === 1 ? withUnit(number, unit) : strings.s({ number })
+  scale === 1 ? withUnit(number, unit) : `${number} s`
 
 const cache = new WeakMap<Run, FixCostSummary | undefined>()
 

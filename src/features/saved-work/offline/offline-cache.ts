@@ -1,7 +1,6 @@
 import { registerServiceWorker } from '../../../ui/browser/service-worker.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { isAppPage } from './download-standalone-page.ts'
-import { strings } from './strings.ts'
 
 /** Registers the service worker, and tells the user if the host serves something else than the open page. */
 export async function enableOfflineCache(): Promise<void> {
@@ -15,7 +14,8 @@ async function warnIfOutdated(): Promise<void> {
   const name = document.querySelector<HTMLScriptElement>('script[type="module"]:last-of-type')?.src.split('/').at(-1)
   const response = await fetch('./', { cache: 'no-store' }).catch(() => undefined)
   const page = response?.ok ? await response.text() : ''
-  if (name && isAppPage(page) && !page.includes(name)) useUiStore.getState().showToast({ text: strings.newerVersion() })
+  if (name && isAppPage(page) && !page.includes(name))
+    useUiStore.getState().showToast({ text: 'A new version is available. Reload the page to update.' })
 }
 
 /** Warns if the cached app hides something else at this URL, such as a captive portal or another local site. */
@@ -24,7 +24,8 @@ async function warnIfIntercepted(registration: ServiceWorkerRegistration): Promi
   const isOtherPage = response?.ok && response.headers.get('content-type')?.startsWith('text/html')
   if (!isOtherPage && response?.type !== 'opaqueredirect') return
   const onClick = () => void registration.unregister().then(() => location.reload())
-  useUiStore
-    .getState()
-    .setNotice({ text: strings.intercepted(), actions: [{ label: strings.showIntercepting(), onClick }] })
+  useUiStore.getState().setNotice({
+    text: 'This address now returns a different page, such as a Wi-Fi login page. You are seeing the copy of Faultline cached in your browser.',
+    actions: [{ label: 'Show the other page', onClick }],
+  })
 }

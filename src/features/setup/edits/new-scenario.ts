@@ -3,7 +3,6 @@ import { toScenarioProgramFields } from '../../../core/engine/user-program-types
 import type { Scenario, ScenarioNodeSpec } from '../../../core/engine/scenario-schema.ts'
 import { expandNodeCounts, getServerKinds } from './node-spec-queries.ts'
 import { omit } from '../../../lib/omit.ts'
-import { strings } from '../strings.ts'
 import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
 import { toNodeSpecs } from '../../../core/engine/node-display-names.ts'
 import { createKeyedRng } from '../../../core/engine/keyed-rng.ts'
@@ -45,9 +44,9 @@ export function createStarterScenario(protocol: Protocol, knobs: Knobs = {}): Sc
   return {
     v: 1,
     id: CUSTOM_ID,
-    title: strings.defaultTitle(),
-    chapter: strings.defaultChapter(),
-    question: strings.defaultQuestion(),
+    title: 'My cluster',
+    chapter: 'Custom',
+    question: 'What will happen?',
     sources: [],
     ...getProtocolFields(protocol),
     nodes,
@@ -99,8 +98,8 @@ export function toCustomScenario(scenario: Scenario): Scenario {
   return {
     ...stripped,
     id: CUSTOM_ID,
-    chapter: strings.defaultChapter(),
-    question: strings.defaultQuestion(),
+    chapter: 'Custom',
+    question: 'What will happen?',
     expect: [],
   }
 }

@@ -54,7 +54,9 @@ export function JsonEditor({ text, onChange, problem, warning }: JsonEditorProps
     const count = event.clipboardData.getData('text').length
     if (count <= MAX_SCENARIO_TEXT_LENGTH) return
     event.preventDefault()
-    setPasteError(strings.pastedTooLong({ count, max: MAX_SCENARIO_TEXT_LENGTH }))
+    setPasteError(
+      `Nothing was pasted, because the text has ${count} characters and the editor’s limit is ${MAX_SCENARIO_TEXT_LENGTH}. Save it as a file and drop the file onto the page.`,
+    )
   }
 
   const marked = problem ?? warning
@@ -67,7 +69,7 @@ export function JsonEditor({ text, onChange, problem, warning }: JsonEditorProps
           {marked && <ErrorHighlight text={text} problem={marked} mark={mark} />}
           <textarea
             ref={field}
-            aria-label={strings.scenario()}
+            aria-label="Scenario JSON"
             aria-describedby={statusId}
             aria-invalid={problem !== null}
             wrap="off"
@@ -83,16 +85,16 @@ export function JsonEditor({ text, onChange, problem, warning }: JsonEditorProps
       </div>
       <output className={`block text-14 ${marked || pasteError ? 'font-semibold' : 'text-muted'}`}>
         {/* `aria-describedby` would read an `output`'s label instead of its content, so it points to this span. */}
-        <span id={statusId}>{pasteError ?? message ?? strings.noProblems()}</span>
+        <span id={statusId}>{pasteError ?? message ?? 'No problems found.'}</span>
       </output>
       <p className="flex flex-wrap gap-2">
         {marked && (
           <Button variant="outline" onClick={() => goTo(marked)}>
-            {strings.goToLine({ line: marked.line })}
+            {`Go to line ${marked.line}`}
           </Button>
         )}
         <Button variant="outline" onClick={reformat}>
-          {strings.reformat()}
+          Format
         </Button>
       </p>
     </div>

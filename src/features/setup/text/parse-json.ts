@@ -2,7 +2,6 @@ import { parseTree, type Node, findNodeAtLocation } from 'jsonc-parser'
 import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
 import { locateJsonSyntaxError, isJsonTooDeep } from '../../../core/history-formats/json-scanner.ts'
 import { MAX_INFLATED_PART_BYTES } from '../../../runtime/share-link/deflate-json.ts'
-import { strings } from './strings.ts'
 
 /** The longest scenario JSON that can be edited, the same limit as in links. Much more would slow typing. */
 export const MAX_SCENARIO_TEXT_LENGTH = MAX_INFLATED_PART_BYTES
@@ -19,11 +18,19 @@ interface ParsedJson {
 /** Parses JSON or returns its first error. As strict as the loader for scenario files and the CLI. */
 export function parseStrictJson(text: string): ParsedJson | JsonTextSyntaxError {
   if (text.length > MAX_SCENARIO_TEXT_LENGTH) {
-    return { from: 0, to: 0, message: strings.tooLong({ count: text.length, max: MAX_SCENARIO_TEXT_LENGTH }) }
+    return {
+      from: 0,
+      to: 0,
+      message: `The text has ${text.length} characters, but the editor’s limit is ${MAX_SCENARIO_TEXT_LENGTH}. Save it as a file and drop the file onto the page.`,
+    }
   }
   if (isJsonTooDeep(text, untrustedInputLimits.depth)) {
     const { offset } = locateJsonSyntaxError(text, untrustedInputLimits.depth)
-    return { from: offset, to: offset + 1, message: strings.tooDeep({ deepest: untrustedInputLimits.depth }) }
+    return {
+      from: offset,
+      to: offset + 1,
+      message: `Brackets are nested more than ${untrustedInputLimits.depth} levels deep.`,
+    }
   }
   try {
     const value: unknown = JSON.parse(text)
@@ -38,20 +45,30 @@ export function parseStrictJson(text: string): ParsedJson | JsonTextSyntaxError 
 function explainSyntaxError(text: string): JsonTextSyntaxError {
   const { offset: from, expected } = locateJsonSyntaxError(text)
   if (from === text.length) {
-    return { from, to: from, message: strings.unexpectedToken({ found: strings.endOfText(), expected }) }
+    return { from, to: from, message: `Expected ${expected}, but found the end of the text.` }
   }
   const rest = text.slice(from, from + 200)
   const to = from + (/^(?:[\w$]+|.)/su.exec(rest)?.[0].length ?? 1)
   const before = text.slice(0, from).trimEnd()
-  if (/^\/[/*]/.test(rest)) return { from, to: from + 2, message: strings.comment() }
+  if (/^\/[/*]/.test(rest))
+    return { from, to: from + 2, message: 'JSON does not allow comments. Put notes in “model” or “lesson.notes”.' }
   if (/^[\]}]/.test(rest) && before.endsWith(',')) {
-    return { from: before.length - 1, to: before.length, message: strings.trailingComma() }
+    return {
+      from: before.length - 1,
+      to: before.length,
+      message: 'JSON does not allow a comma after the last item of a list or object.',
+    }
   }
-  if (/^['‘’“”„`«]/.test(rest)) return { from, to, message: strings.wrongQuotes() }
+  if (/^['‘’“”„`«]/.test(rest))
+    return { from, to, message: 'Strings and field names in JSON need straight double quotes, like "n1".' }
   if (rest.startsWith('"') && /a value|a field name/.test(expected)) {
-    return { from, to: from + (/^.*/.exec(rest)?.[0].length ?? 1), message: strings.unterminatedString() }
+    return {
+      from,
+      to: from + (/^.*/.exec(rest)?.[0].length ?? 1),
+      message: 'This string has no closing quote on its line, or it contains an invalid escape sequence.',
+    }
   }
-  return { from, to, message: strings.unexpectedToken({ found: text.slice(from, to), expected }) }
+  return { from, to, message: `Expected ${expected}, but found ${text.slice(from, to)}.` }
 }
 
 /** Finds the first duplicate field in any object. Duplicates are errors, because their value is ambiguous. */
@@ -63,7 +80,7 @@ function findDuplicateField(node: Node): JsonTextSyntaxError | undefined {
       const field = getPropertyName(child)
       const [, value] = child.children ?? []
       if (seen.has(field) && value) {
-        return { ...getRange(value), message: strings.duplicateField({ field: JSON.stringify(field) }) }
+        return { ...getRange(value), message: `Duplicate field ${JSON.stringify(field)}.` }
       }
       seen.add(field)
     }

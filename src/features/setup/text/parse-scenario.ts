@@ -8,7 +8,6 @@ import { applyScenarioVariant, parseScenario } from '../../../core/engine/parse-
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import { assertKnownCheckIds } from '../../../runtime/verdicts.ts'
 import { locateJsonPath, parseStrictJson, type JsonTextSyntaxError } from './parse-json.ts'
-import { strings } from './strings.ts'
 
 export interface ScenarioTextProblem {
   /** The 1-based line number. */
@@ -37,7 +36,7 @@ export async function parseScenarioText(
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
     const { path, found, expected } = error
-    const message = strings.invalidValue({ place: path || strings.rootPath(), found, expected })
+    const message = `Invalid value at ${path || 'the top level'}. Expected ${expected}, but found ${found}.`
     return { problem: toScenarioTextProblem(text, path, { ...locateJsonPath(json.root, path), message }) }
   }
 }

@@ -1,9 +1,7 @@
 import { useState } from 'react'
-import { translate } from '../../../lib/i18n.ts'
 import { Select, Checkbox } from '../../../ui/components/Select.tsx'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { strings as pageStrings } from '../../../ui/strings.ts'
 import { CopyableTextBox } from '../ShareLinkBox.tsx'
 import { shareLinkDeployment } from '../share-url.ts'
 import { strings } from './strings.ts'
@@ -23,34 +21,36 @@ export function EmbedSection({ link }: { link: string }) {
 
   const change = (patch: Partial<EmbedOptions>) => setOptions({ ...options, ...patch })
   const url = buildEmbedUrl(shareLinkDeployment.url, link, options)
-  const code = buildEmbedSnippet(url, pageStrings.title({ scenario: translate(origin.title) }))
+  const code = buildEmbedSnippet(url, `${origin.title} · Faultline`)
   return (
-    <TitledSection title={strings.embedThis()}>
+    <TitledSection title="Embed">
       <p className="text-14">
-        {strings.embedPurpose()} {shareLinkDeployment.reach !== 'everyone' && strings.reachabilityNote()}
+        {'Embed the run at this moment in a web page or slide. The host page can control playback.'}{' '}
+        {shareLinkDeployment.reach !== 'everyone' &&
+          'Visitors can see the embedded run only if they can open the link above.'}
       </p>
       <div className="flex flex-wrap items-center gap-x-5 text-14">
         <Checkbox checked={options.hasControls} onChange={(hasControls) => change({ hasControls })}>
-          {strings.controls()}
+          Show controls
         </Checkbox>
         <Checkbox checked={options.shouldAutoplay} onChange={(shouldAutoplay) => change({ shouldAutoplay })}>
-          {strings.autoplay()}
+          Autoplay
         </Checkbox>
         <Select
-          label={strings.theme()}
+          label="Theme"
           options={themes.map(({ id, title }) => ({ id, title: title() }))}
           value={options.theme}
           onChange={(theme) => change({ theme })}
         />
       </div>
-      <CopyableTextBox label={strings.code()} text={code} labels={strings}>
+      <CopyableTextBox label="Embed code" text={code} labels={strings}>
         <a
           href={new URL('embed.md', shareLinkDeployment.url).href}
           target="_blank"
           rel="noopener"
           className="inline-flex min-h-11 items-center text-14 text-muted underline underline-offset-4 hover:text-ink"
         >
-          {strings.howTo()}
+          Embedding API
         </a>
       </CopyableTextBox>
     </TitledSection>

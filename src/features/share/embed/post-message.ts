@@ -1,6 +1,5 @@
 import { ScenarioError, formatValueForError } from '../../../core/engine/scenario-errors.ts'
 import { ShareLinkError } from '../../../runtime/share-link/error.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { isAbortError } from '../../../ui/state/long-task.ts'
 import { openPresetScenario, openShareLinkAsWorkspace, type Workspace } from '../../../ui/state/workspace.ts'
 import { parseEmbedCommand, EMBED_API_VERSION, type EmbedCommand, type EmbedEvent } from './api.ts'
@@ -55,7 +54,7 @@ async function handleMessage(
     // A later `open` superseded this one.
     if (isAbortError(error)) return undefined
     if (!(error instanceof ScenarioError) && !(error instanceof ShareLinkError)) throw error
-    return { type: 'error', of: getMessageType(data), message: translate(error.message) }
+    return { type: 'error', of: getMessageType(data), message: error.message }
   }
 }
 
@@ -78,7 +77,7 @@ function createReadyEvent({ origin, player }: Workspace): EmbedEvent {
   return {
     type: 'ready',
     scenario: origin.id,
-    title: translate(plan.scenario.title),
+    title: plan.scenario.title,
     ...(variant !== undefined && { variant }),
     atMs: microsToMs(at),
     endMs: microsToMs(plan.endsAt),

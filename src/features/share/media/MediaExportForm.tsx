@@ -22,22 +22,22 @@ export function MediaExportForm() {
   const player = usePlayer()
   const [options, setOptions] = useState<MediaExportOptions>(() => ({ size: 'wide', theme: getCurrentTheme() }))
   return (
-    <TitledSection title={strings.title()}>
+    <TitledSection title="Export as image">
       <div className="mb-2 flex flex-wrap gap-x-6">
         <RadioGroup<MediaExportSize>
-          label={strings.size()}
+          label="Size"
           options={[
-            { id: 'wide', title: strings.wide() },
-            { id: 'square', title: strings.square() },
+            { id: 'wide', title: 'Wide' },
+            { id: 'square', title: 'Square' },
           ]}
           value={options.size}
           onChange={(size) => setOptions({ ...options, size })}
         />
         <RadioGroup<MediaExportTheme>
-          label={strings.colours()}
+          label="Theme"
           options={[
-            { id: 'light', title: strings.light() },
-            { id: 'dark', title: strings.dark() },
+            { id: 'light', title: 'Light' },
+            { id: 'dark', title: 'Dark' },
           ]}
           value={options.theme}
           onChange={(theme) => setOptions({ ...options, theme })}
@@ -46,18 +46,17 @@ export function MediaExportForm() {
       <ul>
         <li className="flex items-center justify-between gap-3 border-b border-line py-1 text-14">
           <span>
-            <span className="font-semibold">{strings.stage()}</span>{' '}
-            <span className="text-muted">{strings.stageHint()}</span>
+            <span className="font-semibold">Graph</span>{' '}
+            <span className="text-muted">at the current time, with the caption</span>
           </span>
           <SaveAs label={strings.saveStage} save={(kind) => exportStageImage(player, kind, options)} />
         </li>
         <li className="flex items-center justify-between gap-3 border-b border-line py-1 text-14">
           <span>
-            <span className="font-semibold">{strings.spaceTime()}</span>{' '}
-            <span className="text-muted">{strings.spaceTimeHint()}</span>
+            <span className="font-semibold">Space-time diagram</span> <span className="text-muted">as SVG or TikZ</span>
           </span>
           <Button variant="link" className="text-14" onClick={() => navigate('/practice/worksheet/#run')}>
-            {strings.openInWorksheet()}
+            Open in worksheet
           </Button>
         </li>
       </ul>

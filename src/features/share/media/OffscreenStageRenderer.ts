@@ -2,7 +2,6 @@ import type { DraggedNodePosition } from '../../../core/engine/dragged-node-posi
 import type { Micros } from '../../../core/engine/protocol.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { getThemePalette, type DiagramPalette } from '../../../ui/timeline/spacetime/palette.ts'
 import { escapeHtml } from '../../../ui/browser/escape-html.ts'
 import { getEmbeddedFontCss } from '../../../ui/browser/embedded-fonts.ts'
@@ -100,7 +99,7 @@ export class OffscreenStageRenderer {
     await this.renderer.layoutController.loading
     const y = height - LEGEND_PX
     return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" font-family="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif">
-<title>${escapeHtml(translate(plan.scenario.title))}</title>
+<title>${escapeHtml(plan.scenario.title)}</title>
 <style>${this.fonts}</style>
 <rect width="${width}" height="${height}" fill="${palette.bg}"/>
 ${serializeSvg(svg)}
@@ -135,11 +134,7 @@ function renderLegend(run: Run, moment: RunMoment, { width, y, palette }: Legend
   const { tone, text } = getStageCaption(run, moment)
   const maxWidth = width - 2 * MARGIN_PX
   const time = formatTime(moment.at, plan)
-  const title = truncateToWidth(
-    translate(plan.scenario.title),
-    TITLE_PX,
-    maxWidth - textWidth(time, TITLE_PX) - MARGIN_PX,
-  )
+  const title = truncateToWidth(plan.scenario.title, TITLE_PX, maxWidth - textWidth(time, TITLE_PX) - MARGIN_PX)
   const lines = wrapText(text, (line) => textWidth(line, CAPTION_PX) <= maxWidth, CAPTION_LINES)
 
   const isRtl = document.documentElement.dir === 'rtl'

@@ -15,7 +15,6 @@ import {
   mediaExportSizes,
   type MediaExportOptions,
 } from './export-settings.ts'
-import { strings } from './strings.ts'
 import { cancelVideoExport, exportVideo, useVideoExportProgress } from './export-video.ts'
 
 const MAX_START_EVENTS = 8
@@ -38,14 +37,11 @@ export function VideoExportControls({ options }: { options: MediaExportOptions }
     <>
       <div className="flex items-center justify-between gap-3 py-1 text-14">
         <span>
-          <span className="font-semibold">{strings.animation()}</span>{' '}
+          <span className="font-semibold">Animation</span>{' '}
           <span className="text-muted">
             {loop
-              ? strings.loopInterval({ interval: formatPlaybackLoop(player) })
-              : strings.interval({
-                  from: formatTime(interval.from, plan),
-                  to: formatTime(interval.to, plan),
-                })}
+              ? `Current playback loop, ${formatPlaybackLoop(player)}`
+              : `${formatTime(interval.from, plan)} to ${formatTime(interval.to, plan)}`}
           </span>
         </span>
         <span className="flex">
@@ -57,7 +53,7 @@ export function VideoExportControls({ options }: { options: MediaExportOptions }
                 variant="link"
                 className="text-14"
                 disabled={isEmpty || progress !== null}
-                aria-label={strings.saveAnimation({ format: name })}
+                aria-label={`Save the animation as ${name}`}
                 onClick={() =>
                   void exportVideo({
                     run,
@@ -77,25 +73,22 @@ export function VideoExportControls({ options }: { options: MediaExportOptions }
       </div>
       {!loop && events.length > 0 && (
         <Select
-          label={strings.start()}
+          label="Start"
           options={[
-            { id: '', title: strings.recentStart() },
+            { id: '', title: 'Shortly before the current time' },
             ...events.map((event) => ({
               id: String(event.id),
-              title: strings.eventOption({
-                time: formatTime(event.at, plan),
-                event: narrateEvent(event, { plan, trace: timeline.trace }),
-              }),
+              title: `${formatTime(event.at, plan)}: ${narrateEvent(event, { plan, trace: timeline.trace })}`,
             })),
           ]}
           value={String(startEvent?.id ?? '')}
           onChange={(chosen) => setStartId(chosen === '' ? undefined : Number(chosen))}
         />
       )}
-      {isEmpty && <p className="text-13 text-muted">{strings.emptyInterval()}</p>}
+      {isEmpty && <p className="text-13 text-muted">Play part of the run first, or set a loop with [ and ].</p>}
       {truncated && (
         <p className="mt-1 text-13 text-muted">
-          {strings.truncated({ format: getFormatName(truncated), seconds: truncated.maxDurationMs / 1000 })}
+          {`${getFormatName(truncated)} export is limited to ${truncated.maxDurationMs / 1000} s, so the rest is cut off.`}
         </p>
       )}
       {progress && <Progress {...progress} />}
@@ -115,13 +108,13 @@ function Progress({ done, all }: { done: number; all: number }) {
   return (
     <div className="mt-2 flex items-center gap-3 text-14">
       <div className="min-w-0 flex-1">
-        <progress aria-label={strings.progress()} value={done} max={all} />
+        <progress aria-label="Export progress" value={done} max={all} />
         <p className="text-13 text-muted tabular-nums">
-          {done === all ? strings.writing() : strings.frameProgress({ done, all })}
+          {done === all ? 'Writing the file…' : `Frame ${done} of ${all}`}
         </p>
       </div>
       <Button variant="outline" onClick={cancelVideoExport}>
-        {strings.cancel()}
+        Cancel
       </Button>
     </div>
   )

@@ -5,7 +5,6 @@ import { getVideoFrameTimes, getMediaFileName, type MediaExportOptions } from '.
 import { create } from 'zustand'
 import { loadSvgImage, downloadBlob } from '../../../ui/browser/download.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
-import { strings } from './strings.ts'
 import type { AnimationFrameClock } from '../../../ui/stage/draw/animator.ts'
 
 interface VideoRequest extends RunForMediaExport {
@@ -83,10 +82,12 @@ export async function exportVideo(request: VideoRequest): Promise<void> {
     const { plan } = run
     const name = getMediaFileName(plan.scenario.id, [interval.from, interval.to], plan, format.extension)
     downloadBlob(name, blob)
-    showToast({ text: strings.saved({ name }) })
+    showToast({ text: `Saved as ${name}.` })
   } catch (error) {
     if (current.signal.aborted) return
-    showToast({ text: strings.failed({ why: error instanceof Error ? error.message : String(error) }) })
+    showToast({
+      text: `The animation could not be exported: ${error instanceof Error ? error.message : String(error)}`,
+    })
   } finally {
     if (controller === current) useVideoExportProgress.setState({ progress: null })
   }

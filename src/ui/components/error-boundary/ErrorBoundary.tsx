@@ -3,7 +3,6 @@ import { WorkspaceContext } from '../../state/usePlayer.ts'
 import { removePrerenderedPage } from '../../browser/early-input.ts'
 import { toPageHref } from '../../browser/page-url.ts'
 import { Button } from '../Button.tsx'
-import { strings } from '../strings.ts'
 import { strings as viewNames } from './strings.ts'
 
 /** Renders the failed children again. `isAutomatic` is true if the user did not ask for the retry. */
@@ -44,7 +43,11 @@ interface ErrorBoundaryProps {
 export const ErrorBoundary = ({ view, className = '', children }: ErrorBoundaryProps) => (
   <BaseErrorBoundary
     renderFallback={(retry) => (
-      <ViewError text={strings.viewFailed({ view: viewNames[view]() })} className={className} retry={retry} />
+      <ViewError
+        text={`${viewNames[view]()} could not be displayed. The rest of the page still works, and your run is not affected.`}
+        className={className}
+        retry={retry}
+      />
     )}
   >
     {children}
@@ -77,11 +80,11 @@ function ViewError({ text, className, retry }: ViewErrorProps) {
     >
       <p className="max-w-160 text-14">{text}</p>
       <Button variant="outline" className="text-14" onClick={() => retry()}>
-        {strings.tryAgain()}
+        Try again
       </Button>
       {close && (
         <Button className="text-14" onClick={close}>
-          {strings.closeView()}
+          Close
         </Button>
       )}
     </div>
@@ -104,11 +107,14 @@ export function FatalErrorPage({ onReset }: { onReset: () => void }) {
   useEffect(removePrerenderedPage, [])
   return (
     <main role="alert" className="m-auto grid max-w-160 gap-4 p-6">
-      <h1 className="text-24 font-bold">{strings.pageFailed()}</h1>
-      <p>{strings.pageFailedHint()}</p>
+      <h1 className="text-24 font-bold">Faultline has stopped working.</h1>
+      <p>
+        The work saved in this browser is safe. Reload the page to continue. If the problem happens again, start over
+        and look for your work under Tools → Saved work.
+      </p>
       <div className="flex flex-wrap gap-2">
         <Button variant="filled" onClick={() => location.reload()}>
-          {strings.reload()}
+          Reload page
         </Button>
         <Button
           variant="outline"
@@ -117,7 +123,7 @@ export function FatalErrorPage({ onReset }: { onReset: () => void }) {
             location.assign(toPageHref('/course/'))
           }}
         >
-          {strings.startOver()}
+          Start over
         </Button>
       </div>
     </main>

@@ -2,8 +2,6 @@ import { useId, useState, type ReactNode } from 'react'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import type { Config } from '../../../core/engine/protocol.ts'
 import type { ProtocolKnob, SwitchableSafetyRule } from '../../../core/engine/protocol-settings.ts'
-import { translate } from '../../../lib/i18n.ts'
-import { strings } from './strings.ts'
 
 const inputClass =
   'h-11 rounded-cell border-[1.5px] border-border bg-bg px-2 text-end font-mono text-14 text-ink invalid:border-lost'
@@ -20,14 +18,14 @@ export function ProtocolKnobFormRow({ knob, value, onChange, children }: KnobRow
     <div className="border-b border-line py-2">
       <div className="flex items-center justify-between gap-3">
         <label htmlFor={id} className="text-14">
-          {translate(knob.label)}
+          {knob.label}
         </label>
         <span className="flex items-center gap-1.5 text-13 text-muted">
           <KnobInput id={id} knob={knob} value={value} onChange={onChange} />
-          {knob.unit && translate(knob.unit)}
+          {knob.unit}
         </span>
       </div>
-      {knob.help && <p className="mt-1 text-13 text-muted">{translate(knob.help)}</p>}
+      {knob.help && <p className="mt-1 text-13 text-muted">{knob.help}</p>}
       {children}
     </div>
   )
@@ -55,7 +53,7 @@ function KnobInput({ id, knob, value, onChange }: KnobRowProps & { id: string })
         >
           {knob.choices.map((choice) => (
             <option key={choice} value={choice}>
-              {translate(knob.choiceLabels?.[choice] ?? choice)}
+              {knob.choiceLabels?.[choice] ?? choice}
             </option>
           ))}
         </select>
@@ -69,7 +67,7 @@ function KnobInput({ id, knob, value, onChange }: KnobRowProps & { id: string })
           <NumberInput id={id} knob={knob} value={min} onChange={(next) => onChange([next, Math.max(next, max)])} />
           –
           <NumberInput
-            label={strings.atMost({ knob: translate(knob.label) })}
+            label={`${knob.label} (maximum)`}
             knob={knob}
             value={max}
             onChange={(next) => onChange([Math.min(min, next), next])}
@@ -138,10 +136,10 @@ export function SafetyRuleRow({ rule, isOn, onChange, children }: RuleRowProps) 
         />
         <div>
           <label htmlFor={id} className={`block text-14 ${isOn ? '' : 'font-bold text-lost'}`}>
-            {isOn ? translate(rule.title) : strings.ruleOff({ rule: translate(rule.title) })}
+            {isOn ? rule.title : `${rule.title}: off`}
           </label>
           <p id={`${id}-why`} className="text-13 text-muted">
-            {strings.withoutRule({ why: translate(rule.why) })} <cite>{rule.source}</cite>
+            {`Without this rule: ${rule.why}`} <cite>{rule.source}</cite>
           </p>
         </div>
       </div>
@@ -162,7 +160,7 @@ export function ProtocolConfigWarnings({ plan: { protocol, nodes }, config, serv
     <output className="block text-14">
       {protocol.configWarnings?.(config, servers, disks).map((warning) => (
         <p key={warning} className="my-2 border-s-4 border-ink ps-3">
-          {translate(warning)}
+          {warning}
         </p>
       ))}
     </output>

@@ -23,7 +23,6 @@ import { easedProgress, type SingleAnimationRunner } from './animator.ts'
 import { distance, lerpPoint, rectAround, type Point } from '../../../view-model/scene/layout/geometry.ts'
 import { getArrowheadPath } from './glyphs.ts'
 import { textWidth } from './text-measure.ts'
-import { strings } from './strings.ts'
 
 const OCTAGON = 'M-6,-14.5 H6 L14.5,-6 V6 L6,14.5 H-6 L-14.5,6 V-6 Z'
 
@@ -195,8 +194,7 @@ class ConflictLine {
     occupied: readonly OccupiedStageArea[],
   ): readonly OccupiedStageArea[] {
     const { small } = layout.sizes
-    const getLabelRect = (center: Point) =>
-      rectAround(center, textWidth(strings.waitsFor(), small) / 2 + 4, small * 0.6)
+    const getLabelRect = (center: Point) => rectAround(center, textWidth('waits for', small) / 2 + 4, small * 0.6)
     // Bend the arrows outwards, so that they do not cross. The sum is positive for a clockwise cycle.
     const points = path.flatMap((id) => layout.positions.get(id) ?? [])
     const area = points.reduce((sum, a, i) => sum + a.x * (points[i + 1] ?? a).y - a.y * (points[i + 1] ?? a).x, 0)
@@ -217,7 +215,7 @@ class ConflictLine {
     this.arrowheads.show(true).set('d', routes.map(({ curve: [, by, to] }) => getArrowheadPath(by, to, size)).join(' '))
     for (const [i, { x, y }] of labelRects.map(getRectCenter).entries()) {
       const label = (this.labels[i] ??= this.labelLayer.add('text', 'tag waits-for').set('aria-hidden', 'true'))
-      label.show(true).setTextAt(strings.waitsFor(), x, y + small * 0.35)
+      label.show(true).setTextAt('waits for', x, y + small * 0.35)
     }
     return labelRects
   }

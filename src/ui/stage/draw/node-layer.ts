@@ -33,7 +33,6 @@ import { NodeDiffersBadge, NodeTimerArc } from './diff-badge-and-timer-arc.ts'
 import { MessageArrivalPulse } from './arrival-pulse.ts'
 import { getStageElementAriaLabel } from './aria-labels.ts'
 import { KeyedJoin } from './keyed-join.ts'
-import { strings } from './strings.ts'
 
 const NO_CHANGES = { isLive: false, deliveries: new Map<NodeId, readonly string[]>() }
 
@@ -206,7 +205,7 @@ class NodeRenderer {
     this.differs = differs
     const { last, layout } = this
     if (last && layout) this.diffBadge.draw(differs, last.model.client, layout.sizes)
-    this.group.set('aria-description', differs ? strings.differs() : '')
+    this.group.set('aria-description', differs ? 'has a different state in the other run' : '')
   }
 
   /** Draws the node and returns the areas that it covers. `detail` overrides where its labels and data go. */

@@ -5,7 +5,6 @@ import type { NetworkLinkViewModel } from '../../../view-model/scene/link-model.
 import type { NodePositions } from '../../../view-model/scene/message-flight-path.ts'
 import { CachedSvgElement, roundToTenth } from './cached-svg-element.ts'
 import { textWidth } from './text-measure.ts'
-import { strings } from './strings.ts'
 
 /** Shows a request count on each client's link while playback is too fast to see individual messages. */
 export class RequestCountLabelLayer {
@@ -55,7 +54,7 @@ class CounterLabel {
   }
 
   draw({ x, y }: { readonly x: number; readonly y: number }, { pill }: StageElementSizes): void {
-    const text = strings.times({ count: this.count })
+    const text = `× ${this.count}`
     const [width, height] = [textWidth(text, pill) + pill * 1.6, pill * 1.9]
     this.group.show(this.count > 1).moveTo(x, y)
     this.background.setRounded({ x: -width / 2, y: -height / 2, width, height, rx: height / 2 })

@@ -14,7 +14,6 @@ import type { NetworkLinkRenderer } from './link-layer.ts'
 import { textWidth } from './text-measure.ts'
 import type { StageFrame } from './frame-diff.ts'
 import { getClientCardConnectorPath } from './client-card-connector.ts'
-import { strings } from './strings.ts'
 import { wrapText } from './wrap-text.ts'
 
 /** Shows each client's last response on a card beside it, if the card fits. */
@@ -141,7 +140,7 @@ class ResponseCard {
     const { small } = sizes
     const summary = joinWithCommas([response.text, response.detail].filter((value) => value !== ''))
     this.group.moveTo(rect.left, rect.top).set('data-ok', String(response.isOk))
-    this.group.set('aria-label', strings.lastResponse({ client: owner.model.name, answer: summary }))
+    this.group.set('aria-label', `${owner.model.name}’s last request: ${summary}`)
     this.connector.set('d', getClientCardConnectorPath(owner, rect, sizes))
     this.paper.setRounded({ width: shape.x, height: shape.y })
     const put = (text: CachedSvgElement<'text'>, line: number, content = ''): void => {

@@ -2,7 +2,6 @@ import type { StageClickTarget } from '../../state/stage-target-and-tool-types.t
 import { CachedSvgElement } from '../draw/cached-svg-element.ts'
 import { ellipsisGlyph } from '../draw/glyphs.ts'
 import { setElementStageTarget } from './element-target-map.ts'
-import { strings } from '../draw/strings.ts'
 
 /** Width of the menu button in pixels, including padding. */
 export const MENU_BUTTON_SIZE = 30
@@ -14,9 +13,9 @@ export class StageContextMenuButton {
   private target: StageClickTarget | undefined
 
   /** `glyph` is the SVG path of the button's icon. `getLabel` builds its accessible name from the target's name. */
-  constructor(layer: CachedSvgElement, glyph = ellipsisGlyph, getLabel = (name: string) => strings.menuOf({ name })) {
+  constructor(layer: CachedSvgElement, glyph = ellipsisGlyph, getLabel = (name: string) => `Actions for ${name}`) {
     this.getLabel = getLabel
-    this.group = layer.add('g', 'menu-button').setAll({ role: 'button', tabindex: -1, 'aria-label': strings.menu() })
+    this.group = layer.add('g', 'menu-button').setAll({ role: 'button', tabindex: -1, 'aria-label': 'Menu' })
     this.group.add('circle', 'hit').set('r', 22)
     this.group.add('circle', 'disc').set('r', 13)
     this.group.add('path', 'dots').set('d', glyph)

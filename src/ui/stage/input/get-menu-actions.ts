@@ -17,7 +17,6 @@ import {
   findDroppableMessage,
   isRegionIsolated,
 } from './intervention-builders.ts'
-import { strings } from './actions/strings.ts'
 import { getNodeMenuActions } from './actions/node-actions.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 
@@ -37,7 +36,7 @@ export function getStageTargetMenuActions(
     case 'link':
       return getLinkMenuActions(target.from, target.to, world, plan)
     case 'region': {
-      const label = isRegionIsolated(target.nodes, world) ? strings.reconnectRegion() : strings.cutOffRegion()
+      const label = isRegionIsolated(target.nodes, world) ? 'Reconnect this region' : 'Isolate this region'
       return [{ id: 'region', label, intervention: buildRegionIsolationToggle(target.nodes, world) }]
     }
   }
@@ -57,43 +56,40 @@ function getLinkMenuActions(
 ): readonly InterventionMenuAction[] {
   const fromName = getNodeName(plan, from)
   const toName = getNodeName(plan, to)
-  const label = strings.onlyFrom({ from: fromName, to: toName })
+  const label = `Only from ${fromName} to ${toName}`
   const oneWayField: FormFieldSpec = { name: 'oneWay', label, kind: 'toggle', value: false }
   const isCut = (x: NodeId, y: NodeId): boolean =>
     world.links.some((link) => link.from === x && link.to === y && link.cut)
-  const heal = createMenuAction({ do: 'heal', from, to }, strings.heal(), strings.healHint())
+  const heal = createMenuAction({ do: 'heal', from, to }, 'Heal', 'Restores the link to its original state.')
   return [
     // Healing one link has no effect across a partition.
     ...(hasLinkFault(from, to, world) && !arePartitioned(from, to, world) ? [heal] : []),
     ...(isCut(from, to) && isCut(to, from)
       ? []
-      : [{ id: 'cut', label: strings.cutBothWays(), intervention: { do: 'cut', from, to } } as const]),
-    ...oneWayCut(from, to, isCut(from, to), strings.cutOneWay({ from: fromName, to: toName })),
-    ...oneWayCut(to, from, isCut(to, from), strings.cutOneWay({ from: toName, to: fromName })),
+      : [{ id: 'cut', label: 'Cut both directions', intervention: { do: 'cut', from, to } } as const]),
+    ...oneWayCut(from, to, isCut(from, to), `Cut ${fromName} → ${toName} only`),
+    ...oneWayCut(to, from, isCut(to, from), `Cut ${toName} → ${fromName} only`),
     {
       id: 'slow',
-      label: strings.slowDown(),
+      label: 'Add delay…',
       intervention: { do: 'slowLink', from, to, delayMs: 100 },
-      form: [createNumberFormField('delayMs', strings.extraDelay(), strings.ms(), 100, { min: 0 }), oneWayField],
+      form: [createNumberFormField('delayMs', 'Extra delay', 'ms', 100, { min: 0 }), oneWayField],
     },
     {
       id: 'lossy',
-      label: strings.lossy(),
+      label: 'Add message loss…',
       intervention: { do: 'lossy', from, to, pct: 30 },
-      form: [
-        createNumberFormField('pct', strings.lossRate(), strings.percent(), 30, { min: 0, max: 100 }),
-        oneWayField,
-      ],
+      form: [createNumberFormField('pct', 'Loss rate', '%', 30, { min: 0, max: 100 }), oneWayField],
     },
     {
       id: 'narrow',
-      label: strings.narrow(),
-      hint: strings.narrowHint(),
+      label: 'Limit bandwidth…',
+      hint: 'Messages queue up when the link is busy.',
       intervention: { do: 'bandwidth', from, to, kbps: 64 },
-      form: [createNumberFormField('kbps', strings.bandwidth(), strings.kbps(), 64, { min: 0.001 }), oneWayField],
+      form: [createNumberFormField('kbps', 'Bandwidth', 'kbit/s', 64, { min: 0.001 }), oneWayField],
     },
     ...(world.sides.length > 0
-      ? [{ id: 'healAll', label: strings.healAll(), intervention: { do: 'heal' } } as const]
+      ? [{ id: 'healAll', label: 'Heal the whole network', intervention: { do: 'heal' } } as const]
       : []),
   ]
 }
@@ -103,15 +99,15 @@ const oneWayCut = (from: NodeId, to: NodeId, isAlreadyCut: boolean, label: strin
 
 function getMessageMenuActions(message: InFlightMessage, world: WorldSnapshot): readonly InterventionMenuAction[] {
   const ref = toMessageRef(message.messageId)
-  const drop = createMenuAction({ do: 'drop', ...ref }, strings.drop(), strings.dropHint())
+  const drop = createMenuAction({ do: 'drop', ...ref }, 'Drop', 'The message is silently lost.')
   // A message cannot cross a blocked link, so only Drop is offered.
   if (message.waitsFor === 'link' || isLinkBlocked(message.messageId.from, message.messageId.to, world)) return [drop]
-  const release = { id: 'release', label: strings.deliver(), intervention: { do: 'release', ...ref } } as const
-  const hold = createMenuAction({ do: 'hold', ...ref }, strings.hold(), strings.holdHint())
-  const duplicate = createMenuAction({ do: 'duplicate', ...ref }, strings.duplicate(), strings.duplicateHint())
+  const release = { id: 'release', label: 'Deliver now', intervention: { do: 'release', ...ref } } as const
+  const hold = createMenuAction({ do: 'hold', ...ref }, 'Hold', 'The message waits until you release it.')
+  const duplicate = createMenuAction({ do: 'duplicate', ...ref }, 'Duplicate', 'The message is delivered twice.')
   const form = buildTamperForm(message)
   const tamper = {
-    ...createMenuAction({ do: 'tamper', ...ref, patch: {} }, strings.tamper(), strings.tamperHint()),
+    ...createMenuAction({ do: 'tamper', ...ref, patch: {} }, 'Tamper…', 'Change the contents of the message.'),
     form,
   }
   if (world.isManual) return [release, drop, duplicate, ...(form.length > 0 ? [tamper] : [])]
@@ -119,7 +115,13 @@ function getMessageMenuActions(message: InFlightMessage, world: WorldSnapshot): 
     drop,
     ...(message.heldAt === undefined
       ? [release, hold]
-      : [{ ...release, label: strings.release(), ...(message.waitsFor && { hint: strings.releaseInOrderHint() }) }]),
+      : [
+          {
+            ...release,
+            label: 'Release',
+            ...(message.waitsFor && { hint: 'Also releases the earlier messages on this FIFO link.' }),
+          },
+        ]),
     duplicate,
     ...(form.length > 0 ? [tamper] : []),
   ]

@@ -4,7 +4,6 @@ import { useReturnFocus } from '../../hooks/useReturnFocus.ts'
 import type { MenuAnchor } from '../../state/ui-store.ts'
 import type { FormValues, FormFieldSpec } from '../input/actions/menu-action.ts'
 import { MenuActionForm } from './MenuActionForm.tsx'
-import { strings } from './strings.ts'
 
 export interface MenuEntry {
   readonly id: string
@@ -80,7 +79,7 @@ export function ContextMenu({ anchor, title, entries, initialEntryId, onClose }:
           </li>
         ))}
       </ul>
-      {visible.length === 0 && <p className="px-4 py-2 text-14">{strings.targetGone()}</p>}
+      {visible.length === 0 && <p className="px-4 py-2 text-14">This item no longer exists.</p>}
     </MenuPopover>
   )
 }

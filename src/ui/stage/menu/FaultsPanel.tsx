@@ -16,7 +16,6 @@ import {
 import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
 import type { UntimedIntervention } from '../../../runtime/player/player.ts'
-import { strings } from './strings.ts'
 
 /** A drawer that offers partitions, node faults and link faults as forms, without pointing at the stage. */
 export function FaultsPanel() {
@@ -27,7 +26,7 @@ export function FaultsPanel() {
     player.world().nodes.map(({ state, client }) => ({ id: state.id, name: getNodeName(plan, state.id), client })),
   )
   return (
-    <SideDrawer title={strings.faults()} onClose={() => openDrawer(null)}>
+    <SideDrawer title="Faults" onClose={() => openDrawer(null)}>
       <PartitionForm nodes={nodes} />
       <NodeFaults nodes={nodes} />
       <LinkFaults nodes={nodes} />
@@ -47,7 +46,7 @@ function PartitionForm({ nodes }: { nodes: readonly NodeOption[] }) {
   const [sideA, setSideA] = useState<readonly string[]>([])
   const sideB = nodes.map(({ id }) => id).filter((id) => !sideA.includes(id))
   return (
-    <TitledSection title={strings.partition()}>
+    <TitledSection title="Partition: select the nodes on side 1">
       <form
         onSubmit={(event) => {
           event.preventDefault()
@@ -55,7 +54,7 @@ function PartitionForm({ nodes }: { nodes: readonly NodeOption[] }) {
         }}
       >
         <CheckboxGroup
-          label={strings.sideA()}
+          label="Side 1"
           isLabelHidden
           options={nodes.map(({ id, name }) => ({ value: id, label: name }))}
           selected={sideA}
@@ -63,14 +62,14 @@ function PartitionForm({ nodes }: { nodes: readonly NodeOption[] }) {
         />
         <div className="mt-2 flex flex-wrap gap-2">
           <Button type="submit" variant="filled" disabled={sideA.length === 0 || sideB.length === 0}>
-            {strings.apply()}
+            Apply
           </Button>
           <Button variant="outline" onClick={() => apply({ do: 'heal' })}>
-            {strings.heal()}
+            Heal the network
           </Button>
         </div>
         <Button variant="link" className="mt-1 text-14" onClick={() => apply({ do: 'heal', all: true })}>
-          {strings.healAll()}
+          Heal everything and restart all nodes
         </Button>
       </form>
     </TitledSection>
@@ -82,8 +81,8 @@ const selectClass = 'h-11 rounded-cell border-[1.5px] border-border bg-bg px-3'
 function NodeFaults({ nodes }: { nodes: readonly NodeOption[] }) {
   const [id, setId] = useState(nodes[0]?.id ?? '')
   return (
-    <TitledSection title={strings.oneNode()}>
-      <NodeSelect label={strings.node()} nodes={nodes} value={id} onChange={setId} />
+    <TitledSection title="Node faults">
+      <NodeSelect label="Node" nodes={nodes} value={id} onChange={setId} />
       <ActionList key={id} target={{ kind: 'node', id }} />
     </TitledSection>
   )
@@ -93,14 +92,14 @@ function LinkFaults({ nodes }: { nodes: readonly NodeOption[] }) {
   const [from, setFrom] = useState(nodes[0]?.id ?? '')
   const [to, setTo] = useState(nodes[1]?.id ?? '')
   return (
-    <TitledSection title={strings.oneLink()}>
+    <TitledSection title="Link faults">
       <div dir="ltr" className="flex items-center gap-3 rtl:justify-end">
-        <NodeSelect label={strings.from()} nodes={nodes} value={from} onChange={setFrom} />
+        <NodeSelect label="From" nodes={nodes} value={from} onChange={setFrom} />
         <span aria-hidden="true">→</span>
-        <NodeSelect label={strings.to()} nodes={nodes} value={to} onChange={setTo} />
+        <NodeSelect label="To" nodes={nodes} value={to} onChange={setTo} />
       </div>
       {from === to ? (
-        <p className="mt-2 text-14 text-muted">{strings.sameEndsError()}</p>
+        <p className="mt-2 text-14 text-muted">Select two different nodes.</p>
       ) : (
         <ActionList key={`${from}/${to}`} target={{ kind: 'link', from, to }} />
       )}

@@ -9,7 +9,6 @@ import {
   type FormValues,
   type FormFieldSpec,
 } from '../input/actions/menu-action.ts'
-import { strings } from './strings.ts'
 
 interface ActionFormProps {
   readonly title: string
@@ -41,7 +40,7 @@ export function MenuActionForm({ title, fields, onSubmit, onCancel }: ActionForm
         />
       ))}
       <div className="flex flex-wrap justify-end gap-2">
-        <Button onClick={onCancel}>{strings.back()}</Button>
+        <Button onClick={onCancel}>Back</Button>
         <Button type="submit" variant="filled">
           {title.replace(/…$/, '')}
         </Button>

@@ -1,5 +1,4 @@
 import { select } from 'd3-selection'
-import { strings } from './strings.ts'
 import './zoom-controls.css'
 
 interface ZoomControlsState {
@@ -16,11 +15,11 @@ export function addStageZoomControls(svg: SVGSVGElement, actions: Record<'zoomIn
   bar.on('pointerdown mousedown touchstart touchend', (event: Event) => event.stopPropagation())
   const hint = bar
     .append('span')
-    .text(matchMedia('(pointer: coarse)').matches ? strings.panByTouch() : strings.panByMouse())
+    .text(matchMedia('(pointer: coarse)').matches ? 'Pan with two fingers' : 'Shift + drag to pan')
   const addButton = (action: () => void) => bar.append('button').attr('type', 'button').on('click', action)
   const reset = addButton(actions.reset)
-  const zoomOut = addButton(actions.zoomOut).text('−').attr('aria-label', strings.zoomOut())
-  const zoomIn = addButton(actions.zoomIn).text('+').attr('aria-label', strings.zoomIn())
+  const zoomOut = addButton(actions.zoomOut).text('−').attr('aria-label', 'Zoom out')
+  const zoomIn = addButton(actions.zoomIn).text('+').attr('aria-label', 'Zoom in')
   let shown = ''
   return {
     update(state: ZoomControlsState): void {
@@ -28,7 +27,7 @@ export function addStageZoomControls(svg: SVGSVGElement, actions: Record<'zoomIn
       shown = JSON.stringify(state)
       const { isZoomed, hasMovedNodes, isCrowded } = state
       const focused = frame.node()?.querySelector<HTMLElement>(':focus')
-      reset.text(isZoomed ? strings.resetZoom() : strings.resetLayout()).property('hidden', !isZoomed && !hasMovedNodes)
+      reset.text(isZoomed ? 'Reset zoom' : 'Reset layout').property('hidden', !isZoomed && !hasMovedNodes)
       hint.property('hidden', !isZoomed)
       zoomOut.property('hidden', !isZoomed)
       zoomIn.property('hidden', !isZoomed && !hasMovedNodes && !isCrowded)

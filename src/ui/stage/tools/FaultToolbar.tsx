@@ -48,7 +48,7 @@ function FaultTools() {
     <div
       role="toolbar"
       tabIndex={-1}
-      aria-label={strings.tools()}
+      aria-label="Fault tools"
       aria-orientation={isColumn ? 'vertical' : 'horizontal'}
       onKeyDown={onKeyDown}
       className="fault-tools"
@@ -81,14 +81,14 @@ function FaultTools() {
           }}
         >
           <Icon name="heal" size={28} />
-          {strings.heal()}
+          {'Heal'}
         </button>
       )}
       <button
         type="button"
         className="tool"
         tabIndex={focusIndex >= lastIndex ? 0 : -1}
-        aria-label={strings.more()}
+        aria-label="More faults"
         onFocus={() => setFocusIndex(lastIndex)}
         onClick={() => openDrawer('faults')}
       >

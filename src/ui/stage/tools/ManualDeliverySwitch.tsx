@@ -2,7 +2,6 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { applyUserInterventions } from '../../state/intervene.ts'
 import { useIsDeliveryManual } from '../../state/useIsDeliveryManual.ts'
 import { usePlayer } from '../../state/usePlayer.ts'
-import { strings } from './strings.ts'
 
 export function toggleManualDelivery(player: Player): void {
   applyUserInterventions(player, { do: 'manual', on: !player.world().isManual })
@@ -16,14 +15,14 @@ export function ManualDeliverySwitch({ className }: { className: string }) {
       type="button"
       role="switch"
       aria-checked={useIsDeliveryManual()}
-      aria-label={strings.manualDelivery()}
+      aria-label="Manual delivery"
       aria-keyshortcuts="y"
       className={`manual-switch ${className}`}
       onClick={() => toggleManualDelivery(player)}
     >
       <span className="manual-switch-track" />
-      <span className="manual-switch-name">{strings.manualDelivery()}</span>
-      <span className="manual-switch-short-name">{strings.manual()}</span>
+      <span className="manual-switch-name">Manual delivery</span>
+      <span className="manual-switch-short-name">Manual</span>
     </button>
   )
 }

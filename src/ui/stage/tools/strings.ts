@@ -1,15 +1,11 @@
 import { defineStrings } from '../../../lib/i18n.ts'
 
 export const strings = defineStrings('tools', {
-  tools: 'Fault tools',
   drop: 'Drop',
   cut: 'Partition',
   kill: 'Kill',
   skew: 'Skew clock',
   heal: 'Heal',
-  more: 'More faults',
-  manualDelivery: 'Manual delivery',
-  manual: 'Manual',
 
   dropWhat: 'Select a message to drop.',
   cutWhat: 'Draw a line to partition the network.',
@@ -28,6 +24,4 @@ export const strings = defineStrings('tools', {
   cutHiddenLinks:
     'Links are hidden in this view. Draw a line across the whole cluster to partition it. Draw a second line to heal the partition.',
   noLinks: 'This scenario has no links to cut.',
-  cancelTool: 'Cancel',
-  escape: 'Esc',
 })

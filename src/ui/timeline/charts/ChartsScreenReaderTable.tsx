@@ -47,12 +47,12 @@ export const ChartsScreenReaderTable = memo(function ChartsScreenReaderTable(pro
     // `m-0`: in right-to-left locales, the margin of `sr-only` would add one pixel of scrollable overflow.
     <div className="sr-only m-0">
       <table>
-        <caption>{strings.table()}</caption>
+        <caption>Charts as a table</caption>
         <thead>
           <tr>
-            <th scope="col">{strings.chart()}</th>
-            <th scope="col">{strings.playheadColumn({ time: formatTime(now, plan) })}</th>
-            <th scope="col">{strings.totalColumn({ time: formatTime(frontier.at, plan) })}</th>
+            <th scope="col">Chart</th>
+            <th scope="col">{`At ${formatTime(now, plan)}`}</th>
+            <th scope="col">{`Total up to ${formatTime(frontier.at, plan)}`}</th>
           </tr>
         </thead>
         <tbody>
@@ -82,29 +82,22 @@ function summarizeCharts(
   const availability = getAvailabilityUpTo(bins, frontierAt)
   const gaps = leadership.filter(isLeaderlessInterval)
   const gapLabels = gaps.map(({ from, to }) =>
-    to === Infinity
-      ? strings.leaderlessSince({ from: time(from) })
-      : strings.leaderlessInterval({ from: time(from), to: time(to) }),
+    to === Infinity ? `since ${time(from)}` : `${time(from)} to ${time(to)}`,
   )
   return {
     answered: strings.answeredSoFar({ ...total, open: bins.open.size }),
     latency:
       median === undefined
-        ? strings.noResponses()
-        : strings.latencySoFar({ median: formatDuration(median), longest: formatDuration(bins.max.latency) }),
-    available: availability === null ? strings.none() : formatChartPercent(availability),
+        ? 'no responses so far'
+        : `median ${formatDuration(median)}, maximum ${formatDuration(bins.max.latency)}`,
+    available: availability === null ? '–' : formatChartPercent(availability),
     leaderless:
       gapLabels.length === 0
-        ? strings.neverLeaderless()
-        : strings.leaderlessTotal({
-            total: formatDuration(getLeaderlessTime(leadership, frontierAt)),
-            intervals: formatList(gapLabels.slice(-MAX_LISTED_GAPS)),
-          }),
+        ? 'there was always a leader'
+        : `${formatDuration(getLeaderlessTime(leadership, frontierAt))}: ${formatList(gapLabels.slice(-MAX_LISTED_GAPS))}`,
     messages: joinWithCommas([
-      strings.labeledCount({ what: strings.keyDelivered(), number: total.delivered }),
-      ...messageLossReasons.map((reason) =>
-        strings.labeledCount({ what: formatMessageLossReason(reason), number: total[reason] }),
-      ),
+      `delivered ${total.delivered}`,
+      ...messageLossReasons.map((reason) => `${formatMessageLossReason(reason)} ${total[reason]}`),
     ]),
   }
 }

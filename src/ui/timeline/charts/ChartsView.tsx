@@ -114,7 +114,7 @@ export function ChartsView() {
       <Legend total={bins.total} />
       <ZoomableTimePane
         {...{ time, sizes, height }}
-        label={strings.charts()}
+        label="Charts of responses, latency, availability, leaders and messages over time"
         hasPlayhead
         selectedAt={selectedCall?.at}
         formatAt={(at, tickInterval) => formatTime(at, plan, tickInterval)}
@@ -162,12 +162,12 @@ export function ChartsView() {
 
 function Legend({ total }: { total: TimeBinnedRunStats['total'] }) {
   const entries = [
-    { pattern: 'ok', title: strings.keyOk(), isPresent: countCompletedCalls(total) > 0 },
-    { pattern: 'failed', title: strings.keyFailed(), isPresent: total.failed > 0 },
-    { pattern: 'unknown', title: strings.keyUnknown(), isPresent: total.unknown > 0 },
-    { pattern: 'waiting', title: strings.keyWaiting(), isPresent: total.openThrough > 0 },
-    { pattern: 'delivered', title: strings.keyDelivered(), isPresent: total.delivered > 0 },
-    { pattern: 'undelivered', title: strings.keyUndelivered(), isPresent: countUndelivered(total) > 0 },
+    { pattern: 'ok', title: 'succeeded', isPresent: countCompletedCalls(total) > 0 },
+    { pattern: 'failed', title: 'failed', isPresent: total.failed > 0 },
+    { pattern: 'unknown', title: 'timed out', isPresent: total.unknown > 0 },
+    { pattern: 'waiting', title: 'waiting', isPresent: total.openThrough > 0 },
+    { pattern: 'delivered', title: 'delivered', isPresent: total.delivered > 0 },
+    { pattern: 'undelivered', title: 'not delivered', isPresent: countUndelivered(total) > 0 },
   ]
   return (
     <ul className="charts-legend" aria-hidden="true">
@@ -196,7 +196,7 @@ interface ValueLabelsProps {
 
 function ValueLabels({ charts, values, maxLabels, topOf, rowHeight, height }: ValueLabelsProps) {
   return (
-    <ul className="chart-names charts-values" aria-label={strings.atPlayhead()} style={{ height }}>
+    <ul className="chart-names charts-values" aria-label="Values at the current time" style={{ height }}>
       {charts.map((id, i) => {
         const { value, isCumulative, undelivered } = values[id]
         return (
@@ -205,7 +205,7 @@ function ValueLabels({ charts, values, maxLabels, topOf, rowHeight, height }: Va
             <span className="charts-value">
               {undelivered !== undefined && <span className="charts-value-undelivered">{undelivered}</span>}
               {value}
-              {isCumulative && <small> {strings.soFar()}</small>}
+              {isCumulative && <small> so far</small>}
             </span>
             <span className="charts-top" aria-hidden="true">
               {maxLabels[id]}

@@ -11,7 +11,6 @@ import { getNodeName, formatTime } from '../../../view-model/scene/format-names-
 import { formatRequest } from '../../../view-model/scene/format-requests.ts'
 import { formatDuration } from '../../../view-model/scene/format-duration.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
-import { strings } from './strings.ts'
 
 interface ResponseListProps {
   readonly player: Player
@@ -47,7 +46,7 @@ export const LatencyDotButtons = memo(function LatencyDotButtons(props: Response
       ref={containerRef}
       className="charts-dot-buttons"
       style={{ top }}
-      aria-label={strings.responseList()}
+      aria-label="Latency of each response"
       onKeyDown={onKeyDown}
       onBlur={onBlur}
     >
@@ -60,12 +59,7 @@ export const LatencyDotButtons = memo(function LatencyDotButtons(props: Response
               data-stop={op.id}
               tabIndex={first + i === tabStop ? 0 : -1}
               aria-pressed={op.id === selectedOpId}
-              aria-label={strings.response({
-                client: getNodeName(plan, client),
-                call: formatRequest(op, plan),
-                time: formatTime(at, plan),
-                latency: formatDuration(getCallLatency(call)),
-              })}
+              aria-label={`${getNodeName(plan, client)}: ${formatRequest(op, plan)}, completed at ${formatTime(at, plan)} after ${formatDuration(getCallLatency(call))}`}
               style={{ left: at * scale, top: yOf(getCallLatency(call)) }}
               onClick={() => {
                 activate(op.id)

@@ -8,7 +8,6 @@ import {
   type TimeBinnedRunStats,
 } from '../../../view-model/scene/charts/time-bins.ts'
 import { formatDuration } from '../../../view-model/scene/format-duration.ts'
-import { strings } from './strings.ts'
 
 const chartIds = ['answered', 'latency', 'available', 'leaderless', 'messages'] as const
 export type TimeSeriesChartId = (typeof chartIds)[number]
@@ -36,15 +35,14 @@ export function getChartValuesAt(
   const available = getAvailabilityUpTo(bins, now)
   return {
     answered: { value: formatRate(column?.ok ?? 0) },
-    latency: { value: lastCall ? formatDuration(getCallLatency(lastCall)) : strings.none() },
-    available:
-      available === null ? { value: strings.none() } : { value: formatChartPercent(available), isCumulative: true },
+    latency: { value: lastCall ? formatDuration(getCallLatency(lastCall)) : '–' },
+    available: available === null ? { value: '–' } : { value: formatChartPercent(available), isCumulative: true },
     leaderless: { value: formatDuration(getLeaderlessTime(leadership, now)), isCumulative: true },
     messages: {
       value: formatRate(column?.delivered ?? 0),
       ...(column &&
         column.undelivered > 0 && {
-          undelivered: strings.undeliveredCount({ number: formatShortCount(column.undelivered) }),
+          undelivered: `✕ ${formatShortCount(column.undelivered)}`,
         }),
     },
   }
@@ -52,10 +50,10 @@ export function getChartValuesAt(
 
 /** Formats a count compactly: `0.4`, `40`, `12k`. */
 export function formatShortCount(value: number): string {
-  if (value >= 10_000) return strings.thousands({ number: Math.round(value / 1000) })
+  if (value >= 10_000) return `${Math.round(value / 1000)}k`
   return String(value < 10 ? Number(value.toFixed(1)) : Math.round(value))
 }
 
-const formatRate = (perSecond: number): string => strings.perSecond({ number: formatShortCount(perSecond) })
+const formatRate = (perSecond: number): string => `${formatShortCount(perSecond)} /s`
 
-export const formatChartPercent = (fraction: number): string => strings.percent({ number: Math.round(fraction * 100) })
+export const formatChartPercent = (fraction: number): string => `${Math.round(fraction * 100)}%`

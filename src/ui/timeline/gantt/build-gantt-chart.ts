@@ -12,7 +12,6 @@ import type { Run } from '../../../runtime/run.ts'
 import { getTimelineClientCalls, type TimelineClientCall } from '../../../view-model/lanes/lane-calls.ts'
 import type { TimeAxisRange } from '../pane/time-axis.ts'
 import { formatGanttChartDuration } from './time-units.ts'
-import { strings } from './strings.ts'
 import {
   getServerBusyIntervals,
   sampleQueueLengths,
@@ -105,11 +104,11 @@ function getPartitionLanes({ timeline, plan }: Run, end: RunMoment): readonly Ga
       from,
       to: Math.min(to, plan.endsAt),
       kind: 'off',
-      text: isCut ? strings.cut() : strings.partition(),
+      text: isCut ? 'link cut' : 'partition',
       alwaysLabel: true,
     }),
   )
-  return bars.length > 0 ? [{ node: undefined, name: strings.networkLane(), isClient: false, bars, dots: [] }] : []
+  return bars.length > 0 ? [{ node: undefined, name: 'Network', isClient: false, bars, dots: [] }] : []
 }
 
 const MAX_LABELED_CALLS = 12
@@ -129,7 +128,7 @@ function getClientBars(
     const { from, status } = call
     const to = Math.min(call.to, endsAt)
     const previous = bars.at(-1)
-    if (status === 'waits') bars.push({ from, to, kind: 'unanswered', text: strings.stillWaiting(), alwaysLabel: true })
+    if (status === 'waits') bars.push({ from, to, kind: 'unanswered', text: 'still waiting', alwaysLabel: true })
     else if (status !== 'none') {
       const alwaysLabel = call === longest
       bars.push({
@@ -141,7 +140,7 @@ function getClientBars(
       })
     } else if (previous?.kind === 'unanswered') bars[bars.length - 1] = { ...previous, to }
     else {
-      const text = rejected.has(call.op) ? strings.refused() : strings.noOk()
+      const text = rejected.has(call.op) ? 'rejected' : 'no OK'
       bars.push({ from, to, kind: 'unanswered', text, alwaysLabel: true })
     }
   }
@@ -198,7 +197,7 @@ function groupByClocks({ timeline, plan }: Run, lanes: readonly GanttChartLane[]
       }
     })
   return [
-    { title: strings.localClocks(), lanes: pairs.map((pair) => pair.logged) },
-    { title: strings.realTime(), lanes: pairs.map((pair) => pair.actual) },
+    { title: 'In local clock time (dots are responses)', lanes: pairs.map((pair) => pair.logged) },
+    { title: 'In real time', lanes: pairs.map((pair) => pair.actual) },
   ]
 }

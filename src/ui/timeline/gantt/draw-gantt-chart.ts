@@ -9,7 +9,6 @@ import { getAxisTickInterval } from '../pane/time-axis.ts'
 import type { GanttChartBar, GanttChartModel, GanttChartLane } from './build-gantt-chart.ts'
 import { formatGanttChartDuration, pickTimeUnit } from './time-units.ts'
 import type { QueueLengthSample } from './busy-intervals-and-queue-lengths.ts'
-import { strings } from './strings.ts'
 
 /** Dimensions of a Gantt chart (a Gantt-style chart of a run), in pixels. */
 interface StripLayout {
@@ -126,7 +125,7 @@ function drawLane(
   const labels = [...new Set(bars.map(({ text }) => text))].filter((text) => text !== '').slice(0, 3)
   const group = layer.add('g', 'strip-lane').moveTo(0, y).set('role', 'img')
   group.setAll({ 'data-node': lane.node ?? '', 'data-client': String(lane.isClient) })
-  const label = labels.length > 0 ? strings.lane({ name: lane.name, bars: joinWithCommas(labels) }) : lane.name
+  const label = labels.length > 0 ? `${lane.name}: ${joinWithCommas(labels)}` : lane.name
   group.set('aria-label', label)
   const maxWidth = left - 1.5 * MARGIN * fontSize
   const lines = wrapText(lane.name, (line) => textWidth(line, fontSize) <= maxWidth, 2)
@@ -159,7 +158,7 @@ function drawQueue(
   const yOf = (count: number) => roundToTenth(-(count / maxCount) * ((QUEUE_ROWS - 0.5) * laneHeight - 1.5 * fontSize))
   const outline = queue.map(({ at, count }) => `L${roundToTenth(xOf(at))},${yOf(count)}`).join('')
   lane.add('path', 'strip-queue').set('d', `M${roundToTenth(xOf(first.at))},0${outline}V0z`)
-  const text = strings.inQueue({ count: last.count })
+  const text = `${last.count} queued`
   const x = roundToTenth(xOf(last.at) - textWidth(text, fontSize) / 2)
   lane
     .add('text', 'strip-text')

@@ -1,7 +1,6 @@
 import { microsToMs, type Micros } from '../../../core/engine/protocol.ts'
 import type { GanttChartSpec } from '../../../view-model/essay/figure-types.ts'
 import { formatNumber } from '../../../view-model/narration/format-metrics.ts'
-import { strings } from './strings.ts'
 
 interface TimeUnit {
   readonly ms: number
@@ -10,8 +9,8 @@ interface TimeUnit {
 
 /** Returns the unit to show a duration in: the largest that fits at least twice, so its name is always plural. */
 export function pickTimeUnit(us: Micros, { units = [] }: GanttChartSpec): TimeUnit {
-  const smallest = units[0] ?? { ms: 1, name: strings.ms() }
-  if (units.length === 0 && us >= 1_000_000) return { ms: 1000, name: strings.s() }
+  const smallest = units[0] ?? { ms: 1, name: 'ms' }
+  if (units.length === 0 && us >= 1_000_000) return { ms: 1000, name: 's' }
   return units.findLast(({ ms }) => microsToMs(us) >= 2 * ms) ?? smallest
 }
 
@@ -22,8 +21,5 @@ export function formatGanttChartDuration(
   { ms, name }: TimeUnit = pickTimeUnit(us, spec),
 ): string {
   const number = microsToMs(us) / ms
-  return strings.inUnits({
-    number: formatNumber(number < 100 ? Number(number.toPrecision(3)) : Math.round(number)),
-    unit: name,
-  })
+  return `${formatNumber(number < 100 ? Number(number.toPrecision(3)) : Math.round(number))} ${name}`
 }

@@ -5,7 +5,6 @@ import { Icon } from '../../components/Icon.tsx'
 import type { layOutCallBars, PositionedCallBar, LateResponseLookup } from './history-layout.ts'
 import { getCallRoleInCounterexample, type LinearizationPoint } from './linearization-points.ts'
 import { getCallAriaLabel } from './call-aria-label.ts'
-import { strings } from './strings.ts'
 
 interface CallRowProps {
   readonly clientName: string
@@ -42,7 +41,7 @@ export function ClientCallsRow({ clientName, top, layout: { bars, clusters }, x,
           <CallBar
             key={call.id}
             {...{ call, text, top, onPick }}
-            statusText={call.outcome !== 'unknown' ? '' : isPending ? '…' : (lateResponse ?? strings.noResponse())}
+            statusText={call.outcome !== 'unknown' ? '' : isPending ? '…' : (lateResponse ?? 'no response')}
             ariaLabel={getCallAriaLabel(call, { ...details, point: points.get(call.id) })}
             {...position}
             variant={isInViolation || role === 'culprit' ? 'broken' : role}

@@ -13,7 +13,6 @@ import { selectAndSeekToOperation } from '../../state/inspector-actions.ts'
 import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
 import { getFaultBands } from '../../../view-model/scene/fault-intervals.ts'
 import { OperationHistoryChart } from './OperationHistoryChart.tsx'
-import { strings } from './strings.ts'
 
 export function OperationHistoryView({ fitToWidth }: { fitToWidth: boolean }) {
   const player = usePlayer()
@@ -54,7 +53,7 @@ export function OperationHistoryView({ fitToWidth }: { fitToWidth: boolean }) {
   return (
     <OperationHistoryChart
       {...{ history, result, axis, selected, onSelect, formatCall, getLateResponse, getClientName, clientNames }}
-      label={strings.chartLabel()}
+      label="History of each client’s requests and responses"
       formatAt={(at, tickInterval) => formatTime(at, plan, tickInterval)}
       hasPlayhead
       fitToWidth={fitToWidth}

@@ -25,14 +25,14 @@ export function getCallAriaLabel(
     call.kind === 'write' && call.key !== '' ? strings.writeCall(params) : strings.call(params),
     formatTimeSpan(getCallStartTime(call), getCallEndTime(call), formatAt),
     isPending
-      ? strings.waiting()
+      ? 'waiting'
       : call.kind === 'read' && call.outcome === 'ok'
-        ? strings.answered()
+        ? 'completed'
         : (lateResponse ?? outcomes[call.outcome]()),
-    point && strings.linearizationOrder({ n: point.ordinal }),
-    role === 'culprit' && strings.inNoOrder(),
-    role === 'part' && strings.part(),
-    isInViolation && strings.inViolation(),
+    point && `position ${point.ordinal} in the linearization`,
+    role === 'culprit' && 'does not fit in any valid order',
+    role === 'part' && 'part of the counterexample',
+    isInViolation && 'involved in a guarantee violation',
   ]
     .filter(Boolean)
     .join(', ')

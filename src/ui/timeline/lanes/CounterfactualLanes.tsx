@@ -66,7 +66,7 @@ export function CounterfactualLanes({ plan, diff, rowOf, x, layout, sizes, width
               hasNotableRole(lane) && (
                 <span key={lane.node} style={{ top: yOf(lane.node) }}>
                   {strings[isMoved ? 'unmoved' : 'without']({
-                    what: endsAtQuestion ? strings.hiddenRole() : formatLastRole(lane, plan),
+                    what: endsAtQuestion ? '?' : formatLastRole(lane, plan),
                   })}
                 </span>
               ),
@@ -81,6 +81,6 @@ const hasNotableRole = ({ isClient, bands }: TimelineLane): boolean => !isClient
 
 function formatLastRole({ bands }: TimelineLane, plan: RunPlan): string {
   const role = bands.at(-1)?.role ?? 'up'
-  if (role === 'leader') return plan.protocol.leaderTitle ?? strings.leader()
+  if (role === 'leader') return plan.protocol.leaderTitle ?? 'leader'
   return role === 'up' ? '' : strings[role]()
 }

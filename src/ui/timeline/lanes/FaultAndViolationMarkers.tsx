@@ -5,7 +5,6 @@ import type { TimelineLanesModel } from '../../../view-model/lanes/build-lanes.t
 import { interventionIcons } from './intervention-icons.ts'
 import { partitionZigzagPath } from './lane-svg-paths.ts'
 import type { LaneAnnotationProps } from './lane-layout.ts'
-import { strings } from './strings.ts'
 
 interface LaneMarkersProps extends LaneAnnotationProps {
   readonly model: TimelineLanesModel
@@ -76,9 +75,9 @@ function getPartitionLabels(
   areApart: (from: number, to: number) => boolean,
 ) {
   const all = partitions.flatMap((partition) => [
-    { at: partition.from, text: partition.isCut ? strings.cut() : strings.partition() },
+    { at: partition.from, text: partition.isCut ? 'link cut' : 'partition' },
     ...(partition.to <= endsAt && getPartitionHealTime([partition], partitions) === partition.to
-      ? [{ at: partition.to, text: strings.healed() }]
+      ? [{ at: partition.to, text: 'healed' }]
       : []),
   ])
   const visible: typeof all = []

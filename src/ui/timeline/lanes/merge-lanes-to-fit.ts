@@ -1,6 +1,6 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
 import { groupBy } from '../../../lib/lists.ts'
 import type { TimelineLane } from '../../../view-model/lanes/build-lanes.ts'
-import { strings } from './strings.ts'
 
 /**
  * Reduces the lanes to at most `maxLanes`. First merges all clients, and servers with identical roles; if that is not
@@ -16,7 +16,7 @@ export function mergeLanesToFit(lanes: readonly TimelineLane[], maxLanes: number
   const count = others.flatMap(({ nodes }) => nodes).length
   return [
     ...merged.filter((lane) => !others.includes(lane)),
-    { ...mergeLanes(others, strings.others({ count })), bands: [{ from: 0, to: Infinity, role: 'up' }] },
+    { ...mergeLanes(others, countWithNoun(count, 'other')), bands: [{ from: 0, to: Infinity, role: 'up' }] },
   ]
 }
 
@@ -42,7 +42,7 @@ function formatGroupName(lanes: readonly TimelineLane[]): string {
   }
   const text = ranges.map((range) => [...new Set([range[0]?.name, range.at(-1)?.name])].join('–')).join(', ')
   if (text.length <= MAX_NAME_LENGTH) return text
-  return lanes[0]?.isClient ? strings.clients({ count: lanes.length }) : strings.servers({ count: lanes.length })
+  return lanes[0]?.isClient ? countWithNoun(lanes.length, 'client') : countWithNoun(lanes.length, 'server')
 }
 
 const getNodeNumber = (lane: TimelineLane | undefined): number =>

@@ -1,11 +1,8 @@
 import type { FaultBand } from '../../../core/checkers/history.ts'
-import { strings } from './strings.ts'
 
 /** Formats an interval as `1.00 s to 2.50 s`, or as `from 1.00 s on` if it has no end. */
 export const formatTimeSpan = (from: number, to: number, formatAt: (at: number) => string): string =>
-  to === Infinity
-    ? strings.openInterval({ time: formatAt(from) })
-    : strings.interval({ from: formatAt(from), to: formatAt(to) })
+  to === Infinity ? `from ${formatAt(from)} onward` : `${formatAt(from)} to ${formatAt(to)}`
 
 interface FaultBandsProps {
   readonly faults: readonly FaultBand[]
@@ -21,7 +18,7 @@ const MIN_WIDTH_PX = 3
 /** Draws each fault as a hatched band across all rows, with a line from its label to its end. */
 export function FaultBands({ faults, labelLines, lineHeight, x, width, formatAt }: FaultBandsProps) {
   return (
-    <ul aria-label={strings.faults()}>
+    <ul aria-label="Faults">
       {faults.map(({ text, from, to }, i) => {
         const left = x(from)
         return (

@@ -5,7 +5,6 @@ import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { getAxisTickInterval, getAxisTicks, type TimePaneSizes } from './time-axis.ts'
 import { useZoomAndScrubGestures, type HitTestHandlers } from './useZoomAndScrubGestures.ts'
 import type { TimeAxisZoomState } from './useTimeAxisZoom.ts'
-import { strings } from './strings.ts'
 import './pane.css'
 
 interface TimePaneProps<Item> {
@@ -59,10 +58,10 @@ export function ZoomableTimePane<Item>(props: TimePaneProps<Item>) {
         </div>
       </fieldset>
       <div className="chart-zoom">
-        <Button variant="bare" aria-label={strings.zoomIn()} onClick={() => zoomBy(2)}>
+        <Button variant="bare" aria-label="Zoom in" onClick={() => zoomBy(2)}>
           <span aria-hidden="true">+</span>
         </Button>
-        <Button variant="bare" aria-label={strings.zoomOut()} disabled={zoom <= 1} onClick={() => zoomBy(0.5)}>
+        <Button variant="bare" aria-label="Zoom out" disabled={zoom <= 1} onClick={() => zoomBy(0.5)}>
           <span aria-hidden="true">−</span>
         </Button>
       </div>

@@ -17,7 +17,6 @@ import {
   getLaneRoleSpans,
   type LaneRoleAndStatus,
 } from '../../../view-model/scene/spacetime/lane-role-spans.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
 import { strings } from './strings.ts'
 
@@ -84,9 +83,9 @@ export const AccessibleEventButtons = memo(function AccessibleEventButtons(props
 /** Formats a lane's accessible name, such as `S1, LEADER T4, stale`. A running client gets only its name. */
 function formatLaneLabel(name: string, state: LaneRoleAndStatus | undefined): string {
   if (!state || (state.kind === 'client' && state.up === 'up')) return name
-  if (state.up === 'down') return strings.nodeDown({ node: name })
-  if (state.up === 'paused') return strings.nodePaused({ node: name })
-  const values = { node: name, role: translate(state.label) }
+  if (state.up === 'down') return `${name}, crashed`
+  if (state.up === 'paused') return `${name}, paused`
+  const values = { node: name, role: state.label }
   return state.stale ? strings.nodeStale(values) : strings.nodeRole(values)
 }
 
@@ -104,7 +103,7 @@ interface EventButtonProps extends Pick<EventListProps, 'model' | 'cone' | 'coor
 function EventButton({ mark, model, cone, coords, isTabStop, onPick }: EventButtonProps) {
   const { plan, trace } = model
   const { event, node } = mark
-  const label = strings.event({ time: formatTime(event.at, plan), event: narrateEvent(event, { plan, trace }) })
+  const label = `${formatTime(event.at, plan)}: ${narrateEvent(event, { plan, trace })}`
   return (
     <button
       type="button"

@@ -49,7 +49,6 @@ import {
   withFullSizeLanes,
   withMainSpaceTimeSizes,
 } from './diagram-sizes.ts'
-import { strings } from './strings.ts'
 
 const SpaceTimeCutOverlay = lazyComponent(() => import('./SpaceTimeCutOverlay.tsx'), 'SpaceTimeCutOverlay')
 
@@ -129,23 +128,21 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
               checked={!hidesRoutine}
               onChange={({ target }) => setHidesRoutine(!target.checked)}
             />
-            {strings.showRoutine()}
+            {'Heartbeats and acks'}
           </label>
         )}
         {isMain && !props.fitToWidth && (
           <label className="spacetime-routine">
             <input type="checkbox" checked={hasCut} onChange={({ target }) => setCutChoice(target.checked)} />
-            {strings.showCut()}
+            {'Show a cut'}
           </label>
         )}
-        {!isEmbedded && (
-          <Button onClick={() => navigate('/practice/worksheet/#run')}>{strings.openInWorksheet()}</Button>
-        )}
+        {!isEmbedded && <Button onClick={() => navigate('/practice/worksheet/#run')}>Open in worksheet</Button>}
       </div>
       {hasCut && <p ref={setCutStatus} className="spacetime-cut" aria-live="polite" />}
       <ZoomableTimePane
         {...{ time, sizes, height, selectedAt }}
-        label={strings.chart()}
+        label="Space-time diagram of the messages between nodes"
         hasPlayhead
         formatAt={(at, tickInterval) => formatTime(at, plan, tickInterval)}
         className={isMain ? 'spacetime-lane spacetime-main' : 'spacetime-lane'}
@@ -215,7 +212,7 @@ function LaneNames({ model, coords, height, selected }: LaneNamesProps) {
   const select = useUiStore((ui) => ui.select)
   const rowHeight = Math.min(coords.laneSpacing, coords.firstLaneY * 2)
   return (
-    <ul className="chart-names lane-names" aria-label={strings.nodes()} style={{ height }}>
+    <ul className="chart-names lane-names" aria-label="Nodes" style={{ height }}>
       {lanes.map((node, i) => {
         const offset = offsets[i] ?? 0
         return (

@@ -1,7 +1,6 @@
 import { useState, type KeyboardEvent, type PointerEvent } from 'react'
 import { createPortal } from 'react-dom'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { defineStrings } from '../../../lib/i18n.ts'
 import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
 import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
@@ -24,14 +23,6 @@ import {
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
 import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
 import './cut.css'
-
-const strings = defineStrings('cutOverlay', {
-  handle: 'Cut at {node}',
-  atStart: 'before the first event',
-  after: 'after event {event}',
-  hint: 'Drag a handle, or focus it and press the arrow keys.',
-  covered: 'The cut contains the events on its left.',
-})
 
 interface CutOverlayProps {
   readonly model: SpaceTimeDiagramModel
@@ -86,7 +77,7 @@ export function SpaceTimeCutOverlay({ model, coords, status }: CutOverlayProps) 
         <CutHandle
           key={node}
           {...handle}
-          label={strings.handle({ node: getNodeName(model.plan, node) })}
+          label={`Cut at ${getNodeName(model.plan, node)}`}
           scale={coords.scale}
           onMove={(count) => move(node, count)}
         />
@@ -95,13 +86,15 @@ export function SpaceTimeCutOverlay({ model, coords, status }: CutOverlayProps) 
         createPortal(
           <>
             {isCovered ? (
-              strings.covered()
+              'The cut contains the events on its left.'
             ) : (
               <>
                 <strong>{verdict}</strong> {details}
               </>
             )}{' '}
-            {Object.keys(moved).length === 0 && <span className="text-muted">{strings.hint()}</span>}
+            {Object.keys(moved).length === 0 && (
+              <span className="text-muted">Drag a handle, or focus it and press the arrow keys.</span>
+            )}
           </>,
           status,
         )}
@@ -158,7 +151,7 @@ function CutHandle({ label, events, count, x, y, scale, onMove }: CutHandleProps
       aria-valuemin={0}
       aria-valuemax={events.length}
       aria-valuenow={count}
-      aria-valuetext={last ? strings.after({ event: last.name }) : strings.atStart()}
+      aria-valuetext={last ? `after event ${last.name}` : 'before the first event'}
       style={{ left: x, top: y }}
       {...{ onKeyDown, onPointerDown, onPointerMove }}
     />

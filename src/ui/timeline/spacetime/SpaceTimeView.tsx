@@ -18,7 +18,6 @@ import type { Player } from '../../../runtime/player/player.ts'
 import { getEventNode } from '../../../view-model/scene/spacetime/event-node-and-marker-lookup.ts'
 import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
 import { SpaceTimeChart } from './SpaceTimeChart.tsx'
-import { strings } from './strings.ts'
 import './spacetime.css'
 
 /** The event that the user clicked in the space-time diagram, and the message, operation or node it selected. */
@@ -64,8 +63,11 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
   const canCompare = isSelected && named && !hasQuestionAhead(player)
   const order = canCompare && other && other !== named ? describeCausalOrder(model, other, named) : undefined
   const getHint = () => {
-    if (!described) return plan.scenario.stage?.diagram ? strings.chooseTwoEvents() : strings.chooseAnEvent()
-    if (named) return canCompare && !order && strings.chooseSecondEvent()
+    if (!described)
+      return plan.scenario.stage?.diagram
+        ? 'Select two events to see whether they are ordered or concurrent.'
+        : 'Select an event to highlight its possible causes and effects.'
+    if (named) return canCompare && !order && 'Select another event to compare the two.'
     return isSelected && describeConcurrentEvents(model, cone)
   }
   return (

@@ -17,7 +17,6 @@ import {
   lanesHaveRoomForLabels,
   type SpaceTimePaintInput,
 } from './paint-input.ts'
-import { strings } from './strings.ts'
 
 export function paintNodeEvents(pen: DiagramDrawingBackend, input: SpaceTimePaintInput, labels: LabelPlacer): void {
   const { model, coords, cone, palette, writeRisks, dirtyX, isDense } = input
@@ -115,7 +114,7 @@ function paintEvent(
         pen.glyph(octagon, at, 8 * unit, lost, { color: bg, widthPx: 1.5 })
         const call = model.trace.find((other) => other.kind === 'call' && other.op.id === event.op)
         if (call?.kind !== 'call') return
-        const text = strings.acknowledged({ request: formatRequest(call.op, model.plan) })
+        const text = `${formatRequest(call.op, model.plan)} acknowledged`
         const positions = [at.y - 6, at.y + fontSize + 3].map((y) => ({ x: at.x + 11 * unit, y }))
         labels.place(text, positions, { fontSize, color: lost, weight: 700, halo: bg })
         return

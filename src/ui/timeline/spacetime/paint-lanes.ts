@@ -8,14 +8,11 @@ import {
   type LaneRoleSpan,
 } from '../../../view-model/scene/spacetime/lane-role-spans.ts'
 import { getSynchronousRoundIntervals } from '../../../view-model/scene/synchronous-round-intervals.ts'
-import { strings as sceneStrings } from '../../../view-model/scene/strings.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { getAxisTickInterval } from '../pane/time-axis.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import type { DiagramPalette } from './palette.ts'
 import { lineSegment, type DiagramDrawingBackend, type StrokeStyle } from './drawing-backend.ts'
 import { DIAGRAM_FADED_OPACITY, type SpaceTimePaintInput } from './paint-input.ts'
-import { strings } from './strings.ts'
 
 /** Paints each node's lane with its roles, and ticks for its local clock if that is skewed. */
 export function paintLanes(pen: DiagramDrawingBackend, input: SpaceTimePaintInput, labels: LabelPlacer): void {
@@ -110,10 +107,9 @@ function labelSpan(
 
 function getSpanLabel({ kind, up, label, stale, isByzantine }: LaneRoleAndStatus, palette: DiagramPalette) {
   if (up !== 'up') return { text: formatNodeStatus(up), color: palette.muted, weight: 700 as const }
-  if (isByzantine) return { text: sceneStrings.byzantine(), color: palette.ink, weight: 700 as const }
-  const role = translate(label)
-  if (kind === 'leader')
-    return { text: stale ? strings.stale({ role }) : role, color: palette.leader, weight: 700 as const }
+  if (isByzantine) return { text: 'Byzantine', color: palette.ink, weight: 700 as const }
+  const role = label
+  if (kind === 'leader') return { text: stale ? `${role} (stale)` : role, color: palette.leader, weight: 700 as const }
   if (kind === 'holder') return { text: role, color: palette.ink, weight: 700 as const }
   if (kind === 'candidate') return { text: role, color: palette.candidate, weight: 600 as const }
   return { text: kind === 'client' ? '' : role, color: palette.muted, weight: 400 as const }

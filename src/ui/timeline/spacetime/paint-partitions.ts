@@ -5,7 +5,6 @@ import type { NetworkPartitionInterval } from '../../../view-model/scene/fault-i
 import type { LabelPlacer } from './label-placer.ts'
 import { rectToPolygon, lineSegment, type DiagramDrawingBackend } from './drawing-backend.ts'
 import type { SpaceTimePaintInput } from './paint-input.ts'
-import { strings } from './strings.ts'
 
 const HATCH_PX = 8
 
@@ -45,7 +44,7 @@ export function labelPartitionSides(input: SpaceTimePaintInput, labels: LabelPla
     for (const [i, [node = '']] of sides.entries()) {
       const y = getLaneY(coords, node)
       if (y === undefined) continue
-      const text = isCut ? strings.cut() : formatPartitionSideName(i)
+      const text = isCut ? 'link cut' : formatPartitionSideName(i)
       const style = { fontSize, color: palette.muted, weight: 600, halo: palette.bg } as const
       labels.place(text, [{ x, y: y + fontSize + 2 }], style)
     }

@@ -27,13 +27,13 @@ export function EventSteppingControls() {
   useReturnFocus()
   return (
     <div className="flex flex-col gap-4">
-      <Group title={strings.stepBy()}>
-        <StepRow filter="event" name={strings.event()} />
-        <StepRow filter="significant" name={strings.significant()} />
-        <StepRow filter="message" name={strings.message()} />
+      <Group title="Step by">
+        <StepRow filter="event" name="Event" />
+        <StepRow filter="significant" name="Significant event" />
+        <StepRow filter="message" name="Message" />
         <NodeStepRow />
       </Group>
-      <Group title={strings.runUntil()}>
+      <Group title="Run until">
         <div className="flex flex-wrap gap-2">
           {targets
             .filter((target) => target !== 'leader' || hasEpochs || !hasNodeInitiatedCommands(protocol))
@@ -52,10 +52,10 @@ export function EventSteppingControls() {
       <LoopGroup />
       <div className="flex gap-1 border-t border-line pt-2">
         <Button className={softDisabledClass} aria-disabled={!canUndo} onClick={() => player.undo()}>
-          <Icon name="undo" size={18} /> {strings.undo()}
+          <Icon name="undo" size={18} /> {'Undo'}
         </Button>
         <Button className={softDisabledClass} aria-disabled={!canRedo} onClick={() => player.redo()}>
-          <Icon name="redo" size={18} /> {strings.redo()}
+          <Icon name="redo" size={18} /> {'Redo'}
         </Button>
       </div>
     </div>
@@ -84,10 +84,10 @@ function StepRow({ filter, name }: { filter?: SteppingEventFilter; name: string 
   return (
     <div className="flex items-center gap-1">
       <span className={`min-w-0 flex-1 text-14 ${isDisabled ? 'text-muted' : ''}`}>{name}</span>
-      <Button aria-label={strings.previous({ stride: name })} disabled={isDisabled} onClick={go(-1)}>
+      <Button aria-label={`Previous: ${name}`} disabled={isDisabled} onClick={go(-1)}>
         <Icon name="back" size={18} />
       </Button>
-      <Button aria-label={strings.next({ stride: name })} disabled={isDisabled} onClick={go(1)}>
+      <Button aria-label={`Next: ${name}`} disabled={isDisabled} onClick={go(1)}>
         <Icon name="forward" size={18} />
       </Button>
     </div>
@@ -97,28 +97,25 @@ function StepRow({ filter, name }: { filter?: SteppingEventFilter; name: string 
 function NodeStepRow() {
   const { plan } = usePlayer().run()
   const selection = useUiStore((ui) => ui.selection)
-  if (selection?.kind !== 'node') return <StepRow name={strings.selectNodeFirst()} />
+  if (selection?.kind !== 'node') return <StepRow name="Event on a node (select one first)" />
   const { id: node } = selection
-  return <StepRow filter={{ node }} name={strings.eventOf({ node: getNodeName(plan, node) })} />
+  return <StepRow filter={{ node }} name={`Event on ${getNodeName(plan, node)}`} />
 }
 
 function LoopGroup() {
   const player = usePlayer()
   const { loop } = usePlayerState()
   return (
-    <Group
-      title={strings.loop()}
-      aside={<output className="font-mono tabular-nums">{formatPlaybackLoop(player)}</output>}
-    >
+    <Group title="Loop" aside={<output className="font-mono tabular-nums">{formatPlaybackLoop(player)}</output>}>
       <div className="flex flex-wrap gap-2">
         <Button variant="outline" className="px-3 text-14" onClick={() => setLoopBoundAtPlayhead(player, 'from')}>
-          {strings.fromHere()}
+          Start here
         </Button>
         <Button variant="outline" className="px-3 text-14" onClick={() => setLoopBoundAtPlayhead(player, 'to')}>
-          {strings.toHere()}
+          End here
         </Button>
         <Button className={softDisabledClass} aria-disabled={!loop} onClick={() => player.loop(null)}>
-          {strings.clear()}
+          Clear
         </Button>
       </div>
     </Group>

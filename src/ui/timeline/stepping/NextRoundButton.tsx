@@ -4,7 +4,6 @@ import { isByzantineTurn } from '../../../runtime/player/byzantine-turn-pauses.t
 import type { Player } from '../../../runtime/player/player.ts'
 import { Icon } from '../../components/Icon.tsx'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
-import { strings } from './strings.ts'
 
 /** Goes to the next round and on until its messages have left their senders, unless a traitor must act first. */
 function goToNextRound(player: Player, schedule: RoundSchedule): void {
@@ -32,7 +31,7 @@ export function NextRoundButton({ className }: { className: string }) {
         onClick={() => goToNextRound(player, schedule)}
       >
         <Icon name="steps" size={22} className="max-laptop:hidden" />
-        {strings.nextRound()}
+        {'Next round'}
       </button>
     )
   )

@@ -2,7 +2,6 @@ import type { Micros } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { PlaybackLoopInterval } from '../../../runtime/player/session.ts'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
-import { strings } from './strings.ts'
 
 export type PlaybackLoopBound = 'from' | 'to'
 
@@ -30,5 +29,5 @@ export function setLoopBoundAtPlayhead(player: Player, edge: PlaybackLoopBound):
 export function formatPlaybackLoop(player: Player): string {
   const { loop } = player.getState()
   const { plan } = player.run()
-  return loop ? strings.loopRange({ from: formatTime(loop.from, plan), to: formatTime(loop.to, plan) }) : ''
+  return loop ? `${formatTime(loop.from, plan)} to ${formatTime(loop.to, plan)}` : ''
 }

@@ -22,14 +22,17 @@ const targets: Readonly<
 export function seekUntilCondition(player: Player, target: SeekUntilCondition): void {
   const { showToast } = useUiStore.getState()
   const { status, moment } = player.getState()
-  if (status === 'asking') return showToast({ text: strings.answerFirst() })
+  if (status === 'asking') return showToast({ text: 'Answer the question first.' })
   const { find, notFound } = targets[target]
   const run = player.run()
   runOrRetryAsLongTask(() => {
     if (player.run() !== run) return
     const found = find(run, moment)
     if (found) player.seekToMoment(found)
-    else showToast({ text: isEndlessRun(run.plan) ? strings.notOnTimeline() : notFound() })
+    else
+      showToast({
+        text: isEndlessRun(run.plan) ? 'This does not happen in the time that the timeline shows.' : notFound(),
+      })
   })
 }
 

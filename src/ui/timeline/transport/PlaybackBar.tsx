@@ -14,7 +14,6 @@ import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { TimelineViewSwitch } from '../views/TimelineViewSwitch.tsx'
 import { Scrubber } from './Scrubber.tsx'
 import { PlaybackOptionsPopover } from './PlaybackOptionsPopover.tsx'
-import { strings } from './strings.ts'
 import './transport.css'
 
 const InlineTimelineView = lazyComponent(() => import('../views/TimelineViewContainers.tsx'), 'InlineTimelineView')
@@ -42,7 +41,7 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
   const isMainDiagram = view === 'messages' && origin.stage?.diagram && !beside
   return (
     <section
-      aria-label={strings.transport()}
+      aria-label="Playback controls"
       // Time runs left to right in every locale, as in media players.
       dir="ltr"
       className="page-timeline timeline"
@@ -53,7 +52,7 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
           <StepButton direction={-1} variant="bare" />
           <button
             type="button"
-            aria-label={isPlaying ? strings.pause() : strings.play()}
+            aria-label={isPlaying ? 'Pause' : 'Play'}
             onClick={() => player.toggle()}
             className="timeline-toggle"
           >
@@ -76,7 +75,7 @@ export function MobilePlaybackControls({ children }: { children: ReactNode }) {
   const view = useUiStore((ui) => ui.timeView)
   const isExercise = useExerciseKind() === 'goal'
   return (
-    <section aria-label={strings.moreControls()} dir="ltr" className="flex flex-1 items-center gap-1 laptop:hidden">
+    <section aria-label="More controls" dir="ltr" className="flex flex-1 items-center gap-1 laptop:hidden">
       <StepButton direction={-1} />
       <StepButton direction={1} />
       {/* The key closes the popover when the view changes, so that it does not cover the new view. */}
@@ -86,7 +85,7 @@ export function MobilePlaybackControls({ children }: { children: ReactNode }) {
       </PlaybackOptionsPopover>
       {isExercise && (
         <Button variant="outline" className="ms-auto text-14" onClick={() => openInspector('script')}>
-          {strings.setup()}
+          Setup
         </Button>
       )}
     </section>
@@ -95,7 +94,7 @@ export function MobilePlaybackControls({ children }: { children: ReactNode }) {
 
 function StepButton({ direction, ...props }: { direction: 1 | -1 } & ComponentProps<typeof Button>) {
   const player = usePlayer()
-  const label = direction === 1 ? strings.nextEvent() : strings.previousEvent()
+  const label = direction === 1 ? 'Next significant event' : 'Previous significant event'
   return (
     <Button {...props} aria-label={label} onClick={() => stepToSignificantEvent(player, direction)}>
       <Icon name={direction === 1 ? 'forward' : 'back'} size={22} />
@@ -114,7 +113,7 @@ function CurrentTime() {
   })
   return (
     <div className="timeline-now">
-      <span ref={text} title={strings.observerTime()}>
+      <span ref={text} title="Real time (not visible to any node)">
         {formatTime(0, player.run().plan)}
       </span>
     </div>

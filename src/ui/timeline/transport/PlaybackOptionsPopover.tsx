@@ -39,7 +39,7 @@ export function PlaybackOptionsPopover({ children }: { children?: ReactNode }) {
         <Icon name={isLooping ? 'loop' : 'chevron'} size={16} />
       </Button>
       {isOpen && (
-        <fieldset aria-label={strings.timeToolsTitle()} className="playback-options z-30 border-border bg-bg p-4">
+        <fieldset aria-label="Playback options" className="playback-options z-30 border-border bg-bg p-4">
           <SpeedControl />
           <EventSteppingControls />
           <div className="mt-2 flex flex-wrap items-center gap-2 border-t border-line pt-3">{children}</div>
@@ -55,10 +55,10 @@ function SpeedControl() {
   const player = usePlayer()
   const { speed } = usePlayerState()
   return (
-    <fieldset aria-label={strings.speed()}>
+    <fieldset aria-label="Speed">
       <input
         type="range"
-        aria-label={strings.speed()}
+        aria-label="Speed"
         aria-valuetext={formatSpeed(speed)}
         className="h-11 w-full accent-ink"
         min={0}

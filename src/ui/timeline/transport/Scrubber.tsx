@@ -3,7 +3,6 @@ import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { lazyComponent } from '../../components/lazy-component.tsx'
 import { subscribeToPlayerThrottled } from '../../state/throttled-subscribe.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
-import { strings } from './strings.ts'
 
 const TimelineLanes = lazyComponent(() => import('../lanes/TimelineLanes.tsx'), 'TimelineLanes')
 const PlayheadTrack = lazyComponent(() => import('../lanes/PlayheadTrack.tsx'), 'PlayheadTrack')
@@ -58,7 +57,7 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
       // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- an `<input>` cannot contain the lanes
       role="slider"
       tabIndex={0}
-      aria-label={strings.observerTime()}
+      aria-label="Real time (not visible to any node)"
       aria-valuemin={0}
       aria-valuemax={Math.round(player.run().plan.endsAt / 1000)}
       aria-valuenow={0}
@@ -79,7 +78,7 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
     >
       {isCompact ? <PlayheadTrack /> : <TimelineLanes />}
       <span id={hintId} className="timeline-hint">
-        {strings.keyHint()}
+        ← → event · Shift + ← → significant event · Page Up/Down pause point · ↓ ↑ 10% of the run
       </span>
     </div>
   )

@@ -31,8 +31,8 @@ export function InlineTimelineView({ view }: { view: PaneView }) {
       <Button
         variant="bare"
         className="timeline-enlarge"
-        aria-label={strings.enlarge()}
-        title={strings.enlarge()}
+        aria-label="Expand this view"
+        title="Expand this view"
         onClick={() => showTimeView(view, true)}
       >
         <Icon name="outside" size={18} />
@@ -71,14 +71,14 @@ export function ExpandedTimelineView({ view, isMain = false }: { view: PaneView;
         {isWide && (
           <Button
             variant="bare"
-            aria-label={strings.shrink()}
-            title={strings.shrink()}
+            aria-label="Show this view below the graph"
+            title="Show this view below the graph"
             onClick={() => showTimeView(view, false)}
           >
             <Icon name="chevron" />
           </Button>
         )}
-        <Button variant="bare" aria-label={strings.close()} onClick={close}>
+        <Button variant="bare" aria-label="Back to the Roles view" onClick={close}>
           <Icon name="close" />
         </Button>
       </div>

@@ -9,7 +9,7 @@ export function TimelineViewSwitch() {
   const showTimeView = useUiStore((ui) => ui.showTimeView)
   const hasClients = usePlayerSelector((player) => player.run().plan.nodes.some(({ client }) => client))
   return (
-    <fieldset aria-label={strings.views()} className="timeline-views">
+    <fieldset aria-label="Timeline views" className="timeline-views">
       {views
         .filter((id) => id !== 'calls' || hasClients || id === timeView)
         .map((id) => (

@@ -1,3 +1,4 @@
+import { plural } from '../../../lib/format-text.ts'
 import { describeOperationRecord } from '../../../core/checkers/strings.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { isRecord } from '../../../core/engine/scenario-errors.ts'
@@ -48,20 +49,22 @@ export function describeProgramFailureCause(
   switch (cause.kind) {
     case 'lostWrite': {
       const [write, when] = [describeWrite(cause.write, plan), describeTrigger(cause.step, run)]
-      if (cause.step.event.type === 'crash') return strings.losesWrite({ server, write })
+      if (cause.step.event.type === 'crash') return `${server} loses ${write} in the crash.`
       return cause.replacement
-        ? strings.replacesWrite({ server, write, other: describeWrite(cause.replacement, plan), when })
-        : strings.dropsWrite({ server, write, when })
+        ? `${server} replaces ${write} with ${describeWrite(cause.replacement, plan)} ${when}.`
+        : `${server} drops ${write} ${when}.`
     }
     case 'forgotten': {
       const { variable } = cause
       const [before, after] = [formatData(cause.before, plan), formatData(cause.after, plan)]
       const change =
         before === undefined || after === undefined
-          ? strings.forgets({ server, variable })
-          : strings.forgetsValue({ server, variable, before, after })
+          ? `${server} does not keep the value of ${variable} across the restart.`
+          : `${server} forgets ${variable}: it was ${before} before the crash and is now ${after}.`
       const all = causes.filter(({ kind }) => kind === 'forgotten')
-      return cause === all.at(-1) ? `${change} ${strings.ifKept({ count: all.length })}` : change
+      return cause === all.at(-1)
+        ? `${change} ${plural(all.length, 'If the old value is kept, the violation does not occur.', `If these ${all.length} old values are kept, the violation does not occur.`)}`
+        : change
     }
     case 'message':
       return describeLateOrDuplicateMessage(
@@ -70,11 +73,7 @@ export function describeProgramFailureCause(
         run,
       )
     case 'storedTwice':
-      return strings.storesTwice({
-        server,
-        write: describeWrite(cause.write, plan),
-        when: describeTrigger(cause.step, run),
-      })
+      return `${server} stores ${describeWrite(cause.write, plan)} a second time ${describeTrigger(cause.step, run)}.`
     case 'minorityWrite': {
       const values = {
         server,
@@ -85,22 +84,18 @@ export function describeProgramFailureCause(
       return cause.write === cause.request ? strings.acknowledgesEarly(values) : strings.returnsEarly(values)
     }
     case 'immediate':
-      return strings.respondsImmediately({ server, client: getNodeName(plan, cause.request.client) })
+      return `${server} responds to ${getNodeName(plan, cause.request.client)} immediately, without waiting for another server.`
     case 'cutOff':
-      return strings.respondsCutOff({
-        server,
-        client: getNodeName(plan, cause.request.client),
-        servers: formatServers(cause.servers),
-      })
+      return `${server} responds to ${getNodeName(plan, cause.request.client)} while it cannot reach ${formatServers(cause.servers)}.`
   }
 }
 
 function describeTrigger({ event }: RecordedServerStep, { trace, plan }: RunWithServerSteps): string {
   const trigger = trace[event.traceId]
-  if (trigger?.kind === 'timer') return strings.whenTimerFires({ timer: trigger.name })
+  if (trigger?.kind === 'timer') return `when its “${trigger.name}” timer fires`
   return trigger?.kind === 'deliver'
-    ? strings.whenReceiving({ sender: getNodeName(plan, trigger.birth.from), type: trigger.birth.type })
-    : strings.whenRestarting()
+    ? `when it receives ${getNodeName(plan, trigger.birth.from)}’s “${trigger.birth.type}”`
+    : 'when it restarts'
 }
 
 /** Describes the arrival of a late, duplicated or reordered message, and the values that it changes at the receiver. */
@@ -126,7 +121,7 @@ export function describeLateOrDuplicateMessage(
   )
   return changes.length === 0 || changes.length > MAX_CHANGES
     ? arrival
-    : `${arrival} ${strings.changes({ changes: formatList(changes) })}`
+    : `${arrival} This changes ${formatList(changes)}.`
 }
 
 /** Lists the short values that differ between two versions of a variable, by their paths. */
@@ -135,5 +130,5 @@ function listChanges(path: string, old: unknown, now: unknown, plan: RunPlan): r
   if (isRecord(old) && isRecord(now))
     return Object.keys(now).flatMap((name) => listChanges(`${path}.${name}`, old[name], now[name], plan))
   const [before, after] = [formatData(old, plan), formatData(now, plan)]
-  return before === undefined || after === undefined ? [] : [strings.change({ variable: path, before, after })]
+  return before === undefined || after === undefined ? [] : [`${path} from ${before} to ${after}`]
 }

@@ -5,7 +5,6 @@ import type { CodingChallenge, ChallengeFaultPatternId } from '../../../content/
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { buildChallengeScenario } from '../../../runtime/challenge-grading/base-scenario.ts'
 import { gradeChallengeScenario, runGradingTestCases } from '../../../runtime/challenge-grading/grade.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { buildMinimalFailureReport } from './failure-report.ts'
 
 const getChallenge = (id: string) => codingChallenges.find((challenge) => challenge.id === id) as CodingChallenge
@@ -19,7 +18,7 @@ async function getFailureSteps(
   const graded = runGradingTestCases(challenge, protocol, 2, [testCase, challenge.finalCase])
   const failure = buildMinimalFailureReport(challenge, protocol, graded)
   expect(failure).toBeDefined()
-  return failure?.steps.map(({ summary }) => translate(summary)) ?? []
+  return failure?.steps.map(({ summary }) => summary) ?? []
 }
 
 const getReorderings = (steps: readonly string[]) => steps.filter((summary) => summary.includes('out of order'))

@@ -24,7 +24,7 @@ import {
 } from '../../../runtime/challenge-grading/causes/record-server-steps.ts'
 import type { GradedRun } from '../../../runtime/challenge-grading/grade.ts'
 import { shrinkFailingRun } from '../../../runtime/challenge-grading/shrink.ts'
-import { translate } from '../../../lib/i18n.ts'
+import { plural } from '../../../lib/format-text.ts'
 import { describeProgramFailureCause, describeLateOrDuplicateMessage } from './describe-causes.ts'
 import { strings } from './strings.ts'
 
@@ -67,7 +67,7 @@ export function buildProgramFailureReport(
   if (!violation) return undefined
   const run = recordServerSteps(scenario, protocol)
   const { plan, operations } = run
-  const why = translate(humanizeIdsAndTimes(violation.why, plan))
+  const why = humanizeIdsAndTimes(violation.why, plan)
   const { causes, elections } =
     challenge && stepCount > 0
       ? findFailureCauses(challenge, run, violation)
@@ -126,7 +126,8 @@ function getScriptSteps(run: RunWithServerSteps): readonly TracedStep[] {
           at,
           id: replayed.id,
           kind: 'cause',
-          summary: line === firstReplay ? `${arrival} ${strings.replayIsAllowed()}` : arrival,
+          summary:
+            line === firstReplay ? `${arrival} An asynchronous network allows this, even during a partition.` : arrival,
         },
       ]
     }
@@ -141,7 +142,11 @@ function getScriptSteps(run: RunWithServerSteps): readonly TracedStep[] {
           at,
           id,
           kind: 'fault',
-          summary: strings.dropsInFlight({ action: describeIntervention(intervention, plan), count }),
+          summary: plural(
+            count,
+            `${describeIntervention(intervention, plan)}, which drops one message in flight`,
+            `${describeIntervention(intervention, plan)}, which drops ${count} messages in flight`,
+          ),
         },
       ]
     // Name the type of the message that a fault such as "drop the next message" hit.
@@ -162,14 +167,14 @@ function describeTimeout(
   { plan, trace, steps }: RunWithServerSteps,
 ): string {
   const name = getNodeName(plan, timeout.node)
-  if (!getServerIds(plan).includes(timeout.node)) return strings.clientTimesOut({ client: name })
+  if (!getServerIds(plan).includes(timeout.node)) return `${name}’s request times out early`
   const action = describeIntervention(timeout, plan)
   const view = (state: NodeState) => plan.protocol.view(state)
   const start = steps.findLast(
     ({ event, before, after }) => trace[event.traceId]?.cause === cause && view(before).epoch !== view(after).epoch,
   )
   const { kind, epoch: term } = start ? view(start.after) : {}
-  return kind === 'candidate' && term !== undefined ? strings.startsElection({ action, server: name, term }) : action
+  return kind === 'candidate' && term !== undefined ? `${action}: ${name} starts an election for term ${term}` : action
 }
 
 function getRequestSteps(
@@ -181,7 +186,7 @@ function getRequestSteps(
   const { plan } = run
   const client = getNodeName(plan, record.client)
   const { to = '', ...request } = op
-  const requestText = strings.request({ client, server: getNodeName(plan, to), request: formatRequest(request, plan) })
+  const requestText = `${client} sends ${getNodeName(plan, to)} a request: ${formatRequest(request, plan)}`
   const call = { at: calledAt, id: callId, summary: requestText, kind: 'request' } as const
   // A client that gives up affects nothing, unless the violation is about unanswered requests.
   const isCulpritUnanswered = run.operations.some(
@@ -191,9 +196,9 @@ function getRequestSteps(
   const isRead =
     op.op === 'read' || plan.protocol.operations.some((spec) => spec.op === op.op && spec.changes === false)
   const hasValue = isRead || (value !== undefined && value !== null)
-  const response = hasValue ? strings.response({ client, value: quoteValue(value) }) : strings.acknowledged({ client })
+  const response = hasValue ? `${client} receives ${quoteValue(value)}` : `${client} gets an OK`
   const responder = findRespondingServerStep(run, record)?.event.node ?? to
-  const ok = responder === to ? response : strings.from({ response, server: getNodeName(plan, responder) })
+  const ok = responder === to ? response : `${response} from ${getNodeName(plan, responder)}`
   const summary = outcome === 'ok' ? ok : strings[outcome === 'failed' ? 'refused' : 'givesUp']({ client })
   return [call, { at: returnedAt, id: returnId, summary, kind: 'request' }]
 }
@@ -207,7 +212,7 @@ function getElectionStep(
   const { node, type, from } = step.event
   const server = getNodeName(plan, node)
   const { epoch: term } = plan.protocol.view(step.after)
-  const leads = term === undefined ? strings.leads({ server }) : strings.leadsTerm({ server, term })
+  const leads = term === undefined ? `${server} becomes leader` : `${server} becomes leader of term ${term}`
   if (check !== 'one-leader-per-term' || from === undefined) return toTracedStep(step, 'leader', leads)
   const senders = steps
     .slice(0, steps.indexOf(step) + 1)
@@ -216,16 +221,16 @@ function getElectionStep(
     )
     .filter(({ before, after }) => getStudentProgramState(before).state !== getStudentProgramState(after).state)
     .map(({ event }) => getNodeName(plan, event.from ?? ''))
-  const summary = senders.length === 0 ? leads : strings.elected({ leads, type, servers: formatList(senders) })
+  const summary = senders.length === 0 ? leads : `${leads} after “${type}” from ${formatList(senders)}`
   return toTracedStep(step, 'leader', summary)
 }
 
 function describeSize(scenario: Scenario, requests: number, isMinimal: boolean): string {
   const count = scenario.script.filter(isFault).length
-  const faults = count === 0 ? strings.noFault() : strings.faults({ count })
+  const faults = count === 0 ? 'no faults' : plural(count, 'one fault', `${count} faults`)
   return strings[isMinimal ? 'size' : 'unshrunkSize']({
-    faults: hasRandomLoss(scenario) ? strings.withRandomLoss({ faults }) : faults,
-    requests: requests === 0 ? strings.noRequest() : strings.requests({ count: requests }),
+    faults: hasRandomLoss(scenario) ? `${faults} apart from random message loss or duplication` : faults,
+    requests: requests === 0 ? 'no requests' : plural(requests, 'one request', `${requests} requests`),
   })
 }
 
@@ -259,5 +264,5 @@ function getHeadline(
     'falls-silent': strings.notQuiescent,
     'enough-answered': first?.responder ? strings.answeredElsewhere : strings.unanswered,
   }
-  return headlines[check]?.(params) ?? strings.broken({ guarantee: translate(title) })
+  return headlines[check]?.(params) ?? `Your program violated “${title}”.`
 }

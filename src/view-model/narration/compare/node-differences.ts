@@ -3,13 +3,11 @@ import { formatCollectionItemAndVersion } from '../../../core/engine/protocol-vi
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { NodeSnapshot } from '../../../core/engine/world-snapshot-types.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { getNodeName } from '../../scene/format-names-and-times.ts'
 import { getNodeRoleDisplay, getCachedNodeCollections } from '../../scene/protocol-view-cache.ts'
 import { formatNodeStatus } from '../../scene/node-model.ts'
 import { storedItemStateLabels } from '../../scene/strings.ts'
 import { formatTimeOffset } from '../../scene/format-duration.ts'
-import { strings } from './strings.ts'
 
 export interface RunComparisonRow {
   readonly label: string
@@ -44,23 +42,23 @@ type Properties = ReadonlyMap<string, string>
 function diffProperties(a: Properties, b: Properties): readonly RunComparisonRow[] {
   const names = new Set([...a.keys(), ...b.keys()])
   return [...names]
-    .map((label) => ({ label, a: a.get(label) ?? strings.absent(), b: b.get(label) ?? strings.absent() }))
+    .map((label) => ({ label, a: a.get(label) ?? '–', b: b.get(label) ?? '–' }))
     .filter((diff) => diff.a !== diff.b)
 }
 
 function getNodeProperties({ run: { plan, timeline }, moment }: ComparedRun, node: NodeId): Properties {
   const view = timeline.worldAt(moment).nodes.find(({ state }) => state.id === node)
-  if (!view) return new Map([[strings.state(), strings.nodeMissing()]])
+  if (!view) return new Map([['State', 'not present']])
   const display = getNodeRoleDisplay(plan.protocol, view.state)
   const itemEntries = getCachedNodeCollections(plan.protocol, view.state).flatMap(({ name, items }) =>
     items.map((item, i): [string, string] => [
-      strings.itemLabel({ place: translate(name), column: getNodeName(plan, String(item.at ?? i + 1)) }),
+      `${name}: ${getNodeName(plan, String(item.at ?? i + 1))}`,
       storedItemStateLabels[item.state ?? 'plain']({ text: formatCollectionItemAndVersion(item) }),
     ]),
   )
   return new Map([
-    [strings.state(), describeState(view, display.label)],
-    [strings.clock(), view.clock.offset === 0 ? strings.exact() : formatTimeOffset(view.clock.offset, plan.protocol)],
+    ['State', describeState(view, display.label)],
+    ['Clock', view.clock.offset === 0 ? 'no offset' : formatTimeOffset(view.clock.offset, plan.protocol)],
     ...itemEntries,
   ])
 }
@@ -68,5 +66,5 @@ function getNodeProperties({ run: { plan, timeline }, moment }: ComparedRun, nod
 function describeState({ state }: NodeSnapshot, label: string): string {
   const up = formatNodeStatus(state.up)
   if (state.up === 'down') return up
-  return up === '' ? translate(label) : strings.stateAnd({ up, label: translate(label) })
+  return up === '' ? label : `${up}, ${label}`
 }

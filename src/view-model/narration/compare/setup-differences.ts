@@ -2,7 +2,6 @@ import { subtractInterventions, hasSameJsonText } from '../../../core/engine/use
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import type { RunListEntry } from '../../../runtime/player/run-list.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { formatTime } from '../../scene/format-names-and-times.ts'
 import {
   describeIntervention,
@@ -12,16 +11,15 @@ import {
   formatKnobValueWithUnit,
 } from '../../scene/intervention-labels.ts'
 import type { RunComparisonRow } from './node-differences.ts'
-import { strings } from './strings.ts'
 import { appliesWithSettings, type SettingDependent } from '../../../core/engine/protocol-settings.ts'
 
 /** Returns the differences in the inputs of two runs: scenario, protocol, knobs, rules, seed and script. */
 export function diffRunSetups(a: RunPlan, b: RunPlan): readonly RunComparisonRow[] {
   return [
-    { label: strings.scenario(), a: translate(a.scenario.title), b: translate(b.scenario.title) },
-    { label: strings.protocol(), a: translate(a.protocol.title), b: translate(b.protocol.title) },
+    { label: 'Scenario', a: a.scenario.title, b: b.scenario.title },
+    { label: 'Protocol', a: a.protocol.title, b: b.protocol.title },
     ...(a.protocol === b.protocol ? [...getKnobValuesOfBothRuns(a, b), ...pairRuleStates(a, b)] : []),
-    { label: strings.seed(), a: String(a.seed), b: String(b.seed) },
+    { label: 'Seed', a: String(a.seed), b: String(b.seed) },
     ...diffScripts(a, b),
   ].filter((row) => row.a !== row.b)
 }
@@ -43,14 +41,14 @@ const pairRuleStates = (a: RunPlan, b: RunPlan): readonly RunComparisonRow[] =>
     .filter((rule) => appliesInEither(rule, a, b))
     .map(({ id, title }) => {
       const text = ({ config }: RunPlan) => formatKnobValue(config.rules[id] !== false)
-      return { label: strings.rule({ rule: translate(title) }), a: text(a), b: text(b) }
+      return { label: `Rule: ${title}`, a: text(a), b: text(b) }
     })
 
 function diffScripts(a: RunPlan, b: RunPlan): readonly RunComparisonRow[] {
   const uniqueTo = (plan: RunPlan, other: RunPlan) =>
     subtractInterventions(plan.script, other.script).map((intervention) => {
-      const label = strings.script({ time: formatTime(msToMicros(intervention.atMs), plan) })
-      const [text, none] = [describeIntervention(intervention, plan), strings.absent()]
+      const label = `At ${formatTime(msToMicros(intervention.atMs), plan)}`
+      const [text, none] = [describeIntervention(intervention, plan), '–']
       const difference = plan === a ? { label, a: text, b: none } : { label, a: none, b: text }
       return { atMs: intervention.atMs, difference }
     })
@@ -58,30 +56,28 @@ function diffScripts(a: RunPlan, b: RunPlan): readonly RunComparisonRow[] {
 }
 
 export function describeRunFork(entry: RunListEntry, parent: RunListEntry | undefined): string {
-  if (!parent) return strings.original()
+  if (!parent) return 'as opened'
   const what = describeForkCause(entry, parent)
-  return entry.forkedAt
-    ? strings.forkedAt({ what, time: formatTime(entry.forkedAt, entry.run.plan) })
-    : strings.fromTheStart({ what })
+  return entry.forkedAt ? `${what}, at ${formatTime(entry.forkedAt, entry.run.plan)}` : `${what}, from the start`
 }
 
 /** Names what sets a run apart from its parent: its title, else a script change, else a changed setting. */
 function describeForkCause(entry: RunListEntry, parent: RunListEntry): string {
-  if (entry.title !== undefined && entry.title !== parent.title) return translate(entry.title)
+  if (entry.title !== undefined && entry.title !== parent.title) return entry.title
   const scriptChange = describeFirstScriptChange(entry.run.plan, parent.run.plan)
   if (scriptChange !== undefined) return scriptChange
   const [setting] = diffRunSetups(parent.run.plan, entry.run.plan)
-  return setting ? strings.changed({ what: setting.label, before: setting.a, after: setting.b }) : strings.separateRun()
+  return setting ? `${setting.label}: ${setting.a} → ${setting.b}` : 'A separate run'
 }
 
 function describeFirstScriptChange(plan: RunPlan, before: RunPlan): string | undefined {
   const added = getEarliest(subtractInterventions(plan.script, before.script))
   const removed = getEarliest(subtractInterventions(before.script, plan.script))
   if (added.length === 0)
-    return removed.length === 0 ? undefined : strings.without({ action: describeInterventionGroup(removed, before) })
+    return removed.length === 0 ? undefined : `Without: ${describeInterventionGroup(removed, before)}`
   const moved = added.filter((entry) => removed.some((old) => hasSameJsonText({ ...old, atMs: entry.atMs }, entry)))
   const action = describeInterventionGroup(added, plan)
-  return moved.length === added.length ? strings.moved({ action }) : action
+  return moved.length === added.length ? `${action}, at a different time` : action
 }
 
 const getEarliest = (script: RunPlan['script']): RunPlan['script'] =>

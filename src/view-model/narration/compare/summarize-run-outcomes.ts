@@ -15,7 +15,6 @@ import { findLostWritesDiffBetweenRuns } from '../counterfactual/compare-writes.
 import { shortenGuaranteeTitle } from '../counterfactual/phrases.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { getMetricName, formatNumber } from '../format-metrics.ts'
 import { strings } from './strings.ts'
 import { formatVerdictTitle } from '../verdict-summary.ts'
@@ -127,15 +126,16 @@ function describeFewerSuccesses(
 ): string {
   const other = count > 2 ? String(count + shortfall) : describeTimes(count + shortfall)
   if (client === undefined) {
-    return count === 0 ? strings.noOksOfAll({ other }) : strings.fewerOksOfAll({ times: describeTimes(count), other })
+    return count === 0
+      ? `No client gets an OK. In the other run, clients get an OK ${other}.`
+      : `Clients get an OK ${describeTimes(count)} instead of ${other}.`
   }
   const values = { name: getNodeName(plan, client), times: describeTimes(count), other }
   if (count === 0) return isOver ? strings.noOks(values) : strings.noOksSoFar(values)
   return strings.fewerOks(values)
 }
 
-const describeTimes = (count: number): string =>
-  count === 1 ? strings.once() : count === 2 ? strings.twice() : strings.times({ count })
+const describeTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 
 /** The most words that an explanation may have and still be readable during playback. */
 const MAX_WORDS = 16
@@ -151,7 +151,7 @@ function describeGuarantee(run: CheckedRun, other: CheckedRun): OutcomeText | un
     if (!isShort(why)) continue
     return {
       text: verdict.holds
-        ? strings.guaranteeHolds({ title: shortenGuaranteeTitle(translate(verdict.title)) })
+        ? `“${shortenGuaranteeTitle(verdict.title)}” holds.`
         : humanizeIdsAndTimes(why, run.state.run.plan),
     }
   }

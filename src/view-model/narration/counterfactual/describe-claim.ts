@@ -4,7 +4,7 @@ import { getNodeNameInSentence } from '../../scene/format-names-and-times.ts'
 import { humanizeIdsAndTimes } from '../../scene/narrate-events.ts'
 import { formatResponseValue } from '../../scene/format-requests.ts'
 import { formatDuration } from '../../scene/format-duration.ts'
-import { translate } from '../../../lib/i18n.ts'
+import { plural } from '../../../lib/format-text.ts'
 import type { CounterfactualClaim } from './claim-types.ts'
 import {
   describeWriteCount,
@@ -44,29 +44,29 @@ export function describeCounterfactualClaim(claim: CounterfactualClaim, context:
       return describeWritesClaim(claim, context)
     case 'guarantee': {
       // Omit the guarantee's title if it follows another claim or is long.
-      const title = shortenGuaranteeTitle(translate(claim.title))
+      const title = shortenGuaranteeTitle(claim.title)
       const guarantee = wasJustMentioned(claim, preceding)
-        ? strings.they({ count: 1 })
+        ? plural(1, 'it', 'they')
         : preceding.length > 0 || isLongGuaranteeTitle(title)
           ? strings[claim.isNotGuaranteed ? 'someProperty' : 'someGuarantee']()
           : strings[claim.isNotGuaranteed ? 'quotedProperty' : 'quoted']({ text: title })
-      if (claim.holds === null) return strings.unchecked({ guarantee })
-      return claim.holds ? strings.stillHolds({ guarantee }) : strings.broken({ guarantee })
+      if (claim.holds === null) return `${guarantee} is undecided`
+      return claim.holds ? `${guarantee} still holds` : `${guarantee} is violated`
     }
     case 'leaders':
       return describeLeaders(claim, context)
     case 'takesOver': {
       const [who, { leaderTitle: title }] = [name(claim.node), plan.protocol]
-      if (!claim.hasRival) return strings.takesOver({ who })
-      return title ? strings.alsoGotLeaderTitle({ who, title }) : strings.leadsToo({ who })
+      if (!claim.hasRival) return `${who} takes over`
+      return title ? `${who} also became ${title}` : `${who} also became leader`
     }
     case 'successCount': {
       const { client, count, shortfall, isLate } = claim
       const isNone = count === 0 && !isLate
       const values = { count: shortfall, number: spellOutSmallCount(shortfall) }
-      if (client === undefined) return isNone ? strings.noClientHasOk() : strings.fewerServedOfAll(values)
+      if (client === undefined) return isNone ? 'no client has received an OK' : strings.fewerServedOfAll(values)
       const who = name(client)
-      return isNone ? strings.noOks({ who }) : strings.fewerServed({ who, ...values })
+      return isNone ? `${who} has not received an OK` : strings.fewerServed({ who, ...values })
     }
     case 'response':
       return describeResponseClaim(claim, context)
@@ -76,48 +76,52 @@ export function describeCounterfactualClaim(claim: CounterfactualClaim, context:
       return claim.laterBy > 0 ? strings.takesLonger(values) : strings.takesLess(values)
     }
     case 'storedValues':
-      return strings.holds({ node: name(claim.node), what: describeStoredValues(claim.key, claim.values, plan) })
+      return `${name(claim.node)} has ${describeStoredValues(claim.key, claim.values, plan)}`
     case 'writeCount': {
       const { count } = claim
-      const number = count === 0 ? strings.no() : spellOutSmallCount(count)
-      return strings.has({ node: name(claim.node), count, number })
+      const number = count === 0 ? 'no' : spellOutSmallCount(count)
+      return plural(count, `${name(claim.node)} has ${number} write`, `${name(claim.node)} has ${number} writes`)
     }
     case 'label': {
-      const [node, label] = [name(claim.node), translate(claim.label)]
+      const [node, label] = [name(claim.node), claim.label]
       // Matches labels such as `3 tasks` and `balance 100`.
       const isCount = /^(balance .*|(no|\d+) [a-z].*)$/.test(claim.label)
-      return isCount ? strings.holds({ node, what: label.replace(/^balance /, '') }) : strings.shows({ node, label })
+      return isCount ? `${node} has ${label.replace(/^balance /, '')}` : `${node} shows “${label}”`
     }
     case 'copies': {
       const { writes, on } = claim
       const [first] = writes
       const count = writes.length
       const what = wasJustMentioned(claim, preceding)
-        ? strings.they({ count })
+        ? plural(count, 'it', 'they')
         : count === 1 && first
           ? describeClientWrite(first, plan)
-          : strings.someWrites()
-      const servers = strings.running({ count: on.length, number: spellOutSmallCount(on.length) })
-      return strings.areOn({ what, count, servers })
+          : 'some acknowledged writes'
+      const servers = plural(
+        on.length,
+        `${spellOutSmallCount(on.length)} running server`,
+        `${spellOutSmallCount(on.length)} running servers`,
+      )
+      return plural(count, `${what} is on ${servers}`, `${what} are on ${servers}`)
     }
     case 'resent': {
       const time = formatDuration(claim.after, plan.protocol)
-      return strings.heardAgain({ from: name(claim.from), to: name(claim.to), time })
+      return `${time} later, ${name(claim.to)} receives another message from ${name(claim.from)}`
     }
     case 'notApplied':
       return claim.reason === undefined
-        ? strings.notSent()
-        : strings.unfit({ reason: toPastTense(translate(humanizeIdsAndTimes(claim.reason, plan))) })
+        ? 'no such message has been sent yet, so nothing has changed'
+        : `${toPastTense(humanizeIdsAndTimes(claim.reason, plan))}, so nothing changed`
     case 'unchanged': {
       const { because } = claim
-      if (!because) return isOver ? strings.unchangedToTheEnd() : strings.unchanged()
+      if (!because) return isOver ? 'it made no difference' : 'no node has been affected yet'
       const nodes = { node: name(because.node), to: name(because.to ?? because.node) }
       return strings[isOver ? 'unchangedToTheEndBecause' : 'unchangedBecause']({ why: strings[because.is](nodes) })
     }
     case 'unnoticed':
-      return isOver ? strings.unnoticedToTheEnd() : strings.unnoticed()
+      return isOver ? 'no other node was affected' : 'no other node has been affected yet'
     case 'unharmed':
-      return isOver ? strings.unharmedToTheEnd() : strings.unharmed()
+      return isOver ? 'the outcome is neither better nor worse' : 'so far the outcome has not improved or worsened'
     case 'already':
     case 'noClock':
       return strings[claim.is]()
@@ -140,16 +144,16 @@ export function describeContrastBetweenRuns(
       ? describeWriteOutcome(side, describeWriteCount(side, context.plan))
       : describeCounterfactualClaim(side.is === 'writes' ? { ...side, on: [] } : side, context),
   )
-  if (text === other) return strings.anyway({ text })
+  if (text === other) return `${text} anyway`
   if (count === otherCount) return undefined
   // Produces `three times instead of five`, or `instead of twice`.
   if (new RegExp(`(^|\\s)(${count}|${spellOutSmallCount(count)})\\s${otherCount > 2 ? '' : '(?!times)'}`).test(text))
-    return strings.insteadOf({ text, other: spellOutSmallCount(otherCount) })
-  return /\b(once|twice|times)\b/.test(text) ? strings.insteadOf({ text, other: describeTimes(otherCount) }) : undefined
+    return `${text} instead of ${spellOutSmallCount(otherCount)}`
+  return /\b(once|twice|times)\b/.test(text) ? `${text} instead of ${describeTimes(otherCount)}` : undefined
 }
 
 const describeTimes = (count: number): string =>
-  count === 1 ? strings.once() : count === 2 ? strings.twice() : strings.times({ number: spellOutSmallCount(count) })
+  count === 1 ? 'once' : count === 2 ? 'twice' : `${spellOutSmallCount(count)} times`
 
 /** Whether a claim is about the same guarantee or requests as the last one, so that it can use a pronoun. */
 function wasJustMentioned(claim: CounterfactualClaim, preceding: readonly CounterfactualClaim[]): boolean {
@@ -165,22 +169,20 @@ function getSubjectKey(claim: CounterfactualClaim): string | undefined {
 
 function describeLeaders({ nodes, during }: ClaimOf<'leaders'>, { plan, others = [] }: PhrasingContext): string {
   const title = plan.protocol.leaderTitle ?? ''
-  const [count, names] = [nodes.length || 1, nodes.length === 0 ? strings.nobody() : formatNodeNames(nodes, plan)]
+  const [count, names] = [nodes.length || 1, nodes.length === 0 ? 'no node' : formatNodeNames(nodes, plan)]
   const values = { count, who: names, title }
   const [past, present] = title ? [strings.hadLeaderTitle, strings.hasLeaderTitle] : [strings.led, strings.leads]
   const text = (during ? past : present)(values)
   if (nodes.length > 1) {
-    const concurrent = strings.simultaneously({ text })
-    return during
-      ? strings.lasted({ text: concurrent, time: formatDuration(during[1] - during[0], plan.protocol) })
-      : concurrent
+    const concurrent = `${text} at the same time`
+    return during ? `${concurrent} for ${formatDuration(during[1] - during[0], plan.protocol)}` : concurrent
   }
   // If the other run has additional leaders, the difference is that this node is the only one.
   const isAlone = others.some(
     (other) => other.is === 'leaders' && other.nodes.length > 1 && nodes.some((id) => other.nodes.includes(id)),
   )
-  const alone = isAlone ? strings.only({ text }) : text
-  return during ? strings.atThatTime({ text: alone }) : alone
+  const alone = isAlone ? `only ${text}` : text
+  return during ? `${alone} at that time` : alone
 }
 
 /** Describes the outcome of writes, using the same status words as the rest of the UI. */
@@ -192,24 +194,21 @@ function describeWritesClaim(claim: ClaimOf<'writes'>, { plan, isOver, preceding
   const isMentioned = wasJustMentioned(claim, preceding)
   if (isMentioned && last?.is === 'writes' && ['waits', 'unacknowledged'].includes(last.outcome)) {
     // The other run gave no OK, so point out that this run acknowledged the write despite its status.
-    const pronoun = strings.they({ count })
-    return strings.but({
-      first: strings.getsOk({ request: pronoun, count }),
-      next: describeWriteOutcome(claim, pronoun),
-    })
+    const pronoun = plural(count, 'it', 'they')
+    return `${plural(count, `${pronoun} is acknowledged`, `${pronoun} are acknowledged`)}, but ${describeWriteOutcome(claim, pronoun)}`
   }
   const sharesSubject = last?.is === 'writes' && count !== 1 && (writer === undefined || last.writer === writer)
   const what = isMentioned
-    ? strings.they({ count })
+    ? plural(count, 'it', 'they')
     : sharesSubject
       ? spellOutSmallCount(count)
       : only && more.length === 0
         ? describeClientWrite(only, plan)
         : describeWriteCount(claim, plan)
   const text = describeWriteOutcome(claim, what)
-  if (count === 0 && !isOver) return strings.yet({ text })
+  if (count === 0 && !isOver) return `${text} yet`
   if (on.length === 0) return text
-  return strings.because({ text, why: strings.areDown({ count: on.length, nodes: formatNodeNames(on, plan) }) })
+  return `${text} because ${plural(on.length, `${formatNodeNames(on, plan)} is down`, `${formatNodeNames(on, plan)} are down`)}`
 }
 
 function describeWriteOutcome({ outcome, writes }: ClaimOf<'writes'>, what: string): string {
@@ -222,24 +221,24 @@ function describeResponseClaim(claim: ClaimOf<'response'>, { plan, preceding = [
   if (answer.outcome === 'ok' && opKind === 'read') {
     const [who, key] = [getNodeNameInSentence(plan, client), op.key ?? '']
     return isEmptyReadResult(answer.value)
-      ? strings.findsNothing({ who, key })
-      : strings.reads({ who, key, value: formatResponseValue(answer.value) })
+      ? `${who} finds no value for ${key}`
+      : `${who} reads ${key} = ${formatResponseValue(answer.value)}`
   }
-  const request = wasJustMentioned(claim, preceding)
-    ? strings.they({ count: 1 })
-    : describeClientRequest(client, op, plan)
+  const request = wasJustMentioned(claim, preceding) ? plural(1, 'it', 'they') : describeClientRequest(client, op, plan)
   switch (answer.outcome) {
     case 'open':
-      return opKind === 'write' ? strings.waits({ what: request }) : strings.hasNoAnswerYet({ request })
+      return opKind === 'write' ? `${request} is not acknowledged yet` : `${request} has no response yet`
     case 'none':
-      return opKind === 'write' ? strings.unacknowledged({ what: request }) : strings.getsNoAnswer({ request })
+      return opKind === 'write' ? `${request} is not acknowledged in time` : `${request} gets no response`
     case 'failed':
-      return strings.fails({ request })
+      return `${request} fails`
     case 'ok':
       // A response that only echoes the requested key is treated as a plain acknowledgement.
       if (!isAckWithoutValue(answer.value, opKind) && answer.value !== op.key)
-        return strings.returns({ request, answer: formatResponseValue(answer.value) })
-      return opKind === 'write' ? strings.getsOk({ request, count: 1 }) : strings.isAnswered({ request })
+        return `${request} returns ${formatResponseValue(answer.value)}`
+      return opKind === 'write'
+        ? plural(1, `${request} is acknowledged`, `${request} are acknowledged`)
+        : `${request} gets a response`
   }
 }
 

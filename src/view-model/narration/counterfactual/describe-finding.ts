@@ -36,12 +36,12 @@ export function describeCounterfactualFinding(
   const describe = (claims: readonly CounterfactualClaim[]): string =>
     claims.reduce((first, claim, i) => {
       if (claim.is === 'competingCandidates')
-        return strings.competingCandidates({ text: first, who: formatNodeNames(claim.nodes, plan) })
+        return `${first}: ${formatNodeNames(claim.nodes, plan)} are competing candidates`
       const next =
         describePair(claim) ??
         describeCounterfactualClaim(claim, { plan, isOver, preceding: claims.slice(0, i), others: without })
       if (i === 0) return next
-      return effect === 'prevented' || effect === 'less' ? strings.but({ first, next }) : strings.and({ first, next })
+      return effect === 'prevented' || effect === 'less' ? `${first}, but ${next}` : `${first}, and ${next}`
     }, '')
   const stated = fitToLength(now, MAX_WORDS.now, describe)
   const text = describe(stated)
@@ -55,7 +55,7 @@ export function describeCounterfactualFinding(
       .map((claim, i) =>
         describeCounterfactualClaim(claim, { plan, isOver, preceding: i === 0 ? stated : [], others: now }),
       )
-      .reduce((first, next) => strings.and({ first, next }))
+      .reduce((first, next) => `${first}, and ${next}`)
   // If the first sentence had no room for the cost of a benefit, state it in the second.
   const omitted = now.filter(
     (own) => own.is !== 'takesOver' && own.is !== 'competingCandidates' && !stated.includes(own),
@@ -64,20 +64,20 @@ export function describeCounterfactualFinding(
   const others = remaining.length > 0 ? fitToLength(remaining, MAX_WORDS.without, describeOther) : []
   return {
     // The edit was described just before, so phrase the difference as its consequence.
-    now: strings.sentence({
-      text: capitalize(effect === 'nothing' ? text : strings[isOpen ? 'soFar' : 'thus']({ text })),
+    now: `${capitalize(effect === 'nothing' ? text : strings[isOpen ? 'soFar' : 'thus']({ text }))}.`,
+    ...(now[0]?.is === 'noClock' && {
+      without: 'To see clock skew cause a failure, open “Last write wins: clock skew”.',
     }),
-    ...(now[0]?.is === 'noClock' && { without: strings.clockMatters() }),
-    ...(cost.length > 0 && { without: strings.cost({ text: describe(cost) }) }),
+    ...(cost.length > 0 && { without: `But ${describe(cost)}.` }),
     ...(others.length > 0 && { without: introduceCounterfactual(describeOther(others), original, plan) }),
   }
 }
 
 function introduceCounterfactual(text: string, original: CounterfactualFinding['original'], plan: RunPlan): string {
-  if (original === undefined) return strings.without({ text })
+  if (original === undefined) return `Without that: ${text}.`
   return original === 'other'
-    ? strings.withAuthoredEdit({ text })
-    : strings.withEditAt({ time: formatTime(original, plan), text })
+    ? `With the original version of that action: ${text}.`
+    : `With that action at ${formatTime(original, plan)}: ${text}.`
 }
 
 /** If the claims' text exceeds `maxWords`, drops the first claim if it is a leader change, or else all the others. */

@@ -26,21 +26,11 @@ const strings = defineStrings('did', {
   paused: 'You paused {node}.',
   resumed: 'You resumed {node}.',
   wiped: { one: 'You wiped {node}’s disk.', other: 'You wiped the disks of {node}.' },
-  partitioned: 'You partitioned the network.',
   cut: 'You cut the link between {from} and {to}.',
   cutMany: 'You cut {count} links.',
-  healed: 'You healed the network.',
-  healedPartition: 'You healed the partition.',
   healedLink: 'You healed the link between {from} and {to}.',
   healedMany: 'You healed {count} links.',
-  dropped: 'You dropped a message from {from} to {to}.',
-  skewed: 'You changed {node}’s clock.',
-  skewedUntil: 'You changed {node}’s clock. It will be changed again at {time}.',
   set: 'You set “{knob}” to {value}.',
-  yourAction: 'Your action: {action}.',
-  lastedUntil: '{did} That lasted until {time}.',
-  fromLink: 'Action in this run: {action}.',
-  undone: 'Undone: {action}.',
 })
 
 /** Describes a user's edit and when its effect ended. Avoids "You" if the edit came from a shared link. */
@@ -51,10 +41,10 @@ export function describeEditWithDuration(
   isFromLink = false,
 ): string {
   const text = isFromLink
-    ? strings.fromLink({ action: describeInterventionGroup(getEditInterventions(edit), run.plan) })
+    ? `Action in this run: ${describeInterventionGroup(getEditInterventions(edit), run.plan)}.`
     : describeUserEdit(edit, run.plan, moment.at)
   const end = getEditEndTime(run, edit, moment)
-  return end === undefined ? text : strings.lastedUntil({ did: text, time: formatTime(end, run.plan) })
+  return end === undefined ? text : `${text} That lasted until ${formatTime(end, run.plan)}.`
 }
 
 /** Describes a user edit in the second person, e.g. `You killed S1.` */
@@ -64,15 +54,15 @@ export function describeUserEdit(
   at: Micros = msToMicros(edit.intervention.atMs),
 ): string {
   const { intervention, isRemoved } = edit
-  if (isRemoved) return strings.undone({ action: describeInterventionGroup(getEditInterventions(edit), plan) })
+  if (isRemoved) return `Undone: ${describeInterventionGroup(getEditInterventions(edit), plan)}.`
   const name = (id: string) => getNodeNameInSentence(plan, id)
-  const generic = () => strings.yourAction({ action: describeIntervention(intervention, plan) })
+  const generic = () => `Your action: ${describeIntervention(intervention, plan)}.`
   const nodes = getEditInterventions(edit).flatMap((other) => (isLifecycleIntervention(other) ? name(other.node) : []))
   const names = { node: formatList([...new Set(nodes)]) }
   switch (intervention.do) {
     case 'crash':
       return getEditInterventions(edit).some(isCrashWhileSending)
-        ? strings.yourAction({ action: describeInterventionGroup(getEditInterventions(edit), plan) })
+        ? `Your action: ${describeInterventionGroup(getEditInterventions(edit), plan)}.`
         : strings.killed(names)
     case 'restart':
       return strings.restarted(names)
@@ -86,26 +76,26 @@ export function describeUserEdit(
       const node = name(intervention.node)
       const next = plan.script.find((other) => isUndoneBy(intervention, other) && other.atMs > intervention.atMs)
       return next && at < msToMicros(next.atMs)
-        ? strings.skewedUntil({ node, time: formatTime(msToMicros(next.atMs), plan) })
-        : strings.skewed({ node })
+        ? `You changed ${node}’s clock. It will be changed again at ${formatTime(msToMicros(next.atMs), plan)}.`
+        : `You changed ${node}’s clock.`
     }
     case 'partition':
-      return strings.partitioned()
+      return 'You partitioned the network.'
     case 'heal':
-      if (intervention.partitionOnly) return strings.healedPartition()
+      if (intervention.partitionOnly) return 'You healed the partition.'
       if (intervention.from && intervention.to && !intervention.all)
         return describeLinkEdit(edit, plan, 'healedLink', 'healedMany')
-      return intervention.from || intervention.to || intervention.all ? generic() : strings.healed()
+      return intervention.from || intervention.to || intervention.all ? generic() : 'You healed the network.'
     case 'cut':
       return intervention.oneWay || intervention.type ? generic() : describeLinkEdit(edit, plan, 'cut', 'cutMany')
     case 'drop':
       // This drop waits for the next message, which may never be sent.
       if (intervention.sentAtMs === undefined) return generic()
-      return strings.dropped({ from: name(intervention.from), to: name(intervention.to) })
+      return `You dropped a message from ${name(intervention.from)} to ${name(intervention.to)}.`
     case 'set': {
       const knob = plan.protocol.knobs[intervention.knob ?? '']
       if (!knob) return generic()
-      return strings.set({ knob: getKnobName(knob), value: formatKnobValueWithUnit(knob, intervention.value) })
+      return `You set “${getKnobName(knob)}” to ${formatKnobValueWithUnit(knob, intervention.value)}.`
     }
     default:
       return generic()

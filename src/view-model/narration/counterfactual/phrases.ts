@@ -4,9 +4,8 @@ import type { OpSemantics } from '../../../core/engine/op-semantics.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { formatList, getNodeNameInSentence } from '../../scene/format-names-and-times.ts'
 import { formatQuotedRequest, formatOpValue } from '../../scene/format-requests.ts'
-import { fillTemplate, translate } from '../../../lib/i18n.ts'
+import { fillTemplate, plural } from '../../../lib/format-text.ts'
 import type { CounterfactualClaim, ClientWriteRef } from './claim-types.ts'
-import { strings } from './strings.ts'
 
 const NUMBER_WORDS = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ')
 
@@ -14,7 +13,7 @@ export const spellOutSmallCount = (count: number): string => NUMBER_WORDS[count]
 
 export function describeImpactMetric(phrases: readonly string[] = [], count: number): string {
   const text = phrases[Math.min(count, phrases.length - 1)] ?? ''
-  return fillTemplate(translate(text), { count: spellOutSmallCount(count) })
+  return fillTemplate(text, { count: spellOutSmallCount(count) })
 }
 
 export const formatNodeNames = (ids: readonly string[], plan: RunPlan): string =>
@@ -23,18 +22,17 @@ export const formatNodeNames = (ids: readonly string[], plan: RunPlan): string =
 /** Describes a client's request, e.g. `Ana’s “read x”`. */
 export function describeClientRequest(client: NodeId, op: Op, plan: RunPlan): string {
   const who = getNodeNameInSentence(plan, client)
-  return op.txn ? strings.transactionOf({ who }) : strings.requestOf({ who, request: formatQuotedRequest(op, plan) })
+  return op.txn ? `${who}’s transaction` : `${who}’s ${formatQuotedRequest(op, plan)}`
 }
 
 export function describeClientWrite({ client, op }: ClientWriteRef, plan: RunPlan): string {
   const name = getNodeNameInSentence(plan, client)
   const opKind = createOpKindLookup(plan.protocol)({ op })
-  if (typeof op.value === 'string' && op.value.includes(name)) return strings.ownWriteOf({ name })
+  if (typeof op.value === 'string' && op.value.includes(name)) return `${name}’s write`
   // An append is named by its value: Ana’s “x”.
-  if (opKind === 'append' && typeof op.value === 'string')
-    return strings.writeOf({ name, write: strings.quoted({ text: op.value }) })
+  if (opKind === 'append' && typeof op.value === 'string') return `${name}’s “${op.value}”`
   const isRow = opKind === 'write' && isNumeric(op.key ?? '')
-  return strings.writeOf({ name, write: isRow ? describeKey(op.key ?? '', plan) : formatQuotedRequest(op, plan) })
+  return `${name}’s ${isRow ? describeKey(op.key ?? '', plan) : formatQuotedRequest(op, plan)}`
 }
 
 /** Describes a number of writes, e.g. `ten of Ana’s writes` or `no acknowledged write`. */
@@ -43,8 +41,10 @@ export function describeWriteCount(
   plan: RunPlan,
 ): string {
   const [count, number] = [writes.length, spellOutSmallCount(writes.length)]
-  if (writer !== undefined) return strings.writesOf({ number, name: getNodeNameInSentence(plan, writer) })
-  return count === 0 ? strings.noWrite() : strings.writes({ count, number })
+  if (writer !== undefined) return `${number} of ${getNodeNameInSentence(plan, writer)}’s writes`
+  return count === 0
+    ? 'no acknowledged write'
+    : plural(count, `${number} acknowledged write`, `${number} acknowledged writes`)
 }
 
 /** Whether a read found nothing, because the key was never written or all its values were removed. */
@@ -58,16 +58,16 @@ export const isAckWithoutValue = (value: Value | undefined, opKind: OpSemantics 
 const isNumeric = (key: string): boolean => /^\d+$/.test(key)
 
 const describeKey = (key: string, plan: RunPlan): string =>
-  isNumeric(key) ? strings.row({ number: key }) : getNodeNameInSentence(plan, key)
+  isNumeric(key) ? `row ${key}` : getNodeNameInSentence(plan, key)
 
 /** Describes the values stored under a key, e.g. `x = blue`, `m1 and m3` or `no x`. */
 export function describeStoredValues(key: string, values: readonly Value[], plan: RunPlan): string {
   const keyName = describeKey(key, plan)
-  const list = values.length === 0 ? strings.nothing() : formatList(values.map(formatOpValue))
+  const list = values.length === 0 ? 'nothing' : formatList(values.map(formatOpValue))
   // A key that is a client's name holds amounts taken from that client's account.
-  if (plan.nodes.some(({ name, client }) => client && name === key)) return strings.from({ what: list, name: key })
-  if (values.length === 0) return key === '' ? list : strings.nothingOf({ key: keyName })
-  return key === '' ? list : strings.keyIs({ key: keyName, value: list })
+  if (plan.nodes.some(({ name, client }) => client && name === key)) return `${list} from ${key}`
+  if (values.length === 0) return key === '' ? list : `no value for ${keyName}`
+  return key === '' ? list : `${keyName} = ${list}`
 }
 
 export const isLongGuaranteeTitle = (title: string): boolean => title.split(' ').length > 8

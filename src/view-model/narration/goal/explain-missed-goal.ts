@@ -1,5 +1,5 @@
 import { isFaultKind } from '../../../core/engine/interventions.ts'
-import { fillTemplate, translate } from '../../../lib/i18n.ts'
+import { countWithNoun, fillTemplate } from '../../../lib/format-text.ts'
 import type {
   GoalAttemptResult,
   UnmetGoalRequirement,
@@ -16,51 +16,52 @@ export function explainMissedGoal({ excess, unmet }: Pick<GoalAttemptResult, 'ex
 }
 
 function describeExcess(excess: GoalAttemptResult['excess'][number]): string {
-  const title = translate(excess.title ?? '')
+  const title = excess.title ?? ''
   switch (excess.is) {
     case 'faults':
-      return strings.tooManyFaults({ added: strings.faultsAdded({ count: excess.count }), max: excess.max })
+      return `${countWithNoun(excess.count, 'fault added', 'faults added')}, but the limit is ${excess.max}. Remove a fault.`
     case 'settings':
-      return strings.tooManySettings({ count: excess.count, max: excess.max })
+      return `You changed too many settings and safety rules (${excess.count}). The limit is ${excess.max}.`
     case 'kind':
-      return strings.faultNotAllowed({ fault: getFaultDisplayNames([excess.kind]).join('') })
+      return `You may not add a fault of this type (${getFaultDisplayNames([excess.kind]).join('')}).`
     case 'faultsRemoved':
     case 'partitionChanged':
       return strings[excess.is]()
     case 'scriptChanged': {
-      if (excess.kind === 'manual') return strings.deliveryLocked()
-      if (!isFaultKind(excess.kind)) return strings.otherChangeNotAllowed()
+      if (excess.kind === 'manual') return 'You may not switch between automatic and manual delivery.'
+      if (!isFaultKind(excess.kind)) return 'You may not make any other repairs, additions or removals.'
       const fault = getFaultDisplayNames([excess.kind]).join('')
-      if (excess.only === 'moved') return strings.onlyTimeMayChange({ fault })
+      if (excess.only === 'moved') return `You may change only the time of the ${fault} from the original run.`
       return strings[excess.only ? 'keepFaultTime' : 'keepAuthoredFault']({ fault })
     }
     case 'requestChanged':
       return strings[excess.only ? 'changeOnlyRequestTime' : 'otherRequest']({ request: title || excess.op })
     case 'set':
-      return strings.settingLocked({ setting: title || excess.name })
+      return `Do not change the setting “${title || excess.name}”.`
   }
 }
 
 export function describeUnmetGoalRequirement(unmet: UnmetGoalRequirement): string {
-  const title = translate(unmet.title ?? '')
-  if (unmet.is === 'atRisk') return strings.writesAtRisk()
-  if (unmet.whyUndecided !== undefined) return strings.undecided({ guarantee: title, why: unmet.whyUndecided })
-  if (unmet.is === 'violated') return strings.newViolation({ guarantee: title || unmet.check })
+  const title = unmet.title ?? ''
+  if (unmet.is === 'atRisk')
+    return 'The replicas have diverged by the end of the run, so acknowledged writes could still be lost.'
+  if (unmet.whyUndecided !== undefined) return `“${title}” is undecided. ${unmet.whyUndecided}`
+  if (unmet.is === 'violated')
+    return `Your run also violates “${title || unmet.check}”, which holds in the original run.`
   if (unmet.is === 'setting') {
     // Drop the list of options in parentheses after the title.
     const [setting = ''] = (title || unmet.name).split(' (')
-    if (typeof unmet.value !== 'boolean') return strings.mustBeSet({ setting, value: String(unmet.value) })
+    if (typeof unmet.value !== 'boolean')
+      return `“${setting}” must be set to “${String(unmet.value)}” for the whole run.`
     return strings[unmet.value ? 'mustBeOn' : 'mustBeOff']({ setting })
   }
   const { condition, actual } = unmet
   const value = formatNumber(actual)
   const hasNoValue = 'measure' in condition && actual === null
-  if (hasNoValue && condition.nothing !== undefined) return translate(condition.nothing)
+  if (hasNoValue && condition.nothing !== undefined) return condition.nothing
   if (hasNoValue && (condition.missed ?? '{came}').includes('{came}'))
-    return strings.notMeasured({
-      measure: getMetricLabel(condition.measure, [{ id: condition.measure, title: unmet.title }]),
-    })
-  if (condition.missed !== undefined) return fillTemplate(translate(condition.missed), { came: value })
+    return `This run has no data for the metric “${getMetricLabel(condition.measure, [{ id: condition.measure, title: unmet.title }])}”.`
+  if (condition.missed !== undefined) return fillTemplate(condition.missed, { came: value })
   if ('check' in condition) {
     return strings[condition.holds ? 'mustHold' : 'mustBreak']({ guarantee: title || condition.check })
   }

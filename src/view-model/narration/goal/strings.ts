@@ -1,35 +1,19 @@
 import { defineStrings } from '../../../lib/i18n.ts'
 
 export const strings = defineStrings('goal', {
-  faultsAdded: { one: '{count} fault added', other: '{count} faults added' },
-  tooManyFaults: '{added}, but the limit is {max}. Remove a fault.',
-  tooManySettings: 'You changed too many settings and safety rules ({count}). The limit is {max}.',
-  faultNotAllowed: 'You may not add a fault of this type ({fault}).',
   faultsRemoved: 'You may not remove the faults of the original run.',
   partitionChanged:
     'The partition must separate the same servers as in the original run, and it must start before the same request.',
   keepAuthoredFault: 'Do not change the {fault} from the original run.',
-  onlyTimeMayChange: 'You may change only the time of the {fault} from the original run.',
   keepFaultTime: 'The {fault} must happen at about the same time as in the original run.',
   changeOnlyRequestTime: 'You may change only the time of the request “{request}”.',
-  deliveryLocked: 'You may not switch between automatic and manual delivery.',
-  otherChangeNotAllowed: 'You may not make any other repairs, additions or removals.',
   otherRequest: 'You may not change the client or the time of the request “{request}”.',
-  settingLocked: 'Do not change the setting “{setting}”.',
   mustBeOn: '“{setting}” must be on for the whole run.',
   mustBeOff: '“{setting}” must be off for the whole run.',
-  mustBeSet: '“{setting}” must be set to “{value}” for the whole run.',
-  writesAtRisk: 'The replicas have diverged by the end of the run, so acknowledged writes could still be lost.',
-  newViolation: 'Your run also violates “{guarantee}”, which holds in the original run.',
-  notMeasured: 'This run has no data for the metric “{measure}”.',
   goalExactly: '{measure}: {value}. The goal is {wanted}.',
   goalAtLeast: '{measure}: {value}. The goal is at least {wanted}.',
   goalAtMost: '{measure}: {value}. The goal is at most {wanted}.',
   goalBetween: '{measure}: {value}. The goal is between {min} and {max}.',
-  undecided: '“{guarantee}” is undecided. {why}',
   mustHold: '“{guarantee}” must hold until the end of the run.',
   mustBreak: '“{guarantee}” must be violated at the end of the run.',
-
-  changed: '{what}: {action}',
-  removed: '{what} removed: {action}',
 })

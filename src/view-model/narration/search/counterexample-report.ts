@@ -18,55 +18,25 @@ import {
 import { getLosslessNetwork, hasRandomLoss } from '../../../runtime/fault-search/random-to-scripted-loss.ts'
 import { isRecurringOp } from '../../../runtime/fault-search/shrink.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import { translate, defineStrings } from '../../../lib/i18n.ts'
+import { plural } from '../../../lib/format-text.ts'
+import { defineStrings } from '../../../lib/i18n.ts'
 import { getKnobValuesOfBothRuns } from '../compare/setup-differences.ts'
 import { formatNumber } from '../format-metrics.ts'
 import type { RunBudget } from '../../../core/engine/run-budget.ts'
 
 const strings = defineStrings('found', {
-  // Title, question and variant names of the counterexample's scenario.
-  chapter: 'Custom',
-  withoutRule: 'Without the rule “{rule}”',
   withKnob: 'With “{knob}” set to {value}',
-  protocolBroken: '{protocol}: counterexample',
-  question: 'How can “{guarantee}” be violated?',
-  ruleOn: 'With the rule on',
   knobReverted: 'With “{knob}” reset to {value}',
 
-  // The description of the counterexample and how reproducible it is.
-  breaks: {
-    one: '{count} fault causes a violation of “{guarantee}”.',
-    other: '{count} faults cause a violation of “{guarantee}”.',
-  },
   breaksByItself: '“{guarantee}” is violated without any faults.',
   breaksByOperator: 'An operator’s action violates “{guarantee}” even though no faults occur.',
-  breaksOnItsNetwork: '“{guarantee}” is violated without any added faults.',
-  violatedAt: '“{guarantee}” is violated at {time}.',
-  randomLoss: 'The network also loses or duplicates messages at random.',
-  recurring: '{request}, repeatedly',
-  holdsWithRule: 'With the rule on, the same scenario does not violate the guarantee.',
   holdsWithKnob: 'With “{knob}” set to {value}, the same scenario does not violate the guarantee.',
-  allRulesOn: 'All safety rules are on.',
-  alsoOff: { one: 'Another rule is also off: {rules}.', other: 'Other rules are also off: {rules}.' },
   fromLibrary: 'This counterexample is based on scenario {id} and differs from your run: {differences}.',
   fromDrawn: 'This counterexample is based on a random configuration and differs from your run: {differences}.',
   fromOwn: 'This counterexample differs from your run: {differences}.',
-  ruleIsOn: '“{rule}” is on',
-  knobIs: '“{what}” is {value}',
-  servers: { one: 'there is {count} server', other: 'there are {count} servers' },
-  otherServers: 'the servers are configured differently',
-  otherClients: 'the clients are different',
-  noRandomLoss: 'the network does not lose or duplicate messages at random',
-  otherNetwork: 'the network settings are different',
-  everySeed: 'The violation also occurred in all {of} runs with other random seeds.',
-  someSeeds: 'The violation also occurred in {count} of {of} runs with other random seeds.',
-  noSeed: 'The violation depends on the random seed: it did not occur in any of {of} runs with other seeds.',
-  shortest: 'This is the shortest counterexample that the search found. A shorter one may exist.',
 
   // Status messages while no counterexample has been found.
   nothingYet: { one: '{number} run, no failure found yet', other: '{number} runs, no failure found yet' },
-  undecided: 'The search could not check “{title}”. {why}',
-  interrupted: 'The search found a failure but was stopped before it could show the counterexample.',
   nothing: {
     one: 'No failure was found in {number} run. That does not prove that none exists.',
     other: 'No failure was found in {number} runs. That does not prove that none exists.',
@@ -104,27 +74,27 @@ export function buildCounterexampleReport(
   const { check } = found
   const { plan, verdicts } = runScenarioHeadless(found.scenario, protocol, found.scenario.seed, budget)
   const { title = check, why = '', at = plan.endsAt } = verdicts.find((verdict) => verdict.check === check) ?? {}
-  const guarantee = translate(title)
+  const guarantee = title
   const { underTest } = request
   const pace = Math.ceil(microsToMs(at) / MAX_PLAYBACK_SECONDS)
   return {
     headline: getHeadline(plan.scenario, guarantee),
     steps: getSteps(plan),
-    why: translate(humanizeIdsAndTimes(why, plan)),
-    violation: { at, text: strings.violatedAt({ guarantee, time: formatTime(at, plan) }) },
+    why: humanizeIdsAndTimes(why, plan),
+    violation: { at, text: `“${guarantee}” is violated at ${formatTime(at, plan)}.` },
     remarks: [
       ...describeCause(plan, request),
       ...describeSetupDifferences(found, plan, createRunPlan(getFaultSearchScenario(request, protocol), protocol)),
-      ...(hasRandomLoss(plan.scenario) ? [strings.randomLoss()] : []),
+      ...(hasRandomLoss(plan.scenario) ? ['The network also loses or duplicates messages at random.'] : []),
       describeReproducibility(found),
-      strings.shortest(),
+      'This is the shortest counterexample that the search found. A shorter one may exist.',
     ],
     scenario: {
       ...plan.scenario,
       id: 'found',
       title: getTitle(protocol, underTest?.current),
-      chapter: strings.chapter(),
-      question: strings.question({ guarantee }),
+      chapter: 'Custom',
+      question: `How can “${guarantee}” be violated?`,
       ...(pace > plan.pace && { pace }),
       expect: [{ check, holds: false }],
       ...(underTest && { variants: [buildFixVariant(plan, underTest.previous, check)] }),
@@ -137,17 +107,21 @@ export function describeFaultSearchProgress(
   { runs, stage, undecided }: Pick<FaultSearchProgress, 'runs'> & Partial<FaultSearchProgress>,
   isOver: boolean,
 ): string {
-  if (isOver && stage === 'shrinking') return strings.interrupted()
+  if (isOver && stage === 'shrinking')
+    return 'The search found a failure but was stopped before it could show the counterexample.'
   const tried = strings[isOver ? 'nothing' : 'nothingYet']({ count: runs, number: formatNumber(runs) })
-  return undecided && isOver
-    ? `${tried} ${strings.undecided({ title: translate(undecided.title), why: undecided.why })}`
-    : tried
+  return undecided && isOver ? `${tried} The search could not check “${undecided.title}”. ${undecided.why}` : tried
 }
 
 function getHeadline(scenario: Scenario, guarantee: string): string {
   const { faults } = countLearnerScenarioEdits(scenario, { ...scenario, script: [] })
-  if (faults > 0) return strings.breaks({ count: faults, guarantee })
-  if (hasRandomLoss(scenario)) return strings.breaksOnItsNetwork({ guarantee })
+  if (faults > 0)
+    return plural(
+      faults,
+      `${faults} fault causes a violation of “${guarantee}”.`,
+      `${faults} faults cause a violation of “${guarantee}”.`,
+    )
+  if (hasRandomLoss(scenario)) return `“${guarantee}” is violated without any added faults.`
   return strings[countFaultsAndCommands(scenario) > 0 ? 'breaksByOperator' : 'breaksByItself']({ guarantee })
 }
 
@@ -156,7 +130,7 @@ function getSteps(plan: RunPlan): readonly ReportStep[] {
   const requests = plan.workload.map((spec) => {
     const { atMs = 0 } = spec
     const text = describeIntervention({ ...spec, atMs, do: 'op' }, plan)
-    return { atMs, summary: isRecurringOp(spec) ? strings.recurring({ request: text }) : text }
+    return { atMs, summary: isRecurringOp(spec) ? `${text}, repeatedly` : text }
   })
   const scripted = plan.script.map((entry) => ({ atMs: entry.atMs, summary: describeIntervention(entry, plan) }))
   return [...requests, ...scripted]
@@ -164,8 +138,7 @@ function getSteps(plan: RunPlan): readonly ReportStep[] {
     .map(({ atMs, summary }, index) => ({ index, time: formatTime(msToMicros(atMs), plan), summary }))
 }
 
-const getRuleTitle = ({ rules }: Protocol, id: string): string =>
-  translate(rules.find((rule) => rule.id === id)?.title ?? id)
+const getRuleTitle = ({ rules }: Protocol, id: string): string => rules.find((rule) => rule.id === id)?.title ?? id
 
 /** Returns a protocol setting's display name and value, or `undefined` if it turns a safety rule on or off. */
 function describeKnobSetting({ knobs }: Protocol, { knob: name = '', value }: KnobOrRuleSetting) {
@@ -174,21 +147,27 @@ function describeKnobSetting({ knobs }: Protocol, { knob: name = '', value }: Kn
 }
 
 function getTitle(protocol: Protocol, current: KnobOrRuleSetting | undefined): string {
-  if (!current) return strings.protocolBroken({ protocol: translate(protocol.title) })
+  if (!current) return `${protocol.title}: counterexample`
   const set = describeKnobSetting(protocol, current)
-  return set ? strings.withKnob(set) : strings.withoutRule({ rule: getRuleTitle(protocol, current.rule ?? '') })
+  return set ? strings.withKnob(set) : `Without the rule “${getRuleTitle(protocol, current.rule ?? '')}”`
 }
 
 function describeCause({ scenario, protocol }: RunPlan, { underTest }: FaultSearchRequest): readonly string[] {
   const off = (scenario.rulesOff ?? []).filter((id) => id !== underTest?.current.rule)
   const rules = formatList(off.map((id) => `“${getRuleTitle(protocol, id)}”`))
-  const others = off.length > 0 ? [strings.alsoOff({ count: off.length, rules })] : []
+  const others =
+    off.length > 0
+      ? [plural(off.length, `Another rule is also off: ${rules}.`, `Other rules are also off: ${rules}.`)]
+      : []
   if (underTest) {
     const set = describeKnobSetting(protocol, underTest.previous)
-    return [set ? strings.holdsWithKnob(set) : strings.holdsWithRule(), ...others]
+    return [
+      set ? strings.holdsWithKnob(set) : 'With the rule on, the same scenario does not violate the guarantee.',
+      ...others,
+    ]
   }
   const togglesRules = scenario.script.some((entry) => entry.do === 'set' && entry.rule !== undefined)
-  return off.length > 0 || togglesRules || protocol.rules.length === 0 ? others : [strings.allRulesOn()]
+  return off.length > 0 || togglesRules || protocol.rules.length === 0 ? others : ['All safety rules are on.']
 }
 
 /** Describes how the counterexample's setup differs from the user's run. Empty if it does not. */
@@ -203,16 +182,17 @@ function describeSetupDifferences(
   const differences = [
     ...(userPlan.scenario.rulesOff ?? [])
       .filter((id) => plan.config.rules[id])
-      .map((id) => strings.ruleIsOn({ rule: getRuleTitle(plan.protocol, id) })),
-    ...getKnobValuesOfBothRuns(plan, userPlan).flatMap(({ label, a, b }) =>
-      a === b ? [] : [strings.knobIs({ what: label, value: a })],
-    ),
-    differs(countServers) && strings.servers({ count: countServers(plan) }),
-    !differs(countServers) && differs(servers) && strings.otherServers(),
-    differs(({ nodes }) => nodes.filter(({ client }) => client)) && strings.otherClients(),
+      .map((id) => `“${getRuleTitle(plan.protocol, id)}” is on`),
+    ...getKnobValuesOfBothRuns(plan, userPlan).flatMap(({ label, a, b }) => (a === b ? [] : [`“${label}” is ${a}`])),
+    differs(countServers) &&
+      plural(countServers(plan), `there is ${countServers(plan)} server`, `there are ${countServers(plan)} servers`),
+    !differs(countServers) && differs(servers) && 'the servers are configured differently',
+    differs(({ nodes }) => nodes.filter(({ client }) => client)) && 'the clients are different',
     differs(({ scenario }) => getLosslessNetwork(scenario))
-      ? strings.otherNetwork()
-      : hasRandomLoss(userPlan.scenario) && !hasRandomLoss(plan.scenario) && strings.noRandomLoss(),
+      ? 'the network settings are different'
+      : hasRandomLoss(userPlan.scenario) &&
+        !hasRandomLoss(plan.scenario) &&
+        'the network does not lose or duplicate messages at random',
   ].filter((text) => text !== false)
   if (differences.length === 0) return []
   const all = { differences: differences.join('; ') }
@@ -221,10 +201,11 @@ function describeSetupDifferences(
 }
 
 function describeReproducibility({ failingSeeds: count }: FaultSearchCounterexample): string {
-  if (count === 0) return strings.noSeed({ of: COUNTEREXAMPLE_RERUN_COUNT })
+  if (count === 0)
+    return `The violation depends on the random seed: it did not occur in any of ${COUNTEREXAMPLE_RERUN_COUNT} runs with other seeds.`
   return count === COUNTEREXAMPLE_RERUN_COUNT
-    ? strings.everySeed({ of: count })
-    : strings.someSeeds({ count, of: COUNTEREXAMPLE_RERUN_COUNT })
+    ? `The violation also occurred in all ${count} runs with other random seeds.`
+    : `The violation also occurred in ${count} of ${COUNTEREXAMPLE_RERUN_COUNT} runs with other random seeds.`
 }
 
 function buildFixVariant(
@@ -240,7 +221,7 @@ function buildFixVariant(
   )
   return {
     id: 'fixed',
-    title: set ? strings.knobReverted(set) : strings.ruleOn(),
+    title: set ? strings.knobReverted(set) : 'With the rule on',
     patch: set ? { knobs: fixed.knobs } : { rulesOff: fixed.rulesOff ?? null },
     expect: doesHold ? [{ check, holds: true }] : [],
   }

@@ -9,11 +9,6 @@ import { getCausalFuture, HappensBeforeRelation, getCausalPast } from '../spacet
 import { getNodeName } from '../format-names-and-times.ts'
 import { narrateEvent, formatMessageText, type NarrationContext } from '../narrate-events.ts'
 import { formatRequest } from '../format-requests.ts'
-import { defineStrings } from '../../../lib/i18n.ts'
-
-const strings = defineStrings('logLines', {
-  response: '{server} responds to {client}’s request “{request}”: {answer}.',
-})
 
 /** A line in a server's log: the evidence that an operator would have after an incident. */
 export interface DiagnosticLogLine {
@@ -118,10 +113,5 @@ export function formatDiagnosticLogLine({ id, node, request }: DiagnosticLogLine
   const { plan, trace } = context
   const event = trace[id]
   if (event?.kind !== 'send' || !request) return event ? narrateEvent(event, context) : ''
-  return strings.response({
-    server: getNodeName(plan, node),
-    client: getNodeName(plan, event.birth.to),
-    request: formatRequest(request, plan),
-    answer: formatMessageText(event.message, plan),
-  })
+  return `${getNodeName(plan, node)} responds to ${getNodeName(plan, event.birth.to)}’s request “${formatRequest(request, plan)}”: ${formatMessageText(event.message, plan)}.`
 }

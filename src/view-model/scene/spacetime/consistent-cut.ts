@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { defineStrings } from '../../../lib/i18n.ts'
+import { plural } from '../../../lib/format-text.ts'
 import { formatList } from '../format-names-and-times.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 import {
@@ -8,16 +8,6 @@ import {
   getSentMessageName,
   type NamedSpaceTimeEvent,
 } from './named-textbook-events.ts'
-
-const strings = defineStrings('cut', {
-  consistent: 'Consistent cut.',
-  inconsistent: 'Inconsistent cut.',
-  orphan: '{message} (received in {receive}, but sent in {send}, outside the cut)',
-  orphans: { one: 'Orphan message: {messages}.', other: 'Orphan messages: {messages}.' },
-  inTransit: 'In transit: {messages}.',
-  noneInTransit: 'No message is in transit.',
-  lost: 'Sent and lost: {messages}.',
-})
 
 /** A cut of the space-time diagram: the number of named events that it contains on each lane. */
 export type SpaceTimeCut = Readonly<Record<NodeId, number>>
@@ -55,7 +45,13 @@ export function findMessagesCrossingCut(
     if (isInside(send) === isInside(receive)) return []
     const message = getSentMessageName(diagram, id)
     if (isInside(send)) return [{ id, kind: end && !receive ? 'lost' : 'inTransit', text: message }]
-    return [{ id, kind: 'orphan', text: strings.orphan({ message, send: send.name, receive: receive?.name ?? '' }) }]
+    return [
+      {
+        id,
+        kind: 'orphan',
+        text: `${message} (received in ${receive?.name ?? ''}, but sent in ${send.name}, outside the cut)`,
+      },
+    ]
   })
 }
 
@@ -68,12 +64,13 @@ export function describeCutConsistency(crossings: readonly MessageCrossingCut[])
     crossings.flatMap((crossing) => (crossing.kind === kind ? crossing.text : [])),
   )
   const sentences = [
-    orphans.length > 0 && strings.orphans({ count: orphans.length, messages: formatList(orphans) }),
-    inTransit.length > 0 ? strings.inTransit({ messages: formatList(inTransit) }) : strings.noneInTransit(),
-    lost.length > 0 && strings.lost({ messages: formatList(lost) }),
+    orphans.length > 0 &&
+      plural(orphans.length, `Orphan message: ${formatList(orphans)}.`, `Orphan messages: ${formatList(orphans)}.`),
+    inTransit.length > 0 ? `In transit: ${formatList(inTransit)}.` : 'No message is in transit.',
+    lost.length > 0 && `Sent and lost: ${formatList(lost)}.`,
   ]
   return {
-    verdict: orphans.length > 0 ? strings.inconsistent() : strings.consistent(),
+    verdict: orphans.length > 0 ? 'Inconsistent cut.' : 'Consistent cut.',
     details: sentences.filter(Boolean).join(' '),
   }
 }

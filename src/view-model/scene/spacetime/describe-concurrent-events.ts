@@ -2,18 +2,14 @@ import { formatList, getNodeName } from '../format-names-and-times.ts'
 import { formatRequest } from '../format-requests.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 import type { CausalCone } from './causal-cone.ts'
+import { countWithNoun, plural } from '../../../lib/format-text.ts'
 import { defineStrings } from '../../../lib/i18n.ts'
 
 const strings = defineStrings('concurrency', {
-  nothing: 'No concurrent events: every other event happened before or after this one.',
-  others: { one: 'Concurrent with {count} other event.', other: 'Concurrent with {count} other events.' },
-  named: 'Concurrent with {names}.',
-  more: { one: '{count} more', other: '{count} more' },
   election: '{node}’s election',
   takeover: '{node} becoming the {title}',
   candidacy: '{node}’s candidacy',
   crash: '{node}’s crash',
-  call: '{client}’s {request}',
 })
 
 const MAX_NAMED_EVENTS = 3
@@ -25,9 +21,14 @@ export function describeConcurrentEvents(diagram: SpaceTimeDiagramModel, cone: C
   const named = nameNotableEvents(diagram, isConcurrent)
   const listed = named.slice(0, MAX_NAMED_EVENTS)
   const rest = marks.length - listed.length
-  if (marks.length === 0) return strings.nothing()
-  if (listed.length === 0) return strings.others({ count: marks.length })
-  return strings.named({ names: formatList(rest > 0 ? [...listed, strings.more({ count: rest })] : listed) })
+  if (marks.length === 0) return 'No concurrent events: every other event happened before or after this one.'
+  if (listed.length === 0)
+    return plural(
+      marks.length,
+      `Concurrent with ${marks.length} other event.`,
+      `Concurrent with ${marks.length} other events.`,
+    )
+  return `Concurrent with ${formatList(rest > 0 ? [...listed, countWithNoun(rest, 'more', 'more')] : listed)}.`
 }
 
 /** Returns names for the concurrent elections, client requests, candidacies and crashes. */
@@ -54,7 +55,7 @@ function nameNotableEvents(
   }
   const calls = trace.flatMap((event) =>
     event.kind === 'call' && isConcurrent(event.id)
-      ? [strings.call({ client: getNodeName(plan, event.node), request: formatRequest(event.op, plan) })]
+      ? [`${getNodeName(plan, event.node)}’s ${formatRequest(event.op, plan)}`]
       : [],
   )
   return [...new Set([...elections, ...calls, ...others])]

@@ -1,6 +1,5 @@
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import { isSignificantEvent, type TraceEvent } from '../../../core/engine/trace.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import { fillProtocolNoteTemplate, humanizeIdsAndTimes, narrateEvent } from '../narrate-events.ts'
 import { getStatechartEventLabel } from '../format-names-and-times.ts'
@@ -34,10 +33,7 @@ const getNoteLabel = memoizeWeak((note: TraceEvent, source: TraceSource): string
 /** Returns the protocol's own label for a note, from `laneLabels`. Empty for any other event. */
 export const getProtocolNoteLabel = memoizeWeak((event: TraceEvent, { plan }: TraceSource): string => {
   if (event.kind !== 'note') return ''
-  return humanizeIdsAndTimes(
-    fillProtocolNoteTemplate(translate(plan.protocol.laneLabels?.[event.note] ?? ''), event),
-    plan,
-  )
+  return humanizeIdsAndTimes(fillProtocolNoteTemplate(plan.protocol.laneLabels?.[event.note] ?? '', event), plan)
 })
 
 /** Returns a few words for an event's symbol. Empty if an arrow or the lane's own label already names the event. */

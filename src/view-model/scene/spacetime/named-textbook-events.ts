@@ -14,7 +14,6 @@ const strings = defineStrings('namedEvents', {
   sameProcess: '{first} → {second}: {first} happened before {second} in the same process.',
   concurrent:
     '{first} ∥ {second}: the events are concurrent, because no chain of messages leads from one to the other.',
-  timestamps: '{text} Their timestamps are {first} and {second}.',
 })
 
 export interface NamedSpaceTimeEvent {
@@ -134,5 +133,5 @@ export function describeCausalOrder(
     : chain.length === 0
       ? strings.sameProcess(names)
       : strings.ordered({ ...names, chain: formatList(chain) })
-  return first.time && second.time ? strings.timestamps({ text, first: first.time, second: second.time }) : text
+  return first.time && second.time ? `${text} Their timestamps are ${first.time} and ${second.time}.` : text
 }

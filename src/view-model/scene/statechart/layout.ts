@@ -8,7 +8,6 @@ import {
 } from './transition-arrows.ts'
 import type { StatechartState, DrawableStatechart } from './statechart-model.ts'
 import { translatePoint, type StatechartBox } from './geometry.ts'
-import { strings } from './strings.ts'
 import type { Point } from '../layout/geometry.ts'
 
 /** Statechart dimensions in pixels, for 14 px state names and 12 px labels. */
@@ -113,7 +112,7 @@ function layOutScope(
   const own = arrows.filter((arrow) => arrow.scope === scope && arrow.from !== arrow.to)
   if (own.some(({ from }) => from === null)) {
     graph.setNode(any, {
-      width: strings.anyState().length * statechartPixelSizes.charWidth + 2 * statechartPixelSizes.padding,
+      width: 'any state'.length * statechartPixelSizes.charWidth + 2 * statechartPixelSizes.padding,
       height: statechartPixelSizes.anyStateHeight,
     })
   }

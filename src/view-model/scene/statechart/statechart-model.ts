@@ -1,5 +1,4 @@
 import type { NodeMachine } from '../../../core/engine/protocol.ts'
-import { translate } from '../../../lib/i18n.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import { getInitialDescendantStates, getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
 import type { XStateTransitionDef, XStateNodeDef } from '../../../core/engine/statechart/traversal.ts'
@@ -9,7 +8,6 @@ import {
   getProtocolIdentifierLabel,
   type ProtocolLabelSource,
 } from '../format-names-and-times.ts'
-import { strings } from './strings.ts'
 
 export interface StatechartModel {
   /** All states except the root, parents before children. */
@@ -94,7 +92,7 @@ export function getStatechartGuardLabel({ idLabels }: ProtocolLabelSource, guard
   const words = camelCaseToWords(guard)
     .replace(/^(?:is|are) /, '')
     .replaceAll(/\b(?:op|txn|pre vote)(?=s?\b)/g, (word) => GUARD_WORDS[word] ?? word)
-  return translate(idLabels?.guards?.[guard] ?? words)
+  return idLabels?.guards?.[guard] ?? words
 }
 
 /** Returns a state's own transitions, grouped by event. The event is `null` for eventless transitions. */
@@ -115,8 +113,8 @@ export const getStateAndAncestors = (chart: Pick<StatechartModel, 'states'>, lea
 export function formatTransitionTrigger({ event, guard, otherwise }: StatechartTransition): string {
   const trigger = event ?? ''
   if (guard !== null) return `${trigger} [${guard}]`.trim()
-  if (trigger === '') return otherwise ? `[${strings.else()}]` : strings.immediately()
-  return otherwise ? strings.otherwise({ event: trigger }) : trigger
+  if (trigger === '') return otherwise ? `[else]` : 'immediately'
+  return otherwise ? `${trigger}, otherwise` : trigger
 }
 
 export const findStatechartTransition = (

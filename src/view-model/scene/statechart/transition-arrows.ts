@@ -1,5 +1,4 @@
 import { getStateAndAncestors, type DrawableStatechart, type DrawableTransition } from './statechart-model.ts'
-import { strings } from './strings.ts'
 
 /**
  * An arrow in a statechart drawing. It stands for all transitions between two sibling states, including those into
@@ -46,7 +45,7 @@ function getArrowEnds(
 }
 
 export const getTransitionLabel = ({ event, guard, otherwise }: DrawableTransition): string =>
-  event ?? `[${guard ?? (otherwise ? strings.else() : strings.immediately())}]`
+  event ?? `[${guard ?? (otherwise ? 'else' : 'immediately')}]`
 
 /** Returns an arrow's label: each event with its guard. Several events with the same guard are listed as that guard. */
 export function getTransitionArrowLabelLines({ transitions }: TransitionArrow, maxChars: number): readonly string[] {

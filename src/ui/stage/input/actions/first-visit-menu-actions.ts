@@ -12,10 +12,6 @@ const strings = defineStrings('intro menu', {
   crash: 'Crash {node}',
   restart: 'Restart {node}',
   isolate: 'Isolate {node}',
-  cutLink: 'Cut link',
-  healLink: 'Heal link',
-  healPartition: 'Heal partition',
-  healNetwork: 'Heal network',
 })
 
 /** Returns the short menu that first-time visitors get for a node, link or message: one or two actions. */
@@ -26,8 +22,8 @@ export function getFirstVisitMenuActions(
 ): readonly InterventionMenuAction[] {
   if (target.kind === 'link') {
     const intervention = buildLinkCutOrHeal(target.from, target.to, world)
-    const heal = 'from' in intervention ? strings.healLink() : strings.healPartition()
-    return [{ id: 'link', label: intervention.do === 'cut' ? strings.cutLink() : heal, intervention }]
+    const heal = 'from' in intervention ? 'Heal link' : 'Heal partition'
+    return [{ id: 'link', label: intervention.do === 'cut' ? 'Cut link' : heal, intervention }]
   }
   const actions = getStageTargetMenuActions(target, world, plan)
   if (target.kind !== 'node') return actions.filter(({ id }) => id === 'drop')
@@ -44,7 +40,7 @@ export function getFirstVisitMenuActions(
       id === 'crash' || id === 'restart' ? { id, label: strings[id]({ node }), intervention } : [],
     ),
     isIsolated
-      ? { id: 'heal', label: strings.healNetwork(), intervention: { do: 'heal' } }
-      : { id: 'isolate', label: strings.isolate({ node }), intervention: isolation },
+      ? { id: 'heal', label: 'Heal network', intervention: { do: 'heal' } }
+      : { id: 'isolate', label: `Isolate ${node}`, intervention: isolation },
   ]
 }

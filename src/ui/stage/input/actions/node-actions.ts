@@ -1,6 +1,5 @@
 import { microsToMs, type NodeId } from '../../../../core/engine/protocol.ts'
 import { getByzantineStrategies } from '../../../../core/engine/byzantine-strategies.ts'
-import { translate } from '../../../../lib/i18n.ts'
 import { onOffNodeFaultKinds } from '../../../../core/engine/interventions.ts'
 import type { RunPlan } from '../../../../core/engine/run-plan.ts'
 import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world-snapshot-types.ts'
@@ -13,7 +12,6 @@ import {
   getAdminCommandMenuActions,
   getServerRequestMenuActions,
 } from './request-actions.ts'
-import { strings } from './strings.ts'
 
 export function getNodeMenuActions(
   node: NodeId,
@@ -50,13 +48,14 @@ function byzantineActions(
 ): readonly InterventionMenuAction[] {
   if (role === 'newcomer') return []
   const intervention = { do: 'byzantine', node, strategy: 'manual' } as const
-  if (value === undefined) return [createMenuAction(intervention, strings.byzantine(), strings.byzantineHint())]
+  if (value === undefined)
+    return [createMenuAction(intervention, 'Make Byzantine', 'You choose what this server sends.')]
   const choices = [...getByzantineStrategies(protocol, config)].map(([id, { label }]) => ({
     value: id,
-    label: translate(label),
+    label: label,
   }))
-  const form = [{ name: 'strategy', label: strings.strategy(), kind: 'choice', value, choices } as const]
-  return [{ id: 'byzantine', label: strings.changeStrategy(), intervention, form }]
+  const form = [{ name: 'strategy', label: 'Strategy', kind: 'choice', value, choices } as const]
+  return [{ id: 'byzantine', label: 'Change strategy…', intervention, form }]
 }
 
 function serverHasDisk({ state }: NodeSnapshot, { protocol }: RunPlan): boolean {
@@ -81,20 +80,28 @@ function clientActions(
 function lifecycleActions(node: NodeId, { state }: NodeSnapshot, hasDisk = true): readonly InterventionMenuAction[] {
   const crash = createMenuAction(
     { do: 'crash', node },
-    strings.crash(),
-    hasDisk ? strings.crashHint() : strings.disklessCrashHint(),
+    'Crash',
+    hasDisk ? 'Data in memory is lost, but data on disk is preserved.' : 'The server stops and loses its state.',
   )
-  const restartHint = hasDisk ? strings.restartHint() : strings.wipeHint()
+  const restartHint = hasDisk ? 'The server recovers its state from disk.' : 'The server restarts with no data.'
   const wipe = hasDisk
-    ? [{ ...createMenuAction({ do: 'wipe', node }, strings.wipe(), strings.wipeHint()), danger: true }]
+    ? [{ ...createMenuAction({ do: 'wipe', node }, 'Wipe disk', 'The server restarts with no data.'), danger: true }]
     : []
   switch (state.up) {
     case 'down':
-      return [createMenuAction({ do: 'restart', node }, strings.restart(), restartHint), ...wipe]
+      return [createMenuAction({ do: 'restart', node }, 'Restart', restartHint), ...wipe]
     case 'paused':
-      return [createMenuAction({ do: 'resume', node }, strings.resume(), strings.resumeHint()), crash, ...wipe]
+      return [
+        createMenuAction({ do: 'resume', node }, 'Resume', 'Pending messages and timers are handled immediately.'),
+        crash,
+        ...wipe,
+      ]
     case 'up':
-      return [crash, createMenuAction({ do: 'pause', node }, strings.pause(), strings.pauseHint()), ...wipe]
+      return [
+        crash,
+        createMenuAction({ do: 'pause', node }, 'Pause', 'Messages and timers wait until it resumes.'),
+        ...wipe,
+      ]
   }
 }
 
@@ -114,12 +121,20 @@ function crashWhileSendingActions(
     {
       ...createMenuAction(
         { do: 'crash', node, reaching: value },
-        strings.crashWhileSending(),
-        strings.crashWhileSendingHint(),
+        'Crash while sending…',
+        'Only some receivers get its messages in flight.',
       ),
       id: 'crashWhileSending',
       isTransient: true,
-      form: [{ name: 'reaching', label: strings.reaching(), kind: 'multiChoice', value, choices }],
+      form: [
+        {
+          name: 'reaching',
+          label: 'The messages in flight are lost, except those to:',
+          kind: 'multiChoice',
+          value,
+          choices,
+        },
+      ],
     },
   ]
 }
@@ -133,7 +148,7 @@ const timerActions = (
     ? []
     : timers.map(({ name }) => ({
         id: `timeout-${name}`,
-        label: strings.timeout({ timer: getProtocolIdentifierLabel(plan.protocol, 'timers', name) }),
+        label: `Fire the ${getProtocolIdentifierLabel(plan.protocol, 'timers', name)} timer now`,
         intervention: { do: 'timeout', node, timer: name },
       }))
 
@@ -143,11 +158,19 @@ function networkActions(node: NodeId, world: WorldSnapshot): readonly Interventi
   // Keep the existing partition among the other nodes.
   const sides = [[node], ...getRemainingSides(node, servers, world)]
   const cutOff = {
-    ...createMenuAction({ do: 'partition', sides }, strings.cutOff(), strings.cutOffHint()),
+    ...createMenuAction(
+      { do: 'partition', sides },
+      'Cut off from the other servers',
+      'Clients can still reach this server.',
+    ),
     id: 'cutOff',
   }
-  const isolate = { id: 'isolate', label: strings.isolate(), intervention: buildPartitionIntervention([node], world) }
-  const heal: InterventionMenuAction = { id: 'heal', label: strings.healAll(), intervention: { do: 'heal' } }
+  const isolate = {
+    id: 'isolate',
+    label: 'Isolate from all nodes',
+    intervention: buildPartitionIntervention([node], world),
+  }
+  const heal: InterventionMenuAction = { id: 'heal', label: 'Heal the whole network', intervention: { do: 'heal' } }
   const hasNetworkFault = world.sides.length > 0 || world.links.length > 0
   // Without clients, the two are the same.
   return [
@@ -173,20 +196,18 @@ function clockActions(node: NodeId, { slowUs, clock }: NodeSnapshot): readonly I
   const driftRange = { min: -500_000, max: 1_000_000 }
   return [
     {
-      ...createMenuAction({ do: 'slow', node, delayMs: 50 }, strings.slow(), strings.slowHint()),
-      form: [createNumberFormField('delayMs', strings.extraTimePerEvent(), strings.ms(), delayMs, { min: 0 })],
+      ...createMenuAction({ do: 'slow', node, delayMs: 50 }, 'Slow down…', 'Enter 0 to restore normal speed.'),
+      form: [createNumberFormField('delayMs', 'Processing delay per event', 'ms', delayMs, { min: 0 })],
     },
     {
       id: 'skew',
-      label: strings.skew(),
+      label: 'Skew clock…',
       intervention: { do: 'skew', node, offsetMs: 5000 },
-      form: [createNumberFormField('offsetMs', strings.clockOffset(), strings.ms(), offsetMs)],
+      form: [createNumberFormField('offsetMs', 'Offset from real time', 'ms', offsetMs)],
     },
     {
-      ...createMenuAction({ do: 'drift', node, driftPpm: 10_000 }, strings.drift(), strings.driftHint()),
-      form: [
-        createNumberFormField('driftPpm', strings.driftRate(), strings.ppm(), clock.driftPpm || 10_000, driftRange),
-      ],
+      ...createMenuAction({ do: 'drift', node, driftPpm: 10_000 }, 'Set clock drift…', '10,000 ppm is 1%.'),
+      form: [createNumberFormField('driftPpm', 'Drift rate', 'ppm', clock.driftPpm || 10_000, driftRange)],
     },
   ]
 }

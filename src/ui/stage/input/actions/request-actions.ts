@@ -3,7 +3,6 @@ import type { ServerIdArgumentSpec, ProtocolOperationSpec } from '../../../../co
 import type { RunPlan } from '../../../../core/engine/run-plan.ts'
 import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world-snapshot-types.ts'
 import type { UntimedIntervention } from '../../../../runtime/player/player.ts'
-import { translate } from '../../../../lib/i18n.ts'
 import { getNodeName } from '../../../../view-model/scene/format-names-and-times.ts'
 import {
   canClientTargetServer,
@@ -12,7 +11,6 @@ import {
 } from '../../../../view-model/scene/request-target-servers.ts'
 import { canSubmitOpFromForm, nextUniqueWriteValue } from '../../../../view-model/scene/format-requests.ts'
 import type { InterventionMenuAction, FormFieldSpec } from './menu-action.ts'
-import { strings } from './strings.ts'
 import { hasNodeInitiatedCommands } from '../../../../core/engine/applicable-settings.ts'
 import { appliesWithSettings } from '../../../../core/engine/protocol-settings.ts'
 
@@ -24,7 +22,7 @@ export function getServerRequestMenuActions(
   const clients = getNodeIds(world, 'client').filter((id) => canClientTargetServer(id, server, plan, world.config))
   const [first] = clients
   if (first === undefined) return []
-  const clientField = clients.length > 1 ? [buildNodeField('client', strings.client(), clients, plan)] : []
+  const clientField = clients.length > 1 ? [buildNodeField('client', 'Client', clients, plan)] : []
   return getOperations('client', world, plan).map((operation) => {
     const form = [...clientField, ...buildOperationFields(operation, world, plan, server)]
     return buildAction(operation, { do: 'op', client: first, op: operation.op, to: server }, form)
@@ -44,8 +42,8 @@ export function getClientRequestMenuActions(
     const fields = buildOperationFields(operation, world, plan, soleServer)
     if (servers.length < 2) return buildAction(operation, intervention, fields)
     // If the argument must be a server other than the receiver, the receiver must be chosen explicitly.
-    const defaultLabel = operation.serverArgument?.except === 'asked' ? undefined : strings.defaultServer()
-    const receiverField = buildNodeField('to', strings.to(), servers, plan, defaultLabel)
+    const defaultLabel = operation.serverArgument?.except === 'asked' ? undefined : 'default server'
+    const receiverField = buildNodeField('to', 'Send to', servers, plan, defaultLabel)
     return buildAction(operation, intervention, [...fields, receiverField])
   })
 }
@@ -84,10 +82,8 @@ const buildAction = (
   form: readonly FormFieldSpec[],
 ): InterventionMenuAction => {
   const id = `op-${op}`
-  const text = translate(label)
-  return form.length > 0
-    ? { id, label: strings.withEllipsis({ action: text }), intervention, form }
-    : { id, label: text, intervention }
+  const text = label
+  return form.length > 0 ? { id, label: `${text}…`, intervention, form } : { id, label: text, intervention }
 }
 
 /** Builds a field for choosing a node. `emptyLabel` adds a first choice that leaves the node unspecified. */
@@ -143,7 +139,7 @@ function buildOperationFields(
   const usable = (keys: readonly string[]) => keys.filter((candidate) => !excluded.has(candidate))
   const key = usable(keysIn(ops)).at(-1) ?? usable(keysIn(plan.workload))[0] ?? 'x'
   const keyField: FormFieldSpec =
-    serverField?.name === 'key' ? serverField : { name: 'key', label: strings.key(), kind: 'text', value: key }
+    serverField?.name === 'key' ? serverField : { name: 'key', label: 'Key', kind: 'text', value: key }
   const value = operation.exampleValue ?? nextUniqueWriteValue(operation, ops)
   const valueField = (name: string, label: string, initial: number | string) =>
     ({ name, label, kind: 'value', value: String(initial) }) as const
@@ -151,8 +147,8 @@ function buildOperationFields(
     serverField?.name === 'value'
       ? [serverField]
       : typeof value !== 'object'
-        ? [valueField('value', strings.value(), value)]
-        : [valueField('value.0', strings.expected(), value[0]), valueField('value.1', strings.next(), value[1])]
+        ? [valueField('value', 'Value', value)]
+        : [valueField('value.0', 'Expected value', value[0]), valueField('value.1', 'New value', value[1])]
   return [...(takes.includes('key') ? [keyField] : []), ...(takes.includes('value') ? valueFields : [])]
 }
 
@@ -164,7 +160,7 @@ function buildServerField(
   receiver?: NodeId,
 ): FormFieldSpec {
   const servers = getNodeIds(world, 'server')
-  const label = translate(argument.label)
+  const label = argument.label
   const choices = getServerArgumentOptions(argument, servers, receiver).map((value) => ({
     value,
     label: formatServerIdOrPair(value, plan),

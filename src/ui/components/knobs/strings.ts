@@ -1,7 +1,0 @@
-import { defineStrings } from '../../../lib/i18n.ts'
-
-export const strings = defineStrings('knobs', {
-  atMost: '{knob} (maximum)',
-  ruleOff: '{rule}: off',
-  withoutRule: 'Without this rule: {why}',
-})
