@@ -50,7 +50,7 @@ ${sitePages
 </head>
 <body>
 ${body}
-${figureData ? `<script type="application/json" id="cast">${JSON.stringify(figureData).replaceAll('<', String.raw`\u003c`)}</script>` : ''}
+${figureData ? `<script type="application/json" id="figure-data">${JSON.stringify(figureData).replaceAll('<', String.raw`\u003c`)}</script>` : ''}
 </body>
 </html>
 `

@@ -87,7 +87,11 @@ function inspectRun(run: Run) {
   const findMessage = (kind: 'send' | 'deliver', node: NodeId, type: string, from: Micros, to: Micros) =>
     timeline.trace.find(
       (event: TraceEvent) =>
-        event.kind === kind && event.node === node && event.birth.type === type && event.at >= from && event.at <= to,
+        event.kind === kind &&
+        event.node === node &&
+        event.messageId.type === type &&
+        event.at >= from &&
+        event.at <= to,
     )
   const requests = timeline.worldAt(timeline.frontier).operations.map(({ returnedAt = plan.endsAt, ...record }) => ({
     ...record,

@@ -107,7 +107,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
         const broken = describeBrokenAssumption({ ...input, scriptStatuses: simulation.world().script }, Infinity)
         if (broken !== undefined) brokenAssumptions.push(broken)
         for (const event of trace) {
-          if (event.kind === 'send' && event.birth.to === event.node) messagesToSelf.push(event)
+          if (event.kind === 'send' && event.messageId.to === event.node) messagesToSelf.push(event)
           if (event.kind !== 'note' || engineFailureNoteNames.some((note) => note === event.note)) continue
           const known = ['node', ...Object.keys(event.values)]
           for (const [, name = ''] of (protocol.noteTemplates[event.note] ?? '{words}').matchAll(/\{(\w+)\}/g))
@@ -130,7 +130,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
 function getRecipients(plan: RunPlan): readonly string[] {
   const trace: TraceEvent[] = []
   new Simulation(plan, { trace }).runTo(plan.endsAt)
-  return trace.flatMap((event) => (event.kind === 'send' && event.node === 'c1' ? event.birth.to : []))
+  return trace.flatMap((event) => (event.kind === 'send' && event.node === 'c1' ? event.messageId.to : []))
 }
 
 /** Asserts that a node's visuals have unique keys and at most one item per column. Returns their number. */

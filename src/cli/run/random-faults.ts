@@ -28,7 +28,9 @@ export function findLikelyLeader(
   const isServer = (id: NodeId) => servers.some((node) => node.id === id)
   const senders = trace
     .slice(trace.findLastIndex((event) => event.at < at - RECENT_US) + 1)
-    .flatMap((event) => (event.kind === 'send' && isServer(event.node) && isServer(event.birth.to) ? event.node : []))
+    .flatMap((event) =>
+      event.kind === 'send' && isServer(event.node) && isServer(event.messageId.to) ? event.node : [],
+    )
   return reported?.id ?? [...groupBy(senders, (id) => id).values()].toSorted((a, b) => b.length - a.length)[0]?.[0]
 }
 

@@ -202,7 +202,7 @@ class Recorder {
     let hasIntervened = false
     for (const event of this.trace.slice(this.handledEvents)) {
       hasIntervened ||= event.kind === 'script'
-      if (event.kind === 'deliver') this.deliver(event.birth.from, event.node, event.message as MaelstromBody)
+      if (event.kind === 'deliver') this.deliver(event.messageId.from, event.node, event.message as MaelstromBody)
       else if (event.kind === 'start' && event.again && this.servers.includes(event.node)) this.startNode(event.node)
     }
     this.handledEvents = this.trace.length

@@ -38,7 +38,10 @@ describe('C1', () => {
     const run = simulateTestRunToEnd(Run.create(c1, protocol))
     const heartbeatTimes = (worker: string, untilMs: number): readonly number[] =>
       run.timeline.trace.flatMap((event) =>
-        event.kind === 'deliver' && event.node === 'monitor' && event.birth.from === worker && event.at < untilMs * 1000
+        event.kind === 'deliver' &&
+        event.node === 'monitor' &&
+        event.messageId.from === worker &&
+        event.at < untilMs * 1000
           ? [event.at / 1000]
           : [],
       )

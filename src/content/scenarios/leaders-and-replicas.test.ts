@@ -112,7 +112,7 @@ describe('E3, opening variant (the default scenario)', () => {
 
   test('starts with a primary and commits a write on all three servers within 2 s', () => {
     expect(viewsAt(0).map(({ label }) => label)).toEqual(['PRIMARY E1', 'replica E1', 'replica E1'])
-    const firstEntry = ['x = 1 · term 1, sure']
+    const firstEntry = ['x = 1 · term 1, confirmed']
     expect(logsAt(2000)).toEqual([firstEntry, firstEntry, firstEntry])
   })
 
@@ -129,8 +129,8 @@ describe('E3, opening variant (the default scenario)', () => {
 
   test('S1 acknowledges x = 2 alone and rolls it back after S2 is elected', () => {
     expect(viewsAt(7000).map(({ label }) => label)).toEqual(['PRIMARY E1', 'PRIMARY E2', 'replica E2'])
-    const majorityLog = ['x = 1 · term 1, sure', '· term 2, sure', 'x = 7 · term 2, sure']
-    expect(logsAt(8000)).toEqual([['x = 1 · term 1, sure', 'x = 2 · term 1, open'], majorityLog, majorityLog])
+    const majorityLog = ['x = 1 · term 1, confirmed', '· term 2, confirmed', 'x = 7 · term 2, confirmed']
+    expect(logsAt(8000)).toEqual([['x = 1 · term 1, confirmed', 'x = 2 · term 1, open'], majorityLog, majorityLog])
     expect(logsAt(12_000)[0]).toEqual(majorityLog)
     expect(serversAt(12_000).map((server) => formatCollectionItems(protocol, server, 'rollback'))[0]).toEqual([
       'x = 2 · term 1, out',

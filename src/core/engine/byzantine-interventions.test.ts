@@ -26,7 +26,7 @@ function run(...script: readonly Intervention[]) {
   const result = runTestScenario(scriptedTestScenario({ script }), scriptedTestProtocol)
   const [trace, world] = [result.trace, result.worldAt(1000)]
   return {
-    sent: trace.flatMap((event) => (event.kind === 'send' ? { to: event.birth.to, ...event.message } : [])),
+    sent: trace.flatMap((event) => (event.kind === 'send' ? { to: event.messageId.to, ...event.message } : [])),
     notes: trace.flatMap((event) => (event.kind === 'note' ? event.note : [])),
     lastStatus: world.script.at(-1),
     byzantine: world.nodes[0]?.byzantine,

@@ -113,6 +113,7 @@ const createRandomStrategy = (capabilities: ByzantineCapabilities): ByzantineStr
     const sends = step.intended.flatMap((send, i) => {
       // A fixed group of nodes always gets the same lie, which splits the cluster more often than independent lies do.
       if (rng.chance(`deceives/${send.to}`, 0.4)) return alterMessage(capabilities, forms, send, rng)
+      // The key is hashed, so renaming it would change the runs of existing links.
       const roll = stepRng.fraction(`fate/${i}`)
       return roll < 0.1 ? [] : roll < 0.25 ? alterMessage(capabilities, forms, send, stepRng.scope(i)) : [send]
     })

@@ -183,8 +183,18 @@ export function deliverMessage(
   const { message, sendId: send } = envelope
   const id = sim.traceCount++
   if (sim.trace) {
-    const birth = getMessageId(sim, envelope)
-    sim.trace.push({ id, at: sim.at, step: sim.steps, cause, kind: 'deliver', node: birth.to, birth, message, send })
+    const messageId = getMessageId(sim, envelope)
+    sim.trace.push({
+      id,
+      at: sim.at,
+      step: sim.steps,
+      cause,
+      kind: 'deliver',
+      node: messageId.to,
+      messageId,
+      message,
+      send,
+    })
   }
   const from = sim.nodeAt(envelope.from).planned.id
   if (sim.plan.protocol.tape) node.lastDelivery = { traceId: id, from, message, earlier: node.lastDelivery }

@@ -60,8 +60,8 @@ export function stallMessage(
   const id = sim.traceCount++
   sim.heldMessages = [...sim.heldMessages, { event, heldAt: at, remainingUs: event.at - at, waitsFor }]
   if (!sim.trace || !event.envelope) return
-  const birth = getMessageId(sim, event.envelope)
-  sim.trace.push({ id, at, step, cause, kind: 'stall', node: birth.to, birth, send: event.cause })
+  const messageId = getMessageId(sim, event.envelope)
+  sim.trace.push({ id, at, step, cause, kind: 'stall', node: messageId.to, messageId, send: event.cause })
 }
 
 /** Schedules the arrival of a message that was just sent, unless its link holds it back. */

@@ -41,10 +41,10 @@ describe('targeting a message by id', () => {
     )
     const ids = runScriptedTestProtocol([twice])
       .events('send')
-      .map(({ birth }) => `${birth.type} ${birth.to} ${birth.k}`)
+      .map(({ messageId }) => `${messageId.type} ${messageId.to} ${messageId.k}`)
     expect(ids).toEqual(['x n2 0', 'x n3 0', 'y n2 0', 'x n2 1'])
     const run = runScriptedTestProtocol([twice, { atMs: 12, do: 'drop', ...x10, k: 1 }])
-    expect(run.events('gone')).toMatchObject([{ birth: { k: 1 } }])
+    expect(run.events('gone')).toMatchObject([{ messageId: { k: 1 } }])
   })
 
   test('`copy` identifies a duplicate', () => {
@@ -53,7 +53,7 @@ describe('targeting a message by id', () => {
       { atMs: 12, do: 'duplicate', ...x10 },
       { atMs: 13, do: 'drop', ...x10, copy: 1 },
     ])
-    expect(run.events('gone')).toMatchObject([{ birth: { type: 'x', sentAt: 10_000, copy: 1 } }])
+    expect(run.events('gone')).toMatchObject([{ messageId: { type: 'x', sentAt: 10_000, copy: 1 } }])
     expect(run.arrivals()).toEqual(['x@20', 'y@20', 'x@30', 'x@40'])
   })
 
@@ -126,7 +126,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
 
   test('does not count duplicates', () => {
     const run = runScriptedTestProtocol([...sends, { atMs: 0, do: 'drop', ...toN2, type: 'x', nth: 2 }], duplicating)
-    expect(run.events('gone')).toMatchObject([{ birth: { sentAt: 20_000, copy: 0 } }])
+    expect(run.events('gone')).toMatchObject([{ messageId: { sentAt: 20_000, copy: 0 } }])
   })
 
   test('counts lost messages', () => {
@@ -151,7 +151,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
     expect(faultStatuses(run)).toEqual([...Array(4).fill('applied'), 'the message has already been dropped'])
     expect(run.losses()).toEqual(['dropped:x@10'])
     expect(run.arrivals('n2')[0]).toBe('x@20')
-    expect(run.events('deliver')[0]).toMatchObject({ birth: { copy: 1 } })
+    expect(run.events('deliver')[0]).toMatchObject({ messageId: { copy: 1 } })
   })
 
   test('is applied when the message is sent, with the send as its cause', () => {
@@ -195,7 +195,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
       scriptedSendIntervention(20, 'n2', 'n3', 'x'),
       { atMs: 10, do: 'drop', from: '@leader', to: 'n3' },
     ])
-    expect(run.events('gone')).toMatchObject([{ birth: { from: 'n1' } }])
+    expect(run.events('gone')).toMatchObject([{ messageId: { from: 'n1' } }])
   })
 })
 
@@ -205,10 +205,10 @@ describe('duplicate', () => {
     const run = runScriptedTestProtocol([...sends, { atMs: 12, do: 'duplicate', ...x10 }], { network })
     const deliveries = run
       .events('deliver')
-      .filter((event) => event.message.type === 'x' && event.birth.sentAt === 10_000)
-    expect(deliveries.map((event) => event.birth.copy).toSorted((a, b) => a - b)).toEqual([0, 1])
+      .filter((event) => event.message.type === 'x' && event.messageId.sentAt === 10_000)
+    expect(deliveries.map((event) => event.messageId.copy).toSorted((a, b) => a - b)).toEqual([0, 1])
     expect(new Set(deliveries.map((event) => event.at)).size).toBe(2)
-    expect(run.events('send').find((event) => event.birth.copy === 1)?.cause).toBe(run.events('script').at(1)?.id)
+    expect(run.events('send').find((event) => event.messageId.copy === 1)?.cause).toBe(run.events('script').at(1)?.id)
   })
 
   test('never reuses a copy number, even after earlier copies were delivered', () => {
@@ -224,13 +224,13 @@ describe('duplicate', () => {
       slow,
     )
     expect(run.arrivals()).toEqual(['x@13', 'x@110', 'x@110', 'x@110'])
-    expect(run.events('send').map((event) => event.birth.copy)).toEqual([0, 1, 2, 3])
+    expect(run.events('send').map((event) => event.messageId.copy)).toEqual([0, 1, 2, 3])
   })
 
   test('uses copy number 2 if the network has already duplicated the message', () => {
     const run = runScriptedTestProtocol([...sends, { atMs: 12, do: 'duplicate', ...x10 }], duplicating)
-    const copies = run.events('send').filter(({ birth }) => birth.type === 'x' && birth.sentAt === 10_000)
-    expect(copies.map((event) => event.birth.copy)).toEqual([0, 1, 2])
+    const copies = run.events('send').filter(({ messageId }) => messageId.type === 'x' && messageId.sentAt === 10_000)
+    expect(copies.map((event) => event.messageId.copy)).toEqual([0, 1, 2])
   })
 })
 
@@ -279,7 +279,7 @@ describe('hold and release', () => {
       ])
         .events('deliver')
         .filter((event) => event.message.type === 'x')
-        .map((event) => event.birth.sentAt)
+        .map((event) => event.messageId.sentAt)
     expect(released({})).toEqual([10_000])
     expect(released({ nth: 2 })).toEqual([20_000])
     expect(released({ nth: 3, type: 'x' })).toEqual([30_000])

@@ -24,8 +24,8 @@ const runWith = (script: readonly Intervention[], seed: number): TestRun =>
 function getDeliveries(run: TestRun): ReadonlyMap<string, string> {
   const lossReasons = new Map(run.events('gone').map((event) => [event.send, event.why]))
   return new Map(
-    run.events('send').flatMap(({ id, birth, arrivesAt }): [string, string][] => {
-      const { from, to, type, sentAt, k, copy } = birth
+    run.events('send').flatMap(({ id, messageId, arrivesAt }): [string, string][] => {
+      const { from, to, type, sentAt, k, copy } = messageId
       const why = lossReasons.get(id)
       // Skip duplicates: their copy numbers depend on the script.
       if (copy > 0 || why === 'dropped') return []

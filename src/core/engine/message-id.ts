@@ -4,7 +4,7 @@ import type { MessageId } from './trace.ts'
 /** Returns a message's id. Reuses the object from its `send` event, so that all its trace events share one. */
 export function getMessageId(sim: SimulationState, envelope: MessageEnvelope): MessageId {
   const sent = sim.trace?.[envelope.sendId]
-  return sent?.kind === 'send' ? sent.birth : createMessageId(sim, envelope)
+  return sent?.kind === 'send' ? sent.messageId : createMessageId(sim, envelope)
 }
 
 export function createMessageId(

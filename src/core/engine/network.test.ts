@@ -99,7 +99,7 @@ describe('topology', () => {
 const stream = Array.from({ length: 100 }, (_, i) => scriptedSendIntervention(i, 'n1', 'n2', `m${i}`))
 const deliveries = (network: NetworkSpec) => runScriptedTestProtocol(stream, { network }).events('deliver')
 const travelTimesByType = (network: NetworkSpec): ReadonlyMap<string, number> =>
-  new Map(deliveries(network).map(({ message, at, birth }) => [message.type, (at - birth.sentAt) / 1000]))
+  new Map(deliveries(network).map(({ message, at, messageId }) => [message.type, (at - messageId.sentAt) / 1000]))
 const travelTimesMs = (network: NetworkSpec): readonly number[] => [...travelTimesByType(network).values()]
 
 describe('delay', () => {
@@ -123,7 +123,7 @@ describe('delay', () => {
   })
 
   test('keeps duplicates in order on a FIFO link', () => {
-    const order = deliveries({ delayMs: [1, 30], fifo: true, duplicatePct: 50 }).map((event) => event.birth.sentAt)
+    const order = deliveries({ delayMs: [1, 30], fifo: true, duplicatePct: 50 }).map((event) => event.messageId.sentAt)
     expect(order.length).toBeGreaterThan(110)
     expect(order).toEqual(order.toSorted((a, b) => a - b))
   })
@@ -159,7 +159,9 @@ describe('random loss and duplication', () => {
     expect(lost.length).toBeGreaterThan(18)
     expect(lost.length).toBeLessThan(42)
     expect(
-      lost.every(({ why, progress, at, birth }) => why === 'lost' && progress === 0.5 && at === birth.sentAt + 5000),
+      lost.every(
+        ({ why, progress, at, messageId }) => why === 'lost' && progress === 0.5 && at === messageId.sentAt + 5000,
+      ),
     ).toBe(true)
     expect(run.events('deliver').length).toBe(100 - lost.length)
     expect(run.seen('n1').every((event) => ['start', 'op'].includes(event.type))).toBe(true)
@@ -182,9 +184,9 @@ describe('random loss and duplication', () => {
     const travelTimes = (copy: number): readonly number[] =>
       run
         .events('deliver')
-        .filter((event) => event.birth.copy === copy)
-        .toSorted((a, b) => a.birth.sentAt - b.birth.sentAt)
-        .map((event) => event.at - event.birth.sentAt)
+        .filter((event) => event.messageId.copy === copy)
+        .toSorted((a, b) => a.messageId.sentAt - b.messageId.sentAt)
+        .map((event) => event.at - event.messageId.sentAt)
     expect(travelTimes(0)).toHaveLength(100)
     expect(travelTimes(1)).toHaveLength(100)
     expect(travelTimes(1)).not.toEqual(travelTimes(0))

@@ -5,6 +5,7 @@ export type OptionalCheckId =
   | 'counts-add-up'
   | 'enough-answered'
   | 'nobody-leads-alone'
+  // State machine safety. Scenarios and links contain this id.
   | 'sure-entries-agree'
   | 'somebody-leads'
   | 'copies-catch-up'

@@ -58,10 +58,10 @@ export interface CollectionVisualItem {
 }
 
 /**
- * How an item is drawn: `plain` (the default), `open` (tentative), `sure` (confirmed and current), `doubt` (unknown to
+ * How an item is drawn: `plain` (the default), `open` (tentative), `confirmed` (confirmed and current), `uncertain` (unknown to
  * this node), `out` (set aside) or `empty` (missing).
  */
-export type CollectionItemStatus = 'plain' | 'open' | 'sure' | 'doubt' | 'out' | 'empty'
+export type CollectionItemStatus = 'plain' | 'open' | 'confirmed' | 'uncertain' | 'out' | 'empty'
 
 /** A group of nodes: an ordered chain, or the replicas of one shard. Any node that knows the group reports it. */
 export interface NodeGroupVisual {

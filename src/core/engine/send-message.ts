@@ -80,9 +80,9 @@ function enqueueMessage(
   const id = sim.traceCount++
   const { at, steps: step } = sim
   if (sim.trace) {
-    const birth = createMessageId(sim, envelope)
+    const messageId = createMessageId(sim, envelope)
     const { message } = envelope
-    sim.trace.push({ id, at, step, cause, kind: 'send', node: birth.from, birth, message, arrivesAt })
+    sim.trace.push({ id, at, step, cause, kind: 'send', node: messageId.from, messageId, message, arrivesAt })
   }
   enqueueOrStallMessage(sim, new ScheduledEvent(endsAt, sim.seq++, 'message', envelope.to, envelope.sendId, envelope))
 }
@@ -123,8 +123,8 @@ export function recordMessageLoss(
   if (!sim.trace) return
   const { at, steps: step } = sim
   const { message, sendId: send } = envelope
-  const birth = getMessageId(sim, envelope)
-  sim.trace.push({ id, at, step, cause, kind: 'gone', node: birth.to, birth, message, send, why, progress })
+  const messageId = getMessageId(sim, envelope)
+  sim.trace.push({ id, at, step, cause, kind: 'gone', node: messageId.to, messageId, message, send, why, progress })
 }
 
 export const getInFlightMessageProgress = (sim: SimulationState, event: ScheduledEvent): number => {

@@ -202,7 +202,9 @@ describe('forking near a checkpoint', () => {
     )
     const fork = original.fork(590_000, [...original.plan.script, { atMs: 590, do: 'duplicate', ...add }])
     const copies = fork.trace.flatMap((event) =>
-      event.kind === 'send' && event.birth.sentAt === 5000 && event.birth.from === 'c1' ? [event.birth.copy] : [],
+      event.kind === 'send' && event.messageId.sentAt === 5000 && event.messageId.from === 'c1'
+        ? [event.messageId.copy]
+        : [],
     )
     expect(copies).toEqual([0, 1, 2])
   })

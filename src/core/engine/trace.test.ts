@@ -50,7 +50,7 @@ test('steps and times never decrease', () => {
 
 test('message ids are unique', () => {
   forAnyTrace((trace) => {
-    const ids = trace.flatMap((event) => (event.kind === 'send' ? [JSON.stringify(event.birth)] : []))
+    const ids = trace.flatMap((event) => (event.kind === 'send' ? [JSON.stringify(event.messageId)] : []))
     expect(new Set(ids).size).toBe(ids.length)
   })
 })
@@ -60,7 +60,7 @@ test('a message is delivered or lost at most once, with its id and progress in [
     const ends = trace.filter(isEnd)
     expect(new Set(ends.map((event) => event.send)).size).toBe(ends.length)
     const sent = ends.map(({ send }) => trace[send])
-    expect(sent.map((event) => event?.kind === 'send' && event.birth)).toEqual(ends.map((event) => event.birth))
+    expect(sent.map((event) => event?.kind === 'send' && event.messageId)).toEqual(ends.map((event) => event.messageId))
     const progress = ends.flatMap((event) => (event.kind === 'gone' ? [event.progress] : [0]))
     expect(Math.min(0, ...progress)).toBe(0)
     expect(Math.max(1, ...progress)).toBe(1)

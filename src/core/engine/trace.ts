@@ -13,7 +13,7 @@ interface TraceEventBase {
 }
 
 /**
- * A message's identity (`birth` in the trace), which is stable across edits of the scenario. `k` numbers the messages
+ * A message's identity, which is stable across edits of the scenario. `k` numbers the messages
  * of one type that are sent on one link at the same instant.
  */
 export interface MessageId {
@@ -33,21 +33,21 @@ export interface MessageId {
 export const messageLossReasons = ['blocked', 'lost', 'dropped', 'refused'] as const
 export type MessageLossReason = (typeof messageLossReasons)[number]
 
-/** `sim --trace --json` prints these keys. `birth` is the message id, and `again` marks a restart. */
+/** `sim --trace --json` prints these keys. `again` marks a restart. */
 export type TraceEvent = TraceEventBase &
   (
     | { readonly kind: 'start'; readonly node: NodeId; readonly again: boolean }
     | {
         readonly kind: 'send'
         readonly node: NodeId
-        readonly birth: MessageId
+        readonly messageId: MessageId
         readonly message: Message
         readonly arrivesAt: Micros
       }
     | {
         readonly kind: 'deliver'
         readonly node: NodeId
-        readonly birth: MessageId
+        readonly messageId: MessageId
         readonly message: Message
         readonly send: number
       }
@@ -55,14 +55,14 @@ export type TraceEvent = TraceEventBase &
     | {
         readonly kind: 'gone'
         readonly node: NodeId
-        readonly birth: MessageId
+        readonly messageId: MessageId
         readonly message: Message
         readonly send: number
         readonly why: MessageLossReason
         readonly progress: number
       }
     /** A message stopped in flight to `node`, for one of the reasons in `MessageWaitReason`. */
-    | { readonly kind: 'stall'; readonly node: NodeId; readonly send: number; readonly birth: MessageId }
+    | { readonly kind: 'stall'; readonly node: NodeId; readonly send: number; readonly messageId: MessageId }
     | { readonly kind: 'timer'; readonly node: NodeId; readonly name: string; readonly forced: boolean }
     | { readonly kind: 'call'; readonly node: NodeId; readonly op: Op; readonly operator: boolean }
     | {

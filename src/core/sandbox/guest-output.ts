@@ -36,7 +36,7 @@ const declaredSchema = v.object({
   value: v.optional(time, 0),
   label: v.optional(v.string(), ''),
   /** For `track()`: the name of the field that stores the number of committed entries. */
-  sure: v.fallback(v.optional(v.string()), undefined),
+  commitCountField: v.fallback(v.optional(v.string()), undefined),
 })
 export type ProgramTopLevelDeclaration = v.InferOutput<typeof declaredSchema>
 

@@ -127,7 +127,7 @@ function observeField(
   declaration: ProgramTopLevelDeclaration,
   manifest: ProgramManifest,
 ) {
-  const { name, sure: countName } = declaration
+  const { name, commitCountField: countName } = declaration
   const countOf = (server: Pick<ProgramServerState, 'state' | 'disk'>) =>
     countName === undefined ? undefined : getDiskOrStateField(server, countName)
   const [field, count] = [getDiskOrStateField(after, name), countOf(after)]
@@ -222,7 +222,7 @@ function findUnreadableCommits(
   holds: readonly ProgramTopLevelDeclaration[],
   needsAll: boolean,
 ) {
-  const [name, ...rest] = holds.flatMap(({ sure }) => sure ?? [])
+  const [name, ...rest] = holds.flatMap(({ commitCountField }) => commitCountField ?? [])
   if (name === undefined) return 'The program does not pass a commit count to track()'
   if (rest.length > 0) return `The program declares ${rest.length + 1} logs with a commit count`
   const problem = seen.badCount ?? seen.badLog
@@ -266,7 +266,7 @@ export function createProgramCheckabilityReducer(manifest: ProgramManifest): Pro
   }
   return {
     id: 'program/readability',
-    hasCommitCount: holds.some(({ sure }) => sure !== undefined),
+    hasCommitCount: holds.some(({ commitCountField }) => commitCountField !== undefined),
     start: () => ({ stored: new Set(), committed: new Set(), otherEntries: [], fields: new Set() }),
     step(seen, event, before: NodeState, after: NodeState) {
       const [previous, current] = [before.context as ProgramServerState, after.context as ProgramServerState]

@@ -83,8 +83,8 @@ function getOrderedValues(collection: unknown): readonly unknown[] {
     .map((name) => collection[name])
 }
 
-function getCommitCount(server: ProgramServerState, { sure }: ProgramTopLevelDeclaration): number {
-  const count = sure === undefined ? 0 : getDiskOrStateField(server, sure)
+function getCommitCount(server: ProgramServerState, { commitCountField }: ProgramTopLevelDeclaration): number {
+  const count = commitCountField === undefined ? 0 : getDiskOrStateField(server, commitCountField)
   return typeof count === 'number' ? count : 0
 }
 
@@ -150,7 +150,7 @@ function buildItems(
   return entries.slice(first).map(([name, entry], i) => {
     const at = first + i
     const state = commitCount !== undefined && {
-      state: Number(name) < commitCount ? ('sure' as const) : ('open' as const),
+      state: Number(name) < commitCount ? ('confirmed' as const) : ('open' as const),
     }
     const [request, another] = findRequestsInLogEntry(entry)
     const isRequest = request && !another && (isDeclared || request === entry)
@@ -171,7 +171,7 @@ export function getProgramVisuals(
     .slice(0, MAX_ROWS)
     .map(([name, field]) => {
       const declared = holds.find((declaration) => declaration.name === name)
-      const commitCount = declared?.sure === undefined ? undefined : getCommitCount(server, declared)
+      const commitCount = declared?.commitCountField === undefined ? undefined : getCommitCount(server, declared)
       const items = buildItems(field as object, commitCount, declared !== undefined)
       return createCollectionRowVisual(formatShort(name), formatShort(name), items)
     })

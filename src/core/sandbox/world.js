@@ -129,7 +129,7 @@
       if (!Number.isFinite(value)) fail(`setting('${name}', …) needs a number`)
       return event.settings[name] ?? value
     },
-    holds: (name, sure) => declare('holds', 'holds', name, { sure }),
+    holds: (name, commitCountField) => declare('holds', 'holds', name, { commitCountField }),
 
     send(to, name, fields) {
       if (typeof name !== 'string') fail(`send needs a name after the receiver: send(peers, 'news', { … })`)

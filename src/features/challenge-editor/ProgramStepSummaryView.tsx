@@ -74,11 +74,11 @@ function describeGroup(group: readonly TraceEventWithCodeLine[], plan: RunPlan):
   if (event.kind === 'start') return `${node} starts`
   if (event.kind === 'timer') return `${node}’s “${event.name}” timer fires`
   if (event.kind === 'deliver') {
-    return `${node} receives “${getProgramMessageName(event.message)}” from ${getNodeName(plan, event.birth.from)}`
+    return `${node} receives “${getProgramMessageName(event.message)}” from ${getNodeName(plan, event.messageId.from)}`
   }
   if (event.kind !== 'send') return `${node} stops with a runtime error`
   const receivers = group.flatMap((lineEvent) =>
-    lineEvent.event.kind === 'send' ? getNodeName(plan, lineEvent.event.birth.to) : [],
+    lineEvent.event.kind === 'send' ? getNodeName(plan, lineEvent.event.messageId.to) : [],
   )
   const to = formatList([...new Set(receivers)])
   const { type } = event.message

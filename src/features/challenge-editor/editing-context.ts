@@ -112,7 +112,7 @@ export function updateStoredProgram(
     ...getStoredProgram(context.key),
     title: context.challenge?.title ?? origin.title,
     ...(context.challenge?.isCustom && { scenario: buildChallengeScenario(context.challenge, '') }),
-    ...(!isOwnChallengeAttempt(context) && { scenario: origin, hasSentWords: shareLinkHasCustomText }),
+    ...(!isOwnChallengeAttempt(context) && { scenario: origin, shareLinkHasCustomText }),
     ...change,
   })
 }

@@ -149,7 +149,7 @@ async function openStoredProgram({
   key,
   scenario: storedScenario,
   played: initialText,
-  hasSentWords: shareLinkHasCustomText = false,
+  shareLinkHasCustomText = false,
 }: StoredProgram): Promise<Workspace> {
   const scenario = withScenarioProgram(parseScenario(storedScenario), initialText)
   const challenge = findChallengeForScenario(scenario)

@@ -50,7 +50,7 @@ describe('line events', () => {
 
   it('finds the line that sent a message, and none for a client request', () => {
     const lines = run.timeline.trace.flatMap((event) =>
-      event.kind === 'send' ? `${event.message.type} ${findLineThatSentMessage(run, event.birth)?.line}` : [],
+      event.kind === 'send' ? `${event.message.type} ${findLineThatSentMessage(run, event.messageId)?.line}` : [],
     )
     expect(new Set(lines)).toEqual(new Set(['request undefined', 'news 2', 'response 5']))
   })

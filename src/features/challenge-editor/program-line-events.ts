@@ -97,7 +97,7 @@ const isSameOrDuplicate = (a: MessageId, b: MessageId): boolean => isSameMessage
 
 /** Returns the program line and event that sent a message, or `undefined` if a client sent it. */
 export const findLineThatSentMessage = (run: Run, id: MessageId): TraceEventWithCodeLine | undefined =>
-  getProgramLineEvents(run).findLast(({ event }) => event.kind === 'send' && isSameOrDuplicate(event.birth, id))
+  getProgramLineEvents(run).findLast(({ event }) => event.kind === 'send' && isSameOrDuplicate(event.messageId, id))
 
 /** Returns a message's name in the program API: the operation for a request, otherwise the type. */
 export function getProgramMessageName(message: Message): string {
@@ -113,9 +113,9 @@ export function findCodeLineForFailureStep(run: Run, { at, kind }: FailureReport
   }
   if (kind === 'fault' || kind === 'recovery') return undefined
   const isResponse = (event: TraceEvent) =>
-    event.kind === 'send' && ['response', 'redirect'].includes(event.birth.type) && event.arrivesAt === at
+    event.kind === 'send' && ['response', 'redirect'].includes(event.messageId.type) && event.arrivesAt === at
   const isRequest = (event: TraceEvent) =>
-    event.kind === 'deliver' && event.birth.type === 'request' && event.birth.sentAt === at
+    event.kind === 'deliver' && event.messageId.type === 'request' && event.messageId.sentAt === at
   if (kind === 'request') return findOnlyLine((event) => isRequest(event) || isResponse(event))
   const handled = findOnlyLine((event) => event.kind !== 'send' && event.at === at)
   if (kind === 'leader' || kind === 'cause') return handled

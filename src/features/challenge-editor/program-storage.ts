@@ -18,7 +18,7 @@ export interface StoredProgram {
   /** The scenario that the program runs in, unless `key` names a built-in challenge. Must be validated before use. */
   readonly scenario?: unknown
   /** True if the program came from another user, so that the text in its scenario is untrusted. */
-  readonly hasSentWords?: boolean
+  readonly shareLinkHasCustomText?: boolean
   /** Unix time in ms. */
   readonly savedAt: number
 }
@@ -35,7 +35,7 @@ const getStorageItem = (key: string) => webStorageItem('localStorage', `${PREFIX
 function readProgram(key: string): StoredProgram | undefined {
   const stored = tryParseJson(getStorageItem(key).read())
   if (!isRecord(stored)) return undefined
-  const { title, text, played, solution, refuted, scenario, hasSentWords, savedAt } = stored
+  const { title, text, played, solution, refuted, scenario, shareLinkHasCustomText, savedAt } = stored
   if (typeof text !== 'string') return undefined
   return {
     key,
@@ -45,7 +45,7 @@ function readProgram(key: string): StoredProgram | undefined {
     ...(typeof solution === 'string' && { solution }),
     ...(typeof refuted === 'string' && { refuted }),
     scenario,
-    hasSentWords: hasSentWords === true,
+    shareLinkHasCustomText: shareLinkHasCustomText === true,
     savedAt: Number(savedAt) || 0,
   }
 }

@@ -20,6 +20,6 @@ async function loadChapterFigures(chapter: number): Promise<FigureHydrationData[
   if (inlined) return inlined.find(({ number }) => number === chapter)?.essay.figures
   const cover = chapterCardSummaries.find(({ number }) => number === chapter)
   const page = cover && (await (await fetch(toPageHref(getEssayPath(cover)))).text())
-  const json = /id="cast">([^<]*)</.exec(page ?? '')?.[1]
+  const json = /id="figure-data">([^<]*)</.exec(page ?? '')?.[1]
   return json === undefined ? undefined : (JSON.parse(json) as FigureHydrationData).figures
 }

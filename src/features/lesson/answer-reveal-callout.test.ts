@@ -98,7 +98,7 @@ describe('the answer callout', () => {
     const { question } = player.getState().stop ?? {}
     const gone = player.run().timeline.trace.find(({ kind }) => kind === 'gone')
     if (gone?.kind !== 'gone' || !question) throw new Error('expected a message lost in the partition')
-    const { from, to } = gone.birth
+    const { from, to } = gone.messageId
     expect(buildAnswerCallout(player, question, gone)?.at).toEqual([from, to])
     expect(buildAnswerCallout(player, question, { ...gone, why: 'refused' })?.at).toEqual([to])
   })

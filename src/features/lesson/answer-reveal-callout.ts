@@ -51,7 +51,7 @@ export function buildAnswerCallout(
 function getCalloutAnchor(event: TraceEvent): PredictionResultCallout['at'] | undefined {
   if (event.kind === 'script') return event.nodes.length > 2 ? undefined : event.nodes
   if (event.kind !== 'gone') return [event.node]
-  const { from, to } = event.birth
+  const { from, to } = event.messageId
   return event.why === 'refused' ? [to] : [from, to]
 }
 

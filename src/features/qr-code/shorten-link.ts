@@ -49,7 +49,7 @@ const encodePart = (part: LecturePart): string => {
 /** Removes a lecture part's custom pause points, and the `from` and `to` fields that refer to them. */
 function withoutStops({ from: _from, to: _to, ...part }: LecturePart): LecturePart {
   if (part.run === undefined) return part
-  const { retold: _retold, ...run } = decodeRunLink(part.run)
+  const { stopsDiff: _stopsDiff, ...run } = decodeRunLink(part.run)
   const { stops: _stops, ...edits } = run.edits
   const { base } = run
   const ownBase = 'scenario' in base && { base: { scenario: { ...base.scenario, stops: [] } } }

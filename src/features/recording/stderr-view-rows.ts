@@ -65,8 +65,8 @@ function describeEvent(event: TraceEvent, { plan }: Timeline): StderrViewRow | u
   const { type, ...fields } = event.message
   const text =
     event.kind === 'send'
-      ? `↑ ${type} to ${getNodeName(plan, event.birth.to)}`
-      : `↓ ${type} from ${getNodeName(plan, event.birth.from)}`
+      ? `↑ ${type} to ${getNodeName(plan, event.messageId.to)}`
+      : `↓ ${type} from ${getNodeName(plan, event.messageId.from)}`
   const detail = Object.entries(fields)
     .filter(([, value]) => !isEncodedBlob(value))
     .map(([name, value]) => `${name}: ${truncate(JSON.stringify(value) ?? '', MAX_FIELD_CHARS)}`)

@@ -12,11 +12,11 @@ import { getMessageDetails } from './message-details.ts'
 const original = await runLibraryScenarioForTest('F2')
 const raft = await loadStateTables('raft')
 /** S1 sends this RequestVote to S2 at 10 ms, and it arrives at 20 ms. */
-const { birth } = original.timeline.trace.find(
-  (event) => event.kind === 'send' && event.birth.type === 'requestVote',
+const { messageId } = original.timeline.trace.find(
+  (event) => event.kind === 'send' && event.messageId.type === 'requestVote',
 ) as TraceEventOf<'send'>
 const describeAt = (ms: number, run = original, hidden: readonly string[] = []) =>
-  getMessageDetails(run.timeline, momentAtMs(run, ms), birth, raft, new Set(hidden))
+  getMessageDetails(run.timeline, momentAtMs(run, ms), messageId, raft, new Set(hidden))
 
 test('lists a message’s fields under the paper’s names', () => {
   expect(describeAt(15)).toEqual({
@@ -33,13 +33,13 @@ test('lists a message’s fields under the paper’s names', () => {
 })
 
 test('lists a message’s properties if the protocol names no fields', () => {
-  const details = getMessageDetails(original.timeline, momentAtMs(original, 15), birth, undefined, new Set())
+  const details = getMessageDetails(original.timeline, momentAtMs(original, 15), messageId, undefined, new Set())
   expect(details?.fields).toContainEqual(['term', '1'])
   expect(details?.fields.map(([name]) => name)).not.toContain('type')
 })
 
 test('the status is the one at the playhead', () => {
-  const ref = { atMs: 12, ...toMessageRef(birth) }
+  const ref = { atMs: 12, ...toMessageRef(messageId) }
   expect(describeAt(5)).toBeUndefined()
   expect(describeAt(25)?.status).toBe('delivered')
   expect(describeAt(25, runWithInterventions(original, { do: 'hold', ...ref }))?.status).toBe('held')

@@ -71,7 +71,7 @@ function findMessage(
   for (let index = timeline.traceCount(moment) - 1; index >= 0; index--) {
     const event = timeline.trace[index]
     if (!event || event.at < id.sentAt) break
-    if (!('message' in event) || !isSameMessageId(event.birth, id)) continue
+    if (!('message' in event) || !isSameMessageId(event.messageId, id)) continue
     const status = event.kind === 'gone' ? event.why : event.kind === 'deliver' ? 'delivered' : 'waiting'
     return { message: event.message, status }
   }

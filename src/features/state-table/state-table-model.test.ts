@@ -24,7 +24,7 @@ test('shows Raft’s logs with node names, and explains only the statuses that o
   const [logs] = await getTables(await runLibraryScenarioForTest('F2'), 3500)
   expect(formatRows(logs)?.[0]).toBe('S1 | no-op | +a | +b | +c | no-op | 5 | 6 | 5')
   expect(logs?.rows.map(({ node }) => node?.kind)).toEqual(['follower', 'leader', 'follower'])
-  expect(logs?.legend).toEqual([['sure', 'committed']])
+  expect(logs?.legend).toEqual([['confirmed', 'committed']])
   expect(logs?.footnote).toContain('S2')
 })
 

@@ -83,7 +83,7 @@ function summarizeEvent(
     at: formatTime(event.at, plan),
     event:
       event.kind === 'deliver'
-        ? `${getStatechartEventLabel(plan.protocol, type)} from ${getNodeName(plan, event.birth.from)}`
+        ? `${getStatechartEventLabel(plan.protocol, type)} from ${getNodeName(plan, event.messageId.from)}`
         : getStatechartEventLabel(plan.protocol, type),
     isStart: event.kind === 'start',
     transitions: edges.flatMap((edge) => findStatechartTransition(chart, edge)?.id ?? []),

@@ -52,11 +52,13 @@ export function getRunDiagramEvents(plan: RunPlan, trace: readonly TraceEvent[])
       eventNames.set(step, String(event.values['event']))
       if (!stepsWithMessage.has(step)) actions.push({ id, at, step, node: event.node, sends: [] })
     }
-    if (event.kind !== 'send' || event.birth.copy > 0 || getLabel(event).routine) continue
-    const { node, birth } = event
+    if (event.kind !== 'send' || event.messageId.copy > 0 || getLabel(event).routine) continue
+    const { node, messageId } = event
     const last = actions.at(-1)
     const isSameMessage = (other: Send) =>
-      other.birth.type === birth.type && other.birth.to !== birth.to && getLabel(other).text === getLabel(event).text
+      other.messageId.type === messageId.type &&
+      other.messageId.to !== messageId.to &&
+      getLabel(other).text === getLabel(event).text
     if (last?.step === step && last.node === node && last.sends.every(isSameMessage)) last.sends.push(event)
     else actions.push({ id, at, step, node, sends: [event] })
   }

@@ -21,7 +21,7 @@ export function toStudentRunLink(link: string): string {
  * The answer is included only once voting has closed (`isClosed`). `part` must come from `toStudentRunLink`.
  */
 export function createPollQuestionLink(part: string, stop: LessonStop, isClosed: boolean): string {
-  const { retold: _, ...run } = decodeRunLink(part)
+  const { stopsDiff: _, ...run } = decodeRunLink(part)
   const { note: __, ...publicStop } = stop
   return encodeRunLink({
     ...run,

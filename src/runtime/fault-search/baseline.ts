@@ -106,14 +106,14 @@ function findAnchors(trace: readonly TraceEvent[]): readonly FaultTimingAnchor[]
       atMs: microsToMs(event.at),
       node: event.node,
       cumulativeWeight,
-      ...(event.kind === 'send' && { message: event.birth }),
+      ...(event.kind === 'send' && { message: event.messageId }),
     })
   }
   return anchors
 }
 
 function kindOf(event: TraceEvent): string | undefined {
-  if (event.kind === 'send') return `${event.birth.from}>${event.birth.to}/${event.birth.type}`
+  if (event.kind === 'send') return `${event.messageId.from}>${event.messageId.to}/${event.messageId.type}`
   if (event.kind === 'note') return event.note
   if (event.kind === 'state') return event.to
   return event.kind === 'return' ? event.kind : undefined

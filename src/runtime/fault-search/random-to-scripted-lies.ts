@@ -18,12 +18,12 @@ export function convertRandomLiesToScript(scenario: Scenario, protocol: Protocol
   const { toParts } = getByzantineCapabilities(protocol)
   const faults = plan.script.filter((entry) => entry.do === 'byzantine')
   const sends = trace.flatMap((event): readonly Intervention[] => {
-    if (event.kind !== 'send' || event.birth.copy > 0) return []
-    const { node, at, message, birth } = event
+    if (event.kind !== 'send' || event.messageId.copy > 0) return []
+    const { node, at, message, messageId } = event
     const fault = faults.findLast((entry) => entry.node === node && msToMicros(entry.atMs) < at)
     if (fault?.strategy !== 'random') return []
     const parts = toParts(message as never)
-    return [{ atMs: microsToMs(at), do: 'send', node, type: message.type, parts, recipients: [birth.to] }]
+    return [{ atMs: microsToMs(at), do: 'send', node, type: message.type, parts, recipients: [messageId.to] }]
   })
   const silenced = scenario.script.map((entry) =>
     entry.do === 'byzantine' && entry.strategy === 'random' ? { ...omit(entry, 'seed'), strategy: 'silent' } : entry,

@@ -18,9 +18,9 @@ export function convertRandomLossToScript(scenario: Scenario, protocol: Protocol
     const isLost = event.kind === 'gone' && event.why === 'lost'
     // The copy of a `replay` enters the network later than its original.
     const isDuplicate =
-      event.kind === 'deliver' && event.birth.copy === 1 && trace[event.send]?.at === event.birth.sentAt
+      event.kind === 'deliver' && event.messageId.copy === 1 && trace[event.send]?.at === event.messageId.sentAt
     if (!isLost && !isDuplicate) return []
-    const { from, to, type, sentAt, k } = event.birth
+    const { from, to, type, sentAt, k } = event.messageId
     const atMs = microsToMs(sentAt)
     return [{ atMs, do: isLost ? 'drop' : 'duplicate', from, to, type, sentAtMs: atMs, k }]
   })

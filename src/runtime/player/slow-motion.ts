@@ -78,7 +78,7 @@ export function getMessageSlowMotionIntervals(timeline: Timeline): readonly Slow
   for (; cache.scannedCount < trace.length; cache.scannedCount++) {
     const event = trace[cache.scannedCount]
     if (event?.kind !== 'send') continue
-    const { type, sentAt } = event.birth
+    const { type, sentAt } = event.messageId
     if (cache.seenTypes.has(type) && !arrivesAtCue(event, plan)) continue
     cache.seenTypes.add(type)
     cache.intervals.push({ from: sentAt, to: event.arrivesAt, minDurationMs: FLIGHT_MS })

@@ -74,11 +74,11 @@ export function createShareLink(run: RunToShare, protocol: Protocol): string {
     return encodeRunLink({ base: { scenario }, edits: {}, ...common })
   }
   const { stops, ...others } = edits
-  const retold = stops && diffLessonStops(base.stops ?? [], stops)
+  const stopsDiff = stops && diffLessonStops(base.stops ?? [], stops)
   return encodeRunLink({
     base: isPreset ? { preset: origin.id } : { scenario: origin },
     ...(variant !== undefined && { variant }),
-    ...(retold ? { edits: others, retold } : { edits }),
+    ...(stopsDiff ? { edits: others, stopsDiff } : { edits }),
     ...common,
   })
 }
@@ -180,5 +180,5 @@ const resolveScenario = (origin: Scenario, variant: string | undefined, protocol
   createRunPlan(variant === undefined ? origin : applyScenarioVariant(origin, variant), protocol).scenario
 
 /** Returns a link's edits, with changes to lesson stops expanded into the full list of stops. */
-const expandEdits = ({ edits, retold }: ShareLinkPayload, { stops = [] }: Scenario): ScenarioEdits =>
-  retold ? { ...edits, stops: applyLessonStopsDiff(stops, retold) } : edits
+const expandEdits = ({ edits, stopsDiff }: ShareLinkPayload, { stops = [] }: Scenario): ScenarioEdits =>
+  stopsDiff ? { ...edits, stops: applyLessonStopsDiff(stops, stopsDiff) } : edits

@@ -75,12 +75,12 @@ export function toAudienceLecture(lecture: Lecture): Lecture {
 
 /** Removes the speaker notes, correct answers and explanations from a link document. */
 export function stripAnswersFromRunLink(run: ShareLinkPayload): ShareLinkPayload {
-  const { base, edits, retold } = run
+  const { base, edits, stopsDiff } = run
   return {
     ...run,
     ...('scenario' in base && { base: { scenario: withoutSolutions(base.scenario) as Scenario } }),
     edits: withoutStopAnswers(edits),
-    ...(retold && { retold: { ...stripLessonStopAnswers(retold), isForAudience: true } }),
+    ...(stopsDiff && { stopsDiff: { ...stripLessonStopAnswers(stopsDiff), isForAudience: true } }),
   }
 }
 

@@ -66,6 +66,7 @@ const runTextsSchema = v.strictObject({
   title: v.optional(textSchema),
   /** The full list of lesson stops. A link may instead store only their changes, in `retold`. */
   stops: v.optional(v.array(v.unknown())),
+  /** The payload's `stopsDiff`. Links contain this key. */
   retold: v.optional(lessonStopsDiffSchema),
   handedIn: v.optional(
     v.strictObject({
@@ -80,21 +81,21 @@ const runTextsSchema = v.strictObject({
 function codeRun(fields: ShareLinkFieldCoder, json: ShareLinkJsonCodec, run?: ShareLinkPayload): ShareLinkPayload {
   const { title, stops, ...edits } = run?.edits ?? {}
   const document = encodeOrDecodeLinkPayload(fields, run && { ...run, edits }, json)
-  const { retold, handedIn } = run ?? {}
+  const { stopsDiff, handedIn } = run ?? {}
   const texts = {
     ...(title !== undefined && { title }),
     ...(stops && { stops }),
-    ...(retold && { retold }),
+    ...(stopsDiff && { retold: stopsDiff }),
     ...(handedIn && { handedIn }),
   }
   if (!fields.flag('told', Object.keys(texts).length > 0)) return document
   const { success, output } = v.safeParse(runTextsSchema, json(fields, texts))
   if (!success) throw createLinkCodecError(fields.coder, 'unreadable text')
-  const { retold: stopDiff, handedIn: submission, ...textEdits } = output
+  const { retold, handedIn: submission, ...textEdits } = output
   return {
     ...document,
     edits: { ...document.edits, ...(textEdits as ShareLinkPayload['edits']) },
-    ...(stopDiff && { retold: stopDiff }),
+    ...(retold && { stopsDiff: retold }),
     ...(submission && { handedIn: submission }),
   }
 }

@@ -16,7 +16,7 @@ export interface ShareLinkPayload {
   readonly variant?: string
   readonly edits: ScenarioEdits
   /** The user's changes to the scenario's lesson stops. Only in link version C. */
-  readonly retold?: LessonStopsDiff
+  readonly stopsDiff?: LessonStopsDiff
   /** The student's details if this link is an exercise submission. Only in link version C. */
   readonly handedIn?: StudentNameAndExplanation
   readonly moment?: ShareLinkMoment

@@ -19,8 +19,8 @@ export const encodeLinkFormatA = (document: ShareLinkPayload): string =>
 
 /** Encodes a run in link format C if it has custom texts, which C compresses better, and otherwise in format A. */
 export function encodeRunLink(document: ShareLinkPayload): string {
-  const { base, edits, retold, handedIn } = document
-  const hasTexts = 'scenario' in base || edits.title !== undefined || edits.stops !== undefined || retold || handedIn
+  const { base, edits, stopsDiff, handedIn } = document
+  const hasTexts = 'scenario' in base || edits.title !== undefined || edits.stops !== undefined || stopsDiff || handedIn
   return hasTexts ? encodeShareLinkBundle({ runs: [document] }) : encodeLinkFormatA(document)
 }
 

@@ -183,7 +183,7 @@ testChapterNumbers(11, 'Sharding and scaling', async (figure) => {
         event.kind === 'send' &&
         event.message.type === type &&
         event.at <= untilMs * 1000 &&
-        [event.birth.from, event.birth.to].some((id) => id.startsWith('w')),
+        [event.messageId.from, event.messageId.to].some((id) => id.startsWith('w')),
     ).length
   const till = await figure('till')
   return [

@@ -73,5 +73,5 @@ export function formatTemplatedResponse({ op, value }: OperationRecord, plan: Ru
 export function findRespondingNode({ returnId }: OperationRecord, trace: readonly TraceEvent[]): readonly NodeId[] {
   let event = returnId === undefined ? undefined : trace[returnId]
   while (event && event.kind !== 'deliver') event = trace[event.cause]
-  return event ? [event.birth.from] : []
+  return event ? [event.messageId.from] : []
 }

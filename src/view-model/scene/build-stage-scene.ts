@@ -222,8 +222,8 @@ function buildStepData({ world, plan, trace, eventCount, risks, hidden, hidesRow
   )
   // Hide the markers of blocked messages once their link is healed.
   const intact = new Set(links.flatMap(({ a, b, state }) => (state === 'whole' ? [unorderedNodePairKey(a, b)] : [])))
-  const isHealed = ({ why, birth }: UndeliveredMessageEvent) =>
-    why === 'blocked' && intact.has(unorderedNodePairKey(birth.from, birth.to))
+  const isHealed = ({ why, messageId }: UndeliveredMessageEvent) =>
+    why === 'blocked' && intact.has(unorderedNodePairKey(messageId.from, messageId.to))
   const downNodes = new Set(
     world.nodes.flatMap(({ state }) => (state.up === 'down' && !hidden?.has(state.id) ? state.id : [])),
   )
@@ -246,7 +246,7 @@ function buildStepData({ world, plan, trace, eventCount, risks, hidden, hidesRow
       return isCovered && !model.isBlocked ? model : []
     }),
     undelivered: getUndeliveredEvents(trace, eventCount, world.at - markerLifetimeUs(plan)).filter(
-      (event) => !isHealed(event) && isVisible(event.birth),
+      (event) => !isHealed(event) && isVisible(event.messageId),
     ),
     receipts: buildWriteReceipts(world.operations, risks, trace, plan),
     nameOf,

@@ -28,11 +28,11 @@ export function getLastContactedServers(
   for (; index.eventCount < count; index.eventCount++) {
     const event = trace[index.eventCount]
     if (event?.kind !== 'send') continue
-    const batches = index.byClient.get(event.birth.from) ?? []
-    if (batches.length === 0) index.byClient.set(event.birth.from, batches)
+    const batches = index.byClient.get(event.messageId.from) ?? []
+    if (batches.length === 0) index.byClient.set(event.messageId.from, batches)
     const last = batches.at(-1)
-    if (last?.at === event.at) last.to.push(event.birth.to)
-    else batches.push({ id: event.id, at: event.at, to: [event.birth.to] })
+    if (last?.at === event.at) last.to.push(event.messageId.to)
+    else batches.push({ id: event.id, at: event.at, to: [event.messageId.to] })
   }
   const last = index.byClient.get(client)?.findLast(({ id }) => id < count)
   return last?.to ?? getFirstContact(client, plan)

@@ -68,7 +68,7 @@ function getRequestRecipients({ callId, client }: OperationRecord, trace: readon
   const servers = new Set<NodeId>()
   for (let id = callId; id < trace.length && trace[id]?.step === trace[callId]?.step; id++) {
     const event = trace[id]
-    if (event?.kind === 'send' && event.node === client) servers.add(event.birth.to)
+    if (event?.kind === 'send' && event.node === client) servers.add(event.messageId.to)
   }
   return servers
 }

@@ -149,7 +149,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
     case 'send':
     case 'deliver':
     case 'gone': {
-      const { from, to } = event.birth
+      const { from, to } = event.messageId
       const values = { from: name(from), to: name(to), message: formatMessageText(event.message, plan) }
       if (event.kind === 'gone') {
         const cause = trace[event.cause]
@@ -159,7 +159,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
       return event.kind === 'send' ? strings.sends(values) : strings.receives(values)
     }
     case 'stall':
-      return `A message from ${name(event.birth.from)} to ${name(event.birth.to)} waits on its link.`
+      return `A message from ${name(event.messageId.from)} to ${name(event.messageId.to)} waits on its link.`
     case 'timer': {
       const values = { node: name(event.node), timer: getProtocolIdentifierLabel(plan.protocol, 'timers', event.name) }
       return event.forced ? strings.timerForced(values) : strings.timerFires(values)

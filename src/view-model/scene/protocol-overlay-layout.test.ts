@@ -23,7 +23,7 @@ const track = (key: string, text?: string): ProtocolVisual => ({
   name: key,
   ...(text !== undefined && { text }),
   items: [
-    { text: 'up', span: [0, 1], state: 'sure' },
+    { text: 'up', span: [0, 1], state: 'confirmed' },
     { text: 'down', span: [0.5, 0.501], state: 'out' },
     { text: 'down', span: [0.7, 0.701], state: 'out' },
   ],

@@ -10,21 +10,21 @@ const summarize = (all: readonly CollectionVisualItem[], ...atRisk: readonly str
   )
 
 test('shows a single write in full, and consecutive writes as a range', () => {
-  expect(summarize(items('sure', 'x = 1'))).toEqual(['x = 1 sure'])
-  expect(summarize(items('sure', 'x = 1', 'x = 2', 'x = 3'))).toEqual(['1–3 sure'])
-  expect(summarize(items('sure', 'x = 1', 'x = 2', 'y = 7'))).toEqual(['x = 1 to 2 sure', 'y = 7 sure'])
+  expect(summarize(items('confirmed', 'x = 1'))).toEqual(['x = 1 confirmed'])
+  expect(summarize(items('confirmed', 'x = 1', 'x = 2', 'x = 3'))).toEqual(['1–3 confirmed'])
+  expect(summarize(items('confirmed', 'x = 1', 'x = 2', 'y = 7'))).toEqual(['x = 1 to 2 confirmed', 'y = 7 confirmed'])
 })
 
 test('starts a new group when the state changes', () => {
-  const log = [...items('sure', 'x = 1', 'x = 2'), ...items('open', 'x = 3', 'x = 4')]
-  expect(summarize(log, 'x = 3', 'x = 4')).toEqual(['1–2 sure', '3–4 risk'])
+  const log = [...items('confirmed', 'x = 1', 'x = 2'), ...items('open', 'x = 3', 'x = 4')]
+  expect(summarize(log, 'x = 3', 'x = 4')).toEqual(['1–2 confirmed', '3–4 risk'])
 })
 
 test('marks a discarded write as lost only if it is unrecoverable', () => {
   const discarded = items('out', 'x = 3', 'x = 4')
   expect(summarize(discarded, 'x = 4')).toEqual(['3–4 out'])
   const risks = new Map(['x = 4', 'y = 1'].map((op) => [op, 'lost' as const]))
-  const states = groupStoredValuesIntoRanges([...discarded, ...items('sure', 'y = 1')], risks)
+  const states = groupStoredValuesIntoRanges([...discarded, ...items('confirmed', 'y = 1')], risks)
   expect(states.map(({ state }) => state)).toEqual(['out', 'lost', 'lost'])
 })
 

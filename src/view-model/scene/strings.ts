@@ -43,8 +43,8 @@ export const faultBandStrings = defineStrings('bands', {
 export const storedItemStateLabels = defineStrings('states', {
   plain: '{text}',
   open: '{text}, not final',
-  sure: '{text}, confirmed',
-  doubt: '{text}, in doubt',
+  confirmed: '{text}, confirmed',
+  uncertain: '{text}, in doubt',
   out: '{text}, inactive',
   empty: '{text}, missing',
   risk: '{text}, only copy',

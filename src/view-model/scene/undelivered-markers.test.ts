@@ -68,6 +68,6 @@ test('getUndeliveredEvents returns recent losses up to the given event, newest f
     stubUndeliveredEvent('n1', 'n4', 30, 'lost'),
     stubUndeliveredEvent('n1', 'n5', 40, 'lost'),
   ]
-  expect(getUndeliveredEvents(trace, 4, 15_000).map(({ birth }) => birth.to)).toEqual(['n4', 'n3'])
+  expect(getUndeliveredEvents(trace, 4, 15_000).map(({ messageId }) => messageId.to)).toEqual(['n4', 'n3'])
   expect(getUndeliveredEvents(trace, 0, 0)).toEqual([])
 })

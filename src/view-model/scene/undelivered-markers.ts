@@ -57,12 +57,12 @@ export function buildUndeliveredMarkers(
   for (const event of events) {
     const key = getMarkerKey(event)
     const age = (at - event.at) / lifetimeUs
-    const path = getPath(event.birth.from, event.birth.to)
+    const path = getPath(event.messageId.from, event.messageId.to)
     if (markers.size >= MAX_MARKERS || age > 1 || markers.has(key) || !path) continue
-    const { birth, why: reason } = event
+    const { messageId, why: reason } = event
     const { x, y } = getMarkerPosition(event, path)
     const label = formatMessageLabel(protocol, event.message, nameOf)
-    const message = `${label} from ${nameOf(birth.from)} to ${nameOf(birth.to)}`
+    const message = `${label} from ${nameOf(messageId.from)} to ${nameOf(messageId.to)}`
     const [text, title] = [formatMessageLossReason(reason), lossTexts[reason].title({ message })]
     const opacity = age < FADE_START ? 1 : Math.max(0, (1 - age) / (1 - FADE_START))
     markers.set(key, { key, reason, x, y, from: path.start, text, side: getLabelSide(event, path), opacity, title })
@@ -71,10 +71,10 @@ export function buildUndeliveredMarkers(
 }
 
 /** Returns a key that merges icons: messages blocked on one link, or refused by one node, share the same key. */
-function getMarkerKey({ why, birth }: UndeliveredMessageEvent): string {
-  if (why === 'blocked') return `blocked:${[birth.from, birth.to].toSorted().join('|')}`
-  if (why === 'refused') return `refused:${birth.to}`
-  return messageIdToKey(birth)
+function getMarkerKey({ why, messageId }: UndeliveredMessageEvent): string {
+  if (why === 'blocked') return `blocked:${[messageId.from, messageId.to].toSorted().join('|')}`
+  if (why === 'refused') return `refused:${messageId.to}`
+  return messageIdToKey(messageId)
 }
 
 /** Returns the side for an undelivered message's label: toward the receiver if blocked, else the farther node. */

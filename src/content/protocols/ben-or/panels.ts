@@ -97,7 +97,7 @@ function getCells(node: State) {
     awaits && (awaits === 'report' ? '1' : '2'),
     String(estimate),
     counted.join(' '),
-    decision && { text: String(decision.value), status: 'sure' as const },
+    decision && { text: String(decision.value), status: 'confirmed' as const },
   ]
 }
 

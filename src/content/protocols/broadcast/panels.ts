@@ -155,7 +155,7 @@ function getDeliveryTable({ servers }: Input): StateTable {
           if (!message) return null
           return {
             text: message.text,
-            status: 'sure' as const,
+            status: 'confirmed' as const,
             description: `Message ${message.seq} from ${message.origin}.`,
           }
         }),

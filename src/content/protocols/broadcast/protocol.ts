@@ -111,7 +111,7 @@ function visuals({ context: node }: NodeState<State>): readonly ProtocolVisual[]
   const delivered = node.disk.delivered.map(({ text, origin }, i) => ({
     at: i + 1,
     text,
-    state: 'sure' as const,
+    state: 'confirmed' as const,
     description: `“${text}” from ${origin} is delivered.`,
   }))
   const held = node.queue.map((entry) => ({

@@ -138,7 +138,7 @@ function getVectorTable({ servers, config }: Input<Oral>): StateTable {
     const received = vertex.isMissing ? 'nothing' : `“${vertex.value}”`
     return {
       text: isAbbreviated ? abbreviate(value) : value,
-      status: isDefault ? 'doubt' : decision ? 'plain' : 'open',
+      status: isDefault ? 'uncertain' : decision ? 'plain' : 'open',
       description: `${id} received ${received} from ${sender}.${isMajority ? ` With the relays of that value, the majority is “${value}”.` : ''}`,
     }
   }
@@ -156,7 +156,7 @@ function getVectorTable({ servers, config }: Input<Oral>): StateTable {
       label: node.id,
       cells: [formatDecision(node), ...columns.map((j) => getCell(node, j))],
     })),
-    legend: { open: 'not decided yet', doubt: 'missing, so retreat' },
+    legend: { open: 'not decided yet', uncertain: 'missing, so retreat' },
     footnote: [
       'Column j has the order that lieutenant j claims to have received.',
       isRecursive && 'At the end, the majority of its subtree replaces it.',
@@ -193,7 +193,7 @@ function toGraphVertex({ value, isMissing, majority }: Tree, path: Path): StateT
     id,
     text: `${path.at(-1)}: ${value ? abbreviate(value) : '?'}`,
     ...(majority && { detail: `→ ${abbreviate(majority)}` }),
-    status: isMissing ? 'doubt' : 'plain',
+    status: isMissing ? 'uncertain' : 'plain',
     description: `Path ${id}: ${received}.${majority ? ` Majority: ${majority}.` : ''}`,
   }
 }
@@ -225,7 +225,7 @@ function getOrderTreeGraphs({ servers, selected, config }: Input<Oral>): readonl
       layout: 'tree',
       vertices: paths.map(([vertex, path]) => toGraphVertex(vertex, path)),
       edges: paths.slice(1).map(([, path]) => ({ from: formatPath(path.slice(0, -1)), to: formatPath(path) })),
-      legend: { doubt: 'missing, so retreat' },
+      legend: { uncertain: 'missing, so retreat' },
       footnote: `Each box has a path’s last sender and the value received. ${ABBREVIATIONS} After → is the majority of the box and its children.${isPruned ? ' Only a part of the tree is shown.' : ''} Select a loyal lieutenant to see its tree.`,
     },
   ]

@@ -185,7 +185,7 @@ const formatDeadline = (deadline: Micros): string => `until ${formatDuration(mic
 
 function getValueCell(state: State, key: string): StateTableCell | null {
   const stored = getData(state).find((item) => item.key === key)
-  if (stored) return { text: formatValue(stored.value), status: 'sure' }
+  if (stored) return { text: formatValue(stored.value), status: 'confirmed' }
   const copy = getCopies(state).find((item) => item.key === key)
   if (copy) {
     const { value, expiresAt } = copy
@@ -227,7 +227,7 @@ const getValueTable = ({ servers }: Input, keys: readonly string[]): StateTable 
     label: id,
     cells: [...keys.map((key) => getValueCell(context, key)), getPending(context)],
   })),
-  legend: { sure: 'stored', plain: 'cached', open: 'being filled' },
+  legend: { confirmed: 'stored', plain: 'cached', open: 'being filled' },
 })
 
 function getHolderTable({ servers: [server, ...caches], config }: Input, keys: readonly string[]): StateTable {

@@ -115,7 +115,9 @@ const formatBriefly = ({ key, value }: Update): string => `${key}=${String(value
 function getHistCell({ disk: { hist, ackedIndex } }: State, index: number): StateTableCell | null {
   // Hist has gaps if a server skipped updates, which happens only with a safety rule off.
   const update = hist.findLast((other) => other.index <= index)
-  return update?.index === index ? { text: formatBriefly(update), status: index <= ackedIndex ? 'sure' : 'open' } : null
+  return update?.index === index
+    ? { text: formatBriefly(update), status: index <= ackedIndex ? 'confirmed' : 'open' }
+    : null
 }
 
 function formatSent({ sent }: ServerState): string {
@@ -139,7 +141,7 @@ function getHistTable({ servers }: StateTableInput<State>): StateTable {
       label: id,
       cells: [...indexes.map((index) => getHistCell(context, index)), up === 'down' ? '–' : formatSent(context)],
     })),
-    legend: { sure: 'acknowledged by the tail', open: 'no ack yet' },
+    legend: { confirmed: 'acknowledged by the tail', open: 'no ack yet' },
     ...(chain.length > 0 && {
       footnote: `In the master’s chain, ${chain[0]} is the head and ${chain.at(-1)} is the tail.`,
     }),

@@ -152,7 +152,7 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
 const toItem = (update: Update, isStored: boolean): CollectionVisualItem => ({
   at: update.index,
   text: formatUpdate(update),
-  state: isStored ? 'sure' : 'open',
+  state: isStored ? 'confirmed' : 'open',
   description: `Update ${update.index}: ${formatUpdate(update)}; ${isStored ? 'acknowledged by the tail' : 'not acknowledged by the tail'}.`,
   op: update.id,
 })

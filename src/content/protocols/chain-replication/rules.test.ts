@@ -60,7 +60,7 @@ describe('§3.1 Sent, the list of in-process updates', () => {
     const run = runChain({ clients: 2, workload, script: [drop] })
     expect(run.items('n4', 'log', 1150)).toEqual([])
     expect(run.outcomes().every((outcome) => outcome.startsWith('ok'))).toBe(true)
-    expect(run.items('n5', 'log')).toEqual(['x = 7, sure', 'x = 8, sure'])
+    expect(run.items('n5', 'log')).toEqual(['x = 7, confirmed', 'x = 8, confirmed'])
   })
 })
 
@@ -69,7 +69,7 @@ describe('§3.1 coping with server failures', () => {
     const script = [cutLinkAt(990, 'n2', 'n3'), crashAt(1005, 'n2')]
     const run = runChain({ workload: [firstWrite, workloadWriteOp(2500, 8, { to: 'n3' })], script })
     expect(run.view('n3').label).toBe('HEAD')
-    expect([run.outcomes()[0], run.items('n5', 'log')]).toEqual(['unknown@3000', ['x = 8, sure']])
+    expect([run.outcomes()[0], run.items('n5', 'log')]).toEqual(['unknown@3000', ['x = 8, confirmed']])
   })
 
   test('tail failure: the predecessor becomes tail and replies once the old lease expires', () => {
@@ -84,13 +84,13 @@ describe('§3.1 coping with server failures', () => {
   test('middle server failure: the predecessor resends Sent to its new successor', () => {
     const run = runChain({ workload: [firstWrite], script: [crashAt(1015, 'n4')] })
     expect(run.notes()).toEqual(['removes n1@1800', 'sendsAgain n3@1810'])
-    expect([run.outcomes(), run.items('n5', 'log')]).toEqual([['ok@822'], ['x = 7, sure']])
+    expect([run.outcomes(), run.items('n5', 'log')]).toEqual([['ok@822'], ['x = 7, confirmed']])
   })
 
   test('a restarted server rejoins as the tail and receives the full history', () => {
     const run = runChain({ workload: [firstWrite], script: [crashAt(1100, 'n2'), restartAt(2500, 'n2')] })
     expect(run.notes()).toEqual(['removes n1@1800', 'leaves n2@2520', 'admits n1@2710', 'copies n5@2720'])
-    expect([run.view('n2').label, run.items('n2', 'log')]).toEqual(['TAIL', ['x = 7, sure']])
+    expect([run.view('n2').label, run.items('n2', 'log')]).toEqual(['TAIL', ['x = 7, confirmed']])
   })
 
   test('never removes the last up-to-date server from the chain', () => {
@@ -111,7 +111,7 @@ describe('§3.1 coping with server failures', () => {
     const knobs = { repairedBy: 'client', clientTimeoutMs: 1500, clientRetries: 1 }
     const run = runChain({ workload: [firstWrite], script: [crashAt(1015, 'n4')], knobs })
     expect(run.notes('clientAsksAgain')).toEqual(['clientAsksAgain c1@2500'])
-    expect([run.outcomes(), run.items('n5', 'log')]).toEqual([['ok@1528'], ['x = 7, sure']])
+    expect([run.outcomes(), run.items('n5', 'log')]).toEqual([['ok@1528'], ['x = 7, confirmed']])
   })
 })
 

@@ -82,8 +82,8 @@ function getCells({ disk, others }: State, id: string | undefined): StateTableRo
   const { recordedBalance, channelState, openChannels } = snapshot
   return [
     String(disk.balance),
-    { text: String(recordedBalance), status: 'sure' },
-    { text: String(channelState), status: openChannels.length > 0 ? 'open' : 'sure' },
+    { text: String(recordedBalance), status: 'confirmed' },
+    { text: String(channelState), status: openChannels.length > 0 ? 'open' : 'confirmed' },
     `${others.length - openChannels.length} of ${others.length}`,
   ]
 }
@@ -99,7 +99,7 @@ function getSnapshotTable(input: Input): StateTable {
       label: id,
       cells: getCells(context, snapshot?.id).slice(0, labels.length),
     })),
-    legend: { sure: 'final', open: 'still recording' },
+    legend: { confirmed: 'final', open: 'still recording' },
     footnote: !snapshot
       ? 'No snapshot has started.'
       : snapshot.awaitedBanks.length > 0

@@ -60,7 +60,7 @@ export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] 
   const toFraction = (us: Micros) => 0.5 + us / range / 2
   const toTrack = (key: string, name: string, { error, claim }: Omit<ClockPosition, 'id'>): ProtocolVisual => {
     const bar: readonly CollectionVisualItem[] = claim
-      ? [{ text: 'claimed bound', span: [toFraction(claim[0]), toFraction(claim[1])], state: 'sure' }]
+      ? [{ text: 'claimed bound', span: [toFraction(claim[0]), toFraction(claim[1])], state: 'confirmed' }]
       : []
     const span = [toFraction(error) - MARK_WIDTH / 2, toFraction(error) + MARK_WIDTH / 2] as const
     const text = formatSignedMs(roundToTenthMs(error)).padEnd(LABEL_LENGTH)

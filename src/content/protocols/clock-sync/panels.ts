@@ -173,14 +173,14 @@ function getFilterTable({ servers, nodes, selected, config }: Input): StateTable
       cells: [
         {
           text: formatMs(sample.delay),
-          ...(sample.origin === estimate?.sample.origin && { status: 'sure' }),
+          ...(sample.origin === estimate?.sample.origin && { status: 'confirmed' }),
         },
         formatSignedMs(sample.offset),
         formatSignedMs(getCurrentOffset(sample, clock)),
         `± ${formatMs(getErrorBound(sample, clock.mono, config))}`,
       ],
     })),
-    legend: { sure: 'in use' },
+    legend: { confirmed: 'in use' },
     footnote:
       samples.length > 0 ? '“θ now” is θ minus all later changes to the client’s clock.' : 'There is no sample yet.',
   }
@@ -196,10 +196,10 @@ function getRoundTable({ servers }: Input): StateTable {
       const clock = result?.clocks.find(({ node }) => node === id)
       const rtt = sample ? formatMs(sample.delay) : null
       if (!result || !clock) return { label: id, cells: [rtt, sample ? formatSignedMs(sample.offset) : null, null] }
-      const offset = { text: formatSignedMs(clock.offset), status: clock.isUsed ? 'sure' : 'out' } as const
+      const offset = { text: formatSignedMs(clock.offset), status: clock.isUsed ? 'confirmed' : 'out' } as const
       return { label: id, cells: [rtt, offset, formatSignedMs(result.average - clock.offset)] }
     }),
-    legend: { sure: 'averaged', out: 'outlier' },
+    legend: { confirmed: 'averaged', out: 'outlier' },
     footnote: result
       ? `The average is ${formatSignedMs(result.average)} ms from the coordinator’s old time.`
       : 'Offsets are relative to the coordinator’s clock.',

@@ -78,7 +78,7 @@ export const pseudocode: Pseudocode = {
 function getLeaseCell(member: State): StateTableCell | string {
   const { order, isActing } = member
   if (order === null || !isDrone(member)) return '–'
-  return { text: `${(microsToMs(order.expiresAt) / 1000).toFixed(1)} s`, status: isActing ? 'sure' : 'out' }
+  return { text: `${(microsToMs(order.expiresAt) / 1000).toFixed(1)} s`, status: isActing ? 'confirmed' : 'out' }
 }
 
 export const stateTables: StateTableDefinition = {
@@ -98,7 +98,7 @@ export const stateTables: StateTableDefinition = {
             cells: [...election, order ? `#${order.round} ${order.from}` : '–', getLeaseCell(context)],
           }
         }),
-        legend: { sure: 'following the order', out: 'no longer following it' },
+        legend: { confirmed: 'following the order', out: 'no longer following it' },
       },
     ]
   },

@@ -75,7 +75,7 @@ const MAX_RUMORS = 12
 
 function getRumorCell({ disk, hot }: State, name: string, config: Config): StateTableCell {
   const rumor = hot.find((other) => other.name === name)
-  if (!rumor) return disk.known.includes(name) ? { text: 'R', status: 'sure' } : { text: 'S', status: 'empty' }
+  if (!rumor) return disk.known.includes(name) ? { text: 'R', status: 'confirmed' } : { text: 'S', status: 'empty' }
   return {
     text: 'I',
     status: 'open',
@@ -101,7 +101,7 @@ function getRumorTable({ servers, config }: StateTableInput<State, Config>): Sta
         up === 'down' ? '–' : String(context.sentCount),
       ],
     })),
-    legend: { empty: 'susceptible', open: 'infective', sure: 'removed' },
+    legend: { empty: 'susceptible', open: 'infective', confirmed: 'removed' },
     footnote:
       newest === undefined
         ? 'No site has a rumor yet.'

@@ -102,7 +102,7 @@ const MAX_MATRIX_SIZE = 5
 
 const STATUS_CELLS: Readonly<Record<Peer['status'], StateTableCell>> = {
   trusted: { text: 'alive', status: 'plain' },
-  probed: { text: 'suspect', status: 'doubt' },
+  probed: { text: 'suspect', status: 'uncertain' },
   dropped: { text: 'dead', status: 'out' },
 }
 

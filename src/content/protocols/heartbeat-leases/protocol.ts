@@ -281,7 +281,7 @@ const getMemberItems = (state: State): readonly CollectionVisualItem[] =>
   getMembershipView(state).map((id) => {
     const { status = 'trusted', via = null } = state.peers[id] ?? {}
     if (status === 'probed')
-      return { at: id, text: id, state: 'doubt', description: `${id} is suspected and being probed indirectly.` }
+      return { at: id, text: id, state: 'uncertain', description: `${id} is suspected and being probed indirectly.` }
     const route = via === null ? '' : `, reached via ${via}`
     return { at: id, text: id, state: 'plain', description: `${id} is a member${route}.` }
   })

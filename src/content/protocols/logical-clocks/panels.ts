@@ -124,11 +124,11 @@ function getEventTable(input: Input): StateTable {
         return {
           text: event.name,
           ...(showsTimestamps(config) && { detail: formatTimestamp(context, event) }),
-          status: hasCheckpoints ? (isSaved ? 'sure' : 'open') : 'plain',
+          status: hasCheckpoints ? (isSaved ? 'confirmed' : 'open') : 'plain',
         }
       }),
     })),
-    legend: { sure: 'in a checkpoint', open: 'only in memory' },
+    legend: { confirmed: 'in a checkpoint', open: 'only in memory' },
   }
 }
 

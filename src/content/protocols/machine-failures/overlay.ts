@@ -70,7 +70,7 @@ export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] 
       as: 'track',
       name: input.nameOf(id),
       items: [
-        { text: 'up', span: [0, progress], state: 'sure' },
+        { text: 'up', span: [0, progress], state: 'confirmed' },
         ...bars
           .filter(({ rack }) => rack === id)
           .map(({ from, to }): CollectionVisualItem => ({ text: 'outage', span: [from, to], state: 'out' })),
@@ -93,7 +93,7 @@ function budgetVisual({ upPct, hours, used }: DowntimeBudget): ProtocolVisual {
       {
         text: isSpent ? 'exceeded' : 'used',
         span: [0, Math.min(1, used)],
-        state: isSpent ? 'out' : 'sure',
+        state: isSpent ? 'out' : 'confirmed',
       },
     ],
   }

@@ -382,16 +382,16 @@ function view({ context, leaf }: Node): NodeRoleDisplay {
   }
 }
 
-export const TASK_STYLES = { idle: 'plain', 'in progress': 'open', completed: 'sure' } as const
+export const TASK_STYLES = { idle: 'plain', 'in progress': 'open', completed: 'confirmed' } as const
 
-const toItems = (pairs: Pairs, state: 'plain' | 'open' | 'sure'): readonly CollectionVisualItem[] =>
+const toItems = (pairs: Pairs, state: 'plain' | 'open' | 'confirmed'): readonly CollectionVisualItem[] =>
   pairs.map((pair, at) => ({ at, text: formatWordCounts([pair]), state }))
 
 /** Shows the coordinator's tasks, the store's output, and a worker's reduce input or else its map output. */
 function visuals({ context }: Node): readonly ProtocolVisual[] {
   if (context.role === 'store') {
     const output = context.disk?.writes.flatMap(({ pairs }) => pairs) ?? []
-    return [createCollectionRowVisual('output', 'Output', toItems(output, 'sure'))]
+    return [createCollectionRowVisual('output', 'Output', toItems(output, 'confirmed'))]
   }
   if (context.role === 'coordinator') {
     const items = listTasks(context).map((task, at) => {

@@ -120,7 +120,7 @@ function getRequestTable({ servers, selected, config }: Input, clients: readonly
   }
   const getResponseCell = (id: string): StateTableCell | null => {
     const record = keys.findLast(({ key }) => key === id)
-    return record ? { text: String(record.balance), status: disk?.keys.includes(record) ? 'sure' : 'open' } : null
+    return record ? { text: String(record.balance), status: disk?.keys.includes(record) ? 'confirmed' : 'open' } : null
   }
   const getRetriesCell = (id: string) => pending.find((request) => request.id === id)?.retriesLeft.toString() ?? null
   const balances = Object.entries(disk?.charged ?? {})
@@ -134,7 +134,7 @@ function getRequestTable({ servers, selected, config }: Input, clients: readonly
       { label: 'charged', cells: ids.map(getChargeCell) },
       { label: 'stored reply', cells: ids.map(getResponseCell) },
     ],
-    legend: { sure: 'on disk', open: 'only in memory' },
+    legend: { confirmed: 'on disk', open: 'only in memory' },
     ...(balances.length > 0 && { footnote: `Balance of ${balances.join('; ')}.` }),
   }
 }
@@ -146,7 +146,7 @@ function getReceiverCell(
 ): StateTableCell | null {
   const shown = formatFlatValue(value)
   const count = takeLast(disk.effects, MAX_EFFECTS).filter((effect) => effect.id === id).length
-  if (count > 0) return { text: shown, detail: count > 1 ? `${count} times` : 'delivered', status: 'sure' }
+  if (count > 0) return { text: shown, detail: count > 1 ? `${count} times` : 'delivered', status: 'confirmed' }
   if (disk.streams[from]?.buffered.some((effect) => effect.id === id))
     return { text: shown, detail: 'buffered', status: 'open' }
   return disk.streams[from]?.missing.includes(n) ? { text: '?', detail: 'missing', status: 'empty' } : null

@@ -346,12 +346,12 @@ function checkOutcomes(before: TxnTracker, txn: TxnHistory, outcomes: readonly G
 function addOutcome(before: TxnTracker, old: TxnHistory, outcome: GroupOutcome, at: Micros): TxnTracker {
   const { group, record, change } = outcome
   const txn = { ...old, outcomes: [...old.outcomes, outcome] }
-  const doubt = before.inDoubt.find((one) => one.group === group && isSameTxn(one.txn, txn))
+  const prepared = before.inDoubt.find((one) => one.group === group && isSameTxn(one.txn, txn))
   const isDecision = group === txn.groups[0]
   const tracker: TxnTracker = {
     ...storeTxn(before, txn),
-    inDoubt: before.inDoubt.filter((one) => one !== doubt),
-    longestInDoubt: Math.max(before.longestInDoubt, at - (doubt?.since ?? at)),
+    inDoubt: before.inDoubt.filter((one) => one !== prepared),
+    longestInDoubt: Math.max(before.longestInDoubt, at - (prepared?.since ?? at)),
     total: before.total + change,
     committed: before.committed + Number(isDecision && record === 'COMMIT'),
     aborted: before.aborted + Number(isDecision && record === 'ABORT'),
@@ -456,8 +456,11 @@ const txnInvariants: readonly Invariant<TxnTracker, GroupMemberState>[] = [
   { ...txnInvariant('total-balance', 'The total balance is constant'), whyUndecided: describeUnfinishedCommit },
   {
     ...txnInvariant('locks-released', 'Liveness: every prepared transaction releases its locks'),
-    findWaiting: ({ inDoubt: [doubt] }) =>
-      doubt && { why: `${doubt.txn.name} is prepared in G${doubt.group} and has no outcome there.`, nodes: [doubt.by] },
+    findWaiting: ({ inDoubt: [prepared] }) =>
+      prepared && {
+        why: `${prepared.txn.name} is prepared in G${prepared.group} and has no outcome there.`,
+        nodes: [prepared.by],
+      },
   },
 ]
 

@@ -172,7 +172,7 @@ export const pseudocode: Pseudocode = {
 
 type Input = StateTableInput<State, Config>
 
-const LEGEND = { open: 'accepted', plain: 'chosen', sure: 'executed' }
+const LEGEND = { open: 'accepted', plain: 'chosen', confirmed: 'executed' }
 
 function listShownSlots({ servers }: Input, atLeast: number): readonly number[] {
   const last = Math.max(atLeast, ...servers.map(({ context }) => context.log.length))

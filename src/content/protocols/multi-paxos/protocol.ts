@@ -19,7 +19,7 @@ type Node = NodeState<State>
 /** The number of most recent slots that the stage and the tables show. */
 export const MAX_SHOWN_SLOTS = 40
 
-export const SLOT_STYLES = { accepted: 'open', chosen: 'plain', executed: 'sure' } as const
+export const SLOT_STYLES = { accepted: 'open', chosen: 'plain', executed: 'confirmed' } as const
 
 /** Returns the transaction that locks the group's accounts: in the leader's lock table, or according to the log. */
 export function findLockingTxn({ up, leaf, context }: Node): string | undefined {

@@ -233,7 +233,7 @@ type Node = NodeState<State>
 type Column<Fields> = readonly [label: string, getCell: (node: Fields) => StateTableCell | string | null]
 type StateOfKind<Kind> = Extract<State, { kind: Kind }>
 
-const STATUS_BY_PHASE = { released: undefined, wanted: 'open', held: 'sure' } as const
+const STATUS_BY_PHASE = { released: undefined, wanted: 'open', held: 'confirmed' } as const
 
 function getStateCell(node: Node): StateTableCell | null {
   if (node.up === 'down') return null

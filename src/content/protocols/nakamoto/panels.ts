@@ -188,7 +188,7 @@ function buildBlockTreeGraph(miners: readonly Miner[], confirmations: number): S
       ({ context: { disk }, byzantine }) =>
         !byzantine && isBlockInChain(disk, block) && countConfirmations(disk, block) >= confirmations,
     )
-    return isConfirmed ? 'sure' : 'plain'
+    return isConfirmed ? 'confirmed' : 'plain'
   }
   function toVertex(block: Block): StateTableGraphVertex {
     const { id, height, miner, payments } = block
@@ -236,7 +236,7 @@ function buildBlockTreeGraph(miners: readonly Miner[], confirmations: number): S
       )
       return ancestor ? { from: ancestor.id, to: block.id, label: ancestor.id === block.parent ? '' : '…' } : []
     }),
-    legend: { sure: `≥ ${confirmations} deep`, open: 'private', out: 'stale' },
+    legend: { confirmed: `≥ ${confirmations} deep`, open: 'private', out: 'stale' },
     footnote: [
       example ? `${example.id} is ${example.miner}’s block at height ${example.height}.` : '0 is the genesis block.',
       '▲ marks who mines on a block.',

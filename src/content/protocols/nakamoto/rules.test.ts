@@ -141,7 +141,7 @@ test('the block tree keeps a distant fork and its payments in view', () => {
   const graph = stateTables.graphs?.({ servers: miners, config: { confirmations: 2 } } as never)[0]
   const { vertices = [], edges = [] } = graph ?? {}
   expect(vertices.slice(0, 3)).toMatchObject([
-    { id: '1B', status: 'sure' },
+    { id: '1B', status: 'confirmed' },
     { id: '2C', column: 1, tags: ['1→n2'] },
     { id: '2A', column: 1, status: 'open', tags: ['1→n1', '▲n1'] },
   ])

@@ -160,7 +160,7 @@ function getReplicaCell(node: NodeState<State>, shard: number): StateTableCell |
   const replica = node.context.replicas[shard]
   if (!replica) return null
   const { calls, hash } = replica
-  const status = !isServing(node) ? 'out' : isPartitionLeader(node.context, shard) ? 'sure' : 'plain'
+  const status = !isServing(node) ? 'out' : isPartitionLeader(node.context, shard) ? 'confirmed' : 'plain'
   return { text: calls === 1 ? '1 call' : `${calls} calls`, detail: `hash ${formatHash(hash)}`, status }
 }
 
@@ -171,7 +171,7 @@ const getReplicaTable = ({ servers }: Input, shards: readonly number[]): StateTa
     label: node.id,
     cells: [...shards.map((shard) => getReplicaCell(node, shard)), String(node.context.cluster.epoch || '–')],
   })),
-  legend: { sure: 'leader', plain: 'replica', out: 'not serving' },
+  legend: { confirmed: 'leader', plain: 'replica', out: 'not serving' },
 })
 
 function formatRunning([first, ...others]: readonly QueuedCall[]): string {

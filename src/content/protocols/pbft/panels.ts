@@ -190,7 +190,7 @@ function getLogTable({ servers, config }: Input): StateTable {
       label: node.id,
       cells: hasVisibleLog(node) ? getCells(node.context) : ['–', '–', ...seqs.map(() => null)],
     })),
-    legend: { open: 'pre-prepared', plain: 'prepared', sure: 'executed' },
+    legend: { open: 'pre-prepared', plain: 'prepared', confirmed: 'executed' },
     footnote: 'P, C: matching PREPAREs, COMMITs. h, H: water marks.',
   }
 }

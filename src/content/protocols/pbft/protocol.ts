@@ -29,7 +29,7 @@ function getPhase({ prepared, committed }: Slot, view: number) {
   return prepared?.view === view ? 'prepared' : 'pre-prepared'
 }
 
-const STATE_BY_PHASE = { 'pre-prepared': 'open', prepared: 'plain', committed: 'plain', executed: 'sure' } as const
+const STATE_BY_PHASE = { 'pre-prepared': 'open', prepared: 'plain', committed: 'plain', executed: 'confirmed' } as const
 
 /** Describes a slot by its request and vote counts. A slot that has only votes has no request to show. */
 export function describeSlot({ service }: State, slot: Slot): CollectionVisualItem | undefined {

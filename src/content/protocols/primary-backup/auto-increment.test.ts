@@ -79,7 +79,11 @@ test('shows rows by id in the log, and flags a client whose row has changed', ()
   const run = runPrimaryBackupTest({
     workload: [workloadWriteOp(50, 1), insert(100, 'Ana'), read(200), workloadWriteOp(300, 7, { key: '1' }), read(400)],
   })
-  expect(run.items('n1', 'log')).toEqual(['x = 1 · term 1, sure', '1 Ana · term 1, sure', '1 7 · term 1, sure'])
+  expect(run.items('n1', 'log')).toEqual([
+    'x = 1 · term 1, confirmed',
+    '1 Ana · term 1, confirmed',
+    '1 7 · term 1, confirmed',
+  ])
   expect(run.view('c1', 99)).not.toHaveProperty('badge')
   expect(run.view('c1', 204)).toMatchObject({ badge: '1 Ana', isBadgeError: false })
   expect(run.view('c1', 404)).toMatchObject({ badge: '1 7', isBadgeError: true })

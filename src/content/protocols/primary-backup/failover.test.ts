@@ -164,7 +164,9 @@ describe('automatic failover', () => {
       detect(1420, 'n2'),
     ]
     const run = runPrimaryBackupTest({ nodes: 5, knobs, script, endMs: 1450 })
-    expect(run.events('deliver').filter(({ birth, node }) => birth.type === 'vote' && node === 'n2')).toHaveLength(2)
+    expect(
+      run.events('deliver').filter(({ messageId, node }) => messageId.type === 'vote' && node === 'n2'),
+    ).toHaveLength(2)
     expect(run.notes('stands', 'elected')).toEqual([])
   })
 
@@ -224,7 +226,7 @@ describe('a full disk', () => {
     const script = [crashAt(100, 'n1'), full(110, 'n3', true), promoteToPrimaryAt(200, 'n2')]
     const run = runPrimaryBackupTest({ knobs: { failover: 'automatic' }, script, endMs: 500 })
     expect([run.role('n2'), run.node('n3').state.up]).toEqual(['candidate.election E2', 'down'])
-    expect(run.events('send').filter(({ birth }) => birth.type === 'vote')).toEqual([])
+    expect(run.events('send').filter(({ messageId }) => messageId.type === 'vote')).toEqual([])
   })
 
   test('the server resumes after space is freed and it is restarted', () => {

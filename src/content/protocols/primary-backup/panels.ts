@@ -164,7 +164,11 @@ const formatEntry = ({ write }: Entry): string => (write ? `${write.key}=${Strin
 function getLogCell({ disk, commitIndex }: State, index: number): StateTableCell | null {
   const entry = chunkedListAt(disk.log, index - 1)
   if (!entry) return null
-  return { text: formatEntry(entry), detail: `term ${entry.epoch}`, status: index <= commitIndex ? 'sure' : 'open' }
+  return {
+    text: formatEntry(entry),
+    detail: `term ${entry.epoch}`,
+    status: index <= commitIndex ? 'confirmed' : 'open',
+  }
 }
 
 function getLogTable({ servers, selected }: StateTableInput<State>): StateTable {
@@ -193,7 +197,7 @@ function getLogTable({ servers, selected }: StateTableInput<State>): StateTable 
         String(primary?.context.backups[id]?.ackedLength ?? '–'),
       ],
     })),
-    legend: { sure: 'committed', open: 'not known to be committed' },
+    legend: { confirmed: 'committed', open: 'not known to be committed' },
     footnote: primary
       ? `acked is the last index that the backup has acknowledged to ${primary.id}.`
       : 'Only a primary records what the backups have acknowledged.',

@@ -150,7 +150,7 @@ function view({ leaf, context: { disk, votes, members } }: NodeState<State>): No
 
 function visuals({ context: { disk, commitIndex } }: NodeState<State>): readonly ProtocolVisual[] {
   const log = chunkedListSlice(disk.log)
-  const stateOf = (i: number): CollectionItemStatus => (i < commitIndex ? 'sure' : 'open')
+  const stateOf = (i: number): CollectionItemStatus => (i < commitIndex ? 'confirmed' : 'open')
   const latest = new Map<string, CollectionVisualItem>()
   log.forEach(({ epoch, write }, i) => {
     if (!write) return
@@ -178,7 +178,7 @@ const snapshotBox = ({ takenAt, values }: Snapshot): ProtocolVisual => ({
 
 const describeState = (state: CollectionItemStatus): string => {
   if (state === 'out') return 'rolled back, no longer visible to clients'
-  return state === 'sure' ? 'committed' : 'stored, not known to be committed'
+  return state === 'confirmed' ? 'committed' : 'stored, not known to be committed'
 }
 
 function logItem({ epoch, write }: Entry, at: number, state: CollectionItemStatus): CollectionVisualItem {

@@ -69,7 +69,7 @@ describe('log shipping', () => {
       knobs: { shipEveryMs: 100 },
       workload: [workloadWriteOp(50, 1), workloadWriteOp(60, 2), workloadWriteOp(110, 3)],
     })
-    const ships = run.events('send').filter(({ birth }) => birth.type === 'ship' && birth.to === 'n2')
+    const ships = run.events('send').filter(({ messageId }) => messageId.type === 'ship' && messageId.to === 'n2')
     expect(ships.map(({ at, message }) => [at / 1000, 'entries' in message && message.entries])).toMatchObject([
       [100, [{ write: { value: 1 } }, { write: { value: 2 } }]],
       [200, [{ write: { value: 3 } }]],
@@ -105,7 +105,9 @@ describe('log shipping', () => {
     ]
     const run = runOneWrite({ script, endMs: 2000 })
     expect(
-      run.events('deliver').filter(({ birth, at }) => birth.type === 'shipAck' && birth.from === 'n2' && at > 1e6),
+      run
+        .events('deliver')
+        .filter(({ messageId, at }) => messageId.type === 'shipAck' && messageId.from === 'n2' && at > 1e6),
     ).toHaveLength(1)
     expect(run.server('n1').backups['n2']?.ackedLength).toBe(0)
   })
@@ -200,6 +202,6 @@ describe('a retried request', () => {
     const run = runPrimaryBackupTest({ knobs: { ...knobs, clientRetries: 3 }, script, workload })
     expect(run.log('n1')).toEqual(['1·1'])
     expect(run.outcomes()).toEqual([expect.stringContaining('ok@')])
-    expect(run.events('send').filter(({ birth }) => birth.type === 'response')).toHaveLength(1)
+    expect(run.events('send').filter(({ messageId }) => messageId.type === 'response')).toHaveLength(1)
   })
 })

@@ -51,7 +51,7 @@ describe('rollback', () => {
     const { state: nodeState, disk } = run.node('n1')
     expect(disk).toBe(run.server('n1').disk)
     expect([run.items('n1', 'log'), run.items('n1', 'rollback')]).toEqual([
-      ['x = 1 · term 1, sure', '· term 2, sure', 'x = 7 · term 2, sure'],
+      ['x = 1 · term 1, confirmed', '· term 2, confirmed', 'x = 7 · term 2, confirmed'],
       ['x = 2 · term 1, out', 'x = 3 · term 1, out'],
     ])
     expect(protocol.replica(nodeState).map(({ op, state }) => `${op} ${state}`)).toEqual([
@@ -70,7 +70,9 @@ describe('rollback', () => {
     expect(run.rollback('n1')).toHaveLength(130)
     const mismatches = run
       .events('send')
-      .filter(({ birth, message }) => birth.from === 'n1' && 'answer' in message && message.answer === 'differs')
+      .filter(
+        ({ messageId, message }) => messageId.from === 'n1' && 'answer' in message && message.answer === 'differs',
+      )
     expect(mismatches).toHaveLength(1)
   })
 })

@@ -29,11 +29,11 @@ test('shows each log entry with its epoch and commit status', () => {
       at: 1,
       text: 'x = 1',
       version: 'term 1',
-      state: 'sure',
+      state: 'confirmed',
       description: 'Entry 1: x = 1 (term 1); committed.',
       op: 'c1@100',
     },
-    { at: 2, text: '', version: 'term 2', state: 'sure', description: 'Entry 2: start of term 2; committed.' },
+    { at: 2, text: '', version: 'term 2', state: 'confirmed', description: 'Entry 2: start of term 2; committed.' },
   ])
   expect(logOf('n1', 103)?.[0]?.description).toBe('Entry 1: x = 1 (term 1); stored, not known to be committed.')
 })
@@ -48,7 +48,7 @@ test('shows the latest value of each key and the write that set it', () => {
       {
         at: 'x',
         text: '2',
-        state: 'sure',
+        state: 'confirmed',
         description: 'x = 2, written by entry 2 (term 1); committed.',
         op: 'c1@300',
       },
@@ -71,8 +71,8 @@ test('after a rollback, shows the new value in the store and the old in the roll
     clients: 2,
     workload: [workloadWriteOp(600, 2), workloadWriteOp(2500, 7, { client: 'c2', to: 'n2' })],
   })
-  expect(['n1', 'n2'].map((id) => run.items(id, 'store', 2900))).toEqual([['x: 2, open'], ['x: 7, sure']])
-  expect(run.items('n1', 'store', 4900)).toEqual(['x: 7, sure'])
+  expect(['n1', 'n2'].map((id) => run.items(id, 'store', 2900))).toEqual([['x: 2, open'], ['x: 7, confirmed']])
+  expect(run.items('n1', 'store', 4900)).toEqual(['x: 7, confirmed'])
   expect(run.items('n1', 'rollback', 4900)).toEqual(['x = 2 · term 1, out'])
 })
 

@@ -110,7 +110,7 @@ const MAX_COORDINATORS = 3
 
 function getCopyCell(copy: VersionedValue | undefined, newest: VersionedValue | null): StateTableCell | null {
   if (!copy) return null
-  const status = isSameVersion(copy.version, newest?.version) ? 'sure' : 'plain'
+  const status = isSameVersion(copy.version, newest?.version) ? 'confirmed' : 'plain'
   return { text: formatValue(copy.value), detail: formatVersion(copy.version), status }
 }
 
@@ -128,7 +128,7 @@ function getReplicaTable({ servers, nodes, config }: Input): StateTable {
       label: id,
       cells: keys.map((key, i) => getCopyCell(stores[row]?.[key], newest[i] ?? null)),
     })),
-    legend: { sure: 'highest (version, writer) of all replicas', plain: 'stale' },
+    legend: { confirmed: 'highest (version, writer) of all replicas', plain: 'stale' },
   }
 }
 

@@ -18,7 +18,13 @@ describe('the state machine visual', () => {
     expect(describeStore(server)).toEqual(['x = 1 by a'])
     expect(describeStore(server.request('c1', 'b', 'write', 'x', 2, 2))).toEqual(['x = 1 by a'])
     expect(getItems(simulateFollowerAck(server), 'store')).toEqual([
-      { at: 'x', text: '2', state: 'sure', description: 'x = 2, written by entry 3 (term 1); committed.', op: 'b' },
+      {
+        at: 'x',
+        text: '2',
+        state: 'confirmed',
+        description: 'x = 2, written by entry 3 (term 1); committed.',
+        op: 'b',
+      },
     ])
   })
 

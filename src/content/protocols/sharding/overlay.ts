@@ -58,7 +58,7 @@ export function overlay({ servers, nameOf }: ProtocolOverlayInput): readonly Pro
 }
 
 const itemStates: Readonly<Record<MoveKind, CollectionItemStatus>> = {
-  stays: 'sure',
+  stays: 'confirmed',
   needed: 'open',
   needless: 'plain',
 }

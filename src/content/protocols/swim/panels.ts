@@ -91,7 +91,7 @@ export const pseudocode: Pseudocode = {
 }
 
 const MAX_COLUMNS = 6
-const CELL_STATUS = { alive: 'plain', suspect: 'doubt', dead: 'out' } as const
+const CELL_STATUS = { alive: 'plain', suspect: 'uncertain', dead: 'out' } as const
 
 /** Returns the members to show as columns. In a large group, prefers those whose entries changed most recently. */
 function getColumnMembers(servers: readonly NodeState<State>[]): readonly NodeId[] {

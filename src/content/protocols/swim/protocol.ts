@@ -185,7 +185,7 @@ function visuals({ context: { changedEntries } }: NodeState<State>): readonly Pr
   const items = Object.entries(changedEntries).flatMap(([id, { is }]): CollectionVisualItem[] => {
     if (is === 'alive') return []
     const claim = is === 'suspect' ? `suspects that ${id} has failed` : `has marked ${id} as dead`
-    return [{ at: id, text: id, state: is === 'suspect' ? 'doubt' : 'out', description: `This node ${claim}.` }]
+    return [{ at: id, text: id, state: is === 'suspect' ? 'uncertain' : 'out', description: `This node ${claim}.` }]
   })
   return [createCollectionRowVisual('dead', 'Suspected or dead', items)]
 }

@@ -111,7 +111,7 @@ const MIN_TRANSACTIONS = 3
 function getVersionCell({ value, txn, committedAt }: RowVersion): StateTableCell {
   const text = value === null ? 'deleted' : formatRowValue(value)
   if (committedAt === null) return { text, detail: `by T${txn}`, status: 'open' }
-  return { text, detail: txn === 0 ? 'from disk' : `commit ${committedAt}`, status: 'sure' }
+  return { text, detail: txn === 0 ? 'from disk' : `commit ${committedAt}`, status: 'confirmed' }
 }
 
 function getVersionTable({ versions, txns }: State): StateTable {
@@ -133,7 +133,7 @@ function getVersionTable({ versions, txns }: State): StateTable {
         formatTxns(txns.filter(({ locks }) => locks.includes(key)).map(({ number }) => number)),
       ],
     })),
-    legend: { sure: 'committed', open: 'uncommitted' },
+    legend: { confirmed: 'committed', open: 'uncommitted' },
   }
 }
 

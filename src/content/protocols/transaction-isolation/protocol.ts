@@ -32,7 +32,7 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
 function rowItem([key, row]: readonly [string, State['versions'][string]]): CollectionVisualItem {
   const text = formatRowValue(getLatestCommittedVersion(row)?.value ?? null)
   const open = row.findLast((version) => version.committedAt === null)
-  if (!open) return { at: key, text, state: 'sure', description: `${key} is ${text}.` }
+  if (!open) return { at: key, text, state: 'confirmed', description: `${key} is ${text}.` }
   const next = formatRowValue(open.value)
   const description = `${key} is ${text}. T${open.txn} has written ${next} but has not committed.`
   return { at: key, text: `${text}→${next}?`, state: 'open', description, op: open.op }
@@ -40,7 +40,7 @@ function rowItem([key, row]: readonly [string, State['versions'][string]]): Coll
 
 function finishedTxnItem({ number, op, committed }: FinishedTxn): CollectionVisualItem {
   const text = committed ? 'committed' : 'rolled back'
-  return { at: `T${number}`, text, state: committed ? 'sure' : 'out', description: `T${number}: ${text}.`, op }
+  return { at: `T${number}`, text, state: committed ? 'confirmed' : 'out', description: `T${number}: ${text}.`, op }
 }
 
 function activeTxnItem({ number, op, client, waiting, locks, doomed }: Transaction): CollectionVisualItem {

@@ -21,10 +21,10 @@ const rows = (ms: number) => run.items('n1', 'rows', ms)
 const transactions = (ms: number) => run.items('n1', 'transactions', ms)
 
 test('a row shows its committed value and any uncommitted write', () => {
-  expect(rows(50)).toEqual(['1: 10, sure', '2: 20, sure'])
-  expect(rows(250)).toEqual(['1: 10→11?, open', '2: 20, sure'])
-  expect(rows(350)).toEqual(['1: 11→12?, open', '2: 20, sure'])
-  expect(rows(450)).toEqual(['1: 11, sure', '2: 20, sure'])
+  expect(rows(50)).toEqual(['1: 10, confirmed', '2: 20, confirmed'])
+  expect(rows(250)).toEqual(['1: 10→11?, open', '2: 20, confirmed'])
+  expect(rows(350)).toEqual(['1: 11→12?, open', '2: 20, confirmed'])
+  expect(rows(450)).toEqual(['1: 11, confirmed', '2: 20, confirmed'])
 })
 
 test('the database shows its open, waiting and finished transactions', () => {
@@ -35,7 +35,7 @@ test('the database shows its open, waiting and finished transactions', () => {
   ])
   expect(transactions(50)).toEqual([])
   expect(transactions(250)).toEqual(['T1: open, open', 'T2: waiting for 1, open'])
-  expect(transactions(450)).toEqual(['T1: committed, sure', 'T2: rolled back, out'])
+  expect(transactions(450)).toEqual(['T1: committed, confirmed', 'T2: rolled back, out'])
 })
 
 test('a session shows its transaction and its last result', () => {

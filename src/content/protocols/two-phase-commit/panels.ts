@@ -229,7 +229,7 @@ function getCoordinatorCell({ disk, voting }: StateOf<Coordinator>, txn: number)
   if (voting?.txn === txn) {
     return { text: 'voting', detail: `${voting.yesVoters.length} yes`, status: 'open' }
   }
-  if (findRecord(disk.commits, txn)) return { text: 'commit', status: 'sure' }
+  if (findRecord(disk.commits, txn)) return { text: 'commit', status: 'confirmed' }
   return getTxnsInCurrentBlock(disk.lastTxn).includes(txn) ? { text: 'abort', status: 'out' } : null
 }
 
@@ -242,13 +242,13 @@ function getParticipantCell(
     const label = { 'pre-committed': 'pre-commit', 'pre-aborted': 'pre-abort', uncertain: 'uncertain' }[
       prepared.state ?? 'uncertain'
     ]
-    return { text: label, status: prepared.state ? 'open' : 'doubt' }
+    return { text: label, status: prepared.state ? 'open' : 'uncertain' }
   }
-  if (prepared?.txn === txn) return { text: 'in doubt', detail: 'voted yes', status: 'doubt' }
+  if (prepared?.txn === txn) return { text: 'in doubt', detail: 'voted yes', status: 'uncertain' }
   const outcome = findRecord(outcomes, txn)
   if (!outcome) return null
   return outcome.committed
-    ? { text: 'commit', detail: formatChange(outcome.change), status: 'sure' }
+    ? { text: 'commit', detail: formatChange(outcome.change), status: 'confirmed' }
     : { text: 'abort', status: 'out' }
 }
 
@@ -283,7 +283,7 @@ function getTransactionTable(input: Input): StateTable {
             ]
       return { label: id, cells }
     }),
-    legend: { open: 'undecided', doubt: 'decision unknown', sure: 'committed', out: 'aborted' },
+    legend: { open: 'undecided', uncertain: 'decision unknown', confirmed: 'committed', out: 'aborted' },
     footnote: explainDoubt(input) ?? `${input.servers[0]?.id} is the coordinator.`,
   }
 }

@@ -78,7 +78,7 @@ function getCoordinatorItems({ disk, voting }: StateOf<Coordinator>): readonly C
     .toSorted((a, b) => a - b)
     .slice(-MAX_SHOWN_TXNS)
     .map((txn) => {
-      const state = findRecord(disk.commits, txn) ? 'sure' : voting?.txn === txn ? 'open' : 'out'
+      const state = findRecord(disk.commits, txn) ? 'confirmed' : voting?.txn === txn ? 'open' : 'out'
       return toTxnItem(txn, `transaction ${txn}`, state, `Transaction ${txn}`)
     })
 }
@@ -86,9 +86,9 @@ function getCoordinatorItems({ disk, voting }: StateOf<Coordinator>): readonly C
 /** Returns one item per recent transaction at this bank: finished, or prepared and in doubt. */
 function getParticipantItems({ disk: { outcomes, prepared } }: State): readonly CollectionVisualItem[] {
   const ended = getRecentRecords(outcomes).map(({ txn, change, committed }) =>
-    toLegItem(txn, change, committed ? 'sure' : 'out'),
+    toLegItem(txn, change, committed ? 'confirmed' : 'out'),
   )
-  const open = prepared ? [toLegItem(prepared.txn, prepared.change, 'doubt')] : []
+  const open = prepared ? [toLegItem(prepared.txn, prepared.change, 'uncertain')] : []
   return [...ended, ...open].toSorted((a, b) => Number(a.at) - Number(b.at))
 }
 
@@ -96,7 +96,7 @@ const toLegItem = (txn: number, change: number, state: CollectionItemStatus): Co
   toTxnItem(txn, formatChange(change), state, `Transaction ${txn}, ${formatChange(change)}`)
 
 function toTxnItem(at: number, text: string, state: CollectionItemStatus, subject: string): CollectionVisualItem {
-  const outcome = state === 'sure' ? 'committed' : state === 'out' ? 'aborted' : 'undecided'
+  const outcome = state === 'confirmed' ? 'committed' : state === 'out' ? 'aborted' : 'undecided'
   return { at, text, state, description: `${subject}: ${outcome}.` }
 }
 
@@ -112,7 +112,7 @@ const IN_DOUBT_COUNTDOWN: ProtocolVisual = {
 function getAccountVisuals({ disk: { balance, prepared } }: State): readonly ProtocolVisual[] {
   const text = String(balance)
   const lockStatus = prepared ? `locked by transaction ${prepared.txn}` : 'not locked'
-  const state = prepared ? 'doubt' : 'plain'
+  const state = prepared ? 'uncertain' : 'plain'
   return [
     createCollectionRowVisual('account', 'Accounts', [
       { at: 'balance', text, state, description: `${text}, ${lockStatus}.` },

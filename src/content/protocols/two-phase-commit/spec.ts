@@ -42,6 +42,7 @@ export const spec = defineSpec({
     stateRequest: message<{ txn: number }>('State request', ({ txn }) => `T${txn}: State?`),
     stateReport: message<{ txn: number; state: ParticipantState }>('State', ({ txn, state }) => `T${txn}: ${state}`),
   },
+  // `doubt` is the in-doubt timeout. Scenarios and links contain these names.
   timers: ['votes', 'resend', 'doubt'],
   settings: {
     algorithm: {

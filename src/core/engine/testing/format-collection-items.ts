@@ -4,7 +4,7 @@ import { formatCollectionItemAndVersion, type CollectionVisual } from '../protoc
 export const getCollectionVisuals = (protocol: Protocol, node: NodeState): readonly CollectionVisual[] =>
   (protocol.visuals?.(node) ?? []).filter((visual) => visual.is === 'place')
 
-/** Formats the items of a node's collection as strings such as `x: 1 · v1, sure`. */
+/** Formats the items of a node's collection as strings such as `x: 1 · v1, confirmed`. */
 export const formatCollectionItems = (protocol: Protocol, node: NodeState, key: string): readonly string[] =>
   (getCollectionVisuals(protocol, node).find((collection) => collection.key === key)?.items ?? []).map((item) => {
     const { at, text, state = 'plain' } = item

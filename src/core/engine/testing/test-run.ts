@@ -52,7 +52,7 @@ export class TestRun<ServerState = unknown> {
     return this.timeline.plan.protocol.view(this.node(id, ms).state)
   }
 
-  /** Returns the formatted items of one of a node's collections, such as `x: 1 · v1, sure`. */
+  /** Returns the formatted items of one of a node's collections, such as `x: 1 · v1, confirmed`. */
   items(id: string, key: string, ms?: number): readonly string[] {
     return formatCollectionItems(this.timeline.plan.protocol, this.node(id, ms).state, key)
   }

@@ -20,7 +20,7 @@ import { getShareLinkDeployment } from '../../share/share-url.ts'
 const sizes = { figure: { width: 720, height: 720 }, chapter: { width: 1200, height: 800 } }
 
 const article = document.querySelector('article')
-const figureJson = document.getElementById('cast')?.textContent
+const figureJson = document.getElementById('figure-data')?.textContent
 if (article && figureJson && isBrowserSupported()) {
   const chapter = Number(article.dataset['chapter'])
   if ('embed' in document.documentElement.dataset) applyEmbedMode(article)

@@ -12,7 +12,7 @@ test("E4: marks uncommitted writes, and counts a crashed node's copy separately"
     return [writes?.spans.map(({ text }) => text), ...(writes?.replicas ?? []).map(({ states }) => states)]
   }
   const spans = ['x = 1–10', 'x = 11']
-  const running = ['sure', 'open']
+  const running = ['confirmed', 'open']
   expect(summarize(run)).toEqual([spans, running, running, running])
   expect(summarize(crashed)).toEqual([spans, running, ['open', 'open'], running])
   const [first] = getOperationTableRows(crashed, crashed.timeline.momentAt(5_660_000))

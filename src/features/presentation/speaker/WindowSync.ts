@@ -159,7 +159,9 @@ export class WindowSync {
       ...(packed && { work: packed }),
       isPlaying: workspace.player.getState().status === 'playing',
       isDark: this.options.store.getState().isBlackedOut,
-      ...(lecturePosition && { going: packed ? lecturePosition : { ...lecturePosition, lecture: undefined } }),
+      ...(lecturePosition && {
+        lecturePosition: packed ? lecturePosition : { ...lecturePosition, lecture: undefined },
+      }),
       standing: getPlayerPosition(workspace.player.session()),
     })
   }
@@ -196,7 +198,7 @@ export class WindowSync {
     if (this.loadingRunsId === runsId) this.loadingRunsId = undefined
     if (!restored || this.pendingState?.piece !== runsId) return
     this.setRunsId(restored.player, runsId)
-    if (state.going) this.options.positionSync.apply(restored, state.going)
+    if (state.lecturePosition) this.options.positionSync.apply(restored, state.lecturePosition)
     if (restored === this.workspace) this.applyState(this.pendingState)
     else this.options.showWorkspace(restored)
   }
@@ -209,7 +211,7 @@ export class WindowSync {
     this.pendingState = undefined
     this.isApplying = true
     this.options.store.setState({ isBlackedOut: state.isDark })
-    if (this.workspace && state.going) this.options.positionSync.apply(this.workspace, state.going)
+    if (this.workspace && state.lecturePosition) this.options.positionSync.apply(this.workspace, state.lecturePosition)
     if (this.workspace && !isInSync(this.workspace.player, state)) {
       this.workspace.player.setSession(
         applyPlayerPosition(this.workspace.player.session(), state.standing),

@@ -26,7 +26,7 @@ const messageSchema = v.variant('type', [
     work: v.optional(v.unknown()),
     isPlaying: v.boolean(),
     isDark: v.boolean(),
-    going: v.optional(lecturePositionSchema),
+    lecturePosition: v.optional(lecturePositionSchema),
     standing: v.custom<PlayerPosition>(isRecord),
   }),
 ])

@@ -172,15 +172,18 @@ function findDecisiveMessages(
   runner: CounterfactualRunner,
 ): readonly FailureCause[] {
   const { network } = run.plan.scenario
-  const getId = ({ birth }: Delivery) => JSON.stringify(birth)
+  const getId = ({ messageId }: Delivery) => JSON.stringify(messageId)
   // A replay is a line of the script, so shrinking has already tested it.
-  const isReplay = ({ at, birth }: Delivery) =>
+  const isReplay = ({ at, messageId }: Delivery) =>
     run.plan.script.some(
       (line) =>
-        line.do === 'replay' && msToMicros(line.atMs) === at && line.from === birth.from && line.to === birth.to,
+        line.do === 'replay' &&
+        msToMicros(line.atMs) === at &&
+        line.from === messageId.from &&
+        line.to === messageId.to,
     )
   const isLateOrCopy = (event: Delivery) =>
-    !isReplay(event) && (event.birth.copy > 0 || event.at - event.birth.sentAt > msToMicros(delayMs[1]))
+    !isReplay(event) && (event.messageId.copy > 0 || event.at - event.messageId.sentAt > msToMicros(delayMs[1]))
   const reordered = findReorderedDeliveries(run.trace)
   const handled = run.steps.flatMap((step) => {
     const delivery = run.trace[step.event.traceId]
@@ -217,7 +220,7 @@ function findReorderedDeliveries(trace: readonly TraceEvent[]): ReadonlySet<Deli
   const reordered = new Set<Delivery>()
   for (const event of trace) {
     if (event.kind !== 'deliver') continue
-    const link = JSON.stringify([event.birth.from, event.birth.to])
+    const link = JSON.stringify([event.messageId.from, event.messageId.to])
     if (event.send < (newest.get(link) ?? 0)) reordered.add(event)
     else newest.set(link, event.send)
   }

@@ -10,7 +10,7 @@ export const getStoredItemFullWidth = ({ text, state, version }: StoredItemCell,
   versionWidth(version, sizes) +
   textWidth(text, sizes.cell, 'mono') +
   sizes.cell * 1.1 +
-  (state === 'sure' || state === 'open' ? checkWidth(sizes) : 0)
+  (state === 'confirmed' || state === 'open' ? checkWidth(sizes) : 0)
 
 /** Returns the width of a stored item's box after its text is abbreviated to fit `maxWidth`. */
 export function getStoredItemFittedWidth(items: StoredItemCell, maxWidth: number, sizes: StageElementSizes): number {
@@ -59,7 +59,7 @@ export class StoredItemRenderer {
     this.group.show(true).set('data-state', state)
     this.moveTo(at)
     this.box.setAll({ y: -cellHeight / 2, width: roundToTenth(fullWidth), height: cellHeight, rx: 6 })
-    const inset = state === 'sure' ? checkWidth(sizes) : 0
+    const inset = state === 'confirmed' ? checkWidth(sizes) : 0
     const inner = fullWidth - inset - cell * 0.6
     // Show the item's version tag if that only abbreviates the key, but not if it truncates the value.
     const besideTag = abbreviateToWidth(text, cell, inner - versionWidth(items.version, sizes), 'mono')

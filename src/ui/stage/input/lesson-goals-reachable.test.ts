@@ -74,12 +74,12 @@ function findMessageId(
     (event) =>
       event.kind === 'send' &&
       event.at >= intervention.atMs * 1000 &&
-      event.birth.from === intervention.from &&
-      event.birth.to === intervention.to &&
-      (intervention.type === undefined || event.birth.type === intervention.type),
+      event.messageId.from === intervention.from &&
+      event.messageId.to === intervention.to &&
+      (intervention.type === undefined || event.messageId.type === intervention.type),
   )
   const found = sent[(intervention.nth ?? 1) - 1]
-  return found?.kind === 'send' ? found.birth : undefined
+  return found?.kind === 'send' ? found.messageId : undefined
 }
 
 function toUiInterventions(run: Run, intervention: Intervention): readonly Intervention[] {

@@ -95,7 +95,7 @@ function getEventSelection(event: TraceEvent, { plan }: SpaceTimeDiagramModel): 
     case 'send':
     case 'deliver':
     case 'gone':
-      return { kind: 'message', messageId: event.birth }
+      return { kind: 'message', messageId: event.messageId }
     case 'call':
       return event.operator ? { kind: 'node', id: event.node } : { kind: 'op', id: event.op.id }
     case 'return':

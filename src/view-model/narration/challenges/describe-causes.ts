@@ -69,7 +69,7 @@ export function describeProgramFailureCause(
     case 'message':
       return describeLateOrDuplicateMessage(
         cause.delivery,
-        cause.delivery.birth.copy > 0 ? 'duplicate' : cause.isReordered ? 'reordered' : 'late',
+        cause.delivery.messageId.copy > 0 ? 'duplicate' : cause.isReordered ? 'reordered' : 'late',
         run,
       )
     case 'storedTwice':
@@ -94,23 +94,23 @@ function describeTrigger({ event }: RecordedServerStep, { trace, plan }: RunWith
   const trigger = trace[event.traceId]
   if (trigger?.kind === 'timer') return `when its “${trigger.name}” timer fires`
   return trigger?.kind === 'deliver'
-    ? `when it receives ${getNodeName(plan, trigger.birth.from)}’s “${trigger.birth.type}”`
+    ? `when it receives ${getNodeName(plan, trigger.messageId.from)}’s “${trigger.messageId.type}”`
     : 'when it restarts'
 }
 
 /** Describes the arrival of a late, duplicated or reordered message, and the values that it changes at the receiver. */
 export function describeLateOrDuplicateMessage(
-  { id, birth, message }: TraceEventOf<'deliver'>,
+  { id, messageId, message }: TraceEventOf<'deliver'>,
   anomaly: 'late' | 'reordered' | 'duplicate' | 'replayed',
   { plan, steps }: RunWithServerSteps,
 ): string {
   const fields = omit(message, 'type')
-  const contents = Object.keys(fields).length > 0 && birth.type !== 'request' ? formatData(fields, plan) : undefined
+  const contents = Object.keys(fields).length > 0 && messageId.type !== 'request' ? formatData(fields, plan) : undefined
   const values = {
-    server: getNodeName(plan, birth.to),
-    sender: getNodeName(plan, birth.from),
-    message: contents === undefined ? `“${birth.type}”` : `“${birth.type}” ${contents}`,
-    time: formatTime(birth.sentAt, plan, 1000),
+    server: getNodeName(plan, messageId.to),
+    sender: getNodeName(plan, messageId.from),
+    message: contents === undefined ? `“${messageId.type}”` : `“${messageId.type}” ${contents}`,
+    time: formatTime(messageId.sentAt, plan, 1000),
   }
   const arrival = strings[anomaly](values)
   const step = steps.find(({ event }) => event.traceId === id)

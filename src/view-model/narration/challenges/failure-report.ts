@@ -153,7 +153,7 @@ function getScriptSteps(run: RunWithServerSteps): readonly TracedStep[] {
     const hit = trace[applied?.cause ?? -1]
     const isUntyped = hit?.kind === 'send' && !('nth' in intervention)
     const summary = describeIntervention(
-      isUntyped ? ({ ...intervention, type: hit.birth.type } as Intervention) : intervention,
+      isUntyped ? ({ ...intervention, type: hit.messageId.type } as Intervention) : intervention,
       plan,
     )
     return [{ at, id, summary, kind: isFault(intervention) ? 'fault' : 'recovery' }]

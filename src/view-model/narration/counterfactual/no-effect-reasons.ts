@@ -79,8 +79,8 @@ export function findEditNoEffectReason(
   const links = getEditInterventions(edit).flatMap((part) =>
     'from' in part && part.from !== undefined && part.to !== undefined ? [[part.from, part.to] as const] : [],
   )
-  const isOnLink = ({ birth }: { readonly birth: { readonly from: NodeId; readonly to: NodeId } }) =>
-    links.some((link) => link.includes(birth.from) && link.includes(birth.to))
+  const isOnLink = ({ messageId }: { readonly messageId: { readonly from: NodeId; readonly to: NodeId } }) =>
+    links.some((link) => link.includes(messageId.from) && link.includes(messageId.to))
   // Quiet means that no message was delivered on the link in the other run, and none was lost or stopped in this one.
   const isQuiet =
     !eventsSinceEdit(without).some((event) => event.kind === 'deliver' && isOnLink(event)) &&
@@ -106,10 +106,13 @@ export function findResentMessageClaim(
   })
   const sent = trace[lost?.send ?? -1]
   if (!lost || sent?.kind !== 'send') return undefined
-  const { from, to, type, sentAt } = lost.birth
+  const { from, to, type, sentAt } = lost.messageId
   const next = events
     .filter((event) => event.kind === 'deliver')
-    .find(({ birth }) => birth.from === from && birth.to === to && birth.type === type && birth.sentAt > sentAt)
+    .find(
+      ({ messageId }) =>
+        messageId.from === from && messageId.to === to && messageId.type === type && messageId.sentAt > sentAt,
+    )
   const after = (next?.at ?? 0) - sent.arrivesAt
   return after > 0 ? { is: 'resent', from, to, after } : undefined
 }

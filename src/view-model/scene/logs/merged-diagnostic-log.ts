@@ -91,7 +91,7 @@ export class AllServersDiagnosticLog {
   /** Whether a server would log the event: a decision, restart or response, but not its own crash. */
   private isLogged(event: TraceEvent): boolean {
     if (event.kind === 'script' || this.clients.has(event.node)) return false
-    if (event.kind === 'send') return this.clients.has(event.birth.to)
+    if (event.kind === 'send') return this.clients.has(event.messageId.to)
     return event.kind === 'note' || (event.kind === 'start' && event.again)
   }
 }
@@ -113,5 +113,5 @@ export function formatDiagnosticLogLine({ id, node, request }: DiagnosticLogLine
   const { plan, trace } = context
   const event = trace[id]
   if (event?.kind !== 'send' || !request) return event ? narrateEvent(event, context) : ''
-  return `${getNodeName(plan, node)} responds to ${getNodeName(plan, event.birth.to)}’s request “${formatRequest(request, plan)}”: ${formatMessageText(event.message, plan)}.`
+  return `${getNodeName(plan, node)} responds to ${getNodeName(plan, event.messageId.to)}’s request “${formatRequest(request, plan)}”: ${formatMessageText(event.message, plan)}.`
 }

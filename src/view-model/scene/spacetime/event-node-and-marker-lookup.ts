@@ -22,4 +22,4 @@ export function hasSpaceTimeMarker(event: TraceEvent, { laneLabels }: Protocol):
 
 /** Returns true for the copy that a `replay` delivers. The network creates it, so it is not an event of the sender. */
 export const isSendFromReplayFault = (event: TraceEvent): boolean =>
-  event.kind === 'send' && event.birth.sentAt < event.at && event.arrivesAt === event.at
+  event.kind === 'send' && event.messageId.sentAt < event.at && event.arrivesAt === event.at

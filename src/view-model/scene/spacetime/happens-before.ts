@@ -34,7 +34,7 @@ export class HappensBeforeRelation {
     if (event.kind === 'gone') this.otherPredecessors.push(event.send)
     else if (event.kind === 'send' && isSendFromReplayFault(event))
       this.otherPredecessors.push(
-        this.sends.findLast(({ birth }) => isSameMessageId(birth, { ...event.birth, copy: 0 }))?.id ?? -1,
+        this.sends.findLast(({ messageId }) => isSameMessageId(messageId, { ...event.messageId, copy: 0 }))?.id ?? -1,
       )
     else this.otherPredecessors.push((node === undefined ? undefined : this.lastByNode.get(node)) ?? -1)
     if (event.kind === 'send') this.sends.push(event)

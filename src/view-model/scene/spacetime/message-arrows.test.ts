@@ -73,12 +73,12 @@ test('finds all messages in flight during a time range', () => {
 })
 
 test('a replayed message starts at the send of its original, and follows no later event of the sender', () => {
-  const birth = { from: 'n1', to: 'n2', type: 'ping', sentAt: 10, k: 0, copy: 0 }
+  const messageId = { from: 'n1', to: 'n2', type: 'ping', sentAt: 10, k: 0, copy: 0 }
   const send = { kind: 'send', node: 'n1', cause: -1, message: { type: 'ping' } } as const
   const trace: readonly TraceEvent[] = [
-    { ...send, id: 0, step: 1, at: 10, birth, arrivesAt: 20 },
-    { ...send, id: 1, step: 2, at: 50, birth: { ...birth, sentAt: 50 }, arrivesAt: 60 },
-    { ...send, id: 2, step: 3, at: 90, birth: { ...birth, copy: 1 }, arrivesAt: 90 },
+    { ...send, id: 0, step: 1, at: 10, messageId, arrivesAt: 20 },
+    { ...send, id: 1, step: 2, at: 50, messageId: { ...messageId, sentAt: 50 }, arrivesAt: 60 },
+    { ...send, id: 2, step: 3, at: 90, messageId: { ...messageId, copy: 1 }, arrivesAt: 90 },
   ]
   const [arrows, order] = [new MessageArrowIndex(buildTestRaftDiagram(raft, {}).plan), new HappensBeforeRelation([])]
   for (const event of trace) for (const index of [arrows, order]) index.add(event)

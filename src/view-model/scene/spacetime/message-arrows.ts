@@ -76,7 +76,7 @@ export class MessageArrowIndex {
   add(event: TraceEvent): void {
     switch (event.kind) {
       case 'send': {
-        const { id, birth: messageId, message, at, arrivesAt } = event
+        const { id, messageId, message, at, arrivesAt } = event
         const sentAt = isSendFromReplayFault(event) ? messageId.sentAt : at
         if (sentAt < at) this.replayed.push(this.all.length)
         this.tracedAt.push(at)

@@ -92,7 +92,9 @@ export function findNamedSpaceTimeEvent(
   if (event?.kind === 'script') return undefined
   // The copy of a duplicated message can be sent in a later step.
   const send =
-    event?.kind === 'send' && event.birth.copy > 0 && diagram.arrows.findByMessageId({ ...event.birth, copy: 0 })
+    event?.kind === 'send' &&
+    event.messageId.copy > 0 &&
+    diagram.arrows.findByMessageId({ ...event.messageId, copy: 0 })
   return getNamedSpaceTimeEvents(diagram).byStep.get((send ? diagram.trace[send.id] : event)?.step ?? -1)
 }
 

@@ -92,7 +92,7 @@ export const stubUndeliveredEvent = (
   cause: -1,
   kind: 'gone',
   node: to,
-  birth: createMessageId(from, to, atMs - 5),
+  messageId: createMessageId(from, to, atMs - 5),
   message: appendMessage,
   send: 0,
   why,

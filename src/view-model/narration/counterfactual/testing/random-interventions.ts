@@ -67,7 +67,7 @@ const onLink =
     // Prefer two nodes that exchange messages.
     const sent = timeline.trace
       .slice(0, timeline.traceCount(moment) + 200)
-      .flatMap((event) => (event.kind === 'send' ? [event.birth] : []))
+      .flatMap((event) => (event.kind === 'send' ? [event.messageId] : []))
     const messageId = pickIfAny(rng, 'talk', sent)
     const all = [...servers, ...clients]
     const from = messageId?.from ?? rng.pick('from', all)

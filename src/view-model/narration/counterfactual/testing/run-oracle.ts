@@ -347,7 +347,7 @@ export class ReplayedRunTestOracle {
     )
     return JSON.stringify(
       sent.flatMap((event) =>
-        event.kind === 'send' && !ended.has(event.id) && replicas.has(event.birth.to) ? [event.message] : [],
+        event.kind === 'send' && !ended.has(event.id) && replicas.has(event.messageId.to) ? [event.message] : [],
       ),
     )
   })

@@ -62,7 +62,8 @@ const counters: Readonly<Record<string, Counter>> = {
 
   /** Counts the responses with the value `empty` that were sent to clients, even if not yet delivered. */
   foundEmpty: (run, at) =>
-    getSentResponses(run, at).filter(({ value, event }) => value === 'empty' && run.isClient(event.birth.to)).length,
+    getSentResponses(run, at).filter(({ value, event }) => value === 'empty' && run.isClient(event.messageId.to))
+      .length,
 
   /** Counts the errors in the latest read of the file: missing records, and gaps or duplicates that the reader kept. */
   countedWrong: (run, at) => {

@@ -71,8 +71,8 @@ export function verifyEditNoEffectReason(
         eventsSinceEdit(oracle).filter(
           (event) =>
             event.kind === kind &&
-            'birth' in event &&
-            ends.some((pair) => pair.includes(event.birth.to) && pair.includes(event.birth.from)),
+            'messageId' in event &&
+            ends.some((pair) => pair.includes(event.messageId.to) && pair.includes(event.messageId.from)),
         )
       return between(run, 'gone').length + between(other, 'deliver').length === 0
     }
@@ -89,18 +89,20 @@ export function verifyReportedResendDelay(
       event.kind === 'gone' &&
       event.why === 'dropped' &&
       event.at >= getEditTimeUs(edit) &&
-      event.birth.from === from &&
-      event.birth.to === to,
+      event.messageId.from === from &&
+      event.messageId.to === to,
   )
   if (dropped?.kind !== 'gone') return 'nothing was dropped'
-  const { type, sentAt } = dropped.birth
-  const due = other.trace.find((event) => event.kind === 'deliver' && hasSameJsonText(event.birth, dropped.birth))?.at
+  const { type, sentAt } = dropped.messageId
+  const due = other.trace.find(
+    (event) => event.kind === 'deliver' && hasSameJsonText(event.messageId, dropped.messageId),
+  )?.at
   const next = run.trace.find(
     (event) =>
       event.kind === 'deliver' &&
       event.at <= at &&
-      event.birth.sentAt > sentAt &&
-      hasSameJsonText([event.birth.from, event.birth.to, event.birth.type], [from, to, type]),
+      event.messageId.sentAt > sentAt &&
+      hasSameJsonText([event.messageId.from, event.messageId.to, event.messageId.type], [from, to, type]),
   )
   return (next !== undefined && (due === undefined || next.at - due === after)) || { due, next }
 }

@@ -6,8 +6,8 @@ import { TimeBinnedRunStats } from '../time-bins.ts'
 
 type EventStub = Readonly<Record<string, unknown>> & { readonly at: number }
 
-const birth = { from: 'n1', to: 'n2', type: 'append', sentAt: 0, k: 0, copy: 0 }
-const received = { node: 'n2', birth, message: { type: 'append' }, send: 0 }
+const messageId = { from: 'n1', to: 'n2', type: 'append', sentAt: 0, k: 0, copy: 0 }
+const received = { node: 'n2', messageId, message: { type: 'append' }, send: 0 }
 
 export function stubClientCallEvent(at: number, op: string): EventStub {
   return { at, kind: 'call', node: 'c1', op: { id: op, op: 'write' }, operator: false }
