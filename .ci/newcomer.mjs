@@ -113,8 +113,8 @@ async function get(url) {
 
 /** Opens the app in Chromium as a first-time visitor, and plays the first scenario. @param {string} cwd @param {string} url */
 async function playWelcomeScenario(cwd, url) {
-  /** @type {typeof import('../scripts/find-browser.mjs')} */
-  const { findBrowser, installBrowser } = await import(pathToFileURL(join(cwd, 'scripts/find-browser.mjs')).href)
+  /** @type {typeof import('../scripts/test/browsers.mjs')} */
+  const { findBrowser, installBrowser } = await import(pathToFileURL(join(cwd, 'scripts/test/browsers.mjs')).href)
   assert.equal(await installBrowser(), '')
   /** @type {typeof import('@playwright/test')} */
   const { chromium } = createRequire(join(cwd, 'package.json'))('@playwright/test')
@@ -211,7 +211,7 @@ describe('in a fresh clone', () => {
   })
 
   test('a changed source is built again, and inline scripts with CRLF pass the CSP', limit, async () => {
-    const prerender = join(cwd, 'scripts/prerender.mjs')
+    const prerender = join(cwd, 'scripts/build/steps/app.mjs')
     writeFileSync(prerender, readFileSync(prerender, 'utf8').replaceAll('\n', '\r\n'))
     appendFileSync(join(cwd, 'public/embed.md'), 'Changed.')
     await withServer(cwd, async (url) => {

@@ -72,7 +72,7 @@ test('no view, export, batch run, history check or embed violates the CSP @soak'
 test('no kind of prerendered page violates the CSP', async ({ page }) => {
   const violations = await collectCspViolations(page)
   for (const path of ['course/consensus/', 'algorithms/', 'teach/', raftElection]) await openApp(page, path)
-  await page.goto('/book/4-time.html')
+  await page.goto('/course/time-and-logical-clocks/read/')
   await expect(page.locator('article')).toBeVisible()
   await openApp(page, 'no/such/page/')
   expect(violations).toEqual([])

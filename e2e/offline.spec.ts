@@ -153,7 +153,7 @@ test.describe('the service worker, under a subpath', () => {
     await makeAvailableOffline(page)
     await context.setOffline(true)
     host.close()
-    await page.goto(`${host.url}book/6-consensus.html`)
+    await page.goto(`${host.url}course/consensus/read/`)
     await expect(page.locator('article')).toBeVisible()
     await page.goto(`${host.url}course/consensus`)
     await expectPage(page, `${host.url}course/consensus/`)

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { findProtocolFolder } from '../scripts/config/protocol-ids.js'
+import { findProtocolFolder } from '../scripts/build/plugins/protocol-ids.js'
 import type { Protocol } from '../src/core/engine/protocol.ts'
 import type { Scenario } from '../src/core/engine/scenario-schema.ts'
 

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { extname, join, normalize } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { test } from '@playwright/test'
-import { cspHash } from '../scripts/config/csp.js'
+import { cspHash } from '../scripts/build/plugins/csp.js'
 import { root } from '../scripts/process.mjs'
 
 /** A static host that serves the app under a subpath. Tests can update it, stop it or simulate a captive portal. */

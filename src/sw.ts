@@ -25,7 +25,7 @@ const knownUrls = new Set(files.map(({ url }) => url))
 const isAsset = (url: string) => url.startsWith(`${scope}assets/`)
 const isPage = (url: string) => /(\/|\.html)$/.test(url)
 /** Returns true if the home page's document can show this page. Only the essays need their own. */
-const isAppPage = (url: string) => url.endsWith('/') && !/\/(read|book)\/$/.test(url)
+const isAppPage = (url: string) => url.endsWith('/') && !url.endsWith('/read/')
 
 /** Returns the canonical URL of a file: without a query or a link whose `#` was encoded, and with a page's final slash. */
 function toFileUrl(url: string): string {

@@ -157,7 +157,7 @@ async function checkLectureTitleIsSaved(driver: BrowserDriver, url: string): Pro
 }
 
 function getCliChecksum(link: string): string {
-  const args = [join(root, 'scripts/cli.mjs'), 'sim', link, '--json']
+  const args = [join(root, 'scripts/faultline.mjs'), 'sim', link, '--json']
   // Ignore the exit code: an unmet expectation or an outdated checksum in the link does not matter here.
   const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' })
   return (JSON.parse(stdout) as { checksum: string }).checksum

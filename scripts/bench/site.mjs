@@ -2,10 +2,10 @@
 import { join } from 'node:path'
 import { chromium } from '@playwright/test'
 import { runnerImport } from 'vite'
-import { buildSite } from '../build.mjs'
-import { findBrowser } from '../find-browser.mjs'
+import { buildSite } from '../build/site.mjs'
+import { findBrowser } from '../test/browsers.mjs'
 import { root } from '../process.mjs'
-import { createSiteServer, listen } from '../server.mjs'
+import { createSiteServer, listen } from '../serve/server.mjs'
 
 /** @typedef {{ browser: import('@playwright/test').Browser, url: string }} Site */
 

@@ -34,6 +34,6 @@ export const slowTests = [
   'src/features/*/{limits,step-budget}.test.ts',
 
   // Real processes and sockets
-  'scripts/*server.test.ts',
+  'scripts/serve/*server.test.ts',
   'src/cli/run/{record-real-run,maelstrom-rules}.test.ts',
 ]

@@ -37,7 +37,7 @@ function addDetails(page: SitePage): PrerenderedPage {
   }
 }
 
-/** Renders the HTML that a page shows until the app is ready. Called at build time by `scripts/build-pages.mjs`. */
+/** Renders the HTML that a page shows until the app is ready. Called at build time by `scripts/build/steps/pages.mjs`. */
 export function prerenderSitePage(page: PrerenderedPage, thumbnails: ThumbnailsByScenarioId): string {
   const render = (content: ReactNode) =>
     renderToStaticMarkup(

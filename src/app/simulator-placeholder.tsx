@@ -44,7 +44,7 @@ export function SimulatorPlaceholder({ kind, caption, children, ...heading }: Si
   )
 }
 
-/** Renders the layout that the home page shows while it opens a link. Called by `scripts/prerender.mjs`. */
+/** Renders the layout that the home page shows while it opens a link. Called by `scripts/build/steps/app.mjs`. */
 export const renderLinkLoadingHtml = (): string =>
   renderToStaticMarkup(
     <SiteRouter ssrPath="/simulator/">

@@ -50,7 +50,7 @@ async function recordOnce(entry: RecordingCatalogEntry, etcd: string, source: st
     scenario: planEtcdRecording(entry, source),
     workload: 'lin-kv',
     source,
-    command: [process.execPath, join(root, 'scripts/etcd-node.mjs'), etcd, dataFolder, readMode],
+    command: [process.execPath, join(root, 'src/cli/record-etcd/etcd-node.mjs'), etcd, dataFolder, readMode],
     signal: interrupt.signal,
   }).finally(() => rmSync(dataFolder, { recursive: true, force: true, maxRetries: 5 }))
   if (interrupt.signal.aborted) throw new CliUsageError('Interrupted. No file was changed.')

@@ -5,7 +5,7 @@ import { createProgramProtocol } from './program-protocol.ts'
 import { platformGlobals } from './platform-globals.ts'
 import { createSandboxInterpreter, ProgramSandbox, type SandboxInterpreter } from './sandbox.ts'
 
-/** The QuickJS interpreter, loaded on first use. Some builds inline it (`scripts/config/inline-quickjs.js`). */
+/** The QuickJS interpreter, loaded on first use. Some builds inline it (`scripts/build/plugins/inline-quickjs.js`). */
 let interpreter: Promise<SandboxInterpreter> | undefined
 
 const GZIP_MAGIC = 0x1f

@@ -1,4 +1,4 @@
-/** The input that a prerendered page has recorded while scripts load. See `scripts/config/inline-script.js`. */
+/** The input that a prerendered page has recorded while scripts load. See `scripts/build/html/inline-script.js`. */
 export interface EarlyInput {
   /** Pointer events on the picture of the stage. */
   readonly gestures: MouseEvent[]

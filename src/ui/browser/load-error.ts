@@ -1,4 +1,4 @@
-/** The document reports these errors itself, even if the app cannot start. See `scripts/config/load-errors.js`. */
+/** The document reports these errors itself, even if the app cannot start. See `scripts/build/html/load-errors.js`. */
 
 export const isBrowserSupported = (): boolean => document.documentElement.dataset['loadError'] !== 'browser'
 

@@ -1,7 +1,7 @@
 import type { EssayCardSummary } from './extract-summary-and-headings.ts'
 import { toSortedChapterList, type ChapterNumberAndName } from './chapter-order.ts'
 
-/** The title, opening question and reading time of each book chapter, extracted by `scripts/config/book.js`. */
+/** The title, opening question and reading time of each book chapter, extracted by `scripts/build/plugins/book.js`. */
 export const chapterCardSummaries: readonly (ChapterNumberAndName & EssayCardSummary)[] = toSortedChapterList(
   import.meta.glob<EssayCardSummary>('../../content/essays/[0-9]*.md', {
     query: '?cover',

@@ -21,7 +21,7 @@ function getQuestionTime({ plan, timeline }: Run): Micros {
   return notes[(when?.nth ?? 1) - 1]?.at ?? Math.round(plan.endsAt / 2)
 }
 
-/** Renders every scenario's thumbnail. Called at build time by `scripts/build-thumbnails.mjs`. */
+/** Renders every scenario's thumbnail. Called at build time by `scripts/build/steps/thumbnails.mjs`. */
 export async function renderAllThumbnails(): Promise<Readonly<Record<string, ThumbnailMarkup>>> {
   const rendered: Record<string, ThumbnailMarkup> = {}
   for (const id of scenarioIds) {

@@ -1,0 +1,93 @@
+/** Turns the document that Vite built into the document of one page, with markup to show until the app is ready. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { appChunks } from '../../config/chunks.js'
+import { cspHash } from '../plugins/csp.js'
+import { renderInlineScript } from './inline-script.js'
+import { loadErrorScript } from './load-errors.js'
+import { getRootHref, renderMetadata } from './page-head.js'
+import { chunkListFile, findChunksWithImports } from '../plugins/preload.js'
+
+/** A copy of Vite's `index.html`, relative to `dist`. */
+export const templateFile = '.vite/template.html'
+/** The first screen's title and description, relative to `dist`. */
+export const firstScreenFile = '.vite/first-screen.json'
+
+/** The source files of the run that the app opens if the URL names none. */
+const defaultRunFiles = ['src/content/protocols/primary-backup/protocol.ts', 'src/content/scenarios/e3-']
+const linkDecoderFile = 'src/runtime/share-link/create-and-open-link.ts'
+
+/**
+ * Removes the rules of minified CSS that start with a class that `html` lacks. Rules with several selectors stay.
+ * @param {string} css @param {string} html
+ */
+const removeUnusedRules = (css, html) =>
+  css.replaceAll(/(?<=[{}])\.([\w-]+)[^{},]*\{[^{}]*\}/g, (rule, name) => (html.includes(name) ? rule : ''))
+
+/**
+ * Returns a function that renders a page's document. A page with an early stage inlines the styles that it uses, for the
+ * earliest possible paint, and gets the style sheets with the app. The other pages link to the sheets.
+ * @param {string} folder the built site
+ */
+export function loadPageTemplate(folder) {
+  const read = (/** @type {string} */ file) => readFileSync(join(folder, file), 'utf8')
+  const template = read(templateFile)
+  /** @type {import('../plugins/preload.js').Chunk[]} */
+  const chunks = JSON.parse(read(chunkListFile))
+  const appSheets = appChunks.flatMap((name) => chunks.find((chunk) => chunk.name === name)?.css ?? [])
+  const siteSheets = findChunksWithImports(chunks, ['src/app/SiteRoutes.tsx']).flatMap(({ css }) => css)
+  const pageSheets = [...new Set([...appSheets, ...siteSheets])]
+  // The fonts load with the app.
+  const appCss = appSheets.map((sheet) => read(sheet).replaceAll(/@font-face\{[^}]*\}/g, '')).join('')
+  // The entry script is the largest download, so it comes first.
+  const getUrls = (/** @type {string[]} */ modules) =>
+    findChunksWithImports(chunks, ['src/main.ts', ...modules]).map(({ file }) => `./${file}`)
+
+  const [entryUrl] = getUrls([])
+
+  /**
+   * @param {import('./page-head.js').Page} page @param {string} html the prerendered markup
+   * @param {string[]} [runFiles] the source files of the page's own run, if it has one
+   */
+  return (page, html, runFiles) => {
+    const isRoot = page.path === '/'
+    const hasEarlyStage = html.includes('data-stage-slot')
+    const script = renderInlineScript(isRoot, {
+      withoutLink: getUrls(runFiles ?? defaultRunFiles),
+      withLink: getUrls([linkDecoderFile, ...(runFiles ?? [])]),
+    })
+    /** @type {string[]} */
+    const rules = []
+    // The CSP forbids style attributes, so convert each to a rule.
+    const markup = html.replaceAll(/ style="([^"]*)"/g, (_, style) => ` data-rule="${rules.push(style) - 1}"`)
+    const body = `<div id="prerender" class="${isRoot ? 'prerender' : 'prerender-page'}">${markup}</div>`
+    const styles = [
+      hasEarlyStage ? removeUnusedRules(appCss, body + script) : '',
+      ...rules.map((style, rule) => `[data-rule="${rule}"]{${style}}`),
+    ].join('')
+    const links = hasEarlyStage ? '' : pageSheets.map((sheet) => `<link rel="stylesheet" href="./${sheet}">`).join('')
+    /** @type {[pattern: RegExp, replace: (match: string) => string][]} */
+    const changes = [
+      [/\s*<meta name="description"[^>]*>/, () => ''],
+      [/script-src &#39;self&#39;/, (match) => `${match} ${cspHash(loadErrorScript)} ${cspHash(script)}`],
+      [/style-src &#39;self&#39;/, (match) => `${match} ${cspHash(styles)}`],
+      [
+        /<base [^>]*>/,
+        () => `<base href="${getRootHref(page.path)}"><script>${loadErrorScript}</script><script>${script}</script>`,
+      ],
+      // Open tabs recognize the app by the title in the comment.
+      [
+        /<title>Faultline<\/title>/,
+        (match) => `${renderMetadata(page)}${isRoot ? `<!-- ${match} -->` : ''}${links}<style>${styles}</style>`,
+      ],
+      // As a deferred script, the entry would delay `DOMContentLoaded`.
+      [/<script type="module"[^>]*><\/script>(?:\s*<link rel="modulepreload"[^>]*>)*/, () => ''],
+      [/<\/body>/, (match) => `<script type="module" async crossorigin src="${entryUrl}"></script>${match}`],
+      [/<body>/, () => `<body>${body}`],
+    ]
+    return changes.reduce((text, [pattern, replace]) => {
+      if (text.search(pattern) < 0) throw new Error(`The built index.html has no ${pattern}`)
+      return text.replace(pattern, replace)
+    }, template)
+  }
+}

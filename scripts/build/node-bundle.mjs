@@ -1,0 +1,89 @@
+/** Bundles the command-line tools and other code that runs in Node. */
+import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs'
+import { join, parse } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { algorithmCardsPlugin } from './plugins/algorithm-cards.js'
+import { inlineQuickJsPlugin } from './plugins/inline-quickjs.js'
+import { protocolIdsPlugin } from './plugins/protocol-ids.js'
+import { root } from '../process.mjs'
+import { hashSources } from './source-digest.mjs'
+
+const cache = join(root, '.cache')
+const prefix = 'cli-'
+
+/**
+ * @param {string[]} input files @param {string} outDir is emptied first @param {import('vite').Plugin[]} plugins
+ * @param {import('vite').Rolldown.OutputOptions} output
+ */
+export async function buildForNode(input, outDir, plugins = [], output = {}) {
+  // Imported lazily, because the build is usually cached and Vite is slow to load.
+  const { build } = await import('vite')
+  await build({
+    root,
+    configFile: false,
+    logLevel: 'error',
+    plugins: [inlineQuickJsPlugin(), protocolIdsPlugin(), algorithmCardsPlugin(), ...plugins],
+    ssr: { noExternal: true },
+    build: {
+      ssr: true,
+      target: 'node20',
+      outDir,
+      emptyOutDir: true,
+      copyPublicDir: false,
+      rolldownOptions: { input, output },
+    },
+  })
+}
+
+/**
+ * Bundles modules of the app, imports them, and returns all their exports.
+ * @param {string} name identifies the bundle among concurrent ones @param {string[]} files relative to the project
+ * @returns {Promise<Record<string, any>>}
+ */
+export async function importForNode(name, files) {
+  const folder = join(cache, name)
+  // The plugin imports TypeScript, which Node cannot load on its own.
+  const { runnerImport } = await import('vite')
+  /** @type {{ module: typeof import('./plugins/book.js') }} */
+  const { module: book } = await runnerImport(join(root, 'scripts/build/plugins/book.js'), { root, logLevel: 'warn' })
+  const { scenarioCardsPlugin } = await import('./plugins/scenario-cards.js')
+  await buildForNode(
+    files.map((file) => join(root, file)),
+    folder,
+    [book.bookPlugin(), scenarioCardsPlugin()],
+  )
+  // The modules may load more chunks later.
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
+  const urls = files.map((file) => pathToFileURL(join(folder, `${parse(file).name}.js`)).href)
+  return Object.assign({}, ...(await Promise.all(urls.map((url) => import(url)))))
+}
+
+/**
+ * Builds the command-line tools if the sources have changed. The output folder is named after the source digest and
+ * renamed into place atomically, so that concurrent commands are safe.
+ * @returns {Promise<string>} the folder with one `.js` file for each program
+ */
+export async function buildCli() {
+  const folder = join(cache, prefix + hashSources())
+  if (existsSync(folder)) return folder
+
+  const programs = readdirSync(join(root, 'src/cli')).filter((name) =>
+    /^(sim|check|study|judge|link|solve|run|record-etcd|bench)\.ts$/.test(name),
+  )
+  const tempFolder = `${folder}.${process.pid}`
+  await buildForNode(
+    programs.map((name) => join(root, 'src/cli', name)),
+    tempFolder,
+  )
+  for (const name of readdirSync(cache)) {
+    const isOld = name.startsWith(prefix) && !name.includes('.') && join(cache, name) !== folder
+    if (isOld) rmSync(join(cache, name), { recursive: true, force: true })
+  }
+  try {
+    renameSync(tempFolder, folder)
+  } catch {
+    // A concurrent command has already produced the same build.
+    rmSync(tempFolder, { recursive: true, force: true })
+  }
+  return folder
+}

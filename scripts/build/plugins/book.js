@@ -1,0 +1,67 @@
+import { readFile } from 'node:fs/promises'
+import {
+  extractEssayCardSummary,
+  extractEssayHeadings,
+} from '../../../src/view-model/essay/extract-summary-and-headings.ts'
+import { renderBookDocument, getMarkdownPath } from '../html/book-page.js'
+
+/**
+ * Vite plugin. Importing `x.md?cover` gives a chapter's cover data, and `x.md?headings` its section headings. Also
+ * serves the book in development.
+ * @returns {import('vite').Plugin}
+ */
+export const bookPlugin = () => ({
+  name: 'book',
+  enforce: 'pre',
+  load: {
+    filter: { id: /\.md\?(?:cover|headings)$/ },
+    async handler(id) {
+      const file = id.replace(/\?\w+$/, '')
+      this.addWatchFile(file)
+      const [name, extract] = id.endsWith('?cover')
+        ? ['cover', extractEssayCardSummary]
+        : ['headings', extractEssayHeadings]
+      const value = extract(await readFile(file, 'utf8'))
+      return { code: `export const ${name} = ${JSON.stringify(value)}`, moduleType: 'js' }
+    },
+  },
+  configureServer(server) {
+    server.watcher.on('change', (file) => {
+      if (/[\\/]src[\\/]content[\\/]essays[\\/]/.test(file)) server.ws.send({ type: 'full-reload' })
+    })
+    server.middlewares.use(
+      (request, response, next) => void serveBookRequest(server, request.url ?? '', response, next),
+    )
+  },
+})
+
+/**
+ * @param {import('vite').ViteDevServer} server
+ * @param {string} url
+ * @param {import('node:http').ServerResponse} response
+ * @param {(error?: unknown) => void} next
+ */
+async function serveBookRequest(server, url, response, next) {
+  const [, name] = /^\/book\/([\w-]+)\.md(?=\?|$)/.exec(url) ?? []
+  const [essayPath, slug = ''] = /^\/course\/([\w-]+)\/read\/?(?=\?|$)/.exec(url) ?? []
+  const isSource = name !== undefined
+  if (!isSource && essayPath === undefined) return next()
+  try {
+    const text = isSource ? await readFile(getMarkdownPath(name), 'utf8') : await renderDevPage(server, slug)
+    if (text === undefined) return next()
+    response.setHeader('content-type', `text/${isSource ? 'plain' : 'html'}; charset=utf-8`)
+    response.end(text)
+  } catch (error) {
+    next(error)
+  }
+}
+
+/** @param {import('vite').ViteDevServer} server @param {string} slug an essay's name without its number */
+async function renderDevPage(server, slug) {
+  const { essayPageNames, renderEssayPage } = await server.ssrLoadModule('/src/features/essays/static/pages.tsx')
+  const { getSitePages } = await server.ssrLoadModule('/src/features/catalog/site-pages.ts')
+  const name = essayPageNames.find((/** @type {string} */ other) => other.replace(/^\d+-/, '') === slug)
+  const page = await renderEssayPage(name, false)
+  const script = '<script type="module" src="/src/features/essays/static/main.ts"></script>'
+  return page && server.transformIndexHtml(page.path, renderBookDocument(page, getSitePages(), script))
+}

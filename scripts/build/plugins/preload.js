@@ -1,0 +1,60 @@
+import { relative } from 'node:path'
+import { normalizePath } from 'vite'
+import { appChunks } from '../../config/chunks.js'
+
+/** Lists every chunk with its modules, for the pages' preloads and the size check. Relative to `dist`. */
+export const chunkListFile = '.vite/chunks.json'
+
+/** @typedef {{ name: string, file: string, imports: string[], css: string[], modules: string[] }} Chunk */
+
+/**
+ * Vite plugin that adds compile hints, and writes `chunkListFile`.
+ * @returns {import('vite').Plugin}
+ */
+export const preloadPlugin = () => ({
+  name: 'preloads',
+  apply: (_config, { command, mode }) => command === 'build' && mode === 'production',
+  enforce: 'post',
+  generateBundle: {
+    order: 'post',
+    handler(_options, bundle) {
+      const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
+      for (const chunk of chunks) {
+        // V8 compile hint: compile all functions during the download, instead of lazily on first call.
+        if (
+          chunk.isEntry ||
+          ['core', 'engine', ...appChunks].includes(chunk.name) ||
+          chunk.name.startsWith('protocol-')
+        )
+          chunk.code = `//# allFunctionsCalledOnLoad\n${chunk.code}`
+      }
+      /** @type {Chunk[]} */
+      const list = chunks.map(({ name, fileName, imports, viteMetadata, moduleIds }) => ({
+        name,
+        file: fileName,
+        imports,
+        css: [...(viteMetadata?.importedCss ?? [])],
+        modules: moduleIds
+          .filter((id) => !/[\0?]/.test(id))
+          .map((id) => normalizePath(relative(this.environment.config.root, id))),
+      }))
+      this.emitFile({ type: 'asset', fileName: chunkListFile, source: JSON.stringify(list) })
+    },
+  },
+})
+
+/**
+ * Returns the chunks that contain these modules, and their transitive static imports. Throws if a module is in no chunk.
+ * @param {readonly Chunk[]} chunks @param {readonly string[]} modules paths, or their beginnings
+ */
+export function findChunksWithImports(chunks, modules) {
+  const found = new Set(
+    modules.map((path) => {
+      const chunk = chunks.find((candidate) => candidate.modules.some((module) => module.startsWith(path)))
+      if (!chunk) throw new Error(`No chunk of the build contains ${path}`)
+      return chunk
+    }),
+  )
+  for (const { imports } of found) for (const chunk of chunks) if (imports.includes(chunk.file)) found.add(chunk)
+  return [...found]
+}

@@ -1,0 +1,78 @@
+/**
+ * Renders each essay as a static page with a still image of each figure, and copies its source to `dist/book`. The essays'
+ * script is bundled separately from the app. `node scripts/build/steps/book.mjs 4 8` builds only those chapters.
+ */
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { build } from 'vite'
+import { renderBookDocument, inlineHeadScript, getMarkdownPath } from '../html/book-page.js'
+import { cspHash, buildCsp } from '../plugins/csp.js'
+import { loadErrorScript } from '../html/load-errors.js'
+import { installBlankDom } from '../dom-shim.mjs'
+import { root } from '../../process.mjs'
+import { importForNode } from '../node-bundle.mjs'
+
+const folder = join(root, 'dist/book')
+
+/** @returns {Promise<string>} the HTML tags that load the script and its assets */
+async function buildScript() {
+  const result = await build({
+    root,
+    mode: 'book',
+    logLevel: 'warn',
+    build: {
+      emptyOutDir: false,
+      // Read by the bundle size check.
+      manifest: '.vite/book.json',
+      copyPublicDir: false,
+      cssCodeSplit: false,
+      rolldownOptions: {
+        input: { book: join(root, 'src/features/essays/static/main.ts') },
+        // The book statically imports modules that the app loads lazily.
+        checks: { ineffectiveDynamicImport: false },
+        // Drop unused imports, which keeps React and the app's stores out of the bundle.
+        treeshake: { moduleSideEffects: (id) => id.endsWith('.css') },
+      },
+    },
+  })
+  if (!('output' in result)) throw new Error('Expected a single build output')
+  const { output } = result
+  const [entry] = output
+  const findFiles = (/** @type {RegExp} */ pattern) =>
+    output.map(({ fileName }) => fileName).filter((file) => pattern.test(file))
+  return [
+    ...findFiles(/\.css$/).map((file) => `<link rel="stylesheet" href="./${file}">`),
+    ...findFiles(/next-latin-wght-normal/).map(
+      (file) => `<link rel="preload" as="font" type="font/woff2" crossorigin href="./${file}">`,
+    ),
+    `<script type="module" src="./${entry.fileName}"></script>`,
+    ...entry.imports.map((file) => `<link rel="modulepreload" href="./${file}">`),
+  ].join('\n')
+}
+
+// Still images set their sizes in style attributes. That is safe, because we generate all of their markup.
+const csp = buildCsp({
+  'script-src': `'self' ${cspHash(loadErrorScript)} ${cspHash(inlineHeadScript)}`,
+  'style-src-attr': "'unsafe-inline'",
+})
+const assetTags = await buildScript()
+
+installBlankDom()
+const { essayPageNames, renderEssayPage, getSitePages } = await importForNode('book', [
+  'src/features/essays/static/pages.tsx',
+  'src/features/catalog/site-pages.ts',
+])
+const selected = process.argv.slice(2)
+const chapters = []
+mkdirSync(folder, { recursive: true })
+for (const name of essayPageNames) {
+  if (selected.length > 0 && !selected.includes(name.split('-')[0])) continue
+  const page = await renderEssayPage(name, true)
+  const pageFolder = join(root, 'dist', page.path)
+  mkdirSync(pageFolder, { recursive: true })
+  writeFileSync(join(pageFolder, 'index.html'), renderBookDocument(page, getSitePages(), assetTags, csp))
+  chapters.push(page.chapter)
+}
+for (const name of ['format', ...essayPageNames]) copyFileSync(getMarkdownPath(name), join(folder, `${name}.md`))
+// Used by the single-file build.
+writeFileSync(join(folder, 'chapters.json'), JSON.stringify(chapters))

@@ -1,0 +1,67 @@
+/** Renders each page's Open Graph image into `dist/previews`: its title beside a thumbnail. Run it after the pages. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { Renderer } from '@takumi-rs/core'
+import { getPreviewFile } from '../html/page-head.js'
+import { root } from '../../process.mjs'
+import { theme, toStandaloneSvg } from '../standalone-svg.mjs'
+
+/** The scenario of the first screen. It illustrates the pages that have no picture of their own. */
+const DEFAULT_PICTURE = 'E3'
+
+const read = (/** @type {string} */ file) => readFileSync(join(root, file), 'utf8')
+const thumbnails = JSON.parse(read('dist/pictures.json'))
+/** @type {(import('../html/page-head.js').Page & { subtitle?: string, picture?: string })[]} */
+const pages = JSON.parse(read('dist/.vite/pages.json'))
+const logo = read('public/icon.svg')
+
+const renderer = new Renderer()
+for (const font of ['next', 'mono']) {
+  const name = `atkinson-hyperlegible-${font}`
+  const file = import.meta.resolve(`@fontsource-variable/${name}/files/${name}-latin-wght-normal.woff2`)
+  await renderer.registerFont({
+    name: name.replaceAll(/\b\w/g, (first) => first.toUpperCase()).replaceAll('-', ' '),
+    data: readFileSync(new URL(file)),
+  })
+}
+
+/** @typedef {import('@takumi-rs/core').Node} Node */
+/** @param {NonNullable<Node['style']>} style @param {Node[]} children @returns {Node} */
+const box = (style, ...children) => ({ type: 'container', style: { display: 'flex', ...style }, children })
+
+/** @param {string} title @param {string} subtitle @param {string} picture SVG @returns {Node} */
+const layOut = (title, subtitle, picture) =>
+  box(
+    {
+      width: '100%',
+      height: '100%',
+      alignItems: 'center',
+      gap: 28,
+      padding: '0 36px 0 60px',
+      color: theme['--ink'],
+      backgroundColor: theme['--bg'],
+      fontWeight: 700,
+    },
+    box(
+      { flexDirection: 'column', gap: 24, width: 436 },
+      box(
+        { alignItems: 'center', gap: 18 },
+        { type: 'image', src: logo, width: 54, height: 54 },
+        { type: 'text', text: 'Faultline', style: { fontSize: 34 } },
+      ),
+      { type: 'text', text: title, style: { fontSize: title.length > 30 ? 50 : 60, lineHeight: 1.12 } },
+      { type: 'text', text: subtitle, style: { fontSize: 34, fontWeight: 400, color: theme['--muted'] } },
+    ),
+    { type: 'image', src: picture, width: 640, height: 352, style: { borderRadius: 20 } },
+  )
+
+/** @type {Record<string, string>} */
+const pictures = {}
+mkdirSync(join(root, 'dist/previews'), { recursive: true })
+await Promise.all(
+  pages.map(async ({ path, title, subtitle = '', picture = DEFAULT_PICTURE }) => {
+    pictures[picture] ??= toStandaloneSvg(thumbnails[picture])
+    const png = await renderer.render(layOut(title, subtitle, pictures[picture]), { width: 1200, height: 630 })
+    writeFileSync(join(root, 'dist', getPreviewFile(path)), png)
+  }),
+)

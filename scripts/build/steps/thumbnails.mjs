@@ -1,0 +1,12 @@
+/** Renders the scenarios' thumbnails without a browser, into `dist/pictures.json`. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { installBlankDom } from '../dom-shim.mjs'
+import { root } from '../../process.mjs'
+import { importForNode } from '../node-bundle.mjs'
+
+installBlankDom()
+const { renderAllThumbnails } = await importForNode('pictures', [
+  'src/features/catalog/thumbnails/render-thumbnails.ts',
+])
+writeFileSync(join(root, 'dist/pictures.json'), JSON.stringify(await renderAllThumbnails()))

@@ -1,0 +1,226 @@
+/**
+ * Tests the lecturer and phone clients against a real broker: the embedded one, or Mosquitto with `BROKER=mosquitto`.
+ * `PHONES` sets the class size; the soak test uses 1,000.
+ */
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { connectAsync, type IClientOptions, type MqttClient } from 'mqtt'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { WebSocket } from 'ws'
+import { eventually } from '../../src/testing/eventually.ts'
+import { generateBase64urlSecret } from '../../src/features/classroom/broker-connection.ts'
+import {
+  hostVotingRoom,
+  type MqttBrokerOptions,
+  type RoomHostError,
+} from '../../src/features/classroom/lecturer/host-voting-room.ts'
+import { createStudentRoomClient } from '../../src/features/classroom/student/room-client.ts'
+import { parseBrokerUrl } from '../../src/features/share/url-reachability.ts'
+import { countVotesByOption } from '../../src/runtime/classroom/lecturer-inbox.ts'
+import { deriveMqttClientId, getLecturerMqttTopic, getPhoneMqttTopic } from '../../src/runtime/classroom/room-code.ts'
+import { createLecturerSessionState } from '../../src/runtime/classroom/lecturer-state-machine.ts'
+import { createStudentPhoneState } from '../../src/runtime/classroom/student-state-machine.ts'
+import { createLecturerBrokerPassword } from '../../src/runtime/classroom/signatures.ts'
+import { collidingRoomCodeTestKeys } from '../../src/runtime/classroom/testing/colliding-secrets.ts'
+import { attachBroker } from './broker.ts'
+import { getLanAddresses } from './classroom-server.mjs'
+import { mosquitto, startMosquitto } from './mosquitto.ts'
+
+const isMosquitto = process.env['BROKER'] === 'mosquitto'
+const PHONES = Number(process.env['PHONES'] ?? 12)
+
+let broker: MqttBrokerOptions = isMosquitto ? mosquitto : { url: 'ws://127.0.0.1:0/room', login: 'key' }
+let kill: () => Promise<void>
+/** If true, new connections appear to come from another machine. */
+let isRemote = false
+
+async function start(): Promise<void> {
+  if (isMosquitto) return void (kill = await startMosquitto())
+  const server = createServer().listen({
+    port: Number(new URL(broker.url).port),
+    host: '127.0.0.1',
+    backlog: 2000,
+  })
+  server.on('connection', (socket) => isRemote && Object.defineProperty(socket, 'remoteAddress', { value: '10.0.0.7' }))
+  const [close] = await Promise.all([attachBroker(server), once(server, 'listening')])
+  broker = { ...broker, url: `ws://127.0.0.1:${(server.address() as AddressInfo).port}/room` }
+  kill = async () => {
+    server.close().closeAllConnections()
+    await close()
+  }
+}
+
+const cleanups: (() => unknown)[] = []
+beforeAll(start)
+afterEach(() => cleanups.splice(0).forEach((cleanup) => cleanup()))
+afterAll(() => kill())
+
+const question = { id: 7, link: '#Cabcdefgh', options: 4 }
+const exercise = { id: 8, link: '#Cabcdefgh' }
+
+function openRoom(secret = generateBase64urlSecret(), options = broker) {
+  const room = { state: createLecturerSessionState(secret), error: undefined as RoomHostError | undefined }
+  const host = hostVotingRoom(room.state, options, (state, error) => Object.assign(room, { state, error }))
+  host.show(() => ({ question, exercise }))
+  cleanups.push(() => host.close())
+  return Object.assign(room, host, {
+    code: room.state.code,
+    counts: () => countVotesByOption(room.state.inbox, question.id, 4),
+  })
+}
+
+function join(code: string) {
+  const phone = { state: createStudentPhoneState(deriveMqttClientId(code, generateBase64urlSecret()), code) }
+  const client = createStudentRoomClient(phone.state, broker.url, (state) => (phone.state = state))
+  cleanups.push(() => client.leave())
+  return Object.assign(phone, client)
+}
+
+/** Opens a room in which one phone has voted for the second option. */
+async function openRoomWithVote() {
+  const room = openRoom()
+  const ana = join(room.code)
+  await eventually(() => expect(ana.state.status).toBe('joined'))
+  ana.send({ type: 'choose', choice: 1 })
+  await eventually(() => expect(room.counts()).toEqual([0, 1, 0, 0]))
+  return { room, ana }
+}
+
+async function connectRawClient(options: IClientOptions = {}): Promise<MqttClient> {
+  const client = await connectAsync(
+    broker.url,
+    { clientId: deriveMqttClientId('EVIL', generateBase64urlSecret()), reconnectPeriod: 0, ...options },
+    false,
+  )
+  cleanups.push(() => client.end(true))
+  return client.on('error', () => undefined)
+}
+
+/** Publishes and waits for the broker: Mosquitto acknowledges and drops it, the embedded broker disconnects. */
+async function tryToSend(topic: string, text: string, retain: boolean): Promise<void> {
+  const eve = await connectRawClient()
+  await new Promise((resolve) =>
+    eve.once('close', () => resolve(null)).publish(topic, text, { qos: 1, retain }, resolve),
+  )
+}
+
+test('a phone cannot impersonate the lecturer, read votes or vote as another phone', async () => {
+  const { room, ana } = await openRoomWithVote()
+  const spy = await connectRawClient()
+  const received: { topic: string; text: string }[] = []
+  spy.on('message', (topic, text) => received.push({ topic, text: String(text) }))
+  await spy.subscribeAsync([getLecturerMqttTopic(room.code), getPhoneMqttTopic(room.code), '#']).catch(() => undefined)
+  await eventually(() => expect(received).not.toEqual([]))
+  for (const text of ['', 'forged', received[0]?.text ?? ''])
+    await tryToSend(getLecturerMqttTopic(room.code), text, true)
+  await tryToSend(getPhoneMqttTopic(room.code, ana.state.id), '{"question":7,"choice":3}', false)
+  const dying = await connectRawClient({
+    will: { topic: getLecturerMqttTopic(room.code), payload: 'will', retain: true, qos: 1 },
+  }).catch(() => undefined)
+  dying?.stream.destroy()
+  // Any forged message that got through arrives before Ben's vote.
+  const ben = join(room.code)
+  await eventually(() => expect(ben.state.status).toBe('joined'))
+  ben.send({ type: 'choose', choice: 0 })
+  await eventually(() => expect(room.counts()).toEqual([1, 1, 0, 0]))
+  expect(new Set(received.map(({ topic, text }) => `${topic} ${text}`)).size).toBe(1)
+  expect([room.state.dropped, ana.state.dropped]).toEqual([0, 0])
+})
+
+test('a flooding phone is blocked, and other votes are still counted', async () => {
+  const { room, ana } = await openRoomWithVote()
+  const eve = await connectRawClient()
+  const topic = getPhoneMqttTopic(room.code, eve.options.clientId)
+  const flooding = setInterval(() => {
+    for (let sent = 0; sent < 500 && eve.connected; sent++) eve.publish(topic, '{"isHere":true}')
+  }, 5)
+  cleanups.push(() => clearInterval(flooding))
+  await eventually(() => expect(isMosquitto ? room.state.flood !== null : !eve.connected).toBe(true))
+  ana.send({ type: 'choose', choice: 2 })
+  const late = join(room.code)
+  await eventually(() => expect(late.state.status).toBe('joined'))
+  late.send({ type: 'choose', choice: 3 })
+  await eventually(() => expect(room.counts()).toEqual([0, 0, 1, 1]))
+})
+
+test('rejects a second lecturer with the same code, and empties a closed room', async () => {
+  const first = openRoom(collidingRoomCodeTestKeys[0])
+  await eventually(() => expect(first.state.status).toBe('open'))
+  const second = openRoom(collidingRoomCodeTestKeys[1])
+  await eventually(() => expect(second.state.status).toBe('taken'))
+  const ana = join(first.code)
+  await eventually(() => expect(ana.state.status).toBe('joined'))
+  first.close()
+  await eventually(() => expect(ana.state.status).toBe('over'))
+  const late = join(first.code)
+  await eventually(() => expect(late.state.status).toBe('noLecturer'))
+})
+
+test.skipIf(isMosquitto)('removes a phone that disconnects without a will message', async () => {
+  const { room } = await openRoomWithVote()
+  const eve = await connectRawClient()
+  eve.publish(getPhoneMqttTopic(room.code, eve.options.clientId), '{"isHere":true}')
+  await eventually(() => expect(room.state.inbox.connected.size).toBe(2))
+  eve.end()
+  await eventually(() => expect(room.state.inbox.connected.size).toBe(1))
+})
+
+test('reports a wrong broker password', async () => {
+  const room = openRoom(generateBase64urlSecret(), { ...broker, login: { username: 'lecturer', password: 'guessed' } })
+  await eventually(() => expect(room.error).toBe('refused'))
+})
+
+test.skipIf(isMosquitto)('the embedded broker rejects remote lecturers and cross-origin connections', async () => {
+  isRemote = true
+  const refused = connectRawClient({
+    clientId: 'A',
+    username: 'lecturer',
+    password: createLecturerBrokerPassword(generateBase64urlSecret(), 'A'),
+  })
+  await expect(refused.finally(() => (isRemote = false))).rejects.toThrow('Not authorized')
+  await expect(once(new WebSocket(broker.url, { origin: 'https://other.example' }), 'open')).rejects.toThrow('hang up')
+})
+
+test(`counts the votes of ${PHONES} phones, even if the broker restarts mid-vote`, async () => {
+  const room = openRoom()
+  const phones = Array.from({ length: PHONES }, () => join(room.code))
+  const expectAll = (choiceAt: (i: number) => number) =>
+    eventually(() =>
+      expect(phones.filter(({ state }, i) => room.state.inbox.votes.get(7)?.get(state.id) !== choiceAt(i)).length).toBe(
+        0,
+      ),
+    )
+  await eventually(() => expect(phones.filter(({ state }) => state.status === 'joined').length).toBe(PHONES))
+  phones.forEach((phone, i) => phone.send({ type: 'choose', choice: i % 4 }))
+  await expectAll((i) => i % 4)
+
+  phones.forEach((phone, i) => phone.send({ type: 'choose', choice: (i + 1) % 4 }))
+  await kill()
+  phones.forEach((phone, i) =>
+    phone.send({ type: 'submit', submission: { exercise: 8, link: `#C${'x'.repeat(300)}${i}` } }),
+  )
+  await start()
+  await expectAll((i) => (i + 1) % 4)
+  await eventually(() =>
+    expect(phones.filter(({ state }) => state.broadcast?.receipts?.length === PHONES).length).toBe(PHONES),
+  )
+  expect([room.state.inbox.connected.size, room.state.dropped]).toEqual([PHONES, 0])
+})
+
+test('getLanAddresses ranks Wi-Fi first and containers last, and omits loopback', () => {
+  const ipv4 = (address: string) => [{ address, family: 'IPv4' as const, internal: address.startsWith('127.') }]
+  const interfaces = {
+    lo: ipv4('127.0.0.1'),
+    docker0: ipv4('172.17.0.1'),
+    eth0: ipv4('10.1.2.3'),
+    wlan0: ipv4('192.168.1.5'),
+  }
+  expect(getLanAddresses(interfaces)).toEqual(['192.168.1.5', '10.1.2.3', '172.17.0.1'])
+})
+
+test('parseBrokerUrl accepts only WebSocket URLs without credentials', () => {
+  expect(['', ' wss://course.example/mqtt '].map(parseBrokerUrl)).toEqual(['', 'wss://course.example/mqtt'])
+  for (const url of ['mqtt://course.example', 'wss://me:secret@course.example', 'course.example'])
+    expect(() => parseBrokerUrl(url)).toThrow('FAULTLINE_BROKER')
+})

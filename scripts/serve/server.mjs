@@ -1,0 +1,97 @@
+/** The HTTP server of `npm start` and of the browser tests. */
+import { once } from 'node:events'
+import { existsSync, readFileSync } from 'node:fs'
+import { createServer, STATUS_CODES } from 'node:http'
+import { join } from 'node:path'
+import { constants } from 'node:zlib'
+import compression from 'compression'
+import express from 'express'
+import { root } from '../process.mjs'
+
+/** Matches a page's URL path, also if a mail client has encoded a link's # as %23. Captures the page's folder. */
+export const appPathPattern = /^(\/(?:[\w-]+\/)*)(?:index\.html)?(?:%23[^/]*)?$/
+
+/** @type {express.RequestHandler} */
+function rejectMalformedPath({ path }, response, next) {
+  try {
+    // Browsers read a backslash as a slash, so a redirect to such a path could lead to another host.
+    if (!['\0', '\\'].some((char) => decodeURIComponent(path).includes(char))) return next()
+  } catch {
+    // The percent-encoding is invalid.
+  }
+  response.sendStatus(400)
+}
+
+/**
+ * Responds with the error's HTTP status and no stack trace.
+ * @param {{ status?: number }} error @param {express.Request} _request @param {express.Response} response
+ * @param {express.NextFunction} _next Express recognizes an error handler by its four parameters
+ */
+function sendError(error, _request, response, _next) {
+  const { status = 500 } = error
+  if (status >= 500) console.error(error)
+  if (response.headersSent) response.destroy()
+  else response.status(status).set('cache-control', 'no-store').type('text').send(STATUS_CODES[status])
+}
+
+/** Responds to a missing file with the site's `404.html`. @param {string} folder @returns {express.ErrorRequestHandler} */
+const sendNotFoundPage = (folder) => (error, _request, response, next) => {
+  const file = join(folder, '404.html')
+  if (error.status !== 404 || !existsSync(file)) return next(error)
+  response.status(404).set('cache-control', 'no-store').type('html').send(readFileSync(file))
+}
+
+/**
+ * Creates a server for a built site. It does not listen yet.
+ * @param {object} options
+ * @param {string} [options.folder] the site; `dist` by default
+ * @param {(path: string) => Promise<unknown> | undefined} [options.whenBuilt] a request waits for the promise of its path
+ * @param {express.Router | undefined} [options.routes] take precedence over the files
+ * @param {boolean} [options.compress] true by default
+ */
+export function createSiteServer({ folder = join(root, 'dist'), whenBuilt, routes, compress = true } = {}) {
+  const app = express().disable('x-powered-by')
+  app.use(rejectMalformedPath)
+  // A small window limits the memory that each slow client can hold.
+  if (compress) app.use(compression({ brotli: { params: { [constants.BROTLI_PARAM_LGWIN]: 18 } } }))
+  app.use(async ({ path }, response, next) => {
+    await Promise.allSettled([whenBuilt?.(path)])
+    // The name of an asset contains a hash of its content.
+    response.set('cache-control', path.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache')
+    next()
+  })
+  if (routes) app.use(routes)
+  app.use((request, _response, next) => {
+    request.url = request.url.replace(/(?<=\/|\.html)%23[^/]*$/, '')
+    // `express.static` checks the original URL for the root's trailing slash.
+    request.originalUrl = request.url
+    next()
+  })
+  app.use(express.static(folder, { fallthrough: false, acceptRanges: false }))
+  app.use(sendNotFoundPage(folder), sendError)
+  return createServer((request, response) => {
+    const reject = () => void response.writeHead(400).end()
+    if (!request.url?.startsWith('/')) return reject()
+    // Express passes on the requests whose URL it cannot parse.
+    app(/** @type {express.Request} */ (request), /** @type {express.Response} */ (response), reject)
+  })
+}
+
+/**
+ * Starts listening, and returns the port. Rejects if that fails.
+ * @param {import('node:http').Server} server
+ * @param {{ port: number, host?: string | undefined, lastPort?: number }} options without `host`, the server listens on all
+ *   interfaces. While a port is taken, the next one is tried, up to `lastPort`.
+ * @returns {Promise<number>}
+ */
+export async function listen(server, { port, host, lastPort = port }) {
+  try {
+    await once(server.listen({ port, host, backlog: 2048 }), 'listening')
+  } catch (error) {
+    // Windows reports a reserved port as EACCES.
+    const isTaken = ['EADDRINUSE', 'EACCES'].includes(/** @type {NodeJS.ErrnoException} */ (error).code ?? '')
+    if (isTaken && port < lastPort) return listen(server, { port: port + 1, host, lastPort })
+    throw isTaken ? new Error(`Port ${port} is not available. Choose another one with --port.`) : error
+  }
+  return /** @type {import('node:net').AddressInfo} */ (server.address()).port
+}

@@ -1,0 +1,147 @@
+/** Checks the download budgets: for the first gesture on each kind of page, the app, a chapter and the challenge editor. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { gzipSync } from 'node:zlib'
+import { appChunks } from '../config/chunks.js'
+import { chunkListFile } from '../build/plugins/preload.js'
+import { findProtocolFolder } from '../build/plugins/protocol-ids.js'
+import { root } from '../process.mjs'
+
+/** Budgets are in kB of 1000 bytes, gzipped. Set each 10% above the actual size: it should catch a new library, not a new sentence. */
+const budgets = {
+  firstScreen: { requests: 9, kB: 232 },
+  scenarioPage: { requests: 9, kB: 238 },
+  algorithmPage: { requests: 13, kB: 243 },
+  shareLink: { requests: 10, kB: 263 },
+  sitePage: { requests: 14, kB: 254 },
+  app: { requests: 10, kB: 400 },
+  chapter: { kB: 271 },
+  editor: { kB: 495 },
+}
+
+/** Modules that a first gesture does not need. */
+const lateModules = /^node_modules\/(react-dom|idb|@codemirror)\/|^src\/runtime\/verdicts\.ts|^src\/core\/sandbox\//
+
+/** @typedef {Record<string, { file: string, name?: string, imports?: string[] }>} Manifest */
+
+/** @param {string} file relative to `dist` */
+const read = (file) => readFileSync(join(root, 'dist', file), 'utf8')
+/** @type {Manifest[]} */
+const [app = {}, book = {}] = ['manifest', 'book'].map((name) => JSON.parse(read(`.vite/${name}.json`)))
+/** @type {import('../build/plugins/preload.js').Chunk[]} */
+const chunks = JSON.parse(read(chunkListFile))
+
+/**
+ * Returns the chunks of these modules and their transitive static imports.
+ * @param {Manifest} manifest @param {readonly string[]} keys
+ */
+function collectChunks(manifest, keys) {
+  // A module without its own chunk is contained in one of the others.
+  const found = new Set(keys.filter((key) => key in manifest))
+  for (const key of found) for (const next of manifest[key]?.imports ?? []) found.add(next)
+  return [...found]
+}
+
+/** @param {Manifest} manifest @param {readonly string[]} keys */
+const getFiles = (manifest, keys) => keys.map((key) => manifest[key]?.file ?? key)
+
+/** @type {Map<string, number>} */
+const sizes = new Map()
+/** @param {string} file */
+function getGzipKB(file) {
+  const kB = sizes.get(file) ?? gzipSync(readFileSync(join(root, 'dist', file)), { level: 9 }).length / 1000
+  sizes.set(file, kB)
+  return kB
+}
+
+/** @param {readonly string[]} files */
+const sumKB = (files) => files.reduce((sum, file) => sum + getGzipKB(file), 0)
+
+/**
+ * Checks the largest of several downloads against a budget.
+ * @param {string} label @param {readonly string[][]} downloads @param {{ requests?: number, kB: number }} budget
+ */
+function checkBudget(label, downloads, { requests = Infinity, kB }) {
+  if (downloads.length === 0) throw new Error(`The build has no files for: ${label}`)
+  const [mostKB, mostRequests] = [Math.max(...downloads.map(sumKB)), Math.max(...downloads.map(({ length }) => length))]
+  const requestText = requests === Infinity ? '' : `, ${mostRequests} of ${requests} requests`
+  console.log(`${label}: ${mostKB.toFixed(1)} of ${kB} kB${requestText}`)
+  const excessive = downloads.find((files) => files.length > requests || sumKB(files) > kB)
+  if (!excessive) return
+  console.error(
+    `Over budget:\n${excessive.map((file) => `${getGzipKB(file).toFixed(1).padStart(8)} kB  ${file}`).join('\n')}`,
+  )
+  process.exitCode = 1
+}
+
+/**
+ * Returns a page's document and the files that it requests before the app. Throws if they contain a late module.
+ * @param {string} path @param {'withoutLink' | 'withLink'} kind @param {readonly string[]} more further files
+ */
+function getStartupFiles(path, kind = 'withoutLink', more = []) {
+  const page = `${path.slice(1)}index.html`
+  const html = read(page)
+  const linked = html.match(/(?<=<(?:script|link rel="(?!canonical))[^>]* (?:src|href)="\.\/)[^"]+/g) ?? []
+  const preloads = /\{"withoutLink":.*?\}/.exec(html)?.[0]
+  if (preloads === undefined) throw new Error(`${page} preloads nothing: see scripts/build/html/inline-script.js`)
+  /** @type {string[]} */
+  const preloaded = JSON.parse(preloads)[kind]
+  const files = [...new Set([page, ...linked, ...preloaded.map((url) => url.slice('./'.length)), ...more])]
+  const late = chunks
+    .flatMap(({ file, modules }) => (files.includes(file) ? modules : []))
+    .find((id) => lateModules.test(id))
+  if (late) throw new Error(`${path} loads ${late} before the first gesture. Import it lazily.`)
+  return files
+}
+
+/**
+ * Returns the book's entry point and the protocol modules of a chapter's first scenario.
+ * @param {string} page
+ */
+function getChapterModules(page) {
+  const protocol = /"origins":.*?"protocol":"([\w-]+)"/.exec(readFileSync(page, 'utf8'))?.[1]
+  if (protocol === undefined) throw new Error(`${page} names no protocol`)
+  return [
+    'src/features/essays/static/main.ts',
+    ...['protocol', 'overlay'].map(
+      (part) => `src/content/protocols/${basename(findProtocolFolder(protocol))}/${part}.ts`,
+    ),
+  ]
+}
+
+/** @type {{ path: string, kind?: string }[]} */
+const pages = JSON.parse(read('.vite/pages.json'))
+/** Returns the startup files of the pages of a kind. A page without an early stage is `other`. @param {string} wanted */
+const getDownloads = (wanted) =>
+  pages.flatMap(({ path, kind }) => {
+    if (kind === 'essay') return []
+    const hasEarlyStage = read(`${path.slice(1)}index.html`).includes('data-stage-slot=')
+    return (hasEarlyStage ? kind : 'other') === wanted ? [getStartupFiles(path)] : []
+  })
+
+const firstScreen = getStartupFiles('/')
+const scenarioPages = getDownloads('scenario')
+checkBudget('First screen, before the first gesture', [firstScreen], budgets.firstScreen)
+checkBudget('Scenario page, before the first gesture', scenarioPages, budgets.scenarioPage)
+checkBudget('Algorithm page, before the first gesture', getDownloads('algorithm'), budgets.algorithmPage)
+// A share link opens the home page, and then loads the scripts of its scenario.
+const shareLinks = scenarioPages.map(([, ...files]) => getStartupFiles('/', 'withLink', files))
+checkBudget('Share link, before the first gesture', shareLinks, budgets.shareLink)
+checkBudget('Other pages, before the app', getDownloads('other'), budgets.sitePage)
+
+const appFiles = chunks
+  .filter(({ name }) => appChunks.includes(name))
+  .flatMap(({ file, imports, css }) => [file, ...imports, ...css])
+checkBudget('The app', [[...new Set(appFiles)].filter((file) => !firstScreen.includes(file))], budgets.app)
+
+const chapters = readdirSync(join(root, 'dist/course'), { withFileTypes: true })
+  .filter((entry) => entry.isDirectory())
+  .map(({ name }) =>
+    getFiles(book, collectChunks(book, getChapterModules(join(root, 'dist/course', name, 'read/index.html')))),
+  )
+checkBudget('JavaScript for the first figure of a chapter', chapters, budgets.chapter)
+
+const editor = Object.keys(app).find((key) => app[key]?.name === 'codemirror')
+if (!editor) throw new Error('The build has no chunk named codemirror: see scripts/config/chunks.js')
+const editorChunks = [editor, 'src/core/sandbox/load-program.ts', 'node_modules/quickjs-wasi/quickjs.wasm']
+checkBudget('The editor and interpreter for challenges', [getFiles(app, editorChunks)], budgets.editor)

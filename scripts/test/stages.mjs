@@ -1,0 +1,176 @@
+/**
+ * `npm test` runs the quick unit tests and a browser test of each main journey. With `--rest`, this script runs all the
+ * other checks of `.ci/run` instead. It stops at the first stage that fails.
+ */
+import { mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { parseArgs } from 'node:util'
+import { buildSite } from '../build/site.mjs'
+import { installBrowser, installOtherBrowsers } from './browsers.mjs'
+import { runNpm, root, runProcess } from '../process.mjs'
+
+/** @typedef {{ passed: number, failed: number }} Counts */
+/** @typedef {{ file: string, seconds: number }} FileTiming */
+/** @typedef {{ name: string, start: () => Promise<string>, count?: () => Counts, files?: () => FileTiming[] }} Stage */
+
+const { values } = parseArgs({ options: { rest: { type: 'boolean' } } })
+
+/** Only a stage that hangs takes this long. */
+const limitMinutes = 120
+
+/** @param {string} name @param {string[]} args @param {Record<string, string>} env */
+const runScript = (name, args = [], env = {}) => runNpm(['run', '--silent', name, '--', ...args], { limitMinutes, env })
+
+/** @param {string[]} args */
+const runNode = (...args) => runProcess(process.execPath, args, { limitMinutes })
+
+const unitReport = '.cache/unit.json'
+const browserReport = '.cache/browser.json'
+
+/** @param {string} report */
+const readReport = (report) => JSON.parse(readFileSync(join(root, report), 'utf8'))
+
+/**
+ * Returns the duration of each unit test file.
+ * @returns {FileTiming[]}
+ */
+const getUnitTimings = () =>
+  readReport(unitReport).testResults.map(
+    (/** @type {{ name: string, startTime: number, endTime: number }} */ { name, startTime, endTime }) => ({
+      file: relative(root, name),
+      seconds: (endTime - startTime) / 1000,
+    }),
+  )
+
+/** @typedef {{ file: string, specs: { tests: { results: { duration: number }[] }[] }[], suites?: Suite[] }} Suite */
+
+/** @param {Suite} suite @returns {number} in ms */
+const durationOf = ({ specs, suites = [] }) =>
+  specs
+    .flatMap(({ tests }) => tests.flatMap(({ results }) => results))
+    .reduce((sum, { duration }) => sum + duration, 0) + suites.reduce((sum, suite) => sum + durationOf(suite), 0)
+
+/** @returns {FileTiming[]} */
+const getBrowserTimings = () =>
+  readReport(browserReport).suites.map((/** @type {Suite} */ suite) => ({
+    file: `e2e/${suite.file}`,
+    seconds: durationOf(suite) / 1000,
+  }))
+
+/**
+ * Runs tasks in parallel, because each alone would leave a core idle.
+ * @param {Readonly<Record<string, () => Promise<string>>>} tasks @returns {() => Promise<string>}
+ */
+const inParallel = (tasks) => async () => {
+  const problems = await Promise.all(
+    Object.entries(tasks).map(async ([name, start]) => {
+      const problem = await start()
+      return problem && `${name}: ${problem}`
+    }),
+  )
+  return problems.filter(Boolean).join('; ')
+}
+
+/** Builds the site, unless `dist` is up to date. @type {Stage} */
+const build = {
+  name: 'build',
+  start: () =>
+    buildSite({})
+      .then(({ done }) => done)
+      .then(() => '', String),
+}
+
+/** @param {'quick' | 'slow'} kind @returns {Stage} */
+const unitTests = (kind) => ({
+  name: `${kind} unit tests`,
+  start: () =>
+    runScript('unit', ['--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`], { UNIT: kind }),
+  files: getUnitTimings,
+  count: () => {
+    const { numPassedTests, numFailedTests } = readReport(unitReport)
+    return { passed: numPassedTests, failed: numFailedTests }
+  },
+})
+
+/** @param {string} name @param {string} filter @returns {Stage} */
+const browserTests = (name, filter) => ({
+  name,
+  // A failure can take a whole timeout, so a broken build must not run every test.
+  start: () => runScript('e2e', [filter, '--max-failures=5']),
+  files: getBrowserTimings,
+  count: () => {
+    const { expected, unexpected } = readReport(browserReport).stats
+    return { passed: expected, failed: unexpected }
+  },
+})
+
+/** @type {Stage[]} */
+const stages = values.rest
+  ? [
+      {
+        name: 'format, lint with types, dead code and the README in a fresh clone',
+        start: inParallel({
+          format: () => runScript('format', ['--check']),
+          lint: () => runScript('lint'),
+          'dead code': () => runNode('node_modules/knip/bin/knip.js'),
+          'fresh clone': () => runNode('--test', '.ci/newcomer.mjs'),
+          'installing Firefox and WebKit': installOtherBrowsers,
+        }),
+      },
+      build,
+      { name: 'size budget', start: () => runNode('scripts/test/size-budget.mjs') },
+      unitTests('slow'),
+      browserTests('other browser tests', '--grep-invert=@journey'),
+    ]
+  : [
+      unitTests('quick'),
+      { name: 'Chromium', start: installBrowser },
+      build,
+      browserTests('journeys', '--grep=@journey'),
+    ]
+
+/**
+ * Reads a test report, or returns `fallback` if the tests did not produce one.
+ * @template T @param {(() => T) | undefined} read @param {T} fallback @returns {T}
+ */
+function readOr(read, fallback) {
+  try {
+    return read?.() ?? fallback
+  } catch {
+    return fallback
+  }
+}
+
+mkdirSync(join(root, '.cache'), { recursive: true })
+for (const report of [unitReport, browserReport]) rmSync(join(root, report), { force: true })
+
+const total = { passed: 0, failed: 0 }
+/** @type {string[]} */
+const times = []
+/** @type {FileTiming[]} */
+const files = []
+/** @param {number} seconds */
+const formatSeconds = (seconds) => `${seconds.toFixed(1).padStart(7)} s`
+
+for (const stage of stages) {
+  console.log(`\n── ${stage.name}`)
+  const startedAt = performance.now()
+  const problem = await stage.start()
+  const seconds = (performance.now() - startedAt) / 1000
+  const { passed, failed } = readOr(stage.count, { passed: 0, failed: 0 })
+  total.passed += passed
+  // A stage that fails without a failing test counts as one failure.
+  total.failed += problem ? Math.max(failed, 1) : failed
+  times.push(`${formatSeconds(seconds)}  ${stage.name}`)
+  files.push(...readOr(stage.files, []))
+  if (problem) {
+    console.log(`── ${stage.name} FAILED: ${problem}`)
+    break
+  }
+}
+const slowest = files.toSorted((a, b) => b.seconds - a.seconds).slice(0, 10)
+console.log(['\nStages:', ...times, ...(slowest.length > 0 ? ['Slowest test files:'] : [])].join('\n'))
+for (const { file, seconds } of slowest) console.log(`${formatSeconds(seconds)}  ${file}`)
+if (!values.rest) console.log('\nBefore you open a pull request, run all checks with .ci/run.')
+console.log(`\n${total.passed} passed, ${total.failed} failed`)
+process.exitCode = total.failed > 0 ? 1 : 0
