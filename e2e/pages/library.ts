@@ -20,8 +20,6 @@ export async function openHistoryFile(
   await page.locator('main input[type=file]').setInputFiles(file)
 }
 export const checkerView = (page: Page): Locator => page.getByRole('region', { name: /^Result: / })
-/** The viewer for a log with vector clocks. */
-export const traceView = (page: Page): Locator => page.getByRole('dialog', { name: /^Trace of/ })
 export const checkerVerdict = (page: Page): Locator => checkerView(page).getByRole('heading', { level: 2 }).first()
 /** The list of histories, shown when the file contains more than one. */
 export const historyList = (page: Page): Locator => checkerView(page).getByRole('region', { name: 'Histories' })

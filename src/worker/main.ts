@@ -10,7 +10,6 @@ const services = {
   gif: () => import('./gif.ts'),
   gradebook: () => import('./gradebook.ts'),
   history: () => import('./history.ts'),
-  trace: () => import('./trace.ts'),
   worksheet: () => import('./worksheet.ts'),
 }
 

@@ -1,4 +1,3 @@
-import { splitShivizRuns } from '../../core/history-formats/read-shiviz.ts'
 import { findShareLinks } from '../../runtime/share-link/find-links.ts'
 import { measureBestSeconds } from './measure.ts'
 import type { BenchResult } from './print-results.ts'
@@ -6,7 +5,6 @@ import type { BenchResult } from './print-results.ts'
 const SIZE = 10_000
 
 const cases: Record<string, (size: number) => unknown> = {
-  'a log with many runs': (size) => splitShivizRuns('=== one ===\na {"a":1} one\n'.repeat(size)),
   'many links in one line': (size) => findShareLinks('https://example.org/#ABpjBM-soWmq'.repeat(size)),
   'many lines with a cut link': (size) => findShareLinks('Ana\thttps://example.org/#ABpjBM-soWmq\n'.repeat(size)),
   'a link wrapped over many lines': (size) => findShareLinks(`#CABC${`${'A'.repeat(70)}\n`.repeat(size / 10)}`),

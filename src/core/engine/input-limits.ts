@@ -58,9 +58,6 @@ export const untrustedInputLimits = {
   /** Maximum steps × nodes for simulating recovery after a run ends, to see which writes are really lost. */
   recoveryNodeSteps: 200_000,
 
-  /** Maximum entries in all vector clocks of an imported log (at worst hosts × events). */
-  vectorClockEntries: 2_000_000,
-
   /** Maximum file sizes. Work files are scenarios, lectures and saved work. Log files include histories. */
   workFileBytes: 16 * MiB,
   logFileBytes: 64 * MiB,

@@ -105,6 +105,12 @@ export function unwrapShareLinkBody(text: string): { readonly letter: string; re
   }
   const body = fromBase64url(encoded).subarray(lengthBytes + 2, lengthBytes + 2 + bodyBytes)
   if (wrapShareLinkBody(letter, body) !== `#${link}`) throw corruptedError()
+  if (letter === 'B') {
+    throw new ShareLinkError(
+      'The link contains a ShiViz log, which Faultline no longer displays.',
+      'Ask the sender for the log file, and open it in ShiViz.',
+    )
+  }
   if (!isVersion(letter)) {
     throw new ShareLinkError(
       `The link was created by a newer version of Faultline (link format ${letter}). This version supports formats up to ${LATEST_VERSION}.`,

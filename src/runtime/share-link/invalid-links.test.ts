@@ -196,3 +196,9 @@ describe('malicious links fail only with LinkError', () => {
     )
   })
 })
+
+test('a link to a ShiViz log (format B) is rejected with advice', () => {
+  expect(errorMessage(wrapShareLinkBody('B', Uint8Array.of(1, 2, 3, 4)))).toBe(
+    'The link contains a ShiViz log, which Faultline no longer displays. Ask the sender for the log file, and open it in ShiViz.',
+  )
+})

@@ -27,8 +27,8 @@ export function encodeRunLink(document: ShareLinkPayload): string {
 /** Decodes a link to a run. Throws only `ShareLinkError`, whatever the input. */
 export function decodeRunLink(text: string): ShareLinkPayload {
   const { letter, body } = unwrapShareLinkBody(text)
-  const other = { B: 'a trace', D: 'practice questions' }[letter]
-  if (other) throw new ShareLinkError(`The link contains ${other}, not a run.`, 'Open it in a new tab.')
+  if (letter === 'D')
+    throw new ShareLinkError('The link contains practice questions, not a run.', 'Open it in a new tab.')
   try {
     const { lecture, runs }: ShareLinkBundle =
       letter === 'A'
