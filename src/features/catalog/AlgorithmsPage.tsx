@@ -37,7 +37,7 @@ export const AlgorithmsPage = () => (
                     <b className="text-18">{algorithm.name}</b>{' '}
                     <span className="text-13 text-muted">{algorithm.keywords}</span>
                   </span>
-                  <Icon name="chevron" size={16} className="-rotate-90 text-muted rtl:rotate-90" />
+                  <Icon name="chevron" size={16} className="-rotate-90 text-muted" />
                 </Link>
               </li>
             ))}

@@ -8,12 +8,11 @@ import { sortProgramsByRecency, useStoredPrograms } from '../challenge-editor/pr
 import { findChallengeToResume } from '../challenge-editor/find-challenge-to-resume.ts'
 import { OpenChallengeFileButton } from './OpenChallengeFileButton.tsx'
 import { getTopLevelPage } from './site-pages.ts'
-import { strings } from './strings.ts'
 
 const groups = [
-  { title: strings.basics, challenges: codingChallenges.slice(0, 3) },
-  { title: strings.gossipAndQuorums, challenges: codingChallenges.slice(3, 7) },
-  { title: strings.buildRaft, challenges: codingChallenges.slice(7) },
+  { title: 'Basics', challenges: codingChallenges.slice(0, 3) },
+  { title: 'Gossip and quorums', challenges: codingChallenges.slice(3, 7) },
+  { title: 'Build Raft', challenges: codingChallenges.slice(7) },
 ]
 
 const PREVIEW_LINES = 9
@@ -26,8 +25,8 @@ export const ChallengesPage = () => (
       <ResumeCard />
       <div className="grid gap-5 laptop:col-start-1 laptop:row-span-2 laptop:row-start-1">
         {groups.map(({ title, challenges }) => (
-          <section key={title()}>
-            <h2 className="pb-1 text-14 font-semibold text-muted">{title()}</h2>
+          <section key={title}>
+            <h2 className="pb-1 text-14 font-semibold text-muted">{title}</h2>
             <ol>
               {challenges.map((challenge) => (
                 <ChallengeRow key={challenge.id} challenge={challenge} />
@@ -76,13 +75,12 @@ function ResumeCard() {
     <section className="rounded-card border border-line p-4 laptop:col-start-2 laptop:mt-6 laptop:p-5">
       <h2 className="text-20 leading-tight font-bold laptop:text-24">
         <span className="block pb-1 text-14 font-normal text-muted">
-          {strings[program ? 'resumeChallenge' : 'startChallenge']({ number })}
+          {`${program ? 'Continue' : 'Start'} challenge ${number}`}
         </span>{' '}
         {title}
       </h2>
       <pre
         aria-hidden="true"
-        dir="ltr"
         className="mt-3 rounded-card bg-panel p-4 font-mono text-13 leading-relaxed wrap-anywhere whitespace-pre-wrap max-laptop:hidden"
       >
         {text.split('\n', PREVIEW_LINES).join('\n')}
@@ -112,13 +110,13 @@ function OwnPrograms() {
               <Link href={`/simulator/?workshop=${key}`} className="site-link wrap-anywhere">
                 {title}
               </Link>
-              {key.startsWith('custom-') && <span className="text-14 text-muted"> · {'custom challenge'}</span>}
+              {key.startsWith('custom-') && <span className="text-14 text-muted"> · custom challenge</span>}
             </li>
           ))}
       </ul>
       <p className="mt-1 flex flex-wrap gap-2">
         <Link href="/simulator/?workshop=new" className="site-chip">
-          <Icon name="plus" size={18} /> {'New program'}
+          <Icon name="plus" size={18} /> New program
         </Link>
         <OpenChallengeFileButton />
       </p>

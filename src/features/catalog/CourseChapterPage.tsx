@@ -20,7 +20,6 @@ import { getScenarioPath } from '../../content/scenario-registry.ts'
 import { hasLearnerFinishedScenario } from './scenario-completion.ts'
 import { ScenarioGrid } from './ScenarioGrid.tsx'
 import { courseChapters, getAlgorithmPath, type CourseChapter } from './site-pages.ts'
-import { strings } from './strings.ts'
 import { ScenarioThumbnail } from './thumbnails/ScenarioThumbnail.tsx'
 
 /** Returns where the learner left off: the last essay or scenario opened, or the next scenario if it is done. */
@@ -69,7 +68,7 @@ export function CourseChapterPage({ chapter: requested }: { chapter?: CourseChap
         {anomalyScenarios.every(({ id }) => cards.some((card) => card.id === id)) && <IsolationAnomalyTable />}
         {hasProgress && (
           <p className="pt-6 text-14 text-muted">
-            {'Your progress is stored only in this browser.'}{' '}
+            Your progress is stored only in this browser.{' '}
             <Button variant="link" onClick={resetLearnerProgress}>
               Reset progress
             </Button>
@@ -123,7 +122,7 @@ function ResumeRow() {
   const [challenge] = sortProgramsByRecency(programs).flatMap(({ key, solution }) =>
     codingChallenges.filter(({ id }) => id === key && solution === undefined),
   )
-  const challengeTitle = challenge && strings.challengeTitle({ ...challenge, title: challenge.title })
+  const challengeTitle = challenge && `Challenge ${challenge.number}: ${challenge.title}`
   const page = resume?.page ?? challenge?.path
   if (page === undefined) return null
   return (
@@ -147,7 +146,7 @@ function ResumeRow() {
         </Button>
       </p>
       <Link href={page} className="site-action">
-        <Icon name="play" size={16} /> {'Continue'}
+        <Icon name="play" size={16} /> Continue
       </Link>
     </section>
   )
@@ -171,9 +170,7 @@ function RelatedLinks({ chapter: { number, cards } }: { chapter: CourseChapter }
         renderChip(
           first.path,
           'code',
-          first === last
-            ? strings.challengeTitle({ ...first, title: first.title })
-            : `Challenges ${first.number}–${last.number}`,
+          first === last ? `Challenge ${first.number}: ${first.title}` : `Challenges ${first.number}–${last.number}`,
         )}
     </p>
   )

@@ -1,7 +1,6 @@
 import type { Lecture } from '../../runtime/lecture/lecture-schema.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { universityCourseTopics, type UniversityCourse } from './university-course-topics.ts'
-import { strings } from './strings.ts'
 
 /** One week or lecture in a university course's schedule, with the ids of the topics that it covers. */
 
@@ -95,10 +94,10 @@ export function buildCourseLectures(
   course: UniversityCourse,
 ): Readonly<Record<'steps' | 'others', readonly Lecture[]>> {
   const schedule = universityCourseSchedules[course]
-  const formatTitle = strings[schedule?.per === 'lecture' ? 'lectureNumber' : 'week']
+  const unit = schedule?.per === 'lecture' ? 'Lecture' : 'Week'
   return {
     steps: (schedule?.steps ?? []).map(({ subject, topics: topicIds }, index) =>
-      createLecture(formatTitle({ number: index + 1, subject: subject }), selectScenarios(topicIds)),
+      createLecture(`${unit} ${index + 1}: ${subject}`, selectScenarios(topicIds)),
     ),
     others: getUnscheduledTopics(course).map((topic) =>
       createLecture(universityCourseTopics[topic]?.title ?? '', selectScenarios([topic])),
@@ -120,8 +119,5 @@ const createLecture = (title: string, scenarios: readonly string[]): Lecture => 
   parts: scenarios.map((scenario) => ({ scenario })),
 })
 
-/** Returns the translated title of a built-in scenario, or `undefined` for an unknown id. */
-export function getScenarioTitle(id: string): string | undefined {
-  const card = scenarioCards.get(id)
-  return card && card.title
-}
+/** Returns the title of a built-in scenario, or `undefined` for an unknown id. */
+export const getScenarioTitle = (id: string): string | undefined => scenarioCards.get(id)?.title

@@ -4,10 +4,8 @@ import { scenarioCards } from '../../content/scenario-cards.ts'
 import { getScenarioPath } from '../../content/scenario-registry.ts'
 import { getQuestionTypePath, questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { getChapterPath, getEssayPath } from '../../ui/browser/page-url.ts'
-import { strings as headerStrings } from '../../ui/header-strings.ts'
 import { chapterCardSummaries } from '../../view-model/essay/chapter-card-summaries.ts'
 import { curriculumChapters } from '../lesson/curriculum.ts'
-import { strings } from './strings.ts'
 import { recordingCatalog } from '../../content/recording-catalog.ts'
 
 /** A page of the site, as the search lists it and the build prerenders it. */
@@ -30,34 +28,74 @@ export const courseChapters = chapterCardSummaries.map((cover) => ({
 export type CourseChapter = (typeof courseChapters)[number]
 
 const fixedPages = {
-  course: ['section', headerStrings.course, strings.courseDescription],
-  algorithms: ['section', headerStrings.algorithms, strings.algorithmsDescription],
-  challenges: ['section', headerStrings.challenges, strings.challengesDescription],
-  practice: ['section', headerStrings.practice, strings.practiceDescription],
-  'practice/worksheet': ['tool', headerStrings.worksheet, strings.worksheetDescription],
-  'practice/sheets': ['tool', strings.sheets, strings.sheetsDescription],
-  'practice/assignment': ['tool', strings.assignment, strings.assignmentDescription],
-  teach: ['section', headerStrings.teach, strings.teachDescription],
-  'teach/grading': ['tool', strings.grading, strings.gradingDescription],
-  search: ['section', headerStrings.search, strings.searchDescription],
-  simulator: ['tool', strings.simulator, strings.simulatorDescription],
-  check: ['tool', strings.checker, strings.checkerDescription],
-  recordings: ['tool', strings.recordings, strings.recordingsDescription],
-  validation: ['tool', strings.validation, strings.validationDescription],
-  accessibility: ['tool', strings.accessibility, strings.accessibilityDescription],
-  editor: ['tool', headerStrings.build, strings.editorDescription],
+  course: [
+    'section',
+    'Course',
+    'Sixteen chapters on distributed systems, with simulations in which you can inject faults.',
+  ],
+  algorithms: [
+    'section',
+    'Algorithms',
+    'Choose an algorithm and watch it run. Then drop a message, crash a server or partition the network.',
+  ],
+  challenges: [
+    'section',
+    'Challenges',
+    'Write distributed algorithms in JavaScript. The tests crash your servers and drop their messages.',
+  ],
+  practice: [
+    'section',
+    'Practice',
+    'Answer generated exam questions, or enter your own case and get the answers with their reasons.',
+  ],
+  'practice/worksheet': [
+    'tool',
+    'Worksheet',
+    'Type or draw a case from your course, and get every answer with its reason.',
+  ],
+  'practice/sheets': [
+    'tool',
+    'Assignments and exam sheets',
+    'Give each student their own questions, online or on paper, or export a question bank to Moodle.',
+  ],
+  'practice/assignment': ['tool', 'Practice assignment', 'Answer your own questions and hand them in.'],
+  teach: ['section', 'Teach', 'Prepare a lecture from scenarios, present it, and share it as a link.'],
+  'teach/grading': [
+    'tool',
+    'Grade submissions',
+    'Grade a class’s files from Moodle or Canvas, and get a table to import.',
+  ],
+  search: ['section', 'Search', 'Find an algorithm, scenario, chapter, challenge or tool.'],
+  simulator: ['tool', 'Simulator', 'Inject faults into a simulated cluster and see which guarantees still hold.'],
+  check: ['tool', 'Linearizability checker', 'Paste a history of operations and find out whether it is linearizable.'],
+  recordings: [
+    'tool',
+    'Recordings of real programs',
+    'Watch a real etcd cluster, or record your own Maelstrom program and inspect its run here.',
+  ],
+  validation: ['tool', 'Validation against papers', 'Compare the simulator’s results with published results.'],
+  accessibility: [
+    'tool',
+    'Accessibility statement',
+    'The standard that Faultline aims at, what was tested and what was not.',
+  ],
+  editor: [
+    'tool',
+    'Build your own cluster',
+    'Choose a protocol, the servers, the network and the requests in a sandbox’s Setup tab.',
+  ],
 } as const
 
 /** Returns the section or tool at `/<name>/`. */
 export function getTopLevelPage(name: keyof typeof fixedPages): SitePage {
   const [kind, title, description] = fixedPages[name]
-  return { kind, path: `/${name}/`, title: title(), description: description() }
+  return { kind, path: `/${name}/`, title, description }
 }
 
 const createPage = (kind: SitePage['kind'], path: string, title: string, text: string, picture?: string): SitePage => ({
   kind,
   path,
-  title: title,
+  title,
   description: text.replaceAll('`', ''),
   picture,
 })

@@ -1,5 +1,5 @@
 import { Button } from '../../ui/components/Button.tsx'
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun, plural } from '../../lib/format-text.ts'
 import { isBugSearchRunning, toggleBugSearch, useBugSearchProgress } from './bug-search-store.ts'
 
 /** Shows the progress of the bug search, and then its result if it found no bug. */
@@ -15,15 +15,9 @@ export function BugSearchStatusView({ searchKey }: { searchKey: string }) {
         <p aria-live="polite">
           {!isRunning && (
             <>
-              <strong>
-                {plural(
-                  runs - undecidedRuns,
-                  'No bug found in 1 run.',
-                  `No bug found in ${runs - undecidedRuns} runs.`,
-                )}
-              </strong>{' '}
+              <strong>{`No bug found in ${countWithNoun(runs - undecidedRuns, 'run')}.`}</strong>{' '}
               {undecidedRuns > 0 &&
-                `${plural(undecidedRuns, 'One more run was undecided, because a check could not finish or could not read its data.', `${undecidedRuns} more runs were undecided, because a check could not finish or could not read its data.`)} `}
+                `${plural(undecidedRuns, 'One more run was', `${undecidedRuns} more runs were`)} undecided, because a check could not finish or could not read its data. `}
               {error === undefined
                 ? 'The search tries only a sample of all possible runs, so your program may still have a bug.'
                 : `The search stopped early because of an error: ${error}`}
@@ -33,11 +27,7 @@ export function BugSearchStatusView({ searchKey }: { searchKey: string }) {
         {isRunning && (
           <>
             <p className="tabular-nums">
-              {plural(
-                runs,
-                'Searching for bugs with random faults: 1 run so far…',
-                `Searching for bugs with random faults: ${runs} runs so far…`,
-              )}
+              {`Searching for bugs with random faults: ${countWithNoun(runs, 'run')} so far…`}
             </p>
             <progress aria-label="Bug search" value={search.events - fromEvents} max={untilEvents - fromEvents} />
           </>

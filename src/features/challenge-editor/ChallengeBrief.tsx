@@ -6,7 +6,6 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { findPreviousChallengeProgram, getPreviousChallenge } from './previous-challenge-program.ts'
 import { useStoredPrograms } from './program-storage.ts'
-import { strings } from './strings.ts'
 
 export function ChallengeNav({ current }: { current: CodingChallenge | undefined }) {
   const stored = useStoredPrograms(({ programs }) => programs)
@@ -14,7 +13,7 @@ export function ChallengeNav({ current }: { current: CodingChallenge | undefined
     <nav aria-label="Challenge list" className="flex shrink-0 gap-1.5 overflow-x-auto px-4 py-2">
       {codingChallenges.map(({ id, path, number, title }) => {
         const isDone = stored.get(id)?.solution !== undefined
-        const name = strings[isDone ? 'challengeSolved' : 'challenge']({ number, title: title })
+        const name = `Challenge ${number} · ${title}${isDone ? ' (tests passed)' : ''}`
         return (
           <Link
             key={id}
@@ -99,14 +98,14 @@ function PreviousChallengeNote({ challenge }: { challenge: CodingChallenge }) {
 
 const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' })
 
-/** Translates a challenge text and renders its backtick spans as code. */
+/** Renders the backtick spans of a challenge text as code. */
 const InlineCode = ({ text }: { text: string }) =>
   text.split('`').map((part, i) =>
     i % 2 === 0 ? (
       part
     ) : (
       // oxlint-disable-next-line react/no-array-index-key -- the parts of a sentence are never reordered
-      <code key={i} dir="ltr" className="font-mono text-[0.93em] font-semibold">
+      <code key={i} className="font-mono text-[0.93em] font-semibold">
         {part}
       </code>
     ),

@@ -15,6 +15,7 @@ import {
   type ProgramEditingContext,
 } from './editing-context.ts'
 import { lintProgram, type ProgramDiagnostic } from './editor/lint.ts'
+import { RESERVED_TYPE_WARNING } from './editor/lint-message-fields.ts'
 import { challengeUrlParam } from './challenge-url-param.ts'
 import { findLinesSendingTypeField } from './program-line-events.ts'
 import { CodeEditor, ProgramDiagnosticList } from './CodeEditor.tsx'
@@ -166,15 +167,13 @@ function useDiagnostics(
     }))
     const lintWarnings = lintProgram(text)
     // Only a run can reveal a `type` field that comes from a spread or a variable.
-    const isAlreadyReported = lintWarnings.some(
-      (warning) => warning.text === 'send overwrites the field “type” with the message name. Rename this field',
-    )
+    const isAlreadyReported = lintWarnings.some((warning) => warning.text === RESERVED_TYPE_WARNING)
     const overwriting = matching.flatMap((candidate) =>
       candidate && !isAlreadyReported ? findLinesSendingTypeField(candidate) : [],
     )
     const warnings = overwriting.map((line): ProgramDiagnostic => ({
       line,
-      text: 'send overwrites the field “type” with the message name. Rename this field',
+      text: RESERVED_TYPE_WARNING,
       severity: 'warning',
     }))
     const all = [...errors, ...lintWarnings, ...warnings]

@@ -48,7 +48,7 @@ export function CodeEditor({ text, matchesRun, diagnostics, onType }: CodeEditor
   }, [editor, text])
   useEffect(() => (editor && matchesRun ? syncLineHighlights(player, editor) : undefined), [editor, player, matchesRun])
   useEffect(() => diagnostics && editor?.setDiagnostics(diagnostics), [editor, diagnostics])
-  return <div ref={host} dir="ltr" className="program-text" />
+  return <div ref={host} className="program-text" />
 }
 
 const MAX_DIAGNOSTICS_SHOWN = 3

@@ -18,7 +18,6 @@ import { findCodeLineForFailureStep } from './program-line-events.ts'
 import { ShownRunVerdictView } from './ShownRunVerdictView.tsx'
 import { showChallengeEditorPanel } from './ui-state.ts'
 import type { ChallengeGradingState, ChallengeCounterexample } from './useChallengeGrading.ts'
-import { strings } from './strings.ts'
 
 /** Shows a run of the student's program, seeking to `at` (by default, to its first message or fault). */
 type ShowRun = (scenario: Scenario, at?: Micros) => void
@@ -127,12 +126,7 @@ function getRunStatus(graded: GradedRun | undefined): 'waiting' | 'held' | 'brok
   return graded.holds === null ? 'undecided' : graded.holds ? 'held' : 'broken'
 }
 
-const dotLabels = {
-  waiting: strings.runPending,
-  held: strings.runPassed,
-  broken: strings.runFailed,
-  undecided: strings.runUndecided,
-}
+const statusLabels = { waiting: 'pending', held: 'passed', broken: 'failed', undecided: 'undecided' }
 
 function moveDotFocus(event: KeyboardEvent<HTMLElement>): void {
   const step = getArrowKeyDirection(event)
@@ -151,7 +145,7 @@ function RunDots({ results, onShow }: { results: ChallengeRunResults; onShow: Sh
   return (
     <div role="toolbar" tabIndex={-1} aria-label="Test runs" className="run-dots" onKeyDown={moveDotFocus}>
       {numbered.map(({ graded, number }) => {
-        const name = dotLabels[getRunStatus(graded)]({ number })
+        const name = `Run ${number}: ${statusLabels[getRunStatus(graded)]}`
         return (
           <button
             key={number}

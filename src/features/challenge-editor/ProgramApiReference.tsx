@@ -1,73 +1,80 @@
 import { SideDrawer } from '../../ui/components/SideDrawer.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
-import { defineStrings } from '../../lib/i18n.ts'
 
-const strings = defineStrings('programInterface', {
-  valuesSection: 'Variables',
-  state:
-    'The server’s memory. It can contain numbers, strings, arrays and objects. A crash resets it to this initial value.',
-  disk: 'Durable storage that survives a crash. Changes are saved before any of the handler’s messages are sent.',
-  ids: 'This server’s ID, the IDs of the other servers, and the size of a majority (2 of 3 servers, or 3 of 5).',
-  clock: 'This server’s clock, which may be skewed, and random numbers that are the same in every replay.',
-  handlersSection: 'Handlers (declare at the top level)',
-  serve:
-    'Handles a client request. The request has the fields id, op, key, value and client. You can store it and reply later.',
-  on: 'Handles a message from another server.',
-  start: 'Runs when the server starts or restarts.',
-  every:
-    'Runs repeatedly at the given interval, in milliseconds. With [300, 600], each interval is chosen at random from that range.',
-  timer: 'Declares a one-shot timer. Call start with its name and a delay in milliseconds to schedule it.',
-  effectsSection: 'Actions (call inside a handler)',
-  send: 'Sends a message to one server or an array of servers. The message contains only the fields that you pass. It may be delayed, lost or duplicated.',
-  reply: 'Sends a success response to the client, with an optional value.',
-  refuse:
-    'Rejects the request and tells the client that it had no effect. The optional second argument is the server that the client should try next.',
-  timers: 'Use restart to reset a repeating timer, start to schedule a one-shot timer, and stop to cancel either kind.',
-  note: 'Adds a line to the event log. Use it instead of console.log.',
-  conventionsSection: 'Checks and settings',
-  role: "A leader must set its role to exactly 'leader' and store its term as a number in disk.term or state.term. Initialize the role and the term at the top level. Each term must have at most one leader.",
-  track:
-    'Tells the checks which field of state or disk holds the writes. Store each request with its id, either as an entry or inside one. The optional second argument names the field that holds the number of committed entries.',
-  setting: 'Declares a numeric setting that you can change on the Setup tab.',
-  keys: 'Keyboard shortcuts',
-  tab: 'Moves the focus out of the editor. The simulator’s single-key shortcuts work only outside the editor.',
-  indent: 'Decreases or increases the indentation. On a Mac, use ⌘ instead of Ctrl.',
-  nextExecution: 'Jumps to the next time the current line runs.',
-})
+type ReferenceEntry = readonly [code: string, description: string]
 
-type ReferenceEntry = readonly [code: string, means: () => string]
-
-const sections: readonly (readonly [title: () => string, ...entries: ReferenceEntry[]])[] = [
+const sections: readonly (readonly [title: string, ...entries: ReferenceEntry[]])[] = [
   [
-    strings.valuesSection,
-    ['state = { count: 0 }', strings.state],
-    ['disk = { log: [] }', strings.disk],
-    ['me, peers, majority', strings.ids],
-    ['Date.now(), Math.random()', strings.clock],
+    'Variables',
+    [
+      'state = { count: 0 }',
+      'The server’s memory. It can contain numbers, strings, arrays and objects. A crash resets it to this initial value.',
+    ],
+    [
+      'disk = { log: [] }',
+      'Durable storage that survives a crash. Changes are saved before any of the handler’s messages are sent.',
+    ],
+    [
+      'me, peers, majority',
+      'This server’s ID, the IDs of the other servers, and the size of a majority (2 of 3 servers, or 3 of 5).',
+    ],
+    [
+      'Date.now(), Math.random()',
+      'This server’s clock, which may be skewed, and random numbers that are the same in every replay.',
+    ],
   ],
   [
-    strings.handlersSection,
-    ["serve('write', (request) => { … })", strings.serve],
-    ["on('update', (message, from) => { … })", strings.on],
-    ["on('start', () => { … })", strings.start],
-    ["every('gossip', 100, () => { … })", strings.every],
-    ["timer('retry', () => { … })", strings.timer],
+    'Handlers (declare at the top level)',
+    [
+      "serve('write', (request) => { … })",
+      'Handles a client request. The request has the fields id, op, key, value and client. You can store it and reply later.',
+    ],
+    ["on('update', (message, from) => { … })", 'Handles a message from another server.'],
+    ["on('start', () => { … })", 'Runs when the server starts or restarts.'],
+    [
+      "every('gossip', 100, () => { … })",
+      'Runs repeatedly at the given interval, in milliseconds. With [300, 600], each interval is chosen at random from that range.',
+    ],
+    [
+      "timer('retry', () => { … })",
+      'Declares a one-shot timer. Call start with its name and a delay in milliseconds to schedule it.',
+    ],
   ],
   [
-    strings.effectsSection,
-    ["send(peers, 'update', { value: 4 })", strings.send],
-    ['reply(request, value)', strings.reply],
-    ['refuse(request, leader)', strings.refuse],
-    ["restart('gossip')\nstart('retry', 200)\nstop('retry')", strings.timers],
-    ["note('count is ' + state.count)", strings.note],
+    'Actions (call inside a handler)',
+    [
+      "send(peers, 'update', { value: 4 })",
+      'Sends a message to one server or an array of servers. The message contains only the fields that you pass. It may be delayed, lost or duplicated.',
+    ],
+    ['reply(request, value)', 'Sends a success response to the client, with an optional value.'],
+    [
+      'refuse(request, leader)',
+      'Rejects the request and tells the client that it had no effect. The optional second argument is the server that the client should try next.',
+    ],
+    [
+      "restart('gossip')\nstart('retry', 200)\nstop('retry')",
+      'Use restart to reset a repeating timer, start to schedule a one-shot timer, and stop to cancel either kind.',
+    ],
+    ["note('count is ' + state.count)", 'Adds a line to the event log. Use it instead of console.log.'],
   ],
   [
-    strings.conventionsSection,
-    ["state.role = 'leader'", strings.role],
-    ["track('log', 'commitIndex')", strings.track],
-    ["const ms = setting('timeout', 300)", strings.setting],
+    'Checks and settings',
+    [
+      "state.role = 'leader'",
+      "A leader must set its role to exactly 'leader' and store its term as a number in disk.term or state.term. Initialize the role and the term at the top level. Each term must have at most one leader.",
+    ],
+    [
+      "track('log', 'commitIndex')",
+      'Tells the checks which field of state or disk holds the writes. Store each request with its id, either as an entry or inside one. The optional second argument names the field that holds the number of committed entries.',
+    ],
+    ["const ms = setting('timeout', 300)", 'Declares a numeric setting that you can change on the Setup tab.'],
   ],
-  [strings.keys, ['Tab', strings.tab], ['Ctrl + [, Ctrl + ]', strings.indent], ['Ctrl + Enter', strings.nextExecution]],
+  [
+    'Keyboard shortcuts',
+    ['Tab', 'Moves the focus out of the editor. The simulator’s single-key shortcuts work only outside the editor.'],
+    ['Ctrl + [, Ctrl + ]', 'Decreases or increases the indentation. On a Mac, use ⌘ instead of Ctrl.'],
+    ['Ctrl + Enter', 'Jumps to the next time the current line runs.'],
+  ],
 ]
 
 export const ProgramApiReference = ({ onClose }: { onClose: () => void }) => (
@@ -78,14 +85,12 @@ export const ProgramApiReference = ({ onClose }: { onClose: () => void }) => (
       reset.
     </p>
     {sections.map(([title, ...entries]) => (
-      <TitledSection key={title()} title={title()}>
+      <TitledSection key={title} title={title}>
         <dl className="text-14">
           {entries.map(([code, description]) => (
             <div key={code} className="mb-2">
-              <dt dir="ltr" className="font-mono font-semibold whitespace-pre-wrap">
-                {code}
-              </dt>
-              <dd className="text-muted">{description()}</dd>
+              <dt className="font-mono font-semibold whitespace-pre-wrap">{code}</dt>
+              <dd className="text-muted">{description}</dd>
             </div>
           ))}
         </dl>

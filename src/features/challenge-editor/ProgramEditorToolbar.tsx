@@ -15,7 +15,6 @@ import { openChallenge } from './open-program.ts'
 import { ProgramApiReference } from './ProgramApiReference.tsx'
 import { useStoredPrograms } from './program-storage.ts'
 import { showChallengeEditorPanel, useChallengeEditorUi } from './ui-state.ts'
-import { strings } from './strings.ts'
 
 const StoredProgramsPanel = lazyComponent<'StoredProgramsPanel', ProgramEditingProps>(
   () => import('./StoredProgramsPanel.tsx'),
@@ -32,9 +31,9 @@ export function ProgramEditorToolbar({ context, text }: ProgramEditingProps) {
   const hasHandInButton = useExerciseKind() !== undefined
   const hasSaveFailed = useStoredPrograms((store) => store.hasSaveFailed)
   const initialText = context.challenge && createChallengeEditingContext(context.challenge).initialText
-  const panelButton = (id: 'reference' | 'programs' | 'submit') => (
+  const panelButton = (id: 'reference' | 'programs' | 'submit', label: string) => (
     <Button aria-expanded={panel === id} onClick={() => showChallengeEditorPanel(panel === id ? null : id)}>
-      {strings[id]()}
+      {label}
     </Button>
   )
   return (
@@ -44,9 +43,9 @@ export function ProgramEditorToolbar({ context, text }: ProgramEditingProps) {
           Your program could not be saved in this browser. Save it as a file before you leave.
         </output>
       )}
-      {panelButton('reference')}
-      {panelButton('programs')}
-      {context.challenge && !hasHandInButton && panelButton('submit')}
+      {panelButton('reference', 'API reference')}
+      {panelButton('programs', 'Programs and files')}
+      {context.challenge && !hasHandInButton && panelButton('submit', 'Hand in')}
       {initialText !== undefined && (
         <Button
           className="ms-auto"
@@ -74,7 +73,7 @@ export function NotOwnAttemptNotice({ context, text }: ProgramEditingProps) {
   return (
     <p className="flex shrink-0 flex-wrap items-center gap-x-3 bg-panel px-4 pt-1 text-14">
       <span className="basis-full">
-        {'This is a separate copy. Editing it does not change your own program for this challenge.'}{' '}
+        This is a separate copy. Editing it does not change your own program for this challenge.{' '}
         {differsFromStoredChallenge(challenge) && (
           <b>
             This version of the challenge differs from the one that you opened before. Both buttons below switch to this

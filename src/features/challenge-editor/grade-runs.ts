@@ -1,4 +1,4 @@
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { GRADING_RUN_COUNT, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
 import { getWorkerCount, runInWorker } from '../../ui/browser/workers.ts'
@@ -61,11 +61,7 @@ export const countPassedRuns = (results: ChallengeRunResults): number =>
   results.filter((run) => run?.holds === true).length
 
 export function formatGradingSummary(results: ChallengeRunResults): string {
-  const summary = plural(
-    results.filter(Boolean).length,
-    `${countPassedRuns(results)} of 1 run passed`,
-    `${countPassedRuns(results)} of ${results.filter(Boolean).length} runs passed`,
-  )
+  const summary = `${countPassedRuns(results)} of ${countWithNoun(results.filter(Boolean).length, 'run')} passed`
   const count = countUndecidedGradedRuns(results)
   return count === 0 ? summary : `${summary}; ${count} undecided`
 }

@@ -1,4 +1,4 @@
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import { useState, type ReactNode } from 'react'
 import {
   formatGradebookReport,
@@ -15,7 +15,6 @@ import { findPracticeLinkPage, toPageHref } from '../../ui/browser/page-url.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { Select } from '../../ui/components/Select.tsx'
-import { strings } from './strings.ts'
 
 const getKinds = ({ marks }: GradebookRow): GradebookFlagKind[] => [...new Set(marks.map(({ kind }) => kind))]
 
@@ -24,6 +23,12 @@ const orders = {
   name: (a: GradebookRow, b: GradebookRow) => compareNatural(a.name, b.name),
   points: (a: GradebookRow, b: GradebookRow) => (a.points ?? -1) - (b.points ?? -1),
 }
+
+const orderOptions = [
+  { id: 'files', title: 'original order' },
+  { id: 'name', title: 'name' },
+  { id: 'points', title: 'points' },
+] as const
 
 const columns = 'grid grid-cols-[minmax(0,1fr)_auto] gap-x-4 laptop:grid-cols-[16rem_6.5rem_minmax(0,1fr)_15rem]'
 
@@ -46,10 +51,7 @@ export function GradebookTable({ gradebook, children }: { gradebook: Gradebook; 
       <div className="flex flex-wrap items-center gap-2 py-3">
         <div className="me-auto font-semibold tabular-nums">
           {/* Screen readers announce only the final result, not the progress. */}
-          <output>
-            {done === rows.length &&
-              plural(rows.length, `1 row, ${full} with full points`, `${rows.length} rows, ${full} with full points`)}
-          </output>
+          <output>{done === rows.length && `${countWithNoun(rows.length, 'row')}, ${full} with full points`}</output>
           {done < rows.length && (
             <label>
               {`Graded ${done} of ${rows.length}`}
@@ -75,13 +77,7 @@ export function GradebookTable({ gradebook, children }: { gradebook: Gradebook; 
             <span className="font-normal">{kind ? counts.get(kind)?.length : rows.length}</span>
           </button>
         ))}
-        <Select
-          label="Sort by"
-          className="ms-auto"
-          options={(['files', 'name', 'points'] as const).map((id) => ({ id, title: strings[`${id}Order`]() }))}
-          value={order}
-          onChange={setOrder}
-        />
+        <Select label="Sort by" className="ms-auto" options={orderOptions} value={order} onChange={setOrder} />
       </div>
       <div
         aria-hidden

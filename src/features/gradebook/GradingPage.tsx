@@ -21,10 +21,15 @@ import {
   useGradebook,
 } from './gradebook-store.ts'
 import { GradebookTable } from './GradebookTable.tsx'
-import { strings } from './strings.ts'
 
 /** The feedback has links only if students can open them. */
 const siteUrl = shareLinkDeployment.reach === 'everyone' ? shareLinkDeployment.url : undefined
+
+const downloadLabels = {
+  'moodle-worksheet': 'Download for Moodle',
+  canvas: 'Download for Canvas',
+  roster: 'Download table',
+}
 
 interface GradingPageProps {
   readonly heading: { readonly title: string; readonly description: string }
@@ -69,7 +74,7 @@ function SessionActions() {
   return (
     <div className="mb-4 flex flex-wrap gap-2 text-14">
       <Button variant="outline" onClick={() => void startGradingSession()}>
-        <Icon name="plus" size={18} /> {'New gradebook'}
+        <Icon name="plus" size={18} /> New gradebook
       </Button>
       <Button
         variant={isConfirming ? 'filled' : 'outline'}
@@ -143,7 +148,7 @@ function Results({ assignment, submissions }: { assignment: GradingAssignment; s
       <GradebookTable gradebook={gradebook}>
         {hasLmsTable && (
           <Button variant="filled" disabled={!gradeColumn || rows.some(({ result }) => !result)} onClick={download}>
-            {strings[table.format]()}
+            {downloadLabels[table.format]}
           </Button>
         )}
       </GradebookTable>

@@ -36,7 +36,7 @@ function LectureActions({ lecture, id, onPresent, isPrimary = false }: LecturePr
         disabled={lecture.parts.length === 0}
         onClick={() => onPresent(lecture)}
       >
-        {isPrimary && <Icon name="play" size={16} />} {'Present'}
+        {isPrimary && <Icon name="play" size={16} />} Present
       </Button>
       <Button aria-label={getLabel(edit)} onClick={() => openLectureInEditor(lecture, id)}>
         {edit}

@@ -36,7 +36,7 @@ export function TeachPage({ hasLiveVoting, onStart }: TeachPageProps) {
       <div className="flex flex-wrap items-center justify-between gap-x-6">
         <PageHeading {...getTopLevelPage('teach')} />
         <Button variant="outline" className="mb-4 text-14" onClick={createLecture}>
-          <Icon name="plus" size={18} /> {'New lecture'}
+          <Icon name="plus" size={18} /> New lecture
         </Button>
       </div>
       {latest && <LatestLectureBanner id={latest.id} lecture={latest.lecture} onPresent={present} />}

@@ -15,7 +15,7 @@ import { enqueueBackgroundJob, simulateRunTimeSliced, createTimeSlicedRun } from
 import { omit } from '../../lib/omit.ts'
 
 export interface LecturePartInfo {
-  /** The scenario's title, untranslated. */
+  /** The scenario's title. */
   readonly title: string
   /** The id of the built-in scenario that this lecture part is based on. Selects the thumbnail. */
   readonly id?: string

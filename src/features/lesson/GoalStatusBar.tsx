@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { countWithNoun, plural } from '../../lib/format-text.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { recordScenarioProgress } from './progress/store.ts'
@@ -16,7 +16,6 @@ import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { switchToRun } from './counterfactual/run-without-edits.ts'
 import { updateLessonState, useIsInExercise, useIsLearnerGoalShown } from './store.ts'
 import { getExerciseOrScenarioGoal, needsStudentId, type GoalWithScenario } from './exercise-or-scenario-goal.ts'
-import { strings } from './strings.ts'
 import { isFaultKind } from '../../core/engine/interventions.ts'
 import { getGoalMaxSettingChanges } from '../../core/checkers/evaluate-learner-goal.ts'
 import type { LearnerGoalSpec } from '../../core/engine/scenario-schema.ts'
@@ -173,7 +172,9 @@ function describeChanges(
     faultsMax === undefined
       ? countWithNoun(faults, 'fault added', 'faults added')
       : faultsMax === 0 && faults === 0
-        ? strings[isMovable ? 'onlyMoved' : 'noFaults']()
+        ? isMovable
+          ? 'You may change the timing of existing faults, but you may not add new ones.'
+          : 'You may not add faults.'
         : `Faults added: ${faults} of ${faultsMax}.`
   const isHolding = faults === 0 && goal?.faultKinds?.join() === 'hold'
   return [
@@ -222,15 +223,10 @@ export const countGoalSolutionFaults = ({
 const describeParFaultCount = (par: number): string =>
   par === 0
     ? 'The goal can be reached without adding a fault.'
-    : plural(par, `The goal can be reached with ${par} fault.`, `The goal can be reached with ${par} faults.`)
+    : `The goal can be reached with ${countWithNoun(par, 'fault')}.`
 
 export function describeGoalReached(faults: number, par: number | undefined): string {
   if (par === undefined || faults + par === 0) return '✓ Goal reached!'
-  if (faults < par)
-    return plural(
-      par,
-      `✓ Goal reached, and you beat us! Our best solution needs ${par} fault.`,
-      `✓ Goal reached, and you beat us! Our best solution needs ${par} faults.`,
-    )
+  if (faults < par) return `✓ Goal reached, and you beat us! Our best solution needs ${countWithNoun(par, 'fault')}.`
   return `✓ Goal reached! ${faults === par ? 'We know of no solution with fewer faults.' : describeParFaultCount(par)}`
 }

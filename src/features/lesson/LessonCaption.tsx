@@ -6,7 +6,6 @@ import { useScrollToCaption, CaptionBox } from './caption/CaptionBox.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { useAdHocQuestion } from './ad-hoc-question.ts'
 import { isAtLessonEnd } from './is-at-lesson-end.ts'
-import { strings } from './strings.ts'
 import {
   getChosenAndCorrectOptions,
   formatAnswerForSentence,
@@ -60,7 +59,7 @@ function Explanation({ stop: shown, heading }: { stop: ShownLessonStop; heading:
     <CaptionBox tone="plain" heading={heading} text={stop.say} action={<ContinueButton />}>
       {chosen && (
         <p className="caption-detail">
-          {strings[chosen.right ? 'youSaidRight' : 'youSaid'](formatAnswerForSentence(chosen))}
+          {`You answered “${formatAnswerForSentence(chosen)}”${chosen.right ? ', which is correct' : ''}.`}
         </p>
       )}
     </CaptionBox>
@@ -91,18 +90,17 @@ function Question({ question, subtitle, heading }: QuestionProps) {
 function AnswerFeedback({ stop, heading }: { stop: ShownLessonStop; heading: string | undefined }) {
   const { chosen, correct } = getChosenAndCorrectOptions(stop)
   const { because } = stop.stop
+  const verdict = chosen && !chosen.right ? 'Incorrect. The correct answer is' : 'Correct:'
   return (
     <CaptionBox
       tone="plain"
       heading={heading}
       text={
-        correct
-          ? strings[chosen && !chosen.right ? 'wrong' : 'right'](formatAnswerForSentence(correct))
-          : 'Your lecturer will give the correct answer.'
+        correct ? `${verdict} “${formatAnswerForSentence(correct)}”.` : 'Your lecturer will give the correct answer.'
       }
       action={<ContinueButton />}
     >
-      {!correct && chosen && <p className="caption-detail">{strings.youSaid(formatAnswerForSentence(chosen))}</p>}
+      {!correct && chosen && <p className="caption-detail">{`You answered “${formatAnswerForSentence(chosen)}”.`}</p>}
       {because && (
         <p className="caption-detail">
           <GlossaryText text={because} />

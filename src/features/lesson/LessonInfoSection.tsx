@@ -7,7 +7,6 @@ import { getEssayPath, toPageHref } from '../../ui/browser/page-url.ts'
 import { startGoalAttempt } from './goal-attempt.ts'
 import { ScenarioCitations } from './ScenarioCitations.tsx'
 import { getExerciseOrScenarioGoal } from './exercise-or-scenario-goal.ts'
-import { strings } from './strings.ts'
 import { setNarrationPreference, useLearnerProgress } from './progress/store.ts'
 
 export function LessonInfoSection() {
@@ -48,10 +47,10 @@ function Details({ title, children }: { title: string; children: string }) {
 }
 
 const choices = [
-  { id: 'fading', title: strings.narrationFading },
-  { id: 'full', title: strings.narrationFull },
-  { id: 'half', title: strings.narrationHalf },
-  { id: 'none', title: strings.narrationNone },
+  { id: 'fading', title: 'Full in a chapter’s first scenario, shorter in later ones' },
+  { id: 'full', title: 'Full' },
+  { id: 'half', title: 'Only questions and their results' },
+  { id: 'none', title: 'Off' },
 ] as const
 
 function NarrationSetting() {
@@ -60,7 +59,7 @@ function NarrationSetting() {
     <TitledSection title="Narration">
       <RadioGroup
         label="Narration"
-        options={choices.map(({ id, title }) => ({ id, title: title() }))}
+        options={choices}
         value={preference}
         onChange={setNarrationPreference}
         className="flex-col"

@@ -3,7 +3,6 @@ import { useEffect } from 'react'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { useUiStore, type PredictionResultCallout } from '../../ui/state/ui-store.ts'
-import { strings } from './strings.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
@@ -20,10 +19,8 @@ export function getChosenAndCorrectOptions({
   }
 }
 
-/** Returns an option's translated text without its final period, as the `{answer}` parameter of a string. */
-export const formatAnswerForSentence = ({ say }: { readonly say: string }) => ({
-  answer: say.replace(/\.$/, ''),
-})
+/** Returns an option's text without its final period. */
+export const formatAnswerForSentence = ({ say }: { readonly say: string }): string => say.replace(/\.$/, '')
 
 /**
  * Builds the label that shows the learner's answer and the correct one on the cluster drawing, next to the event that
@@ -41,8 +38,8 @@ export function buildAnswerCallout(
   if (!at || !correct || run === undefined) return undefined
   const isCorrect = chosen?.right === true
   const lines = [
-    ...(chosen ? [{ text: strings.calloutAnswer(formatAnswerForSentence(chosen)), isCorrect }] : []),
-    ...(isCorrect ? [] : [{ text: formatAnswerForSentence(correct).answer, isCorrect: true }]),
+    ...(chosen ? [{ text: `You chose: ${formatAnswerForSentence(chosen)}`, isCorrect }] : []),
+    ...(isCorrect ? [] : [{ text: formatAnswerForSentence(correct), isCorrect: true }]),
   ]
   return { run, at, lines }
 }

@@ -8,7 +8,6 @@ import type { RunListEntry } from '../../runtime/player/run-list.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { updateLessonState } from './store.ts'
 import { getExerciseOrScenarioGoal, isGoalAttemptRun, type GoalWithScenario } from './exercise-or-scenario-goal.ts'
-import { strings } from './strings.ts'
 import { explainMissedGoal } from '../../view-model/narration/goal/explain-missed-goal.ts'
 
 export type GoalAttemptStatus =
@@ -61,7 +60,8 @@ function openGoalRun(workspace: Workspace, kind: 'attempt' | 'solution', script:
   player.compare(null)
   player.seekToStart()
   const run = player.run().derive({ ...authored, stops: [], script: [...(script ?? authored.script)] }, authored)
-  player.addRun(run, { kind, title: strings[kind](), source: { origin, isPreset, variant } })
+  const title = kind === 'attempt' ? 'your attempt' : 'sample solution'
+  player.addRun(run, { kind, title, source: { origin, isPreset, variant } })
 }
 
 export const startGoalAttempt = (workspace: Workspace): void => openGoalRun(workspace, 'attempt', undefined)

@@ -4,7 +4,6 @@ import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { openNewLessonStopForm, setRunTitleAndStopsOrToast } from '../stop-editor/stop-drafts-and-actions.ts'
 import { LessonStopList } from '../stop-editor/LessonStopList.tsx'
-import { strings } from '../stop-editor/strings.ts'
 import { useMemo } from 'react'
 import { CommitOnBlurTextField } from '../../ui/components/form-fields.tsx'
 import { MAX_QR_URL_BYTES, utf8ByteLength } from '../qr-code/encode.ts'
@@ -59,7 +58,10 @@ function ShareDemo() {
   const rewound = useMemo(() => createRewoundWorkspaceCopy(workspace), [workspace, run])
   const result = useShareLink(rewound)
   const bytes = result && 'link' in result ? utf8ByteLength(toShareUrl(result.link)) : 0
-  const tooLong = run.plan.scenario.stops?.length ? strings.tooLongWithStops : strings.tooLongForCode
+  const size = `${bytes} bytes; the limit is ${MAX_QR_URL_BYTES}`
+  const tooLong = run.plan.scenario.stops?.length
+    ? `The link is too long for a QR code that can be scanned from the back of the room (${size}). Share the link instead, or show a QR code for the run without its pause points.`
+    : `The link is too long (${size}), so its QR code would be too dense to scan from a distance. Share the link instead.`
   return (
     <TitledSection title="Share and present">
       <p className="mb-2 text-14 text-muted">
@@ -68,7 +70,7 @@ function ShareDemo() {
       </p>
       {result && 'link' in result && <ShareLinkBox link={result.link} title={run.plan.scenario.title} />}
       {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
-      {bytes > MAX_QR_URL_BYTES && <p className="mt-2 text-14">{tooLong({ bytes, max: MAX_QR_URL_BYTES })}</p>}
+      {bytes > MAX_QR_URL_BYTES && <p className="mt-2 text-14">{tooLong}</p>}
       <div className="mt-3 flex flex-col items-start gap-2">
         <Button
           variant="outline"

@@ -14,12 +14,11 @@ import {
   toggleSpotlight,
   openSpeakerWindow,
 } from './shortcuts.ts'
-import { strings } from './strings.ts'
 import { canOpenDrawer } from '../../ui/state/read-only-recording.ts'
 import '../../ui/components/stage-menu.css'
 
 interface MenuEntry {
-  readonly title: () => string
+  readonly title: string
   readonly key?: string
   /** Hides the entry on a title or text slide. */
   readonly needsRun?: boolean
@@ -32,32 +31,32 @@ const toFunction = (action: MenuEntry['action']) =>
 const endPresentation = () => useUiStore.getState().setTheme('system')
 
 const presentationEntries: readonly MenuEntry[] = [
-  { title: strings.liveVoting, action: 'room' },
-  { title: strings.qrCode, key: 'E', action: 'qr' },
-  { title: strings.algorithm, needsRun: true, key: 'Shift + A', action: toggleAlgorithmPanel },
-  { title: strings.blackout, key: 'B', action: toggleBlackout },
-  { title: strings.spotlight, needsRun: true, key: 'O', action: toggleSpotlight },
-  { title: strings.draw, key: 'Shift + D', action: toggleDrawingMode },
+  { title: 'Live voting', action: 'room' },
+  { title: 'QR code for this point in the run', key: 'E', action: 'qr' },
+  { title: 'Pseudocode', needsRun: true, key: 'Shift + A', action: toggleAlgorithmPanel },
+  { title: 'Black screen', key: 'B', action: toggleBlackout },
+  { title: 'Spotlight the selected node', needsRun: true, key: 'O', action: toggleSpotlight },
+  { title: 'Draw on the graph', key: 'Shift + D', action: toggleDrawingMode },
   // Only the style sheet reads this attribute, so it needs no state.
-  { title: strings.colours, action: () => document.documentElement.toggleAttribute('data-dim') },
-  { title: strings.speakerWindow, key: 'Shift + S', action: openSpeakerWindow },
+  { title: 'Toggle dark mode', action: () => document.documentElement.toggleAttribute('data-dim') },
+  { title: 'Speaker view', key: 'Shift + S', action: openSpeakerWindow },
 ]
 
 const appEntries: readonly MenuEntry[] = [
-  { title: strings.stopsAndDemo, needsRun: true, action: 'stops' },
-  { title: strings.library, action: () => navigate('/course/') },
-  { title: strings.share, needsRun: true, action: 'share' },
-  { title: strings.manyRuns, needsRun: true, action: 'batch' },
-  { title: strings.saved, needsRun: true, action: 'saved' },
-  { title: strings.runs, needsRun: true, key: 'R', action: 'runs' },
+  { title: 'Pause points and demos', needsRun: true, action: 'stops' },
+  { title: 'Course', action: () => navigate('/course/') },
+  { title: 'Share', needsRun: true, action: 'share' },
+  { title: 'Many runs', needsRun: true, action: 'batch' },
+  { title: 'Saved work', needsRun: true, action: 'saved' },
+  { title: 'All runs', needsRun: true, key: 'R', action: 'runs' },
   {
-    title: strings.inspector,
+    title: 'Side panel',
     needsRun: true,
     key: 'I',
     action: () => useUiStore.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
   },
-  { title: strings.help, key: '?', action: 'help' },
-  { title: strings.end, action: endPresentation },
+  { title: 'Help and settings', key: '?', action: 'help' },
+  { title: 'End presentation', action: endPresentation },
 ]
 
 /**
@@ -95,11 +94,11 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
         <Popover placement="bottom start" className="stage-menu">
           <Menu aria-label="Presentation menu" className="outline-none">
             {presentationEntries.filter(isAvailable).map((entry) => (
-              <Item key={entry.title()} entry={entry} onAction={choose(toFunction(entry.action))} />
+              <Item key={entry.title} entry={entry} onAction={choose(toFunction(entry.action))} />
             ))}
             <Separator className="my-1 border-t border-line" />
             {appEntries.filter(isAvailable).map((entry) => (
-              <Item key={entry.title()} entry={entry} onAction={choose(toFunction(entry.action))} />
+              <Item key={entry.title} entry={entry} onAction={choose(toFunction(entry.action))} />
             ))}
           </Menu>
         </Popover>
@@ -109,8 +108,8 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
 }
 
 const Item = ({ entry: { title, key }, onAction }: { entry: MenuEntry; onAction: () => void }) => (
-  <MenuItem textValue={title()} onAction={onAction} className="stage-menu-item">
-    {title()}
+  <MenuItem textValue={title} onAction={onAction} className="stage-menu-item">
+    {title}
     {key !== undefined && (
       <kbd aria-hidden="true" className="ms-auto font-mono text-muted">
         {key}

@@ -196,7 +196,7 @@ function AnswerFields({ draft, error, onChange }: AnswerFieldsProps) {
                 checked={draft.right === index}
                 onChange={() => onChange({ right: index })}
               />
-              {'correct'}
+              correct
             </label>
           </div>
         )

@@ -162,7 +162,7 @@ function StopRow({ listed, number, isStandalone, draft, onEarlier, onLater }: St
       <p className="line-clamp-2 text-16 wrap-anywhere">{stop.say}</p>
       {mayBeUntrue && (
         <p className="flex flex-wrap items-center gap-x-2 text-14">
-          {'This text was written before the run was changed. Is it still true?'}
+          This text was written before the run was changed. Is it still true?
           <Button variant="link" className="text-14" onClick={confirm}>
             Yes, it is
           </Button>

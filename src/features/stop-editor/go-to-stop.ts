@@ -13,11 +13,7 @@ export function goToLessonStopOrToast(player: Player, number: number): void {
       text:
         count === 0
           ? 'This scenario has no pause points.'
-          : plural(
-              count,
-              `There is no pause point ${number}. This run has only one.`,
-              `There is no pause point ${number}. This run has ${count}.`,
-            ),
+          : `There is no pause point ${number}. This run has ${plural(count, 'only one', String(count))}.`,
     })
   }
 }

@@ -102,10 +102,9 @@ function Controls({ entry: { id, experiment, study }, state, comparisons }: Cont
   const done = formatNumber(state?.outcomes.reduce((sum, { length }) => sum + length, 0) ?? 0)
   const isRunning = state?.status === 'running'
   const statusTexts = {
-    running: () => '',
-    done: () =>
-      comparisons.length === 0 ? '' : `Simulated on this computer. ${formatStudyMatchSummary(comparisons, study)}.`,
-    stopped: () =>
+    running: '',
+    done: comparisons.length === 0 ? '' : `Simulated on this computer. ${formatStudyMatchSummary(comparisons, study)}.`,
+    stopped:
       state?.error === undefined
         ? `Stopped after ${done} of ${runs} runs, so the results were not compared.`
         : `Some runs could not be simulated, so the results were not compared. ${state.error}`,
@@ -116,10 +115,10 @@ function Controls({ entry: { id, experiment, study }, state, comparisons }: Cont
         variant={isRunning ? 'outline' : 'filled'}
         onClick={() => (isRunning ? cancelValidationExperiment() : runValidationExperiment(id, experiment))}
       >
-        {isRunning ? 'Stop' : state ? 'Run again' : plural(count, `Start ${runs} run`, `Start ${runs} runs`)}
+        {isRunning ? 'Stop' : state ? 'Run again' : `Start ${runs} ${plural(count, 'run', 'runs')}`}
       </Button>
       {isRunning && <span className="text-14 text-muted tabular-nums">{`${done} of ${runs} runs`}</span>}
-      <output className="text-14 font-semibold">{state && statusTexts[state.status]()}</output>
+      <output className="text-14 font-semibold">{state && statusTexts[state.status]}</output>
     </div>
   )
 }
@@ -184,7 +183,7 @@ function StudyChart({ axis, rows, onOpen }: StudyChartProps) {
     <LineChart
       xLabel={formatTitleWithUnit(axis)}
       yLabel={formatTitleWithUnit(first.series)}
-      ticks={rows.map(({ point: { label, x } }) => ({ label: label, x }))}
+      ticks={rows.map(({ point: { label, x } }) => ({ label, x }))}
       lines={[{ title: 'Faultline', points: rows.map(toPoint) }]}
       onSelect={({ step }) => onOpen(rows[step] ?? first)}
     />

@@ -11,7 +11,6 @@ import { ValidationExperimentView } from './ValidationExperimentView.tsx'
 import { useValidationPageStore } from './store.ts'
 import { CheckOrCrossIcon } from './PublishedVsMeasuredTable.tsx'
 import { getExpectedValidationMatches, formatStudyMatchSummary } from './format-study-values.ts'
-import { strings } from './strings.ts'
 
 const studyParam = createQueryParamAccessor('study')
 
@@ -94,7 +93,7 @@ function CollapsibleEntry({ entry }: { entry: ValidationPageEntry }) {
               {experiment.title}
             </span>
             <span className="block text-14 text-muted">
-              {study ? strings.citation(study.source) : `Scenario ${id}`}
+              {study ? `${study.source.author}, ${study.source.year}` : `Scenario ${id}`}
             </span>
           </span>
           <span className="block text-14">

@@ -10,7 +10,6 @@ import type {
 import { isCensoredNumber, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { plural } from '../../lib/format-text.ts'
-import { strings } from './strings.ts'
 
 /** Formats with four significant digits, even for small fractions that `formatNumber` would round to 0. */
 function formatSignificant(value: number): string {
@@ -69,12 +68,10 @@ function formatCounts(results: readonly MatchResult[]): string {
   const unknown = results.filter(({ isMatch }) => isMatch === null).length
   if (differing.length > 0) {
     const isSourceAtFault = differing.every(({ published }) => published.discrepancy?.cause === 'source')
-    return (isSourceAtFault ? strings.someNotReproducible : strings.someDiffer)({
-      count: differing.length,
-      all,
-    })
+    const share = `${differing.length} of ${all} numbers`
+    if (isSourceAtFault) return `${share} cannot be reproduced from the paper’s description`
+    return `${share} ${plural(differing.length, 'does', 'do')} not match`
   }
-  return unknown > 0
-    ? plural(unknown, `${unknown} of ${all} numbers is unknown`, `${unknown} of ${all} numbers are unknown`)
-    : plural(all, 'The result matches', `${all} of ${all} numbers match`)
+  if (unknown > 0) return `${unknown} of ${all} numbers ${plural(unknown, 'is', 'are')} unknown`
+  return plural(all, 'The result matches', `${all} of ${all} numbers match`)
 }

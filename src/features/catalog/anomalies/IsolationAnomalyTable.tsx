@@ -53,8 +53,8 @@ function Table() {
                 <th key={level.level} scope="col" className="pb-1 align-bottom text-13 leading-tight">
                   {/* Vertical text, so that all columns fit on a phone. */}
                   <span className="inline-block rotate-180 text-start [writing-mode:vertical-rl]">
-                    {level.name()}
-                    <span className="block font-normal text-muted">{level.database()}</span>
+                    {level.name}
+                    <span className="block font-normal text-muted">{level.database}</span>
                   </span>
                 </th>
               ))}
@@ -64,7 +64,7 @@ function Table() {
             {anomalyScenarios.map((anomaly, row) => (
               <tr key={anomaly.id}>
                 <th scope="row" className="pe-1 text-start leading-tight">
-                  {anomaly.name()} <span className="font-normal text-muted">{anomaly.id}</span>
+                  {anomaly.name} <span className="font-normal text-muted">{anomaly.id}</span>
                 </th>
                 {isolationLevelColumns.map((level, column) => (
                   <td key={level.level} className="p-0.5">
@@ -103,7 +103,7 @@ function ResultButton({ anomaly, level, occurs }: ResultButtonProps) {
   const opener = useWorkspaceOpener()
   const openDrawer = useUiStore((ui) => ui.openDrawer)
   const answer = occurs ? 'Yes' : 'No'
-  const label = `${answer}: ${anomaly.name()}, ${formatIsolationLevel(level)}`
+  const label = `${answer}: ${anomaly.name}, ${formatIsolationLevel(level)}`
   return (
     <button
       type="button"

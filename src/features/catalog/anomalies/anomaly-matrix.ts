@@ -1,4 +1,3 @@
-import { strings } from './strings.ts'
 import { loadScenario } from '../../../content/scenario-registry.ts'
 import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
@@ -13,27 +12,27 @@ import { navigate } from '../../../ui/state/navigation.ts'
 
 /** The isolation anomalies, each with the id of the scenario that demonstrates it. */
 export const anomalyScenarios = [
-  { id: 'I1', name: strings.dirtyRead },
-  { id: 'I2', name: strings.readSkew },
-  { id: 'I3', name: strings.phantom },
-  { id: 'I4', name: strings.lostUpdate },
-  { id: 'I5', name: strings.writeSkew },
+  { id: 'I1', name: 'Dirty read' },
+  { id: 'I2', name: 'Non-repeatable read' },
+  { id: 'I3', name: 'Phantom (write skew)' },
+  { id: 'I4', name: 'Lost update' },
+  { id: 'I5', name: 'Write skew' },
 ] as const
 
 /** The isolation levels under their database's names, weakest first. `level` is the protocol's knob value. */
 export const isolationLevelColumns = [
-  { level: 'read uncommitted', name: strings.readUncommitted, database: strings.mySql },
-  { level: 'read committed', name: strings.readCommitted, database: strings.bothDatabases },
-  { level: 'repeatable read', name: strings.repeatableRead, database: strings.mySql },
-  { level: 'snapshot', name: strings.repeatableRead, database: strings.postgreSql },
-  { level: 'serializable', name: strings.serializable, database: strings.postgreSql },
+  { level: 'read uncommitted', name: 'Read uncommitted', database: 'MySQL' },
+  { level: 'read committed', name: 'Read committed', database: 'MySQL, PostgreSQL' },
+  { level: 'repeatable read', name: 'Repeatable read', database: 'MySQL' },
+  { level: 'snapshot', name: 'Repeatable read', database: 'PostgreSQL' },
+  { level: 'serializable', name: 'Serializable', database: 'PostgreSQL' },
 ] as const
 
 export type AnomalyScenario = (typeof anomalyScenarios)[number]
 export type IsolationLevelColumn = (typeof isolationLevelColumns)[number]
 
 /** Formats a level with its database, because "repeatable read" differs between MySQL and PostgreSQL. */
-export const formatIsolationLevel = ({ name, database }: IsolationLevelColumn): string => `${name()} (${database()})`
+export const formatIsolationLevel = ({ name, database }: IsolationLevelColumn): string => `${name} (${database})`
 
 export const withIsolationLevel = (scenario: Scenario, level: string): Scenario => ({
   ...scenario,

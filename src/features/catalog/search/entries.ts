@@ -3,14 +3,12 @@ import { scenarioCards, type ScenarioCard } from '../../../content/scenario-card
 import { getScenarioPath } from '../../../content/scenario-registry.ts'
 import type { WorksheetKindId } from '../../../practice/cases/kind-ids.ts'
 import { getChapterPath, getEssayPath } from '../../../ui/browser/page-url.ts'
-import { strings as headerStrings } from '../../../ui/header-strings.ts'
 import { getChapterHeadings } from '../../../view-model/essay/chapter-headings.ts'
 import { getFaultDisplayNames } from '../../../view-model/narration/fault-names.ts'
 import { getGlossarySynonyms } from '../../lesson/glossary/find-terms.ts'
-import { courseChapters, getAlgorithmPath, getSitePages, type SitePage } from '../site-pages.ts'
+import { courseChapters, getAlgorithmPath, getSitePages, type CourseChapter, type SitePage } from '../site-pages.ts'
 import { universityCourseTopics } from '../university-course-topics.ts'
 import { pageSearchAliases } from './aliases.ts'
-import { strings } from './strings.ts'
 
 /** Something that the search can find: a page, a section of an essay or a tool in the simulator. */
 export interface SiteSearchEntry extends SitePage {
@@ -39,7 +37,7 @@ function describeScenario(card: ScenarioCard): Partial<SiteSearchEntry> {
   const [mainTopic = '', ...otherTopics] = topics
   return {
     id,
-    subtitle: subtitle,
+    subtitle,
     terms: [...terms, ...getFaultDisplayNames(actionKinds)],
     text: {
       synonyms: [id, ...terms.flatMap(getGlossarySynonyms), ...actionKinds].join(' '),
@@ -57,13 +55,13 @@ function describeScenario(card: ScenarioCard): Partial<SiteSearchEntry> {
   }
 }
 
+const formatChapterTitle = ({ number, title }: CourseChapter) => `Chapter ${number}: ${title}`
+
 function getPageEntries(): readonly SiteSearchEntry[] {
   const extras = new Map<string, Partial<SiteSearchEntry>>([
     ...[...scenarioCards.values()].map((card) => [getScenarioPath(card.id), describeScenario(card)] as const),
     ...algorithmCatalog.map((item) => [getAlgorithmPath(item), { terms: item.keywords.split(', ') }] as const),
-    ...courseChapters.map(
-      (item) => [getChapterPath(item), { title: strings.chapter({ ...item, title: item.title }) }] as const,
-    ),
+    ...courseChapters.map((item) => [getChapterPath(item), { title: formatChapterTitle(item) }] as const),
   ])
   return getSitePages()
     .filter(({ path }) => path !== '/search/')
@@ -81,43 +79,83 @@ const getEssaySectionEntries = (): readonly SiteSearchEntry[] =>
     getChapterHeadings(chapter).map((title) => {
       // A text fragment makes the browser scroll to the heading. Its syntax reserves the hyphen.
       const path = `${getEssayPath(chapter)}#:~:text=${encodeURIComponent(title).replaceAll('-', '%2D')}`
-      const description = strings.chapter({ ...chapter, title: chapter.title })
+      const description = formatChapterTitle(chapter)
       return { kind: 'essay', id: path, path, title, description, aliases: [] }
     }),
   )
 
 const simulatorTools = [
-  [headerStrings.manyRuns, strings.manyRunsHelp, 'parameter sweep, batch, Monte Carlo'],
-  [strings.findFailure, strings.findFailureHelp, 'counterexample, fuzzing, fault search'],
-  [headerStrings.liveVoting, strings.liveVotingHelp, 'poll, classroom, clicker, quiz'],
-  [strings.serverLogs, strings.serverLogsHelp, 'log view'],
-  [strings.spaceTime, strings.spaceTimeHelp, 'sequence diagram, timeline'],
-  [headerStrings.present, strings.presentHelp, 'presentation, projector'],
-  [headerStrings.share, strings.shareHelp, 'export, embed, QR code'],
-  [headerStrings.saved, strings.savedHelp, 'autosave'],
-  [headerStrings.help, strings.helpHelp, 'keyboard shortcuts'],
+  [
+    'Many runs',
+    'Repeats a scenario with many random seeds or settings. In the simulator, choose Tools → Many runs.',
+    'parameter sweep, batch, Monte Carlo',
+  ],
+  [
+    'Find a failure',
+    'Searches for faults that violate a guarantee. In the simulator, open the Setup tab.',
+    'counterexample, fuzzing, fault search',
+  ],
+  [
+    'Live voting',
+    'Students answer questions on their phones. In the simulator, choose Tools → Live voting (if this site supports it).',
+    'poll, classroom, clicker, quiz',
+  ],
+  ['Server logs', 'Shows the log lines of each server. In the simulator, choose Tools → Show server logs.', 'log view'],
+  [
+    'Space-time diagram',
+    'Shows the messages between nodes over time. It is a view of the simulator’s timeline.',
+    'sequence diagram, timeline',
+  ],
+  [
+    'Present',
+    'Shows a run on a projector. In the simulator, choose Present (on a small screen, under Tools).',
+    'presentation, projector',
+  ],
+  [
+    'Share',
+    'Creates a link to a run. In the simulator, choose Share (on a small screen, under Tools).',
+    'export, embed, QR code',
+  ],
+  ['Saved work', 'Lists the runs saved in this browser. In the simulator, choose Tools → Saved work.', 'autosave'],
+  [
+    'Help and settings',
+    'Lists the keyboard shortcuts and settings. In the simulator, choose Tools → Help and settings.',
+    'keyboard shortcuts',
+  ],
 ] as const
 
-const worksheetKinds: Readonly<Record<WorksheetKindId, readonly [title: () => string, help: () => string]>> = {
-  'space-time': [strings.spaceTime, strings.spaceTimeCase],
-  history: [strings.history, strings.historyCase],
-  schedule: [strings.schedule, strings.scheduleCase],
-  raft: [strings.raft, strings.raftCase],
-  paxos: [strings.paxos, strings.paxosCase],
-  chord: [strings.chord, strings.chordCase],
-  quorum: [strings.quorum, strings.quorumCase],
-  'clock-sync': [strings.clockSync, strings.clockSyncCase],
+const worksheetKinds: Readonly<Record<WorksheetKindId, readonly [title: string, description: string]>> = {
+  'space-time': [
+    'Space-time diagram',
+    'Enter events and messages. Get Lamport and vector timestamps, concurrent events and consistent cuts.',
+  ],
+  history: [
+    'Client history',
+    'Enter reads and writes. Check linearizability and sequential, causal and PRAM consistency.',
+  ],
+  schedule: [
+    'Transaction schedule',
+    'Enter a schedule. Get its precedence graph, and check conflict serializability and recoverability.',
+  ],
+  raft: ['Raft logs', 'Enter the servers’ logs. See which servers can be elected and which entries are safe.'],
+  paxos: ['Paxos acceptors', 'Enter the acceptors’ states and the requests. See which value is proposed and chosen.'],
+  chord: ['Chord ring', 'Enter the nodes and keys. Get the finger tables and the lookup paths.'],
+  quorum: ['Quorums', 'Enter N, R and W. See whether the quorums overlap and how many failures they tolerate.'],
+  'clock-sync': [
+    'Clock synchronization',
+    'Enter timestamps. Get the delay and offset for NTP or Cristian’s algorithm, or the Berkeley average.',
+  ],
 }
 
 const getWorksheetEntries = (): readonly SiteSearchEntry[] =>
-  Object.entries(worksheetKinds).map(([id, [title, help]]) => {
+  Object.entries(worksheetKinds).map(([id, [title, description]]) => {
     const path = `/practice/worksheet/#${id}`
     return {
       kind: 'tool',
       id: path,
       path,
-      title: `Worksheet: ${title()}`,
-      description: help(),
+      title: `Worksheet: ${title}`,
+      description,
       aliases: pageSearchAliases[path]?.split(', ') ?? [],
     }
   })
@@ -126,12 +164,12 @@ export const getSiteSearchEntries = (): readonly SiteSearchEntry[] => [
   ...getPageEntries(),
   ...getEssaySectionEntries(),
   ...getWorksheetEntries(),
-  ...simulatorTools.map(([title, help, aliases], index): SiteSearchEntry => ({
+  ...simulatorTools.map(([title, description, aliases], index): SiteSearchEntry => ({
     kind: 'tool',
     id: `tool ${index}`,
     path: '/simulator/',
-    title: title(),
-    description: help(),
+    title,
+    description,
     aliases: aliases.split(', '),
   })),
 ]

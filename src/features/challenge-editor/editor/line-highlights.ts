@@ -40,11 +40,7 @@ class CountMarker extends GutterMarker {
     const textContent = count > MAX_SHOWN_COUNT ? `${MAX_SHOWN_COUNT}+` : String(count)
     return Object.assign(document.createElement('span'), {
       textContent,
-      title: plural(
-        count,
-        'Executed once so far. Click to jump to its next execution.',
-        `Executed ${count} times so far. Click to jump to its next execution.`,
-      ),
+      title: `Executed ${plural(count, 'once', `${count} times`)} so far. Click to jump to its next execution.`,
     })
   }
 }

@@ -36,12 +36,14 @@ export function findUnsentMessageFieldReads(program: ParsedProgram): readonly Li
   return [...inRequests, ...inMessages]
 }
 
+export const RESERVED_TYPE_WARNING = 'send overwrites the field “type” with the message name. Rename this field'
+
 /** Finds `type` fields passed to `send`. The runtime overwrites them with the message name. */
 export const lintReservedTypeField = (program: ParsedProgram): readonly LintFinding[] =>
   getSendCalls(program)
     .flatMap(([, , fields]) => (fields?.name === 'ObjectExpression' ? getBracketedSyntaxNodes(fields) : []))
     .filter(({ firstChild }) => program.textOf(firstChild) === 'type')
-    .map((node) => ({ node, text: 'send overwrites the field “type” with the message name. Rename this field' }))
+    .map((node) => ({ node, text: RESERVED_TYPE_WARNING }))
 
 const getSendCalls = (program: ParsedProgram) =>
   countVariableDefinitions(program, 'send') > 0 ? [] : findFunctionCallArguments(program, 'send')

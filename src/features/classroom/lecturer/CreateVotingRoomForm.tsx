@@ -71,7 +71,7 @@ export function CreateVotingRoomForm({ onOpen }: { onOpen: () => void }) {
               checked={isRemembered}
               onChange={({ target }) => setRemembered(target.checked)}
             />
-            {'Remember me on this computer'}
+            Remember me on this computer
           </label>
         </>
       )}

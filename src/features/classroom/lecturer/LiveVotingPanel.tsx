@@ -35,7 +35,7 @@ export function LiveVotingPanel() {
           checked={isCountingHands}
           onChange={({ target }) => useLecturerRoomStore.setState({ isCountingHands: target.checked })}
         />
-        {'Count raised hands'}
+        Count raised hands
       </label>
       <p className="mb-8 text-14 text-muted">
         For each question, enter the number of raised hands. These counts are added to the votes cast by phone.

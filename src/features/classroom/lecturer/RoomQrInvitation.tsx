@@ -36,13 +36,11 @@ export function RoomQrInvitation({ lecturer, questionId, hasNobodyJoined }: Room
       {isOwn && isReachableFromPhones && (
         <>
           {modules && <QrCode label="QR code to join the room" modules={modules} />}
-          <p dir="ltr" className="room-url">
-            {joinUrl.replace(/^https?:\/\//, '')}
-          </p>
+          <p className="room-url">{joinUrl.replace(/^https?:\/\//, '')}</p>
         </>
       )}
       {isOwn && (
-        <p dir="ltr" className="room-short-code">
+        <p className="room-short-code">
           <span aria-hidden="true">{shortCode}</span>
           <span className="sr-only">{`Room code: ${shortCode.split('').join(' ')}`}</span>
         </p>

@@ -28,9 +28,8 @@ export function JoinRoomForm({ phone }: { phone: StudentPhoneState | null }) {
       {mqttBrokerConfig ? (
         <>
           <label className="font-semibold">
-            {'Room code'}
+            Room code
             <input
-              dir="ltr"
               autoCapitalize="characters"
               autoComplete="off"
               autoCorrect="off"

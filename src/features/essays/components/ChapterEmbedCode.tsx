@@ -25,7 +25,7 @@ export function ChapterEmbedCode({ chapter: { name, essay } }: { chapter: Parsed
         </span>
       </p>
       <p>
-        {'A chapter is one Markdown file. You can open your own file here. It stays in your browser.'}{' '}
+        A chapter is one Markdown file. You can open your own file here. It stays in your browser.{' '}
         <a href={`./book/${name}.md`} download>
           Download this chapter’s Markdown
         </a>

@@ -2,7 +2,6 @@ import { countWithNoun } from '../../../lib/format-text.ts'
 import { use, type ReactNode } from 'react'
 import { getChapterPath, toPageHref } from '../../../ui/browser/page-url.ts'
 import type { Essay, EssayLinkNode } from '../../../view-model/essay/essay-ast.ts'
-import { strings } from '../strings.ts'
 import { EssayPageContext } from './essay-page-context.ts'
 import { StaticEssayFigure, type FigureKeyMomentStills } from './StaticEssayFigure.tsx'
 import { getEssayLinkUrl, EssayProse, EssayRichText } from './EssayProse.tsx'
@@ -24,7 +23,11 @@ export function EssayArticle({ essay, number, keyMoments }: ArticleProps) {
   const { segments, takeaway } = splitEssayIntoSegments(essay)
   const minutes = countWithNoun(essay.minutes, 'minute')
   const cover = use(EssayPageContext).covers.find((candidate) => candidate.number === number)
-  const source = cover ? <a href={toPageHref(getChapterPath(cover))}>{strings.chapterPage(cover)}</a> : 'Custom chapter'
+  const source = cover ? (
+    <a href={toPageHref(getChapterPath(cover))}>{`Chapter ${number} overview`}</a>
+  ) : (
+    'Custom chapter'
+  )
   return (
     <article data-chapter={number}>
       <EssayHeader

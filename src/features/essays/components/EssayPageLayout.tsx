@@ -45,7 +45,7 @@ export function ChapterNav({ current }: { current: number | undefined }) {
 export const ChapterFileInput = () => (
   <p>
     <label>
-      {'Drop a Markdown file on this page, or choose one:'} <input type="file" data-chapter-file="" />
+      Drop a Markdown file on this page, or choose one: <input type="file" data-chapter-file="" />
     </label>
   </p>
 )

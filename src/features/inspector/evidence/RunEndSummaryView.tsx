@@ -60,7 +60,7 @@ function getGuess(player: Player) {
     isRight,
     text: isRight
       ? 'Your answer was correct'
-      : `You answered “${formatAnswerForSentence(chosen).answer}”. The correct answer is “${formatAnswerForSentence(correct).answer}”.`,
+      : `You answered “${formatAnswerForSentence(chosen)}”. The correct answer is “${formatAnswerForSentence(correct)}”.`,
   }
 }
 

@@ -79,7 +79,7 @@ export function LectureEditorPage({ onStart }: LecturePageProps) {
             Share
           </Button>
           <Button variant="filled" disabled={isEmpty} onClick={() => void start()}>
-            <Icon name="play" size={18} /> {'Start'}
+            <Icon name="play" size={18} /> Start
           </Button>
           <Button aria-label="Back to the run" aria-keyshortcuts="Escape" onClick={() => void close()}>
             <Icon name="close" />
@@ -135,7 +135,7 @@ function LectureHeader() {
       )}
       {!isSaved && isExternalLecture(getEditedLecture(), []) && (
         <p className="mt-1 flex flex-wrap items-center gap-x-3 text-14">
-          {'User-created content from a shared link, not part of Faultline'}
+          User-created content from a shared link, not part of Faultline
           <Button variant="outline" onClick={saveEditedLecture}>
             Save this lecture
           </Button>

@@ -2,7 +2,6 @@ import { useState, type DragEvent, type RefObject, useEffect } from 'react'
 import { scenarioCards, type ScenarioCard } from '../../../content/scenario-cards.ts'
 import { ScenarioThumbnail } from '../../catalog/thumbnails/ScenarioThumbnail.tsx'
 import { ScenarioSearchField, useSiteSearch } from '../../catalog/ScenarioSearchField.tsx'
-import { strings as libraryStrings } from '../../catalog/strings.ts'
 import { curriculumChapters } from '../../lesson/curriculum.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { getLecturePartScenarioId, getTextSlideTitle, preloadLecturePartInfo } from '../part-info.ts'
@@ -30,11 +29,11 @@ export function LecturePartPicker({ field }: { field: RefObject<HTMLInputElement
   const sections = found
     ? [
         {
-          title: found.absence ?? libraryStrings[found.isApproximate ? 'nearest' : 'bestFirst'](),
+          title: found.absence ?? (found.isApproximate ? 'No exact match. Closest scenarios' : 'Best matches'),
           cards: found.hits.flatMap(({ id }) => scenarioCards.get(id) ?? []),
         },
       ]
-    : curriculumChapters.map(({ title, cards }) => ({ title: title, cards }))
+    : curriculumChapters.map(({ title, cards }) => ({ title, cards }))
   return (
     <section aria-label="Choose scenarios" className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6">
       <div className="items-center gap-4 tablet:flex">

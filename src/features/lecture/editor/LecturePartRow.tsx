@@ -196,7 +196,7 @@ function MinutesInput({ title, minutes, onChange }: MinutesInputProps) {
         onChange={({ target }) => editMinutes(target.value)}
         onBlur={() => setDraft(undefined)}
       />
-      {'min'}
+      min
     </label>
   )
 }

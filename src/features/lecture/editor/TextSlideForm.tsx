@@ -33,7 +33,7 @@ export function TextSlideForm({ itemKey, slide }: { itemKey: string; slide: Text
   return (
     <div data-slide-form className="mb-3 grid grid-cols-1 gap-3">
       <label className="grid gap-1 text-14 font-semibold">
-        {'Slide title'}
+        Slide title
         <input
           ref={titleField}
           maxLength={textSlideLimits.titleChars}

@@ -9,7 +9,7 @@ import {
 import type { ExerciseGoal } from '../../../runtime/lecture/lecture-schema.ts'
 import { simulateToTime } from '../../../runtime/player/session.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
-import { plural } from '../../../lib/format-text.ts'
+import { countWithNoun, plural } from '../../../lib/format-text.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
@@ -20,7 +20,6 @@ import { type LectureEditorListItem, updateLecturePart } from '../editor/editor-
 import { StudentVariantControls } from './StudentVariantControls.tsx'
 import { ExerciseGoalForm } from './ExerciseGoalForm.tsx'
 import { openExerciseGradebook } from './open-exercise-gradebook.ts'
-import { strings } from './strings.ts'
 import { showFileOrLinkError } from '../../share/link-trust-and-errors.ts'
 import { FaultSearchButton } from '../../fault-search/FaultSearchButton.tsx'
 import { useFaultSearch } from '../../fault-search/useFaultSearch.ts'
@@ -139,9 +138,19 @@ function PublicAnswerNotice({ goal, basePlan }: SolutionProps) {
     const result = solution && ignoreScenarioError(() => gradeExerciseSolution(solution, { authored, goal }, protocol))
     return result?.state === 'reached'
   }, [goal, basePlan, script])
+  if (!isPublic)
+    return (
+      <p className="mt-3 text-14">
+        Students see whether their run reaches the goal before they submit it, and they can use “Find the simplest
+        solution” in their own lecture editor.
+      </p>
+    )
   return (
     <p className="mt-3 text-14">
-      {strings[!isPublic ? 'customGoalIsChecked' : isPreset ? 'solutionIsPublic' : 'solutionInScenario']()}
+      {isPreset
+        ? 'The solution of this goal is public. It ships with Faultline, and students can reveal it by opening the scenario and choosing “Give up”.'
+        : 'The solution of this goal is part of your scenario, so students can read it in their link.'}{' '}
+      A submission that equals it is flagged.
     </p>
   )
 }
@@ -161,18 +170,13 @@ function SimplestSolution({
   return (
     <div className="mt-3">
       <FaultSearchButton search={search} label="Find the simplest solution">
-        {state &&
-          plural(state.runs, `${formatNumber(state.runs)} run so far`, `${formatNumber(state.runs)} runs so far`)}
+        {state && `${formatNumber(state.runs)} ${plural(state.runs, 'run', 'runs')} so far`}
       </FaultSearchButton>
       <output className="mt-2 block text-14 empty:hidden">
         {solution && (
           <>
             {count > 0
-              ? plural(
-                  count,
-                  `The goal can be reached with ${count} fault. This is the simplest solution found:`,
-                  `The goal can be reached with ${count} faults. This is the simplest solution found:`,
-                )
+              ? `The goal can be reached with ${countWithNoun(count, 'fault')}. This is the simplest solution found:`
               : 'The goal can be reached without adding a fault. This is the simplest solution found:'}
             <strong className="block">{describeExerciseSolution({ script: solution.script }, basePlan)}</strong>
             <span className="text-muted">If this is not what you intended, make the goal stricter.</span>

@@ -14,7 +14,13 @@ import {
   describeSingleConditionGoal,
   type GoalFormRunResults,
 } from './single-condition-goal.ts'
-import { strings } from './strings.ts'
+
+const guaranteeGroups = [
+  { kind: 'breaks', label: 'Guarantee is violated', prefix: 'violated' },
+  { kind: 'holds', label: 'Guarantee holds for the entire run', prefix: 'holds' },
+]
+
+const comparisonLabels: Record<MetricGoalOperator, string> = { exactly: 'exactly', least: 'at least', most: 'at most' }
 
 interface GoalFormProps {
   readonly goal: ExerciseGoal
@@ -46,7 +52,7 @@ export function ExerciseGoalForm({ goal, context, onChange }: GoalFormProps) {
     <div className="mt-2 flex flex-col gap-3" onBlur={() => setDraft(undefined)}>
       <TextArea label="Goal description" maxLength={MAX_GOAL_CHARS} value={draft ?? say} onChange={editText} />
       <label className="flex flex-col gap-1 text-14 font-semibold">
-        {'Success condition'}
+        Success condition
         <select
           className={selectClass}
           value={simple ? toOptionValue(simple) : ''}
@@ -57,11 +63,11 @@ export function ExerciseGoalForm({ goal, context, onChange }: GoalFormProps) {
           }}
         >
           {!simple && <option value="">Keep the current condition</option>}
-          {(['breaks', 'holds'] as const).map((kind) => (
-            <optgroup key={kind} label={strings[kind]()}>
+          {guaranteeGroups.map(({ kind, label, prefix }) => (
+            <optgroup key={kind} label={label}>
               {context.verdicts.map(({ check, title }) => (
                 <option key={check} value={`${kind} ${check}`}>
-                  {strings[kind === 'breaks' ? 'violatedOption' : 'holdsOption']({ guarantee: title })}
+                  {`${prefix}: ${title}`}
                 </option>
               ))}
             </optgroup>
@@ -85,7 +91,7 @@ export function ExerciseGoalForm({ goal, context, onChange }: GoalFormProps) {
           >
             {metricGoalOperators.map((comparison) => (
               <option key={comparison} value={comparison}>
-                {strings[comparison]()}
+                {comparisonLabels[comparison]}
               </option>
             ))}
           </select>

@@ -16,7 +16,15 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { runInWorker, type WorkerApi } from '../../../ui/browser/workers.ts'
 import { showFileOrLinkError } from '../../share/link-trust-and-errors.ts'
-import { strings } from './strings.ts'
+
+const problemMessages = {
+  noSolution:
+    'No variants are possible without a reference solution that reaches the goal. Choose “Find the simplest solution”, or solve the exercise yourself and paste the link to your run. Until then, all students get the same run.',
+  fixedByText:
+    'No variants are possible, because the goal description names a point in time and refers to a server by its number. Write server names, such as S1, or leave out the time.',
+  noCandidate:
+    'This id gets the original run. With other server names or times, the solution failed or the run took another course.',
+}
 
 interface VariantOptionsProps {
   readonly goal: ExerciseGoal
@@ -40,7 +48,7 @@ export function StudentVariantControls(props: VariantOptionsProps) {
           checked={goal.perStudent !== undefined}
           onChange={({ target }) => onChange(target.checked ? { ...goal, perStudent: {} } : omit(goal, 'perStudent'))}
         />
-        {'Give each student their own variant'}
+        Give each student their own variant
       </label>
       <p className="text-muted">
         {goal.perStudent
@@ -84,7 +92,7 @@ function VariantDetails({ goal, basePlan, origin, onChange }: VariantOptionsProp
       <output>
         {variant === undefined && 'Creating the variant…'}
         {variant === null && 'The variant could not be created. Reload the page and try again.'}
-        {problem && <span className="font-semibold">{strings[problem]()}</span>}
+        {problem && <span className="font-semibold">{problemMessages[problem]}</span>}
         {variant && !problem && <VariantPreview variant={variant} exercise={exercise} basePlan={basePlan} />}
       </output>
       {variant && (!problem || problem === 'noCandidate') && <CopyResistance exercise={exercise} />}
@@ -137,12 +145,7 @@ function CopyResistance({ exercise }: { exercise: ExerciseTemplate }) {
     )
   const sentences = [
     `${students} sample students get ${distinct} different runs. Copied with the same servers and times, a classmate’s answer works for ${classmate} of the ${students}, and the solution of the original run works for ${report.solvedByOriginalCount}.`,
-    originalCount > 0 &&
-      plural(
-        originalCount,
-        `${originalCount} of the students gets the original run.`,
-        `${originalCount} of the students get the original run.`,
-      ),
+    originalCount > 0 && `${originalCount} of the students ${plural(originalCount, 'gets', 'get')} the original run.`,
     classmate > students / 2
       ? 'Variants do little against copying in this exercise.'
       : 'A student who understands the solution of the original run can still adapt it.',

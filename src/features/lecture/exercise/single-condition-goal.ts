@@ -2,7 +2,6 @@ import type { ScenarioExpectation, LearnerGoalSpec } from '../../../core/engine/
 import type { RunVerdictsAndMetrics } from '../../../core/checkers/expectations.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
 import { getMetricLabel } from '../../../view-model/narration/format-metrics.ts'
-import { strings } from './strings.ts'
 
 export type SingleConditionGoal =
   | { readonly kind: 'breaks' | 'holds'; readonly id: string }
@@ -39,17 +38,17 @@ export function toGoalExpectation(goal: SingleConditionGoal): ScenarioExpectatio
 /** A run's results, which list the guarantees and metrics that a goal can refer to. */
 export type GoalFormRunResults = RunVerdictsAndMetrics & { readonly protocol: Protocol }
 
-const metricSentences = { exactly: strings.measureExactly, least: strings.measureLeast, most: strings.measureMost }
-
 /** Returns the default description of a goal, or '' if it is not a `SingleConditionGoal`. */
 export function describeSingleConditionGoal(spec: LearnerGoalSpec, { verdicts, protocol }: GoalFormRunResults): string {
   const goal = toSingleConditionGoal(spec)
   if (!goal) return ''
-  if (isMetricGoal(goal))
-    return metricSentences[goal.kind]({
-      measure: getMetricLabel(goal.id, protocol.metrics),
-      wanted: goal.amount,
-    })
+  if (isMetricGoal(goal)) {
+    const { amount } = goal
+    const target = { exactly: `exactly ${amount}`, least: `${amount} or more`, most: `${amount} or less` }[goal.kind]
+    return `Get the metric “${getMetricLabel(goal.id, protocol.metrics)}” to ${target}.`
+  }
   const guarantee = verdicts.find(({ check }) => check === goal.id)?.title ?? goal.id
-  return strings[goal.kind === 'breaks' ? 'violateGoal' : 'holdGoal']({ guarantee })
+  return goal.kind === 'breaks'
+    ? `Violate the guarantee “${guarantee}”.`
+    : `Make sure that the guarantee “${guarantee}” holds until the end of the run.`
 }

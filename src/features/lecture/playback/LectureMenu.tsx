@@ -11,7 +11,6 @@ import { getLecturePartMinutes, useLecturePartTitle } from '../part-info.ts'
 import { isLectureWorkspace, leaveLecture, useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { returnToLecture, goToLecturePart, createWorkspaceSwitcher, type ShowWorkspaceCallback } from './navigate.ts'
 import { HandInButton } from './HandInButton.tsx'
-import { strings } from './strings.ts'
 import '../../../ui/components/stage-menu.css'
 
 interface LectureMenuProps {
@@ -61,13 +60,10 @@ export function LectureMenu({
   if (!lecture) return null
   const { parts, title } = lecture
   const exercise = parts.findIndex(({ goal }) => goal) + 1
-  const values = { number: partIndex + 1, count: parts.length }
+  const position = `${partIndex + 1} of ${parts.length}`
   const current = parts[partIndex]
   const isAside = !isLectureWorkspace(workspace)
-  const label =
-    exercise > 0 && !current?.goal && !isPresenting
-      ? strings.positionAndExercise({ ...values, exercise })
-      : strings.position(values)
+  const label = exercise > 0 && !current?.goal && !isPresenting ? `${position} · exercise: ${exercise}` : position
   return (
     <div ref={wrapperRef} className="flex min-w-0 items-center gap-2">
       {isAside && (

@@ -26,7 +26,7 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
       text={strings[`${tool}What`]()}
       action={
         <Button variant="outline" onClick={() => deactivateFaultTool(player)}>
-          {'Cancel'} {!isTouch && <span className="text-13 text-muted">Esc</span>}
+          Cancel {!isTouch && <span className="text-13 text-muted">Esc</span>}
         </Button>
       }
     >

@@ -161,7 +161,7 @@ function UndoButtons() {
       <BigPlayButton />
       {canUndo && (
         <Button variant={hasStarted ? 'filled' : 'outline'} className="rounded-pill" onClick={() => player.undo()}>
-          {'Undo'} <span className="text-13 opacity-70 max-tablet:hidden">U</span>
+          Undo <span className="text-13 opacity-70 max-tablet:hidden">U</span>
         </Button>
       )}
       {(hasStarted || !canUndo) && (

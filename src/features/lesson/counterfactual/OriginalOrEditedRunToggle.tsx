@@ -5,7 +5,6 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { hasFixApplied } from '../../../ui/state/runs-with-fix-applied.ts'
 import { findAuthoredAndEditedRuns, switchToRun, showRunWithoutEdits } from './run-without-edits.ts'
-import { strings } from './strings.ts'
 
 const openRuns = () => useUiStore.getState().openDrawer('runs')
 
@@ -21,10 +20,10 @@ export function OriginalOrEditedRunToggle() {
   const edits = getUserScriptEdits(run.plan)
   const editedLabel =
     edits.length === 0 && hasFixApplied(run, workspace)
-      ? strings.fix
+      ? 'With the fix'
       : edits.length > 0 && edits.every(({ intervention }) => workspace.sharedScript?.includes(intervention))
-        ? strings.sharedRun
-        : strings.editedRun
+        ? 'Shared run'
+        : 'Your run'
   return (
     <fieldset className="flex shrink-0 items-center rounded-card border border-line">
       <legend className="sr-only">Run to show</legend>
@@ -42,7 +41,7 @@ export function OriginalOrEditedRunToggle() {
         aria-pressed={!isAuthored}
         onClick={() => (isAuthored ? switchToRun(player, edited) : openRuns())}
       >
-        {editedLabel()}
+        {editedLabel}
       </Button>
       <Button variant="bare" aria-label="All runs" onClick={openRuns}>
         <Icon name="chevron" size={16} />

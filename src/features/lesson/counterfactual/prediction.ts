@@ -7,7 +7,6 @@ import type { LessonStop } from '../../../core/engine/scenario-schema.ts'
 import { getChosenAndCorrectOptions, formatAnswerForSentence } from '../answer-reveal-callout.ts'
 import { getGroupedGuaranteeStatuses } from '../../../ui/state/guarantee-status.ts'
 import { askAdHocQuestion } from '../ad-hoc-question.ts'
-import { strings } from './strings.ts'
 
 interface Prediction {
   readonly run: Run
@@ -56,19 +55,22 @@ export function describePredictionOutcome({ run, check, answer }: Prediction, pl
   const { at, moment } = player.getState()
   const { violated, undecided } = getRunVerdictSummary(run, moment)
   const isPredicted = (verdict: { readonly check: string }) => check === null || verdict.check === check
-  if (violated.some(isPredicted)) return strings[check === null ? 'predictionWrong' : 'predictionCorrect']({ answer })
+  const right = `You predicted “${answer}”, and you were right.`
+  const wrong = `You predicted “${answer}”, but the outcome was different.`
+  if (violated.some(isPredicted)) return check === null ? wrong : right
   if (at < run.plan.endsAt) return ''
   if (undecided.some(isPredicted))
     return `You predicted “${answer}”. The outcome was still undecided when the run ended.`
-  return strings[check === null ? 'predictionCorrect' : 'predictionWrong']({ answer })
+  return check === null ? right : wrong
 }
 
 /** Describes whether an answer to an authored question was right. Quotes the question, which is no longer shown. */
 export function describeAnswerCorrectness(stop: LessonStop, answer: LessonStopAnswer): string {
   const { chosen, correct } = getChosenAndCorrectOptions({ stop, answer })
   if (!chosen || !correct) return ''
-  return strings[chosen.right ? 'guessedRight' : 'guessedWrong']({
-    ask: stop.ask ?? '',
-    ...formatAnswerForSentence(correct),
-  })
+  const question = `The question was “${stop.ask ?? ''}”`
+  const correctAnswer = formatAnswerForSentence(correct)
+  return chosen.right
+    ? `${question} Your answer “${correctAnswer}” is correct.`
+    : `${question} Your answer was wrong. The correct answer is “${correctAnswer}”.`
 }

@@ -18,7 +18,7 @@ export function SpeakerControls({ onStep, hasRun }: { onStep: (direction: 1 | -1
   const isBlackedOut = usePresentation((state) => state.isBlackedOut)
   const isPlaying = status === 'playing'
   return (
-    <section aria-label="Playback controls" dir="ltr" className="speaker-controls">
+    <section aria-label="Playback controls" className="speaker-controls">
       <div className="flex items-center gap-2">
         <Button variant="outline" className="max-tablet:px-2.5!" onClick={() => onStep(-1)}>
           <Icon name="back" />

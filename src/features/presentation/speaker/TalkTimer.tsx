@@ -44,7 +44,7 @@ export function TalkTimer({ lectureId }: { lectureId: string }) {
         <ScheduleStatus delayMs={getMsBehindTalkSchedule(partMinutes, part, getTalkElapsedMs(talk, nowMs))} />
       ) : (
         <label className="flex items-center gap-2 text-14">
-          {'Duration (minutes)'}
+          Duration (minutes)
           <input
             type="number"
             min={1}
