@@ -20,7 +20,7 @@ async function timeGrading(result) {
 
 export const bench = withSite(async function* (site) {
   for (const folder of readdirSync(challenges).filter((name) => /^\d/.test(name))) {
-    const page = await openSimulator(site, `?workshop=${Number.parseInt(folder)}`)
+    const page = await openSimulator(site, `../challenges/${folder.replace(/^\d+-/, '')}/`)
     const result = page.getByRole('region', { name: 'Result' })
     await result.filter({ hasText: 'Shortest counterexample' }).waitFor()
     await page.getByRole('textbox', { name: 'Program code' }).press('ControlOrMeta+a')

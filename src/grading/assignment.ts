@@ -8,10 +8,7 @@ import {
   type SubmissionResult,
 } from './submission.ts'
 
-/**
- * Everything that is needed to grade a submission. It is plain data, which the grading page sends to workers and stores.
- * A change to its fields or their values needs a migration in `upgradeGradingSession`.
- */
+/** Everything that is needed to grade a submission, as plain data that the grading page stores and sends to workers. */
 export type GradingAssignment = GoalAssignment | ChallengeAssignment | PracticeAssignment
 
 /** Grades one submission. The result depends only on the arguments. Never rejects. */

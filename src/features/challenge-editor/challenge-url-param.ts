@@ -1,4 +1,4 @@
 import { createQueryParamAccessor } from '../../ui/browser/query-param.ts'
 
-/** `?workshop` resumes where the user left off; `?workshop=3` opens challenge 3. */
+/** `?workshop=<key>` opens a stored program, and `?workshop=new` a blank one. */
 export const challengeUrlParam = createQueryParamAccessor('workshop')

@@ -8,7 +8,6 @@ import { findChallengeForScenario, buildChallengeScenario } from '../../runtime/
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { isLectureWorkspace } from '../../ui/state/lecture-position.ts'
 import { findPreviousChallengeProgram } from './previous-challenge-program.ts'
-import { isStarterProgram } from './is-starter-program.ts'
 import { challengeUrlParam } from './challenge-url-param.ts'
 import {
   createProgramStorageKey,
@@ -94,8 +93,7 @@ function inferContext(workspace: Workspace): ProgramEditingContext {
   const own = createChallengeEditingContext(challenge)
   // In a lecture, and in the link to a custom challenge, the starter program opens the user's own attempt.
   const isAssignment = isLectureWorkspace(workspace) || (challenge.isCustom && hasNoWorkloadOrScript(workspace.origin))
-  const isOwn =
-    (text === own.initialText && !getStoredProgram(own.key)) || (isStarterProgram(challenge, text) && isAssignment)
+  const isOwn = (text === own.initialText && !getStoredProgram(own.key)) || (text === challenge.starter && isAssignment)
   return isOwn ? own : { key: createProgramStorageKey(), challenge, initialText: text }
 }
 

@@ -7,8 +7,8 @@ import type { WorkspaceOpener, Workspace } from '../../ui/state/workspace.ts'
 export const lazyOpenChallengeOrProgram = async (target: string): Promise<Workspace> =>
   (await import('./open-program.ts')).openChallengeOrProgram(target)
 
-/** Closes any drawer and opens a challenge or stored program. An empty `target` resumes the latest challenge. */
-export function openChallengeEditor(opener: WorkspaceOpener, target = ''): void {
+/** Closes any drawer and opens a challenge or stored program. */
+export function openChallengeEditor(opener: WorkspaceOpener, target: string): void {
   useUiStore.getState().openDrawer(null)
   void opener.workspace(() => lazyOpenChallengeOrProgram(target))
 }

@@ -24,9 +24,8 @@ import {
   updateStoredProgram,
 } from './editing-context.ts'
 import { runInWorker } from '../../ui/browser/workers.ts'
-import { createProgramStorageKey, getStoredProgram, useStoredPrograms, type StoredProgram } from './program-storage.ts'
+import { createProgramStorageKey, getStoredProgram, type StoredProgram } from './program-storage.ts'
 import { createBlankProgramScenario } from './blank-program.ts'
-import { findChallengeToResume } from './find-challenge-to-resume.ts'
 
 /** Opens programs as workspaces. These functions throw `ScenarioError` if a program or scenario cannot run. */
 
@@ -167,24 +166,13 @@ export const openAsNewProgram = async (scenario: Scenario): Promise<Workspace> =
     initialText: scenario.program?.text ?? '',
   })
 
-/**
- * Opens a challenge by number, id or path, or a stored program by key. An empty `target` resumes the latest challenge,
- * and `new` opens a blank program.
- */
+/** Opens a challenge by id or path, or a stored program by key. The target `new` opens a blank program. */
 export function openChallengeOrProgram(target: string): Promise<Workspace> {
   if (target === 'new') return openAsNewProgram(createBlankProgramScenario())
   const challenge =
-    target === ''
-      ? findChallengeToResume(useStoredPrograms.getState().programs)
-      : (codingChallenges.find(
-          ({ id, path, number }) => id === target || path === target || number === Number(target),
-        ) ?? getStoredCustomChallenge(target))
+    codingChallenges.find(({ id, path }) => id === target || path === target) ?? getStoredCustomChallenge(target)
   if (challenge) return openChallenge(challenge)
   const stored = getStoredProgram(target)
   if (stored) return openStoredProgram(stored)
-  throw new ScenarioError(
-    'workshop',
-    formatValueForError(target),
-    `a challenge number from 1 to ${codingChallenges.length}`,
-  )
+  throw new ScenarioError('workshop', formatValueForError(target), 'a challenge, or a program saved in this browser')
 }

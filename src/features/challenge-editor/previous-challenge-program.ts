@@ -1,6 +1,5 @@
 import type { CodingChallenge } from '../../content/challenges/challenge.ts'
 import { codingChallenges } from '../../content/challenges/registry.ts'
-import { isStarterProgram } from './is-starter-program.ts'
 import type { StoredProgram } from './program-storage.ts'
 
 /** Returns the challenge that this one builds on, if any. */
@@ -16,7 +15,7 @@ export function findPreviousChallengeProgram(
   if (!previous) return undefined
   const stored = programs.get(previous.id)
   const text = stored?.solution ?? stored?.played
-  return text === undefined || isStarterProgram(previous, text)
+  return text === undefined || text === previous.starter
     ? findPreviousChallengeProgram(previous, programs)
     : { number: previous.number, text }
 }

@@ -4,19 +4,15 @@ import { chapterCardSummaries } from '../../view-model/essay/chapter-card-summar
 import { CUSTOM_ESSAY_ID } from './custom/custom-chapter-storage.ts'
 
 /**
- * Renders the essay that `?essay=<id>` or the path names, or redirects to its static page and returns `null`. Returns
- * `undefined` if the path names no chapter.
+ * Renders the user's own chapter (`?essay=own`) or the essay that the path names. If the essay has a static page,
+ * redirects to it and returns `null`. Returns `undefined` if the URL names no chapter.
  */
 export async function renderOrRedirectToEssay(id: string | null): Promise<ReactNode> {
-  const cover = chapterCardSummaries.find((item) =>
-    id === null ? getEssayPath(item) === readPagePath() : String(item.number) === id,
-  )
-  if (id === CUSTOM_ESSAY_ID || (cover && isSingleFileBuild))
-    return (await import('./essay-page.tsx')).loadEssayPage(cover?.number)
-  // The `page` parameter can name an essay too.
-  if (id === null && !(cover && new URLSearchParams(location.search).has('page'))) return undefined
-  location.replace(
-    toHrefWithSiteParams(`${cover ? getEssayPath(cover) : '/course/'}${location.hash}`, ['embed', 'figure']),
-  )
+  const isCustom = id === CUSTOM_ESSAY_ID
+  const cover = isCustom ? undefined : chapterCardSummaries.find((item) => getEssayPath(item) === readPagePath())
+  if (isCustom || (cover && isSingleFileBuild)) return (await import('./essay-page.tsx')).loadEssayPage(cover?.number)
+  // A link from the single-file build names the essay in `?page=`.
+  if (!cover || !new URLSearchParams(location.search).has('page')) return undefined
+  location.replace(toHrefWithSiteParams(`${getEssayPath(cover)}${location.hash}`, ['embed', 'figure']))
   return null
 }

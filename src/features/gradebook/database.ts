@@ -47,16 +47,7 @@ export const storeSubmissionResult = (id: string, key: string, result: Submissio
 /** Returns the stored sessions, the most recently used first. */
 export async function loadGradingSessions(): Promise<readonly GradingSession[]> {
   const sessions = await withDatabase((db) => db.getAll('sessions') as Promise<GradingSession[]>)
-  return sessions?.map(upgradeGradingSession).toSorted((a, b) => b.savedAt - a.savedAt) ?? []
-}
-
-/** Replaces the names that earlier versions stored for a challenge's quorum. */
-export function upgradeGradingSession(session: GradingSession): GradingSession {
-  const { assignment } = session
-  if (assignment?.kind !== 'challenge') return session
-  const stored: string = assignment.challenge.quorum
-  const quorum = stored === 'most' ? 'majority' : stored === 'first' ? 'primary' : assignment.challenge.quorum
-  return { ...session, assignment: { ...assignment, challenge: { ...assignment.challenge, quorum } } }
+  return sessions?.toSorted((a, b) => b.savedAt - a.savedAt) ?? []
 }
 
 export const loadGradingFilesAndResults = (id: string) =>

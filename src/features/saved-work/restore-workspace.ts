@@ -11,7 +11,7 @@ import { applyScenarioVariant, parseScenario, withoutLessonStops } from '../../c
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { ShareLinkError } from '../../runtime/share-link/error.ts'
 import { openShareLink } from '../../runtime/share-link/create-and-open-link.ts'
-import type { RunListEntry, RunListEntryKind } from '../../runtime/player/run-list.ts'
+import type { RunListEntry } from '../../runtime/player/run-list.ts'
 import { getRunLetter } from '../../runtime/player/run-edits-and-undo.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { simulateToTimeAndStep } from '../../runtime/player/session.ts'
@@ -95,13 +95,6 @@ async function loadOrigin(savedOrigin: SavedOriginScenario) {
   return { origin: isPreset ? origin : withDeletedServersListed(origin, protocol), isPreset, protocol }
 }
 
-/** Maps a run's title to its kind, for older files that have no `kind` field. */
-const legacyKinds: Readonly<Record<string, RunListEntryKind>> = {
-  'your turn': 'attempt',
-  'a solution': 'solution',
-  'with the fix': 'fix',
-}
-
 /** Restores one saved run. It must use the protocol of `base`, unless it has its own `source`. */
 async function restoreRun(
   saved: SavedRun,
@@ -110,17 +103,7 @@ async function restoreRun(
   task: LongTaskContext,
   isOwn: boolean,
 ): Promise<RunListEntry> {
-  const {
-    variant,
-    source,
-    title,
-    kind = legacyKinds[title ?? ''],
-    name = '',
-    parent,
-    forkedAt,
-    isPruned: isHidden = false,
-    seen,
-  } = saved
+  const { variant, source, title, kind, name = '', parent, forkedAt, isPruned: isHidden = false, seen } = saved
   const { scenario, ...stored } = await loadSavedScenario(saved)
   const loaded = source === undefined ? undefined : await loadOrigin(source)
   const {
