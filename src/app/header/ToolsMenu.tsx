@@ -10,7 +10,6 @@ import { useIsDeliveryManual } from '../../ui/state/useIsDeliveryManual.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import { mqttBrokerConfig, useClassroomRoleStore } from '../../features/classroom/room-config.ts'
 import { toggleDiagnosticLog, useDiagnosticLogSortOrder } from '../../features/diagnostic-log/view-state.ts'
-import { strings } from '../../ui/header-strings.ts'
 import { IfEditable } from '../../ui/components/IfEditable.tsx'
 import { canOpenDrawer } from '../../ui/state/read-only-recording.ts'
 
@@ -19,11 +18,11 @@ interface ToolsMenuProps {
   readonly onClose: () => void
 }
 
-const drawers: readonly { readonly id: DrawerId; readonly title: () => string; readonly isNarrowOnly?: true }[] = [
-  { id: 'share', title: strings.share, isNarrowOnly: true },
-  { id: 'batch', title: strings.manyRuns },
-  { id: 'saved', title: strings.saved },
-  { id: 'help', title: strings.help },
+const drawers: readonly { readonly id: DrawerId; readonly title: string; readonly isNarrowOnly?: true }[] = [
+  { id: 'share', title: 'Share', isNarrowOnly: true },
+  { id: 'batch', title: 'Many runs' },
+  { id: 'saved', title: 'Saved work' },
+  { id: 'help', title: 'Help and settings' },
 ]
 
 export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
@@ -54,7 +53,7 @@ export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
         {drawers
           .filter(({ id, isNarrowOnly }) => (!isWide || !isNarrowOnly) && canOpenDrawer(player, id))
           .map(({ id, title }) => (
-            <Item key={id} title={title()} onAction={() => openDrawer(id)} />
+            <Item key={id} title={title} onAction={() => openDrawer(id)} />
           ))}
         <Item title={hasLogs ? 'Show the graph' : 'Show server logs'} onAction={() => toggleDiagnosticLog(player)} />
         {mqttBrokerConfig && role !== 'phone' && <Item title="Live voting" onAction={() => openDrawer('room')} />}

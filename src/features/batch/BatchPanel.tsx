@@ -8,7 +8,7 @@ import { SideDrawer } from '../../ui/components/SideDrawer.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun, plural } from '../../lib/format-text.ts'
 import { ViolationRateBars } from './ViolationRateBars.tsx'
 import { startBatchOfCurrentScenario } from './batch-from-current-scenario.ts'
 import { MetricHistograms } from './MetricHistograms.tsx'
@@ -19,8 +19,7 @@ import { MetricPicker, useSelectedMetric } from './MetricPicker.tsx'
 import { BatchRunForm } from './BatchRunForm.tsx'
 import { setBatchFormOptions, useBatchStore, type BatchState, type BatchSeries } from './store.ts'
 import { SweepResultsView } from './SweepResultsView.tsx'
-import { strings } from './strings.ts'
-import { pluralCountParams } from './format-batch-stats.ts'
+import { formatRunCount } from './format-batch-stats.ts'
 
 /** The "Many runs" panel, which runs the scenario with many seeds and shows how often each outcome occurs. */
 export function BatchPanel() {
@@ -65,11 +64,7 @@ function Progress({ batch }: { batch: BatchState }) {
       )}
       {failure && !batch.sweep && (
         <p className="mt-2 border-l-[3px] border-lost pl-3 text-14">
-          {strings.runsFailed({
-            ...pluralCountParams(failures.length),
-            seed: failure.seed,
-            why: failure.reason,
-          })}
+          {`${formatRunCount(failures.length)} could not be simulated. Seed ${failure.seed}: ${failure.reason}`}
         </p>
       )}
     </div>
@@ -77,8 +72,15 @@ function Progress({ batch }: { batch: BatchState }) {
 }
 
 function formatStatus({ status, done, total }: BatchState): string {
-  if (status === 'done') return strings.runs(pluralCountParams(done))
-  return strings[status]({ done: formatNumber(done), ...pluralCountParams(total) })
+  if (status === 'done') return formatRunCount(done)
+  const progress = `${formatNumber(done)} of ${formatRunCount(total)}`
+  if (status === 'running') return `${progress} completed`
+  return `${status === 'cancelled' ? 'Canceled' : 'Stopped'} after ${progress}`
+}
+
+function describeIdenticalRuns(count: number): string {
+  const result = plural(count, '1 run completed', `All ${formatNumber(count)} runs had the same result`)
+  return `${result}. This scenario has fixed delays, so the seed makes no difference.`
 }
 
 function formatThroughput({ done, elapsedMs }: BatchState): string {
@@ -138,7 +140,7 @@ function NoVariationNotice({ batch: { workspace, status, series, sweep } }: { ba
       <p className="text-14">
         {sweep
           ? 'For each parameter value, all runs had the same result. This scenario has fixed delays, so the seed has no effect.'
-          : strings.identicalRuns(pluralCountParams(series[0]?.outcomes.length ?? 0))}
+          : describeIdenticalRuns(series[0]?.outcomes.length ?? 0)}
       </p>
       <Button variant="link" className="-ms-1 text-14" onClick={rerunWithJitter}>
         Randomize delays and run again
@@ -170,11 +172,7 @@ function WorstRunButton({ batch: { workspace, series } }: { batch: BatchState })
       onClick={() => openBatchRun(workspace, base, outcome.seed)}
     >
       <ViolationIcon size={20} />
-      {plural(
-        violations,
-        `Open the worst run (seed ${outcome.seed}, ${violations} guarantee violated)`,
-        `Open the worst run (seed ${outcome.seed}, ${violations} guarantees violated)`,
-      )}
+      {`Open the worst run (seed ${outcome.seed}, ${countWithNoun(violations, 'guarantee')} violated)`}
     </Button>
   )
 }

@@ -17,8 +17,7 @@ import { usesManualDelivery } from '../../core/engine/manual-delivery-moves.ts'
 import { SweepParameterPicker } from './SweepParameterPicker.tsx'
 import { cancelBatch, setBatchFormOptions, useBatchStore } from './store.ts'
 import { getSelectedSweepAxes } from './sweep-spec.ts'
-import { strings } from './strings.ts'
-import { pluralCountParams } from './format-batch-stats.ts'
+import { formatRunCount } from './format-batch-stats.ts'
 
 export function BatchRunForm({ isRunning, children }: { isRunning: boolean; children: ReactNode }) {
   const workspace = useWorkspace()
@@ -85,7 +84,7 @@ export function BatchRunForm({ isRunning, children }: { isRunning: boolean; chil
           </Button>
         ) : (
           <Button key="start" type="submit" variant="filled">
-            {strings.startRuns(pluralCountParams(axes.length > 0 ? points * seedsPerPoint : seedCount))}
+            {`Start ${formatRunCount(axes.length > 0 ? points * seedsPerPoint : seedCount)}`}
           </Button>
         )}
       </div>
@@ -93,12 +92,12 @@ export function BatchRunForm({ isRunning, children }: { isRunning: boolean; chil
         <legend className="sr-only">Options</legend>
         {hasFix && (
           <Checkbox checked={withFix} onChange={(isOn) => setBatchFormOptions({ withFix: isOn })}>
-            {'Compare with the fix:'} <span className="text-muted">{fixTitle ?? ''}</span>
+            Compare with the fix: <span className="text-muted">{fixTitle ?? ''}</span>
           </Checkbox>
         )}
         {hasConstantNetworkDelay(currentPlan.scenario) && (
           <Checkbox checked={addJitter} onChange={(isOn) => setBatchFormOptions({ addJitter: isOn })}>
-            {'Randomize delays:'} <span className="text-muted">a 10 ms delay becomes 8 to 15 ms</span>
+            Randomize delays: <span className="text-muted">a 10 ms delay becomes 8 to 15 ms</span>
           </Checkbox>
         )}
       </fieldset>

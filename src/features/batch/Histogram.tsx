@@ -3,8 +3,7 @@ import { useState, type KeyboardEvent } from 'react'
 import { findBinIndex, type HistogramBin } from '../../runtime/batch/histogram.ts'
 import { isCensoredNumber, type SeedMetricValue } from '../../runtime/batch/metric-sample.ts'
 import type { SampleSummaryStats } from '../../runtime/batch/sample-summary-stats.ts'
-import { strings } from './strings.ts'
-import { formatHistogramBinRange, pluralCountParams } from './format-batch-stats.ts'
+import { formatHistogramBinRange, formatRunCount } from './format-batch-stats.ts'
 
 interface HistogramProps {
   readonly bins: readonly HistogramBin[]
@@ -35,13 +34,10 @@ export function Histogram({
   const axis = buildHistogramAxis(bins, isDiscrete)
   const value = entries.find(({ seed }) => seed === currentRun?.seed)?.amount
   const describeBar = (bin: number) =>
-    strings.bar({
-      bin: formatHistogramBinRange(bins[bin] ?? { from: 0, to: 0 }, isDiscrete),
-      ...pluralCountParams(seeds[bin]?.length ?? 0),
-    })
+    `${formatHistogramBinRange(bins[bin] ?? { from: 0, to: 0 }, isDiscrete)}: ${formatRunCount(seeds[bin]?.length ?? 0)}`
   return (
     <div className="histogram">
-      <div className="histogram-plot" dir="ltr">
+      <div className="histogram-plot">
         {!isCensoredNumber(median) && <Marker at={axis.fractionOf(median)} name="median" />}
         {published !== undefined && <Marker at={axis.fractionOf(published)} name="published mean" isSecond />}
         {!isCensoredNumber(p95) && p95 !== median && <Marker at={axis.fractionOf(p95)} name="p95" isSecond />}
@@ -69,7 +65,7 @@ export function Histogram({
           ))}
         </ul>
       </div>
-      <div className="histogram-axis" dir="ltr" aria-hidden="true">
+      <div className="histogram-axis" aria-hidden="true">
         {axis.labels.map(({ at, value: label }) => (
           <span
             key={label}
@@ -81,7 +77,7 @@ export function Histogram({
         ))}
       </div>
       {typeof value === 'number' && currentRun && (
-        <div className="histogram-current" dir="ltr">
+        <div className="histogram-current">
           <span className={getSideClass(axis.fractionOf(value))} style={{ left: `${100 * axis.fractionOf(value)}%` }}>
             <b aria-hidden="true">▲</b> {`${currentRun.name}: ${formatNumber(value)}`}
           </span>

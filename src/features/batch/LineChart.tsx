@@ -43,7 +43,7 @@ export function LineChart({ xLabel, yLabel, ticks, lines, selected, hint, onSele
             : 'Use the left and right arrow keys to move between points.'}
         </span>
       </figcaption>
-      <div className="curve-frame" dir="ltr">
+      <div className="curve-frame">
         <YLabels layout={layout} />
         <div className="curve-plot">
           <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
@@ -274,7 +274,7 @@ function Legend({ lines }: { lines: readonly LineChartSeries[] }) {
         ))}
       {hasPublished && (
         <li>
-          <span className="curve-published" /> {'published value and tolerance'}
+          <span className="curve-published" /> published value and tolerance
         </li>
       )}
     </ul>

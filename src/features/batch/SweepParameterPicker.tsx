@@ -13,7 +13,8 @@ import {
 import { NumberInput } from '../../ui/components/knobs/ProtocolKnobs.tsx'
 import type { SweepParameterChoice } from './store.ts'
 import { getCachedSweepParameters, MAX_SWEEP_VALUES_PER_AXIS, type SelectedSweepAxis } from './sweep-spec.ts'
-import { strings } from './strings.ts'
+
+const rangeLabels = { from: 'From', to: 'To', steps: 'Steps' }
 
 interface ParameterPickerProps {
   readonly plan: RunPlan
@@ -55,7 +56,7 @@ interface AxisPickerProps {
 }
 
 const groupOf = ({ target: { kind } }: SweepParameter) =>
-  kind === 'knob' ? 'knobsGroup' : kind === 'intervention' ? 'scriptGroup' : 'networkGroup'
+  kind === 'knob' ? 'Settings' : kind === 'intervention' ? 'Faults and actions' : 'Network and servers'
 
 function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps) {
   const id = useId()
@@ -72,7 +73,7 @@ function AxisPicker({ index, plan, parameters, axis, onChoose }: AxisPickerProps
       >
         <option value="">{index === 0 ? 'None (vary only the seed)' : 'None'}</option>
         {[...new Set(parameters.map(groupOf))].map((group) => (
-          <optgroup key={group} label={strings[group]()}>
+          <optgroup key={group} label={group}>
             {parameters
               .filter((parameter) => groupOf(parameter) === group)
               .map((parameter) => (
@@ -117,9 +118,9 @@ function RangeFields({ axis: { parameter, range }, name, maxSteps, onChange }: R
     <div className="sweep-range">
       {(['from', 'to', 'steps'] as const).map((field) => (
         <div key={field}>
-          <span aria-hidden="true">{strings[field]()}</span>
+          <span aria-hidden="true">{rangeLabels[field]}</span>
           <NumberInput
-            label={`${name}: ${strings[field]()}`}
+            label={`${name}: ${rangeLabels[field]}`}
             knob={field === 'steps' ? { min: 2, max: maxSteps } : scale}
             value={range[field]}
             onChange={(value) => onChange({ ...range, [field]: field === 'steps' ? Math.round(value) : value })}

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import type { BatchChecksAndMetrics } from '../../runtime/batch/run-outcome.ts'
 import { getWorstRunPercentileRank } from '../../runtime/batch/plottable-metrics.ts'
 import {
+  type CensoredNumber,
   findRunAtPercentile,
   type SeedMetricValue,
   type BatchMetricOrCheckRef,
@@ -25,7 +26,6 @@ import {
 import { MetricPicker, type BatchMetricSelection } from './MetricPicker.tsx'
 import { useBatchStore, type BatchState, type SweepChartSpec } from './store.ts'
 import { SweepTable } from './SweepTable.tsx'
-import { strings } from './strings.ts'
 import { getCheckTitle } from './format-batch-stats.ts'
 
 interface SweepResultsProps {
@@ -99,9 +99,7 @@ function SweepChart({ workspace, sweep, points, metric, columns, selected }: Swe
     if (extreme) openBatchRunPair(workspace, point.series, typical, extreme)
     else openBatchRun(workspace, point.series, typical.seed)
   }
-  const hint = (isStageCoveredByBatchPanel() ? strings.choosePointHint : strings.pointOpensHint)({
-    extreme: getExtremeLabel(metric, workspace),
-  })
+  const hint = `Select a point to open its typical run ${isStageCoveredByBatchPanel() ? 'or' : 'and'} its ${getExtremeLabel(metric, workspace)}.`
   const legend = [
     isCheck
       ? 'The band shows the 95% confidence interval.'
@@ -189,6 +187,8 @@ function PointDetails({ workspace, point, metric, columns }: PointDetailsProps) 
   const seriesList = useMemo(() => (series ? [series] : []), [series])
   if (!series || series.outcomes.length === 0) return null
   const check = 'check' in metric ? metric.check : undefined
+  const formatAmount = (amount: CensoredNumber) =>
+    !check ? describeValueOrLowerBound(amount) : amount === 1 ? 'violated' : 'no violation found'
   return (
     <>
       <TitledSection title={point.title}>
@@ -200,16 +200,7 @@ function PointDetails({ workspace, point, metric, columns }: PointDetailsProps) 
                 onClick={() => openBatchRun(workspace, series, seed, amount === 1 ? check : undefined)}
               >
                 <span className="text-14 font-semibold">{`Open the ${name}`}</span>{' '}
-                <span className="text-13 text-muted">
-                  {strings.seedWith({
-                    seed,
-                    value: check
-                      ? amount === 1
-                        ? 'violated'
-                        : 'no violation found'
-                      : describeValueOrLowerBound(amount),
-                  })}
-                </span>
+                <span className="text-13 text-muted">{`seed ${seed}: ${formatAmount(amount)}`}</span>
               </button>
             </li>
           ))}

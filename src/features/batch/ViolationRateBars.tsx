@@ -1,4 +1,4 @@
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import type { ReactNode } from 'react'
 import { VERDICT_VIOLATED, type BatchChecksAndMetrics } from '../../runtime/batch/run-outcome.ts'
 import { countVerdicts, type VerdictCounts } from '../../runtime/batch/totals.ts'
@@ -7,11 +7,11 @@ import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { openBatchRun } from './open-run.ts'
 import type { BatchSeries } from './store.ts'
-import { strings } from './strings.ts'
-import { pluralCountParams, formatVerdictCounts } from './format-batch-stats.ts'
+import { formatVerdictCounts } from './format-batch-stats.ts'
 import { resolveInitialConfig } from '../../core/engine/run-plan.ts'
 import { appliesWithSettings } from '../../core/engine/protocol-settings.ts'
 import { formatVerdictTitle } from '../../view-model/narration/verdict-summary.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 
 interface VerdictBarsProps {
   readonly workspace: Workspace
@@ -91,18 +91,10 @@ export function ViolationRateBars({ workspace, series, columns }: VerdictBarsPro
       >
         {listed.length + undecidedRows.length === 0
           ? 'All guarantees held in every run'
-          : plural(
-              held.length,
-              `${held.length} guarantee held in every run`,
-              `${held.length} guarantees held in every run`,
-            )}
+          : `${countWithNoun(held.length, 'guarantee')} held in every run`}
       </CollapsedRows>
       <CollapsedRows rows={undecidedRows} icon={<span aria-hidden="true">…</span>}>
-        {plural(
-          undecidedRows.length,
-          `${undecidedRows.length} guarantee was undecided in every run`,
-          `${undecidedRows.length} guarantees were undecided in every run`,
-        )}
+        {`${countWithNoun(undecidedRows.length, 'guarantee was', 'guarantees were')} undecided in every run`}
       </CollapsedRows>
     </TitledSection>
   )
@@ -156,7 +148,7 @@ function Bar({ workspace, series, row, counts, isOnlySeries }: BarProps) {
       <span className={`rate-label ${broke > 0 ? 'font-semibold' : 'text-muted'}`}>
         {broke > 0 ? formatVerdictCounts({ held: held + undecided, broke, undecided: 0 }) : text}
         {broke > 0 && undecided > 0 && (
-          <span className="font-normal text-muted">, {strings.undecided(pluralCountParams(undecided))}</span>
+          <span className="font-normal text-muted">{`, ${formatNumber(undecided)} undecided`}</span>
         )}
       </span>
     </>

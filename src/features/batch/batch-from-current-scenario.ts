@@ -11,7 +11,6 @@ import type { Workspace } from '../../ui/state/workspace.ts'
 import { getRunWithFixApplied } from '../../ui/state/runs-with-fix-applied.ts'
 import { setBatchFormOptions, startBatch, useBatchStore, type BatchFormOptions, type BatchSeries } from './store.ts'
 import { getCachedSweepParameters, buildSweepSpec, getSelectedSweepAxes } from './sweep-spec.ts'
-import { strings } from './strings.ts'
 
 /** Returns the shown scenario. Every run of a batch has an end, so a sandbox stops at the end of its timeline. */
 export const getScenarioForBatch = ({ player }: Workspace): Scenario => toBatchScenario(player.run().plan.scenario)
@@ -80,8 +79,8 @@ export function planBatchSeries(
 ): readonly BatchSeries[] {
   const needsJitter = addJitter && hasConstantNetworkDelay(getScenarioForBatch(workspace))
   const createSeries = (kind: 'current' | 'fixed', scenario: Scenario): BatchSeries => ({
-    title: strings[kind](),
-    inlineTitle: strings[`${kind}Inline`](),
+    title: kind === 'fixed' ? 'With the fix' : 'Current setup',
+    inlineTitle: kind === 'fixed' ? 'with the fix' : 'current setup',
     difference: kind === 'fixed' ? 'the fix' : undefined,
     // Normalized through `createRunPlan`, so that it equals the scenario of any run opened from this series.
     scenario: createRunPlan(needsJitter ? withNetworkDelayJitter(scenario) : scenario, workspace.protocol).scenario,

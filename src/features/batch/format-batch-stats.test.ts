@@ -1,10 +1,9 @@
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import { expect, test } from 'vitest'
 import { buildHistogramAxis } from './Histogram.tsx'
-import { strings } from './strings.ts'
 import {
   formatHistogramBinRange,
-  pluralCountParams,
+  formatRunCount,
   formatVerdictCounts,
   formatBatchExpectationLabel,
   formatPercentage,
@@ -13,7 +12,7 @@ import {
 test('formats numbers, counts and percentages', () => {
   const numbers = [0, 7, 12345.678, -1000, 0.76923, 999999]
   expect(numbers.map(formatNumber)).toEqual(['0', '7', '12,345.68', '-1,000', '0.7692', '999,999'])
-  expect([1, 1000].map((count) => strings.runs(pluralCountParams(count)))).toEqual(['1 run', '1,000 runs'])
+  expect([1, 1000].map(formatRunCount)).toEqual(['1 run', '1,000 runs'])
   expect([formatPercentage(0.945), formatPercentage(1)]).toEqual(['94.5%', '100%'])
 })
 

@@ -6,20 +6,21 @@ import type { SampleSummaryStats } from '../../runtime/batch/sample-summary-stat
 import { describeValueOrLowerBound } from '../../view-model/narration/sweep-parameter-labels.ts'
 import { joinWithCommas } from '../../view-model/scene/format-names-and-times.ts'
 import { getMetricLabel, formatNumber } from '../../view-model/narration/format-metrics.ts'
-import { strings } from './strings.ts'
+import { plural } from '../../lib/format-text.ts'
 
-export const pluralCountParams = (count: number) => ({ count, number: formatNumber(count) })
+/** Formats a count as `1 run` or `1,000 runs`. */
+export const formatRunCount = (count: number): string => `${formatNumber(count)} ${plural(count, 'run', 'runs')}`
 
 /** Formats a guarantee's results over many runs: `violated in 37 of 1,000, undecided in 2 of 1,000`. */
 export function formatVerdictCounts({ held, broke, undecided }: VerdictCounts): string {
   const total = held + broke + undecided
   const all = formatNumber(total)
-  const format = (count: number, inAll: typeof strings.heldInAll, inSome: typeof strings.heldIn) =>
-    count === total ? inAll({ all }) : inSome({ number: formatNumber(count), all })
-  if (broke === 0 && undecided === 0) return format(held, strings.heldInAll, strings.heldIn)
+  const format = (verdict: string, count: number) =>
+    count === total ? `${verdict} in all ${all}` : `${verdict} in ${formatNumber(count)} of ${all}`
+  if (broke === 0 && undecided === 0) return format('held', held)
   return joinWithCommas([
-    ...(broke > 0 ? [format(broke, strings.brokeInAll, strings.brokeIn)] : []),
-    ...(undecided > 0 ? [format(undecided, strings.undecidedInAll, strings.undecidedIn)] : []),
+    ...(broke > 0 ? [format('violated', broke)] : []),
+    ...(undecided > 0 ? [format('undecided', undecided)] : []),
   ])
 }
 
@@ -32,8 +33,8 @@ export const describeUnmeasuredRuns = ({
   notYet,
   silent,
 }: Pick<SampleSummaryStats, 'notYet' | 'silent'>): readonly string[] => [
-  ...(notYet > 0 ? [strings.runsCensored(pluralCountParams(notYet))] : []),
-  ...(silent > 0 ? [strings.runsWithoutValue(pluralCountParams(silent))] : []),
+  ...(notYet > 0 ? [`${formatNumber(notYet)} unfinished ${plural(notYet, 'run', 'runs')}`] : []),
+  ...(silent > 0 ? [`${formatRunCount(silent)} with no data`] : []),
 ]
 
 export function formatHistogramBinRange({ from, to }: HistogramBin, isDiscrete: boolean): string {
@@ -52,7 +53,7 @@ export function formatBatchExpectationLabel(
 ): string {
   if ('check' in expectation) {
     const guarantee = getCheckTitle(expectation.check, columns)
-    return expectation.holds ? `Runs in which “${guarantee}” holds` : `Runs in which “${guarantee}” is violated`
+    return `Runs in which “${guarantee}” ${expectation.holds ? 'holds' : 'is violated'}`
   }
   const measure = getMetricLabel(expectation.measure, columns.measures)
   return statistic === 'mean' ? `${measure} (mean)` : `Runs in which “${measure}” is ${formatRange(expectation)}`

@@ -3,7 +3,6 @@ import { seekToViolationEvidence } from '../../ui/state/inspector-actions.ts'
 import { getViolatedProperties } from '../../view-model/narration/verdict-summary.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import type { BatchSeries } from './store.ts'
-import { strings } from './strings.ts'
 import { runOrRetryAsLongTask } from '../../ui/state/time-slicing.ts'
 
 /** Opens the run for `seed` next to the open runs. With `violatedCheck`, seeks to that check's violation. */
@@ -11,8 +10,11 @@ export function openBatchRun(workspace: Workspace, series: BatchSeries, seed: nu
   const openRunCount = workspace.player.getState().runs.length
   const { id: run, isNew } = showRun(workspace, series, seed)
   if (violatedCheck !== undefined) runOrRetryAsLongTask(() => showViolation(workspace, violatedCheck))
-  const message = isNew ? (openRunCount === 1 ? strings.opened : strings.openedBesideOthers) : strings.runShown
-  useUiStore.getState().showToast({ text: message({ run, seed }), undo: isNew })
+  const others = openRunCount === 1 ? 'Run A is' : 'The other runs are'
+  const text = isNew
+    ? `Opened seed ${seed} as run ${run}. ${others} still available.`
+    : `Showing run ${run} (seed ${seed}).`
+  useUiStore.getState().showToast({ text, undo: isNew })
   if (isStageCoveredByBatchPanel()) useUiStore.getState().openDrawer(null)
 }
 

@@ -7,10 +7,10 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import type { BatchRequest, BatchSliceResult, BatchRunError } from '../../worker/batch.ts'
 import { runBatchInWorkers } from './run-batch.ts'
-import { strings } from './strings.ts'
-import { pluralCountParams } from './format-batch-stats.ts'
+import { formatRunCount } from './format-batch-stats.ts'
 import { create } from 'zustand'
 import type { ScenarioExpectation, Scenario } from '../../core/engine/scenario-schema.ts'
+import { plural } from '../../lib/format-text.ts'
 
 /** Results are buffered and written to the store at this interval, because workers report more often. */
 const FLUSH_INTERVAL_MS = 150
@@ -72,7 +72,8 @@ export function startBatch(
     onFinished: () => {
       flush({ status: 'done' })
       const { drawer, showToast } = useUiStore.getState()
-      if (drawer !== 'batch') showToast({ text: strings.done(pluralCountParams(batch.total)) })
+      const text = `${formatRunCount(batch.total)} completed. See the ${plural(batch.total, 'result', 'results')} under Tools → Many runs.`
+      if (drawer !== 'batch') showToast({ text })
     },
   })
   stopCurrentBatch = () => {

@@ -10,7 +10,6 @@ import { wilsonInterval, summarizeSample, type SampleSummaryStats } from '../../
 import { describeValueOrLowerBound } from '../../view-model/narration/sweep-parameter-labels.ts'
 import type { LineChartPoint, ChartPointIndex } from './chart-layout.ts'
 import type { BatchState, BatchSeries, SweepChartSpec } from './store.ts'
-import { strings } from './strings.ts'
 import { formatVerdictCounts, describeUnmeasuredRuns } from './format-batch-stats.ts'
 
 export interface SweepPointStats {
@@ -89,8 +88,10 @@ export function sweepStatsToChartPoint(point: SweepPointStats, statistic: PlotSt
     ],
     description: describe(
       joinWithCommas([
-        statistic === 'mean' ? `mean ${value}` : `median ${value}`,
-        ...(spread.from === value && spread.to === value ? [] : [strings.p5ToP95(spread)]),
+        `${statistic} ${value}`,
+        ...(spread.from === value && spread.to === value
+          ? []
+          : [`90% of runs between ${spread.from} and ${spread.to}`]),
         ...describeUnmeasuredRuns(summary),
       ]),
     ),

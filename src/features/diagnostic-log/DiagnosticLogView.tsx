@@ -6,14 +6,17 @@ import type { Player } from '../../runtime/player/player.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { usePlayerSelector } from '../../ui/state/usePlayer.ts'
-import { strings } from './strings.ts'
 import './logs.css'
 
 /** Maximum number of log lines shown. Older ones can be seen by rewinding. */
 const MAX_LINES = 200
 
-const orderLabels = { clock: strings.clock, request: strings.request, cause: strings.cause } as const
-const orderHints = { clock: strings.byClock, request: strings.byRequest, cause: strings.byCause } as const
+const orderLabels = { clock: 'Timestamp', request: 'Request', cause: 'Causal order' } as const
+const orderHints = {
+  clock: 'Each line has a timestamp from the clock of the server that wrote it.',
+  request: 'Log lines are grouped by request.',
+  cause: 'Causes are listed above their effects.',
+} as const
 
 interface DiagnosticLogViewProps {
   readonly order: DiagnosticLogSortOrder
@@ -41,7 +44,7 @@ export function DiagnosticLogView({ order, onSort, onClose }: DiagnosticLogViewP
           <span aria-hidden="true">Sort by</span>
           {diagnosticLogSortOrders.map((option) => (
             <button key={option} type="button" aria-pressed={option === order} onClick={() => onSort(option)}>
-              {orderLabels[option]()}
+              {orderLabels[option]}
             </button>
           ))}
         </fieldset>
@@ -53,7 +56,7 @@ export function DiagnosticLogView({ order, onSort, onClose }: DiagnosticLogViewP
         {lines.length === 0
           ? 'No log lines yet.'
           : selectedId === undefined
-            ? orderHints[order]()
+            ? orderHints[order]
             : 'Each line shows whether it happened before, after or concurrently with the selected line.'}
       </p>
       <ol ref={pane} className="logs-lines">
@@ -72,7 +75,7 @@ export function DiagnosticLogView({ order, onSort, onClose }: DiagnosticLogViewP
                 <time>{time}</time>
                 <b>{name}</b>
                 <span>{text}</span>
-                {relation && <i>{strings[relation]()}</i>}
+                {relation && <i>{relation}</i>}
               </button>
             </li>
           ))}

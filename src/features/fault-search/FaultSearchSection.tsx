@@ -18,7 +18,12 @@ import { addFixRun } from '../lesson/ShowFixButton.tsx'
 import { FaultSearchButton } from './FaultSearchButton.tsx'
 import { pauseAtViolation } from './pause-at-violation.ts'
 import { useFaultSearch } from './useFaultSearch.ts'
-import { strings } from './strings.ts'
+
+const stageDescriptions = {
+  own: 'Testing your configuration with faults that the protocol is designed to tolerate.',
+  elsewhere: 'Your change is now also being tested in the course scenarios and in randomly generated setups.',
+  shrinking: 'Found a failure. Minimizing the counterexample…',
+}
 
 interface FaultSearchSectionProps {
   readonly scenario: Scenario
@@ -53,7 +58,7 @@ export function FaultSearchSection({ scenario, underTest, name, startsAtOnce }: 
           {state && state.stage !== 'shrinking' && (
             <p className="font-semibold text-ink">{describeFaultSearchProgress(state, false)}</p>
           )}
-          {state && <p>{strings[state.stage]()}</p>}
+          {state && <p>{stageDescriptions[state.stage]}</p>}
         </FaultSearchButton>
       )}
     </div>
@@ -117,7 +122,9 @@ function CounterexampleCard({ found, request }: { found: FaultSearchCounterexamp
         </Button>
         {request.underTest && (
           <Button variant="outline" onClick={() => open(scenario, true)}>
-            {strings[request.underTest.current.rule === undefined ? 'besideKnob' : 'besideRule']()}
+            {request.underTest.current.rule === undefined
+              ? 'Compare with the original setting'
+              : 'Compare with the rule on'}
           </Button>
         )}
       </div>

@@ -7,20 +7,20 @@ import { IsolationAnomalyList } from './IsolationAnomalyList.tsx'
 import { HistoryCallsChart } from './HistoryCallsChart.tsx'
 import type { HistoryModelOverrides, ImportedHistoryMetadata, HistoryFileExcerpt } from '../../worker/history.ts'
 import { fetchHistoryFileExcerpt, checkAndShowHistory, type DisplayedHistoryCheck } from './store.ts'
-import { strings } from './strings.ts'
 import { LinearizabilityEvidenceView, MaelstromViolationView } from './LinearizabilityEvidenceView.tsx'
 import {
   describeGuessedHistoryModel,
   formatHistoryVerdictHeadline,
   formatRegisterInitialValue,
   isIsolationCheckResult,
-  translateCheckerExplanation,
+  capitalizeExplanation,
   formatHistoryProcessName,
   formatCallTimeSpan,
 } from './format-check-results.ts'
 import { type HistoryCall, historyModelNames, type HistoryInitialValue } from '../../core/checkers/history.ts'
 import { parseHistoryInitialValue } from '../../core/history-formats/json-edn-conversion.ts'
 import { formatHistoryOp } from '../../view-model/scene/format-requests.ts'
+import { plural } from '../../lib/format-text.ts'
 
 interface HistoryResultProps {
   readonly checked: DisplayedHistoryCheck
@@ -114,15 +114,15 @@ function Verdict({ checked, entry, title, historyId }: VerdictProps) {
       <div className="min-w-0 [overflow-wrap:anywhere]">
         {historyId !== undefined && <p className="text-14 font-semibold [overflow-wrap:anywhere]">{historyId}</p>}
         <h2 className="text-24 leading-tight font-bold text-balance laptop:text-28">{title}</h2>
-        <p className="mt-0.5 text-16 text-ink laptop:text-18">{translateCheckerExplanation(result.why)}</p>
+        <p className="mt-0.5 text-16 text-ink laptop:text-18">{capitalizeExplanation(result.why)}</p>
         {assumed !== '' && <p className="mt-0.5 text-14 text-muted">{assumed}</p>}
         {checked.notes.map((note) => (
           <p key={note} className="mt-0.5 text-14 text-muted">
-            {translateCheckerExplanation(note)}
+            {capitalizeExplanation(note)}
           </p>
         ))}
         {entry.skippedLines && (
-          <p className="mt-0.5 truncate text-14 text-muted">{strings.skippedLines(entry.skippedLines)}</p>
+          <p className="mt-0.5 truncate text-14 text-muted">{describeSkippedLines(entry.skippedLines)}</p>
         )}
         {holdsIf && (
           <Button
@@ -156,7 +156,10 @@ function VerdictIcon({ holds }: { holds: boolean | null }) {
   )
 }
 
-const outcomeLabels = { ok: strings.answered, failed: strings.failed, unknown: strings.noAnswer } as const
+const describeSkippedLines = ({ count, line, text }: { count: number; line: number; text: string }): string =>
+  plural(count, `Ignored line ${line}: “${text}”`, `Ignored ${count} lines, starting with line ${line}: “${text}”`)
+
+const outcomeLabels = { ok: 'completed', failed: 'failed without taking effect', unknown: 'outcome unknown' } as const
 
 function CallDetail({ call, checked }: { call: HistoryCall; checked: DisplayedHistoryCheck }) {
   const { index } = checked
@@ -175,8 +178,7 @@ function CallDetail({ call, checked }: { call: HistoryCall; checked: DisplayedHi
           {formatHistoryOp(call)}
         </span>
         <span className="text-14 text-muted">
-          {formatHistoryProcessName(call.process)} · {formatCallTimeSpan(call, checked)} ·{' '}
-          {outcomeLabels[call.outcome]()}
+          {formatHistoryProcessName(call.process)} · {formatCallTimeSpan(call, checked)} · {outcomeLabels[call.outcome]}
         </span>
       </p>
       {excerpt && <SourceLines excerpt={excerpt} />}
@@ -187,7 +189,7 @@ function CallDetail({ call, checked }: { call: HistoryCall; checked: DisplayedHi
 function SourceLines({ excerpt: { marked, lines } }: { excerpt: HistoryFileExcerpt }) {
   const digits = String(lines.at(-1)?.number ?? 0).length
   return (
-    <ol dir="ltr" aria-label="Source lines" className="mt-2 font-mono text-13">
+    <ol aria-label="Source lines" className="mt-2 font-mono text-13">
       {lines.map(({ number, text }, i) => (
         <li key={number} value={number}>
           {i > 0 && lines[i - 1]?.number !== number - 1 && (

@@ -27,12 +27,11 @@ function HistoryInput() {
         <legend className="pb-1.5 text-14 font-semibold text-muted">Examples</legend>
         {Object.entries(exampleHistories).map(([id, example]) => (
           <Button key={id} variant="outline" className="text-14" onClick={() => checkPastedHistory(example.text)}>
-            {example.title()}
+            {example.title}
           </Button>
         ))}
       </fieldset>
       <textarea
-        dir="ltr"
         rows={9}
         wrap="off"
         spellCheck={false}

@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import type { OperationHistory } from '../../core/checkers/history.ts'
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun, plural } from '../../lib/format-text.ts'
 import { HistoryCheckResultView } from './HistoryCheckResultView.tsx'
 import { HistoryVerdictList } from './HistoryVerdictList.tsx'
 import { usePastedHistory } from './pasted-history.ts'
@@ -52,11 +52,7 @@ export function HistoryCheckerView() {
       {skipped.length > 0 && (
         <details className="shrink-0 border-b border-line px-4 text-14 [overflow-wrap:anywhere] laptop:px-6">
           <summary className="min-h-11 cursor-pointer content-center font-semibold">
-            {plural(
-              skipped.length,
-              `Skipped ${skipped.length} file that cannot be read as a history: ${skipped.map(({ name }) => name).join(', ')}`,
-              `Skipped ${skipped.length} files that cannot be read as histories: ${skipped.map(({ name }) => name).join(', ')}`,
-            )}
+            {`Skipped ${countWithNoun(skipped.length, 'file')} that cannot be read as ${plural(skipped.length, 'a history', 'histories')}: ${skipped.map(({ name }) => name).join(', ')}`}
           </summary>
           {skipped.map(({ why }) => (
             <p key={why} className="pb-2 text-muted">
@@ -85,7 +81,5 @@ export function HistoryCheckerView() {
 function formatHistorySize({ calls }: OperationHistory): string {
   const processes = new Set(calls.map((call) => call.process)).size
   const count = calls.length
-  return processes === 1
-    ? plural(count, `${count} operation by 1 process`, `${count} operations by 1 process`)
-    : plural(count, `${count} operation by ${processes} processes`, `${count} operations by ${processes} processes`)
+  return `${countWithNoun(count, 'operation')} by ${countWithNoun(processes, 'process', 'processes')}`
 }

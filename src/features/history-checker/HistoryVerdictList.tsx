@@ -5,7 +5,6 @@ import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import type { ImportedHistoryMetadata, HistoryVerdictSummary } from '../../worker/history.ts'
 import { checkAndShowHistory, cancelHistoryCheck, type OpenHistoryFilesState } from './store.ts'
-import { strings } from './strings.ts'
 
 /** How many rows are rendered at first, and added per click. A long list would slow the page down. */
 const PAGE_SIZE = 300
@@ -76,7 +75,7 @@ export function HistoryVerdictList({ opened }: { opened: OpenHistoryFilesState }
                 onClick={() => setFilter(filter === tag ? null : tag)}
                 className={`text-14 font-bold aria-pressed:underline aria-pressed:decoration-2 aria-pressed:underline-offset-4 ${tagClasses[tag]}`}
               >
-                {getCountLabel(tag, entries)({ count: count(tag) })}
+                {formatCount(count(tag), tag, entries)}
               </Button>
             ))}
         </div>
@@ -113,18 +112,18 @@ export function HistoryVerdictList({ opened }: { opened: OpenHistoryFilesState }
   )
 }
 
-/** Returns the label for a count of histories, such as "not linearizable", in words that fit their models. */
-function getCountLabel(tag: Tag, entries: readonly ImportedHistoryMetadata[]) {
+/** Formats a count of histories, such as "2 not linearizable", in words that fit their models. */
+function formatCount(count: number, tag: Tag, entries: readonly ImportedHistoryMetadata[]): string {
   const isOtherCheck = entries.some(({ model }) => !isLinearizabilityModel(model))
   switch (tag) {
     case 'violated':
-      return isOtherCheck ? strings.withViolation : strings.notLinearizable
+      return isOtherCheck ? `${count} with a violation` : `${count} not linearizable`
     case 'holds':
-      return isOtherCheck ? strings.withoutViolation : strings.linearizable
+      return isOtherCheck ? `${count} with no violation` : `${count} linearizable`
     case 'undecided':
-      return strings.undecided
+      return `${count} undecided`
     case 'differs':
-      return strings.differing
+      return countWithNoun(count, 'unexpected result')
   }
 }
 
@@ -138,19 +137,10 @@ function formatSummary(
   if (isChecking) return `Checked ${checked} of ${count} histories…`
   if (checked < count) return `Stopped after ${checked} of ${count} histories`
   const hasExpectations = entries.some(({ expected }) => isKnown(expected))
-  if (hasExpectations && differing > 0)
-    return plural(
-      count,
-      `${count} history, ${differing} with an unexpected result`,
-      `${count} histories, ${differing} with an unexpected result`,
-    )
-  return hasExpectations && undecided === 0
-    ? plural(
-        count,
-        `${count} history checked, with the expected result`,
-        `${count} histories, all with the expected result`,
-      )
-    : countWithNoun(count, 'history', 'histories')
+  const histories = countWithNoun(count, 'history', 'histories')
+  if (hasExpectations && differing > 0) return `${histories}, ${differing} with an unexpected result`
+  if (!hasExpectations || undecided > 0) return histories
+  return `${histories}${plural(count, ' checked,', ', all')} with the expected result`
 }
 
 function VerdictIcon({ verdict }: { verdict: Tag | undefined }) {
@@ -159,15 +149,15 @@ function VerdictIcon({ verdict }: { verdict: Tag | undefined }) {
   return (
     <span className={tagClasses[verdict]}>
       <Icon name={icon} size={16} />
-      <span className="sr-only">{label()}</span>
+      <span className="sr-only">{label}</span>
     </span>
   )
 }
 
 const verdictIcons = {
-  violated: { label: strings.isViolated, icon: 'octagon' },
-  holds: { label: strings.holds, icon: 'check' },
-  undecided: { label: strings.isUndecided, icon: 'more' },
+  violated: { label: 'violation found', icon: 'octagon' },
+  holds: { label: 'no violation', icon: 'check' },
+  undecided: { label: 'undecided', icon: 'more' },
 } as const
 
 function moveFocus(event: KeyboardEvent<HTMLUListElement>): void {

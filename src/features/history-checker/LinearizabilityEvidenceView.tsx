@@ -4,10 +4,10 @@ import { formatHistoryOp } from '../../view-model/scene/format-requests.ts'
 import { ViolationIcon, Icon } from '../../ui/components/Icon.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import type { DisplayedHistoryCheck } from './store.ts'
-import { formatHistoryProcessName, formatCallTimeSpan, translateCheckerExplanation } from './format-check-results.ts'
+import { formatHistoryProcessName, formatCallTimeSpan, capitalizeExplanation } from './format-check-results.ts'
 import { useState, type ReactNode } from 'react'
 import type { HistoryCall } from '../../core/checkers/history.ts'
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun, plural } from '../../lib/format-text.ts'
 import { Button } from '../../ui/components/Button.tsx'
 
 type EvidenceProps = HistoryCallSelectionProps & {
@@ -34,13 +34,7 @@ export function LinearizabilityEvidenceView({ result, checked, ...selection }: E
   const { part, culprit, order, places } = result
   return (
     <>
-      <TitledSection
-        title={plural(
-          selection.calls.size,
-          `Counterexample: ${part.length} of ${selection.calls.size} operation`,
-          `Counterexample: ${part.length} of ${selection.calls.size} operations`,
-        )}
-      >
+      <TitledSection title={`Counterexample: ${part.length} of ${countWithNoun(selection.calls.size, 'operation')}`}>
         <ExpandableTail ids={part} initialCount={12}>
           {(ids) => <HistoryCallRows ids={ids} checked={checked} culprit={culprit} {...selection} />}
         </ExpandableTail>
@@ -176,7 +170,7 @@ export const PartialLinearizationView = ({ order, places, ...selection }: Histor
             <span className="mt-0.5 text-lost">
               <Icon name="close" size={14} />
             </span>
-            <span>{ids.length === 0 ? `If placed first: ${why}` : translateCheckerExplanation(why)}</span>
+            <span>{ids.length === 0 ? `If placed first: ${why}` : capitalizeExplanation(why)}</span>
           </p>
         )}
       </li>

@@ -1,9 +1,7 @@
-import { strings } from './strings.ts'
-
 export const exampleHistories = {
   // Both reads overlap the second write, which can take effect between them.
   linearizable: {
-    title: strings.linearizableExample,
+    title: 'Concurrent reads',
     text: `{"p": "Ana", "f": "write", "v": 1, "call": 1, "ret": 2}
 {"p": "Ana", "f": "write", "v": 2, "call": 3, "ret": 8}
 {"p": "Ben", "f": "read", "out": 1, "call": 4, "ret": 5}
@@ -11,13 +9,13 @@ export const exampleHistories = {
   },
   // The read starts after the second write has completed.
   staleRead: {
-    title: strings.staleReadExample,
+    title: 'Stale read',
     text: `{"p": "Ana", "f": "write", "v": 1, "call": 1, "ret": 2}
 {"p": "Ana", "f": "write", "v": 2, "call": 3, "ret": 4}
 {"p": "Ben", "f": "read", "out": 1, "call": 5, "ret": 6}`,
   },
   timeout: {
-    title: strings.timeoutExample,
+    title: 'Timed-out write (Jepsen EDN)',
     text: `; The second write times out (:info), so it may take effect at any later time.
 {:process 1, :type :invoke, :f :write, :value 1}
 {:process 1, :type :ok, :f :write, :value 1}
@@ -29,7 +27,7 @@ export const exampleHistories = {
 {:process 1, :type :ok, :f :read, :value 2}`,
   },
   writeSkew: {
-    title: strings.writeSkewExample,
+    title: 'Write skew (transactions)',
     text: `; Two transactions each read the list that the other one appends to.
 {:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:append :y 1]]}
 {:process 1, :type :invoke, :f :txn, :value [[:r :y nil] [:append :x 1]]}

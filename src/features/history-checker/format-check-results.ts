@@ -103,6 +103,5 @@ function formatAnomalies(anomalies: readonly IsolationAnomaly[]): string {
   return first && rest.length === 0 ? formatAnomalyName(first) : countWithNoun(anomalies.length, 'anomaly', 'anomalies')
 }
 
-/** Translates a checker's explanation. Capitalizes a leading "before", "it", "process" or "then". */
-export const translateCheckerExplanation = (text: string): string =>
-  text.replace(/^(before|it|process|then) /, capitalize)
+/** Capitalizes a checker's explanation if it begins with "before", "it", "process" or "then". */
+export const capitalizeExplanation = (text: string): string => text.replace(/^(before|it|process|then) /, capitalize)

@@ -4,7 +4,7 @@ import type { HistoryCall, OperationHistory } from '../../core/checkers/history.
 import type { HistoryCheckResult } from '../../core/checkers/check-history.ts'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
 import type { TextFile, SkippedHistoryFile } from '../../core/history-formats/read-history.ts'
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import { runLongTask, isAbortError } from '../../ui/state/long-task.ts'
 import { reserveWorker, type ReservedWorker } from '../../ui/browser/workers.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
@@ -128,11 +128,7 @@ export async function checkAndShowHistory(index: number, overrides: HistoryModel
   if (!opened || !entry) return
   requestId += 1
   const id = requestId
-  const text = plural(
-    entry.calls,
-    `Checking ${entry.calls} operation against the ${overrides.model ?? entry.model} model…`,
-    `Checking ${entry.calls} operations against the ${overrides.model ?? entry.model} model…`,
-  )
+  const text = `Checking ${countWithNoun(entry.calls, 'operation')} against the ${overrides.model ?? entry.model} model…`
   try {
     const checked = await runLongTask(text, async (_, reportProgress, setText) => {
       const { api } = ensureWorker(opened)

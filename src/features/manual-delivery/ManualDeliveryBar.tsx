@@ -10,7 +10,6 @@ import {
   findOldestDeliverableMessage,
   listenForManualDeliveryKeys,
 } from './keyboard-shortcuts.ts'
-import { strings } from './strings.ts'
 import { useManualDeliveryChoices } from './useManualDeliveryChoices.ts'
 import './manual-delivery.css'
 
@@ -43,7 +42,9 @@ export function ManualDeliveryBar() {
   const summary =
     messages.length > 0
       ? countWithNoun(messages.length, 'message is waiting.', 'messages are waiting.')
-      : strings[timers.length > 0 ? 'noMessages' : 'nothing']()
+      : timers.length > 0
+        ? 'No message is waiting. Fire a timer to continue.'
+        : 'No message is waiting and no timer is running.'
   return (
     <div className="manual-delivery-bar">
       {status === undefined ? <p>{summary}</p> : <output>{status}</output>}

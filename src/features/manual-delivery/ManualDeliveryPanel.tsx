@@ -1,4 +1,4 @@
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import { useEffect, useLayoutEffect, useRef, type KeyboardEvent } from 'react'
 import { isEndlessRun } from '../../core/engine/extend-run.ts'
 import type { NodeId } from '../../core/engine/protocol.ts'
@@ -16,7 +16,6 @@ import { formatDuration } from '../../view-model/scene/format-duration.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 import type { ManualDeliveryChoice } from '../../view-model/scene/manual-delivery-choices.ts'
 import { DELIVER_OLDEST_KEY, deliverOldestMessage, findOldestDeliverableMessage } from './keyboard-shortcuts.ts'
-import { strings } from './strings.ts'
 import { useManualDeliveryChoices } from './useManualDeliveryChoices.ts'
 import './manual-delivery.css'
 
@@ -67,7 +66,7 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
           aria-disabled={!findOldestDeliverableMessage(choices)}
           onClick={() => deliverOldestMessage(player)}
         >
-          {'Deliver oldest'} <kbd aria-hidden="true">{DELIVER_OLDEST_KEY}</kbd>
+          Deliver oldest <kbd aria-hidden="true">{DELIVER_OLDEST_KEY}</kbd>
         </Button>
         <Button aria-label="Undo" title="Undo" disabled={!canUndo} onClick={() => player.undo()}>
           <Icon name="undo" size={18} />
@@ -95,11 +94,7 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
             </Checkbox>
             {irrelevant.length > 0 && (
               <Button variant="outline" onClick={() => applyManualDeliveries(player, irrelevant)}>
-                {plural(
-                  irrelevant.length,
-                  `Deliver ${irrelevant.length} irrelevant message`,
-                  `Deliver ${irrelevant.length} irrelevant messages`,
-                )}
+                {`Deliver ${countWithNoun(irrelevant.length, 'irrelevant message')}`}
               </Button>
             )}
           </div>
@@ -113,11 +108,7 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
         ))}
         {messages.length > listed.length && (
           <p>
-            {plural(
-              messages.length - listed.length,
-              `${messages.length - listed.length} newer message is not listed.`,
-              `${messages.length - listed.length} newer messages are not listed.`,
-            )}
+            {`${countWithNoun(messages.length - listed.length, 'newer message is', 'newer messages are')} not listed.`}
           </p>
         )}
         <p className="text-muted">
@@ -159,9 +150,11 @@ function useQueueFocus() {
   }
 }
 
+const adviceLabels = { recommended: 'Hint', forbidden: 'Not allowed', irrelevant: 'Irrelevant' }
+
 function describeAdvice(choice: ManualDeliveryChoice): readonly string[] {
   const advice = getVisibleManualDeliveryHint(choice)
-  return advice ? [strings[advice.kind](advice)] : []
+  return advice ? [`${adviceLabels[advice.kind]}: ${advice.why}`] : []
 }
 
 interface NodeChoicesProps {
@@ -177,7 +170,7 @@ function NodeChoices({ node, group, keys }: NodeChoicesProps) {
   return (
     <div className="delivery-group">
       <p>
-        <b>{name}</b> {up !== 'up' && <span className="text-muted">{strings[up]()}</span>}
+        <b>{name}</b> {up !== 'up' && <span className="text-muted">{up === 'down' ? 'crashed' : 'paused'}</span>}
       </p>
       <ul aria-label={`Messages to ${name}, and its timers`}>
         {group.map((choice) => (
@@ -193,10 +186,12 @@ function ChoiceItem({ choice, shortcut }: { choice: ManualDeliveryChoice; shortc
   const { plan } = player.run()
   const { id, node, text, move, messageId, dueAt = 0 } = choice
   const advice = getVisibleManualDeliveryHint(choice)?.kind
-  const route = { message: text, from: getNodeName(plan, messageId?.from ?? node), to: getNodeName(plan, node) }
+  const from = getNodeName(plan, messageId?.from ?? node)
+  const to = getNodeName(plan, node)
+  const route = `${text} from ${from} to ${to}`
   const leftUs = dueAt - player.getState().at
   const due = leftUs > 0 ? `due in ${formatDuration(leftUs, plan.protocol)}` : 'overdue'
-  const action = messageId ? strings.deliver(route) : `Fire ${route.to}’s ${text} timer, ${due}`
+  const action = messageId ? `Deliver ${route}` : `Fire ${to}’s ${text} timer, ${due}`
   const label = [action, ...describeAdvice(choice)].join('. ')
   return (
     <li data-advice={advice} data-timer={!messageId || undefined}>
@@ -214,14 +209,14 @@ function ChoiceItem({ choice, shortcut }: { choice: ManualDeliveryChoice; shortc
         onBlur={() => pointAt()}
       >
         <kbd>{advice === 'forbidden' ? '×' : shortcut}</kbd>
-        {messageId ? <span className="text-muted">{route.from}:</span> : <Icon name="timer" size={15} />}
+        {messageId ? <span className="text-muted">{from}:</span> : <Icon name="timer" size={15} />}
         <span>{text}</span>
         {!messageId && leftUs <= 0 && <span className="font-normal text-muted">{due}</span>}
       </button>
       {messageId && (
         <button
           type="button"
-          aria-label={strings.menu(route)}
+          aria-label={`More actions for ${route}`}
           aria-haspopup="menu"
           onClick={({ currentTarget }) => {
             const { left, bottom } = currentTarget.getBoundingClientRect()

@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import { worksheetKindIds, worksheetKindTitles } from '../../practice/cases/kind-ids.ts'
 import {
   findQuestionTrapsDueForReview,
@@ -55,11 +55,11 @@ export function PracticePage({ title, description }: { title: string; descriptio
         >
           <h2 className="text-20 font-bold">Review</h2>
           <p className="flex-1 pb-3 text-15 text-muted">
-            {'Each kind of question that you master comes back after 1, 3, 7 and 21 days.'}{' '}
+            Each kind of question that you master comes back after 1, 3, 7 and 21 days.{' '}
             {!isLoading && (
               <b className="text-ink">
                 {dueCount > 0
-                  ? plural(dueCount, `${dueCount} question is due today.`, `${dueCount} questions are due today.`)
+                  ? `${countWithNoun(dueCount, 'question is', 'questions are')} due today.`
                   : 'Nothing is due for review today.'}
               </b>
             )}
@@ -86,9 +86,7 @@ export function PracticePage({ title, description }: { title: string; descriptio
               >
                 <p className="py-2">
                   <b className="me-1">{mistake}</b>{' '}
-                  <span className="text-14 text-muted">
-                    {entry.title} · {`${count} times recently`}
-                  </span>
+                  <span className="text-14 text-muted">{`${entry.title} · ${count} times recently`}</span>
                 </p>
                 <RelatedScenarioLink id={entry.scenario} />
               </li>
@@ -106,7 +104,7 @@ export function PracticePage({ title, description }: { title: string; descriptio
           For lecturers: set an assignment, print sheets or export to Moodle
         </Link>
         <p className="py-2 text-14 text-muted">
-          {'Your progress is stored only in this browser.'}{' '}
+          Your progress is stored only in this browser.{' '}
           {log.length > 0 && (
             <Button variant="link" onClick={reset}>
               Reset progress

@@ -4,7 +4,8 @@ import type { FigureLayoutMode } from '../../practice/figure/figure.ts'
 import type { QuestionAnswer, QuestionFeedback, QuestionType } from '../../practice/questions/question-type.ts'
 import { InteractiveFigure } from '../case-figure/InteractiveFigure.tsx'
 import { AnswerControl, AnswerInput } from './AnswerControls.tsx'
-import { strings } from './strings.ts'
+
+const correctnessLabels = { correct: 'Correct', partlyCorrect: 'Partly correct', wrong: 'Not quite' }
 
 export function describeUnansweredPart(type: QuestionType, given: unknown, answer: QuestionAnswer): string | undefined {
   if (type.findMissingPart) return type.findMissingPart(given, answer)
@@ -29,7 +30,7 @@ export const getFeedbackCorrectness = ({ score }: QuestionFeedback) =>
 
 export const QuestionFeedbackText = ({ feedback }: { readonly feedback: QuestionFeedback }) => (
   <>
-    <strong>{strings[getFeedbackCorrectness(feedback)]()}</strong>
+    <strong>{correctnessLabels[getFeedbackCorrectness(feedback)]}</strong>
     {[...new Set(feedback.notes)].map((note, at) => (
       <span key={note} className={at === 0 && feedback.misconceptions.length ? 'font-bold' : ''}>
         {note}{' '}

@@ -16,8 +16,7 @@ import { createUnseededRandom } from './answer-state-store.ts'
 import { QuestionTypeList } from './QuestionTypeList.tsx'
 import { QuestionView } from './QuestionView.tsx'
 import { RelatedScenarioLink } from './RelatedScenarioLink.tsx'
-import { strings } from './strings.ts'
-import { useQuestionTypes } from './useQuestionTypes.ts'
+import { describeUnknownVersion, useQuestionTypes } from './useQuestionTypes.ts'
 import './practice.css'
 
 /** Shows the question that the URL's fragment names. Without a fragment, it picks a new question. */
@@ -35,7 +34,7 @@ export function QuestionPage({ entry }: { entry: QuestionCatalogEntry }) {
     replacePageFragment(formatQuestionFragment(next))
   })
   const error = address
-    ? !isLoading && !loaded && strings.unknownVersion(address)
+    ? !isLoading && !loaded && describeUnknownVersion(address)
     : fragment !== '' &&
       `This link does not name a question. It must end with a version and a seed from 0 to ${MAX_QUESTION_SEED}, such as #v1/42.`
   return (

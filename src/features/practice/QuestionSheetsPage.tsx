@@ -1,7 +1,7 @@
 import { useEffect, useState, type ComponentProps } from 'react'
 import { create } from 'zustand'
 import { practiceAssignmentLimits } from '../../grading/practice/practice-assignment.ts'
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { questionCatalog } from '../../practice/questions/question-catalog.ts'
 import { getLatestQuestionVersion } from '../../practice/questions/question-registry.ts'
@@ -190,7 +190,7 @@ export function QuestionSheetsPage({ title, description }: { title: string; desc
             <TextField id="sheetCount" label="Questions per type on a sheet" type="number" min={1} max={MAX_PER_TYPE} />
             <p className="flex flex-wrap gap-2">
               <Button variant="filled" onClick={() => void produce('sheets')}>
-                {plural(students.length, `Print ${students.length} sheet`, `Print ${students.length} sheets`)}
+                {`Print ${countWithNoun(students.length, 'sheet')}`}
               </Button>
               <Button variant="outline" onClick={() => void produce('key')}>
                 Print the key

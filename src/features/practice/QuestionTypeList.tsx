@@ -24,7 +24,7 @@ export function QuestionTypeList({ topic, currentId }: { topic: string; currentI
                 </Link>
                 {mastery === 1 ? (
                   <span className="flex items-center gap-1 text-13 font-semibold text-committed">
-                    <Icon name="check" size={16} /> {'Mastered'}
+                    <Icon name="check" size={16} /> Mastered
                   </span>
                 ) : (
                   <progress aria-label={`Progress in ${title}`} value={mastery} />

@@ -82,7 +82,7 @@ export function QuestionView({ address, loaded }: QuestionViewProps) {
             href="/practice/"
             className="flex min-h-11 min-w-11 shrink-0 items-center gap-1 text-muted hover:text-ink"
           >
-            <Icon name="chevron" size={18} className="rotate-90 rtl:-rotate-90" />
+            <Icon name="chevron" size={18} className="rotate-90" />
             <span className="max-tablet:sr-only">Practice</span>
           </Link>
           <PageHeading title={isReview ? `Review: ${title}` : title} />
@@ -139,7 +139,7 @@ function CheckedActions({ address, loaded, given }: QuestionViewProps & { readon
         className="bg-bg"
         onClick={() => openRun(loaded.type.toScenario(given, answer), 'Back to the question')}
       >
-        <Icon name="play" size={16} /> {'Watch it happen'}
+        <Icon name="play" size={16} /> Watch it happen
       </Button>
       <Button variant="filled" onClick={openNext}>
         {isReview && findQuestionTrapsDueForReview(log, types, getLocalEpochDay()).length === 0

@@ -5,7 +5,6 @@ import { figureToSvg } from '../../practice/figure/to-svg.ts'
 import { getQuestionUrlPath } from '../../practice/questions/question-url.ts'
 import type { AnswerField } from '../../practice/questions/question-type.ts'
 import { toSharedPageUrl } from '../case-figure/copy-page-link.ts'
-import { strings } from './strings.ts'
 
 function createElement<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
@@ -34,7 +33,7 @@ function createAnswerSpace(field: AnswerField): HTMLElement {
   return createElement(
     'p',
     'printout-line',
-    strings[field.type === 'set' ? 'chooseAll' : 'chooseOne']({ label }),
+    `${label} (${field.type === 'set' ? 'mark all that apply' : 'mark one'}):`,
     createElement('span', 'printout-options', ...boxes),
   )
 }

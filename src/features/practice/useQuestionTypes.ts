@@ -51,3 +51,6 @@ export function usePracticeProgress() {
   const attempted = questionCatalog.filter(({ id }) => log.some(({ type }) => type === id))
   return { log, ...useQuestionTypes(attempted.map((entry) => ({ entry }))) }
 }
+
+export const describeUnknownVersion = ({ version }: { readonly version: number }): string =>
+  `This link needs version ${version} of these questions, which this copy of Faultline does not have. Check the link, or reload to update Faultline.`

@@ -3,7 +3,7 @@ import { loadPseudocode } from '../../content/protocol-displays.ts'
 import type { Config } from '../../core/engine/protocol.ts'
 import type { Pseudocode } from '../../core/engine/pseudocode-types.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun, capitalize } from '../../lib/format-text.ts'
 import { disabledRuleUnderTest, withSettingsFixedForWholeRun } from '../../runtime/fault-search/setting-under-test.ts'
 import { markPagePartLoading } from '../../ui/browser/page-ready-marker.ts'
 import { Button } from '../../ui/components/Button.tsx'
@@ -27,7 +27,6 @@ import {
 } from './highlight.ts'
 import { PseudocodeListing } from './PseudocodeListing.tsx'
 import { PseudocodeRow, type PseudocodeLineActions } from './PseudocodeRow.tsx'
-import { strings } from './strings.ts'
 import { describeBrokenAssumption } from '../../core/checkers/broken-system-model-assumptions.ts'
 import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
 import { getNodesWithHiddenState } from '../../view-model/scene/scenario-hidden-nodes.ts'
@@ -143,7 +142,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
         {covered.length > 0
           ? 'Answer the question to search for failures.'
           : offCount > 0
-            ? plural(offCount, `${offCount} safety rule is off.`, `${offCount} safety rules are off.`)
+            ? `${countWithNoun(offCount, 'safety rule is', 'safety rules are')} off.`
             : hint}
       </p>
       <Button variant={offCount > 0 ? 'filled' : 'outline'} disabled={covered.length > 0} onClick={findFailure}>
@@ -203,7 +202,7 @@ function SystemModelList({ pseudocode, config }: { pseudocode: Pseudocode; confi
     <dl className="pseudocode-model">
       {(['timing', 'links', 'failures'] as const).map((aspect) => (
         <div key={aspect} className="contents">
-          <dt>{strings[aspect]()}</dt>
+          <dt>{capitalize(aspect)}</dt>
           <dd>{model[aspect]}</dd>
         </div>
       ))}
@@ -219,7 +218,7 @@ function Unreached({ message, previous }: UnreachedPseudocodeLine) {
       <p role="alert">{message}</p>
       {previous && (
         <Button variant="outline" className="mt-2" onClick={() => seekToPseudocodeExecution(player, previous)}>
-          {strings.goBack(formatPseudocodeNodeAndTime(previous, plan))}
+          {`Go back to ${formatPseudocodeNodeAndTime(previous, plan)}`}
         </Button>
       )}
     </div>

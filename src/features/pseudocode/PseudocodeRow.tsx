@@ -3,7 +3,6 @@ import type { SwitchableSafetyRule } from '../../core/engine/protocol-settings.t
 import { Button } from '../../ui/components/Button.tsx'
 import type { PseudocodeLineOutcome } from '../../core/engine/pseudocode-types.ts'
 import type { PseudocodeLine } from '../../view-model/scene/pseudocode/parse-pseudocode.ts'
-import { strings } from './strings.ts'
 
 export interface PseudocodeLineActions {
   readonly runTo: (line: PseudocodeLine) => void
@@ -77,7 +76,7 @@ export function PseudocodeRow({ line, outcome, rule, isOff, isOpen, isTouch, act
         {result && result !== 'ran' && (
           <>
             <span aria-hidden="true">{MARKS[result]} </span>
-            <span className="sr-only">{strings[result]()} </span>
+            <span className="sr-only">{result === 'passed' ? 'True:' : 'False:'} </span>
           </>
         )}
         {values}

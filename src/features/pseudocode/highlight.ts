@@ -16,7 +16,6 @@ import type { PseudocodeLine } from '../../view-model/scene/pseudocode/parse-pse
 import { getPseudocodeHandlerLine } from '../../view-model/scene/pseudocode/pseudocode-outline.ts'
 import { getPseudocodeTracker } from '../../view-model/scene/pseudocode/pseudocode-tracker.ts'
 import { getNodesWithHiddenState, getWorldWithoutHiddenNodes } from '../../view-model/scene/scenario-hidden-nodes.ts'
-import { strings } from './strings.ts'
 
 export interface PseudocodeHandlerExecution {
   readonly step: number
@@ -79,9 +78,8 @@ export function createPseudocodeHighlightSelector(pseudocode: Pseudocode, node: 
 
 const getHandlerRuns = memoizeWeak((firing: ExecutedPseudocodeLines, plan: RunPlan): PseudocodeHighlight['runs'] => {
   const { step, from, lines } = firing
-  const names = formatPseudocodeNodeAndTime(firing, plan)
-  const label =
-    from === undefined ? strings.ranAt(names) : strings.ranAtFrom({ ...names, from: getNodeName(plan, from) })
+  const place = formatPseudocodeNodeAndTime(firing, plan)
+  const label = from === undefined ? place : `${place}, from ${getNodeName(plan, from)}`
   const runs: Record<number, PseudocodeHandlerExecution> = {}
   for (const [line, { result, values }] of lines) {
     const { index } = getPseudocodeHandlerLine(line)
@@ -97,10 +95,8 @@ const getHandlerRuns = memoizeWeak((firing: ExecutedPseudocodeLines, plan: RunPl
   return runs
 })
 
-export const formatPseudocodeNodeAndTime = ({ node, at }: ExecutedPseudocodeLines, plan: RunPlan) => ({
-  node: getNodeName(plan, node),
-  time: formatTime(at, plan),
-})
+export const formatPseudocodeNodeAndTime = ({ node, at }: ExecutedPseudocodeLines, plan: RunPlan) =>
+  `${getNodeName(plan, node)} at ${formatTime(at, plan)}`
 
 /** Returns the nodes that the scenario omits or whose state it hides. */
 function getHiddenNodes(player: Player): ReadonlySet<NodeId> {
@@ -155,10 +151,14 @@ export function runToPseudocodeLine(
     player.seek(next)
     return undefined
   }
-  const values = { node: getNodeName(plan, node ?? ''), time: formatTime(next, plan) }
   const hidden = getHiddenNodes(player)
   const isPartial = node === undefined ? hidden.size > 0 : hidden.has(node)
-  const message = strings[isPartial ? 'notSeen' : node === undefined ? 'notReached' : 'notReachedOnNode'](values)
+  const claim = isPartial
+    ? 'No node whose state you can see runs this line'
+    : node === undefined
+      ? 'This line does not run'
+      : `${getNodeName(plan, node)} does not run this line`
+  const message = `${claim} between now and ${formatTime(next, plan)}.`
   return { message, previous: tracker.findRecent(moment.step - 1, 1, matches)[0] }
 }
 

@@ -184,7 +184,7 @@ function ViolationCount({ index }: { index: number }) {
         <span aria-hidden="true" className="font-bold text-committed">
           ✓{' '}
         </span>
-        {'no violations so far'}
+        no violations so far
       </span>
     )
   }

@@ -3,7 +3,13 @@ import { DropdownMenuItem } from '../../ui/components/DropdownMenu.tsx'
 import { applyUserInterventions } from '../../ui/state/intervene.ts'
 import { usePlayer, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
-import { strings } from './strings.ts'
+
+const obstacleDescriptions = {
+  noLeader: 'Raft needs a leader to add or remove a server',
+  noMajority: 'No server can be removed: a majority must keep running',
+  noController: 'The controller must be running to add or remove a server',
+  noMembershipChange: 'This cluster is too small to lose a server and has no room for a new one',
+}
 
 /** The menu entries that add or remove a server during the run. With `isBrief`, there is at most one of each kind. */
 export function MembershipMenuItems({ isBrief = false }: { isBrief?: boolean }) {
@@ -17,7 +23,7 @@ export function MembershipMenuItems({ isBrief = false }: { isBrief?: boolean }) 
     return (
       <DropdownMenuItem
         key={`${kind} ${server}`}
-        title={strings[kind]({ server: name })}
+        title={kind === 'add' ? `Add ${name} to the running cluster` : `Remove ${name}`}
         onAction={() => applyUserInterventions(player, ...steps)}
       />
     )
@@ -25,7 +31,7 @@ export function MembershipMenuItems({ isBrief = false }: { isBrief?: boolean }) 
   return (
     <>
       {items}
-      {obstacle && <DropdownMenuItem title={strings[obstacle]()} isDisabled />}
+      {obstacle && <DropdownMenuItem title={obstacleDescriptions[obstacle]} isDisabled />}
     </>
   )
 }

@@ -20,11 +20,12 @@ import { usePlayer, usePlayerSelector, useSandboxSlug } from '../../ui/state/use
 import { findChapterCardSummary } from '../../view-model/essay/chapter-card-summaries.ts'
 import { MembershipMenuItems } from './MembershipMenuItems.tsx'
 import { sendSandboxRequest } from './send-request.ts'
-import { strings } from './strings.ts'
 import { useAlgorithmSandbox, useSandboxRequests } from './useAlgorithmSandbox.ts'
 import { useOpenInSandbox } from './useOpenInSandbox.ts'
 import { useSandboxActions } from './useSandboxActions.ts'
 import { getApplicableSafetyRules } from '../../core/engine/applicable-settings.ts'
+
+const topologyNames = { mesh: 'Full mesh', grid: 'Grid', tree: 'Tree', racks: 'Racks' }
 
 /** Match screens whose title bar has room for the cluster's controls, and for all. The rest are in the Tools menu. */
 const ROOM_FOR_CLUSTER_QUERY = '(min-width: 1000px)'
@@ -60,15 +61,13 @@ export function SandboxControls() {
 function Controls({ sandbox }: { sandbox: AlgorithmSandbox }) {
   const { serverCount, topology, smaller, larger, setTopology, reset, restart } = useSandboxActions(
     sandbox,
-    'liveChangeHint',
+    'To add or remove a server without a restart, click the number of servers.',
   )
   const cards = useScenarioCards()
   const { plan } = usePlayer().run()
   const unjoined = usePlayerSelector((player) => countUnjoinedServers(player.run().plan, player.world()))
-  const sizeLabel = strings[unjoined > 0 ? 'joinedServers' : 'servers']({
-    count: serverCount,
-    joined: serverCount - unjoined,
-  })
+  const sizeLabel =
+    unjoined > 0 ? `${serverCount - unjoined} of ${serverCount} servers joined` : countWithNoun(serverCount, 'server')
   useStepLimitNotice(restart)
   const hasRoomForAll = useMediaQuery(ROOM_FOR_ALL_QUERY)
   if (!useMediaQuery(ROOM_FOR_CLUSTER_QUERY)) return null
@@ -99,9 +98,9 @@ function Controls({ sandbox }: { sandbox: AlgorithmSandbox }) {
         </fieldset>
       )}
       {sandbox.topologies && (
-        <DropdownMenu label={topology ? strings[topology]() : 'Topology'}>
+        <DropdownMenu label={topology ? topologyNames[topology] : 'Topology'}>
           {sandbox.topologies.map((name) => (
-            <DropdownMenuItem key={name} title={strings[name]()} onAction={() => setTopology(name)} />
+            <DropdownMenuItem key={name} title={topologyNames[name]} onAction={() => setTopology(name)} />
           ))}
         </DropdownMenu>
       )}
@@ -199,7 +198,10 @@ function OtherRequestItems() {
 }
 
 function CompactControls({ sandbox }: { sandbox: AlgorithmSandbox }) {
-  const { topology, smaller, larger, setTopology, reset } = useSandboxActions(sandbox, 'liveChangeHintInTools')
+  const { topology, smaller, larger, setTopology, reset } = useSandboxActions(
+    sandbox,
+    'To add or remove a server without a restart, use the Tools menu.',
+  )
   const isNarrow = !useMediaQuery(ROOM_FOR_CLUSTER_QUERY)
   const cards = useScenarioCards()
   return (
@@ -212,7 +214,11 @@ function CompactControls({ sandbox }: { sandbox: AlgorithmSandbox }) {
           {sandbox.topologies
             ?.filter((name) => name !== topology)
             .map((name) => (
-              <DropdownMenuItem key={name} title={`Topology: ${strings[name]()}`} onAction={() => setTopology(name)} />
+              <DropdownMenuItem
+                key={name}
+                title={`Topology: ${topologyNames[name]}`}
+                onAction={() => setTopology(name)}
+              />
             ))}
         </>
       )}

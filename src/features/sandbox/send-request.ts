@@ -6,7 +6,6 @@ import { tryEditOrShowErrorToast } from '../../ui/state/intervene.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 import { loadSandboxRequests } from './load-sandbox-requests.ts'
-import { strings } from './strings.ts'
 
 const requestCounts = new WeakMap<Player, number>()
 
@@ -35,10 +34,10 @@ function describeQueueing(player: Player, request: AlgorithmSandboxRequest): str
   if (!first || first.node !== undefined) return undefined
   const sender = world.nodes.find(({ state, client }) => client && state.id === (first.client ?? state.id))?.state
   if (!sender) return undefined
-  const names = { client: getNodeName(player.run().plan, sender.id) }
-  if (sender.up !== 'up') return strings.queuedUntilRunning(names)
+  const name = getNodeName(player.run().plan, sender.id)
+  if (sender.up !== 'up') return `The request is queued until ${name} is running again.`
   const isWaiting = world.operations.some(({ client, outcome }) => client === sender.id && outcome === 'open')
-  return isWaiting ? strings.queuedBehindRequest(names) : undefined
+  return isWaiting ? `The request is queued. ${name} is still waiting for the response to an earlier one.` : undefined
 }
 
 async function restartWithRequest(player: Player, request: AlgorithmSandboxRequest): Promise<void> {

@@ -1,4 +1,4 @@
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import type { AlgorithmSandbox, AlgorithmSandboxTopology } from '../../content/algorithm-sandbox.ts'
 import { supportsMembershipChanges } from '../../content/sandbox-membership.ts'
 import { getSandboxScenarioId } from '../../content/sandbox-registry.ts'
@@ -9,15 +9,11 @@ import { usePlayerSelector, useWorkspace, useWorkspaceOpener } from '../../ui/st
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { markWorkspaceSaved } from '../saved-work/unsaved-changes.ts'
 import { resetSandbox, restartSandbox, switchSandboxCluster } from './open-sandbox.ts'
-import { strings } from './strings.ts'
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
 import { describeSetupError } from '../setup/setup-error.ts'
 
 /** Returns the actions that replace the shown sandbox with a new run. `smaller` and `larger` are unset at the limits. */
-export function useSandboxActions(
-  { sizes, setup, topologies }: AlgorithmSandbox,
-  hint: 'liveChangeHint' | 'liveChangeHintInTools',
-) {
+export function useSandboxActions({ sizes, setup, topologies }: AlgorithmSandbox, liveChangeHint: string) {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
   const { player } = workspace
@@ -45,13 +41,9 @@ export function useSandboxActions(
       const next = await switchSandboxCluster(player, getSandboxScenarioId(slug, size, topology))
       const { plan } = next.player.run()
       const canChangeLive = supportsMembershipChanges(plan) && !plan.scenario.network?.topology
-      const restarted = plural(
-        countServers(size),
-        `Restarted with ${countServers(size)} server.`,
-        `Restarted with ${countServers(size)} servers.`,
-      )
+      const restarted = `Restarted with ${countWithNoun(countServers(size), 'server')}.`
       useUiStore.getState().showToast({
-        text: canChangeLive ? `${restarted} ${strings[hint]()}` : restarted,
+        text: canChangeLive ? `${restarted} ${liveChangeHint}` : restarted,
         ...(previous && { undo: () => navigate(previous.href) }),
       })
       return next

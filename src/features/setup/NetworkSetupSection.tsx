@@ -17,10 +17,21 @@ import {
   type LinkDelayLossOverrides,
 } from './edits/network-links.ts'
 import { getScenarioRegions } from './edits/node-spec-queries.ts'
-import { strings } from './strings.ts'
 import { selectSetupNode, toNodeSelectOption, useRunSetup, useSelectedSetupNode } from './useRunSetup.ts'
 import { planHasClients } from '../../core/engine/applicable-settings.ts'
 import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
+
+const linkOptions = {
+  fifo: { label: 'FIFO links', help: 'Each link delivers messages in the order in which they were sent.' },
+  reliable: {
+    label: 'Reliable links',
+    help: 'A message on a cut link waits until the link heals, instead of being lost.',
+  },
+  manual: {
+    label: 'Manual delivery',
+    help: 'From the start of the run, no message is delivered and no timer fires until you pick it.',
+  },
+}
 
 /** Edits the default delay and loss, the delays between regions, and single links. */
 export function NetworkSetupSection() {
@@ -70,8 +81,7 @@ export function NetworkSetupSection() {
             knob={{
               kind: 'flag',
               default: isAssumed,
-              label: strings[guarantee](),
-              help: strings[`${guarantee}Help`](),
+              ...linkOptions[guarantee],
             }}
             value={scenario.network?.[guarantee] ?? isAssumed}
             onChange={(isOn) =>

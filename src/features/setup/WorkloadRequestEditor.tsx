@@ -103,7 +103,7 @@ export function WorkloadRequestEditor({ spec, index }: RequestEditorProps) {
         <TimingFields spec={spec} endMs={isEndlessRun(plan) ? undefined : scenario.endMs} set={set} />
         <Button className="-ms-3 text-14" onClick={() => change((current) => removeWorkloadOp(current, index))}>
           <Icon name="trash" size={18} />
-          {'Remove this request'}
+          Remove this request
         </Button>
       </div>
     </details>

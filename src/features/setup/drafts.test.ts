@@ -7,20 +7,14 @@ function stubStorage(initial: string): void {
 }
 afterEach(() => void vi.unstubAllGlobals())
 
-test('keeps both the scenario and the differing text of an older draft', () => {
-  const records = [
-    { scenario: { seed: 1 }, text: null },
-    { scenario: { seed: 2 }, text: '{ "seed": ' },
-    { scenario: { seed: 3 }, text: '{"seed":3}' },
-  ]
-  stubStorage(JSON.stringify(records))
+test('stores the newest draft first and replaces an edited one', () => {
+  stubStorage('["other"]')
   replaceScenarioDraft(undefined, 'a')
   replaceScenarioDraft('a', 'ab')
-  const compact = loadScenarioDrafts().map((text) => text.replaceAll(/\s/g, ''))
-  expect(compact).toEqual(['ab', '{"seed":1}', '{"seed":', '{"seed":2}', '{"seed":3}'])
+  expect(loadScenarioDrafts()).toEqual(['ab', 'other'])
 })
 
-test.each(['', '{', '7', 'null', '{"scenario":7}'])('ignores the corrupt value %s', (text) => {
+test.each(['', '{', '7', 'null', '[7]'])('ignores the corrupt value %s', (text) => {
   stubStorage(text)
   expect(loadScenarioDrafts()).toEqual([])
 })

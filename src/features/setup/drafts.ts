@@ -1,25 +1,15 @@
 import { create } from 'zustand'
-import { isRecord } from '../../core/engine/scenario-errors.ts'
 import { tryParseJson, webStorageItem } from '../../ui/browser/web-storage.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
-import { prettyPrintJson } from '../../lib/format-json.ts'
 
-/**
- * A draft is scenario JSON that the user has typed but not run. It may be invalid. Older versions stored
- * `{ scenario, text }`, where the two could differ, so such a record counts as two drafts.
- */
+/** A draft is scenario JSON that the user has typed but not run. It may be invalid. */
 const storage = webStorageItem('localStorage', 'faultline.draft')
 const MAX_DRAFTS = 16
 
 /** Returns the stored drafts, newest first. */
 export function loadScenarioDrafts(): readonly string[] {
-  const texts = [tryParseJson(storage.read())].flat().flatMap((record: unknown) => {
-    const { scenario, text } = isRecord(record) ? record : {}
-    const typed = typeof text === 'string' ? [text] : []
-    const isTyped = JSON.stringify(tryParseJson(typed[0] ?? null)) === JSON.stringify(scenario)
-    return isRecord(scenario) && !isTyped ? [...typed, prettyPrintJson(scenario)] : typed
-  })
-  return [...new Set(texts)]
+  const stored = tryParseJson(storage.read())
+  return Array.isArray(stored) ? stored.filter((text) => typeof text === 'string') : []
 }
 
 /** `opened` is the text with which the JSON editor starts. If it is unset, the editor shows the current run. */
@@ -33,7 +23,7 @@ export function replaceScenarioDraft(previous: string | undefined, next?: string
   const known = storage.read() === null ? useScenarioDrafts.getState().drafts : loadScenarioDrafts()
   const others = known.filter((text) => text !== previous && text !== next)
   const drafts = (next === undefined ? others : [next, ...others]).slice(0, MAX_DRAFTS)
-  storage.write(JSON.stringify(drafts.map((text) => ({ text }))))
+  storage.write(JSON.stringify(drafts))
   useScenarioDrafts.setState({ drafts })
 }
 

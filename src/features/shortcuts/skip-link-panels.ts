@@ -2,7 +2,6 @@ import { moveFocusTo } from '../../ui/browser/move-focus.ts'
 import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
 import { revealInspectorTab } from '../../ui/state/inspector-actions.ts'
 import { useUiStore, type InspectorTab } from '../../ui/state/ui-store.ts'
-import { strings as tabStrings } from '../inspector/strings.ts'
 import { showProgramOrRunPane } from '../challenge-editor/ui-state.ts'
 import { strings } from './strings.ts'
 
@@ -21,9 +20,9 @@ const firstOf =
   () =>
     selectors.map((selector) => document.querySelector(selector)).find((element) => element !== null)
 
-const tabPanel = (letter: string, tab: InspectorTab): SkipLinkTarget => ({
+const tabPanel = (letter: string, tab: InspectorTab, name: string): SkipLinkTarget => ({
   letter,
-  title: () => `the ${tabStrings[tab]()} tab`,
+  title: () => `the ${name} tab`,
   needs: 'singleRun',
   tab,
   find: firstOf(`.page-side [role=tab][data-key=${tab}][aria-selected=true]`),
@@ -42,9 +41,9 @@ export const skipLinkTargets: readonly SkipLinkTarget[] = [
   { letter: 'T', title: strings.timelinePanel, find: firstOf('.timeline-scrubber', '.page-timeline') },
   { letter: 'R', title: strings.rulesPanel, needs: 'rules', tab: 'script', find: firstOf('.page-side [data-rule]') },
   { letter: 'F', title: strings.toolsPanel, needs: 'editable', find: firstOf('.page-tools [tabindex="0"]') },
-  tabPanel('C', 'evidence'),
-  tabPanel('I', 'node'),
-  { ...tabPanel('U', 'script'), needs: 'editable' },
+  tabPanel('C', 'evidence', 'Checks'),
+  tabPanel('I', 'node', 'Node'),
+  { ...tabPanel('U', 'script', 'Setup'), needs: 'editable' },
 ]
 
 const LOAD_TIMEOUT_MS = 5000

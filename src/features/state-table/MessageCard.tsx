@@ -8,7 +8,6 @@ import { applyUserInterventions } from '../../ui/state/intervene.ts'
 import { usePlayer, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { messageIdToKey } from '../../view-model/scene/packet-model.ts'
 import { getMessageDetails } from './message-details.ts'
-import { messageCardStrings as strings } from './strings.ts'
 import { useStateTableDefinition } from './useStateTableDefinition.ts'
 import {
   MESSAGE_HOVER_PAUSE_MS,
@@ -18,6 +17,21 @@ import {
 import { messageWaitReasonLabels } from '../../view-model/scene/strings.ts'
 import { IfEditable } from '../../ui/components/IfEditable.tsx'
 import './message-card.css'
+
+const actionLabels = { hold: 'Hold', release: 'Release' }
+
+const statusLabels = {
+  inFlight: 'in flight',
+  onCutLink: 'in flight on a cut link',
+  held: 'held',
+  waiting: 'arrived but not handled yet',
+  delivered: 'delivered',
+  sent: 'sent',
+  blocked: 'lost on a cut link',
+  lost: 'lost',
+  dropped: 'dropped',
+  refused: 'lost because the receiver was down',
+}
 
 /** Shows the fields of the message that the user points at, with buttons to hold or drop it. */
 export function MessageCard() {
@@ -52,6 +66,10 @@ function OpenCard({ messageId, isLow }: HoveredOrSelectedMessage) {
       : status === 'inFlight'
         ? 'hold'
         : undefined
+  const statusLabel =
+    status === 'link' || status === 'earlierMessage' || status === 'scheduler'
+      ? messageWaitReasonLabels[status]()
+      : statusLabels[status]
   return (
     <section
       aria-label="Message"
@@ -63,19 +81,12 @@ function OpenCard({ messageId, isLow }: HoveredOrSelectedMessage) {
       <header>
         <p>
           <strong>{name}</strong>
-          <span>
-            {strings.route({
-              from,
-              to,
-              status:
-                status === 'link' || status === 'earlierMessage' || status === 'scheduler'
-                  ? messageWaitReasonLabels[status]()
-                  : strings[status](),
-            })}
-          </span>
+          <span>{`${from} to ${to}, ${statusLabel}`}</span>
         </p>
         <IfEditable>
-          {toggle && <Button onClick={apply(toggle)}>{strings[status === 'scheduler' ? 'deliver' : toggle]()}</Button>}
+          {toggle && (
+            <Button onClick={apply(toggle)}>{status === 'scheduler' ? 'Deliver' : actionLabels[toggle]}</Button>
+          )}
           {(toggle || status === 'onCutLink' || status === 'link') && (
             <Button variant="outline" onClick={apply('drop')}>
               Drop
@@ -86,7 +97,7 @@ function OpenCard({ messageId, isLow }: HoveredOrSelectedMessage) {
           <Icon name="close" size={18} />
         </Button>
       </header>
-      <dl dir="ltr">
+      <dl>
         {fields.map(([field, value]) => (
           <div key={field}>
             <dt>{field}</dt> <dd>{value}</dd>

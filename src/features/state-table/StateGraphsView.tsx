@@ -1,6 +1,5 @@
 import { useMemo } from 'react'
 import type { StateTableGraph, StateTableDefinition } from '../../core/engine/state-table-types.ts'
-import { defineStrings } from '../../lib/i18n.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
 import { usePlayerSelector } from '../../ui/state/usePlayer.ts'
@@ -13,12 +12,6 @@ import {
 } from './state-graph-model.ts'
 import { StateTableLegend } from './StateTableView.tsx'
 import './state-graph.css'
-
-const strings = defineStrings('stateGraph', {
-  edge: 'Edge from {from} to {to}.',
-  edgeInCycle: 'Edge from {from} to {to}, in a cycle.',
-  cycle: 'cycle',
-})
 
 /** Returns a selector for `usePlayerSelector` that builds the graphs at most once per step. */
 function createStateGraphSelector(definition: StateTableDefinition, selected: string | undefined) {
@@ -50,7 +43,7 @@ export function StateGraphsView(props: { definition: StateTableDefinition; selec
 }
 
 const describeEdge = ({ from, to, label, isInCycle }: StateTableGraph['edges'][number]): string =>
-  `${strings[isInCycle ? 'edgeInCycle' : 'edge']({ from, to })} ${label ? `Label: ${label}.` : ''}`
+  `Edge from ${from} to ${to}${isInCycle ? ', in a cycle' : ''}. ${label ? `Label: ${label}.` : ''}`
 
 function StateGraphView({ graph }: { graph: StateGraphModel }) {
   const { vertices, edges, top, width, height } = layOutStateGraph(graph)

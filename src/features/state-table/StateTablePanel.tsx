@@ -22,7 +22,7 @@ const MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM = 5
 export function StateTablePanel({ isBesideGraph = false }: { isBesideGraph?: boolean }) {
   const loaded = useStateTableDefinition()
   return (
-    <section aria-label="State table" dir="ltr" className={`state-tables ${isBesideGraph ? 'page-table' : ''}`}>
+    <section aria-label="State table" className={`state-tables ${isBesideGraph ? 'page-table' : ''}`}>
       {loaded && <TableList key={loaded.id} definition={loaded.definition} isBesideGraph={isBesideGraph} />}
       {loaded && <MessageCountSection key={`counts ${loaded.id}`} definition={loaded.definition} />}
     </section>

@@ -5,7 +5,6 @@ import { useLazyTableRowCount } from '../../ui/hooks/useLazyTableRowCount.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState } from '../../ui/state/usePlayer.ts'
 import { dropOldestStateTableColumns, type StateTableModel, type StateTableRowModel } from './state-table-model.ts'
-import { strings } from './strings.ts'
 import { useChangedCellHighlights, useHighlightOnChange } from './useChangedCellHighlights.ts'
 import { useScrollToNewestColumns } from './useScrollToNewestColumns.ts'
 
@@ -105,7 +104,7 @@ const Row = memo(
               aria-pressed={isSelected}
               onClick={() => select(isSelected ? null : { kind: 'node', id: node.id })}
             >
-              {label} {node.up !== 'up' && <small>{strings[node.up]()}</small>}
+              {label} {node.up !== 'up' && <small>{node.up === 'down' ? 'crashed' : 'paused'}</small>}
             </button>
           ) : (
             label

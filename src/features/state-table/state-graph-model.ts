@@ -10,7 +10,7 @@ export interface StateGraphModel extends Omit<StateTableGraph, 'vertices' | 'leg
   readonly vertices: readonly StateTableGraphVertex[]
 }
 
-/** Returns the protocol's graphs, translated and with node names. There are none while a node's state is hidden. */
+/** Returns the protocol's graphs, with node names. There are none while a node's state is hidden. */
 export function buildStateGraphs({ definition, world, plan, spoilers, selected }: StateTableSource): StateGraphModel[] {
   const { nodes, config, at } = world
   const servers = nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))

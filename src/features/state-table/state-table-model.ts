@@ -13,7 +13,7 @@ import { getNodeRoleDisplay, replaceNodeIdsWithNames } from '../../view-model/sc
 import { getNodesWithHiddenState, getWorldWithoutHiddenNodes } from '../../view-model/scene/scenario-hidden-nodes.ts'
 import { buildProgramStateTables } from './program-state-tables.ts'
 
-/** A state table as it is displayed: translated, with node names, and without hidden nodes. */
+/** A state table as it is displayed: with node names, and without hidden nodes. */
 export interface StateTableModel {
   readonly title: string
   readonly columns: readonly StateTableColumn[]

@@ -10,7 +10,6 @@ import {
   type NodeTimerCountdown,
 } from './node-statechart-status.ts'
 import { StatechartDiagram } from './StatechartDiagram.tsx'
-import { strings } from './strings.ts'
 import { joinWithCommas } from '../../view-model/scene/format-names-and-times.ts'
 import { transitionExitsState } from '../../view-model/scene/statechart/handled-events.ts'
 import {
@@ -97,10 +96,11 @@ function describeState({ name: node, up, activeStates, change }: StatechartStatu
   const state = formatStatePath(chart, activeStates)
   if (up === 'down')
     return `*${node} has crashed*. A restart resets the machine to *${state}*, where it handles the event start.`
-  const since = change?.isStart ? strings.startedIn : strings.isInSince
-  const sentence = change
-    ? since({ node, state, time: change.at, event: change.event })
-    : `${node} is in state *${state}*.`
+  const sentence = !change
+    ? `${node} is in state *${state}*.`
+    : change.isStart
+      ? `${node} started in state *${state}* at ${change.at}.`
+      : `${node} entered state *${state}* at ${change.at} in response to ${change.event}.`
   return up === 'paused' ? `${sentence} It is *paused* and handles no events.` : sentence
 }
 
@@ -118,7 +118,7 @@ function Guards({ guards }: Pick<StatechartEventSummary, 'guards'>) {
       {guards.map(({ guard, passed }) => (
         <li key={`${guard} ${passed}`} className={passed ? 'font-semibold' : 'text-muted'}>
           <span aria-hidden="true">{passed ? '✓ ' : '✗ '}</span>
-          {passed ? `${guard}: true` : `${guard}: false`}
+          {`${guard}: ${passed}`}
         </li>
       ))}
     </ul>

@@ -14,7 +14,6 @@ import {
 } from '../../view-model/scene/statechart/layout.ts'
 import type { StatechartStatus } from './node-statechart-status.ts'
 import './statechart.css'
-import { strings } from './strings.ts'
 import type { Point } from '../../view-model/scene/layout/geometry.ts'
 
 interface StatechartDiagramProps extends Partial<Pick<StatechartStatus, 'kind' | 'up' | 'activeStates'>> {
@@ -30,7 +29,7 @@ export function StatechartDiagram(props: StatechartDiagramProps) {
   const arrows = layout.arrows.map((placed) => ({ placed, takenId: findLastTaken([placed.arrow], taken) }))
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
-    <section aria-label={label} dir="ltr" tabIndex={0} className="statechart-pane">
+    <section aria-label={label} tabIndex={0} className="statechart-pane">
       <svg
         role="img"
         aria-label={label}
@@ -93,7 +92,7 @@ interface StateProps {
   readonly taken: number | undefined
 }
 
-const statusLabels = { up: strings.now, paused: strings.nowPaused, down: strings.whenStarted } as const
+const statusLabels = { up: 'current', paused: 'current, paused', down: 'on restart' } as const
 
 const State = memo(function State({ placed, status, innermost, taken }: StateProps) {
   const { state, selfArrows, x, y, width, height } = placed
@@ -111,7 +110,7 @@ const State = memo(function State({ placed, status, innermost, taken }: StatePro
       </text>
       {status && innermost && (
         <text className="statechart-now" x={x} y={top + 36}>
-          {statusLabels[status]()}
+          {statusLabels[status]}
         </text>
       )}
       {selfArrows.flatMap(({ transitions }) =>

@@ -2,7 +2,7 @@ import { getByzantineStrategies } from '../../core/engine/byzantine-strategies.t
 import { getRoundAt } from '../../core/engine/round-schedule.ts'
 import { getInitialServerIds } from '../../core/engine/run-plan.ts'
 import { getUserScriptEdits } from '../../core/engine/user-script-edits.ts'
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import { findNextByzantineTurn } from '../../runtime/player/byzantine-turn-pauses.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Select } from '../../ui/components/Select.tsx'
@@ -58,11 +58,7 @@ export function TraitorTab() {
         <p className="text-14 text-muted">
           {isDesignedForTraitors
             ? model?.maxFaulty !== undefined &&
-              plural(
-                model.maxFaulty,
-                `With this setup, the algorithm tolerates ${model.maxFaulty} faulty server.`,
-                `With this setup, the algorithm tolerates ${model.maxFaulty} faulty servers.`,
-              )
+              `With this setup, the algorithm tolerates ${countWithNoun(model.maxFaulty, 'faulty server')}.`
             : 'This algorithm is not designed for Byzantine faults.'}
         </p>
       </section>

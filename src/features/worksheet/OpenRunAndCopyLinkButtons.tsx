@@ -28,12 +28,12 @@ export function OpenRunAndCopyLinkButtons({
       {valid && 'toScenario' in valid.editor && (
         <Button disabled={!solution || error !== undefined} onClick={openAsRun}>
           <Icon name="play" size={16} />
-          {'Open as a run'}
+          Open as a run
         </Button>
       )}
       <Button disabled={text.length > MAX_WORKSHEET_CHARS} onClick={() => void copyPageLink(getWorksheetUrlPath(text))}>
         <Icon name="copy" size={16} />
-        {'Copy link'}
+        Copy link
       </Button>
     </div>
   )

@@ -2,8 +2,13 @@ import type { WorksheetAnswer, WorksheetAnswerSection } from '../../practice/cas
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { toUniqueKeys } from '../../ui/components/react-keys.ts'
-import { strings } from './strings.ts'
 import type { WorksheetSolveState } from './useWorksheetSolver.ts'
+
+const statusMessages = {
+  solving: 'Solving…',
+  cancelled: 'You cancelled the search.',
+  failed: 'The solver stopped because of an error.',
+}
 
 /** Says why there are no answers yet, or why some are undecided. */
 export function WorksheetSolverNotice({
@@ -18,7 +23,7 @@ export function WorksheetSolverNotice({
         'A search reached its limit and gave up, so some answers are undecided. Try a smaller case.'}
       {status !== 'solved' && (
         <>
-          {strings[status]()}
+          {statusMessages[status]}
           <Button variant="outline" onClick={isSolving ? cancel : retry}>
             {isSolving ? 'Cancel' : 'Solve again'}
           </Button>

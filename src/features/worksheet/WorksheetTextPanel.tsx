@@ -62,7 +62,7 @@ function CaseTextField({ id }: { id: string }) {
   }, [text])
   return (
     <div>
-      <div className="worksheet-editor" dir="ltr">
+      <div className="worksheet-editor">
         <div aria-hidden="true">
           {text.split('\n').map((line, index) => (
             // oxlint-disable-next-line react/no-array-index-key -- a line's identity is its number
@@ -118,7 +118,7 @@ const NotationHelp = ({ entries }: { entries: WorksheetEditor['notationHelp'] })
     <dl>
       {[...entries, ['# …', 'a comment'] as const].map(([example, meaning]) => (
         <Fragment key={example}>
-          <dt dir="ltr">{example}</dt>
+          <dt>{example}</dt>
           <dd>{meaning}</dd>
         </Fragment>
       ))}

@@ -6,4 +6,4 @@ export function getEpochDay(now = new Date()): number {
 }
 
 export const formatEpochDay = (day: number): string =>
-  new Date(day * DAY_MS).toLocaleDateString(document.documentElement.lang, { dateStyle: 'medium', timeZone: 'UTC' })
+  new Date(day * DAY_MS).toLocaleDateString('en', { dateStyle: 'medium', timeZone: 'UTC' })

@@ -6,7 +6,7 @@
 export const isSingleFileBuild = import.meta.env.MODE === 'single-file'
 
 /** Query parameters that apply to the whole site and survive navigation. */
-const siteParams = ['theme', 'lang', 'room']
+const siteParams = ['theme', 'room']
 
 export const parsePageUrl = (page: string): URL => new URL(page, 'http://site')
 

@@ -27,7 +27,6 @@ export function SingleFieldForm({ label, submitLabel, defaultValue = '', urlPlac
       <input
         aria-label={label}
         placeholder={urlPlaceholder}
-        dir={isLink ? 'ltr' : undefined}
         maxLength={isLink ? undefined : MAX_NAME_LENGTH}
         autoComplete="off"
         className="h-11 min-w-0 flex-1 rounded-cell border-[1.5px] border-border bg-bg px-3"

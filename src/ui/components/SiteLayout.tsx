@@ -2,7 +2,6 @@ import type { ReactNode } from 'react'
 import { Link, Router, useLocation, type BaseLocationHook } from 'wouter'
 import { skipToContent } from '../browser/move-focus.ts'
 import { toPageHref } from '../browser/page-url.ts'
-import { strings } from '../header-strings.ts'
 import { navigate, useNavigation } from '../state/navigation.ts'
 import { handleSearchLinkClick } from '../state/open-search.ts'
 import { Icon, Logo } from './Icon.tsx'
@@ -20,16 +19,16 @@ export const SiteRouter = (props: { ssrPath?: string; children: ReactNode }) => 
 
 /** The site's sections. `paths` matches the pages that belong to each. */
 const sections = [
-  { href: '/course/', title: strings.course, icon: 'book', paths: /^\/(course|scenarios)\// },
+  { href: '/course/', title: 'Course', icon: 'book', paths: /^\/(course|scenarios)\// },
   {
     href: '/algorithms/',
-    title: strings.algorithms,
+    title: 'Algorithms',
     icon: 'graph',
     paths: /^\/(algorithms|check|recordings|validation|editor)\//,
   },
-  { href: '/challenges/', title: strings.challenges, icon: 'code', paths: /^\/challenges\// },
-  { href: '/practice/', title: strings.practice, icon: 'write', paths: /^\/practice\// },
-  { href: '/teach/', title: strings.teach, icon: 'screen', paths: /^\/teach\// },
+  { href: '/challenges/', title: 'Challenges', icon: 'code', paths: /^\/challenges\// },
+  { href: '/practice/', title: 'Practice', icon: 'write', paths: /^\/practice\// },
+  { href: '/teach/', title: 'Teach', icon: 'screen', paths: /^\/teach\// },
 ] as const
 
 /** The logo, the sections and the search. On a phone, the sections form a bar at the bottom of the screen. */
@@ -45,7 +44,7 @@ export function SiteNav() {
         {sections.map(({ href, title, icon, paths }) => (
           <Link key={href} href={href} aria-current={path === href ? 'page' : paths.test(path) || undefined}>
             <Icon name={icon} />
-            <span className="max-w-full truncate">{title()}</span>
+            <span className="max-w-full truncate">{title}</span>
           </Link>
         ))}
       </nav>

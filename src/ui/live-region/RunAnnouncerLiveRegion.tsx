@@ -8,7 +8,6 @@ import { isCaptionWorthy, narrateEvent, toSentence } from '../../view-model/scen
 import { getStageCaption, getRecentNarratedEvents } from '../../view-model/narration/caption.ts'
 import { usePlayer } from '../state/usePlayer.ts'
 import { getRunVerdictSummary, type TranslatedVerdict } from '../../view-model/narration/verdict-summary.ts'
-import { strings } from './strings.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
 import { getNodeRoleDisplay } from '../../view-model/scene/protocol-view-cache.ts'
 import { formatRoleLabel } from '../../view-model/scene/node-model.ts'
@@ -77,10 +76,8 @@ function describePosition(player: Player): string {
   // Authored captions describe the current state; generated captions describe the most recent event.
   const [last] = getCaptionCues(run.plan).length > 0 || tone === 'broken' ? [] : getRecentNarratedEvents(run, moment, 1)
   const isPast = last !== undefined && last.at < at
-  return strings[isPast ? 'positionAfterEvent' : 'position']({
-    time: formatTime(at, run.plan),
-    caption: heading === '' ? text : `${heading}: ${text}`,
-  })
+  const caption = heading === '' ? text : `${heading}: ${text}`
+  return `${formatTime(at, run.plan)}. ${isPast ? 'Most recent event: ' : ''}${caption}`
 }
 
 function describeEvents(player: Player, from: number, to: number, isDigest: boolean): string {
@@ -109,10 +106,10 @@ export function describeViolationChanges(
 ): string {
   const missingFrom = (list: readonly TranslatedVerdict[], all: readonly TranslatedVerdict[]) =>
     all.filter((verdict) => !list.some(({ check }) => check === verdict.check))
-  const describeGone = isRewind ? strings.notYetBroken : strings.noLongerBroken
+  const goneLabel = isRewind ? 'Not violated yet' : 'No longer violated'
   return [
     ...missingFrom(before, after).map(({ title, why }) => `Violated: ${title}. ${why}`),
-    ...missingFrom(after, before).map(({ title }) => describeGone({ guarantee: title })),
+    ...missingFrom(after, before).map(({ title }) => `${goneLabel}: ${title}.`),
   ].join(' ')
 }
 

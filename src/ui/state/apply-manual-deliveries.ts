@@ -1,12 +1,7 @@
 import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
-import { defineStrings } from '../../lib/i18n.ts'
 import type { Player, UntimedIntervention } from '../../runtime/player/player.ts'
 import { getManualDeliveryChoices } from './manual-delivery-store.ts'
 import { useUiStore } from './ui-store.ts'
-
-const strings = defineStrings('schedulerMoves', {
-  forbidden: 'You may not deliver this message now. {why}',
-})
 
 /** Delivers messages or fires timers as one undo step. The graph shows a move, so it normally gets no toast. */
 export function applyManualDeliveries(player: Player, moves: readonly UntimedIntervention[]): void {
@@ -14,7 +9,8 @@ export function applyManualDeliveries(player: Player, moves: readonly UntimedInt
   const forbidden = getManualDeliveryChoices(player).messages.find(
     ({ advice, move }) => advice?.kind === 'forbidden' && moves.some((other) => hasSameJsonText(other, move)),
   )
-  if (forbidden?.advice) return showToast({ text: strings.forbidden(forbidden.advice), hasExtraInfo: true })
+  if (forbidden?.advice)
+    return showToast({ text: `You may not deliver this message now. ${forbidden.advice.why}`, hasExtraInfo: true })
   const runCount = player.getState().runs.length
   if (moves.length === 0) return
   player.intervene(...moves)

@@ -7,7 +7,8 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { groupRequestsByOutcome, type SameOutcomeRequestGroup } from './request-groups.ts'
 import { getVisibleRequestRows } from './visible-request-rows.ts'
-import { strings } from './strings.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { writeDurabilityLabels } from '../../../lib/acknowledged-write-status.ts'
 
 const MAX_GROUPS = 6
 
@@ -48,12 +49,6 @@ function getVisibleGroups(player: Player, max: number) {
   return { groups: all.filter((group) => recent.has(group)), total: all.length, clients }
 }
 
-const countLabels = {
-  write: strings.writes,
-  read: strings.reads,
-  request: strings.requests,
-  transaction: strings.transactions,
-} as const
 const outcomeSymbols: Readonly<Record<SameOutcomeRequestGroup['outcome'], string>> = {
   waiting: '… ',
   acknowledged: '✓ ',
@@ -67,7 +62,7 @@ function Row({ group, showsClient }: { group: SameOutcomeRequestGroup; showsClie
   const select = useUiStore((ui) => ui.select)
   const selectedId = useUiStore(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
   const isSelected = rows.some(({ op }) => op === selectedId)
-  const count = countLabels[kind]({ count: rows.length })
+  const count = countWithNoun(rows.length, kind)
   const tone = risk ? 'text-lost' : outcome === 'acknowledged' ? 'text-committed' : 'text-ink'
   return (
     <li
@@ -124,10 +119,10 @@ function GroupDetails({ rows, selectedId }: { rows: SameOutcomeRequestGroup['row
         <Button
           variant="link"
           className="text-14"
-          aria-label={strings.showLoss({ write: selected.request, time })}
+          aria-label={`Show how ${selected.request} was ${writeDurabilityLabels.lost} at ${time}`}
           onClick={() => player.seek(selected.lostAt ?? 0)}
         >
-          {strings.lostAt({ time })}
+          {`${writeDurabilityLabels.lost} at ${time}`}
         </Button>
       )}
     </div>

@@ -10,7 +10,6 @@ import {
 } from '../../../view-model/narration/shard-loss-crash-combinations.ts'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { strings } from './strings.ts'
 
 /** How long playback runs before the servers crash, so that the viewer first sees them all running. */
 const LEAD_IN_MS = 300
@@ -25,11 +24,12 @@ export function CrashCombinationsView() {
   const failures = getShardLossByCrashCombination(run)
   if (!failures || isHidden) return null
   const { servers, combinations, crashes } = failures
+  const fatalCount = combinations.filter(({ isFatal }) => isFatal).length
   const title = `All ${combinations.length} combinations of ${spellOutSmallCount(crashes.length)} failed servers out of ${spellOutSmallCount(servers.length)}`
-  const getLabel = ({ crashed, isFatal }: ServerCrashCombination) =>
-    strings[isFatal ? 'fatalCombination' : 'harmlessCombination']({
-      servers: formatList(crashed.map((id) => getNodeName(run.plan, id))),
-    })
+  const getLabel = ({ crashed, isFatal }: ServerCrashCombination) => {
+    const names = formatList(crashed.map((id) => getNodeName(run.plan, id)))
+    return `${names}: ${isFatal ? 'a shard loses all its replicas' : 'every shard still has a replica'}`
+  }
   const play = (combination: ServerCrashCombination) => {
     player.editScript(buildCrashInterventions(failures, combination))
     player.seek(msToMicros(crashes[0]?.atMs ?? 0) - run.plan.pace * LEAD_IN_MS)
@@ -39,9 +39,9 @@ export function CrashCombinationsView() {
     <TitledSection title={title}>
       <p className="mb-2 text-14">
         {plural(
-          combinations.filter(({ isFatal }) => isFatal).length,
+          fatalCount,
           'If the combination of servers shown in red fails, a shard loses all its replicas. Select any combination to simulate it.',
-          `Each of the ${combinations.filter(({ isFatal }) => isFatal).length} combinations shown in red is a set of servers whose failure destroys all replicas of a shard. Select any combination to simulate it.`,
+          `Each of the ${fatalCount} combinations shown in red is a set of servers whose failure destroys all replicas of a shard. Select any combination to simulate it.`,
         )}
       </p>
       <div role="radiogroup" aria-label={title} className="grid grid-cols-[repeat(auto-fill,minmax(2.75rem,1fr))]">

@@ -47,7 +47,7 @@ function FixCostLine() {
   const text = cost?.text ?? ('words' in fix.price ? fix.price.words : 'run the fixed version to compare the two runs.')
   return (
     <p className="mt-3 text-14">
-      {'Cost of the fix'}, <span className="font-semibold">{fix.title}</span>: {text}
+      Cost of the fix, <span className="font-semibold">{fix.title}</span>: {text}
     </p>
   )
 }

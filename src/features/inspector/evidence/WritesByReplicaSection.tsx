@@ -9,7 +9,7 @@ import {
   type WritesByReplicaTableData,
   type WritesGroupedByReplicas,
 } from './replica-writes.ts'
-import { strings } from './strings.ts'
+import { writeDurabilityLabels } from '../../../lib/acknowledged-write-status.ts'
 
 /** Shows which server stores which writes. Writes that are on the same servers share a column. */
 export function WritesByReplicaSection() {
@@ -26,7 +26,7 @@ function SpanTable({ spans, replicas }: WritesByReplicaTableData) {
   const total = spans.reduce((sum, { ops }) => sum + ops.length, 0)
   const { isLong, rowLimit, onScroll } = useLazyTableRowCount(replicas.length)
   return (
-    <div dir="ltr" className={`relative -mx-1 overflow-x-auto ${isLong ? 'max-h-80' : ''}`} onScroll={onScroll}>
+    <div className={`relative -mx-1 overflow-x-auto ${isLong ? 'max-h-80' : ''}`} onScroll={onScroll}>
       <table aria-rowcount={replicas.length} className="w-full border-separate border-spacing-1">
         <caption className="sr-only">Replicas</caption>
         <colgroup>
@@ -73,28 +73,27 @@ function SpanCell({
   const { op, ops, text, status } = span
   const isSelected = useUiStore(({ selection }) => selection?.kind === 'op' && ops.includes(selection.id))
   const select = useUiStore((ui) => ui.select)
-  const values = { node: replica.name, what: text }
   if (state === undefined) {
     return (
       <span className="block h-8 rounded-cell border border-dashed border-border opacity-60">
-        <span className="sr-only">{strings.lacksWrite(values)}</span>
+        <span className="sr-only">{`${replica.name} does not have ${text}`}</span>
       </span>
     )
   }
   const isBad = status === 'atRisk' || status === 'lost'
-  const describe =
+  const label =
     state === 'out'
-      ? strings.setAside
+      ? `${replica.name} still stores ${text} but does not use it`
       : replica.isDown
-        ? strings.hasWriteOnDisk
+        ? `${replica.name} has ${text} on disk`
         : isBad
-          ? strings.hasAtRiskWrite
-          : strings.hasWrite
+          ? `${replica.name} has ${text}, which was acknowledged but is ${writeDurabilityLabels.atRisk}`
+          : `${replica.name} has ${text}`
   return (
     <button
       type="button"
       aria-pressed={isSelected}
-      aria-label={describe(values)}
+      aria-label={label}
       onClick={() => select(isSelected ? null : { kind: 'op', id: op })}
       className={`cell cell-${state} ${isBad ? 'cell-at-risk' : ''} flex w-full items-center justify-start aria-pressed:outline-2 aria-pressed:outline-ink`}
     >

@@ -5,14 +5,13 @@ import { formatViolationTime } from '../../../view-model/scene/format-names-and-
 import { formatDuration } from '../../../view-model/scene/format-duration.ts'
 import type { CounterfactualDiff } from '../../../view-model/narration/counterfactual/diff-verdicts-and-metrics.ts'
 import { getMetricName, formatNumber } from '../../../view-model/narration/format-metrics.ts'
-import { strings as narrationStrings } from '../../../view-model/narration/strings.ts'
-import { strings } from './strings.ts'
 import { formatVerdictTitle } from '../../../view-model/narration/verdict-summary.ts'
+import { writeDurabilityLabels } from '../../../lib/acknowledged-write-status.ts'
 
-const metricLabels: Readonly<Record<string, () => string>> = {
-  ackedLost: narrationStrings.thenLost,
-  outOfReach: narrationStrings.outOfReach,
-  leaderlessMs: strings.leaderless,
+const metricLabels: Readonly<Record<string, string>> = {
+  ackedLost: `OK, then ${writeDurabilityLabels.lost}`,
+  outOfReach: `OK, ${writeDurabilityLabels.outOfReach}`,
+  leaderlessMs: 'Time without a leader',
 }
 
 /** Returns a row for each metric and verdict that differs between the runs. `isOver` means the run has ended. */
@@ -26,7 +25,9 @@ export function getCounterfactualRows({ verdicts, metrics }: CounterfactualDiff,
         : verdict.isVacuous
           ? 'not tested'
           : verdict.holds === null
-            ? strings[isOver ? 'neverDecided' : 'undecided']()
+            ? isOver
+              ? 'cannot be decided'
+              : 'not decided yet'
             : 'not violated',
     isBad: verdict.holds === false && !verdict.isNotGuaranteed,
   })
@@ -36,7 +37,7 @@ export function getCounterfactualRows({ verdicts, metrics }: CounterfactualDiff,
   })
   return [
     ...metrics.map(({ measure, actual, counterfactual }) => ({
-      label: metricLabels[measure]?.() ?? getMetricName(measure, plan.protocol.metrics),
+      label: metricLabels[measure] ?? getMetricName(measure, plan.protocol.metrics),
       actual: metricCell(measure, actual),
       counterfactual: metricCell(measure, counterfactual),
     })),

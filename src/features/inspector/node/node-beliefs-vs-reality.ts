@@ -6,7 +6,6 @@ import { formatList, getNodeName, formatTime } from '../../../view-model/scene/f
 import { getNodeRoleDisplay } from '../../../view-model/scene/protocol-view-cache.ts'
 import { isLinkBlocked } from '../../../view-model/scene/link-model.ts'
 import { isPausedAtQuestion } from '../../../ui/state/is-paused-at-question.ts'
-import { strings } from './strings.ts'
 
 /** A node's local view of a fact, paired with the actual global state. */
 export interface NodeBelief {
@@ -35,12 +34,10 @@ export function getNodeBeliefs(player: Player, id: NodeId): readonly NodeBelief[
   if (own.kind === 'leader' && plan.protocol.leaderTitle !== null) {
     const isWrong = leaders.length > 0
     const truth = isWrong
-      ? plural(
-          leaders.length,
-          `${formatNames(leaders)} also acts as leader`,
-          `${formatNames(leaders)} also act as leaders`,
-        )
-      : (own.group ? strings.noOtherLeaderInGroup : strings.noOtherLeader)()
+      ? `${formatNames(leaders)} also ${plural(leaders.length, 'acts as leader', 'act as leaders')}`
+      : own.group
+        ? 'no other leader in its group'
+        : 'no other leader'
     beliefs.push({ belief: 'Acts as leader', truth, isWrong })
   }
 

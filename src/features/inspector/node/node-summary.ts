@@ -13,7 +13,6 @@ import { formatRoleLabel, describeNodeFaults } from '../../../view-model/scene/n
 import { storedItemStateLabels } from '../../../view-model/scene/strings.ts'
 import { buildNodeCollectionModels } from '../../../view-model/scene/stored-item-cells.ts'
 import { formatDuration, formatTimeOffset } from '../../../view-model/scene/format-duration.ts'
-import { strings } from './strings.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 
 /** One field of a node's state, with its value in memory and, if it is persistent, on disk. */
@@ -59,10 +58,7 @@ export function getNodeSummary(player: Player, id: string): InspectorNodeSummary
     label:
       epoch === undefined
         ? formatRoleLabel(display)
-        : strings.roleAndEpoch({
-            role: formatRoleLabel(display),
-            epoch: display.detail === undefined ? `term ${epoch}` : withNodeDisplayNames(display.detail, plan),
-          }),
+        : `${formatRoleLabel(display)} · ${formatEpoch(epoch, display.detail, plan)}`,
     up: state.up,
     clock: clockParts.join(', '),
     timers: timers.map(
@@ -192,3 +188,6 @@ function formatArray(list: readonly unknown[]): string {
 const formatCount = (count: number) => countWithNoun(count, 'entry', 'entries')
 
 const truncate = (text: string) => (text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH - 1)}…` : text)
+
+const formatEpoch = (epoch: number, detail: string | undefined, plan: RunPlan): string =>
+  detail === undefined ? `term ${epoch}` : withNodeDisplayNames(detail, plan)

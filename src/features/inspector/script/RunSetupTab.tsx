@@ -7,12 +7,11 @@ import { openScenarioJsonEditor, useScenarioDrafts } from '../../setup/drafts.ts
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { LessonInfoSection } from '../../lesson/LessonInfoSection.tsx'
 import { Collapsible } from '../../../ui/components/Collapsible.tsx'
-import { strings } from './strings.ts'
 import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { InterventionStatus } from '../../../core/engine/world-snapshot-types.ts'
 import { describeIntervention } from '../../../view-model/scene/intervention-labels.ts'
 import { humanizeIdsAndTimes } from '../../../view-model/scene/narrate-events.ts'
-import { plural } from '../../../lib/format-text.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { toUniqueKeys } from '../../../ui/components/react-keys.ts'
 import { tryEditOrShowErrorToast, warnIfEditInvalidatesLesson } from '../../../ui/state/intervene.ts'
@@ -30,15 +29,15 @@ const SimulationSetupSection = lazyComponent(
 const ScenarioDraftList = lazyComponent(() => import('../../setup/ScenarioDraftList.tsx'), 'ScenarioDraftList')
 
 const sections = [
-  ['faults', strings.script, <ScriptPanel key="faults" />],
-  ['settings', strings.settings, <SettingsAndRulesPanel key="settings" part="settings" />],
-  ['cluster', strings.cluster, <ClusterSetupSection key="cluster" />],
-  ['network', strings.network, <NetworkSetupSection key="network" />],
-  ['requests', strings.requests, <WorkloadSetupSection key="requests" />],
-  ['rules', strings.rules, <SettingsAndRulesPanel key="rules" part="rules" />],
-  ['simulation', strings.simulation, <SimulationSetupSection key="simulation" />],
-  ['stops', strings.stops, <LessonStopsPanel key="stops" />],
-  ['lesson', strings.lesson, <LessonInfoSection key="lesson" />],
+  ['faults', 'Faults and actions', <ScriptPanel key="faults" />],
+  ['settings', 'Settings', <SettingsAndRulesPanel key="settings" part="settings" />],
+  ['cluster', 'Cluster', <ClusterSetupSection key="cluster" />],
+  ['network', 'Network', <NetworkSetupSection key="network" />],
+  ['requests', 'Requests', <WorkloadSetupSection key="requests" />],
+  ['rules', 'Safety rules', <SettingsAndRulesPanel key="rules" part="rules" />],
+  ['simulation', 'Seed, speed and length', <SimulationSetupSection key="simulation" />],
+  ['stops', 'Pause points and questions', <LessonStopsPanel key="stops" />],
+  ['lesson', 'Lesson and sources', <LessonInfoSection key="lesson" />],
 ] as const
 
 /** The inspector tab in which every part of a run can be changed. A section's code loads when it is opened. */
@@ -56,7 +55,7 @@ export function RunSetupTab() {
         </Collapsible>
       )}
       {sections.map(([id, title, content]) => (
-        <Collapsible key={id} id={id} title={title()}>
+        <Collapsible key={id} id={id} title={title}>
           {content}
         </Collapsible>
       ))}
@@ -131,7 +130,7 @@ function FoldedMoves({ count, renderRows }: { count: number; renderRows: () => R
     <li className="border-b border-line">
       <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary className="cursor-pointer py-3 text-14">
-          {plural(count, `${count} move in manual delivery`, `${count} moves in manual delivery`)}
+          {`${countWithNoun(count, 'move')} in manual delivery`}
         </summary>
         <ol>{isOpen && renderRows()}</ol>
       </details>
@@ -159,7 +158,7 @@ function InterventionRow({ intervention, description, status, onMove, onDelete }
           // Round to whole microseconds.
           onChange={(atMs) => onMove(Math.round(atMs * 1000) / 1000)}
         />
-        {'ms'}
+        ms
       </span>
       <div className="min-w-0 py-1">
         <p className="text-14">{description}</p>
@@ -193,10 +192,10 @@ function UndoRedo() {
   return (
     <div className="flex">
       <Button disabled={!canUndo} onClick={() => player.undo()}>
-        <Icon name="undo" size={18} /> {'Undo'}
+        <Icon name="undo" size={18} /> Undo
       </Button>
       <Button disabled={!canRedo} onClick={() => player.redo()}>
-        <Icon name="redo" size={18} /> {'Redo'}
+        <Icon name="redo" size={18} /> Redo
       </Button>
     </div>
   )

@@ -37,7 +37,7 @@ export function RestartRequiredKnobRow({ name, knob }: { name: string; knob: Pro
   const notes = (
     <div id={`${id}-notes`} className="text-13 text-muted">
       <div role="alert">{error !== undefined && <FieldErrorMessage id={`${id}-error`} text={error} />}</div>
-      {'Changing this setting restarts the run.'}
+      Changing this setting restarts the run.
     </div>
   )
   if (knob.kind !== 'text') {
@@ -57,7 +57,6 @@ export function RestartRequiredKnobRow({ name, knob }: { name: string; knob: Pro
         id={id}
         // Fallback for browsers without `field-sizing`.
         rows={2}
-        dir="ltr"
         spellCheck={false}
         placeholder={knob.example === undefined ? undefined : `Example: ${knob.example}`}
         aria-invalid={error !== undefined}

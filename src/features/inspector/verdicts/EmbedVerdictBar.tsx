@@ -28,8 +28,8 @@ export function EmbedVerdictBar({ children }: { children: ReactNode }) {
             <span className="verdict-title">
               <span className="truncate">{worst.title}</span>
               <span className="shrink-0">
-                ✕ {`violated at ${formatViolationTime(worst, plan)}`}
-                {others.length > 0 && <span className="verdict-more">, {`and ${others.length} more`}</span>}
+                {`✕ violated at ${formatViolationTime(worst, plan)}`}
+                {others.length > 0 && <span className="verdict-more">{`, and ${others.length} more`}</span>}
               </span>
             </span>
             <span className="verdict-detail">{worst.why}</span>
@@ -59,7 +59,7 @@ export function EmbedVerdictBar({ children }: { children: ReactNode }) {
             {countWithNoun(holding.length, 'holds so far', 'hold so far')}
           </span>
         )}
-        {undecided.length > 0 && <span className="truncate text-muted">… {`${undecided.length} undecided`}</span>}
+        {undecided.length > 0 && <span className="truncate text-muted">{`… ${undecided.length} undecided`}</span>}
       </p>
       {children}
     </section>

@@ -7,7 +7,29 @@ import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { deactivateFaultTool } from '../../../ui/stage/tools/active-tool.ts'
 import type { FaultTool } from '../../../ui/state/stage-target-and-tool-types.ts'
 import { topologyHasLinks } from '../../../view-model/scene/link-model.ts'
-import { strings } from '../../../ui/stage/tools/strings.ts'
+
+const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; byTouch: string }>> = {
+  drop: {
+    task: 'Select a message to drop.',
+    byMouse: 'Click a message or press its number. The run is paused while you choose.',
+    byTouch: 'Tap a message. The run is paused while you choose.',
+  },
+  cut: {
+    task: 'Draw a line to partition the network.',
+    byMouse: 'Or click a link to cut it. Click a cut link to heal it.',
+    byTouch: 'Or tap a link to cut it. Tap a cut link to heal it.',
+  },
+  kill: {
+    task: 'Select a server to kill.',
+    byMouse: 'Click a server or press its number. Selecting a crashed server restarts it.',
+    byTouch: 'Tap a server. Tapping a crashed server restarts it.',
+  },
+  skew: {
+    task: 'Select a node to skew its clock.',
+    byMouse: 'Click a node or press its number.',
+    byTouch: 'Tap a node.',
+  },
+}
 
 /** Replaces the caption with instructions while a fault tool is active. */
 export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
@@ -20,23 +42,28 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   useEffect(() => {
     document.querySelector('.page-stage')?.scrollIntoView({ block: 'nearest' })
   }, [])
+  function getDetail(): string {
+    if (hasNoTargets && tool === 'drop')
+      return isAsking
+        ? 'No message is in flight now. Cancel and answer the question to continue the run.'
+        : 'No more messages are in flight for the rest of this run.'
+    if (hasNoTargets && tool === 'cut')
+      return topologyHasLinks(player.run().plan)
+        ? 'Links are hidden in this view. Draw a line across the whole cluster to partition it. Draw a second line to heal the partition.'
+        : 'This scenario has no links to cut.'
+    return instructions[tool][isTouch ? 'byTouch' : 'byMouse']
+  }
   return (
     <CaptionBox
       tone="plain"
-      text={strings[`${tool}What`]()}
+      text={instructions[tool].task}
       action={
         <Button variant="outline" onClick={() => deactivateFaultTool(player)}>
           Cancel {!isTouch && <span className="text-13 text-muted">Esc</span>}
         </Button>
       }
     >
-      <p className="caption-detail">
-        {hasNoTargets && tool === 'drop'
-          ? strings[isAsking ? 'noMessagesBeforeQuestion' : 'noMessagesInFlight']()
-          : hasNoTargets && tool === 'cut'
-            ? strings[topologyHasLinks(player.run().plan) ? 'cutHiddenLinks' : 'noLinks']()
-            : strings[`${tool}${isTouch ? 'ByTouch' : 'How'}`]()}
-      </p>
+      <p className="caption-detail">{getDetail()}</p>
     </CaptionBox>
   )
 }

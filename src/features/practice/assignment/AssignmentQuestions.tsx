@@ -12,9 +12,8 @@ import type { QuestionAnswer } from '../../../practice/questions/question-type.t
 import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { describeUnansweredPart, focusEmptyInputOnEnter, QuestionContent } from '../QuestionContent.tsx'
-import { strings as practiceStrings } from '../strings.ts'
-import { useQuestionTypes } from '../useQuestionTypes.ts'
-import { strings } from './strings.ts'
+
+import { describeUnknownVersion, useQuestionTypes } from '../useQuestionTypes.ts'
 import { useAssignmentDraft } from './useAssignmentDraft.ts'
 import '../practice.css'
 import './assignment.css'
@@ -62,7 +61,7 @@ export function QuestionTypesLoader(props: {
   return (
     !isLoading && (
       <p role="alert" className="m-4 rounded-card bg-lost-soft p-4">
-        {practiceStrings.unknownVersion(unknown)}
+        {describeUnknownVersion(unknown)}
       </p>
     )
   )
@@ -143,7 +142,7 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
                 key={`${address.type}/${address.seed}`}
                 type="button"
                 aria-current={i === index || undefined}
-                aria-label={strings[incomplete.includes(i + 1) ? 'unanswered' : 'answered']({ number: i + 1 })}
+                aria-label={`Question ${i + 1}, ${incomplete.includes(i + 1) ? 'not answered or incomplete' : 'answered'}`}
                 data-answered={incomplete.includes(i + 1) ? undefined : ''}
                 onClick={() => show(i)}
               >
@@ -166,7 +165,7 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
                     changeAnswer(target.checked ? Object.fromEntries(fields.map(({ id }) => [id, []])) : {})
                   }
                 />
-                {'None of them'}
+                None of them
               </label>
             </fieldset>
           )}
@@ -185,12 +184,12 @@ function QuestionPager(props: StudentAnswersProps & { readonly types: readonly L
         {count > 1 && (
           <>
             <Button variant="outline" disabled={index === 0} onClick={() => show(index - 1)}>
-              <Icon name="chevron" size={18} className="rotate-90 rtl:-rotate-90" />
+              <Icon name="chevron" size={18} className="rotate-90" />
               <span className="max-tablet:sr-only">Previous</span>
             </Button>
             <Button variant="outline" disabled={index === count - 1} onClick={() => show(index + 1)}>
-              {'Next'}
-              <Icon name="chevron" size={18} className="-rotate-90 rtl:rotate-90" />
+              Next
+              <Icon name="chevron" size={18} className="-rotate-90" />
             </Button>
           </>
         )}

@@ -23,7 +23,6 @@ export function CopyableLinkField({ label, link, children }: { label: string; li
         {label}
         <input
           readOnly
-          dir="ltr"
           className={`${textFieldClass} mt-1 h-11 font-normal`}
           value={url}
           onFocus={({ target }) => target.select()}
@@ -31,7 +30,7 @@ export function CopyableLinkField({ label, link, children }: { label: string; li
       </label>
       <p className="flex flex-wrap gap-2">
         <Button variant="filled" onClick={() => void copy()}>
-          <Icon name="copy" size={16} /> {'Copy link'}
+          <Icon name="copy" size={16} /> Copy link
         </Button>
         {children}
       </p>

@@ -1,4 +1,4 @@
-import { plural } from '../../../lib/format-text.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
 import { Link } from 'wouter'
 import { formatPracticeAssignmentFile } from '../../../grading/practice/assignment-file.ts'
 import {
@@ -28,10 +28,7 @@ export function OnlineAssignmentSection({ assignment }: { readonly assignment: P
   const save = () => downloadText(toSafeFileName(title), formatPracticeAssignmentFile(assignment), 'application/json')
   return (
     <>
-      <CopyableLinkField
-        label={plural(count, `Link for the class (${count} question)`, `Link for the class (${count} questions)`)}
-        link={link}
-      >
+      <CopyableLinkField label={`Link for the class (${countWithNoun(count, 'question')})`} link={link}>
         <Button variant="outline" onClick={save}>
           Save assignment file
         </Button>

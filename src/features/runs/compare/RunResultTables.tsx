@@ -95,14 +95,14 @@ function VerdictCell({ verdict, plan }: { verdict: Verdict | undefined; plan: Ru
   if (verdict.isNotGuaranteed && holds !== null)
     return <span className="text-muted">{holds ? 'not guaranteed, held so far' : 'not guaranteed, violated'}</span>
   if (isVacuous) return <span className="text-muted">not tested</span>
-  if (holds === null) return <span className="text-muted">… {'undecided'}</span>
+  if (holds === null) return <span className="text-muted">… undecided</span>
   if (holds) {
     return (
       <>
         <span aria-hidden="true" className="font-bold text-committed">
           ✓{' '}
         </span>
-        {'holds'}
+        holds
       </>
     )
   }

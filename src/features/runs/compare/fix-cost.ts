@@ -4,7 +4,6 @@ import type { Run } from '../../../runtime/run.ts'
 import { metricsAt, getCostOfFix } from '../../../runtime/verdicts.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { getMetricName, formatNumber } from '../../../view-model/narration/format-metrics.ts'
-import { strings } from './strings.ts'
 import { useEffect, useReducer } from 'react'
 import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
@@ -55,11 +54,11 @@ export function computeFixCost(
   if (higherIsBetter.has(name) ? cost.fixed >= cost.broken : cost.fixed <= cost.broken) return undefined
   const [first, second] = numbers.map((value) => ({ value, text: withUnit(formatNumber(value), unit) }))
   if (!first || !second) return undefined
-  const values = { broken: first.text, fixed: second.text }
+  const change = `${second.text} instead of ${first.text}`
   const text =
     name === 'ackLatencyMs'
-      ? strings.slowerWrites(values)
-      : strings.metricCost({ measure: getMetricName(name, protocol.metrics), ...values })
+      ? `A typical write now takes ${change}.`
+      : `${getMetricName(name, protocol.metrics)}: ${change}.`
   return { text, metric, bars: [first, second] }
 }
 

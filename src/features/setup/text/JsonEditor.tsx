@@ -13,7 +13,6 @@ import type { ScenarioTextProblem } from './parse-scenario.ts'
 import { MAX_SCENARIO_TEXT_LENGTH, parseStrictJson } from './parse-json.ts'
 import './text.css'
 import { prettyPrintJson } from '../../../lib/format-json.ts'
-import { strings } from './strings.ts'
 
 interface JsonEditorProps {
   readonly text: string
@@ -60,10 +59,10 @@ export function JsonEditor({ text, onChange, problem, warning }: JsonEditorProps
   }
 
   const marked = problem ?? warning
-  const message = marked && strings[problem ? 'wrongAt' : 'runsBut']({ line: marked.line, problem: marked.message })
+  const message = marked && `${problem ? 'Line' : 'Warning on line'} ${marked.line}: ${marked.message}`
   return (
     <div className="flex min-h-80 flex-col gap-2">
-      <div className="scenario-text flex-1" dir="ltr" onScrollCapture={syncScroll}>
+      <div className="scenario-text flex-1" onScrollCapture={syncScroll}>
         <Gutter lines={countLines(text)} errorLine={marked?.line} />
         <div className="scenario-text-page">
           {marked && <ErrorHighlight text={text} problem={marked} mark={mark} />}

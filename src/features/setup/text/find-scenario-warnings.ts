@@ -7,7 +7,6 @@ import { engineFailureNoteNames } from '../../../core/engine/trace.ts'
 import { isScenarioClient, isSameNodeId, expandNodeCounts } from '../edits/node-spec-queries.ts'
 import { locateJsonPath } from './parse-json.ts'
 import { toScenarioTextProblem, type ScenarioTextProblem } from './parse-scenario.ts'
-import { strings } from './strings.ts'
 import { getMachines } from '../../../core/engine/run-plan.ts'
 import { getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
 
@@ -16,12 +15,8 @@ interface Warning {
   readonly message: string
 }
 
-/** Creates a warning about the field at `path`. The message's `{place}` placeholder is replaced by `path`. */
-const warn = <Values extends object>(
-  path: string,
-  format: (values: NoInfer<Values> & { place: string }) => string,
-  values: Values,
-): readonly Warning[] => [{ path, message: format({ ...values, place: path }) }]
+/** Creates a warning about the field at `path`, which is the subject of the sentence that `predicate` completes. */
+const warn = (path: string, predicate: string): readonly Warning[] => [{ path, message: `${path} ${predicate}` }]
 
 /** Finds the first entry in a valid scenario that can have no effect, such as a fault after the end. */
 export function findScenarioWarning(text: string, scenario: Scenario, protocol: Protocol): ScenarioTextProblem | null {
@@ -50,7 +45,10 @@ const checkPositions = (scenario: Scenario): readonly Warning[] =>
   (['nodes', 'clients'] as const).flatMap((field) =>
     expandNodeCounts(scenario)[field].flatMap(({ at }, i) =>
       at?.some((fraction) => fraction < 0 || fraction > 1)
-        ? warn(`${field}[${i}].at`, strings.offStage, { at: JSON.stringify(at) })
+        ? warn(
+            `${field}[${i}].at`,
+            `is ${JSON.stringify(at)}, which is outside the graph. Use two coordinates between 0 and 1.`,
+          )
         : [],
     ),
   )
@@ -67,17 +65,20 @@ function checkIntervention(
     const types = getHandledMessageTypes(protocol)
     const type = JSON.stringify(intervention.type)
     if (!types.includes(intervention.type))
-      return warn(`${path}.type`, strings.noSuchMessage, { type, types: formatAllowedValues(types) })
+      return warn(`${path}.type`, `is ${type}, which no node ever sends. Expected ${formatAllowedValues(types)}.`)
   }
   if (intervention.do === 'partition' && intervention.sides.filter(({ length }) => length > 0).length < 2)
-    return warn(`${path}.sides`, strings.oneSidedPartition, {})
+    return warn(
+      `${path}.sides`,
+      'has nodes on only one side, so the partition has no effect. Put nodes on at least two sides.',
+    )
   if (
     'from' in intervention &&
     intervention.from !== undefined &&
     intervention.to !== undefined &&
     isSameNodeId(intervention.from, intervention.to)
   )
-    return warn(`${path}.to`, strings.sameEndpoints, {})
+    return warn(`${path}.to`, 'is the same node as “from”. Use a different node.')
   return []
 }
 
@@ -85,7 +86,7 @@ function checkNoteId(note: string, path: string, { noteTemplates }: Protocol): r
   const notes = [...Object.keys(noteTemplates), ...engineFailureNoteNames]
   return notes.includes(note)
     ? []
-    : warn(path, strings.noSuchNote, { note: JSON.stringify(note), notes: formatAllowedValues(notes) })
+    : warn(path, `is ${JSON.stringify(note)}, which never occurs. Expected ${formatAllowedValues(notes)}.`)
 }
 
 function checkRequest(spec: WorkloadOpSpec, path: string, scenario: Scenario, protocol: Protocol): readonly Warning[] {
@@ -93,7 +94,9 @@ function checkRequest(spec: WorkloadOpSpec, path: string, scenario: Scenario, pr
   const isEmptyRange = (every ?? poissonPerSecond) !== undefined && untilMs <= atMs
   return [
     ...checkTime(atMs, `${path}.atMs`, scenario),
-    ...(isEmptyRange ? warn(`${path}.untilMs`, strings.emptyTimeRange, { untilMs, atMs }) : []),
+    ...(isEmptyRange
+      ? warn(`${path}.untilMs`, `is ${untilMs}, so no request is ever sent. Use a value greater than “atMs” (${atMs}).`)
+      : []),
     ...checkRecipient(spec, path, scenario),
     ...checkKey(spec, path, protocol),
   ]
@@ -107,19 +110,24 @@ function checkKey(
 ): readonly Warning[] {
   const { semantics, takes } = operations.find((operation) => operation.op === op) ?? {}
   return key === undefined && semantics !== undefined && takes?.includes('key')
-    ? warn(`${path}.key`, strings.noKey, {})
+    ? warn(`${path}.key`, 'is missing. Specify a key, such as "x".')
     : []
 }
 
 function checkTime(at: unknown, path: string, { endMs }: Scenario): readonly Warning[] {
-  return typeof at === 'number' && at > endMs ? warn(path, strings.afterEnd, { at, endMs }) : []
+  return typeof at === 'number' && at > endMs
+    ? warn(path, `is ${at}, which is after the run ends. Use at most ${endMs}, or increase “endMs”.`)
+    : []
 }
 
 function checkRecipient({ to, node }: Pick<WorkloadOpSpec, 'to' | 'node'>, path: string, scenario: Scenario) {
   const servers = formatAllowedValues(expandNodeCounts(scenario).nodes.map(({ id }) => id))
   return Object.entries({ to, node }).flatMap(([field, id]): readonly Warning[] => {
     if (id === undefined || !isScenarioClient(scenario, id)) return []
-    return warn(`${path}.${field}`, strings.clientAsRecipient, { client: JSON.stringify(id), servers })
+    return warn(
+      `${path}.${field}`,
+      `is the client ${JSON.stringify(id)}, but clients do not handle requests. Expected ${servers}.`,
+    )
   })
 }
 

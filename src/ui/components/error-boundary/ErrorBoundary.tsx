@@ -3,7 +3,7 @@ import { WorkspaceContext } from '../../state/usePlayer.ts'
 import { removePrerenderedPage } from '../../browser/early-input.ts'
 import { toPageHref } from '../../browser/page-url.ts'
 import { Button } from '../Button.tsx'
-import { strings as viewNames } from './strings.ts'
+import { viewNames } from './view-names.ts'
 
 /** Renders the failed children again. `isAutomatic` is true if the user did not ask for the retry. */
 type Retry = (isAutomatic?: boolean) => void
@@ -44,7 +44,7 @@ export const ErrorBoundary = ({ view, className = '', children }: ErrorBoundaryP
   <BaseErrorBoundary
     renderFallback={(retry) => (
       <ViewError
-        text={`${viewNames[view]()} could not be displayed. The rest of the page still works, and your run is not affected.`}
+        text={`${viewNames[view]} could not be displayed. The rest of the page still works, and your run is not affected.`}
         className={className}
         retry={retry}
       />

@@ -93,7 +93,7 @@ function LinkFaults({ nodes }: { nodes: readonly NodeOption[] }) {
   const [to, setTo] = useState(nodes[1]?.id ?? '')
   return (
     <TitledSection title="Link faults">
-      <div dir="ltr" className="flex items-center gap-3 rtl:justify-end">
+      <div className="flex items-center gap-3">
         <NodeSelect label="From" nodes={nodes} value={from} onChange={setFrom} />
         <span aria-hidden="true">→</span>
         <NodeSelect label="To" nodes={nodes} value={to} onChange={setTo} />

@@ -8,8 +8,9 @@ import { usePlayer, usePlayerSelector, useSandboxSlug } from '../../state/usePla
 import { deactivateFaultTool, toggleFaultTool } from './active-tool.ts'
 import { faultToolShortcuts, faultTools } from './fault-tools.ts'
 import { ManualDeliverySwitch } from './ManualDeliverySwitch.tsx'
-import { strings } from './strings.ts'
 import './tools.css'
+
+const toolNames = { drop: 'Drop', cut: 'Partition', kill: 'Kill', skew: 'Skew clock' }
 
 /** The dock below the graph. `children`, such as request buttons, come before the fault tools, and `trailing` after. */
 export function FaultToolbar({ children, trailing }: { children?: ReactNode; trailing?: ReactNode }) {
@@ -66,7 +67,7 @@ function FaultTools() {
           onClick={() => toggleFaultTool(player, tool)}
         >
           <Icon name={tool} size={28} />
-          <span className="tool-name">{strings[tool]()}</span>
+          <span className="tool-name">{toolNames[tool]}</span>
         </button>
       ))}
       {isCut && (
@@ -81,7 +82,7 @@ function FaultTools() {
           }}
         >
           <Icon name="heal" size={28} />
-          {'Heal'}
+          Heal
         </button>
       )}
       <button

@@ -22,7 +22,14 @@ import {
   formatChartPercent,
   type TimeSeriesChartId,
 } from './playhead-readouts.ts'
-import { strings } from './strings.ts'
+
+const rowTitles = {
+  answered: 'Successful requests per second',
+  latency: 'Latency of the last response',
+  available: 'Availability (share of requests that succeeded)',
+  leaderless: 'Time without a leader',
+  messages: 'Messages delivered per second',
+}
 
 interface ChartsTableProps {
   readonly player: Player
@@ -44,8 +51,7 @@ export const ChartsScreenReaderTable = memo(function ChartsScreenReaderTable(pro
   const values = getChartValuesAt(bins, leadership, now, frontier.at)
   const summaries = summarizeCharts(bins, plan, leadership, frontier.at)
   return (
-    // `m-0`: in right-to-left locales, the margin of `sr-only` would add one pixel of scrollable overflow.
-    <div className="sr-only m-0">
+    <div className="sr-only">
       <table>
         <caption>Charts as a table</caption>
         <thead>
@@ -58,7 +64,7 @@ export const ChartsScreenReaderTable = memo(function ChartsScreenReaderTable(pro
         <tbody>
           {getVisibleChartIds(plan, hasLeaders).map((id) => (
             <tr key={id}>
-              <th scope="row">{strings[`${id}Row`]()}</th>
+              <th scope="row">{rowTitles[id]}</th>
               <td>{values[id].value}</td>
               <td>{summaries[id]}</td>
             </tr>
@@ -85,7 +91,7 @@ function summarizeCharts(
     to === Infinity ? `since ${time(from)}` : `${time(from)} to ${time(to)}`,
   )
   return {
-    answered: strings.answeredSoFar({ ...total, open: bins.open.size }),
+    answered: `${total.ok} succeeded, ${total.failed} failed, ${total.unknown} timed out, ${bins.open.size} pending`,
     latency:
       median === undefined
         ? 'no responses so far'

@@ -45,8 +45,15 @@ import {
 } from './ChartRows.tsx'
 import { getChartScales, type ChartScales } from './chart-scales.ts'
 import { useChartSeries } from './useChartSeries.ts'
-import { strings } from './strings.ts'
 import './charts.css'
+
+const chartTitles = {
+  answered: 'Responses',
+  latency: 'Latency',
+  available: 'Availability',
+  leaderless: 'No leader',
+  messages: 'Messages',
+}
 
 const TALL_PANE_PX = 260
 
@@ -110,7 +117,7 @@ export function ChartsView() {
   const deferredVersion = useDeferredValue(version)
 
   return (
-    <div className="charts" dir="ltr">
+    <div className="charts">
       <Legend total={bins.total} />
       <ZoomableTimePane
         {...{ time, sizes, height }}
@@ -201,7 +208,7 @@ function ValueLabels({ charts, values, maxLabels, topOf, rowHeight, height }: Va
         const { value, isCumulative, undelivered } = values[id]
         return (
           <li key={id} style={{ top: topOf(i), height: rowHeight }}>
-            <span className="charts-label">{strings[id]()}</span>
+            <span className="charts-label">{chartTitles[id]}</span>
             <span className="charts-value">
               {undelivered !== undefined && <span className="charts-value-undelivered">{undelivered}</span>}
               {value}

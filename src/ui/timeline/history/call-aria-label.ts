@@ -2,9 +2,8 @@ import type { HistoryCall } from '../../../core/checkers/history.ts'
 import { formatTimeSpan } from '../pane/FaultBands.tsx'
 import { getCallEndTime, getCallStartTime } from './history-layout.ts'
 import type { LinearizationPoint, CallRoleInCounterexample } from './linearization-points.ts'
-import { strings } from './strings.ts'
 
-const outcomes = { ok: strings.acknowledged, failed: strings.failed, unknown: strings.noResponse } as const
+const outcomes = { ok: 'acknowledged', failed: 'failed with no effect', unknown: 'no response' } as const
 
 export function getCallAriaLabel(
   call: HistoryCall,
@@ -20,15 +19,14 @@ export function getCallAriaLabel(
   },
 ): string {
   const { clientName, text, formatAt, role, isInViolation, isPending, lateResponse, point } = details
-  const params = { client: clientName, call: text }
   return [
-    call.kind === 'write' && call.key !== '' ? strings.writeCall(params) : strings.call(params),
+    call.kind === 'write' && call.key !== '' ? `${clientName}: write ${text}` : `${clientName}: ${text}`,
     formatTimeSpan(getCallStartTime(call), getCallEndTime(call), formatAt),
     isPending
       ? 'waiting'
       : call.kind === 'read' && call.outcome === 'ok'
         ? 'completed'
-        : (lateResponse ?? outcomes[call.outcome]()),
+        : (lateResponse ?? outcomes[call.outcome]),
     point && `position ${point.ordinal} in the linearization`,
     role === 'culprit' && 'does not fit in any valid order',
     role === 'part' && 'part of the counterexample',

@@ -4,7 +4,14 @@ import type { CounterfactualLaneDiff } from '../../../view-model/lanes/lane-diff
 import { ClientResponseTickMarks, NodeRoleBandsView } from './NodeTimelineRow.tsx'
 import type { TimelineLane } from '../../../view-model/lanes/build-lanes.ts'
 import type { LaneAnnotationProps } from './lane-layout.ts'
-import { strings } from './strings.ts'
+
+const roleNames = {
+  holder: 'holder',
+  candidate: 'candidate',
+  byzantine: 'Byzantine',
+  paused: 'paused',
+  down: 'crashed',
+}
 
 interface CounterfactualLanesProps extends LaneAnnotationProps {
   readonly diff: CounterfactualLaneDiff
@@ -65,9 +72,7 @@ export function CounterfactualLanes({ plan, diff, rowOf, x, layout, sizes, width
             (lane) =>
               hasNotableRole(lane) && (
                 <span key={lane.node} style={{ top: yOf(lane.node) }}>
-                  {strings[isMoved ? 'unmoved' : 'without']({
-                    what: endsAtQuestion ? '?' : formatLastRole(lane, plan),
-                  })}
+                  {`${isMoved ? 'before your change' : 'without that'}: ${endsAtQuestion ? '?' : formatLastRole(lane, plan)}`}
                 </span>
               ),
           )}
@@ -82,5 +87,5 @@ const hasNotableRole = ({ isClient, bands }: TimelineLane): boolean => !isClient
 function formatLastRole({ bands }: TimelineLane, plan: RunPlan): string {
   const role = bands.at(-1)?.role ?? 'up'
   if (role === 'leader') return plan.protocol.leaderTitle ?? 'leader'
-  return role === 'up' ? '' : strings[role]()
+  return role === 'up' ? '' : roleNames[role]
 }

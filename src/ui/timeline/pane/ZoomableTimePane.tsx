@@ -33,10 +33,8 @@ export function ZoomableTimePane<Item>(props: TimePaneProps<Item>) {
   }, [selectedAt, isMeasured, reveal])
   const { isScrubbing, ...pointerHandlers } = useZoomAndScrubGestures(time, props.picking)
   return (
-    // Time runs left to right in every locale.
     <div
       className="chart"
-      dir="ltr"
       style={
         { '--names-width': `${sizes.labelWidth}px`, '--axis': `${sizes.axisHeight}px`, ...props.style } as CSSProperties
       }

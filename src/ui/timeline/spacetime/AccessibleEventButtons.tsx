@@ -18,7 +18,6 @@ import {
   type LaneRoleAndStatus,
 } from '../../../view-model/scene/spacetime/lane-role-spans.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
-import { strings } from './strings.ts'
 
 interface EventListProps {
   readonly player: Player
@@ -85,12 +84,15 @@ function formatLaneLabel(name: string, state: LaneRoleAndStatus | undefined): st
   if (!state || (state.kind === 'client' && state.up === 'up')) return name
   if (state.up === 'down') return `${name}, crashed`
   if (state.up === 'paused') return `${name}, paused`
-  const values = { node: name, role: state.label }
-  return state.stale ? strings.nodeStale(values) : strings.nodeRole(values)
+  return `${name}, ${state.label}${state.stale ? ', stale' : ''}`
 }
 
+const relationLabels = { before: 'happens before', after: 'happens after', concurrent: 'concurrent with' }
+
 function withRelation(event: string, relation: CausalRelation | undefined): string {
-  return relation === undefined || relation === 'itself' ? event : strings[relation]({ event })
+  return relation === undefined || relation === 'itself'
+    ? event
+    : `${event}, ${relationLabels[relation]} the selected event`
 }
 
 interface EventButtonProps extends Pick<EventListProps, 'model' | 'cone' | 'coords'> {

@@ -128,13 +128,13 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
               checked={!hidesRoutine}
               onChange={({ target }) => setHidesRoutine(!target.checked)}
             />
-            {'Heartbeats and acks'}
+            Heartbeats and acks
           </label>
         )}
         {isMain && !props.fitToWidth && (
           <label className="spacetime-routine">
             <input type="checkbox" checked={hasCut} onChange={({ target }) => setCutChoice(target.checked)} />
-            {'Show a cut'}
+            Show a cut
           </label>
         )}
         {!isEmbedded && <Button onClick={() => navigate('/practice/worksheet/#run')}>Open in worksheet</Button>}

@@ -55,8 +55,6 @@ export class CanvasDrawingBackend implements DiagramDrawingBackend {
   text(text: string, { x, y }: Point, { fontSize, color, weight, halo }: DiagramTextStyle): void {
     const { context } = this
     context.font = `${weight} ${fontSize}px ${FONT_FAMILY}`
-    // Keep text left-aligned at (x, y) in right-to-left locales too.
-    context.direction = 'ltr'
     if (halo !== undefined) {
       this.applyStroke({ color: halo, widthPx: 4 })
       context.strokeText(text, x, y)

@@ -8,9 +8,10 @@ import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import { setLoopBoundAtPlayhead, formatPlaybackLoop } from './loop-range.ts'
 import { seekUntilCondition, type SeekUntilCondition } from './seek-until-condition.ts'
-import { strings } from './strings.ts'
 import { getNodeRoleDisplay } from '../../../view-model/scene/protocol-view-cache.ts'
 import { hasNodeInitiatedCommands } from '../../../core/engine/applicable-settings.ts'
+
+const conditionLabels = { broken: 'a violation', leader: 'a new leader', quiet: 'idle' }
 
 /** These buttons use `aria-disabled`, not `disabled`, so that they keep focus after a click. */
 const softDisabledClass = 'text-14 aria-disabled:opacity-50'
@@ -44,7 +45,7 @@ export function EventSteppingControls() {
                 className="px-3 text-14"
                 onClick={() => seekUntilCondition(player, target)}
               >
-                {strings[target]()}
+                {conditionLabels[target]}
               </Button>
             ))}
         </div>
@@ -52,10 +53,10 @@ export function EventSteppingControls() {
       <LoopGroup />
       <div className="flex gap-1 border-t border-line pt-2">
         <Button className={softDisabledClass} aria-disabled={!canUndo} onClick={() => player.undo()}>
-          <Icon name="undo" size={18} /> {'Undo'}
+          <Icon name="undo" size={18} /> Undo
         </Button>
         <Button className={softDisabledClass} aria-disabled={!canRedo} onClick={() => player.redo()}>
-          <Icon name="redo" size={18} /> {'Redo'}
+          <Icon name="redo" size={18} /> Redo
         </Button>
       </div>
     </div>

@@ -31,7 +31,7 @@ export function NextRoundButton({ className }: { className: string }) {
         onClick={() => goToNextRound(player, schedule)}
       >
         <Icon name="steps" size={22} className="max-laptop:hidden" />
-        {'Next round'}
+        Next round
       </button>
     )
   )

@@ -5,17 +5,22 @@ import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { findNextViolation, findNextIdleOrViolation } from './next-violation.ts'
-import { strings } from './strings.ts'
 import { runOrRetryAsLongTask } from '../../state/time-slicing.ts'
 
 export type SeekUntilCondition = 'broken' | 'leader' | 'quiet'
 
 const targets: Readonly<
-  Record<SeekUntilCondition, { find: (run: Run, now: RunMoment) => RunMoment | undefined; notFound: () => string }>
+  Record<SeekUntilCondition, { find: (run: Run, now: RunMoment) => RunMoment | undefined; notFound: string }>
 > = {
-  broken: { find: findNextViolation, notFound: strings.noViolationFound },
-  leader: { find: ({ timeline }, now) => findNextNewLeaderMoment(timeline, now), notFound: strings.noLeaderFound },
-  quiet: { find: findNextIdleOrViolation, notFound: strings.noQuietFound },
+  broken: { find: findNextViolation, notFound: 'There are no more violations before the end of the run.' },
+  leader: {
+    find: ({ timeline }, now) => findNextNewLeaderMoment(timeline, now),
+    notFound: 'No new leader takes over before the end of the run.',
+  },
+  quiet: {
+    find: findNextIdleOrViolation,
+    notFound: 'The cluster does not become idle again before the end of the run.',
+  },
 }
 
 /** Seeks to the next violation, new leader or idle period, but not past a question. Shows a toast if there is none. */
@@ -31,7 +36,7 @@ export function seekUntilCondition(player: Player, target: SeekUntilCondition): 
     if (found) player.seekToMoment(found)
     else
       showToast({
-        text: isEndlessRun(run.plan) ? 'This does not happen in the time that the timeline shows.' : notFound(),
+        text: isEndlessRun(run.plan) ? 'This does not happen in the time that the timeline shows.' : notFound,
       })
   })
 }

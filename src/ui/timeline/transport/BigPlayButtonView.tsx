@@ -9,7 +9,7 @@ export function BigPlayButtonView({ onClick }: { onClick?: () => void }) {
       className="big-play flex h-14 w-fit items-center gap-2 rounded-pill bg-ink pe-6 ps-4 text-20 font-bold text-bg"
     >
       <Icon name="play" size={28} />
-      {'Play'}
+      Play
     </button>
   )
 }

@@ -40,12 +40,7 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
   // The stage renders that view itself.
   const isMainDiagram = view === 'messages' && origin.stage?.diagram && !beside
   return (
-    <section
-      aria-label="Playback controls"
-      // Time runs left to right in every locale, as in media players.
-      dir="ltr"
-      className="page-timeline timeline"
-    >
+    <section aria-label="Playback controls" className="page-timeline timeline">
       {title}
       <div className="timeline-controls">
         <div className="timeline-play">
@@ -75,7 +70,7 @@ export function MobilePlaybackControls({ children }: { children: ReactNode }) {
   const view = useUiStore((ui) => ui.timeView)
   const isExercise = useExerciseKind() === 'goal'
   return (
-    <section aria-label="More controls" dir="ltr" className="flex flex-1 items-center gap-1 laptop:hidden">
+    <section aria-label="More controls" className="flex flex-1 items-center gap-1 laptop:hidden">
       <StepButton direction={-1} />
       <StepButton direction={1} />
       {/* The key closes the popover when the view changes, so that it does not cover the new view. */}

@@ -4,7 +4,6 @@ import { Icon } from '../../components/Icon.tsx'
 import { lazyComponent } from '../../components/lazy-component.tsx'
 import { useEscapeOrClickOutside } from '../../hooks/useEscapeOrClickOutside.ts'
 import { usePlayerState, usePlayer } from '../../state/usePlayer.ts'
-import { strings } from './strings.ts'
 
 const EventSteppingControls = lazyComponent(
   () => import('../stepping/EventSteppingControls.tsx'),
@@ -25,14 +24,13 @@ export function PlaybackOptionsPopover({ children }: { children?: ReactNode }) {
   const containerRef = useRef<HTMLDivElement>(null)
   useEscapeOrClickOutside(containerRef, isOpen, () => setOpen(false))
   const isLooping = loop !== undefined
-  const params = { speed: formatSpeed(speed) }
   return (
     <div ref={containerRef} className="timeline-tools">
       <Button
         variant="bare"
         className="gap-1 text-14 font-semibold"
         aria-expanded={isOpen}
-        aria-label={isLooping ? strings.timeToolsLooping(params) : strings.timeTools(params)}
+        aria-label={`Playback options, speed ${formatSpeed(speed)}${isLooping ? ', loop on' : ''}`}
         onClick={() => setOpen(!isOpen)}
       >
         {formatSpeed(speed)}

@@ -7,8 +7,7 @@ import { useEscapeOrClickOutside } from '../../hooks/useEscapeOrClickOutside.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '../../state/inspector-actions.ts'
 import { useUiStore, type TimelineViewId } from '../../state/ui-store.ts'
-import { TimelineViewSwitch } from './TimelineViewSwitch.tsx'
-import { strings } from './strings.ts'
+import { timelineViewNames, TimelineViewSwitch } from './TimelineViewSwitch.tsx'
 import './views.css'
 
 const OperationHistoryView = lazyComponent(() => import('../history/OperationHistoryView.tsx'), 'OperationHistoryView')
@@ -60,9 +59,9 @@ export function ExpandedTimelineView({ view, isMain = false }: { view: PaneView;
     return () => stage?.removeAttribute('data-covered')
   }, [portal, isMain])
   const content = (
-    <div ref={containerRef} dir="ltr" className="timeline-full" data-view={view}>
+    <div ref={containerRef} className="timeline-full" data-view={view}>
       <div className="timeline-full-head">
-        <h2 className="flex-1 text-18 font-semibold max-laptop:sr-only">{strings[view]()}</h2>
+        <h2 className="flex-1 text-18 font-semibold max-laptop:sr-only">{timelineViewNames[view]}</h2>
         {!isMain && (
           <div className="flex-1 laptop:hidden">
             <TimelineViewSwitch />

@@ -1,6 +1,7 @@
 import { useUiStore, type TimelineViewId } from '../../state/ui-store.ts'
-import { strings } from './strings.ts'
 import { usePlayerSelector } from '../../state/usePlayer.ts'
+
+export const timelineViewNames = { lanes: 'Roles', calls: 'History', messages: 'Space-time', charts: 'Charts' }
 
 const views: readonly TimelineViewId[] = ['lanes', 'calls', 'messages', 'charts']
 
@@ -14,7 +15,7 @@ export function TimelineViewSwitch() {
         .filter((id) => id !== 'calls' || hasClients || id === timeView)
         .map((id) => (
           <button key={id} type="button" aria-pressed={id === timeView} onClick={() => showTimeView(id)}>
-            {strings[id]()}
+            {timelineViewNames[id]}
           </button>
         ))}
     </fieldset>

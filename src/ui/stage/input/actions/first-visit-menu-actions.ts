@@ -1,18 +1,12 @@
 import type { RunPlan } from '../../../../core/engine/run-plan.ts'
 import type { WorldSnapshot } from '../../../../core/engine/world-snapshot-types.ts'
-import { defineStrings } from '../../../../lib/i18n.ts'
 import { getNodeName } from '../../../../view-model/scene/format-names-and-times.ts'
 import { isLinkBlocked } from '../../../../view-model/scene/link-model.ts'
 import type { StageClickTarget } from '../../../state/stage-target-and-tool-types.ts'
 import { getStageTargetMenuActions } from '../get-menu-actions.ts'
 import { buildLinkCutOrHeal, buildPartitionIntervention } from '../intervention-builders.ts'
 import type { InterventionMenuAction } from './menu-action.ts'
-
-const strings = defineStrings('intro menu', {
-  crash: 'Crash {node}',
-  restart: 'Restart {node}',
-  isolate: 'Isolate {node}',
-})
+import { capitalize } from '../../../../lib/format-text.ts'
 
 /** Returns the short menu that first-time visitors get for a node, link or message: one or two actions. */
 export function getFirstVisitMenuActions(
@@ -37,7 +31,7 @@ export function getFirstVisitMenuActions(
     actions.find(({ id }) => id === 'cutOff')?.intervention ?? buildPartitionIntervention([target.id], world)
   return [
     ...actions.flatMap(({ id, intervention }) =>
-      id === 'crash' || id === 'restart' ? { id, label: strings[id]({ node }), intervention } : [],
+      id === 'crash' || id === 'restart' ? { id, label: `${capitalize(id)} ${node}`, intervention } : [],
     ),
     isIsolated
       ? { id: 'heal', label: 'Heal network', intervention: { do: 'heal' } }

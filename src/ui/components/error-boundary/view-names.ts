@@ -1,7 +1,5 @@
-import { defineStrings } from '../../../lib/i18n.ts'
-
 /** Display names of the views that have their own error boundary, keyed by component name. */
-export const strings = defineStrings('views', {
+export const viewNames = {
   Header: 'The page header',
   Stage: 'The graph',
   StateTablePanel: 'The state table',
@@ -51,4 +49,4 @@ export const strings = defineStrings('views', {
   ChallengeEditor: 'The challenge editor',
   ValidationPage: 'The Validation page',
   HelpPanel: 'The Help panel',
-})
+}
