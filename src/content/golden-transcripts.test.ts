@@ -103,7 +103,7 @@ function formatEvent(event: TraceEvent, plan: RunPlan, clients: ReadonlySet<stri
     const reason = event.applied ? '' : `, which did not apply: ${event.reason}`
     return `* ${kind} ${JSON.stringify(fields)}${reason}`
   }
-  if (event.kind !== 'note' || event.tier === 'routine' || clients.has(event.node)) return undefined
+  if (event.kind !== 'note' || event.significance === 'routine' || clients.has(event.node)) return undefined
   const template = plan.protocol.noteTemplates[event.note] ?? event.note
   return template.replaceAll(/\{(\w+)\}/g, (_, name: string) => String({ node: event.node, ...event.values }[name]))
 }

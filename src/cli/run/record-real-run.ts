@@ -203,7 +203,8 @@ class Recorder {
     for (const event of this.trace.slice(this.handledEvents)) {
       hasIntervened ||= event.kind === 'script'
       if (event.kind === 'deliver') this.deliver(event.messageId.from, event.node, event.message as MaelstromBody)
-      else if (event.kind === 'start' && event.again && this.servers.includes(event.node)) this.startNode(event.node)
+      else if (event.kind === 'start' && event.isRestart && this.servers.includes(event.node))
+        this.startNode(event.node)
     }
     this.handledEvents = this.trace.length
     for (const node of this.nodes.values()) node.flush()
@@ -338,7 +339,7 @@ class Recorder {
   /** A run can be shorter than the timeout for `init`. A node that was restarted may still be loading. */
   private failIfNeverReady(): void {
     for (const [id, { unansweredSetup }] of this.nodes) {
-      const wasRestarted = this.trace.some((event) => event.kind === 'start' && event.again && event.node === id)
+      const wasRestarted = this.trace.some((event) => event.kind === 'start' && event.isRestart && event.node === id)
       if (unansweredSetup && !wasRestarted)
         this.fail(
           id,

@@ -95,7 +95,7 @@ describe('B2', () => {
       const run = Run.create(scenario, protocol)
       run.timeline.advanceTo(1_109_000)
       return run.timeline.trace
-        .filter((event) => 'node' in event && event.node === 'c1' && !['send', 'gone'].includes(event.kind))
+        .filter((event) => 'node' in event && event.node === 'c1' && !['send', 'undelivered'].includes(event.kind))
         .map(({ at, kind }) => [at, kind])
     }
     expect(seenByAna(b2)).toEqual(seenByAna(applyScenarioVariant(b2, 'request-lost')))

@@ -113,11 +113,11 @@ function getInFlightMessages(sim: SimulationState): readonly InFlightMessage[] {
   return [...moving, ...held].sort((a, b) => a.sendId - b.sendId)
 }
 
-/** Returns an intervention's status. A fault whose message is never sent ends as skipped (`unfit`). */
+/** Returns an intervention's status. A fault whose message is never sent ends as `skipped`. */
 function getInterventionStatus(sim: SimulationState, intervention: Intervention, at: Micros): InterventionStatus {
   if (msToMicros(intervention.atMs) > at) return { state: 'future' }
   const status = sim.statuses.get(intervention)
   if (status && status.state !== 'armed') return status
   if (!interventionAwaitsMessage(intervention)) return { state: 'future' }
-  return at < sim.plan.endsAt ? { state: 'armed' } : { state: 'unfit', reason: 'no such message was sent' }
+  return at < sim.plan.endsAt ? { state: 'armed' } : { state: 'skipped', reason: 'no such message was sent' }
 }

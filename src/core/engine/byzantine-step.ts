@@ -86,7 +86,7 @@ export function withByzantineSends(
     params: {
       note: lies.length > 0 ? 'byzantineLie' : isManual ? 'byzantineTurn' : 'byzantineSilence',
       values: { messages: `${listed.join('; ')}${groups.length > listed.length ? '; and more' : ''}` },
-      tier: differences.every(({ message }) => protocol.label(message).routine) ? 'routine' : 'significant',
+      significance: differences.every(({ message }) => protocol.label(message).routine) ? 'routine' : 'significant',
     },
   }
   return [

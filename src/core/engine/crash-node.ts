@@ -37,14 +37,24 @@ export function crashNode(sim: SimulationState, node: NodeRuntime, causeId: numb
 }
 
 export function crashOnTamperedMessage(sim: SimulationState, node: NodeRuntime): void {
-  const causeId = recordEngineNote(sim, node, 'choked', sim.traceCount - 1)
+  const causeId = recordEngineNote(sim, node, 'invalidMessage', sim.traceCount - 1)
   if (node.state.up !== 'down') crashNode(sim, node, causeId)
 }
 
 /** Adds an engine note to the trace and returns its trace id. */
 function recordEngineNote(sim: SimulationState, node: NodeRuntime, note: EngineFailureNoteName, cause: number): number {
   const { traceCount: id, at, steps: step } = sim
-  sim.trace?.push({ id, at, step, cause, kind: 'note', node: node.planned.id, note, values: {}, tier: 'surprising' })
+  sim.trace?.push({
+    id,
+    at,
+    step,
+    cause,
+    kind: 'note',
+    node: node.planned.id,
+    note,
+    values: {},
+    significance: 'surprising',
+  })
   return sim.traceCount++
 }
 

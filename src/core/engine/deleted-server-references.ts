@@ -8,8 +8,8 @@ import type { Scenario } from './scenario-schema.ts'
 const UNKNOWN_SERVER = 'unknown server'
 
 /**
- * Fills `deletedServers` with the servers that a disk names but that no longer exist. Older editor versions left such
- * references in links and saved work. Throws a `ScenarioError` if the scenario is malformed.
+ * Fills `deletedServers` with the servers that a disk names but that no longer exist. A setup edit that removes
+ * servers leaves such references. Throws a `ScenarioError` if the scenario is malformed.
  */
 export function withDeletedServersListed(input: Scenario, protocol: Protocol): Scenario {
   const scenario = parseScenario(input)

@@ -151,9 +151,9 @@ export function executeEffects(
         break
       }
       case 'note': {
-        const { note, values = {}, tier = 'significant' } = effect.params
+        const { note, values = {}, significance = 'significant' } = effect.params
         const { traceCount: id, at, steps: step } = sim
-        sim.trace?.push({ id, at, step, cause, kind: 'note', node: node.planned.id, note, values, tier })
+        sim.trace?.push({ id, at, step, cause, kind: 'note', node: node.planned.id, note, values, significance })
         sim.traceCount++
         break
       }

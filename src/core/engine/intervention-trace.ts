@@ -17,7 +17,7 @@ export function recordInterventionResult(
   reason: string | null,
   nodes: readonly string[],
 ): void {
-  if (reason !== null) sim.statuses.set(intervention, { state: 'unfit', reason })
+  if (reason !== null) sim.statuses.set(intervention, { state: 'skipped', reason })
   else if (sim.statuses.get(intervention)?.state !== 'applied') sim.statuses.set(intervention, { state: 'applied' })
   const { trace } = sim
   const event = trace?.[id]

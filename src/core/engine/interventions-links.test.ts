@@ -66,7 +66,9 @@ describe('partition', () => {
     ])
     expect(run.arrivals()).toEqual(['beside@20'])
     expect(run.losses()).toEqual(['blocked:across@14'])
-    expect(run.events('gone')).toMatchObject([{ progress: 0.4, node: 'n2', cause: run.events('script').at(-1)?.id }])
+    expect(run.events('undelivered')).toMatchObject([
+      { progress: 0.4, node: 'n2', cause: run.events('script').at(-1)?.id },
+    ])
     expect(run.seenTypes('n1')).toEqual(['start', 'op'])
   })
 
@@ -76,7 +78,7 @@ describe('partition', () => {
       scriptedSendIntervention(10, 'n1', 'n2', 'across'),
     ])
     expect(run.losses()).toEqual(['blocked:across@15'])
-    expect(run.events('gone')).toMatchObject([{ progress: 0.5 }])
+    expect(run.events('undelivered')).toMatchObject([{ progress: 0.5 }])
     expect(run.worldAt(12).inFlight).toMatchObject([{ messageId: { type: 'across' }, arrivesAt: 20_000 }])
   })
 
@@ -235,7 +237,7 @@ describe('lossy', () => {
 
   test('drops the given percentage of messages of the given type', () => {
     const run = runScriptedTestProtocol([{ atMs: 5, do: 'lossy', from: 'n1', to: 'n2', pct: 40, type: 'x' }, ...stream])
-    const lost = run.events('gone')
+    const lost = run.events('undelivered')
     expect(lost.every((event) => event.why === 'lost' && event.message.type === 'x')).toBe(true)
     expect(lost.length).toBeGreaterThan(55)
     expect(lost.length).toBeLessThan(105)
@@ -256,7 +258,7 @@ describe('lossy', () => {
     const run = runScriptedTestProtocol([{ atMs: 5, do: 'lossy', from: 'n1', to: 'n2', pct: 50 }, ...stream], {
       network: { lossPct: 50 },
     })
-    const lossRate = run.events('gone').length / 400
+    const lossRate = run.events('undelivered').length / 400
     expect(Math.abs(lossRate - 0.75)).toBeLessThan(0.07)
   })
 })

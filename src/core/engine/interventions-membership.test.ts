@@ -26,7 +26,7 @@ describe("`add` and `remove` change the set of nodes, not the protocol's members
       disk: undefined,
     })
     expect(run.arrivals()).toEqual(['welcome@30', 'thanks@40'])
-    expect(run.events('start').at(-1)).toMatchObject({ node: 'n4', again: false })
+    expect(run.events('start').at(-1)).toMatchObject({ node: 'n4', isRestart: false })
   })
 
   test('a restarted node gets the initial members, regardless of added or removed nodes', () => {

@@ -26,7 +26,7 @@ describe('targeting a message by id', () => {
     const run = runScriptedTestProtocol([...sends, { atMs: 12, do: 'drop', ...x10 }])
     expect(run.arrivals()).toEqual(['y@20', 'x@30', 'x@40'])
     expect(run.losses()).toEqual(['dropped:x@12'])
-    expect(run.events('gone')).toMatchObject([{ progress: 0.2 }])
+    expect(run.events('undelivered')).toMatchObject([{ progress: 0.2 }])
     expect(faultStatuses(run)).toEqual(['applied'])
   })
 
@@ -44,7 +44,7 @@ describe('targeting a message by id', () => {
       .map(({ messageId }) => `${messageId.type} ${messageId.to} ${messageId.k}`)
     expect(ids).toEqual(['x n2 0', 'x n3 0', 'y n2 0', 'x n2 1'])
     const run = runScriptedTestProtocol([twice, { atMs: 12, do: 'drop', ...x10, k: 1 }])
-    expect(run.events('gone')).toMatchObject([{ messageId: { k: 1 } }])
+    expect(run.events('undelivered')).toMatchObject([{ messageId: { k: 1 } }])
   })
 
   test('`copy` identifies a duplicate', () => {
@@ -53,7 +53,7 @@ describe('targeting a message by id', () => {
       { atMs: 12, do: 'duplicate', ...x10 },
       { atMs: 13, do: 'drop', ...x10, copy: 1 },
     ])
-    expect(run.events('gone')).toMatchObject([{ messageId: { type: 'x', sentAt: 10_000, copy: 1 } }])
+    expect(run.events('undelivered')).toMatchObject([{ messageId: { type: 'x', sentAt: 10_000, copy: 1 } }])
     expect(run.arrivals()).toEqual(['x@20', 'y@20', 'x@30', 'x@40'])
   })
 
@@ -104,7 +104,7 @@ describe('targeting a message by id', () => {
 
   test('dropping a blocked message reports its progress along the whole link', () => {
     const run = runScriptedTestProtocol([{ atMs: 5, do: 'cut', ...toN2 }, ...sends, { atMs: 12, do: 'drop', ...x10 }])
-    expect(run.events('gone')[0]).toMatchObject({ why: 'dropped', progress: 0.2 })
+    expect(run.events('undelivered')[0]).toMatchObject({ why: 'dropped', progress: 0.2 })
   })
 })
 
@@ -126,7 +126,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
 
   test('does not count duplicates', () => {
     const run = runScriptedTestProtocol([...sends, { atMs: 0, do: 'drop', ...toN2, type: 'x', nth: 2 }], duplicating)
-    expect(run.events('gone')).toMatchObject([{ messageId: { sentAt: 20_000, copy: 0 } }])
+    expect(run.events('undelivered')).toMatchObject([{ messageId: { sentAt: 20_000, copy: 0 } }])
   })
 
   test('counts lost messages', () => {
@@ -159,7 +159,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
     const applied = run.events('script').find((event) => run.timeline.plan.script[event.line]?.do === 'drop')
     expect(applied).toMatchObject({ at: 10_000, applied: true, nodes: ['n1', 'n2'] })
     expect(run.trace[applied?.cause ?? -1]).toMatchObject({ kind: 'send', message: { type: 'x' } })
-    expect(run.events('gone')[0]?.cause).toBe(applied?.id)
+    expect(run.events('undelivered')[0]?.cause).toBe(applied?.id)
   })
 
   test('stays armed without a match and is reported as skipped at the end of the run', () => {
@@ -168,7 +168,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
     expect(state(4)).toEqual({ state: 'future' })
     expect(state(5)).toEqual({ state: 'armed' })
     expect(state(999)).toEqual({ state: 'armed' })
-    expect(state(1000)).toEqual({ state: 'unfit', reason: 'no such message was sent' })
+    expect(state(1000)).toEqual({ state: 'skipped', reason: 'no such message was sent' })
   })
 
   test('is skipped in its own step if a node cannot be resolved or was removed', () => {
@@ -195,7 +195,7 @@ describe('targeting the nth message sent from `atMs` on with a selector', () => 
       scriptedSendIntervention(20, 'n2', 'n3', 'x'),
       { atMs: 10, do: 'drop', from: '@leader', to: 'n3' },
     ])
-    expect(run.events('gone')).toMatchObject([{ messageId: { from: 'n1' } }])
+    expect(run.events('undelivered')).toMatchObject([{ messageId: { from: 'n1' } }])
   })
 })
 

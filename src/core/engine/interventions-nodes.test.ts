@@ -73,7 +73,7 @@ describe('crash', () => {
     expect(run.context('n2', 9).disk).toEqual({ data: 'old' })
     expect(run.context('n2').disk).toEqual({ data: 'new' })
     expect(run.seenTypes('n2')).toEqual(['start', 'hello'])
-    expect(run.events('start').filter((event) => event.again)).toMatchObject([{ node: 'n2', at: 30_000 }])
+    expect(run.events('start').filter((event) => event.isRestart)).toMatchObject([{ node: 'n2', at: 30_000 }])
   })
 
   test('a crashed node is inactive and shows the state that it would boot with', () => {

@@ -31,7 +31,7 @@ describe('`tamper { patch }`', () => {
       { atMs: 12, do: 'tamper', ...x10, patch: { commands: [null] } },
       scriptedSendIntervention(30, 'n1', 'n3', 'y'),
     ])
-    expect(run.events('note')).toMatchObject([{ node: 'n2', note: 'choked' }])
+    expect(run.events('note')).toMatchObject([{ node: 'n2', note: 'invalidMessage' }])
     expect(run.node('n2').state.up).toBe('down')
     expect(run.arrivals()).toContain('y@40')
   })

@@ -22,7 +22,7 @@ const runWith = (script: readonly Intervention[], seed: number): TestRun =>
 
 /** Maps each original message's id to its arrival time and random loss. Omits messages dropped by the script. */
 function getDeliveries(run: TestRun): ReadonlyMap<string, string> {
-  const lossReasons = new Map(run.events('gone').map((event) => [event.send, event.why]))
+  const lossReasons = new Map(run.events('undelivered').map((event) => [event.send, event.why]))
   return new Map(
     run.events('send').flatMap(({ id, messageId, arrivesAt }): [string, string][] => {
       const { from, to, type, sentAt, k, copy } = messageId

@@ -155,7 +155,7 @@ describe('delay', () => {
 describe('random loss and duplication', () => {
   test('`lossPct` silently drops about that percentage of messages halfway', () => {
     const run = runScriptedTestProtocol(stream, { network: { lossPct: 30 } })
-    const lost = run.events('gone')
+    const lost = run.events('undelivered')
     expect(lost.length).toBeGreaterThan(18)
     expect(lost.length).toBeLessThan(42)
     expect(
@@ -168,7 +168,7 @@ describe('random loss and duplication', () => {
   })
 
   test('`lossPct: 0` drops nothing and `lossPct: 100` drops everything', () => {
-    expect(runScriptedTestProtocol(stream, { network: { lossPct: 0 } }).events('gone')).toEqual([])
+    expect(runScriptedTestProtocol(stream, { network: { lossPct: 0 } }).events('undelivered')).toEqual([])
     expect(deliveries({ lossPct: 100 })).toEqual([])
   })
 

@@ -57,12 +57,12 @@ export function bootInitialNode(sim: SimulationState, node: NodeRuntime): void {
 }
 
 export function dispatchNodeStartEvent(sim: SimulationState, node: NodeRuntime, cause: number): void {
-  const again = node.bootCount > 0
+  const isRestart = node.bootCount > 0
   node.bootCount++
   node.lastDelivery = null
   const id = sim.traceCount++
   const { at } = sim
-  sim.trace?.push({ id, at, step: sim.steps, cause, kind: 'start', node: node.planned.id, again })
+  sim.trace?.push({ id, at, step: sim.steps, cause, kind: 'start', node: node.planned.id, isRestart })
   const { bootCount, planned } = node
   const random = () => randomFromKey(sim.plan.seed, randomStreamIds.randomOfStart, planned.hash, 0, 0, at, bootCount, 0)
   dispatchEvent(sim, node, createMachineEvent(sim, node, random, 'start'), hashEventTypeName('start'), id)

@@ -4,7 +4,7 @@
  *
  * Which visual to use:
  * - On a node (`view.ts`): a `row` for replicated data, a `box` for local or pending data, a `queue` for waiting
- *   requests, a countdown (`dial`) for a lease or timeout, a node group (`tie`) for a chain or shard.
+ *   requests, a `countdown` for a lease or timeout, a `group` for a chain or shard.
  * - Outside the nodes (`overlay.ts`): `track`s for intervals or fractions on a shared scale, a `ring` for keys (a
  *   second, inner ring shows the previous state), a `figure` for one key number.
  * - On a message: `MessageLabel.carries` lists the `op` ids of the items that the message transports.
@@ -18,7 +18,7 @@ export type ProtocolVisual = CollectionVisual | NodeGroupVisual | Countdown | He
  * queues. For a user's program, the state table aligns all nodes' collections that have the same key.
  */
 export interface CollectionVisual {
-  readonly is: 'place'
+  readonly is: 'collection'
   /** An identifier that is stable throughout a run. The key `log` denotes the log of client writes. */
   readonly key: string
   readonly as: 'row' | 'box' | 'queue' | 'track' | 'ring'
@@ -33,7 +33,7 @@ export const createCollectionRowVisual = (
   name: string,
   items: readonly CollectionVisualItem[],
 ): CollectionVisual => ({
-  is: 'place',
+  is: 'collection',
   key,
   as: 'row',
   name,
@@ -65,16 +65,16 @@ export type CollectionItemStatus = 'plain' | 'open' | 'confirmed' | 'uncertain' 
 
 /** A group of nodes: an ordered chain, or the replicas of one shard. Any node that knows the group reports it. */
 export interface NodeGroupVisual {
-  readonly is: 'tie'
+  readonly is: 'group'
   readonly key: string
-  readonly as: 'chain' | 'part'
+  readonly as: 'chain' | 'shard'
   readonly nodeIds: readonly string[]
   readonly description: string
 }
 
 /** The time left on one of the node's timers, such as a lease. Shown only while the timer runs. */
 interface Countdown {
-  readonly is: 'dial'
+  readonly is: 'countdown'
   readonly key: string
   readonly timer: string
   /** Names the thing that ends with the timer (`lease`), or says what happens then (`retries in {time}`). */

@@ -82,11 +82,11 @@ export interface ClientOpOutcomeParams {
   readonly key?: string
 }
 export type NoteSignificance = 'routine' | 'significant' | 'surprising'
-/** An event that explains a protocol's decision to the user. `tier` defaults to `significant`. */
+/** An event that explains a protocol's decision to the user. `significance` defaults to `significant`. */
 interface NoteParams {
   readonly note: string
   readonly values?: Readonly<Record<string, string | number>>
-  readonly tier?: NoteSignificance
+  readonly significance?: NoteSignificance
 }
 export type EngineEffect =
   | { readonly type: 'send'; readonly params: SendMessageParams }

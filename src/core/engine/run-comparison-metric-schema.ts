@@ -20,8 +20,6 @@ export const runComparisonMetricSchema = objectSchema({
   atLeast: v.optional(numberSchema),
   /** The phrase for each count, such as `no seat is sold twice`. */
   now: phrasesSchema,
-  /** Unused. Accepted because existing links and files contain it. */
-  would: v.optional(phrasesSchema),
 })
 
 export type RunComparisonMetric = DeepReadonly<v.InferOutput<typeof runComparisonMetricSchema>>

@@ -124,7 +124,19 @@ export function recordMessageLoss(
   const { at, steps: step } = sim
   const { message, sendId: send } = envelope
   const messageId = getMessageId(sim, envelope)
-  sim.trace.push({ id, at, step, cause, kind: 'gone', node: messageId.to, messageId, message, send, why, progress })
+  sim.trace.push({
+    id,
+    at,
+    step,
+    cause,
+    kind: 'undelivered',
+    node: messageId.to,
+    messageId,
+    message,
+    send,
+    why,
+    progress,
+  })
 }
 
 export const getInFlightMessageProgress = (sim: SimulationState, event: ScheduledEvent): number => {

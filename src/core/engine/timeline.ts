@@ -149,7 +149,7 @@ export class Timeline {
     if (isEndlessRun(this.plan)) {
       // Only the recording simulation stops at the step limit.
       for (let step = 0; step < steps; step++) {
-        // Every sandbox used to stop at its ordinary limit. Links keep that checksum, unless the script goes on.
+        // Links contain the checksum at the ordinary limit, unless the script goes on.
         const { limitCheckpoint: limit } = this
         if (limit && msToMicros(this.plan.script.at(-1)?.atMs ?? 0) <= limit.at)
           return this.completeChecksum(new Simulation(this.plan, {}, limit))

@@ -19,8 +19,8 @@ const anyTrace = fc
 const forAnyTrace = (check: (trace: readonly TraceEvent[]) => void) =>
   fc.assert(fc.property(anyTrace, check), { numRuns: 20 })
 
-const isEnd = (event: TraceEvent): event is Extract<TraceEvent, { kind: 'deliver' | 'gone' }> =>
-  event.kind === 'deliver' || event.kind === 'gone'
+const isEnd = (event: TraceEvent): event is Extract<TraceEvent, { kind: 'deliver' | 'undelivered' }> =>
+  event.kind === 'deliver' || event.kind === 'undelivered'
 
 test("an event's id is its index, and its cause is an earlier event", () => {
   forAnyTrace((trace) => {
@@ -61,7 +61,7 @@ test('a message is delivered or lost at most once, with its id and progress in [
     expect(new Set(ends.map((event) => event.send)).size).toBe(ends.length)
     const sent = ends.map(({ send }) => trace[send])
     expect(sent.map((event) => event?.kind === 'send' && event.messageId)).toEqual(ends.map((event) => event.messageId))
-    const progress = ends.flatMap((event) => (event.kind === 'gone' ? [event.progress] : [0]))
+    const progress = ends.flatMap((event) => (event.kind === 'undelivered' ? [event.progress] : [0]))
     expect(Math.min(0, ...progress)).toBe(0)
     expect(Math.max(1, ...progress)).toBe(1)
   })
@@ -78,6 +78,6 @@ test('`isSignificantEvent` excludes routine traffic and first boots', () => {
   const kinds = new Set(trace.filter(isSignificantEvent).map((event) => event.kind))
   expect(kinds).toEqual(new Set(['call', 'note', 'script', 'start']))
   expect(trace.filter((event) => event.kind === 'start' && isSignificantEvent(event))).toMatchObject([
-    { node: 'n1', again: true },
+    { node: 'n1', isRestart: true },
   ])
 })

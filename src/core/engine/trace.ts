@@ -33,10 +33,10 @@ export interface MessageId {
 export const messageLossReasons = ['blocked', 'lost', 'dropped', 'refused'] as const
 export type MessageLossReason = (typeof messageLossReasons)[number]
 
-/** `sim --trace --json` prints these keys. `again` marks a restart. */
+/** `sim --trace --json` prints these keys. */
 export type TraceEvent = TraceEventBase &
   (
-    | { readonly kind: 'start'; readonly node: NodeId; readonly again: boolean }
+    | { readonly kind: 'start'; readonly node: NodeId; readonly isRestart: boolean }
     | {
         readonly kind: 'send'
         readonly node: NodeId
@@ -53,7 +53,7 @@ export type TraceEvent = TraceEventBase &
       }
     /** A message that was not delivered. `progress` is the fraction of the link that it travelled. */
     | {
-        readonly kind: 'gone'
+        readonly kind: 'undelivered'
         readonly node: NodeId
         readonly messageId: MessageId
         readonly message: Message
@@ -79,7 +79,7 @@ export type TraceEvent = TraceEventBase &
         readonly node: NodeId
         readonly note: string
         readonly values: Readonly<Record<string, string | number>>
-        readonly tier: NoteSignificance
+        readonly significance: NoteSignificance
       }
     | {
         readonly kind: 'state'
@@ -101,9 +101,9 @@ export type TraceEvent = TraceEventBase &
       }
   )
 
-/** Failures that the engine records. Only `choked` (bad input) and `outOfDisk` crash the node. */
+/** Failures that the engine records. Only `invalidMessage` and `outOfDisk` crash the node. */
 export const engineFailureNoteNames = [
-  'choked',
+  'invalidMessage',
   'outOfDisk',
   'notStored',
   'byzantineLie',
@@ -114,14 +114,14 @@ export type EngineFailureNoteName = (typeof engineFailureNoteNames)[number]
 
 /** Returns true if the event is a crash caused by bad input or a full disk, not by a `crash` intervention. */
 export const isUnscriptedCrash = (event: TraceEvent): boolean =>
-  event.kind === 'note' && (event.note === 'choked' || event.note === 'outOfDisk')
+  event.kind === 'note' && (event.note === 'invalidMessage' || event.note === 'outOfDisk')
 
 export type TraceEventKind = TraceEvent['kind']
 export type TraceEventOf<K extends TraceEventKind> = Extract<TraceEvent, { kind: K }>
 
 /** Returns true for requests, responses, interventions, restarts, state changes and non-routine notes. */
 export function isSignificantEvent(event: TraceEvent): boolean {
-  if (event.kind === 'note') return event.tier !== 'routine'
-  if (event.kind === 'start') return event.again
+  if (event.kind === 'note') return event.significance !== 'routine'
+  if (event.kind === 'start') return event.isRestart
   return event.kind === 'state' || event.kind === 'script' || event.kind === 'call' || event.kind === 'return'
 }

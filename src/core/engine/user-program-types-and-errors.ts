@@ -11,7 +11,7 @@ import type { TraceEvent } from './trace.ts'
 /** The `protocol` id of a scenario that contains a user program. */
 export const PROGRAM_PROTOCOL_ID = 'program'
 
-/** The current version of the program API. Links record it, so that old links keep working. */
+/** The current version of the program API. Links record it. */
 const PROGRAM_API_VERSION = 1
 
 /** Returns the scenario fields that embed a program: `{ ...scenario, ...toScenarioProgramFields(text) }`. */

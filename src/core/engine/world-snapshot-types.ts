@@ -26,14 +26,14 @@ export interface WorldSnapshot {
   /** Set while delivery is manual. */
   readonly isManual?: true
   readonly config: Config
-  /** Status of each intervention: `future`, `armed` (awaiting a message), `applied` or `unfit` (skipped). */
+  /** Status of each intervention: `future`, `armed` (awaiting a message), `applied` or `skipped`. */
   readonly script: readonly InterventionStatus[]
 }
 
 export type InterventionStatus =
   /** `wasDue` is set on a `timeout` that fired a timer at or after its deadline, which needs manual delivery. */
   | { readonly state: 'future' | 'armed' | 'applied'; readonly wasDue?: true }
-  | { readonly state: 'unfit'; readonly reason: string }
+  | { readonly state: 'skipped'; readonly reason: string }
 
 export interface NodeSnapshot extends OnOffNodeFaultFlags {
   readonly state: NodeState

@@ -161,8 +161,8 @@ export class ProtocolNode<S extends Spec> {
 
   /** Explains a decision with one of the spec's `sentences`. */
   protected note<Name extends keyof S['sentences'] & string>(name: Name, ...args: NoteArgs<S['sentences'][Name]>): void
-  protected note(note: string, values = {}, tier: NoteSignificance = 'significant'): void {
-    this.emit({ type: 'note', params: { note, values, tier } })
+  protected note(note: string, values = {}, significance: NoteSignificance = 'significant'): void {
+    this.emit({ type: 'note', params: { note, values, significance } })
   }
 
   /**

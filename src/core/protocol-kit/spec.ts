@@ -87,7 +87,7 @@ type Timeout<Timer extends string, C> = Timer extends string
 
 type Placeholder<Text> = Text extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholder<Rest> : never
 
-/** The arguments of a note with this template: a value for each placeholder except `{node}`, and the note's tier. */
+/** The arguments of a note with this template: a value for each placeholder except `{node}`, and the note's significance. */
 export type NoteArgs<Text, Name extends string = Exclude<Placeholder<Text>, 'node'>> = [Name] extends [never]
-  ? [values?: Readonly<Record<string, never>>, tier?: NoteSignificance]
-  : [values: Readonly<Record<Name, string | number>>, tier?: NoteSignificance]
+  ? [values?: Readonly<Record<string, never>>, significance?: NoteSignificance]
+  : [values: Readonly<Record<Name, string | number>>, significance?: NoteSignificance]

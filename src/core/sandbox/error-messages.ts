@@ -44,19 +44,9 @@ const friendlyMessages: readonly (readonly [RegExp, string])[] = [
   [/^ReferenceError: (fetch|XMLHttpRequest|WebSocket) is not/, 'network access is not available. Use send(…)'],
 ]
 
-/** Rewords errors from the sandbox API. Changing them in `world.js` would alter how much fuel programs use. */
-const rewordApiError = (thrown: string): string =>
-  thrown
-    .replace(/^nobody hears (.*?): there is no/, 'no handler for $1. Add')
-    .replace(/^holds /, 'track ')
-    .replace(/^(\w+ must) stand/, '$1 be')
-    .replace(/^only a handler.*/, 'this call must be inside a handler')
-    .replace(/^a handler cannot wait.*/, 'a handler cannot be async')
-    .replace('keep what was asked', 'keep the request')
-
 export const formatProgramError = (thrown: string): string =>
   friendlyMessages.find(([pattern]) => pattern.test(thrown))?.[1] ??
-  rewordApiError(sanitizeProgramOutput(thrown)).replace(/[.\s]+$/, '')
+  sanitizeProgramOutput(thrown).replace(/[.\s]+$/, '')
 
 /** Formats a compile error in the source text `line`, with a hint if it redeclares `state` or `disk`. */
 export const formatCompileError = (thrown: string, line: string): string =>

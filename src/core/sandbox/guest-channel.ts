@@ -15,14 +15,14 @@ export interface VmClockAndSeed {
   readonly seed: number
 }
 
-/** The data that a sandboxed program can fetch on demand: its identity, its clock, its state and its disk. */
+/** The data that a program can fetch on demand: its identity, its clock, its state and its disk. */
 export interface VmGuestInputs extends ProgramStateAndDisk {
   readonly me: string
   readonly peers: readonly string[]
   readonly clock?: VmClockAndSeed
 }
 
-/** Input ids that a sandboxed program uses to fetch its identity and clock. Ids >= 0 refer to large data fields. */
+/** Input ids that a program uses to fetch its identity and clock. Ids >= 0 refer to large data fields. */
 export const [IDENTITY_INPUT, CLOCK_INPUT] = [-2, -1]
 
 /** The clock and seed for running top-level code outside an event. */

@@ -29,7 +29,7 @@ const time = v.pipe(v.number(), v.finite())
 const data = v.custom<ProgramStateFields>(isRecord)
 
 const declaredSchema = v.object({
-  kind: v.picklist(['serve', 'on', 'timer', 'setting', 'holds']),
+  kind: v.picklist(['serve', 'on', 'timer', 'setting', 'track']),
   name: v.string(),
   stack,
   /** The default value of a setting. */
@@ -114,7 +114,7 @@ export interface ProgramFieldsBeforeEvent {
   readonly texts: ReadonlyMap<string, string>
 }
 
-/** Returns true if a field's JSON is so long (like a log) that it enters the sandbox only when accessed. */
+/** Returns true if a field's JSON is so long (like a log) that it enters the interpreter only when accessed. */
 export const isLazyProgramStateField = (text = ''): boolean => text.length >= 100
 
 function throwGarbled(): never {

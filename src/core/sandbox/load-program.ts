@@ -3,10 +3,10 @@ import type { Protocol } from '../engine/protocol.ts'
 import { toXmlSafeText } from '../engine/xml-safe-text.ts'
 import { createProgramProtocol } from './program-protocol.ts'
 import { platformGlobals } from './platform-globals.ts'
-import { createSandboxInterpreter, ProgramSandbox, type SandboxInterpreter } from './sandbox.ts'
+import { createInterpreter, CompiledProgram, type Interpreter } from './sandbox.ts'
 
 /** The QuickJS interpreter, loaded on first use. Some builds inline it (`scripts/build/plugins/inline-quickjs.js`). */
-let interpreter: Promise<SandboxInterpreter> | undefined
+let interpreter: Promise<Interpreter> | undefined
 
 const GZIP_MAGIC = 0x1f
 
@@ -17,11 +17,11 @@ async function download(): Promise<Uint8Array<ArrayBuffer> | undefined> {
   return response.ok ? new Uint8Array(await response.arrayBuffer()) : undefined
 }
 
-async function load(): Promise<SandboxInterpreter> {
+async function load(): Promise<Interpreter> {
   try {
     const bytes = await download().catch(() => undefined)
     if (!bytes) throw new Error('The interpreter could not be downloaded.')
-    return await createSandboxInterpreter(bytes[0] === GZIP_MAGIC ? await decompress(bytes) : bytes)
+    return await createInterpreter(bytes[0] === GZIP_MAGIC ? await decompress(bytes) : bytes)
   } catch (error) {
     // Allow a retry once the network is back.
     interpreter = undefined
@@ -38,7 +38,7 @@ export async function loadProgram(source: string): Promise<Protocol> {
   const loaded = await (interpreter ??= load())
   // Normalize the text as the scenario parser does.
   const text = toXmlSafeText(source)
-  const protocol = cache.get(text) ?? createProgramProtocol(new ProgramSandbox(loaded, text))
+  const protocol = cache.get(text) ?? createProgramProtocol(new CompiledProgram(loaded, text))
   cache.delete(text)
   cache.set(text, protocol)
   for (const oldest of [...cache.keys()].slice(0, -CACHE_SIZE)) cache.delete(oldest)

@@ -59,7 +59,7 @@ const requirements = {
 
 function describeType(value: unknown): string {
   if (value === undefined) return 'missing'
-  // NaN and Infinity leave the sandbox as null.
+  // NaN and Infinity leave the interpreter as null.
   if (value === null) return 'null or NaN'
   if (Array.isArray(value)) return 'a list'
   if (!isRecord(value)) return `a ${typeof value}`
@@ -172,21 +172,21 @@ const noSuchField = (name: string): string => `Neither disk nor state has a valu
 function findUnreadableWrites(
   seen: Observations,
   run: NodesAndClientHistory,
-  holds: readonly ProgramTopLevelDeclaration[],
+  tracked: readonly ProgramTopLevelDeclaration[],
   needsAll: boolean,
 ) {
-  if (holds.length === 0) return 'The program does not call track()'
+  if (tracked.length === 0) return 'The program does not call track()'
   const writes = seen.otherEntries.length > 0 ? run.operations.filter(isWrite) : []
   const unrecognized = seen.otherEntries.find((entry) => writes.some((write) => mentions(entry, write)))
   if (unrecognized) return `${unrecognized.description}, which is not a request with its id`
   const unseen = getAcknowledgedWrites(run).find(({ op }) => !seen.stored.has(op.id))
   if (!unseen) return undefined
-  const missing = holds.find(({ name }) => !seen.fields.has(name))
+  const missing = tracked.find(({ name }) => !seen.fields.has(name))
   if (missing) return noSuchField(missing.name)
   const other = seen.otherEntries.at(-1)
   // If every entry is readable, the write really was never stored, so let the durability checker report it.
   if (!other && !needsAll && run.operations.some(({ op }) => seen.stored.has(op.id))) return undefined
-  const names = holds.map(({ name }) => `“${name}”`).join(' or ')
+  const names = tracked.map(({ name }) => `“${name}”`).join(' or ')
   const never = `${describeWrite(unseen)} was never found in ${names} on any server`
   return other ? `${other.description}, and ${never}` : never
 }
@@ -194,11 +194,11 @@ function findUnreadableWrites(
 /** Describes the first stored write that checkers cannot compare, because it lacks a log index, key or value. */
 function findIncompleteEntry(
   { nodes, operations }: NodesAndClientHistory,
-  holds: readonly ProgramTopLevelDeclaration[],
+  tracked: readonly ProgramTopLevelDeclaration[],
 ) {
   const writes = new Map(operations.filter(isWrite).map(({ op }) => [op.id, op]))
   for (const { id: node, context } of nodes)
-    for (const { name } of holds)
+    for (const { name } of tracked)
       for (const [index, entry] of Object.entries(getDiskOrStateField(context as ProgramServerState, name) ?? {}))
         for (const stored of findRequestsInLogEntry(entry)) {
           const write = writes.get(stored.id)
@@ -219,10 +219,10 @@ function findIncompleteEntry(
 function findUnreadableCommits(
   seen: Observations,
   run: NodesAndClientHistory,
-  holds: readonly ProgramTopLevelDeclaration[],
+  tracked: readonly ProgramTopLevelDeclaration[],
   needsAll: boolean,
 ) {
-  const [name, ...rest] = holds.flatMap(({ commitCountField }) => commitCountField ?? [])
+  const [name, ...rest] = tracked.flatMap(({ commitCountField }) => commitCountField ?? [])
   if (name === undefined) return 'The program does not pass a commit count to track()'
   if (rest.length > 0) return `The program declares ${rest.length + 1} logs with a commit count`
   const problem = seen.badCount ?? seen.badLog
@@ -249,29 +249,30 @@ function findUnreadableRoles(seen: Observations, run: NodesAndClientHistory, man
 
 /** Creates a reducer that detects when checkers cannot interpret a program's log, roles or terms. */
 export function createProgramCheckabilityReducer(manifest: ProgramManifest): ProgramCheckabilityReducer<Observations> {
-  const holds = getProgramDeclarations(manifest, 'holds')
+  const tracked = getProgramDeclarations(manifest, 'track')
   const explain = (found: string | undefined, requirement: string) => found && `${found}. ${requirement}`
   const problems: Readonly<
     Record<CheckerDataRequirement, (seen: Observations, run: NodesAndClientHistory) => string | undefined>
   > = {
-    writes: (seen, run) => explain(findUnreadableWrites(seen, run, holds, false), requirements.writes),
-    oneLog: () => explain(holds.length > 1 ? 'The program calls track() more than once' : undefined, requirements.log),
+    writes: (seen, run) => explain(findUnreadableWrites(seen, run, tracked, false), requirements.writes),
+    oneLog: () =>
+      explain(tracked.length > 1 ? 'The program calls track() more than once' : undefined, requirements.log),
     wholeLog: (seen, run) =>
-      explain(findUnreadableWrites(seen, run, holds, true), requirements.writes) ??
-      explain(findIncompleteEntry(run, holds), requirements.log),
-    commits: (seen, run) => explain(findUnreadableCommits(seen, run, holds, false), requirements.commits),
-    allCommits: (seen, run) => explain(findUnreadableCommits(seen, run, holds, true), requirements.commits),
+      explain(findUnreadableWrites(seen, run, tracked, true), requirements.writes) ??
+      explain(findIncompleteEntry(run, tracked), requirements.log),
+    commits: (seen, run) => explain(findUnreadableCommits(seen, run, tracked, false), requirements.commits),
+    allCommits: (seen, run) => explain(findUnreadableCommits(seen, run, tracked, true), requirements.commits),
     roles: (seen, run) => explain(findUnreadableRoles(seen, run, manifest), requirements.roles),
     terms: (seen) => explain(seen.badTerm, requirements.terms),
   }
   return {
     id: 'program/readability',
-    hasCommitCount: holds.some(({ commitCountField }) => commitCountField !== undefined),
+    hasCommitCount: tracked.some(({ commitCountField }) => commitCountField !== undefined),
     start: () => ({ stored: new Set(), committed: new Set(), otherEntries: [], fields: new Set() }),
     step(seen, event, before: NodeState, after: NodeState) {
       const [previous, current] = [before.context as ProgramServerState, after.context as ProgramServerState]
       if (after.role !== 'server' || previous === current || current.state === undefined || current.died) return seen
-      return holds.reduce(
+      return tracked.reduce(
         (observed: Observations, declaration) =>
           observeField(observed, event, previous, current, declaration, manifest),
         observeRole(seen, event, current),

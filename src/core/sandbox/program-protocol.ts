@@ -6,7 +6,7 @@ import { defineProtocol } from '../protocol-kit/define-protocol.ts'
 import { getProgramOptionalChecks, noProgramErrorsInvariant, programElectionSafety } from './built-in-program-checks.ts'
 import { createProgramCheckabilityReducer } from './program-checkability-reducer.ts'
 import { getSendCallSite, createProgramMachine } from './run-program-handler.ts'
-import type { ProgramSandbox } from './sandbox.ts'
+import type { CompiledProgram } from './sandbox.ts'
 import { getProgramDeclarations, createProgramProtocolSpec, type ProgramServerState } from './program-state.ts'
 import {
   getProgramReplicaEntries,
@@ -49,32 +49,32 @@ const concatChunks = ([first = [], ...others]: readonly (readonly ReplicaEntry[]
 const isPrimary = ({ context }: NodeState<ProgramServerState>): boolean =>
   context.state?.['role'] === 'primary' || context.state?.['role'] === 'master'
 
-export function createProgramProtocol(sandbox: ProgramSandbox): UserProgramProtocol {
-  const { manifest, text, handlers, fuelUsage } = sandbox
+export function createProgramProtocol(program: CompiledProgram): UserProgramProtocol {
+  const { manifest, text, handlers, fuelUsage } = program
   const spec = createProgramProtocolSpec(manifest)
   const served = getProgramDeclarations(manifest, 'serve').map(({ name }) => name)
-  const holds = getProgramDeclarations(manifest, 'holds')
+  const tracked = getProgramDeclarations(manifest, 'track')
   const hasRoles = 'role' in manifest.state
   const hasTerms = 'term' in manifest.state || 'term' in manifest.disk
   const servesWrites = served.some((op) => op === 'write' || op === 'append' || op === 'add')
-  const protocol = defineProtocol(spec, createProgramMachine(sandbox, spec), {
+  const protocol = defineProtocol(spec, createProgramMachine(program, spec), {
     id: PROGRAM_PROTOCOL_ID,
     // Since version 2, share links include the run's checksum.
     version: 2,
     title: 'A program',
     wallClockOps: served,
-    operations: served.map((op) => buildOperationSpec(op, holds.length > 0)),
+    operations: served.map((op) => buildOperationSpec(op, tracked.length > 0)),
     invariants: [noProgramErrorsInvariant, ...(hasRoles || hasTerms ? [programElectionSafety] : [])],
     optionalChecks: getProgramOptionalChecks(served),
     metrics: [],
     view: ({ context }: NodeState<ProgramServerState>) => getProgramRoleDisplay(context),
     label: labelProgramMessage,
-    visuals: ({ context }: NodeState<ProgramServerState>) => getProgramVisuals(context, holds),
-    replica: ({ context }: NodeState<ProgramServerState>) => concatChunks(getProgramReplicaEntries(context, holds)),
-    replicates: holds.length > 0,
+    visuals: ({ context }: NodeState<ProgramServerState>) => getProgramVisuals(context, tracked),
+    replica: ({ context }: NodeState<ProgramServerState>) => concatChunks(getProgramReplicaEntries(context, tracked)),
+    replicates: tracked.length > 0,
     ...(hasRoles && servesWrites && { acceptsWrites: isPrimary }),
   })
-  const getSendLine = (message: Message) => sandbox.getStackLines(getSendCallSite(message).stack)[0]
+  const getSendLine = (message: Message) => program.getStackLines(getSendCallSite(message).stack)[0]
   const hasOverwrittenType = (message: Message) => getSendCallSite(message).overwritesType === true
   return {
     ...protocol,

@@ -117,9 +117,9 @@ const copiesCache = new WeakMap<object, { readonly commitCount: number; readonly
 /** Returns the writes that a server stores: one list for each field that its program passed to `track()`. */
 export const getProgramReplicaEntries = (
   server: ProgramServerState,
-  holds: readonly ProgramTopLevelDeclaration[],
+  tracked: readonly ProgramTopLevelDeclaration[],
 ): readonly (readonly ReplicaEntry[])[] =>
-  holds.map((declared) => {
+  tracked.map((declared) => {
     const field = getDiskOrStateField(server, declared.name)
     if (typeof field !== 'object' || field === null) return NONE
     const commitCount = getCommitCount(server, declared)
@@ -162,7 +162,7 @@ function buildItems(
 /** Draws the fields of `disk` and `state`: one row per list or object, and one row for all other values. */
 export function getProgramVisuals(
   server: ProgramServerState,
-  holds: readonly ProgramTopLevelDeclaration[],
+  tracked: readonly ProgramTopLevelDeclaration[],
 ): readonly ProtocolVisual[] {
   const fields = Object.entries({ ...server.disk, ...server.state, ...server.disk }).filter(([name]) => name !== 'role')
   const isRow = ([, field]: readonly [string, unknown]): boolean => typeof field === 'object' && field !== null
@@ -170,7 +170,7 @@ export function getProgramVisuals(
     .filter(isRow)
     .slice(0, MAX_ROWS)
     .map(([name, field]) => {
-      const declared = holds.find((declaration) => declaration.name === name)
+      const declared = tracked.find((declaration) => declaration.name === name)
       const commitCount = declared?.commitCountField === undefined ? undefined : getCommitCount(server, declared)
       const items = buildItems(field as object, commitCount, declared !== undefined)
       return createCollectionRowVisual(formatShort(name), formatShort(name), items)

@@ -12,7 +12,7 @@ import type { ClientRequestMessage } from '../protocol-kit/client-messages.ts'
 import { ProtocolNode, setup, type Machine } from '../protocol-kit/node.ts'
 import type { ProgramStateFields } from './guest-output.ts'
 import { programResourceLimits } from './limits.ts'
-import type { ProgramHandlerInput, ProgramSandbox } from './sandbox.ts'
+import type { ProgramHandlerInput, CompiledProgram } from './sandbox.ts'
 import {
   getProgramRoleState,
   programDataToValue,
@@ -61,7 +61,7 @@ function toEngineEffects({ me, peers }: ProgramServerState, requested: ProgramEf
     return [
       {
         type: 'note',
-        params: { note: 'said', values: { text: sanitizeProgramOutput(requested.text) }, tier: 'significant' },
+        params: { note: 'said', values: { text: sanitizeProgramOutput(requested.text) }, significance: 'significant' },
       },
     ]
   if (requested.do === 'stop') return [{ type: 'stopTimer', params: { name: requested.timer } }]
@@ -96,7 +96,7 @@ const GUARD_BY_STATE = {
 } as const
 
 /** Returns the machine of a server that runs a student's program. Its state follows the program's `state.role`. */
-export function createProgramMachine(sandbox: ProgramSandbox, spec: ProgramProtocolSpec): Machine<ProgramServerState> {
+export function createProgramMachine(program: CompiledProgram, spec: ProgramProtocolSpec): Machine<ProgramServerState> {
   class ProgramServer extends ProtocolNode<ProgramProtocolSpec> implements ProgramServerState {
     readonly me = this.boot.self
     readonly peers = this.boot.members.filter((id) => id !== this.me)
@@ -115,16 +115,16 @@ export function createProgramMachine(sandbox: ProgramSandbox, spec: ProgramProto
       const input = buildInput(this, event)
       const perServer = (total: number) => Math.floor(total / (this.peers.length + 1))
       const fuelLeft = perServer(programResourceLimits.runFuel) - this.spent.fuel
-      if (fuelLeft <= 0) return this.die({ line: sandbox.getHandlerLine(input), text: programLimitMessages.fuel })
+      if (fuelLeft <= 0) return this.die({ line: program.getHandlerLine(input), text: programLimitMessages.fuel })
 
-      const output = sandbox.handle(input, fuelLeft)
+      const output = program.handle(input, fuelLeft)
       const effects = 'failure' in output ? [] : output.effects.flatMap((requested) => toEngineEffects(this, requested))
       const counted = effects.filter(({ type }) => type === 'send' || type === 'note')
       this.spent = { fuel: this.spent.fuel + output.fuel, actions: this.spent.actions + 1 + counted.length }
       if ('failure' in output) return this.die(output.failure)
       const share = perServer(programResourceLimits.runActions)
       if (this.spent.actions > share)
-        return this.die({ line: sandbox.getHandlerLine(input), text: programLimitMessages.actions(share) })
+        return this.die({ line: program.getHandlerLine(input), text: programLimitMessages.actions(share) })
 
       if (isIgnored(this, event, effects)) return
       this.state = output.state
@@ -165,7 +165,7 @@ export function createProgramMachine(sandbox: ProgramSandbox, spec: ProgramProto
   })
   return setup(spec, ProgramServer).createMachine({
     id: PROGRAM_PROTOCOL_ID,
-    initial: getProgramRoleState(sandbox.manifest),
+    initial: getProgramRoleState(program.manifest),
     states: Object.fromEntries(states),
   })
 }

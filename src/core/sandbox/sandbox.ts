@@ -16,7 +16,6 @@ import {
   type VmClockAndSeed,
   type VmGuestInputs,
 } from './guest-channel.ts'
-import { getProgramApiAliasCode } from './api-aliases.ts'
 import { programResourceLimits } from './limits.ts'
 import { findInfiniteLoop, LOOP_COUNTER_NAME, addLoopCounters, type LoopIterationsByLine } from './infinite-loops.ts'
 import { QuickJsVm, type VmValueHandle, type VmSnapshot } from './quickjs-vm.ts'
@@ -40,9 +39,9 @@ interface ServerConfig extends Pick<VmGuestInputs, 'me' | 'peers'> {
 
 const SAMPLE_SERVER: ServerConfig = { me: 'n1', peers: ['n2', 'n3'], settings: {} }
 
-/** Returns the arguments for a program's top-level code. `most` is the size of a majority. */
+/** Returns the arguments for a program's top-level code. */
 const getTopLevelArgs = ({ peers, settings }: ServerConfig) => ({
-  most: Math.floor((peers.length + 1) / 2) + 1,
+  majority: Math.floor((peers.length + 1) / 2) + 1,
   settings,
 })
 
@@ -62,29 +61,29 @@ type Output = Metered<{
   readonly effects: readonly ProgramEffect[]
 }>
 
-/** Functions of `world.js`. `told` formats an error, `here` gives a stack trace, `turns` gives loop counts. */
-const entryPoints = ['load', 'prepare', 'handle', 'told', 'here', 'turns'] as const
+/** The functions of `world.js` that the host calls. */
+const entryPoints = ['load', 'prepare', 'handle', 'formatError', 'getStack', 'getLoopCounts'] as const
 
 /** A QuickJS VM with `world.js` loaded but no program. */
-export interface SandboxInterpreter extends Readonly<Record<(typeof entryPoints)[number], VmValueHandle>> {
+export interface Interpreter extends Readonly<Record<(typeof entryPoints)[number], VmValueHandle>> {
   readonly vm: QuickJsVm
   readonly emptySnapshot: VmSnapshot
 }
 
-export async function createSandboxInterpreter(wasm: Uint8Array): Promise<SandboxInterpreter> {
+export async function createInterpreter(wasm: Uint8Array): Promise<Interpreter> {
   const vm = await QuickJsVm.create(wasm)
   const { value } = vm.evaluate(world, 'world.js')
-  vm.call(vm.getProperty(value, 'fetchBy'), vm.createHostFunction('fetch'))
-  vm.call(vm.getProperty(value, 'giveBy'), vm.createHostFunction('give'))
+  vm.call(vm.getProperty(value, 'setFetch'), vm.createHostFunction('fetch'))
+  vm.call(vm.getProperty(value, 'setGive'), vm.createHostFunction('give'))
   const handles = Object.fromEntries(entryPoints.map((entry) => [entry, vm.getProperty(value, entry)]))
-  return { ...handles, vm, emptySnapshot: vm.snapshot() } as SandboxInterpreter
+  return { ...handles, vm, emptySnapshot: vm.snapshot() } as Interpreter
 }
 
-const apiNames = 'serve, on, every, timer, setting, holds, send, reply, refuse, start, restart, stop, note'
+const apiNames = 'serve, on, every, timer, setting, track, send, reply, refuse, start, restart, stop, note'
 
 /** Wraps a program in its own function scope. It starts on the first line to preserve its line numbers. */
 const wrapProgram = (text: string): string =>
-  `'use strict'; (${LOOP_COUNTER_NAME}) => ({ ${apiNames} }, most) => (${getProgramApiAliasCode(text)}() => { let state = {}, disk = {}; ${text}
+  `'use strict'; (${LOOP_COUNTER_NAME}) => ({ ${apiNames} }, majority) => (() => { let state = {}, disk = {}; ${text}
 ;return (...given) => { if (given.length > 0) { state = given[0]; disk = given[1] } return [state, disk] } })()`
 
 /** The computation (fuel) that a VM gets after hitting a limit, to report where the program was. */
@@ -121,14 +120,14 @@ interface Call {
   readonly createChannel: () => VmGuestChannel
 }
 
-export class ProgramSandbox {
+export class CompiledProgram {
   readonly text: string
   /** The program's declarations, obtained by loading the program once as a member of a three-server cluster. */
   readonly manifest: ProgramManifest
   /** The line number of each handler, keyed by kind and name, e.g. `on start`. */
   readonly handlers: Readonly<Record<string, number>>
   readonly fuelUsage: ProgramFuelUsage = { total: 0, computed: 0 }
-  readonly #interpreter: SandboxInterpreter
+  readonly #interpreter: Interpreter
   readonly #lines: readonly string[]
   readonly #compiled: VmSnapshot
   readonly #serial = nextSerial++
@@ -136,13 +135,13 @@ export class ProgramSandbox {
   readonly #incarnations = new WeakMap<object, { readonly settings: object; readonly key: string }>()
 
   /** Compiles the program and runs its top-level code. Throws `ProgramLoadError`. */
-  constructor(interpreter: SandboxInterpreter, text: string) {
+  constructor(interpreter: Interpreter, text: string) {
     this.#interpreter = interpreter
     this.text = text
     this.#lines = text.split('\n')
     this.#compiled = this.#compile(text)
     this.manifest = this.#readManifest()
-    const handlers = this.manifest.declared.filter(({ kind }) => kind !== 'setting' && kind !== 'holds')
+    const handlers = this.manifest.declared.filter(({ kind }) => kind !== 'setting' && kind !== 'track')
     this.handlers = Object.fromEntries(
       handlers.map(({ kind, name, stack }) => [`${kind} ${name}`, this.getStackLines(stack)[0] ?? 1]),
     )
@@ -232,12 +231,12 @@ export class ProgramSandbox {
   }
 
   #compile(text: string): VmSnapshot {
-    const { vm, emptySnapshot, load, told } = this.#interpreter
+    const { vm, emptySnapshot, load, formatError } = this.#interpreter
     let returned = ''
     try {
       vm.resume(emptySnapshot, 4 * programResourceLimits.eventFuel, new VmGuestChannel(SAMPLE_SERVER))
       const { value, isThrown } = vm.evaluate(wrapProgram(text), 'program.js')
-      returned = vm.call(isThrown ? told : load, value)
+      returned = vm.call(isThrown ? formatError : load, value)
       const snapshot = isThrown ? undefined : vm.snapshot()
       if (snapshot) return snapshot
     } catch {
@@ -315,10 +314,10 @@ export class ProgramSandbox {
   }
 
   #diagnoseHalt(call: Call, fallbackLine: number): ProgramErrorDetails {
-    const { vm, here } = this.#interpreter
+    const { vm, getStack } = this.#interpreter
     const reason = vm.getHaltReason()
     // Ignore the trace of a stack overflow, because its depth differs between browsers.
-    const [callLine] = reason === 'stack' ? [] : this.getStackLines(this.#callAfterHalt(here))
+    const [callLine] = reason === 'stack' ? [] : this.getStackLines(this.#callAfterHalt(getStack))
     const loop = reason === 'fuel' ? this.#findLoopLine(call) : undefined
     return { line: loop ?? callLine ?? fallbackLine, text: vmHaltMessages[reason] }
   }
@@ -334,14 +333,14 @@ export class ProgramSandbox {
   }
 
   #findLoopLine({ entry, input, createChannel }: Call): number | undefined {
-    const { vm, turns } = this.#interpreter
+    const { vm, getLoopCounts } = this.#interpreter
     const countLoops = (snapshot: VmSnapshot, fuel: number): LoopIterationsByLine => {
       try {
         vm.resume(snapshot, fuel, createChannel())
         vm.call(entry, input)
         return new Map()
       } catch {
-        return new Map(JSON.parse(this.#callAfterHalt(turns)) as [unknown, unknown][])
+        return new Map(JSON.parse(this.#callAfterHalt(getLoopCounts)) as [unknown, unknown][])
       }
     }
     try {

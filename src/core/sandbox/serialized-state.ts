@@ -9,7 +9,7 @@ import { programResourceLimits } from './limits.ts'
 import { BoundedCache } from './bounded-cache.ts'
 import { UNREADABLE_PROGRAM_OUTPUT_ERROR, programLimitMessages } from './error-messages.ts'
 
-/** Caches the JSON of a program's `state` and `disk`, which is passed to the sandbox with each event. */
+/** Caches the JSON of a program's `state` and `disk`, which is passed to the interpreter with each event. */
 
 export interface SerializedProgramData extends ProgramFieldsBeforeEvent {
   /** The names of the large fields, which are loaded lazily. */

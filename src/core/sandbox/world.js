@@ -7,7 +7,7 @@
   const { parse, stringify } = JSON
   const { keys, create, defineProperty, getOwnPropertyDescriptor } = Object
   const { isArray } = Array
-  const Failure = Error
+  const NativeError = Error
 
   /** The compiled program, its top-level declarations, and the accessor for its `state` and `disk`. */
   let program, declared, memory
@@ -16,36 +16,36 @@
   /** Host functions (`VmHost` in `quickjs-vm.ts`). `give` returns false if the value is not plain data. */
   let fetch, give
   /** The node's clock and the event's random seed are fetched lazily. */
-  let moment
-  const present = () => (moment ??= fetch(-1))
+  let clock
+  const getClock = () => (clock ??= fetch(-1))
   /** `me` and `peers` are lazy too, so that nodes can share the cached result of a handler that reads neither. */
-  let seat
+  let identity
   for (const name of ['me', 'peers']) {
-    const get = () => (seat ??= fetch(-2))[name]
-    const set = (value) => ((seat ??= fetch(-2))[name] = value)
+    const get = () => (identity ??= fetch(-2))[name]
+    const set = (value) => ((identity ??= fetch(-2))[name] = value)
     defineProperty(globalThis, name, { get, set })
   }
   /** Output falls back to JSON after the first non-plain value, or if the program mentions `toJSON`. */
   let needsJson = false
-  function hand(value) {
+  function output(value) {
     if (!needsJson && give(value)) return
     needsJson = true
     give(stringify(value) ?? '')
   }
 
-  class Slip extends Error {}
+  class ApiError extends Error {}
   const fail = (why) => {
-    throw new Slip(why)
+    throw new ApiError(why)
   }
-  const here = () => new Failure().stack
+  const getStack = () => new NativeError().stack
 
   /** Captures two stack frames above `word` (one may be native). Each extra frame costs as much fuel as a message. */
-  const { captureStackTrace, stackTraceLimit } = Failure
+  const { captureStackTrace, stackTraceLimit } = NativeError
   function callersOf(word) {
     const found = {}
-    Failure.stackTraceLimit = 2
+    NativeError.stackTraceLimit = 2
     captureStackTrace(found, api[word])
-    Failure.stackTraceLimit = stackTraceLimit
+    NativeError.stackTraceLimit = stackTraceLimit
     return found.stack
   }
 
@@ -57,27 +57,27 @@
   }
   refuseAsData(Set, 'a Set', 'keep a list')
   refuseAsData(Map, 'a Map', 'keep an object')
-  refuseAsData(Promise, 'a promise', 'keep what was asked')
+  refuseAsData(Promise, 'a promise', 'keep the request')
   refuseAsData(Function, 'a function', 'keep its name')
 
   // Mulberry32, seeded per event, so that replays are deterministic.
   Math.random = () => {
-    const seed = (present().seed = (moment.seed + 0x6d2b79f5) | 0)
+    const seed = (getClock().seed = (clock.seed + 0x6d2b79f5) | 0)
     let t = Math.imul(seed ^ (seed >>> 15), 1 | seed)
     t = (t + Math.imul(t ^ (t >>> 7), 61 | t)) ^ t
     return ((t ^ (t >>> 14)) >>> 0) / 4294967296
   }
 
   // `Date` reads the node's own clock, which may be skewed.
-  const Calendar = Date
-  const now = () => present().wallMs
+  const NativeDate = Date
+  const now = () => getClock().wallMs
   function NodeDate(...given) {
-    if (!new.target) return new Calendar(now()).toString()
-    return new Calendar(...(given.length > 0 ? given : [now()]))
+    if (!new.target) return new NativeDate(now()).toString()
+    return new NativeDate(...(given.length > 0 ? given : [now()]))
   }
-  NodeDate.prototype = Calendar.prototype
-  Calendar.prototype.constructor = NodeDate
-  globalThis.Date = Object.assign(NodeDate, { now, parse: Calendar.parse, UTC: Calendar.UTC })
+  NodeDate.prototype = NativeDate.prototype
+  NativeDate.prototype.constructor = NodeDate
+  globalThis.Date = Object.assign(NodeDate, { now, parse: NativeDate.parse, UTC: NativeDate.UTC })
 
   for (const name of ['queueMicrotask', 'Atomics', 'SharedArrayBuffer']) delete globalThis[name]
 
@@ -95,23 +95,23 @@
     if (typeof name !== 'string') fail(`${word} needs a name first: ${word}('…', …)`)
     if ('handler' in entry && typeof entry.handler !== 'function')
       fail(`${word}('${name}', …) needs a function: () => { … }`)
-    if (!isAtTop) fail(`${word} must stand at the top of the program`)
-    declared[kind][kind === 'on' ? typeOf(name) : name] = { ...entry, stack: event.isRead ? here() : '' }
+    if (!isAtTop) fail(`${word} must be at the top of the program`)
+    declared[kind][kind === 'on' ? typeOf(name) : name] = { ...entry, stack: event.isRead ? getStack() : '' }
   }
 
-  /** Emits an effect as an array, which is cheaper to output than an object. See `effects.ts`. */
-  function ask(wish) {
-    if (isAtTop) fail('only a handler can do that: it must not stand at the top of the program')
-    hand(wish)
+  /** Emits an effect as an array, which is cheaper to output than an object. See `program-effects.ts`. */
+  function emit(effect) {
+    if (isAtTop) fail('this call must be inside a handler')
+    output(effect)
   }
 
-  function answer(word, request, more) {
+  function respond(word, request, more) {
     if (request?.id === undefined) fail(`${word} needs the request that it answers: ${word}(request, …)`)
-    ask([word, callersOf(word), request.id, request.client, more])
+    emit([word, callersOf(word), request.id, request.client, more])
   }
 
-  function checkTimes(ms, mostMs = ms) {
-    if (!Number.isFinite(ms) || !Number.isFinite(mostMs) || ms > mostMs)
+  function checkTimes(ms, maxMs = ms) {
+    if (!Number.isFinite(ms) || !Number.isFinite(maxMs) || ms > maxMs)
       fail('a timer needs a number of milliseconds, or two of them, the smaller one first')
   }
 
@@ -129,36 +129,36 @@
       if (!Number.isFinite(value)) fail(`setting('${name}', …) needs a number`)
       return event.settings[name] ?? value
     },
-    holds: (name, commitCountField) => declare('holds', 'holds', name, { commitCountField }),
+    track: (name, commitCountField) => declare('track', 'track', name, { commitCountField }),
 
     send(to, name, fields) {
       if (typeof name !== 'string') fail(`send needs a name after the receiver: send(peers, 'news', { … })`)
       if (name === 'start') fail(`on('start', …) is for a server that boots: give this message another name`)
       const type = typeOf(name)
-      if (!isAtTop && !declared.on[type]) fail(`nobody hears '${name}': there is no on('${name}', …)`)
+      if (!isAtTop && !declared.on[type]) fail(`no handler for '${name}'. Add on('${name}', …)`)
       if (to === undefined || to === null || to.length === 0) return
       const message = { ...fields }
       // Overwriting `type` loses nothing when a message is forwarded.
       const losesType = message.type !== undefined && !(typeof message.type === 'string' && declared.on[message.type])
       message.type = type
-      ask(['send', callersOf('send'), to, message, losesType])
+      emit(['send', callersOf('send'), to, message, losesType])
     },
     // An explicit `undefined` reaches the client as null.
-    reply: (request, ...given) => answer('reply', request, given.length > 0 && { value: given[0] ?? null }),
-    refuse: (request, leader) => answer('refuse', request, { leader }),
-    start(timer, ms, mostMs = ms) {
+    reply: (request, ...given) => respond('reply', request, given.length > 0 && { value: given[0] ?? null }),
+    refuse: (request, leader) => respond('refuse', request, { leader }),
+    start(timer, ms, maxMs = ms) {
       if (!isAtTop && !declared.timer[timer]) fail(`there is no timer('${timer}', …)`)
-      checkTimes(ms, mostMs)
-      ask(['start', timer, ms, mostMs])
+      checkTimes(ms, maxMs)
+      emit(['start', timer, ms, maxMs])
     },
     restart(timer) {
       const times = declared.timer[timer]?.times ?? fail(`there is no every('${timer}', …)`)
       api.start(timer, times[0], times[1])
     },
     stop(timer) {
-      if (isAtTop || declared.timer[timer]) ask(['stop', timer])
+      if (isAtTop || declared.timer[timer]) emit(['stop', timer])
     },
-    note: (text) => ask(['note', String(text)]),
+    note: (text) => emit(['note', String(text)]),
   }
 
   // -------------------------------------------------------------------------------------- state and disk
@@ -174,19 +174,19 @@
   /** The large fields of `state` and `disk`, which are fetched lazily on first access. */
   const large = []
 
-  function putOff(data, name) {
-    const place = large.length
+  function defineLazyField(data, name) {
+    const index = large.length
     let value
     const set = (next) => {
       field.isUnread = false
       value = next
     }
     const get = () => {
-      if (field.isUnread) set(fetch(place))
+      if (field.isUnread) set(fetch(index))
       return value
     }
     const field = { name, get, isUnread: true }
-    large[place] = field
+    large[index] = field
     defineProperty(data, name, { get, set })
   }
 
@@ -195,11 +195,11 @@
   }
 
   /** Returns the data to output. Large fields that were never read are added to `unread` and replaced with 0. */
-  function closed(what, data, given, from, to, unread) {
+  function toOutput(what, data, given, from, to, unread) {
     checkData(what, data)
     if (data !== given || from === to) return needsJson ? { ...data } : data
-    for (let place = from; place < to; place++) {
-      const { name, get, isUnread } = large[place]
+    for (let index = from; index < to; index++) {
+      const { name, get, isUnread } = large[index]
       if (isUnread && getOwnPropertyDescriptor(data, name)?.get === get) unread[name] = true
     }
     const plain = create(null)
@@ -209,20 +209,20 @@
   }
 
   /** Copies the initial `state` or `disk`. The original is frozen, so that mutating a leftover reference to it throws. */
-  function firstOf(what, data) {
+  function copyInitial(what, data) {
     checkData(what, data)
     return parse(stringify({ ...data }))
   }
 
   // --------------------------------------------------------------------------------------- entry points
 
-  function runTop({ most }) {
+  function runTop({ majority }) {
     const none = () => create(null)
-    declared = { serve: none(), on: none(), timer: none(), setting: none(), holds: none() }
+    declared = { serve: none(), on: none(), timer: none(), setting: none(), track: none() }
     isAtTop = true
-    memory = program(api, most)
+    memory = program(api, majority)
     isAtTop = false
-    if (typeof memory !== 'function') fail('return must stand inside a function')
+    if (typeof memory !== 'function') fail('return must be inside a function')
     memory().forEach(freeze)
   }
 
@@ -232,28 +232,27 @@
     }
     const { handler, times } = declared[kind][name] ?? {}
     if (times) api.restart(name)
-    if (handler?.(message, from) instanceof Promise)
-      fail('a handler cannot wait (async): send, and go on when the answer comes')
+    if (handler?.(message, from) instanceof Promise) fail('a handler cannot be async')
   }
 
   /** Handles one event. Outputs each effect in order, and then the new `state` and `disk`. */
   function handle(input) {
-    const { 0: happening, 1: state, 2: stateLarge, 3: disk, 4: diskLarge, 5: top } = parse(input)
-    event = happening
+    const { 0: nextEvent, 1: state, 2: stateLarge, 3: disk, 4: diskLarge, 5: top } = parse(input)
+    event = nextEvent
     if (top) {
       event.settings = top.settings
       runTop(top)
     }
-    for (let i = 0; i < stateLarge.length; i++) putOff(state, stateLarge[i])
-    for (let i = 0; i < diskLarge.length; i++) putOff(disk, diskLarge[i])
-    memory(state ?? firstOf('state', memory()[0]), disk ?? firstOf('disk', memory()[1]))
+    for (let i = 0; i < stateLarge.length; i++) defineLazyField(state, stateLarge[i])
+    for (let i = 0; i < diskLarge.length; i++) defineLazyField(disk, diskLarge[i])
+    memory(state ?? copyInitial('state', memory()[0]), disk ?? copyInitial('disk', memory()[1]))
     runHandler(event)
     const last = memory()
     const stateUnread = create(null)
     const diskUnread = create(null)
-    hand([
-      closed('state', last[0], state, 0, stateLarge.length, stateUnread),
-      closed('disk', last[1], disk, stateLarge.length, large.length, diskUnread),
+    output([
+      toOutput('state', last[0], state, 0, stateLarge.length, stateUnread),
+      toOutput('disk', last[1], disk, stateLarge.length, large.length, diskUnread),
       stateUnread,
       diskUnread,
     ])
@@ -269,27 +268,27 @@
       keys(declared[kind]).map((name) => ({ ...declared[kind][name], kind, name, handler: undefined }))
     return stringify({
       declared: keys(declared).flatMap(listed),
-      state: firstOf('state', state),
-      disk: firstOf('disk', disk),
+      state: copyInitial('state', state),
+      disk: copyInitial('disk', disk),
     })
   }
 
-  function told(error) {
-    if (!(error instanceof Failure)) return stringify({ thrown: { text: `it threw ${String(error)}`, stack: '' } })
-    const text = error instanceof Slip ? error.message : `${error.name}: ${error.message}`
+  function formatError(error) {
+    if (!(error instanceof NativeError)) return stringify({ thrown: { text: `it threw ${String(error)}`, stack: '' } })
+    const text = error instanceof ApiError ? error.message : `${error.name}: ${error.message}`
     return stringify({ thrown: { text, stack: error.stack } })
   }
-  const guarded = (does) => (input) => {
+  const guarded = (entry) => (input) => {
     try {
-      return does(input)
+      return entry(input)
     } catch (error) {
-      return told(error)
+      return formatError(error)
     }
   }
 
   // Iteration counts by line, in the order in which the loops started. See `infinite-loops.ts`.
-  const turns = new Map()
-  const turn = (line) => turns.set(line, (turns.get(line) ?? 0) + 1)
+  const loopCounts = new Map()
+  const countIteration = (line) => loopCounts.set(line, (loopCounts.get(line) ?? 0) + 1)
 
   /** Keeps the object shapes of a request alive. QuickJS builds an object faster if each prefix of its shape exists. */
   const shapes = ['id', 'op', 'key', 'value', 'client'].map((_, i, names) =>
@@ -298,20 +297,20 @@
 
   return {
     shapes,
-    fetchBy(given) {
+    setFetch(given) {
       fetch = given
     },
-    giveBy(given) {
+    setGive(given) {
       give = given
     },
     load(given) {
-      program = given(turn)
+      program = given(countIteration)
       needsJson = String(given).includes('toJSON')
     },
     prepare: guarded(prepare),
     handle: guarded(handle),
-    told,
-    here,
-    turns: () => stringify([...turns]),
+    formatError,
+    getStack,
+    getLoopCounts: () => stringify([...loopCounts]),
   }
 })()

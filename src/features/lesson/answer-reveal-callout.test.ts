@@ -96,8 +96,8 @@ describe('the answer callout', () => {
   test('is placed on the link for a lost message, and on the receiver for a refused one', async () => {
     const player = await playToReveal(2)
     const { question } = player.getState().stop ?? {}
-    const gone = player.run().timeline.trace.find(({ kind }) => kind === 'gone')
-    if (gone?.kind !== 'gone' || !question) throw new Error('expected a message lost in the partition')
+    const gone = player.run().timeline.trace.find(({ kind }) => kind === 'undelivered')
+    if (gone?.kind !== 'undelivered' || !question) throw new Error('expected a message lost in the partition')
     const { from, to } = gone.messageId
     expect(buildAnswerCallout(player, question, gone)?.at).toEqual([from, to])
     expect(buildAnswerCallout(player, question, { ...gone, why: 'refused' })?.at).toEqual([to])

@@ -47,7 +47,7 @@ export function buildAnswerCallout(
 /** Returns the nodes to attach a label to: the event's node, or both ends of the link for a lost message. */
 function getCalloutAnchor(event: TraceEvent): PredictionResultCallout['at'] | undefined {
   if (event.kind === 'script') return event.nodes.length > 2 ? undefined : event.nodes
-  if (event.kind !== 'gone') return [event.node]
+  if (event.kind !== 'undelivered') return [event.node]
   const { from, to } = event.messageId
   return event.why === 'refused' ? [to] : [from, to]
 }
@@ -69,7 +69,7 @@ export function findEventDecidingQuestion(run: Run, since: Micros, moment: RunMo
   const deciding: number[] = []
   for (let id = start; id < end && deciding.length === 0; id++) {
     const event = trace[id]
-    if (event?.kind === 'note' && event.tier === 'surprising') deciding.push(id)
+    if (event?.kind === 'note' && event.significance === 'surprising') deciding.push(id)
   }
   const invariants = new Set(plan.protocol.invariants.map(({ id }) => id))
   for (const { check, holds, at = 0, evidence } of verdictsAt(run, moment)) {

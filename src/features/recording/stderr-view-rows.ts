@@ -59,7 +59,8 @@ const isEncodedBlob = (value: unknown): boolean => typeof value === 'string' && 
 
 function describeEvent(event: TraceEvent, { plan }: Timeline): StderrViewRow | undefined {
   const common = { key: `event ${event.id}`, at: event.at }
-  if (event.kind === 'start' && event.again) return { ...common, kind: 'restart', text: 'A new process was started.' }
+  if (event.kind === 'start' && event.isRestart)
+    return { ...common, kind: 'restart', text: 'A new process was started.' }
   if (event.kind !== 'send' && event.kind !== 'deliver') return undefined
   if (getMessageLabel(plan.protocol, event.message).routine) return { ...common, kind: 'heartbeats', text: '' }
   const { type, ...fields } = event.message

@@ -72,7 +72,7 @@ function findMessage(
     const event = timeline.trace[index]
     if (!event || event.at < id.sentAt) break
     if (!('message' in event) || !isSameMessageId(event.messageId, id)) continue
-    const status = event.kind === 'gone' ? event.why : event.kind === 'deliver' ? 'delivered' : 'waiting'
+    const status = event.kind === 'undelivered' ? event.why : event.kind === 'deliver' ? 'delivered' : 'waiting'
     return { message: event.message, status }
   }
   return undefined

@@ -20,7 +20,7 @@ async function readActions(id: string) {
 describe('an excerpt of a run', () => {
   test('has the messages around the playhead, marks lost ones and omits heartbeats', async () => {
     const run = await readActions('E3')
-    const firstLoss = run.actions.find(({ sends }) => sends.some(({ id }) => run.ends.get(id)?.kind === 'gone'))
+    const firstLoss = run.actions.find(({ sends }) => sends.some(({ id }) => run.ends.get(id)?.kind === 'undelivered'))
     expect(runExcerptToSpaceTimeNotation(run, getDefaultRunExcerptRange(run, firstLoss?.at ?? 0)))
       .toMatchInlineSnapshot(`
       "space-time

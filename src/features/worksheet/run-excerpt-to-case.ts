@@ -20,7 +20,7 @@ export interface RunDiagramEvents {
   readonly plan: RunPlan
   readonly actions: readonly RunDiagramEvent[]
   /** The end of each message that is no longer in flight, by the trace id of its send. */
-  readonly ends: ReadonlyMap<number, TraceEventOf<'deliver' | 'gone'>>
+  readonly ends: ReadonlyMap<number, TraceEventOf<'deliver' | 'undelivered'>>
   /** The names that the protocol gives to events, by step. */
   readonly eventNames: ReadonlyMap<number, string>
 }
@@ -39,7 +39,7 @@ const DEFAULT_MESSAGES = 9
 /** Finds the actions in a trace. Leaves out routine messages, such as heartbeats, and the network's duplicates. */
 export function getRunDiagramEvents(plan: RunPlan, trace: readonly TraceEvent[]): RunDiagramEvents {
   const actions: RunDiagramEvent[] = []
-  const ends = new Map<number, TraceEventOf<'deliver' | 'gone'>>()
+  const ends = new Map<number, TraceEventOf<'deliver' | 'undelivered'>>()
   const eventNames = new Map<number, string>()
   const getLabel = ({ message }: Send) => getMessageLabel(plan.protocol, message)
   const stepsWithMessage = new Set(
@@ -47,7 +47,7 @@ export function getRunDiagramEvents(plan: RunPlan, trace: readonly TraceEvent[])
   )
   for (const event of trace) {
     const { id, at, step } = event
-    if (event.kind === 'deliver' || event.kind === 'gone') ends.set(event.send, event)
+    if (event.kind === 'deliver' || event.kind === 'undelivered') ends.set(event.send, event)
     if (event.kind === 'note' && plan.protocol.laneLabels?.[event.note] !== undefined && 'event' in event.values) {
       eventNames.set(step, String(event.values['event']))
       if (!stepsWithMessage.has(step)) actions.push({ id, at, step, node: event.node, sends: [] })
@@ -170,10 +170,10 @@ export function runExcerptToSpaceTimeNotation(run: RunDiagramEvents, excerpt: Ru
     const [send] = action.sends
     if (!send) return []
     const arrows = getDeliveries(action).map(({ id }) => `${names.get(action.id)} -> ${names.get(id)}`)
-    const count = (kind?: 'gone') => action.sends.filter(({ id }) => ends.get(id)?.kind === kind).length
+    const count = (kind?: 'undelivered') => action.sends.filter(({ id }) => ends.get(id)?.kind === kind).length
     const outcomes = (
       [
-        [count('gone'), 'lost'],
+        [count('undelivered'), 'lost'],
         [count(), 'in flight'],
       ] as const
     ).flatMap(([number, outcome]) =>

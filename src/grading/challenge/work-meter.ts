@@ -1,18 +1,18 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
 
-/** The work that the engine and the checkers do for one event, in the unit of the sandbox's fuel. */
+/** The work that the engine and the checkers do for one event, in the unit of the interpreter's fuel. */
 const EVENT_WORK = 10_000
 
 /**
  * Stops a slow program early. It may use a fixed amount of fuel, plus an amount per event. Raft needs about 20,000 per
- * event. An infinite loop is charged more than `runawayEvent`, and is exempt because the sandbox reports it as a bug.
+ * event. An infinite loop is charged more than `runawayEvent`, and is exempt because the interpreter reports it as a bug.
  */
 const fuelLimit = { fixed: 1.5e8, perEvent: 200_000, runawayEvent: 1.4e7 }
 
 class WorkLimitError extends Error {}
 
 /**
- * Limits the work spent on one program. Work is the sandbox's fuel plus a fixed amount per event. Cached results count
+ * Limits the work spent on one program. Work is the interpreter's fuel plus a fixed amount per event. Cached results count
  * in full, so a program reaches the limit at the same event on every machine.
  */
 export class ProgramWorkMeter {

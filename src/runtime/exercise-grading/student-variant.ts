@@ -121,7 +121,7 @@ function replay({ authored, goal }: ExerciseSpec, solution: ExerciseSolution, pr
   const listEvents = (servers: readonly string[]) =>
     servers.map((server) => {
       const notes = timeline.trace.flatMap((event) =>
-        event.kind === 'note' && event.node === server && event.tier !== 'routine' ? [event.note] : [],
+        event.kind === 'note' && event.node === server && event.significance !== 'routine' ? [event.note] : [],
       )
       return [...new Set(notes)].sort()
     })

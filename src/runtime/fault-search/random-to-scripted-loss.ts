@@ -15,7 +15,7 @@ export function convertRandomLossToScript(scenario: Scenario, protocol: Protocol
   const trace: TraceEvent[] = []
   new Simulation(createRunPlan(scenario, protocol), { trace }).runTo(msToMicros(scenario.endMs))
   const interventions = trace.flatMap((event): readonly Intervention[] => {
-    const isLost = event.kind === 'gone' && event.why === 'lost'
+    const isLost = event.kind === 'undelivered' && event.why === 'lost'
     // The copy of a `replay` enters the network later than its original.
     const isDuplicate =
       event.kind === 'deliver' && event.messageId.copy === 1 && trace[event.send]?.at === event.messageId.sentAt

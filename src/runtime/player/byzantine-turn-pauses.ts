@@ -9,7 +9,7 @@ import type { TraceEvent } from '../../core/engine/trace.ts'
 const isOpenTurn = (event: TraceEvent | undefined, { script }: RunPlan): boolean =>
   event?.kind === 'note' &&
   event.note === 'byzantineTurn' &&
-  event.tier !== 'routine' &&
+  event.significance !== 'routine' &&
   !script.some((entry) => entry.do === 'send' && entry.node === event.node && msToMicros(entry.atMs) >= event.at)
 
 /** Returns the first time after `from`, and up to `until`, at which the user must choose a Byzantine server's messages. */

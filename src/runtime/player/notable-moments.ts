@@ -57,7 +57,7 @@ const getIdleStart = memoizeWeak((run: Run): Micros => {
 })
 
 const isNotable = (event: TraceEvent): boolean =>
-  event.kind === 'script' || (event.kind === 'note' && event.tier === 'surprising')
+  event.kind === 'script' || (event.kind === 'note' && event.significance === 'surprising')
 
 const getLeaderChanges = ({ timeline }: Run): readonly Micros[] =>
   getLeadershipIntervals(getRoleChanges(timeline, timeline.frontier)).flatMap(({ from, leaders }, i, periods) =>

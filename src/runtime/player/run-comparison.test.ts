@@ -207,7 +207,7 @@ describe('navigation', () => {
     }
     for (let i = 0; i < 5; i++) {
       player.step(1, 'message')
-      expect(lastEvents().some(({ kind }) => kind === 'deliver' || kind === 'gone')).toBe(true)
+      expect(lastEvents().some(({ kind }) => kind === 'deliver' || kind === 'undelivered')).toBe(true)
     }
     for (let i = 0; i < 5; i++) {
       player.step(1, { node: 'n3' })

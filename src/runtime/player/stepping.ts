@@ -13,7 +13,7 @@ export type SteppingEventFilter = 'event' | 'significant' | 'message' | { readon
 
 function matchesFilter(event: TraceEvent, filter: SteppingEventFilter, { plan }: Timeline): boolean {
   if (filter === 'event') return true
-  if (filter === 'message') return event.kind === 'deliver' || event.kind === 'gone'
+  if (filter === 'message') return event.kind === 'deliver' || event.kind === 'undelivered'
   if (typeof filter === 'object') {
     return event.kind === 'script' ? event.nodes.includes(filter.node) : event.node === filter.node
   }

@@ -10,7 +10,7 @@ import { isSameJsonValue } from '../../lib/is-same-json-value.ts'
 
 /**
  * Schema for the user's changes to a scenario's lesson stops. Removed (`gone`) and changed stops are identified by a
- * hash of their trigger (`when`), so that the changes still apply after the text is revised.
+ * hash of their trigger (`when`), so that the changes still apply after the text is revised. Links contain these keys.
  */
 export const lessonStopsDiffSchema = v.strictObject({
   gone: v.optional(v.array(v.number())),

@@ -145,4 +145,4 @@ function describeLossCause(run: Run, moment: RunMoment): string {
   return narrateSimultaneousEvents(note?.step === event.step ? note : event, { plan, trace })
 }
 
-const isNote = (event: TraceEvent | undefined): boolean => event?.kind === 'note' && event.tier !== 'routine'
+const isNote = (event: TraceEvent | undefined): boolean => event?.kind === 'note' && event.significance !== 'routine'

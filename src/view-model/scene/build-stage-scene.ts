@@ -265,7 +265,7 @@ function getNodeGroups(
   for (const { state } of nodes) {
     if (state.up !== 'up' || hidden?.has(state.id)) continue
     for (const visual of getCachedNodeVisuals(protocol, state))
-      if (visual.is === 'tie' && !groups.has(visual.key)) groups.set(visual.key, visual)
+      if (visual.is === 'group' && !groups.has(visual.key)) groups.set(visual.key, visual)
   }
   return [...groups.values()]
 }

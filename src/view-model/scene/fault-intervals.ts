@@ -279,7 +279,7 @@ export function getFaultStartAndEndEvents(trace: readonly TraceEvent[], count: n
   for (; cache.scanned < Math.min(count, trace.length); cache.scanned++) {
     const event = trace[cache.scanned]
     if (!event) continue
-    const isFault = event.kind === 'script' || (event.kind === 'start' && event.again) || isUnscriptedCrash(event)
+    const isFault = event.kind === 'script' || (event.kind === 'start' && event.isRestart) || isUnscriptedCrash(event)
     if (isFault) cache.events.push(event)
   }
   const events = cache.events.filter(({ id }) => id < count)

@@ -17,7 +17,7 @@ export const strings = defineStrings('narrate', {
   slewsForward: '{node} speeds up its clock to gain {time}.',
   slewsBack: '{node} slows down its clock to lose {time}.',
   endsSlew: '{node} stops slewing its clock.',
-  choked: '{node} crashes after receiving an invalid message that no correct server would send.',
+  invalidMessage: '{node} crashes after receiving an invalid message that no correct server would send.',
   byzantineLie: '{node} is Byzantine and sends {messages}.',
   byzantineTurn: '{node} is Byzantine. A correct server would now send {messages}.',
   byzantineSilence: '{node} is Byzantine and does not send {messages}.',

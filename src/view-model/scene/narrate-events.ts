@@ -145,13 +145,13 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
   const name = (id: string) => getNodeName(plan, id)
   switch (event.kind) {
     case 'start':
-      return getEventNarrationStrings(plan)[event.again ? 'restarts' : 'starts']({ node: name(event.node) })
+      return getEventNarrationStrings(plan)[event.isRestart ? 'restarts' : 'starts']({ node: name(event.node) })
     case 'send':
     case 'deliver':
-    case 'gone': {
+    case 'undelivered': {
       const { from, to } = event.messageId
       const values = { from: name(from), to: name(to), message: formatMessageText(event.message, plan) }
-      if (event.kind === 'gone') {
+      if (event.kind === 'undelivered') {
         const cause = trace[event.cause]
         const isCrash = event.why === 'dropped' && cause?.kind === 'script' && plan.script[cause.line]?.do === 'crash'
         return strings[isCrash ? 'lostInCrash' : event.why](values)
@@ -204,7 +204,7 @@ function findEffectOfMove({ id, at, nodes }: TraceEventOf<'script'>, trace: read
   for (let next = id + 1; trace[next]?.at === at && trace[next]?.kind !== 'script'; next++) {
     const event = trace[next] as TraceEvent
     if (event.kind === 'timer') return event
-    if ((event.kind === 'deliver' || event.kind === 'gone') && event.node === nodes[1]) effect = event
+    if ((event.kind === 'deliver' || event.kind === 'undelivered') && event.node === nodes[1]) effect = event
   }
   return effect
 }
@@ -375,12 +375,12 @@ function returnsImmediately({ id, at, op }: TraceEventOf<'call'>, trace: readonl
 export function isCaptionWorthy(event: TraceEvent): boolean {
   switch (event.kind) {
     case 'note':
-      return event.tier !== 'routine'
+      return event.significance !== 'routine'
     case 'return':
     case 'script':
       return true
     case 'start':
-      return event.again
+      return event.isRestart
     case 'call':
       // A scripted operator command already has a caption from its `script` event.
       return event.operator && event.cause < 0

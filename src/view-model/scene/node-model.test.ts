@@ -125,7 +125,7 @@ describe('formatNodeClock', () => {
 
 test('names at-risk writes that are not the newest, and accounts for other replicas', () => {
   const items = ['x = 1', 'x = 2', 'y = 3'].map((text) => ({ text, op: text, state: 'confirmed' }))
-  const collection = { is: 'place', key: 'log', as: 'row', name: 'Log', items }
+  const collection = { is: 'collection', key: 'log', as: 'row', name: 'Log', items }
   const withLog = { ...stubProtocol, visuals: () => [collection] } as unknown as typeof stubProtocol
   const warningsFor = (atRisk: readonly string[], ...replicas: readonly NodeSnapshot[]) => {
     const risks = new Map(atRisk.map((op) => [op, 'atRisk' as const]))

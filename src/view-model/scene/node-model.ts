@@ -255,8 +255,8 @@ function findCountdown(
   config: WorldSnapshot['config'],
 ): NodeViewModel['countdown'] {
   for (const visual of state.up === 'down' ? [] : visuals) {
-    const timer = visual.is === 'dial' ? timers.find(({ name }) => name === visual.timer) : undefined
-    if (visual.is !== 'dial' || !timer) continue
+    const timer = visual.is === 'countdown' ? timers.find(({ name }) => name === visual.timer) : undefined
+    if (visual.is !== 'countdown' || !timer) continue
     const { text } = visual.withoutRule && !config.rules[visual.withoutRule.id] ? visual.withoutRule : visual
     return { text: text, timer }
   }

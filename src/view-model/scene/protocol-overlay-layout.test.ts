@@ -6,7 +6,7 @@ import { splitStageForOverlay, layOutProtocolOverlay } from './protocol-overlay-
 
 const figure: ProtocolVisual = { is: 'figure', key: 'keys', text: '742', description: 'keys must move' }
 const ring = (key: string, count: number): ProtocolVisual => ({
-  is: 'place',
+  is: 'collection',
   key,
   as: 'ring',
   name: key,
@@ -15,9 +15,9 @@ const ring = (key: string, count: number): ProtocolVisual => ({
     span: [i / count, (i + 1) / count],
   })),
 })
-const row: ProtocolVisual = { is: 'place', key: 'parts', as: 'row', name: 'Keys', items: [{ text: '258 stay' }] }
+const row: ProtocolVisual = { is: 'collection', key: 'parts', as: 'row', name: 'Keys', items: [{ text: '258 stay' }] }
 const track = (key: string, text?: string): ProtocolVisual => ({
-  is: 'place',
+  is: 'collection',
   key,
   as: 'track',
   name: key,

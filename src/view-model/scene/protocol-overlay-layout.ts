@@ -280,7 +280,7 @@ export function layOutProtocolOverlay(
   area: Rect,
   sizes: StageElementSizes,
 ): ProtocolOverlayModel {
-  const collections = visuals.filter((visual) => visual.is === 'place')
+  const collections = visuals.filter((visual) => visual.is === 'collection')
   const figure = visuals.find((visual) => visual.is === 'figure')
   const description = figure ? `${figure.text} ${figure.description}` : ''
   const layOut = collections.some(({ as }) => as === 'ring') ? layOutRings : layOutTracks

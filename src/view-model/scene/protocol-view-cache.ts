@@ -5,7 +5,9 @@ import { memoizeWeak } from '../../lib/memoize.ts'
 // Node states and messages are immutable, so the results of the protocol's callbacks are memoized per object.
 const views = memoizeWeak((state: NodeState, protocol: Protocol) => protocol.view(state))
 const visuals = memoizeWeak((state: NodeState, protocol: Protocol) => protocol.visuals?.(state) ?? [])
-const collections = memoizeWeak((list: readonly ProtocolVisual[]) => list.filter((visual) => visual.is === 'place'))
+const collections = memoizeWeak((list: readonly ProtocolVisual[]) =>
+  list.filter((visual) => visual.is === 'collection'),
+)
 const labels = memoizeWeak((message: Message, protocol: Protocol) => protocol.label(message))
 
 export const getNodeRoleDisplay = (protocol: Protocol, state: NodeState): NodeRoleDisplay => views(state, protocol)

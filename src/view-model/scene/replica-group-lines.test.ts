@@ -11,7 +11,7 @@ const { positions, sizes } = layOutSmallCluster(stubLayoutNodes(9, 0), [], box)
 /** Each shard is on three adjacent nodes. */
 const shards = ids.map((_, i): NodeGroupVisual => {
   const nodeIds = [0, 1, 2].map((next) => ids[(i + next) % ids.length]!)
-  return { is: 'tie', key: `part ${i}`, as: 'part', nodeIds, description: `Part ${i}` }
+  return { is: 'group', key: `part ${i}`, as: 'shard', nodeIds, description: `Part ${i}` }
 })
 
 test('marks a shard as missing if all of its hosts are down', () => {

@@ -31,7 +31,7 @@ export function buildChainOrShardLines(
   isUp: (id: NodeId) => boolean,
 ): readonly ChainOrShardLineModel[] {
   const taken = new Map<NodeId, Set<number>>()
-  const hosts = new Set(groups.flatMap(({ as, nodeIds }) => (as === 'part' ? nodeIds : [])))
+  const hosts = new Set(groups.flatMap(({ as, nodeIds }) => (as === 'shard' ? nodeIds : [])))
   const center = centroid([...hosts].flatMap((id) => positions.get(id) ?? []))
   return groups.map(({ key, as, nodeIds, description }): ChainOrShardLineModel => {
     const members = nodeIds.flatMap((id) => {

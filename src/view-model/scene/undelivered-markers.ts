@@ -7,7 +7,7 @@ import { messageIdToKey } from './packet-model.ts'
 import { strings } from './strings.ts'
 import { getPacketPosition, easePacketProgress, type MessageFlightPath } from './message-flight-path.ts'
 
-export type UndeliveredMessageEvent = TraceEventOf<'gone'>
+export type UndeliveredMessageEvent = TraceEventOf<'undelivered'>
 
 /** Limit on how far back the trace is scanned. Enough for a busy cluster. */
 const MAX_SCANNED_EVENTS = 3000
@@ -22,7 +22,7 @@ export function getUndeliveredEvents(
   for (let i = count - 1; i >= 0 && i >= count - MAX_SCANNED_EVENTS; i--) {
     const event = trace[i]
     if (!event || event.at < since) break
-    if (event.kind === 'gone') undelivered.push(event)
+    if (event.kind === 'undelivered') undelivered.push(event)
   }
   return undelivered
 }

@@ -121,7 +121,9 @@ function visuals({ context: node }: NodeState<State>): readonly ProtocolVisual[]
   }))
   // The queue comes first, because the stage may have room for only one of the two.
   return [
-    ...(held.length > 0 ? [{ is: 'place', key: 'hold-back', as: 'box', name: 'Held back', items: held } as const] : []),
+    ...(held.length > 0
+      ? [{ is: 'collection', key: 'hold-back', as: 'box', name: 'Held back', items: held } as const]
+      : []),
     createCollectionRowVisual('delivered', 'Delivered', delivered),
   ]
 }

@@ -254,7 +254,7 @@ function view({ context, leaf, up }: Node): NodeRoleDisplay {
 const byKey = (a: { readonly key: string }, b: { readonly key: string }): number => (a.key < b.key ? -1 : 1)
 
 const createQueue = (key: string, name: string, items: readonly CollectionVisualItem[]): ProtocolVisual => ({
-  is: 'place',
+  is: 'collection',
   key,
   as: 'queue',
   name,
@@ -266,7 +266,7 @@ function visuals({ context }: Node): readonly ProtocolVisual[] {
   if (context.role === 'cache' || context.role === 'lookAsideCache') {
     const items = context.copies.toSorted(byKey).map((copy) => ({ at: copy.key, text: formatValue(copy.value) }))
     const text = context.role === 'cache' && context.mode === 'ttl' ? 'TTL' : 'lease'
-    return [createCollectionRowVisual('data', 'Data', items), { is: 'dial', key: 'term', timer: 'expiry', text }]
+    return [createCollectionRowVisual('data', 'Data', items), { is: 'countdown', key: 'term', timer: 'expiry', text }]
   }
   const stored = context.disk.data
     .toSorted(byKey)
@@ -274,7 +274,7 @@ function visuals({ context }: Node): readonly ProtocolVisual[] {
   return [
     createCollectionRowVisual('data', 'Data', stored),
     getQueue(context),
-    { is: 'dial', key: 'recovery', timer: 'recovery', text: 'recovery' },
+    { is: 'countdown', key: 'recovery', timer: 'recovery', text: 'recovery' },
   ]
 }
 

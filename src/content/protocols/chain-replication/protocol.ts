@@ -143,7 +143,7 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
   const { membership, hist, ackedIndex } = context.disk
   if (isRunningMaster(context)) {
     const description = 'The chain, from head to tail'
-    return [{ is: 'tie', key: 'chain', as: 'chain', nodeIds: membership.chain, description }]
+    return [{ is: 'group', key: 'chain', as: 'chain', nodeIds: membership.chain, description }]
   }
   const items = hist.map((update) => toItem(update, update.index <= ackedIndex))
   return [createCollectionRowVisual('log', 'Log', items)]

@@ -597,7 +597,7 @@ const isClient = (node: NodeState): boolean => node.role === 'client'
 function lookupPathVisuals({ context }: NodeState): readonly ProtocolVisual[] {
   const nodeIds = (context as DefaultClientState).memory as readonly NodeId[]
   if (nodeIds.length < 2) return []
-  return [{ is: 'tie', key: 'way', as: 'chain', nodeIds, description: 'Lookup path' }]
+  return [{ is: 'group', key: 'way', as: 'chain', nodeIds, description: 'Lookup path' }]
 }
 
 /** A client extension that stores the path of the last lookup. */

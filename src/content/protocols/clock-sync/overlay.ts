@@ -64,7 +64,14 @@ export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] 
       : []
     const span = [toFraction(error) - MARK_WIDTH / 2, toFraction(error) + MARK_WIDTH / 2] as const
     const text = formatSignedMs(roundToTenthMs(error)).padEnd(LABEL_LENGTH)
-    return { is: 'place', key, as: 'track', name, text, items: [...bar, { text: 'true error', span, state: 'out' }] }
+    return {
+      is: 'collection',
+      key,
+      as: 'track',
+      name,
+      text,
+      items: [...bar, { text: 'true error', span, state: 'out' }],
+    }
   }
   const largest = isBerkeley
     ? Math.max(0, ...errors.map((error) => error - Math.min(...errors)))

@@ -230,7 +230,7 @@ function view({ context: member, leaf }: NodeState<State>): NodeRoleDisplay {
 
 /** Shows a countdown until an active drone's order expires. */
 const visuals = ({ context }: NodeState<State>): readonly ProtocolVisual[] =>
-  isDrone(context) && context.isActing ? [{ is: 'dial', key: 'order', timer: 'expiry', text: 'order' }] : []
+  isDrone(context) && context.isActing ? [{ is: 'countdown', key: 'order', timer: 'expiry', text: 'order' }] : []
 
 function getStatusLabel(member: State): string {
   if (!isDrone(member)) return 'STANDBY'

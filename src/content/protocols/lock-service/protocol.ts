@@ -145,7 +145,7 @@ function view({ up, context: { kind, disk } }: NodeState<ServerState>): NodeRole
 /** Shows the queue of waiters, a countdown for the next lease or reservation, and the file contents. */
 const visuals = ({ context: { disk } }: NodeState<ServerState>): readonly ProtocolVisual[] => [
   {
-    is: 'place',
+    is: 'collection',
     key: 'line',
     as: 'queue',
     name: 'Queue',
@@ -157,7 +157,7 @@ const visuals = ({ context: { disk } }: NodeState<ServerState>): readonly Protoc
       })),
     ),
   },
-  { is: 'dial', key: 'lease', timer: 'lease', text: findNextToExpire(disk.locks)?.holder ? 'lease' : 'reserved' },
+  { is: 'countdown', key: 'lease', timer: 'lease', text: findNextToExpire(disk.locks)?.holder ? 'lease' : 'reserved' },
   createCollectionRowVisual(
     'files',
     'File contents',

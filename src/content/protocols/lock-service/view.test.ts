@@ -35,7 +35,7 @@ test("the countdown distinguishes a held lease from a waiter's reservation", () 
   const run = runLockServiceTestScenario({ knobs: { workMs: 300 }, workload, script: [crashAt(430, 'c2')] })
   const labels = [300, 500].map((ms) => {
     const texts = protocol.visuals!(run.node('n1', ms).state).flatMap((visual) =>
-      visual.is === 'dial' ? visual.text : [],
+      visual.is === 'countdown' ? visual.text : [],
     )
     return [run.view('n1', ms).label, ...texts]
   })

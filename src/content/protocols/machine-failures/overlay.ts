@@ -65,7 +65,7 @@ export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] 
       description: `downtime per service: ${count} ${count === 1 ? 'outage' : 'outages'} averaging ${formatHours(meanOutageHours)}, ${services} services`,
     },
     ...racks.map((id): ProtocolVisual => ({
-      is: 'place',
+      is: 'collection',
       key: id,
       as: 'track',
       name: input.nameOf(id),
@@ -84,7 +84,7 @@ function budgetVisual({ upPct, hours, used }: DowntimeBudget): ProtocolVisual {
   const isSpent = used > 1
   const key = `${upPct}%`
   return {
-    is: 'place',
+    is: 'collection',
     key,
     as: 'track',
     name: key,

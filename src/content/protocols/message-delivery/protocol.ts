@@ -331,7 +331,7 @@ function visuals({ context }: NodeState<ServerState>): readonly ProtocolVisual[]
   }))
   return [
     createCollectionRowVisual('effects', 'Messages and charges', getEffectItems(disk)),
-    { is: 'place', key: 'waiting', as: 'box', name: 'Pending', items: waiting },
+    { is: 'collection', key: 'waiting', as: 'box', name: 'Pending', items: waiting },
     createCollectionRowVisual('charged', 'Total charged', totals),
     createCollectionRowVisual('live', 'In-memory count', liveCount === null ? [] : [count]),
     createCollectionRowVisual('keys', 'Idempotency keys', keyItems),

@@ -139,7 +139,7 @@ export class Server extends ProtocolNode<typeof spec> {
     return this.config.alpha
   }
 
-  /** The tier of notes about single slots. */
+  /** The significance of notes about single slots. */
   protected get slotTier(): NoteSignificance {
     return 'significant'
   }
@@ -550,13 +550,13 @@ class Replica extends Server {
     while (this.proposeNextSlot())
   }
 
-  private applyCommand(command: SlotValue, slot: number, tier: NoteSignificance) {
+  private applyCommand(command: SlotValue, slot: number, significance: NoteSignificance) {
     if (!('session' in command)) return true
     const { kind, client, session, serial, key, value } = command
     const { registers, sessions } = this.store
     const previous = sessions[session]
     if (previous && serial <= previous.serial) {
-      this.note('skipsRepeated', { client: client ?? session, slot }, tier)
+      this.note('skipsRepeated', { client: client ?? session, slot }, significance)
       return false
     }
     const result = Object.hasOwn(registers, key) ? (registers[key] ?? null) : null

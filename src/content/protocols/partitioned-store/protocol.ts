@@ -57,7 +57,7 @@ const visuals = (node: NodeState<State>): readonly ProtocolVisual[] => [
   ),
   ...partitionVisuals(node.context.cluster.catalog),
   {
-    is: 'place',
+    is: 'collection',
     key: 'line',
     as: 'queue',
     name: 'Queue',
@@ -85,9 +85,9 @@ const partitionVisuals = ({ homes }: Catalog): readonly ProtocolVisual[] =>
   homes.length < 2
     ? []
     : homes.map((nodeIds, partition) => ({
-        is: 'tie',
+        is: 'group',
         key: `part ${partition + 1}`,
-        as: 'part',
+        as: 'shard',
         nodeIds,
         description: `Shard ${partition + 1}, stored on ${nodeIds.length} ${nodeIds.length === 1 ? 'server' : 'servers'}`,
       }))

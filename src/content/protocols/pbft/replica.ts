@@ -170,8 +170,12 @@ class Replica extends ProtocolNode<typeof spec> {
 
   ignoreOutsideWaterMarks({ message: { type, seq } }: PhaseEvent) {
     const high = getHighWaterMark(this.stable.seq, this.config)
-    const tier = type === 'prePrepare' && seq > high ? 'significant' : 'routine'
-    this.note('outsideWaterMarks', { low: this.stable.seq + 1, high, seq, message: spec.messages[type].name }, tier)
+    const significance = type === 'prePrepare' && seq > high ? 'significant' : 'routine'
+    this.note(
+      'outsideWaterMarks',
+      { low: this.stable.seq + 1, high, seq, message: spec.messages[type].name },
+      significance,
+    )
   }
 
   logPrePrepare({ message: { view, seq, request } }: On<'prePrepare'>) {

@@ -162,14 +162,14 @@ function visuals({ context: { disk, commitIndex } }: NodeState<State>): readonly
   const undone = disk.rollback.map((entry, i) => logItem(entry, i + 1, 'out'))
   return [
     createCollectionRowVisual('log', 'Log', logItems),
-    { is: 'place', key: 'rollback', as: 'box', name: 'Rollback file', items: undone },
+    { is: 'collection', key: 'rollback', as: 'box', name: 'Rollback file', items: undone },
     createCollectionRowVisual('store', 'Store', [...latest.values()]),
     ...(disk.snapshot ? [snapshotBox(disk.snapshot)] : []),
   ]
 }
 
 const snapshotBox = ({ takenAt, values }: Snapshot): ProtocolVisual => ({
-  is: 'place',
+  is: 'collection',
   key: 'snapshot',
   as: 'box',
   name: `Snapshot at ${(microsToMs(takenAt) / 1000).toFixed(1)} s`,

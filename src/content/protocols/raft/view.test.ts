@@ -5,7 +5,7 @@ import { visuals } from './view.ts'
 
 const getItems = ({ state }: ServerHarness, key: 'log' | 'store') =>
   visuals({ id: 'n1', role: 'server', up: 'up', ...state }).flatMap((visual) =>
-    visual.is === 'place' && visual.key === key ? visual.items : [],
+    visual.is === 'collection' && visual.key === key ? visual.items : [],
   )
 const describeStore = (server: ServerHarness) =>
   getItems(server, 'store').map(({ at, text, op }) => `${at} = ${text} by ${op}`)

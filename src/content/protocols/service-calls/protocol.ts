@@ -158,22 +158,22 @@ function visuals({ context }: Node): readonly ProtocolVisual[] {
     return { at: i + 1, text: `−${amount}`, description: `${amount} was charged to ${account}.`, op: id }
   })
   return [
-    { is: 'place', key: 'line', as: 'queue', name: 'Queue', items: queue },
+    { is: 'collection', key: 'line', as: 'queue', name: 'Queue', items: queue },
     ...(hasCustomers ? [createBox('customers', 'Customers', customers)] : []),
     ...(stored.length > 0 ? [createBox('kept', 'Stored values', stored)] : []),
     createCollectionRowVisual('payments', 'Payments', payments),
-    { is: 'dial', key: 'work', timer: 'work', text: 'work' },
-    { is: 'dial', key: 'move', timer: 'move', text: 'migration' },
-    { is: 'dial', key: 'forget', timer: 'forget', text: 'TTL' },
+    { is: 'countdown', key: 'work', timer: 'work', text: 'work' },
+    { is: 'countdown', key: 'move', timer: 'move', text: 'migration' },
+    { is: 'countdown', key: 'forget', timer: 'forget', text: 'TTL' },
     // With several calls in flight, the countdown would show only the earliest deadline.
     ...(inFlight.length === 1
-      ? [{ is: 'dial', key: 'answer', timer: 'answer', text: 'timeout in {time}' } as const]
+      ? [{ is: 'countdown', key: 'answer', timer: 'answer', text: 'timeout in {time}' } as const]
       : []),
   ]
 }
 
 function createBox(key: string, name: string, texts: readonly string[]): ProtocolVisual {
-  return { is: 'place', key, as: 'box', name, items: texts.map((text) => ({ text })) }
+  return { is: 'collection', key, as: 'box', name, items: texts.map((text) => ({ text })) }
 }
 
 const toRequestItem = ({ id, key, from }: Request): CollectionVisualItem => ({

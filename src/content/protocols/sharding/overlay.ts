@@ -17,7 +17,7 @@ export function overlay({ servers, nameOf }: ProtocolOverlayInput): readonly Pro
   if (!diagram) return []
   const { map, previous, before, after, keys } = diagram
   const ring = (key: string, name: string, arcs: readonly Arc[], showsMoves = false): ProtocolVisual => ({
-    is: 'place',
+    is: 'collection',
     key,
     as: 'ring',
     name,

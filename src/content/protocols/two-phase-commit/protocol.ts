@@ -102,7 +102,7 @@ function toTxnItem(at: number, text: string, state: CollectionItemStatus, subjec
 
 /** The timer does not end the blocking, unless a bank may abort on its own. */
 const IN_DOUBT_COUNTDOWN: ProtocolVisual = {
-  is: 'dial',
+  is: 'countdown',
   key: 'doubt',
   timer: 'doubt',
   text: 'asks for decision in {time}',

@@ -2,7 +2,7 @@ import type { NodeState, Protocol } from '../protocol.ts'
 import { formatCollectionItemAndVersion, type CollectionVisual } from '../protocol-visuals.ts'
 
 export const getCollectionVisuals = (protocol: Protocol, node: NodeState): readonly CollectionVisual[] =>
-  (protocol.visuals?.(node) ?? []).filter((visual) => visual.is === 'place')
+  (protocol.visuals?.(node) ?? []).filter((visual) => visual.is === 'collection')
 
 /** Formats the items of a node's collection as strings such as `x: 1 · v1, confirmed`. */
 export const formatCollectionItems = (protocol: Protocol, node: NodeState, key: string): readonly string[] =>

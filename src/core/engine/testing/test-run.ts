@@ -83,7 +83,7 @@ export class TestRun<ServerState = unknown> {
 
   /** Returns the undelivered messages as `reason:type@ms`. */
   losses(): readonly string[] {
-    return this.events('gone').map((event) => `${event.why}:${event.message.type}@${event.at / 1000}`)
+    return this.events('undelivered').map((event) => `${event.why}:${event.message.type}@${event.at / 1000}`)
   }
 
   replayWith<State>(reducer: RunStepReducer<State>): State {
@@ -121,7 +121,7 @@ export class TestRun<ServerState = unknown> {
   statuses(): readonly string[] {
     const { endsAt } = this.timeline.plan
     const { script } = this.timeline.worldAt(this.timeline.momentAt(endsAt))
-    return script.map((status) => (status.state === 'unfit' ? status.reason : status.state))
+    return script.map((status) => (status.state === 'skipped' ? status.reason : status.state))
   }
 }
 

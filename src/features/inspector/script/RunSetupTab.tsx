@@ -162,7 +162,7 @@ function InterventionRow({ intervention, description, status, onMove, onDelete }
       </span>
       <div className="min-w-0 py-1">
         <p className="text-14">{description}</p>
-        <p className={`text-13 ${status?.state === 'unfit' ? 'font-semibold text-lost' : 'text-muted'}`}>
+        <p className={`text-13 ${status?.state === 'skipped' ? 'font-semibold text-lost' : 'text-muted'}`}>
           {describeStatus(status, (text) => humanizeIdsAndTimes(text, player.run().plan))}
         </p>
       </div>
@@ -179,7 +179,7 @@ function describeStatus(status: InterventionStatus | undefined, formatReason: (t
       return 'applied'
     case 'armed':
       return 'waiting for a matching message'
-    case 'unfit':
+    case 'skipped':
       return `not applied: ${formatReason(status.reason)}`
     default:
       return 'scheduled'

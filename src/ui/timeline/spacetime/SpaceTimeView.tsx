@@ -94,7 +94,7 @@ function getEventSelection(event: TraceEvent, { plan }: SpaceTimeDiagramModel): 
   switch (event.kind) {
     case 'send':
     case 'deliver':
-    case 'gone':
+    case 'undelivered':
       return { kind: 'message', messageId: event.messageId }
     case 'call':
       return event.operator ? { kind: 'node', id: event.node } : { kind: 'op', id: event.op.id }

@@ -81,7 +81,7 @@ function labelEvent(input: SpaceTimePaintInput, event: TraceEvent, { x, y }: Poi
 
 function isImportant(event: TraceEvent, { writeRisks, cone }: SpaceTimePaintInput): boolean {
   if (event.id === cone?.id || event.kind === 'script') return true
-  if (event.kind === 'note') return event.tier === 'surprising'
+  if (event.kind === 'note') return event.significance === 'surprising'
   return event.kind === 'return' && writeRisks.has(event.op)
 }
 
@@ -106,7 +106,7 @@ function paintEvent(
       return pen.glyph(circle, at, 2.5 * unit, bg, { color: muted, widthPx: 1 })
     case 'note':
       if (isUnscriptedCrash(event)) return pen.glyph(cross, at, 5.5 * unit, undefined, { color: ink, widthPx: 3 })
-      return pen.glyph(diamond, at, 4.5 * unit, event.tier === 'surprising' ? ink : bg, outline(ink))
+      return pen.glyph(diamond, at, 4.5 * unit, event.significance === 'surprising' ? ink : bg, outline(ink))
     case 'call':
       return pen.glyph(square, at, 4 * unit, client)
     case 'return': {

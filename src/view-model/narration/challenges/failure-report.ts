@@ -133,7 +133,7 @@ function getScriptSteps(run: RunWithServerSteps): readonly TracedStep[] {
     }
     if (intervention.do === 'timeout')
       return [{ at, id, kind: 'fault', summary: describeTimeout(intervention, id, run) }]
-    const count = trace.filter((event) => event.kind === 'gone' && event.cause === id).length
+    const count = trace.filter((event) => event.kind === 'undelivered' && event.cause === id).length
     const next = plan.script.slice(line + 1).find((other) => other.do === 'partition' || other.do === 'heal')
     // A partition that ends at once would seem to have no effect.
     if (intervention.do === 'partition' && count > 0 && next && next.atMs - intervention.atMs <= BRIEF_PARTITION_MS)

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../../core/engine/trace.ts'
 
 /** Whether an event happens at a single node. Excludes script events and the sending or loss of messages. */
 export const isNodeLocalEvent = (event: TraceEvent): event is Exclude<TraceEvent, { kind: 'script' }> =>
-  event.kind !== 'script' && event.kind !== 'send' && event.kind !== 'gone'
+  event.kind !== 'script' && event.kind !== 'send' && event.kind !== 'undelivered'
 
 /** Returns true if some node has had different events in two compared runs by time `at`. */
 export type RunDivergenceCheck = (at: Micros) => boolean

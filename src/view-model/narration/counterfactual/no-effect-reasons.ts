@@ -17,7 +17,7 @@ export function getNoOpEditClaim(
   if (edit.isRemoved) return undefined
   const states = getEditInterventions(edit).map((intervention) => world.script[run.plan.script.indexOf(intervention)])
   const [state] = states
-  if (state?.state === 'unfit' && states.every((other) => other?.state === 'unfit'))
+  if (state?.state === 'skipped' && states.every((other) => other?.state === 'skipped'))
     return { is: 'notApplied', reason: state.reason }
   if (state?.state === 'armed') return { is: 'notApplied' }
   const isInEffect = (entry: Intervention) => wasAlreadyInEffect(run, entry)
@@ -84,7 +84,7 @@ export function findEditNoEffectReason(
   // Quiet means that no message was delivered on the link in the other run, and none was lost or stopped in this one.
   const isQuiet =
     !eventsSinceEdit(without).some((event) => event.kind === 'deliver' && isOnLink(event)) &&
-    !eventsSinceEdit(state).some((event) => (event.kind === 'gone' || event.kind === 'stall') && isOnLink(event))
+    !eventsSinceEdit(state).some((event) => (event.kind === 'undelivered' || event.kind === 'stall') && isOnLink(event))
   const [link] = links
   return isQuiet && link ? { is: 'quiet', node: link[0], to: link[1] } : undefined
 }
@@ -100,8 +100,8 @@ export function findResentMessageClaim(
   if (intervention.do !== 'drop') return undefined
   const { trace, plan } = state.run.timeline
   const events = eventsSinceEdit(state)
-  const lost = events.find((event): event is TraceEventOf<'gone'> => {
-    const cause = event.kind === 'gone' ? trace[event.cause] : undefined
+  const lost = events.find((event): event is TraceEventOf<'undelivered'> => {
+    const cause = event.kind === 'undelivered' ? trace[event.cause] : undefined
     return cause?.kind === 'script' && plan.script[cause.line] === intervention
   })
   const sent = trace[lost?.send ?? -1]

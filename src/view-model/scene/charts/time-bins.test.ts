@@ -80,7 +80,7 @@ test.each(['E1', 'E3', 'F3'])('%s: counts every call and message exactly once at
     const sum = (count: (bin: number) => number) => binIndexes(bins).reduce((total, bin) => total + count(bin), 0)
     expect(sum((bin) => countCompletedCalls(bins.countsOf(bin)))).toBe(returnCount)
     expect(sum((bin) => bins.countsOf(bin).delivered)).toBe(countKind('deliver'))
-    expect(sum((bin) => countUndelivered(bins.countsOf(bin)))).toBe(countKind('gone'))
+    expect(sum((bin) => countUndelivered(bins.countsOf(bin)))).toBe(countKind('undelivered'))
     expect(bins.completed.length + bins.open.size).toBe(callCount)
     expect(bins.total).toMatchObject({ ok: bins.succeeded.length, delivered: countKind('deliver') })
     expect(bins.endOf(bins.lastBin)).toBe(plan.endsAt)

@@ -102,7 +102,7 @@ export class TimeBinnedRunStats {
       this.open.set(event.op.id, { op: event.op, client: event.node, calledAt: event.at })
     else if (event.kind === 'return') this.end(event.op, event.at, event.outcome)
     else if (event.kind === 'deliver') this.count(event.at, 'delivered')
-    else if (event.kind === 'gone') this.count(event.at, event.why)
+    else if (event.kind === 'undelivered') this.count(event.at, event.why)
   }
 
   private end(id: string, at: Micros, outcome: OpOutcome): void {

@@ -92,7 +92,7 @@ export class AllServersDiagnosticLog {
   private isLogged(event: TraceEvent): boolean {
     if (event.kind === 'script' || this.clients.has(event.node)) return false
     if (event.kind === 'send') return this.clients.has(event.messageId.to)
-    return event.kind === 'note' || (event.kind === 'start' && event.again)
+    return event.kind === 'note' || (event.kind === 'start' && event.isRestart)
   }
 }
 

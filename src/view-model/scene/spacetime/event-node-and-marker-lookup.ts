@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../../core/engine/trace.ts'
 /** Returns the node at which an event happens, or `undefined` for network faults and undelivered messages. */
 export function getEventNode(event: TraceEvent, script: readonly Intervention[]): NodeId | undefined {
   if (isSendFromReplayFault(event)) return undefined
-  if (event.kind === 'gone') return undefined
+  if (event.kind === 'undelivered') return undefined
   if (event.kind !== 'script') return event.node
   const intervention = script[event.line]
   return intervention && event.applied && getInterventionTraits(intervention.do).target === 'node'
@@ -15,8 +15,8 @@ export function getEventNode(event: TraceEvent, script: readonly Intervention[])
 
 /** Whether the space-time diagram draws a symbol for the event. State changes are shown by color instead. */
 export function hasSpaceTimeMarker(event: TraceEvent, { laneLabels }: Protocol): boolean {
-  if (event.kind === 'start') return event.again
-  if (event.kind === 'note') return event.tier !== 'routine' || laneLabels?.[event.note] !== undefined
+  if (event.kind === 'start') return event.isRestart
+  if (event.kind === 'note') return event.significance !== 'routine' || laneLabels?.[event.note] !== undefined
   return event.kind !== 'persist' && event.kind !== 'clock' && event.kind !== 'state'
 }
 

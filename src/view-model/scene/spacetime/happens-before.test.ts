@@ -19,7 +19,7 @@ function closure({ plan }: Run, trace: readonly TraceEvent[]): readonly Readonly
       .filter(
         (before) =>
           before.id === event.cause ||
-          (event.kind === 'gone' && before.id === event.send) ||
+          (event.kind === 'undelivered' && before.id === event.send) ||
           (node !== undefined && getEventNode(before, plan.script) === node),
       )
     const past = new Set<number>()

@@ -31,7 +31,7 @@ export class HappensBeforeRelation {
   add(event: TraceEvent): void {
     const node = getEventNode(event, this.script)
     this.causes.push(event.cause)
-    if (event.kind === 'gone') this.otherPredecessors.push(event.send)
+    if (event.kind === 'undelivered') this.otherPredecessors.push(event.send)
     else if (event.kind === 'send' && isSendFromReplayFault(event))
       this.otherPredecessors.push(
         this.sends.findLast(({ messageId }) => isSameMessageId(messageId, { ...event.messageId, copy: 0 }))?.id ?? -1,

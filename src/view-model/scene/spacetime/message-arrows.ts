@@ -87,7 +87,7 @@ export class MessageArrowIndex {
       }
       case 'deliver':
         return this.end(event.send, { id: event.id, at: event.at, outcome: 'arrived', progress: 1 })
-      case 'gone':
+      case 'undelivered':
         return this.end(event.send, { id: event.id, at: event.at, outcome: event.why, progress: event.progress })
       case 'stall':
         return this.update(event.send, { heldAt: event.at })

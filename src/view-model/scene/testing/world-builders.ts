@@ -90,7 +90,7 @@ export const stubUndeliveredEvent = (
   at: ms(atMs),
   step: 1,
   cause: -1,
-  kind: 'gone',
+  kind: 'undelivered',
   node: to,
   messageId: createMessageId(from, to, atMs - 5),
   message: appendMessage,

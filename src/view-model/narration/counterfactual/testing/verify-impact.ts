@@ -107,7 +107,7 @@ const counters: Readonly<Record<string, Counter>> = {
     let count = 0
     for (const { at: time, state } of run.states) {
       if (time > at || state.role === 'client') continue
-      const row = run.plan.protocol.visuals?.(state).find((visual) => visual.is === 'place')
+      const row = run.plan.protocol.visuals?.(state).find((visual) => visual.is === 'collection')
       const dead = (row?.items ?? []).flatMap((item) => (item.state === 'out' ? [item.text] : []))
       const before = listed.get(state.id) ?? []
       count += dead.filter((id) => !before.includes(id) && run.nodesAt(time).get(id)?.up !== 'down').length

@@ -74,7 +74,7 @@ export function verifyEditNoEffectReason(
             'messageId' in event &&
             ends.some((pair) => pair.includes(event.messageId.to) && pair.includes(event.messageId.from)),
         )
-      return between(run, 'gone').length + between(other, 'deliver').length === 0
+      return between(run, 'undelivered').length + between(other, 'deliver').length === 0
     }
   }
 }
@@ -86,13 +86,13 @@ export function verifyReportedResendDelay(
 ): unknown {
   const dropped = run.trace.find(
     (event) =>
-      event.kind === 'gone' &&
+      event.kind === 'undelivered' &&
       event.why === 'dropped' &&
       event.at >= getEditTimeUs(edit) &&
       event.messageId.from === from &&
       event.messageId.to === to,
   )
-  if (dropped?.kind !== 'gone') return 'nothing was dropped'
+  if (dropped?.kind !== 'undelivered') return 'nothing was dropped'
   const { type, sentAt } = dropped.messageId
   const due = other.trace.find(
     (event) => event.kind === 'deliver' && hasSameJsonText(event.messageId, dropped.messageId),

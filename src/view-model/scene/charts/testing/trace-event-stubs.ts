@@ -17,7 +17,7 @@ export function stubClientReturnEvent(at: number, op: string, outcome: OpOutcome
 }
 export const stubDeliverEvent = (at: number): EventStub => ({ ...received, at, kind: 'deliver' })
 export function stubMessageLossEvent(at: number, why: MessageLossReason): EventStub {
-  return { ...received, at, kind: 'gone', why, progress: 0.5 }
+  return { ...received, at, kind: 'undelivered', why, progress: 0.5 }
 }
 
 export function binStubEventsByTime(endMs: number, events: readonly EventStub[]): TimeBinnedRunStats {
