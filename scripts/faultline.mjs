@@ -1,10 +1,11 @@
-/** Builds and runs a command-line tool: `faultline.mjs sim …`. Only the tool writes to standard output. */
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+#!/usr/bin/env node
+/** The `faultline` executable. Builds `src/cli` if it has changed, and runs it. Only the command writes to stdout. */
+import { relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { root } from './process.mjs'
 import { version } from './version.mjs'
 
-const [, , name = '', ...args] = process.argv
+const args = process.argv.slice(2)
 
 // The arguments after `--` belong to the program that `run` starts.
 if (args.slice(0, args.includes('--') ? args.indexOf('--') : undefined).includes('--version')) {
@@ -16,7 +17,7 @@ async function buildProgram() {
   // In this process, because starting Node again takes longer than many commands.
   await import('./install.mjs')
   const { buildCli } = await import('./build/node-bundle.mjs')
-  return join(await buildCli(), `${name}.js`)
+  return buildCli()
 }
 
 const program = await buildProgram().catch((error) => {
@@ -24,12 +25,9 @@ const program = await buildProgram().catch((error) => {
   // Status 1 would mean that the command ran and a check failed.
   process.exit(2)
 })
-if (!existsSync(program)) {
-  console.error(`Unknown command '${name}': src/cli/${name}.ts does not exist.`)
-  process.exit(2)
-}
 
-// npm runs scripts in the project root. Go back, so that relative paths resolve as the user expects.
-process.chdir(process.env['INIT_CWD'] ?? process.cwd())
-process.argv = [process.execPath, program, ...args]
+// `npm run sim` starts in the project root. Go back, so that relative paths resolve as the user expects.
+const { INIT_CWD, npm_lifecycle_event: script } = process.env
+if (INIT_CWD && script === args[0] && relative(root, '.') === '') process.chdir(INIT_CWD)
+process.argv[1] = program
 await import(pathToFileURL(program).href)

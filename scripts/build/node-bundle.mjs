@@ -61,20 +61,16 @@ export async function importForNode(name, files) {
 /**
  * Builds the command-line tools if the sources have changed. The output folder is named after the source digest and
  * renamed into place atomically, so that concurrent commands are safe.
- * @returns {Promise<string>} the folder with one `.js` file for each program
+ * @returns {Promise<string>} the path of the entry file
  */
 export async function buildCli() {
   const folder = join(cache, prefix + hashSources())
-  if (existsSync(folder)) return folder
+  const entry = join(folder, 'main.js')
+  if (existsSync(folder)) return entry
 
-  const programs = readdirSync(join(root, 'src/cli')).filter((name) =>
-    /^(sim|check|study|judge|link|solve|run|record-etcd|bench)\.ts$/.test(name),
-  )
   const tempFolder = `${folder}.${process.pid}`
-  await buildForNode(
-    programs.map((name) => join(root, 'src/cli', name)),
-    tempFolder,
-  )
+  // Without a subfolder for the chunks, every module finds the project at `../..`.
+  await buildForNode([join(root, 'src/cli/main.ts')], tempFolder, [], { chunkFileNames: '[name]-[hash].js' })
   for (const name of readdirSync(cache)) {
     const isOld = name.startsWith(prefix) && !name.includes('.') && join(cache, name) !== folder
     if (isOld) rmSync(join(cache, name), { recursive: true, force: true })
@@ -85,5 +81,5 @@ export async function buildCli() {
     // A concurrent command has already produced the same build.
     rmSync(tempFolder, { recursive: true, force: true })
   }
-  return folder
+  return entry
 }

@@ -35,5 +35,6 @@ export const slowTests = [
 
   // Real processes and sockets
   'scripts/serve/*server.test.ts',
-  'src/cli/run/{record-real-run,maelstrom-rules}.test.ts',
+  'src/cli/main.test.ts',
+  'src/cli/run/{recorder,maelstrom-rules}.test.ts',
 ]

@@ -13,6 +13,10 @@ const banner = `if (process.argv.includes('--version')) { console.log('Faultline
 process.env.FAULTLINE_GRADER_COMMAND = 'node ${name}';
 process.env.FAULTLINE_URL ||= ${JSON.stringify(process.env['FAULTLINE_URL']?.trim() ?? '')};`
 
-await buildForNode([join(root, 'src/cli/judge.ts')], folder, [], { codeSplitting: false, banner, minify: true })
-copyFileSync(join(folder, 'judge.js'), join(root, 'dist', name))
+await buildForNode([join(root, 'src/cli/judge/standalone.ts')], folder, [], {
+  codeSplitting: false,
+  banner,
+  minify: true,
+})
+copyFileSync(join(folder, 'standalone.js'), join(root, 'dist', name))
 rmSync(folder, { recursive: true })

@@ -11,8 +11,8 @@ import {
 } from '../../core/checkers/linearizability/testing/synthetic-histories.ts'
 import { readHistories } from '../../core/history-formats/read-history.ts'
 import { hasThirdPartyTestData, readThirdPartyTestData, titleWithSkipReason } from '../../testing/test-data.ts'
-import { measureBestSeconds } from './measure.ts'
-import type { BenchResult } from './print-results.ts'
+import { measureBestSeconds } from './measurement.ts'
+import type { BenchResult } from './result.ts'
 
 const rounds = 3
 

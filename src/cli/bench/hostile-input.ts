@@ -1,6 +1,6 @@
 import { findShareLinks } from '../../runtime/share-link/find-links.ts'
-import { measureBestSeconds } from './measure.ts'
-import type { BenchResult } from './print-results.ts'
+import { measureBestSeconds } from './measurement.ts'
+import type { BenchResult } from './result.ts'
 
 const SIZE = 10_000
 

@@ -5,8 +5,8 @@ import { unlimitedRunBudget } from '../../core/engine/run-budget.ts'
 import { createRunPlan } from '../../core/engine/run-plan.ts'
 import type { Scenario } from '../../core/engine/scenario-schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
-import { measureBestSeconds } from './measure.ts'
-import type { BenchResult } from './print-results.ts'
+import { measureBestSeconds } from './measurement.ts'
+import type { BenchResult } from './result.ts'
 import { raftBenchScenario } from './raft-scenario.ts'
 
 const [SHORT_LOG, LONG_LOG] = [200, 4000]

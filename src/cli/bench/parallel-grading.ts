@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { mutants } from '../../content/challenges/07-quorum-register/mutants.ts'
 import solution from '../../content/challenges/07-quorum-register/solution.js?raw'
 import { buildMutantSource } from '../../content/challenges/apply-mutant.ts'
-import type { BenchResult } from './print-results.ts'
+import type { BenchResult } from './result.ts'
 
 const SUBMISSIONS = 24
 
@@ -24,10 +24,10 @@ export function* benchParallelGrading(): Generator<BenchResult> {
     const program = bug ? buildMutantSource(solution, bug) : solution
     writeFileSync(join(folder, `${100 + i}.js`), `${program}\nconst student = ${i}\n`)
   }
-  const judge = join(dirname(process.argv[1] ?? ''), 'judge.js')
+  const judge = [process.execPath, process.argv[1] ?? '', 'judge']
   const measure = (cores: number) => {
     const startedAt = performance.now()
-    const args = ['-c', `0-${cores - 1}`, process.execPath, judge, '7', folder, '--json', '--workers', String(cores)]
+    const args = ['-c', `0-${cores - 1}`, ...judge, '7', folder, '--json', '--workers', String(cores)]
     const { status, stdout, stderr } = spawnSync('taskset', args, { encoding: 'utf8', maxBuffer: Infinity })
     if (status !== 1) throw new Error(`judge exited with status ${status}: ${stderr}`)
     return { seconds: (performance.now() - startedAt) / 1000, stdout }

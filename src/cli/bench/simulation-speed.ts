@@ -3,9 +3,9 @@ import { createCheckerReducers } from '../../core/checkers/checker-reducers.ts'
 import type { RunStepReducer } from '../../core/engine/protocol.ts'
 import { createRunPlan } from '../../core/engine/run-plan.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
-import { measureBestSeconds } from './measure.ts'
+import { measureBestSeconds } from './measurement.ts'
 import { raftBenchScenario, raftBenchProtocol } from './raft-scenario.ts'
-import type { BenchResult } from './print-results.ts'
+import type { BenchResult } from './result.ts'
 import { unlimitedRunBudget } from '../../core/engine/run-budget.ts'
 
 const target = { atLeast: 1_000_000, floor: 250_000 }

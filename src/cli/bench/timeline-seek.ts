@@ -1,9 +1,9 @@
 import { percentile } from '../../core/checkers/availability-latency-metrics.ts'
 import { Run } from '../../runtime/run.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
-import { measureHeapMb, measureMs } from './measure.ts'
+import { measureHeapMb, measureMs } from './measurement.ts'
 import { raftBenchScenario, raftBenchProtocol } from './raft-scenario.ts'
-import type { BenchResult } from './print-results.ts'
+import type { BenchResult } from './result.ts'
 import { unlimitedRunBudget } from '../../core/engine/run-budget.ts'
 
 const seeks = 400

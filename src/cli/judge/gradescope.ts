@@ -1,8 +1,9 @@
 import * as v from 'valibot'
 import type { SubmissionResult } from '../../grading/submission.ts'
-import { CliUsageError, printError } from '../args-and-output.ts'
-import { readJsonFile } from '../load-scenario-argument.ts'
-import { roundGradePoints } from './print-gradebook.ts'
+import { UsageError } from '../shared/command.ts'
+import { printError } from '../shared/output.ts'
+import { readJsonFile } from '../shared/input.ts'
+import { roundPoints } from './gradebook.ts'
 
 /** Builds Gradescope's `results.json`. See https://gradescope-autograders.readthedocs.io/en/latest/specs/. */
 
@@ -11,15 +12,15 @@ const MAX_METADATA_BYTES = 200_000_000
 const id = v.nullish(v.union([v.string(), v.number()]))
 const metadataSchema = v.object({ users: v.array(v.object({ email: id, sid: id })) })
 
-/** Returns the email addresses and student numbers in `submission_metadata.json`. Throws `CliUsageError`. */
-export function readGradescopeStudentIds(file: string): readonly string[] {
+/** Returns the email addresses and student numbers in `submission_metadata.json`. Throws `UsageError`. */
+export function readStudentIds(file: string): readonly string[] {
   const metadata = v.safeParse(metadataSchema, readJsonFile(file, 'Gradescope’s metadata', MAX_METADATA_BYTES))
-  if (!metadata.success) throw new CliUsageError(`${file} has no list of users. Pass submission_metadata.json.`)
+  if (!metadata.success) throw new UsageError(`${file} has no list of users. Pass submission_metadata.json.`)
   return metadata.output.users.flatMap(({ email, sid }) => [email, sid].filter(Boolean).map(String))
 }
 
 /** The results if the grader is set up wrongly. The error goes to the lecturer only, since it may contain the seed. */
-export const gradescopeSetupErrorResult = {
+export const setupErrorResults = {
   score: 0,
   output: 'The submission could not be graded, because the autograder failed. Tell your lecturer.',
   stdout_visibility: 'hidden',
@@ -50,8 +51,8 @@ export function buildGradescopeResults({ scored, isHidden, visible, problems, ma
     result.requirements.map(({ title, weight, score, feedback, link }) => ({
       name: prefix + title,
       ...(points > 0 && {
-        score: roundGradePoints((score ?? 0) * weight * points),
-        max_score: roundGradePoints(weight * points),
+        score: roundPoints((score ?? 0) * weight * points),
+        max_score: roundPoints(weight * points),
       }),
       status: score === 1 ? 'passed' : 'failed',
       output: link && score !== 1 ? `${feedback}\n\n${formatLink(link)}` : feedback,
@@ -75,7 +76,7 @@ export function buildGradescopeResults({ scored, isHidden, visible, problems, ma
       ]
     : listTests(scored, '', 'visible', maxPoints)
   return {
-    score: roundGradePoints((scored.score ?? 0) * maxPoints),
+    score: roundPoints((scored.score ?? 0) * maxPoints),
     output: [...output, ...problems].join('\n'),
     output_format: 'text',
     test_output_format: 'text',

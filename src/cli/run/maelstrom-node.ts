@@ -3,7 +3,7 @@ import type { MaelstromBody, RecordedStdioLine } from '../../core/recording/mael
 import { NodeProcess } from './node-process.ts'
 
 /** The sender of `init` and `topology`. These requests and their responses are not recorded. */
-export const MAELSTROM_SETUP_CLIENT_ID = 'c0'
+export const SETUP_CLIENT_ID = 'c0'
 
 /** A node that writes more than this to one stream in one second is flooding it. */
 const MAX_LINES_PER_SECOND = 25_000
@@ -12,11 +12,11 @@ const MAX_MIB_PER_SECOND = 16
 let nextLineId = 0
 
 /** Formats a message from a client or a service. Maelstrom also sends an undocumented `id`, which some programs require. */
-export const serializeMaelstromMessage = (src: NodeId, dest: NodeId, body: object): string =>
+export const serializeMessage = (src: NodeId, dest: NodeId, body: object): string =>
   JSON.stringify({ id: nextLineId++, src, dest, body })
 
 /** Adds the `id` to a message from a server, unless it has one. The rest of the line is unchanged. */
-export const addMaelstromMessageId = (line: string): string =>
+export const addMessageId = (line: string): string =>
   line.includes('"id"') && 'id' in JSON.parse(line) ? line : line.replace('{', `{"id":${nextLineId++},`)
 
 type Line = Pick<RecordedStdioLine, 'stream' | 'text'>
@@ -75,7 +75,7 @@ export class MaelstromNode {
     this.process.flush()
   }
 
-  /** Handles a message to `MAELSTROM_SETUP_CLIENT_ID`. Like any client, it ignores a response that it is not waiting for. */
+  /** Handles a message to `SETUP_CLIENT_ID`. Like any client, it ignores a response that it is not waiting for. */
   handleSetupResponse(body: MaelstromBody, line: string): void {
     const type = this.unansweredSetup
     const msgId = this.setupIndex + 1
@@ -110,9 +110,7 @@ export class MaelstromNode {
     const request = setupRequests[this.setupIndex]
     this.restartSetupTimer()
     if (request) {
-      this.process.send(
-        serializeMaelstromMessage(MAELSTROM_SETUP_CLIENT_ID, id, { ...request, msg_id: this.setupIndex + 1 }),
-      )
+      this.process.send(serializeMessage(SETUP_CLIENT_ID, id, { ...request, msg_id: this.setupIndex + 1 }))
     } else {
       this.needsNetwork = true
       for (const line of this.held.splice(0)) this.process.send(line)

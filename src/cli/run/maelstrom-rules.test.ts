@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { buildRealRunReport, formatRealRunReport } from './real-run-report.ts'
-import { recordRealTestRun } from './testing/record-real-test-run.ts'
+import { buildRealRunReport, formatRealRunReport } from './report.ts'
+import { recordTestRun } from './testing/test-run.ts'
 
-type Settings = Omit<Parameters<typeof recordRealTestRun>[0], 'command'>
+type Settings = Omit<Parameters<typeof recordTestRun>[0], 'command'>
 
 /** Runs a node whose handler is `code`. The handler can use `ok`, `error`, `send` and the object `state`. */
 async function runHandler(code: string, settings: Settings, onInit = 'ok()') {
@@ -15,7 +15,7 @@ async function runHandler(code: string, settings: Settings, onInit = 'ok()') {
       if (id === undefined) process.exit(1)
       if (body.type === 'init') { ${onInit} } else { ${code} }
     })`
-  const run = await recordRealTestRun({ nodes: 1, ...settings, command: [process.execPath, '-e', program] })
+  const run = await recordTestRun({ nodes: 1, ...settings, command: [process.execPath, '-e', program] })
   expect(run.failure).toBeUndefined()
   const report = buildRealRunReport(run, settings.workload)
   return { ...report, text: formatRealRunReport(run, report).join('\n') }

@@ -2,10 +2,10 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { HistoryCall } from '../../core/checkers/history.ts'
 import { checkSequentialConsistency } from '../../core/checkers/sequential/check.ts'
-import { createMaelstromService } from './maelstrom-services.ts'
+import { createService } from './maelstrom-services.ts'
 
 function connect(id: string, seed = 1) {
-  const service = createMaelstromService(id, seed)
+  const service = createService(id, seed)
   return (body: object, src = 'n0'): { type: string; value?: number; code?: number; ts?: number } =>
     JSON.parse(service(JSON.stringify({ src, dest: id, body })).text).body
 }
@@ -24,7 +24,7 @@ test('lin-kv compares and sets, and creates a key only on request', () => {
 })
 
 test('a service returns numbers exactly as they were written', () => {
-  const service = createMaelstromService('lin-kv', 1)
+  const service = createService('lin-kv', 1)
   const value = '[9223372036854775807,1.0,"1.0"]'
   service(`{"src":"n0","body":{"type":"write","key":0,"value":${value}}}`)
   expect(service('{"src":"n0","body":{"type":"read","key":0}}').text).toContain(`"value":${value}`)

@@ -1,7 +1,7 @@
 import { createSequentialRng, type SequentialRng } from '../../core/engine/keyed-rng.ts'
 import { replaceJsonNumbers } from '../../core/recording/maelstrom-lines.ts'
 import { canonicalJson, isSameJsonValue } from '../../lib/is-same-json-value.ts'
-import { serializeMaelstromMessage } from './maelstrom-node.ts'
+import { serializeMessage } from './maelstrom-node.ts'
 
 /** Maelstrom's services (`doc/services.md` in github.com/jepsen-io/maelstrom). */
 
@@ -92,7 +92,7 @@ const handlerFactories: Readonly<Record<string, (rng: SequentialRng) => Handler>
   'lin-tso': createTimestampOracle,
 }
 
-export const maelstromServiceIds: readonly string[] = Object.keys(handlerFactories)
+export const serviceIds: readonly string[] = Object.keys(handlerFactories)
 
 /** Numbers that JavaScript would change, such as 64-bit integers and `1.0`, are stored as marked strings. */
 const protectNumbers = (json: string): string =>
@@ -100,11 +100,11 @@ const protectNumbers = (json: string): string =>
 const restoreNumbers = (json: string): string => json.replaceAll(/"\\u0000number ([\d.eE+-]+)"/g, '$1')
 
 /** Creates a service: a function from a request line to its response line and the receiver of that line. */
-export function createMaelstromService(id: string, seed: number): (line: string) => { dest: string; text: string } {
+export function createService(id: string, seed: number): (line: string) => { dest: string; text: string } {
   const handle = handlerFactories[id]?.(createSequentialRng(seed, id)) ?? notSupported
   return (line) => {
     const { src, body } = JSON.parse(protectNumbers(line)) as { src: string; body: Body }
     const response = { ...handle(body, src), in_reply_to: body['msg_id'] }
-    return { dest: src, text: restoreNumbers(serializeMaelstromMessage(id, src, response)) }
+    return { dest: src, text: restoreNumbers(serializeMessage(id, src, response)) }
   }
 }

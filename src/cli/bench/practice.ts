@@ -1,0 +1,35 @@
+import { getWorksheetEditor, parseWorksheetCase } from '../../practice/cases/editor-registry.ts'
+import { worksheetKindIds } from '../../practice/cases/kind-ids.ts'
+import { questionCatalog } from '../../practice/questions/question-catalog.ts'
+import { loadLatestQuestionType } from '../../practice/questions/question-registry.ts'
+import { generateQuestion } from '../../practice/questions/question-type.ts'
+import { measureMs } from './measurement.ts'
+import type { BenchResult } from './result.ts'
+
+const SEED_COUNT = 300
+
+/** Times each question with its key. */
+export async function* benchQuestionGeneration(): AsyncGenerator<BenchResult> {
+  for (const entry of questionCatalog) {
+    const { type } = await loadLatestQuestionType(entry)
+    const times = Array.from({ length: SEED_COUNT }, (_, seed) =>
+      measureMs(() => type.getKey(generateQuestion(type, seed))),
+    ).toSorted((a, b) => a - b)
+    const getPercentile = (percent: number) => times[Math.ceil((SEED_COUNT * percent) / 100) - 1] ?? NaN
+    yield { label: `${entry.id}, median`, value: getPercentile(50), unit: 'ms', atMost: 50 }
+    yield { label: `${entry.id}, 99th percentile`, value: getPercentile(99), unit: 'ms', atMost: 250 }
+  }
+}
+
+/** Parses, solves and explains each example once, without a warm-up, as the worksheet does. */
+export function* benchWorksheetSolvers(): Generator<BenchResult> {
+  for (const id of worksheetKindIds) {
+    const times = getWorksheetEditor(id).examples.map(({ text }) =>
+      measureMs(() => {
+        const { kind, parsed } = parseWorksheetCase(text)
+        kind.explain(parsed, kind.solve(parsed), {})
+      }),
+    )
+    yield { label: `${id}, slowest of ${times.length} examples`, value: Math.max(...times), unit: 'ms', atMost: 100 }
+  }
+}

@@ -1,0 +1,125 @@
+import { historyModelNames } from '../../core/checkers/history.ts'
+import { decideHistoryConsistency, type HistoryVerdict } from '../../core/checkers/check-history.ts'
+import {
+  getVerdictSummary,
+  withVerdictExplanation,
+  isLazilyExplainedViolation,
+} from '../../core/checkers/linearizability/result.ts'
+import type { HistoryImportOptions } from '../../core/history-formats/build-imported-history.ts'
+import { parseHistoryInitialValue } from '../../core/history-formats/json-edn-conversion.ts'
+import type { ImportedHistory } from '../../core/history-formats/raw-history.ts'
+import { readHistoriesFromPaths } from './history-files.ts'
+import { buildEvidenceJson, buildJsonReport, type CheckedHistory } from './json-report.ts'
+import {
+  formatExplanation,
+  formatVerdictLine,
+  printSummaries,
+  summarizeCheck,
+  type CheckSummary,
+} from './text-report.ts'
+import { parseEnumOption, parseArguments } from '../shared/arguments.ts'
+import { UsageError, type ExitStatus } from '../shared/command.ts'
+import { printError, printEscapedLines } from '../shared/output.ts'
+
+/** Maelstrom workload names that `--model` also accepts, with their data model and empty initial value. */
+const workloadAliases: Readonly<Record<string, HistoryImportOptions>> = {
+  'lin-kv': { model: 'cas-register', initial: { value: null } },
+  'txn-list-append': { model: 'list-append', initial: { value: [] } },
+  'txn-rw-register': { model: 'rw-register', initial: { value: null } },
+}
+
+const usage = `Checks histories of client operations for linearizability. For transactions, reports the anomalies
+and the isolation levels that they rule out.
+
+  faultline check <history file> … [options]
+  faultline check <directory> [options]
+
+  Supported formats: Jepsen log lines; EDN (Jepsen, Knossos, Elle, Porcupine) or its JSON equivalent; Porcupine operations or events
+  as written by Go, including etcd robustness reports; and JSON with whole histories. Maelstrom workloads, except kafka, are checked
+  against Maelstrom’s rules. If you pass several files, any file that is not a history is reported and skipped.
+
+  --model NAME     ${historyModelNames.slice(0, 8).join(', ')},
+                   ${historyModelNames.slice(8).join(', ')},
+                   ${Object.keys(workloadAliases).join(', ')}. Default: read from the file or inferred.
+  --initial VALUE  The initial value of every key, as EDN, JSON or text. Use any if it is unknown; reads of nil are then not checked.
+  --json           Print one line of JSON per history.
+  --all            Print all findings. By default, long lists are summarized.
+
+Exit status: 0 all histories pass, 1 at least one has a violation, 3 at least one is undecided and none has a violation, 2 invalid input.
+If one of several histories cannot be read, the status is 2 unless another history has a violation.`
+
+/** A history stays in memory until it is explained. Beyond this many calls, histories are explained at once. */
+const MAX_DEFERRED_CALLS = 200_000
+
+export async function runCheckCommand(args: readonly string[]): Promise<ExitStatus> {
+  const { values, positionals } = parseArguments(usage, args, {
+    model: { type: 'string' },
+    initial: { type: 'string' },
+    json: { type: 'boolean', default: false },
+    all: { type: 'boolean', default: false },
+  })
+  if (values.help) {
+    console.log(usage)
+    return 0
+  }
+  if (positionals.length === 0) throw new UsageError(`Pass at least one history file.\n\n${usage}`)
+  const hints = {
+    ...(values.model !== undefined && parseModelOption(values.model)),
+    ...(values.initial !== undefined && { initial: parseHistoryInitialValue(values.initial) }),
+  }
+  const { json, all } = values
+  const rows: CheckSummary[] = []
+  const jsonLines: string[] = []
+  let only: CheckedHistory<HistoryVerdict> | undefined
+  let deferredCalls = 0
+  const { histories, skipped } = readHistoriesFromPaths(positionals, hints)
+  for (const imported of histories) {
+    const decided = decideAndTime(imported, json)
+    if (json) jsonLines.push(JSON.stringify(buildJsonReport(decided)))
+    const isDeferred = !json && isLazilyExplainedViolation(decided.verdict) && deferredCalls < MAX_DEFERRED_CALLS
+    if (isDeferred) deferredCalls += imported.history.calls.length
+    rows.push(summarizeCheck(decided, isDeferred))
+    only = rows.length === 1 ? decided : undefined
+  }
+  // Print only after reading everything, so that a parse error later in a file produces no partial output.
+  if (only) printReport(only, json, all)
+  else if (json) printEscapedLines(jsonLines)
+  else printSummaries(rows, all)
+  const skips = skipped.map(({ why }) => `Skipped: ${why}.`)
+  // Use stderr, because stdout must have exactly one JSON line per history.
+  if (values.json) for (const line of skips) printError(line)
+  else if (skips.length > 0) printEscapedLines(['', ...skips])
+  if (rows.some(({ holds }) => holds === false)) return 1
+  if (skipped.some(({ isHistory }) => isHistory)) return 2
+  return rows.some(({ holds }) => holds === null) ? 3 : 0
+}
+
+function parseModelOption(input: string): HistoryImportOptions {
+  const name = parseEnumOption('model', input, [...historyModelNames, ...Object.keys(workloadAliases)])
+  const model = historyModelNames.find((candidate) => candidate === name)
+  return model ? { model } : (workloadAliases[name] ?? {})
+}
+
+/** Decides a history. With `withReason`, the time includes the sentence that describes a violation. */
+function decideAndTime(imported: ImportedHistory, withReason: boolean): CheckedHistory<HistoryVerdict> {
+  const startMs = performance.now()
+  const verdict = decideHistoryConsistency(imported.history, {
+    isInitialAssumed: imported.assumed.initial === true,
+    isModelAssumed: imported.assumed.model !== undefined,
+  })
+  if (withReason) getVerdictSummary(verdict)
+  return { imported, verdict, ms: performance.now() - startMs }
+}
+
+/** Prints the full report. As text, the verdict is printed before the explanation is computed. */
+export function printReport(decided: CheckedHistory<HistoryVerdict>, json: boolean, showAll: boolean): void {
+  if (!json) printEscapedLines([formatVerdictLine(decided)])
+  const startMs = performance.now()
+  const verdict = withVerdictExplanation(decided.verdict)
+  const checked = { ...decided, verdict, ms: decided.ms + performance.now() - startMs }
+  printEscapedLines(
+    json
+      ? [JSON.stringify({ ...buildJsonReport(checked), ...buildEvidenceJson(checked) })]
+      : formatExplanation(checked, showAll),
+  )
+}

@@ -1,0 +1,101 @@
+import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
+import type { HistoryImportOptions } from '../../core/history-formats/build-imported-history.ts'
+import { HistoryParseError } from '../../core/history-formats/history-parse-error.ts'
+import { isJsonLines, readJsonHistoryLine } from '../../core/history-formats/read-json.ts'
+import { readHistoryFiles, readHistories, type SkippedHistoryFile } from '../../core/history-formats/read-history.ts'
+import { importHistories, type ImportedHistory } from '../../core/history-formats/raw-history.ts'
+import {
+  splitSourceLines,
+  getSourceLocation,
+  type NamedSourceText,
+} from '../../core/history-formats/source-text-locations.ts'
+import { UsageError } from '../shared/command.ts'
+
+const megabyte = 1_048_576
+const defaultLimits = { maxChars: untrustedInputLimits.logFileBytes, chunkBytes: megabyte }
+
+/** Reads files or a directory, skipping unreadable files if there are several. Throws `HistoryParseError` or `UsageError`. */
+export function readHistoriesFromPaths(
+  paths: readonly string[],
+  hints: HistoryImportOptions,
+): { readonly histories: Iterable<ImportedHistory>; readonly skipped: readonly SkippedHistoryFile[] } {
+  const [only = '', ...more] = paths
+  if (more.length === 0 && !isDirectory(only)) return { histories: readHistoryFile(only, hints), skipped: [] }
+  const entries = more.length > 0 ? undefined : readdirSync(only).sort()
+  const names = entries?.map((name) => join(only, name)) ?? paths
+  const unreadable = names.flatMap((name): readonly SkippedHistoryFile[] => {
+    if (isDirectory(name)) return [{ name, why: `${name} is a directory`, isHistory: false }]
+    const why = `${name} is too large to be checked with other files. Check it separately`
+    return sizeOf(name) > defaultLimits.maxChars ? [{ name, why, isHistory: true }] : []
+  })
+  const files = names
+    .filter((name) => !unreadable.some((file) => file.name === name))
+    .map((name) => ({ name, text: readFileSync(name, 'utf8') }))
+  if (files.length === 0) throw new UsageError(unreadable[0]?.why ?? `${only} is empty. Pass a history file.`)
+  const { histories, skipped } = readHistoryFiles(files, hints)
+  return { histories, skipped: [...skipped, ...unreadable] }
+}
+
+const isDirectory = (name: string): boolean => statSync(name, { throwIfNoEntry: false })?.isDirectory() === true
+
+function sizeOf(name: string): number {
+  const stats = statSync(name, { throwIfNoEntry: false })
+  if (!stats || stats.isDirectory()) throw new UsageError(`'${name}' is not a file. Pass a history file.`)
+  return stats.size
+}
+
+/** Yields the histories in a file, line by line if it exceeds `maxChars`. Throws `HistoryParseError` or `UsageError`. */
+export function* readHistoryFile(
+  name: string,
+  hints: HistoryImportOptions,
+  { maxChars, chunkBytes } = defaultLimits,
+): Generator<ImportedHistory, void> {
+  sizeOf(name)
+  const file = openSync(name, 'r')
+  try {
+    const refill = createChunkReader(file, maxChars, chunkBytes)
+    let rest = refill('')
+    if (rest.length <= maxChars) yield* readHistories(rest, name, hints)
+    else if (!isJsonLines(rest)) throw tooLongError({ name, text: rest, firstLine: 1 }, maxChars)
+    else
+      for (let firstLine = 1; rest !== '';) {
+        const isLast = rest.length <= maxChars
+        const end = isLast ? rest.length : rest.lastIndexOf('\n') + 1
+        if (end === 0) throw tooLongError({ name, text: rest, firstLine }, maxChars)
+        for (const line of splitSourceLines({ name, text: rest.slice(0, end), firstLine })) {
+          if (line.text.trim() !== '') yield* importHistories(readJsonHistoryLine(line), hints)
+          firstLine++
+        }
+        rest = refill(rest.slice(end))
+      }
+  } finally {
+    closeSync(file)
+  }
+}
+
+/** Returns a function that appends file content to `rest` until it exceeds `maxChars` or the file ends. */
+function createChunkReader(file: number, maxChars: number, chunkBytes: number): (rest: string) => string {
+  const decoder = new TextDecoder()
+  const bytes = new Uint8Array(chunkBytes)
+  return (rest) => {
+    const parts = [rest]
+    for (let count = 1, length = rest.length; count > 0 && length <= maxChars;) {
+      count = readSync(file, bytes)
+      const part = decoder.decode(bytes.subarray(0, count), { stream: count > 0 })
+      parts.push(part)
+      length += part.length
+    }
+    return parts.join('')
+  }
+}
+
+function tooLongError(source: NamedSourceText, maxChars: number): HistoryParseError {
+  return new HistoryParseError(
+    source.name,
+    getSourceLocation(source, maxChars),
+    'the input is too large to read at once',
+    `at most ${Math.floor(maxChars / megabyte)} MB. For larger files, use JSON Lines with one history per line, each within that limit`,
+  )
+}

@@ -1,0 +1,48 @@
+import { getIndirectlyRuledOutLevels } from '../../core/checkers/isolation/levels.ts'
+import type { HistoryInitialValue } from '../../core/checkers/history.ts'
+import { getEdnLiteralText } from '../../core/checkers/edn-value-encoding.ts'
+import type { Value } from '../../core/engine/protocol.ts'
+import type { HistoryCheckResult, HistoryVerdict } from '../../core/checkers/check-history.ts'
+import { getVerdictSummary } from '../../core/checkers/linearizability/result.ts'
+import type { ImportedHistory } from '../../core/history-formats/raw-history.ts'
+
+export interface CheckedHistory<Verdict = HistoryCheckResult> {
+  readonly imported: ImportedHistory
+  readonly verdict: Verdict
+  readonly ms: number
+}
+
+/** Builds the `check --json` output for one history. Other programs read it, so its keys must not change. */
+export function buildJsonReport({ imported, verdict, ms }: CheckedHistory<HistoryVerdict | HistoryCheckResult>) {
+  const { history, assumed } = imported
+  return {
+    id: imported.id,
+    holds: verdict.holds,
+    ms: Math.round(ms * 1000) / 1000,
+    why: getVerdictSummary(verdict),
+    model: history.model,
+    initial: history.initial === 'any' ? 'any' : toJson(history.initial.value),
+    // Lists which of `model` and `initial` were assumed rather than specified.
+    assumed: Object.keys(assumed),
+    ...(imported.leftOut && { leftOut: imported.leftOut }),
+    ...(imported.notes && { notes: imported.notes }),
+    ...('anomalies' in verdict && {
+      anomalies: verdict.anomalies,
+      rulesOut: verdict.rulesOut,
+      alsoRulesOut: getIndirectlyRuledOutLevels(verdict.rulesOut),
+    }),
+  }
+}
+
+/** Builds the JSON evidence for a verdict: a valid order of operations, or those that cannot be ordered. */
+export function buildEvidenceJson({ verdict }: CheckedHistory): object {
+  const { holds: _, why: __, ...evidence } = verdict
+  const holdsIf: HistoryInitialValue | undefined = 'holdsIf' in verdict ? verdict.holdsIf : undefined
+  return { ...evidence, ...(holdsIf && holdsIf !== 'any' && { holdsIf: { value: toJson(holdsIf.value) } }) }
+}
+
+/** Converts a value to JSON. EDN literals with no JSON type become `{"edn": ":a"}`. */
+function toJson(value: Value): unknown {
+  const edn = getEdnLiteralText(value)
+  return Array.isArray(value) ? value.map(toJson) : edn === undefined ? value : { edn }
+}

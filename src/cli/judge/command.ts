@@ -1,0 +1,235 @@
+import { availableParallelism } from 'node:os'
+import { codingChallenges } from '../../content/challenges/registry.ts'
+import type { GradingAssignment } from '../../grading/assignment.ts'
+import { DEFAULT_MAX_POINTS } from '../../grading/lms/gradebook.ts'
+import type { GradingOptions, SubmissionResult } from '../../grading/submission.ts'
+import { GRADING_RUN_COUNT } from '../../runtime/challenge-grading/grade.ts'
+import { DEFAULT_BUG_SEARCH_EVENTS } from '../../runtime/challenge-grading/search/bug-search.ts'
+import { parseArguments, parseEnumOption, parseIntegerOption, parseShardOption } from '../shared/arguments.ts'
+import { UsageError, type ExitStatus } from '../shared/command.ts'
+import {
+  printError,
+  printEscapedLines,
+  printEscapedText,
+  formatCountWithNoun,
+  formatTableSection,
+} from '../shared/output.ts'
+import { buildGradescopeResults, setupErrorResults, readStudentIds } from './gradescope.ts'
+import { assertHasGradeColumn, printGradebook, writeOutputFile, type OutputOptions } from './gradebook.ts'
+import { loadAssignment, readSubmissions, readOneSubmission } from './input.ts'
+import { mergeShards, serializeShard } from './shards.ts'
+import type { GradingJobRunner } from './worker-pool.ts'
+
+const DEFAULT_TIMEOUT_SECONDS = 1800
+
+/** The single-file build sets its own name. */
+const command = process.env['FAULTLINE_GRADER_COMMAND'] ?? 'faultline judge'
+
+const usage = `Grades submissions for a challenge, a goal exercise or a practice assignment.
+
+  ${command} <assignment> <submission> …
+  ${command} join <shard file> …
+
+The assignment is a challenge's number or id, the id of a scenario with a goal, or a file or link with a lecture,
+a challenge or a practice assignment. Submissions are files, links, folders, and the ZIP files and tables of an LMS.
+
+  --part N            Grade part N of a lecture.
+  --student-id ID     The student's id, for submissions that have none. Can be repeated.
+  --seed N            Select other test runs of a challenge. Students see seed 0, the default.
+  --runs N            Run the test cases of a challenge N times. Default: ${GRADING_RUN_COUNT}.
+  --search-events N   The budget of the bug search. 0 turns it off. Default: ${DEFAULT_BUG_SEARCH_EVENTS}.
+
+  --brief             Print one line per submission, without a counterexample.
+  --json              Print the results as JSON. The same as --format json.
+  --format gradescope Grade all files as one submission, and print Gradescope's results.json.
+  --metadata FILE     Take the student's ids from Gradescope's submission_metadata.json.
+  --points N          The points for a full score. Default: the table's maximum, or ${DEFAULT_MAX_POINTS}.
+  --site URL          The address of Faultline, for links. Default: FAULTLINE_URL.
+  --out FILE          Write the table that the LMS imports. With --format gradescope, write results.json.
+  --grade-column NAME The table's column for the grades, if it has several.
+  --overwrite         Replace the grades that the table already has.
+  --report FILE       Write a table for the lecturer, with every mark.
+
+  --workers N         The number of threads. Default: one per core.
+  --timeout SECONDS   Stop a thread that takes longer for one submission. Default: ${DEFAULT_TIMEOUT_SECONDS}.
+  --shard I/N         Grade only shard I of N, and print it as JSON for join.
+
+Exit status: 0 all submissions pass, 1 a submission fails or is missing, 2 invalid input or an unreadable submission,
+3 a submission could not be graded.`
+
+const text = { type: 'string' } as const
+const flag = { type: 'boolean' } as const
+const gradingOptions = {
+  part: text,
+  'student-id': { type: 'string', multiple: true },
+  metadata: text,
+  seed: text,
+  runs: text,
+  'search-events': text,
+  workers: text,
+  timeout: text,
+  shard: text,
+} as const
+const outputOptions = {
+  brief: flag,
+  json: flag,
+  format: text,
+  points: text,
+  site: text,
+  out: text,
+  'grade-column': text,
+  overwrite: flag,
+  report: text,
+} as const
+
+const parseJudgeArgs = (args: readonly string[]) => parseArguments(usage, args, { ...gradingOptions, ...outputOptions })
+type Flags = ReturnType<typeof parseJudgeArgs>['values']
+
+const parseInteger = (flags: Flags, option: keyof Flags, min: number, max: number): number | undefined =>
+  flags[option] === undefined ? undefined : parseIntegerOption(option, String(flags[option]), min, max)
+
+function rejectOptions(flags: Flags, options: readonly string[], reason: string): void {
+  const misplaced = options.find((option) => option in flags)
+  if (misplaced !== undefined) throw new UsageError(`--${misplaced} cannot be combined with ${reason}`)
+}
+
+function parseOutputOptions(flags: Flags): OutputOptions {
+  const { points, site = process.env['FAULTLINE_URL'] || undefined, format = flags.json ? 'json' : 'text' } = flags
+  if (format !== 'json') rejectOptions(flags, ['json'], `--format ${format}`)
+  if (points !== undefined && !(/^\d{1,6}(?:\.\d+)?$/.test(points) && Number(points) > 0))
+    throw new UsageError(`--points: found '${points}'; expected a positive number, such as 10 or 2.5`)
+  if (site !== undefined && !URL.canParse(site))
+    throw new UsageError(`--site: found '${site}'; expected a full URL, such as https://course.example/faultline/`)
+  return {
+    format: parseEnumOption('format', format, ['text', 'json', 'gradescope']),
+    isBrief: flags.brief ?? false,
+    points: points === undefined ? undefined : Number(points),
+    siteUrl: site && new URL(site).href.replace(/#.*/, ''),
+    out: flags.out,
+    report: flags.report,
+    gradeColumn: flags['grade-column'],
+    overwrite: flags.overwrite,
+  }
+}
+
+/** The settings that both ways of grading share. */
+interface GradingSetup {
+  readonly assignment: GradingAssignment
+  readonly options: GradingOptions
+  readonly studentIds: readonly string[]
+  readonly pool: Parameters<GradingJobRunner>[1]
+  readonly grade: GradingJobRunner
+}
+
+async function parseSetup(name: string, flags: Flags, grade: GradingJobRunner): Promise<GradingSetup> {
+  return {
+    assignment: await loadAssignment(name, parseInteger(flags, 'part', 1, 1000)),
+    options: {
+      seed: parseInteger(flags, 'seed', 0, 4_294_967_295) ?? 0,
+      runs: parseInteger(flags, 'runs', 1, 100_000) ?? GRADING_RUN_COUNT,
+      searchEvents: parseInteger(flags, 'search-events', 0, 1_000_000_000) ?? DEFAULT_BUG_SEARCH_EVENTS,
+    },
+    studentIds: [
+      ...(flags['student-id'] ?? []),
+      ...(flags.metadata === undefined ? [] : readStudentIds(flags.metadata)),
+    ],
+    pool: {
+      workers: parseInteger(flags, 'workers', 1, 256) ?? availableParallelism(),
+      timeoutMs: 1000 * (parseInteger(flags, 'timeout', 1, 1_000_000) ?? DEFAULT_TIMEOUT_SECONDS),
+    },
+    grade,
+  }
+}
+
+/** Runs the `judge` command. With `--format gradescope`, it writes valid results even if it then throws. */
+export async function runJudgeCommand(args: readonly string[], grade: GradingJobRunner): Promise<ExitStatus> {
+  try {
+    return await runCommand(args, grade)
+  } catch (error) {
+    // The arguments may be the problem, so they are read without validation.
+    const words = args.flatMap((arg) => arg.split(/(?<=^--[a-z]+)=/))
+    const getValue = (option: string) => words.find((_, i) => words[i - 1] === option)
+    if (getValue('--format') === 'gradescope') writeGradescopeResults(setupErrorResults, getValue('--out'))
+    throw error
+  }
+}
+
+function writeGradescopeResults(results: object, out: string | undefined): void {
+  const json = JSON.stringify(results, null, 2)
+  if (out === undefined) printEscapedText(json)
+  else writeOutputFile(out, `${json}\n`)
+}
+
+async function runCommand(args: readonly string[], grade: GradingJobRunner): Promise<ExitStatus> {
+  const { values: flags, positionals } = parseJudgeArgs(args)
+  const [name, ...paths] = positionals
+  const output = parseOutputOptions(flags)
+  if (flags.help || (name === undefined && output.format === 'text')) {
+    const rows = codingChallenges.map(({ number, id, title }) => [`${number}`, id, title])
+    printEscapedLines([...usage.split('\n'), ...formatTableSection('Challenges', rows)])
+    return 0
+  }
+  if (name === undefined) throw new UsageError(`Pass an assignment.\n\n${usage}`)
+  if (output.format === 'gradescope') {
+    rejectOptions(flags, ['shard', 'report', 'grade-column', 'overwrite', 'brief'], '--format gradescope')
+    writeGradescopeResults(await gradeForGradescope(await parseSetup(name, flags, grade), paths, output), output.out)
+    return 0
+  }
+  if (name === 'join') {
+    rejectOptions(flags, Object.keys(gradingOptions), 'join. Pass it to every shard instead.')
+    const { submissions, results, title } = mergeShards(paths)
+    assertHasGradeColumn(submissions, title, output)
+    return printGradebook(submissions, results, title, output)
+  }
+  const setup = await parseSetup(name, flags, grade)
+  if (paths.length === 0) throw new UsageError(`Pass the submissions after the assignment.\n\n${usage}`)
+  return gradeClass(setup, paths, flags, output)
+}
+
+async function gradeForGradescope(setup: GradingSetup, paths: readonly string[], output: OutputOptions) {
+  const { assignment, options, studentIds, pool, grade } = setup
+  const { texts, problems } = readOneSubmission(paths)
+  const hasHiddenSeed = assignment.kind === 'challenge' && options.seed !== 0
+  const seeds = hasHiddenSeed ? [options.seed, 0] : [options.seed]
+  const jobs = seeds.map((seed) => ({ assignment, submission: { studentIds, texts }, options: { ...options, seed } }))
+  const [scored, visible] = await grade(jobs, pool)
+  return buildGradescopeResults({
+    scored: scored as SubmissionResult,
+    // The feedback on practice questions would give away the answers, and Gradescope lets students submit again.
+    isHidden: hasHiddenSeed || assignment.kind === 'practice',
+    visible,
+    problems,
+    maxPoints: output.points ?? DEFAULT_MAX_POINTS,
+    siteUrl: output.siteUrl,
+  })
+}
+
+async function gradeClass(setup: GradingSetup, paths: readonly string[], flags: Flags, output: OutputOptions) {
+  const { assignment, studentIds, pool, grade } = setup
+  const { title } = assignment
+  const shard = flags.shard === undefined ? undefined : parseShardOption(flags.shard, 10_000)
+  const joinOptions = Object.keys(outputOptions).filter((option) => option !== 'json')
+  if (shard) rejectOptions(flags, joinOptions, '--shard. Pass it to join instead.')
+  const submissions = readSubmissions(paths)
+  assertHasGradeColumn(submissions, title, output)
+
+  const isTextOnly = !shard && output.format === 'text' && output.out === undefined && output.report === undefined
+  const options = { ...setup.options, ...(isTextOnly && { counterexamples: output.isBrief ? 0 : 1 }) }
+  const rows = submissions.rows
+    .filter(({ result }) => !result)
+    .filter((_, i) => !shard || i % shard.of === shard.nth - 1)
+  const jobs = rows.map(({ submission }) => ({
+    assignment,
+    submission: submission.studentIds.length > 0 ? submission : { ...submission, studentIds },
+    options,
+  }))
+  printError(`Grading ${formatCountWithNoun(jobs.length, 'submission')}${title && ` for “${title}”`} …`)
+  let done = 0
+  const onResult = (index: number) => printError(`${++done} of ${jobs.length}: ${rows[index]?.name || rows[index]?.id}`)
+  const graded = await grade(jobs, { ...pool, ...(jobs.length > 1 && { onResult }) })
+  const results = submissions.rows.map((row) => graded[rows.indexOf(row)])
+
+  if (!shard) return printGradebook(submissions, results, title, output)
+  printEscapedText(serializeShard({ shard, title, submissions, results }, [assignment, options, studentIds]))
+  return 0
+}

@@ -1,0 +1,79 @@
+/** The entry of `faultline <command>`. Only the code of the chosen command is loaded. */
+import { isMainThread } from 'node:worker_threads'
+import { formatDidYouMean } from './shared/arguments.ts'
+import { runCli, UsageError, type Command, type ExitStatus } from './shared/command.ts'
+import { formatTableSection } from './shared/output.ts'
+
+const commands: Readonly<Record<string, { summary: string; load: () => Promise<Command> }>> = {
+  sim: {
+    summary: 'Run a scenario, a batch, a parameter sweep or a fault search.',
+    load: async () => (await import('./sim/command.ts')).runSimCommand,
+  },
+  check: {
+    summary: 'Check a recorded history for linearizability, isolation or a Maelstrom workload.',
+    load: async () => (await import('./check/command.ts')).runCheckCommand,
+  },
+  run: {
+    summary: 'Test a real program under faults, and record the run.',
+    load: async () => (await import('./run/command.ts')).runProgramCommand,
+  },
+  solve: {
+    summary: 'Solve a case of the worksheet, or draw it as SVG or TikZ.',
+    load: async () => (await import('./solve/command.ts')).runSolveCommand,
+  },
+  link: {
+    summary: 'Convert between scenarios and links.',
+    load: async () => (await import('./link/command.ts')).runLinkCommand,
+  },
+  judge: {
+    summary: 'Grade programs, goal exercises and practice assignments.',
+    async load() {
+      const { runJudgeCommand } = await import('./judge/command.ts')
+      const { gradeInWorkers } = await import('./judge/worker-pool.ts')
+      return (args) => runJudgeCommand(args, (jobs, options) => gradeInWorkers(new URL(import.meta.url), jobs, options))
+    },
+  },
+  study: {
+    summary: 'Compare the simulator with a published result.',
+    load: async () => (await import('./study/command.ts')).runStudyCommand,
+  },
+  bench: {
+    summary: 'Measure speed and memory use.',
+    load: async () => (await import('./bench/command.ts')).runBenchCommand,
+  },
+  'record-etcd': {
+    summary: 'Record the built-in runs of etcd again.',
+    load: async () => (await import('./record-etcd/command.ts')).runRecordEtcdCommand,
+  },
+}
+
+const usage = `Usage: faultline <command> [arguments]
+${formatTableSection(
+  'Commands:',
+  Object.entries(commands).map(([name, { summary }]) => [name, summary]),
+).join('\n')}
+
+  faultline help <command>   Print the options of a command. The same as faultline <command> --help.
+  faultline --version        Print the version.`
+
+const isHelp = (name: string): boolean => ['help', '--help', '-h'].includes(name)
+
+async function main([name, ...args]: readonly string[]): Promise<ExitStatus> {
+  if (name === undefined) throw new UsageError(usage)
+  if (isHelp(name)) {
+    if (args[0] !== undefined && !isHelp(args[0])) return main([args[0], '--help'])
+    console.log(usage)
+    return 0
+  }
+  const command = Object.hasOwn(commands, name) ? commands[name] : undefined
+  if (!command) {
+    const hint = formatDidYouMean(name, [...Object.keys(commands), 'help']) || '.'
+    throw new UsageError(`Unknown command '${name}'${hint} To list the commands, run faultline --help.`)
+  }
+  const run = await command.load()
+  return run(args)
+}
+
+// The worker threads of `judge` run this same file. A top-level await would block the chunks that import it.
+if (isMainThread) void runCli(main)
+else void import('./judge/worker-pool.ts').then(({ serveGradingJobs }) => serveGradingJobs())

@@ -1,0 +1,84 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { recordingCatalog, type RecordingCatalogEntry } from '../../content/recording-catalog.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { loadRecordedProtocol, withRecordingDigest } from '../../core/recording/recording-file.ts'
+import { Run } from '../../runtime/run.ts'
+import { parseArguments } from '../shared/arguments.ts'
+import { UsageError, type ExitStatus } from '../shared/command.ts'
+import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
+import { describeRecording, planRecording, CaptionError } from './plan.ts'
+import { recordRun } from '../run/recorder.ts'
+import { formatRealRunFailure } from '../run/report.ts'
+
+const usage = `Usage: faultline record-etcd [--etcd <program>]
+
+Records the built-in etcd recordings again, on loopback only, and checks that each shows what its text claims.
+The files in src/content/recordings change only if all checks pass.`
+
+const MAX_ATTEMPTS = 6
+/** The built program is in a subfolder of `.cache`. */
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const interrupt = new AbortController()
+
+function readEtcdVersion(etcd: string): string {
+  try {
+    const [, version] = /^etcd Version: (\S+)/.exec(execFileSync(etcd, ['--version'], { encoding: 'utf8' })) ?? []
+    if (version !== undefined) return version
+  } catch {
+    // Reported below.
+  }
+  throw new UsageError(`'${etcd} --version' printed no etcd version. Install etcd, or pass its path with --etcd.`)
+}
+
+async function recordOnce(entry: RecordingCatalogEntry, etcd: string, source: string): Promise<Scenario> {
+  const dataFolder = mkdtempSync(join(tmpdir(), 'faultline-etcd-'))
+  const readMode = entry.id === 'etcd-serializable-reads' ? 'serializable' : 'linearizable'
+  const recorded = await recordRun({
+    scenario: planRecording(entry, source),
+    workload: 'lin-kv',
+    source,
+    command: [process.execPath, join(root, 'src/cli/record-etcd/etcd-node.mjs'), etcd, dataFolder, readMode],
+    signal: interrupt.signal,
+  }).finally(() => rmSync(dataFolder, { recursive: true, force: true, maxRetries: 5 }))
+  if (interrupt.signal.aborted) throw new UsageError('Interrupted. No file was changed.')
+  if (recorded.failure) throw new UsageError(formatRealRunFailure(recorded, recorded.failure).join('\n'))
+  const { scenario } = recorded
+  return withRecordingDigest({
+    ...scenario,
+    ...describeRecording(Run.create(scenario, loadRecordedProtocol(scenario))),
+  })
+}
+
+async function recordUntilClaimsHold(...args: Parameters<typeof recordOnce>): Promise<Scenario | undefined> {
+  for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+    try {
+      return await recordOnce(...args)
+    } catch (error) {
+      if (!(error instanceof CaptionError)) throw error
+      printError(`${args[0].id}, attempt ${attempt} of ${MAX_ATTEMPTS}: ${error.message}`)
+    }
+  }
+  return undefined
+}
+
+export async function runRecordEtcdCommand(args: readonly string[]): Promise<ExitStatus> {
+  const { values, positionals } = parseArguments(usage, args, { etcd: { type: 'string', default: 'etcd' } })
+  if (positionals.length > 0) throw new UsageError(usage)
+  if (values.help) return (printEscapedText(usage), 0)
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interrupt.abort())
+  const source = `etcd ${readEtcdVersion(values.etcd)}`
+  const scenarios: Scenario[] = []
+  for (const entry of recordingCatalog) {
+    const scenario = await recordUntilClaimsHold(entry, values.etcd, source)
+    if (!scenario) return 1
+    printEscapedLines([`${entry.id} (${source}): ${scenario.lesson?.principle}`])
+    scenarios.push(scenario)
+  }
+  for (const scenario of scenarios)
+    writeFileSync(join(root, `src/content/recordings/${scenario.id}.json`), `${JSON.stringify(scenario, null, 2)}\n`)
+  return 0
+}

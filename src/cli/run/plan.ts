@@ -1,0 +1,169 @@
+import { basename } from 'node:path'
+import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
+import type { Intervention } from '../../core/engine/interventions.ts'
+import { parseScenario } from '../../core/engine/parse-scenario.ts'
+import { withScenarioFileDefaults } from '../../core/engine/scenario-defaults.ts'
+import { invalidValueError, isRecord } from '../../core/engine/scenario-errors.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { RECORDED_PROTOCOL_ID } from '../../core/engine/tape.ts'
+import type { RecordedProtocolConfig } from '../../core/recording/definitions.ts'
+import {
+  maelstromWorkloads,
+  type MaelstromWorkload,
+  type MaelstromWorkloadName,
+} from '../../core/recording/maelstrom-workloads.ts'
+import { truncate } from '../../lib/truncate.ts'
+import { formatCountWithNoun } from '../shared/output.ts'
+import { generateRequests } from './workload.ts'
+import { planRandomFaults, type RandomFaultKind } from './random-faults.ts'
+import type { RealRunOptions } from './recorder.ts'
+
+export interface MaelstromRunSettings {
+  readonly workload: MaelstromWorkloadName
+  readonly command: readonly string[]
+  readonly nodes: number
+  readonly clients: number
+  readonly seed: number
+  readonly durationMs: number
+  readonly requestsPerSecond: number
+  readonly latencyMs: number
+  readonly faultKinds: readonly RandomFaultKind[]
+  readonly faultMs: number
+  readonly script: readonly Intervention[]
+  /** The time without faults and updates before the final reads. */
+  readonly recoveryMs: number
+  readonly knobs: Partial<RecordedProtocolConfig> & Pick<RecordedProtocolConfig, 'clientTimeoutMs'>
+}
+
+/** The interventions that need no control over a process's clock, disk or code. */
+const supportedInterventions = [
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'partition',
+  'cut',
+  'lossy',
+  'slowLink',
+  'bandwidth',
+  'heal',
+  'drop',
+  'duplicate',
+  'hold',
+  'release',
+  'op',
+]
+
+/**
+ * Returns the script of a scenario, or of a list of interventions. A scenario with its own `nodes` is mapped by position,
+ * so its first server becomes `n0`, and its first key `k0`. Throws a `ScenarioError`.
+ */
+export function parseFaultScript(input: unknown): {
+  readonly script: readonly Intervention[]
+  readonly nodes?: number
+} {
+  const fields = isRecord(input) ? input : { script: input }
+  const scenario = parseScenario(
+    withScenarioFileDefaults({ protocol: RECORDED_PROTOCOL_ID, nodes: [{ id: 'n0' }], ...fields }),
+  )
+  for (const [i, { do: kind }] of scenario.script.entries()) {
+    if (!supportedInterventions.includes(kind))
+      throw invalidValueError(
+        `script[${i}].do`,
+        kind,
+        `one that works on real processes: ${supportedInterventions.join(', ')}`,
+      )
+  }
+  if (fields['nodes'] === undefined) return { script: scenario.script }
+  const servers = toNodeSpecs('n', scenario.nodes)
+  const ids = new Map([
+    ...servers.map(({ id }, i) => [id.toLowerCase(), `n${i}`] as const),
+    ...toNodeSpecs('c', scenario.clients ?? 1).map(({ id }, i) => [id.toLowerCase(), `c${i + 1}`] as const),
+  ])
+  const rename = (ref: unknown): unknown =>
+    Array.isArray(ref) ? ref.map(rename) : (ids.get(String(ref).toLowerCase()) ?? ref)
+  const nodeFields = ['node', 'client', 'from', 'to', 'sides', 'reaching']
+  // Programs rely on integer keys.
+  const keys: unknown[] = [...new Set(scenario.script.flatMap((entry) => (entry.do === 'op' ? (entry.key ?? []) : [])))]
+  const renameField = (field: string, value: unknown) =>
+    field === 'key' ? `k${keys.indexOf(value)}` : nodeFields.includes(field) ? rename(value) : value
+  const renameFields = (intervention: Intervention) =>
+    Object.fromEntries(
+      Object.entries(intervention).map(([field, value]) => [field, renameField(field, value)]),
+    ) as Intervention
+  return { script: scenario.script.map(renameFields), nodes: servers.length }
+}
+
+/** Returns Maelstrom's default topology, a square grid. */
+function createGridTopology(servers: readonly string[]): Record<string, readonly string[]> {
+  const side = Math.ceil(Math.sqrt(servers.length))
+  const distance = (i: number, j: number) =>
+    Math.abs((i % side) - (j % side)) + Math.abs(Math.floor(i / side) - Math.floor(j / side))
+  return Object.fromEntries(servers.map((id, i) => [id, servers.filter((_, j) => distance(i, j) === 1)]))
+}
+
+function placeOnEllipse(turns: number, width: number, height: number): readonly [number, number] {
+  const round = (position: number) => Math.round(position * 1000) / 1000
+  return [round(0.5 + width * Math.sin(2 * Math.PI * turns)), round(0.5 - height * Math.cos(2 * Math.PI * turns))]
+}
+
+/** Builds the scenario of `faultline run`: Maelstrom's node names, and each client behind the server that it uses. */
+export function planMaelstromRun(settings: MaelstromRunSettings): RealRunOptions {
+  const { workload, command, seed, durationMs, latencyMs, recoveryMs, knobs } = settings
+  const servers = Array.from({ length: settings.nodes }, (_, i) => `n${i}`)
+  const routes = Array.from({ length: settings.clients }, (_, i) => ({
+    client: `c${i + 1}`,
+    to: `n${i % servers.length}`,
+  }))
+  const { optionalCheck, operations }: MaelstromWorkload = maelstromWorkloads[workload]
+  const hasFinalReads = optionalCheck !== undefined && operations.some(({ op }) => op === 'read')
+  const count = Math.ceil((settings.requestsPerSecond * durationMs) / 1000)
+  const quietFromMs = Math.max(
+    durationMs,
+    ...settings.script.map(({ atMs, withinMs = 0 }) => Math.ceil(atMs + withinMs)),
+  )
+  const finalReads = hasFinalReads ? routes.map((route) => ({ ...route, op: 'read' })) : []
+  const finalHeal =
+    hasFinalReads && settings.script.length > 0 ? [{ atMs: quietFromMs, do: 'heal', all: true } as const] : []
+  const source = truncate(command.map((part) => basename(part)).join(' '), 100)
+  const clientsPerServer = Math.ceil(routes.length / servers.length)
+  const getClientTurns = (i: number) =>
+    ((i % servers.length) + (Math.floor(i / servers.length) + 0.5) / clientsPerServer) / servers.length
+  const scenario: Scenario = {
+    v: 1,
+    id: 'recording',
+    title: `${workload}: ${source}`,
+    chapter: '',
+    question: `A recording of the ${workload} workload on ${formatCountWithNoun(servers.length, 'real process', 'real processes')}.`,
+    sources: [],
+    protocol: RECORDED_PROTOCOL_ID,
+    knobs,
+    nodes: servers.map((id, i) => ({ id, name: id, at: placeOnEllipse((i + 0.5) / servers.length, 0.26, 0.3) })),
+    clients: routes.map(({ client: id }, i) => ({ id, name: id, at: placeOnEllipse(getClientTurns(i), 0.48, 0.5) })),
+    network: { delayMs: [latencyMs / 2, latencyMs * 1.5], clientDelayMs: [latencyMs / 5, latencyMs / 5] },
+    seed,
+    // A typical message is visible for 200 ms. At the default pace, a run of 20 s would play for 23 minutes.
+    pace: 5 * Math.max(latencyMs, 1),
+    endMs: quietFromMs + recoveryMs + 10 * knobs.clientTimeoutMs,
+    workload: generateRequests({ workload, routes, seed, count, untilMs: durationMs }),
+    script: [...settings.script, ...finalHeal],
+    ...(optionalCheck && { checks: { also: [optionalCheck.check], patienceMs: recoveryMs } }),
+    expect: [],
+  }
+  const faults = planRandomFaults({
+    kinds: settings.faultKinds,
+    servers,
+    seed,
+    faultMs: settings.faultMs,
+    untilMs: durationMs,
+  })
+  return {
+    scenario,
+    workload,
+    source,
+    command,
+    faults,
+    finalRequests: { delayMs: recoveryMs, requests: finalReads },
+    ...(workload === 'broadcast' && { topology: createGridTopology(servers) }),
+  }
+}

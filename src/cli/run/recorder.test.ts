@@ -1,0 +1,140 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { eventually } from '../../testing/eventually.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { parseScenario } from '../../core/engine/parse-scenario.ts'
+import { maelstromWorkloadNames, type MaelstromWorkloadName } from '../../core/recording/maelstrom-workloads.ts'
+import { Run } from '../../runtime/run.ts'
+import { verdictsAt } from '../../runtime/verdicts.ts'
+import { simulateTestRunToEnd } from '../../runtime/testing/finish-run.ts'
+import { toVerdictJson } from '../sim/json-report.ts'
+import type { RecordedRealRun } from './recorder.ts'
+import { buildRealRunReport, explainOversizedRecording } from './report.ts'
+import { hasPython, javaScriptNode, pythonNode, recordTestRun } from './testing/test-run.ts'
+
+/** Opens the file of a run as the page does, and plays it to its end. */
+async function playFile({ scenario }: RecordedRealRun): Promise<Run> {
+  const file = parseScenario(JSON.parse(JSON.stringify(scenario)))
+  return simulateTestRunToEnd(Run.create(file, await loadProtocolFor(file)))
+}
+
+/** Returns the report of a run, after checking that its file replays to the same events and verdicts. */
+async function checkRun(recorded: RecordedRealRun, workload: MaelstromWorkloadName) {
+  expect(recorded.failure).toBeUndefined()
+  const report = buildRealRunReport(recorded, workload)
+  const run = await playFile(recorded)
+  expect([run.timeline.checksum(), report.checksum]).toEqual([recorded.checksum, recorded.checksum])
+  expect(run.timeline.trace).toEqual(recorded.trace)
+  expect(verdictsAt(run, run.timeline.frontier).map(toVerdictJson)).toEqual(report.verdicts)
+  return report
+}
+
+describe.concurrent('a JavaScript program', () => {
+  const workloads = maelstromWorkloadNames.filter((name) => name !== 'lin-kv')
+  test.each(workloads)('passes %s with shared state, and fails it with local state', async (workload) => {
+    const check = async (...bug: string[]) =>
+      checkRun(await recordTestRun({ workload, command: javaScriptNode(...bug) }), workload)
+    expect(await Promise.all([check(), check('local')])).toMatchObject([{ holds: true }, { holds: false }])
+  })
+})
+
+describe.runIf(hasPython).concurrent('a Python program on lin-kv', () => {
+  const check = async (bug: string[], settings: Partial<Parameters<typeof recordTestRun>[0]> = {}) =>
+    checkRun(await recordTestRun({ workload: 'lin-kv', command: pythonNode(...bug), ...settings }), 'lin-kv')
+
+  test('is linearizable if it forwards requests with the client as src, also across a pause', async () => {
+    const faultKinds = process.platform === 'win32' ? [] : (['pause'] as const)
+    const report = await check([], { faultKinds, faultMs: 40 })
+    expect(report).toMatchObject({ holds: true, warnings: [] })
+    expect(report.verdicts.map(({ check: id }) => id)).not.toContain('acked-writes-survive')
+  })
+
+  test('is not linearizable if a backup that gets no updates answers reads', async () => {
+    const script = [{ atMs: 0, do: 'cut', from: 'n0', to: 'n1', oneWay: true }] as const
+    expect(await check(['stale-reads'], { script })).toMatchObject({ holds: false })
+  })
+
+  test('gets a verdict that says if it depends on error 20, which the lenient rule ignores', async () => {
+    const [strict, lenient] = await Promise.all(
+      [false, true].map((isLenient) =>
+        check(['hidden-keys'], { knobs: { clientTimeoutMs: 50_000, lenient: isLenient } }),
+      ),
+    )
+    expect(strict).toMatchObject({ holds: false, why: expect.stringContaining('errors 20 and 22') })
+    expect(lenient?.holds).not.toBe(false)
+  })
+
+  test('is undecided if no request succeeds', async () => {
+    expect(await check(['unavailable'])).toMatchObject({ holds: null })
+  })
+})
+
+const answerInit = `read line; echo '{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}'`
+const recordShell = (
+  script: string,
+  ...[settings, options]: [Partial<Parameters<typeof recordTestRun>[0]>?, Parameters<typeof recordTestRun>[1]?]
+) => recordTestRun({ workload: 'echo', nodes: 1, command: ['sh', '-c', script], ...settings }, options)
+
+describe.skipIf(process.platform === 'win32').concurrent('a program that breaks the protocol', () => {
+  const message = '{"src":"n0","dest":"n0","body":{"type":"ping"}}'
+  test.each([
+    ['prints text', `${answerInit}; echo Hello`, /^n0 wrote a line to stdout that is not a JSON object.*: Hello$/],
+    ['interleaves two messages', `echo '${message}${message}'`, /^n0 .* has several messages/],
+    [
+      'sends to an unknown node',
+      `echo '${message.replace('"dest":"n0"', '"dest":"n7"')}'`,
+      /^n0 .* "n7", which does not/,
+    ],
+    ['reports an invalid role', `echo 'faultline: leader' >&2`, /^n0 wrote a line to stderr that is not a role report/],
+    ['rejects init', `echo '{"src":"n0","dest":"c0","body":{"type":"error"}}'`, /^n0 must answer init with init_ok/],
+    ['exits', `${answerInit}; exit 3`, /^n0 exited with status 3/],
+    ['floods stdout', `yes '${message}'`, /^n0 flooded stdout/],
+    ['floods stderr', 'yes >&2', /^n0 flooded stderr/],
+    ['writes an endless line', 'cat /dev/zero', /^n0 wrote more than \d+ characters to stdout without a newline/],
+  ])('gets one error if it %s, and its recording opens', async (_name, script, error) => {
+    const run = await recordShell(`${script}; sleep 60`)
+    expect(run.failure?.message).toMatch(error)
+    await playFile(run)
+  })
+
+  test('gets an error if it never answers init', async () => {
+    const run = await recordShell('sleep 60', {}, { initTimeoutMs: 50 })
+    expect(run.failure?.message).toMatch(/^n0 did not answer init within 0.05 s/)
+  })
+
+  test('gets an error if it cannot start', async () => {
+    const run = await recordTestRun({ workload: 'echo', nodes: 1, command: ['./no-such-program'] })
+    expect(run.failure?.message).toMatch(/^n0 could not start '.\/no-such-program'/)
+  })
+
+  test('is undecided if it answers nothing, and its client skips requests', async () => {
+    const run = await recordShell(`${answerInit}; sleep 60`, { knobs: { clientTimeoutMs: 200, skipsRequests: true } })
+    expect(await checkRun(run, 'echo')).toMatchObject({
+      holds: null,
+      operations: { echo: { unknown: 2 } },
+      skipped: 28,
+    })
+    expect(explainOversizedRecording(run, 1000)).toBeUndefined()
+    expect(explainOversizedRecording(run, 2 ** 25)).toMatch(/^The page cannot open .* Reduce --seconds/)
+  })
+})
+
+test.runIf(process.platform === 'linux')(
+  'a restart starts a new process, and no stopped descendant survives',
+  async () => {
+    const spawnSleepers = 'sleep 60 & echo $! >&2; setsid sleep 60 & echo $! >&2; echo $$ >&2'
+    const script = [
+      { atMs: 1, do: 'crash', node: 'n0' },
+      { atMs: 2, do: 'restart', node: 'n0' },
+    ] as const
+    // The second process gets the request, stops its process group and then breaks the protocol.
+    const stop = `read line; setsid sh -c "kill -s STOP -- -$$; echo Done"`
+    const run = await recordShell(`${spawnSleepers}; ${answerInit}; ${stop}`, { script, requestsPerSecond: 1 })
+    expect(run.failure?.message).toMatch(/Done$/)
+    const pids = run.plan.protocol.tape?.logs.map(({ text }) => text) ?? []
+    expect(pids.length).toBeGreaterThan(3)
+    const isAlive = (pid: string) =>
+      existsSync(`/proc/${pid}`) && !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'))
+    await eventually(() => expect(pids.filter(isAlive)).toEqual([]))
+  },
+)

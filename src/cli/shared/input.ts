@@ -1,0 +1,79 @@
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { loadScenario, findNearestScenarioId, scenarioIds } from '../../content/scenario-registry.ts'
+import { loadSandboxScenario } from '../../content/sandbox-registry.ts'
+import { withScenarioFileDefaults } from '../../core/engine/scenario-defaults.ts'
+import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { applyScenarioVariant, parseScenario } from '../../core/engine/parse-scenario.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { parseJsonSource } from '../../core/history-formats/json-scanner.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { openShareLink, type RunFingerprint } from '../../runtime/share-link/create-and-open-link.ts'
+import { formatDidYouMean } from './arguments.ts'
+import { UsageError } from './command.ts'
+
+export interface LoadedScenario {
+  readonly origin: Scenario
+  readonly isPreset: boolean
+  readonly variant?: string
+  /** The scenario with its variant and any edits from the link applied. */
+  readonly scenario: Scenario
+  readonly protocol: Protocol
+  readonly isEdited: boolean
+  /** The checksum and protocol version recorded in the link. */
+  readonly shared?: RunFingerprint
+}
+
+/** Loads a scenario by id, file name or link. Throws `UsageError`, `ScenarioError` or `ShareLinkError`. */
+export async function loadScenarioArgument(name: string, variant?: string): Promise<LoadedScenario> {
+  if (/#|%23/.test(name) && !existsSync(name)) return openLinkInput(name, variant)
+  const isListed = scenarioIds.some((id) => id.toLowerCase() === name.toLowerCase())
+  // A file takes precedence over a sandbox of the same name, such as `raft`.
+  const sandbox = existsSync(name) ? undefined : await loadSandboxScenario(name, loadScenario)
+  const preset = isListed ? await loadScenario(name) : sandbox
+  const origin = preset ?? parseScenario(withScenarioFileDefaults(readScenarioFile(name)))
+  return {
+    origin,
+    isPreset: preset !== undefined,
+    ...(variant !== undefined && { variant: resolveVariantId(origin, variant) }),
+    scenario: variant === undefined ? origin : applyScenarioVariant(origin, variant),
+    protocol: await loadProtocolFor(origin),
+    isEdited: false,
+  }
+}
+
+async function openLinkInput(text: string, variant?: string): Promise<LoadedScenario> {
+  if (variant !== undefined)
+    throw new UsageError('--variant cannot be used with a link, because the link already specifies its variant')
+  const run = await openShareLink(text, { ids: scenarioIds, loadScenario, loadProtocolFor })
+  return { ...run, protocol: await loadProtocolFor(run.scenario) }
+}
+
+/** Finds a variant id, ignoring case. Throws `UsageError` if there is none. */
+function resolveVariantId(origin: Scenario, input: string): string {
+  const known = (origin.variants ?? []).map(({ id }) => id)
+  const id = known.find((candidate) => candidate.toLowerCase() === input.toLowerCase())
+  if (id !== undefined) return id
+  throw new UsageError(
+    `--variant: ${origin.id} has no variant '${input}'. Available variants: ${known.join(', ') || 'none'}${formatDidYouMean(input, known)}`,
+  )
+}
+
+function readScenarioFile(name: string): unknown {
+  if (existsSync(name)) return readJsonFile(name, 'a scenario', untrustedInputLimits.workFileBytes)
+  const closest = findNearestScenarioId(name)
+  const hint = closest === undefined ? `Available scenarios: ${scenarioIds.join(', ')}` : `Did you mean ${closest}?`
+  throw new UsageError(`'${name}' is not a scenario, file or link. ${hint}`)
+}
+
+/** Reads a JSON file. Throws `UsageError` if it is missing or too large, and `HistoryParseError` if it is not JSON. */
+export function readJsonFile(name: string, description: string, maxBytes: number): unknown {
+  const stats = existsSync(name) ? statSync(name) : undefined
+  if (!stats?.isFile()) throw new UsageError(`'${name}' is not a file. Pass a JSON file that contains ${description}.`)
+  if (stats.size > maxBytes) {
+    throw new UsageError(
+      `'${name}' is too large (${stats.size} bytes). The limit for ${description} is ${maxBytes} bytes.`,
+    )
+  }
+  return parseJsonSource({ name, text: readFileSync(name, 'utf8').replace(/^\uFEFF/, ''), firstLine: 1 })
+}

@@ -1,4 +1,0 @@
-import { runCli } from './args-and-output.ts'
-import { runSimCommand } from './sim-command.ts'
-
-await runCli(runSimCommand)

@@ -1,0 +1,239 @@
+import { checkBatchExpectations, type ExpectationResult } from '../../core/checkers/expectations.ts'
+import type { Verdict } from '../../core/checkers/verdict.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { formatHistoryAsEdn } from '../../core/history-formats/format-history-as-edn.ts'
+import { formatHistoryAsJson } from '../../core/history-formats/format-history-as-json.ts'
+import { getFaultBands } from '../../view-model/scene/fault-intervals.ts'
+import { formatShiVizLog } from '../../view-model/scene/shiviz-export.ts'
+import { getBatchChecksAndMetrics, toBatchRunOutcome } from '../../runtime/batch/run-outcome.ts'
+import { computeBatchTotals } from '../../runtime/batch/totals.ts'
+import { Run } from '../../runtime/run.ts'
+import {
+  runScenarioHeadless,
+  getHistoryForExport,
+  getCostOfFix,
+  type HeadlessRunResult,
+} from '../../runtime/verdicts.ts'
+import { runFaultSearchCommand, disableSafetyRules } from './fault-search.ts'
+import { parseEnumOption, parseArguments, parseIntegerOption } from '../shared/arguments.ts'
+import { UsageError, type ExitStatus } from '../shared/command.ts'
+import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
+import { buildSimJsonReport } from './json-report.ts'
+import { loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
+import { runJoinCommand } from './sweep/shards.ts'
+import { isSweepRequested, runSweepCommand, sweepOptions, sweepHelpText } from './sweep/command.ts'
+import {
+  formatExpectations,
+  formatSimTextReport,
+  formatBatchTotals,
+  formatTraceLines,
+  formatUndecidedChecks,
+} from './text-report.ts'
+import { headlessRunBudget, unlimitedRunBudget, type RunBudget } from '../../core/engine/run-budget.ts'
+
+const usage = `Runs a scenario and prints the results.
+
+  faultline sim <scenario id | file.json | link> [options]
+
+  --variant ID   Run one of the scenario’s variants, such as fixed.
+  --seed N       Use this random seed.
+  --seeds N      Run N times, with consecutive seeds starting at the scenario’s seed.
+  --until MS     End the run at this virtual time in ms, however long it takes to simulate.
+  --without RULE Turn off this safety rule. Can be repeated.
+  --find N       Try up to N runs with random faults (the same runs on every machine). Print the shortest scenario found that violates a
+                 guarantee because the last --without rule is off. With all rules on, search for a violation of any guarantee.
+  --trace        Print every event.
+  --json         Print one JSON object instead of text.
+  --history F    Print the clients’ requests and responses instead, as edn (for Knossos and Elle) or json (for check).
+                 With shiviz, print all node events as a ShiViz log.
+
+Exit status: 0 all of the scenario’s expectations are met (an edited run has none), 1 an expectation is not met, 2 invalid input,
+3 an expected check is undecided, or a required check cannot read a program’s data. With --find: 0 found, 3 nothing found.
+
+${sweepHelpText}`
+
+/** Returns the limit on simulation steps, which stops endless runs. Passing `--until` removes the limit. */
+const getBudget = ({ untilMs }: SimOptions): RunBudget =>
+  untilMs === undefined ? headlessRunBudget : unlimitedRunBudget
+
+/** The limit for `--seeds`, needed because all results stay in memory until the end. */
+const MAX_SEEDS = 10_000
+
+interface SimOptions {
+  readonly seed?: number
+  readonly seeds?: number
+  readonly untilMs?: number
+  readonly find?: number
+  readonly trace: boolean
+  readonly json: boolean
+  readonly history?: HistoryFormat
+}
+
+export async function runSimCommand(args: readonly string[]): Promise<ExitStatus> {
+  if (args[0] === 'join') return runJoinCommand(args.slice(1))
+  const { values, positionals } = parseSimArgs(args)
+  if (values.help) {
+    console.log(usage)
+    return 0
+  }
+  const [name, ...more] = positionals
+  if (name === undefined || more.length > 0) {
+    throw new UsageError(
+      `Expected one scenario id, file or link, but found ${positionals.length} arguments.\n\n${usage}`,
+    )
+  }
+  const options = toSimOptions(values)
+  const loaded = await loadScenarioArgument(name, values.variant)
+  const input = applyOverrides(disableSafetyRules(loaded, values.without ?? []), options)
+  if (isSweepRequested(values)) return runSweepCommand(input, values, options)
+  if (options.find !== undefined) return runFaultSearchCommand(input, options.find, options.json)
+  return options.seeds === undefined ? runSingle(input, options) : runBatch(input, options, options.seeds)
+}
+
+const parseSimArgs = (args: readonly string[]) =>
+  parseArguments(usage, args, {
+    variant: { type: 'string' },
+    seed: { type: 'string' },
+    seeds: { type: 'string' },
+    until: { type: 'string' },
+    without: { type: 'string', multiple: true },
+    find: { type: 'string' },
+    trace: { type: 'boolean', default: false },
+    json: { type: 'boolean', default: false },
+    history: { type: 'string' },
+    ...sweepOptions,
+  })
+
+function toSimOptions(values: ReturnType<typeof parseSimArgs>['values']): SimOptions {
+  const { seed, seeds, until, trace, json, history } = values
+  if (seed !== undefined && seeds !== undefined) throw new UsageError('--seeds cannot be combined with --seed')
+  if (trace && seeds !== undefined) throw new UsageError('--trace cannot be combined with --seeds')
+  if (history !== undefined && (trace || json || seeds !== undefined))
+    throw new UsageError('--history cannot be combined with --seeds, --trace or --json')
+  if (values.find !== undefined && (trace || seeds !== undefined || history !== undefined))
+    throw new UsageError('--find cannot be combined with --seeds, --trace or --history')
+  return {
+    ...(values.find !== undefined && { find: parseIntegerOption('find', values.find, 1, 10_000_000) }),
+    ...(seed !== undefined && { seed: parseIntegerOption('seed', seed, 0, Number.MAX_SAFE_INTEGER) }),
+    ...(seeds !== undefined && { seeds: parseIntegerOption('seeds', seeds, 1, MAX_SEEDS) }),
+    ...(until !== undefined && { untilMs: parseUntilMs(until) }),
+    trace,
+    json,
+    ...(history !== undefined && { history: parseEnumOption('history', history, HISTORY_FORMATS) }),
+  }
+}
+
+function parseUntilMs(text: string): number {
+  if (/^\d{1,12}(\.\d{1,3})?$/.test(text) && Number(text) > 0) return Number(text)
+  throw new UsageError(`--until: found '${text}'; expected more than 0 ms, with at most three decimals`)
+}
+
+/** Applies `--seed` and `--until`, and drops a link's checksum. A new end time marks the run as edited. */
+function applyOverrides(input: LoadedScenario, { seed, untilMs }: SimOptions): LoadedScenario {
+  if (seed === undefined && untilMs === undefined) return input
+  const { shared: _, ...rest } = input
+  const change = (scenario: Scenario): Scenario => ({
+    ...scenario,
+    seed: seed ?? scenario.seed,
+    endMs: untilMs ?? scenario.endMs,
+  })
+  return {
+    ...rest,
+    origin: change(input.origin),
+    scenario: change(input.scenario),
+    isEdited: input.isEdited || (untilMs !== undefined && untilMs !== input.scenario.endMs),
+  }
+}
+
+function runSingle(input: LoadedScenario, options: SimOptions): ExitStatus {
+  const { trace, json, history } = options
+  const { scenario, protocol, variant } = input
+  const run = runScenarioHeadless(scenario, protocol, scenario.seed, getBudget(options))
+  warnOnChecksumMismatch(input, run)
+  const expectations = input.isEdited ? [] : run.expectationResults
+  const status = getExitStatus(expectations, run.verdicts, scenario)
+  if (history) {
+    printEscapedText(exportHistory(recordRun(scenario, protocol, run.plan.budget), history))
+    return status
+  }
+  const report = buildSimJsonReport(run, variant, computeCost(input, run))
+  const events = trace ? recordRun(scenario, protocol, run.plan.budget).timeline.trace : undefined
+  if (json) {
+    printEscapedText(JSON.stringify({ ...report, ...(events && { trace: events }) }, null, 2))
+  } else {
+    printEscapedLines([
+      ...(events ? [...formatTraceLines(events, run.plan), ''] : []),
+      ...formatSimTextReport(run, report),
+      ...formatExpectations(expectations),
+    ])
+  }
+  return status
+}
+
+/** Runs the scenario with `runs` consecutive seeds, starting from its own. */
+function runBatch({ scenario, protocol, isEdited }: LoadedScenario, options: SimOptions, runs: number): ExitStatus {
+  const results = Array.from({ length: runs }, (_, i) => {
+    const run = runScenarioHeadless(scenario, protocol, scenario.seed + i, getBudget(options))
+    return { verdicts: run.verdicts, measures: run.measures, outcome: toBatchRunOutcome(run) }
+  })
+  const outcomes = results.map(({ outcome }) => outcome)
+  const totals = computeBatchTotals(getBatchChecksAndMetrics(protocol, scenario), outcomes)
+  const expectations = isEdited ? [] : checkBatchExpectations(scenario.expect, results)
+  const undecided = results.flatMap(({ verdicts }) => verdicts.filter(({ lacksData }) => lacksData))
+  if (options.json) printEscapedText(JSON.stringify(totals, null, 2))
+  else
+    printEscapedLines([
+      ...formatBatchTotals(totals),
+      ...formatUndecidedChecks(undecided),
+      ...formatExpectations(expectations),
+    ])
+  return getExitStatus(expectations, undecided, scenario)
+}
+
+/** Returns what a variant's fix costs (such as added latency), compared with a run of the base scenario. */
+function computeCost({ origin, variant, protocol, isEdited }: LoadedScenario, run: HeadlessRunResult) {
+  const chosen = origin.variants?.find(({ id }) => id === variant)
+  if (chosen?.price === undefined || isEdited) return undefined
+  const { measures } = runScenarioHeadless(origin, protocol, origin.seed, run.plan.budget)
+  return getCostOfFix(chosen, protocol, measures, run.measures)
+}
+
+function recordRun(scenario: Scenario, protocol: Protocol, budget: RunBudget) {
+  const run = Run.create(scenario, protocol, undefined, budget)
+  run.timeline.advanceTo(run.plan.endsAt)
+  return run
+}
+
+/** Warns if a shared link now replays differently than when it was created. */
+function warnOnChecksumMismatch({ shared, protocol }: LoadedScenario, run: HeadlessRunResult): void {
+  if (!shared || shared.checksum === run.checksum) return
+  const why =
+    shared.protocolVersion === protocol.version
+      ? 'the scenario has changed since the link was created'
+      : `the link was created with version ${shared.protocolVersion} of ${protocol.id}, but this is version ${protocol.version}`
+  printError(`This run differs from the shared run (checksum ${shared.checksum}, now ${run.checksum}): ${why}.`)
+}
+
+/** Returns 1 if an expectation failed, 3 if an expectation or a required check is undecided, and otherwise 0. */
+function getExitStatus(
+  expectations: readonly ExpectationResult[],
+  verdicts: readonly Verdict[],
+  { checks }: Scenario,
+): ExitStatus {
+  const unmet = expectations.filter(({ met }) => !met)
+  if (unmet.length > 0) return unmet.every(({ isUndecided }) => isUndecided) ? 3 : 1
+  const isRequired = (check: string) => expectations.length === 0 || checks?.also?.includes(check) === true
+  return verdicts.some(({ check, lacksData }) => lacksData && isRequired(check)) ? 3 : 0
+}
+
+const HISTORY_FORMATS = ['edn', 'json', 'shiviz'] as const
+type HistoryFormat = (typeof HISTORY_FORMATS)[number]
+
+/** Exports the client history as EDN or JSON, or all node events as a ShiViz log. */
+function exportHistory(run: Run, format: HistoryFormat): string {
+  const { plan, timeline } = run
+  if (format === 'shiviz') return formatShiVizLog({ plan, trace: timeline.trace })
+  const history = getHistoryForExport(run, getFaultBands(run, timeline.frontier))
+  return format === 'edn' ? formatHistoryAsEdn(history) : formatHistoryAsJson(history, plan.scenario.id)
+}

@@ -1,0 +1,47 @@
+import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
+import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
+import { disabledRuleUnderTest } from '../../runtime/fault-search/setting-under-test.ts'
+import { searchForViolation, type FaultSearchProgress } from '../../runtime/fault-search/search.ts'
+import {
+  buildCounterexampleReport,
+  describeFaultSearchProgress,
+} from '../../view-model/narration/search/counterexample-report.ts'
+import { parseEnumOption } from '../shared/arguments.ts'
+import { UsageError, type ExitStatus } from '../shared/command.ts'
+import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
+import type { LoadedScenario } from '../shared/input.ts'
+import { getApplicableSafetyRules } from '../../core/engine/applicable-settings.ts'
+import { resolveInitialConfig } from '../../core/engine/run-plan.ts'
+
+export function disableSafetyRules(input: LoadedScenario, ruleIds: readonly string[]): LoadedScenario {
+  if (ruleIds.length === 0) return input
+  const { shared: _, protocol, ...rest } = input
+  const known = getApplicableSafetyRules(protocol, resolveInitialConfig(input.scenario, protocol)).map(({ id }) => id)
+  if (known.length === 0) throw new UsageError(`--without: ${protocol.id} has no safety rule that can be turned off`)
+  const off = ruleIds.map((rule) => disabledRuleUnderTest(parseEnumOption('without', rule, known)).current)
+  return { ...rest, protocol, scenario: off.reduce(scenarioWithSetting, input.scenario), isEdited: true }
+}
+
+/** Runs `sim --find`: searches for a failing scenario. Prints it to stdout, and an explanation to stderr. */
+export async function runFaultSearchCommand(
+  { scenario, protocol }: LoadedScenario,
+  maxRuns: number,
+  json: boolean,
+): Promise<ExitStatus> {
+  const rule = scenario.rulesOff?.at(-1)
+  const request = { scenario, underTest: rule === undefined ? undefined : disabledRuleUnderTest(rule) }
+  const library = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
+  let undecided: FaultSearchProgress['undecided']
+  const onProgress = (progress: FaultSearchProgress) => void (undecided = progress.undecided)
+  const { found, runs } = searchForViolation(request, protocol, { library, maxRuns, onProgress })
+  if (!found) {
+    const result = JSON.stringify({ found: false, runs, undecided: undecided?.why })
+    printEscapedLines([json ? result : describeFaultSearchProgress({ runs, undecided }, true)])
+    return 3
+  }
+  const report = buildCounterexampleReport(found, request, protocol)
+  const steps = report.steps.map(({ time, summary }) => `  ${time.padStart(10)}  ${summary}`)
+  for (const line of [report.headline, ...steps, report.why, ...report.remarks]) printError(line)
+  printEscapedText(JSON.stringify(report.scenario, null, 2))
+  return 0
+}

@@ -1,0 +1,50 @@
+import type { Verdict } from '../../core/checkers/verdict.ts'
+import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
+import type { OperationRecord, WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
+import type { HeadlessRunResult, CostOfFix } from '../../runtime/verdicts.ts'
+
+/** Builds the `sim --json` output for one run. Other programs read it, so its keys must not change. */
+export function buildSimJsonReport(run: HeadlessRunResult, variant: string | undefined, price: CostOfFix | undefined) {
+  const { plan, world } = run
+  return {
+    scenario: plan.scenario.id,
+    protocol: plan.protocol.id,
+    seed: plan.seed,
+    variant: variant ?? null,
+    endMs: microsToMs(plan.endsAt),
+    events: run.events,
+    checksum: run.checksum,
+    nodes: summarizeNodes(world, plan.protocol),
+    operations: countOutcomes(world.operations),
+    verdicts: run.verdicts.map(toVerdictJson),
+    measures: run.measures,
+    messagesByType: Object.fromEntries(world.sentByType),
+    ...(price && { price }),
+  }
+}
+export type SimJsonReport = ReturnType<typeof buildSimJsonReport>
+
+const summarizeNodes = ({ nodes }: WorldSnapshot, protocol: Protocol) =>
+  Object.fromEntries(
+    nodes.map(({ state }) => {
+      const { epoch } = protocol.view(state)
+      const { up, role, leaf } = state
+      const data = protocol.replica(state)
+      return [state.id, { up, role, state: leaf.path, ...(epoch !== undefined && { epoch }), data }]
+    }),
+  )
+
+export function countOutcomes(operations: readonly OperationRecord[]) {
+  const counts = { ok: 0, failed: 0, unknown: 0, open: 0 }
+  for (const { outcome } of operations) counts[outcome]++
+  return counts
+}
+
+export const toVerdictJson = ({ check, holds, at, why, evidence, isNotGuaranteed }: Verdict) => ({
+  check,
+  holds,
+  ...(at !== undefined && { atMs: microsToMs(at) }),
+  ...(isNotGuaranteed && { isNotGuaranteed }),
+  why,
+  evidence,
+})

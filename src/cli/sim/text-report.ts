@@ -1,0 +1,118 @@
+import type { ExpectationResult } from '../../core/checkers/expectations.ts'
+import type { Verdict } from '../../core/checkers/verdict.ts'
+import type { RunPlan } from '../../core/engine/run-plan.ts'
+import type { TraceEvent } from '../../core/engine/trace.ts'
+import { formatTime, getProtocolIdentifierLabel } from '../../view-model/scene/format-names-and-times.ts'
+import { convertTimesInText, narrateEvent } from '../../view-model/scene/narrate-events.ts'
+import { formatDuration } from '../../view-model/scene/format-duration.ts'
+import type { HeadlessRunResult, CostOfFix } from '../../runtime/verdicts.ts'
+import type { SimJsonReport } from './json-report.ts'
+import type { BatchTotals } from '../../runtime/batch/totals.ts'
+import { formatNumber } from '../../view-model/narration/format-metrics.ts'
+import { formatVerdictMark, formatCountWithNoun, formatTableSection } from '../shared/output.ts'
+import { planHasClients } from '../../core/engine/applicable-settings.ts'
+
+/** Formats the run's length in exact milliseconds, or in the protocol's own time unit if it has one. */
+const formatRunLength = ({ endsAt, protocol }: RunPlan): string =>
+  protocol.timeUnit === undefined ? `${formatNumber(endsAt / 1000)} ms` : formatDuration(endsAt, protocol)
+
+export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonReport): readonly string[] {
+  const { scenario } = run.plan
+  const { operations } = report
+  const applies = (id: string) => !run.inapplicableIds.includes(id)
+  const metrics = Object.entries(report.measures)
+    .filter(([name]) => applies(name))
+    .map(([name, value]) => [name, formatMetric(value)])
+  const variant = report.variant === null ? '' : `, variant ${report.variant}`
+  return [
+    `${scenario.id} · ${scenario.title}${variant}`,
+    `${report.protocol}, seed ${report.seed}, ${formatRunLength(run.plan)}, ${formatCountWithNoun(report.events, 'event')}, checksum ${report.checksum}`,
+    ...formatTableSection(
+      'Verdicts',
+      run.verdicts
+        .filter(({ check, holds }) => holds === false || applies(check))
+        .map(({ check, holds, why, isNotGuaranteed }) => [
+          isNotGuaranteed ? '–' : formatVerdictMark(holds),
+          check,
+          convertTimesInText(why, run.plan),
+        ]),
+    ),
+    ...formatTableSection('Metrics', metrics),
+    ...formatTableSection(
+      'Messages sent',
+      [...run.world.sentByType].map(([type, count]) => [
+        getProtocolIdentifierLabel(run.plan.protocol, 'messages', type),
+        formatNumber(count),
+      ]),
+    ),
+    ...formatTableSection(
+      'Operations',
+      planHasClients(run.plan)
+        ? [[`${operations.ok} ok, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.open} open`]]
+        : [],
+    ),
+    ...formatTableSection(
+      'Nodes',
+      Object.entries(report.nodes).map(([id, { up, role, state, epoch }]) => [
+        id,
+        up,
+        role,
+        epoch === undefined ? state : `${state}, epoch ${epoch}`,
+      ]),
+    ),
+    ...(report.price ? formatTableSection('Cost of the fix', [[formatCost(report.price)]]) : []),
+  ]
+}
+
+const formatMetric = (value: number | null = null): string => (value === null ? '–' : formatNumber(value))
+
+const formatCost = (cost: CostOfFix): string =>
+  'words' in cost ? cost.words : `${cost.name}: ${formatMetric(cost.broken)} → ${formatMetric(cost.fixed)} ${cost.unit}`
+
+const STATISTICS = ['min', 'mean', 'median', 'p95', 'max'] as const
+
+export const formatBatchTotals = ({ runs, verdicts, measures, notYet = {} }: BatchTotals): readonly string[] => [
+  formatCountWithNoun(runs, 'run'),
+  ...formatTableSection(
+    'Verdicts',
+    verdicts.map(({ check, held, broke, undecided }) => [
+      check,
+      `held ${held}, violated ${broke}, undecided ${undecided}`,
+    ]),
+  ),
+  ...formatTableSection('Metrics', [
+    ['', ...STATISTICS],
+    ...Object.entries(measures).map(([name, stats]) => [name, ...STATISTICS.map((key) => formatMetric(stats?.[key]))]),
+  ]),
+  ...formatTableSection(
+    'Unfinished measurements: the statistics above use their values at the end of the run',
+    Object.entries(notYet).map(([name, count]) => [
+      name,
+      `unfinished in ${count} of ${formatCountWithNoun(runs, 'run')}`,
+    ]),
+  ),
+]
+
+/** Formats a section with the first reason given for each undecided check. */
+export const formatUndecidedChecks = (verdicts: readonly Verdict[]): readonly string[] =>
+  formatTableSection(
+    'Undecided',
+    [...new Map(verdicts.toReversed().map(({ check, why }) => [check, why]))].toReversed(),
+  )
+
+export const formatExpectations = (results: readonly ExpectationResult[]): readonly string[] =>
+  formatTableSection(
+    'Expectations',
+    results.map(({ met, isUndecided, why }) => [formatVerdictMark(isUndecided ? null : met), why]),
+  )
+
+/** The precision of trace times: simulated days are shown with three decimals, like milliseconds. */
+const TIME_PRECISION = 1000
+
+export function formatTraceLines(trace: readonly TraceEvent[], plan: RunPlan): readonly string[] {
+  const times = trace.map(({ at }) =>
+    plan.protocol.timeUnit === undefined ? `${(at / 1000).toFixed(3)} ms` : formatTime(at, plan, TIME_PRECISION),
+  )
+  const width = times.at(-1)?.length ?? 0
+  return trace.map((event, i) => `${times[i]?.padStart(width)}  ${narrateEvent(event, { plan, trace })}`)
+}

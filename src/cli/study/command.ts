@@ -1,0 +1,71 @@
+import {
+  getPublishedValueBounds,
+  isStudyResultExpected,
+  hasWideStudyTolerance,
+  type PublishedValueComparison,
+} from '../../runtime/validation/compare-with-published.ts'
+import { runPaperReproductionStudy } from '../../runtime/validation/run-study.ts'
+import { validationStudies } from '../../runtime/validation/registry.ts'
+import type { PaperReproductionStudy } from '../../runtime/validation/study-types.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { isCensoredNumber, censoredLowerBound } from '../../runtime/batch/metric-sample.ts'
+import { parseEnumOption, parseArguments, parseIntegerOption } from '../shared/arguments.ts'
+import { type ExitStatus } from '../shared/command.ts'
+import { printEscapedLines, formatVerdictMark, formatTableSection } from '../shared/output.ts'
+
+const usage = `Reproduces a published result at the source’s data points and prints our numbers next to the source’s.
+
+  faultline study            Lists the studies.
+  faultline study <id> …     Runs these studies.
+
+  --seeds N   Run each point N times. The tolerances assume the study’s default number of runs.
+
+Exit status: 0 every number matches or is a known mismatch, 1 a result is not what the study expects, 2 invalid input.`
+
+export async function runStudyCommand(args: readonly string[]): Promise<ExitStatus> {
+  const { values, positionals } = parseArguments(usage, args, { seeds: { type: 'string' } })
+  if (values.help || positionals.length === 0) {
+    const rows = [...validationStudies].map(([id, { title, source }]) => [id, `${title} (${source.year})`])
+    printEscapedLines([...usage.split('\n'), ...formatTableSection('Studies', rows)])
+    return 0
+  }
+  const seeds = values.seeds === undefined ? undefined : parseIntegerOption('seeds', values.seeds, 1, 1_000_000)
+  const chosen = positionals.flatMap(
+    (id) => validationStudies.get(parseEnumOption('study', id, [...validationStudies.keys()])) ?? [],
+  )
+  let allExpected = true
+  for (const study of chosen) {
+    const comparisons = runPaperReproductionStudy(study, await loadProtocolById(study.scenario.protocol), seeds)
+    printEscapedLines(formatStudy(study, comparisons, seeds ?? study.seeds))
+    allExpected &&= comparisons.every(isStudyResultExpected)
+  }
+  return allExpected ? 0 : 1
+}
+
+const formatStudy = (
+  { title, source, calibration }: PaperReproductionStudy,
+  comparisons: readonly PublishedValueComparison[],
+  seeds: number,
+) => [
+  `${title} · ${source.author} ${source.year}, ${source.where}`,
+  ...(calibration === undefined ? [] : [`Calibration: ${calibration}`]),
+  ...formatTableSection(`Runs per point: ${seeds}`, [
+    ['', '', '', 'ours', 'source', 'tolerated', ''],
+    ...comparisons.map(formatComparison),
+  ]),
+  '',
+]
+
+const roundForDisplay = (value: number): number => Number(value.toPrecision(5))
+
+const formatComparison = ({ series, point, actual, isMatch, published }: PublishedValueComparison) => [
+  formatVerdictMark(isMatch),
+  series.title,
+  point.label,
+  actual === null
+    ? '–'
+    : `${isCensoredNumber(actual) ? 'at least ' : ''}${roundForDisplay(censoredLowerBound(actual))}`,
+  `${published.value} ${series.unit}`,
+  getPublishedValueBounds(published).map(roundForDisplay).join(' to '),
+  published.discrepancy?.why ?? (hasWideStudyTolerance(published) ? 'weak check' : ''),
+]
