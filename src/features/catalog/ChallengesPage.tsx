@@ -4,8 +4,7 @@ import { codingChallenges } from '../../content/challenges/registry.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { findPreviousChallengeProgram } from '../challenge-editor/previous-challenge-program.ts'
-import { sortProgramsByRecency, useStoredPrograms } from '../challenge-editor/program-storage.ts'
-import { findChallengeToResume } from '../challenge-editor/find-challenge-to-resume.ts'
+import { sortProgramsByRecency, useStoredPrograms, type StoredProgram } from '../challenge-editor/program-storage.ts'
 import { OpenChallengeFileButton } from './OpenChallengeFileButton.tsx'
 import { getTopLevelPage } from './site-pages.ts'
 
@@ -122,4 +121,11 @@ function OwnPrograms() {
       </p>
     </section>
   )
+}
+
+/** Returns the most recently edited challenge or, if that is solved, the next unsolved one. */
+function findChallengeToResume(programs: ReadonlyMap<string, StoredProgram>): CodingChallenge | undefined {
+  const [last] = sortProgramsByRecency(programs).flatMap(({ key }) => codingChallenges.filter(({ id }) => id === key))
+  const rest = codingChallenges.slice((last?.number ?? 1) - 1)
+  return rest.find(({ id }) => programs.get(id)?.solution === undefined) ?? last
 }

@@ -1,11 +1,17 @@
-import { useEffect, useMemo } from 'react'
-import { getProgramCrashes } from '../../core/engine/user-program-types-and-errors.ts'
+import { useEffect, useMemo, useState } from 'react'
+import {
+  getProgramCrashes,
+  ProgramLoadError,
+  type ProgramErrorDetails,
+} from '../../core/engine/user-program-types-and-errors.ts'
 import type { Run } from '../../runtime/run.ts'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import { UngradedProgramNotice } from './UngradedProgramNotice.tsx'
+import { Button } from '../../ui/components/Button.tsx'
+import { openInspector } from '../../ui/state/inspector-actions.ts'
+import { ScenarioError } from '../../core/engine/scenario-errors.ts'
 import { ChallengeBrief, ChallengeNav } from './ChallengeBrief.tsx'
 import {
   getProgramEditingContext,
@@ -23,11 +29,15 @@ import { getStoredProgram, useStoredPrograms } from './program-storage.ts'
 import { showChallengeEditorPanel, showProgramOrRunPane, useChallengeEditorUi } from './ui-state.ts'
 import { ProgramStepSummaryView } from './ProgramStepSummaryView.tsx'
 import { ChallengeEditorPanels, ProgramEditorToolbar, NotOwnAttemptNotice } from './ProgramEditorToolbar.tsx'
-import { hasProgramPassedSoFar, useGradingPrefetch, useChallengeGrading } from './useChallengeGrading.ts'
-import type { ChallengeGradingState } from './useChallengeGrading.ts'
-import { useRerunOnProgramEdit, useDebouncedText, type ProgramRerunProblem } from './useRerunOnProgramEdit.ts'
+import {
+  hasProgramPassedSoFar,
+  useGradingPrefetch,
+  useChallengeGrading,
+  type ChallengeGradingState,
+} from './useChallengeGrading.ts'
 import { useGradedRunOnStage } from './useGradedRunOnStage.ts'
-import { GradingVerdictView } from './GradingVerdictView.tsx'
+import { GradingVerdictView, GradingVerdictLayout } from './GradingVerdictView.tsx'
+import { replayWithProgram } from './open-program.ts'
 import './challenge-editor.css'
 
 /** Adds the program editor and grader to the page. `setWorkspace` swaps runs without asking for confirmation. */
@@ -179,4 +189,75 @@ function useDiagnostics(
     const all = [...errors, ...lintWarnings, ...warnings]
     return all.filter(({ line }, index) => all.findIndex((other) => other.line === line) === index)
   }, [text, problem, run, failureRun])
+}
+
+/** Shown instead of a grade for a program without a challenge. Links to the Setup tab and to batch runs. */
+function UngradedProgramNotice() {
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
+  const { origin } = useWorkspace()
+  return (
+    <GradingVerdictLayout status="open" headline="Choose your own requests and faults.">
+      {origin.challenge && (
+        <p className="font-semibold">
+          This run is not graded, because its custom challenge is invalid or does not match the run.
+        </p>
+      )}
+      <p>The simulator’s standard checks apply to this run. Violations appear below the graph and on the Checks tab.</p>
+      <p className="mt-2 flex flex-wrap gap-2 text-14">
+        <Button variant="outline" onClick={() => openInspector('script')}>
+          Edit setup
+        </Button>
+        <Button variant="outline" onClick={() => openDrawer('batch')}>
+          Many runs
+        </Button>
+      </p>
+    </GradingVerdictLayout>
+  )
+}
+
+const DEBOUNCE_MS = 400
+
+function useDebouncedText(text: string): string {
+  const [settled, setSettled] = useState(text)
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(text), DEBOUNCE_MS)
+    return () => clearTimeout(timer)
+  }, [text])
+  return settled
+}
+
+/** Why a program cannot run: an error on one of its lines, or a mismatch with the scenario. */
+type ProgramRerunProblem = { readonly failure: ProgramErrorDetails } | { readonly message: string }
+
+/** Converts a `ProgramLoadError` or `ScenarioError` to a problem to display. Rethrows any other error. */
+function toProblem(error: unknown): ProgramRerunProblem {
+  if (error instanceof ProgramLoadError) return { failure: error }
+  if (error instanceof ScenarioError) return { message: error.message }
+  throw error
+}
+
+/** Reruns the shown run with `text` as its program. On failure, keeps the old run and returns the problem. */
+function useRerunOnProgramEdit(
+  workspace: Workspace,
+  text: string,
+  onReplayed: (workspace: Workspace) => void,
+): ProgramRerunProblem | undefined {
+  const [failed, setFailed] = useState<{ text: string; workspace: Workspace; problem: ProgramRerunProblem }>()
+  const notify = useStableCallback(onReplayed)
+  useEffect(() => {
+    if (text === getProgramText(workspace)) return undefined
+    const abort = new AbortController()
+    const { signal } = abort
+    const replay = async () => {
+      try {
+        const next = await replayWithProgram(workspace, text, signal)
+        if (!signal.aborted) notify(next)
+      } catch (error) {
+        if (!signal.aborted) setFailed({ text, workspace, problem: toProblem(error) })
+      }
+    }
+    void replay()
+    return () => abort.abort()
+  }, [workspace, text, notify])
+  return failed?.text === text && failed.workspace === workspace ? failed.problem : undefined
 }

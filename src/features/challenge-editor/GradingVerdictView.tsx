@@ -9,15 +9,20 @@ import { Button } from '../../ui/components/Button.tsx'
 import { openInspector } from '../../ui/state/inspector-actions.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspaceOpener, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
+import { countWithNoun, plural } from '../../lib/format-text.ts'
 import { openChallengeEditor } from './open-challenge-editor.ts'
-import { countPassedRuns, formatGradingSummary, countUndecidedGradedRuns } from './grade-runs.ts'
-import type { ChallengeRunResults } from './grade-runs.ts'
-import { BugSearchStatusView } from './BugSearchStatusView.tsx'
+import {
+  countPassedRuns,
+  formatGradingSummary,
+  countUndecidedGradedRuns,
+  type ChallengeRunResults,
+} from './grade-runs.ts'
 import { GoToCodeLineButton } from './GoToCodeLineButton.tsx'
 import { findCodeLineForFailureStep } from './program-line-events.ts'
 import { ShownRunVerdictView } from './ShownRunVerdictView.tsx'
 import { showChallengeEditorPanel } from './ui-state.ts'
 import type { ChallengeGradingState, ChallengeCounterexample } from './useChallengeGrading.ts'
+import { isBugSearchRunning, toggleBugSearch, useBugSearchProgress } from './bug-search-store.ts'
 
 /** Shows a run of the student's program, seeking to `at` (by default, to its first message or fault). */
 type ShowRun = (scenario: Scenario, at?: Micros) => void
@@ -227,5 +232,43 @@ function NextChallenge({ after, hasSearch }: { after: CodingChallenge; hasSearch
         </span>
       )}
     </p>
+  )
+}
+
+/** Shows the progress of the bug search, and then its result if it found no bug. */
+function BugSearchStatusView({ searchKey }: { searchKey: string }) {
+  const progress = useBugSearchProgress(searchKey)
+  const { search, fromEvents, untilEvents, error } = progress
+  const isRunning = isBugSearchRunning(progress)
+  const { runs, undecidedRuns } = search
+  return (
+    <div className="my-1.5 flex flex-wrap items-center gap-x-4 gap-y-1 leading-snug">
+      <div className="grow basis-56">
+        {/* Announce the result, but not the progress. */}
+        <p aria-live="polite">
+          {!isRunning && (
+            <>
+              <strong>{`No bug found in ${countWithNoun(runs - undecidedRuns, 'run')}.`}</strong>{' '}
+              {undecidedRuns > 0 &&
+                `${plural(undecidedRuns, 'One more run was', `${undecidedRuns} more runs were`)} undecided, because a check could not finish or could not read its data. `}
+              {error === undefined
+                ? 'The search tries only a sample of all possible runs, so your program may still have a bug.'
+                : `The search stopped early because of an error: ${error}`}
+            </>
+          )}
+        </p>
+        {isRunning && (
+          <>
+            <p className="tabular-nums">
+              {`Searching for bugs with random faults: ${countWithNoun(runs, 'run')} so far…`}
+            </p>
+            <progress aria-label="Bug search" value={search.events - fromEvents} max={untilEvents - fromEvents} />
+          </>
+        )}
+      </div>
+      <Button variant="outline" onClick={() => toggleBugSearch(searchKey)}>
+        {isRunning ? 'Stop searching' : 'Keep searching'}
+      </Button>
+    </div>
   )
 }

@@ -8,6 +8,9 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { openGradebook } from '../gradebook/open-gradebook.ts'
 import { formatTimeAgo } from '../saved-work/relative-time.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
+import { formatChallengeFile } from '../../runtime/challenge-grading/challenge-file.ts'
+import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import {
   createChallengeEditingContext,
   getProgramText,
@@ -24,9 +27,9 @@ import {
   useStoredPrograms,
   type StoredProgram,
 } from './program-storage.ts'
-import { ChallengeFileTools } from './ChallengeFileTools.tsx'
 import { SaveProgramButton } from './SaveProgramButton.tsx'
 import { showChallengeEditorPanel } from './ui-state.ts'
+import { ChallengeLinkBox } from './ChallengeLinkBox.tsx'
 
 /** Panel for importing and exporting the program, running it in other scenarios and opening stored programs. */
 export function StoredProgramsPanel(props: ProgramEditingProps) {
@@ -153,5 +156,26 @@ function ProgramRow({ program }: { program: StoredProgram }) {
         <Icon name="trash" size={18} />
       </Button>
     </li>
+  )
+}
+
+/** Lets a lecturer save a challenge as a file, and share a custom challenge without their own program. */
+function ChallengeFileTools({ challenge }: { challenge: CodingChallenge }) {
+  const save = () =>
+    downloadText(toSafeFileName(challenge.title, 'json'), formatChallengeFile(challenge), 'application/json')
+  return (
+    <>
+      <Button variant="outline" className="text-14" onClick={save}>
+        Save challenge as a file
+      </Button>
+      {challenge.isCustom && (
+        <div className="min-w-0 basis-full">
+          <p className="mb-2 text-14">
+            Send this link to your students. It contains the task, hints and starter code, but not your program.
+          </p>
+          <ChallengeLinkBox challenge={challenge} program={challenge.starter} />
+        </div>
+      )}
+    </>
   )
 }

@@ -16,6 +16,7 @@ import { runLongTask } from '../../ui/state/long-task.ts'
 import { createTimeSlicedRun, runTimeSliced } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { createUserScenarioWorkspace } from '../../ui/state/create-user-scenario-workspace.ts'
+import { runInWorker } from '../../ui/browser/workers.ts'
 import {
   createChallengeEditingContext,
   attachProgramEditingContext,
@@ -23,9 +24,7 @@ import {
   hasNoWorkloadOrScript,
   updateStoredProgram,
 } from './editing-context.ts'
-import { runInWorker } from '../../ui/browser/workers.ts'
 import { createProgramStorageKey, getStoredProgram, type StoredProgram } from './program-storage.ts'
-import { createBlankProgramScenario } from './blank-program.ts'
 
 /** Opens programs as workspaces. These functions throw `ScenarioError` if a program or scenario cannot run. */
 
@@ -176,3 +175,39 @@ export function openChallengeOrProgram(target: string): Promise<Workspace> {
   if (stored) return openStoredProgram(stored)
   throw new ScenarioError('workshop', formatValueForError(target), 'a challenge, or a program saved in this browser')
 }
+
+const BLANK_PROGRAM = `// Every server runs this program. See the API reference
+// for the functions that you can call.
+state = {}
+disk = {}
+
+serve('write', (request) => {
+  reply(request)
+})
+
+serve('read', (request) => {
+  reply(request, null)
+})
+`
+
+/** Returns a starter scenario: three servers that store nothing yet, one write and one read. */
+export const createBlankProgramScenario = (): Scenario => ({
+  v: 1,
+  id: 'own',
+  title: 'Your own protocol',
+  chapter: 'Challenges',
+  question: 'How does the program behave in this scenario?',
+  sources: [],
+  ...toScenarioProgramFields(BLANK_PROGRAM),
+  nodes: 3,
+  clients: 2,
+  network: { delayMs: [10, 20], clientDelayMs: [4, 8] },
+  seed: 1,
+  endMs: 3000,
+  workload: [
+    { atMs: 50, client: 'c1', op: 'write', key: 'x', value: 1 },
+    { atMs: 300, client: 'c2', op: 'read', key: 'x' },
+  ],
+  script: [],
+  expect: [],
+})

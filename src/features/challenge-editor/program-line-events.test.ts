@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { Run } from '../../runtime/run.ts'
-import { createBlankProgramScenario } from './blank-program.ts'
+import { createBlankProgramScenario } from './open-program.ts'
 import {
   getProgramLineEvents,
   findCodeLineForFailureStep,

@@ -89,7 +89,7 @@ function useTestRuns(challenge: CodingChallenge | undefined, text: string): Chal
   return state?.text === text ? state : { text, results: EMPTY_CHALLENGE_RUN_RESULTS }
 }
 
-/** The pause in typing after which grading starts. Shorter than `DEBOUNCE_MS` in useRerunOnProgramEdit.ts. */
+/** The pause in typing after which grading starts. Shorter than `DEBOUNCE_MS` in ChallengeEditor.tsx. */
 const PREFETCH_DELAY_MS = 100
 
 /** Starts grading the edited program's first test run as soon as typing pauses, to get the result sooner. */

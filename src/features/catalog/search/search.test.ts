@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { findGlossaryTerm, getGlossarySynonyms } from '../../lesson/glossary/find-terms.ts'
-import { glossaryAliases } from '../../lesson/glossary/glossary-aliases.ts'
-import { glossary } from '../../lesson/glossary/glossary.ts'
+import { glossary, glossaryAliases } from '../../lesson/glossary/glossary.ts'
 import { searchSite } from './search.ts'
 import { universityCourseTopics, universityCourses } from '../university-course-topics.ts'
 

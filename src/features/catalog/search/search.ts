@@ -4,10 +4,8 @@ import { scenarioCards } from '../../../content/scenario-cards.ts'
 import { getAlgorithmPath } from '../site-pages.ts'
 import { universityCourseTopics } from '../university-course-topics.ts'
 import { getTopicSearchKeywords, getSiteSearchEntries, type SiteSearchEntry } from './entries.ts'
-import { containsPhrase, toSearchWords } from './normalize-search-words.ts'
 
 /** A page or tool that matches a search query. */
-
 export interface SiteSearchHit extends SiteSearchEntry {
   /** Whether the title or an alias contains the whole query. */
   readonly isNameMatch: boolean
@@ -23,6 +21,36 @@ export interface SiteSearchResults {
   /** If the query names an algorithm that the site does not have, a message that says so. */
   readonly absence?: string
 }
+
+const STOP_WORDS = new Set('a an and are does how in is of on s the to vs what with'.split(' '))
+
+const SPELLINGS = new Map([
+  ['2', 'two'],
+  ['3', 'three'],
+  ['grey', 'gray'],
+  ['acknowledgment', 'acknowledgement'],
+])
+
+/** Maps the singular and plural of a word, in British or American spelling, to one form. It need not be a real word. */
+function normalize(word: string): string {
+  const singular = word.length > 3 ? word.replace(/ies$/, 'y').replace(/(?<=ch|sh|x|ss)es?$|(?<!s)s$/, '') : word
+  return (SPELLINGS.get(singular) ?? singular).replaceAll('iz', 'is').replace(/(?<=\w{3})our/, 'or')
+}
+
+/** Splits text into normalized words, without accents, punctuation and stop words. */
+const toSearchWords = (text: string): string[] =>
+  (
+    text
+      .toLowerCase()
+      .normalize('NFD')
+      .replaceAll(/\p{Diacritic}/gu, '')
+      .match(/[\p{L}\p{M}\p{N}]+/gu) ?? []
+  )
+    .filter((word) => !STOP_WORDS.has(word))
+    .map(normalize)
+
+const containsPhrase = (words: readonly string[], phrase: string): boolean =>
+  ` ${words.join(' ')} `.includes(` ${toSearchWords(phrase).join(' ')} `)
 
 const fields = ['title', 'aliases', 'subtitle', 'description', 'terms', 'synonyms', 'context', 'topics', 'details']
 const relatedFields = ['nearest', 'near']

@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useEffect, type KeyboardEventHandler } from 'react'
 import { listenForShortcuts } from '../../../ui/browser/keyboard-shortcuts.ts'
 import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
 import { useWorkspaceOpener, usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
@@ -7,7 +7,8 @@ import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../../lecture/play
 import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
 import { PollResultsBarChart, formatCorrectVoteCount } from '../PollResultsBarChart.tsx'
 import { formatEpochDay } from '../../../ui/browser/epoch-day.ts'
-import { ShowOfHandsInputs } from './ShowOfHandsInputs.tsx'
+import { Button } from '../../../ui/components/Button.tsx'
+import { textFieldClass } from '../../../ui/components/TextArea.tsx'
 import { getPreviousClassVotes } from './votes-saved-in-lecture.ts'
 import { describeAssignment, getRoomAssignment } from './room-exercises.ts'
 import {
@@ -20,7 +21,7 @@ import {
 import { updateAskedQuestion, getVoteCounts, useLecturerRoomStore } from './room-store.ts'
 import { useHasRoomStayedEmpty } from './room-errors.ts'
 import { RoomQrInvitation } from './RoomQrInvitation.tsx'
-import { Button } from '../../../ui/components/Button.tsx'
+import type { AskedPollQuestion } from './room-storage.ts'
 
 /** Shows the room code and turnout next to the stage, and the vote chart once voting has closed. */
 export function LiveVotingStatusView() {
@@ -128,4 +129,37 @@ function useEnterKey(onEnter: (() => void) | undefined): void {
     if (isEnabled) document.querySelector<HTMLElement>('.presentation-menu :focus')?.blur()
   }, [isEnabled])
   useEffect(() => listenForShortcuts(findHandler), [findHandler])
+}
+
+/** Inputs in which the lecturer enters a show of hands for each answer. Enter or PageDown calls `onDone`. */
+function ShowOfHandsInputs({ asked: { id, stop, hands }, onDone }: { asked: AskedPollQuestion; onDone: () => void }) {
+  const counts = (stop.options ?? []).map((_, index) => hands[index] ?? 0)
+  const onKeyDown: KeyboardEventHandler = (event) => {
+    if (event.key !== 'Enter' && event.key !== 'PageDown') return
+    event.preventDefault()
+    onDone()
+  }
+  return (
+    <fieldset className="my-2 flex flex-wrap justify-center gap-x-4 gap-y-2">
+      <legend className="mb-1 text-18 font-bold">Count raised hands</legend>
+      {counts.map((count, index) => (
+        // oxlint-disable-next-line react/no-array-index-key -- an option is identified by its index
+        <label key={index} className="flex items-center gap-2 text-20 font-bold text-muted">
+          {index + 1}
+          <input
+            inputMode="numeric"
+            autoComplete="off"
+            maxLength={4}
+            aria-label={`Raised hands for answer ${index + 1}`}
+            className={`${textFieldClass} h-11 w-20! text-end`}
+            value={count || ''}
+            onKeyDown={onKeyDown}
+            onChange={({ target }) =>
+              updateAskedQuestion(id, { hands: counts.with(index, Number(target.value.replaceAll(/\D/g, ''))) })
+            }
+          />
+        </label>
+      ))}
+    </fieldset>
+  )
 }

@@ -3,7 +3,7 @@ import { loadScenario } from '../../../content/scenario-registry.ts'
 import { parseEssay } from '../../../view-model/essay/parser/parse-essay.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import { FIGURE_IDLE_RESET_MS, FIGURE_RESTART_DELAY_MS, EssayFigureController } from './EssayFigureController.ts'
-import { FIGURE_AUTOPLAY_PAUSE_MS, MAX_FIGURE_AUTOPLAYS } from './autoplay.ts'
+import { FIGURE_AUTOPLAY_PAUSE_MS, MAX_FIGURE_AUTOPLAYS } from './EssayFigureController.ts'
 
 const chapter = (runs: string) => `# Three
 

@@ -1,4 +1,4 @@
-import type { Micros, Protocol } from '../../../core/engine/protocol.ts'
+import { type Micros, type Protocol, msToMicros } from '../../../core/engine/protocol.ts'
 import type { Scenario } from '../../../core/engine/scenario-schema.ts'
 import type { EssayFigure, FigureControlValues } from '../../../view-model/essay/figure-types.ts'
 import { getFigureStartTime, buildFigureScenario } from '../../../view-model/essay/figure-scenario.ts'
@@ -7,8 +7,21 @@ import { seekToFigureOutcome, skipPlaybackWarmUp } from '../../../view-model/ess
 import { createPlayer, type UntimedIntervention, type Player } from '../../../runtime/player/player.ts'
 import { Run } from '../../../runtime/run.ts'
 import { runTimeSliced } from '../../../ui/state/time-slicing.ts'
-import { replayUserInterventions } from './replay-user-interventions.ts'
-import { FIGURE_AUTOPLAY_PAUSE_MS, shouldAutoplayFigure, MAX_FIGURE_AUTOPLAYS, getAutoplaySpeed } from './autoplay.ts'
+import type { RunPlan } from '../../../core/engine/run-plan.ts'
+
+/** The maximum real time that a figure's autoplay may take to reach the moment described in its caption. */
+const AUTOPLAY_MS = 9000
+/** A figure does not play by itself if it would need more than this speed factor, because it would flicker. */
+const MAX_AUTOPLAY_SPEED = 8
+
+export const MAX_FIGURE_AUTOPLAYS = 2
+export const FIGURE_AUTOPLAY_PAUSE_MS = 10_000
+
+/** Returns the speed that reaches `at` within `AUTOPLAY_MS`, about the time it takes to read a paragraph. */
+const getAutoplaySpeed = ({ pace }: RunPlan, at: Micros): number => Math.max(1, at / pace / AUTOPLAY_MS)
+
+const shouldAutoplayFigure = ({ runs, strip, table }: EssayFigure, plan: RunPlan, at: Micros): boolean =>
+  runs === 'whole' && !strip && !table && at > 0 && getAutoplaySpeed(plan, at) <= MAX_AUTOPLAY_SPEED
 
 export const FIGURE_RESTART_DELAY_MS = 5000
 export const FIGURE_IDLE_RESET_MS = 60_000
@@ -283,4 +296,18 @@ export class EssayFigureController {
 /** Simulates up to `at` in time slices, so that the page keeps scrolling. */
 function simulateUntil({ timeline }: Run, at: Micros): Promise<void> {
   return runTimeSliced(() => timeline.frontier.at >= at || !timeline.advanceStep())
+}
+
+/** Replays the user's interventions from `source` on a new player, then seeks it to the same time. */
+function replayUserInterventions(source: Player, target: Player): void {
+  const { past } = source.session()
+  const runs = [...past.map(({ runs: sessionRuns, shown }) => sessionRuns[shown]?.run), source.run()]
+  const scripts = runs.map((run) => run?.plan.script ?? [])
+  for (const [i, script] of scripts.slice(1).entries()) {
+    const added = script.filter((intervention) => !scripts[i]?.includes(intervention))
+    if (!added[0]) continue
+    target.seek(msToMicros(added[0].atMs))
+    target.intervene(...added)
+  }
+  target.seek(source.getState().at)
 }

@@ -9,9 +9,9 @@ import { loadFigureHydrationData } from '../load-figure-data.ts'
 import { getFigureScenario, type FigureHydrationData, type ParsedChapter } from '../figure-hydration-data.ts'
 import type { EssayPageContextValue } from '../components/essay-page-context.ts'
 import { EssayArticle } from '../components/EssayArticle.tsx'
-import { EssayPageLayout, ChapterNav } from '../components/EssayPageLayout.tsx'
+import { EssayPageLayout, ChapterNav, ChapterFileInput } from '../components/EssayPageLayout.tsx'
 import type { FigureKeyMomentStills } from '../components/StaticEssayFigure.tsx'
-import { ChapterEmbedCode } from '../components/ChapterEmbedCode.tsx'
+import { splitEssayIntoSegments } from '../components/essay-segments.ts'
 import { renderFigureStills } from './render-figure-stills.ts'
 
 /** Renders the static essay pages, for the build and for `npm run dev`. */
@@ -69,4 +69,39 @@ async function renderChapterPage(
     </SiteRouter>,
   )
   return { path: getEssayPath(chapter), body, figureData: data, chapter }
+}
+
+/** Collapsible section with a chapter's source and the HTML for embedding it. `initEmbedCode` fills in the HTML. */
+function ChapterEmbedCode({ chapter: { name, essay } }: { chapter: ParsedChapter }) {
+  const figures = splitEssayIntoSegments(essay).segments.filter(({ figure }) => figure !== undefined)
+  return (
+    <details className="book-teachers">
+      <summary>Embed this chapter, or write your own</summary>
+      <p>
+        <select aria-label="Part to embed">
+          <option value="">The whole chapter</option>
+          {figures.map(({ figure, heading = essay.title }, i) => (
+            <option key={figure} value={figure}>
+              {`Figure ${i + 1}: ${heading}`}
+            </option>
+          ))}
+        </select>
+      </p>
+      <p>
+        <textarea aria-label="Embed code" readOnly rows={4} />
+        <span data-local-warning="" hidden>
+          This URL is not public. Only readers with access to it will see the embedded chapter.
+        </span>
+      </p>
+      <p>
+        A chapter is one Markdown file. You can open your own file here. It stays in your browser.{' '}
+        <a href={`./book/${name}.md`} download>
+          Download this chapter’s Markdown
+        </a>
+        {' · '}
+        <a href="./book/format.md">Format reference</a>
+      </p>
+      <ChapterFileInput />
+    </details>
+  )
 }

@@ -1,14 +1,11 @@
 import { useState, type DragEvent, type RefObject, useEffect } from 'react'
 import { scenarioCards, type ScenarioCard } from '../../../content/scenario-cards.ts'
 import { ScenarioThumbnail } from '../../catalog/thumbnails/ScenarioThumbnail.tsx'
-import { ScenarioSearchField, useSiteSearch } from '../../catalog/ScenarioSearchField.tsx'
 import { curriculumChapters } from '../../lesson/curriculum.ts'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { getLecturePartScenarioId, getTextSlideTitle, preloadLecturePartInfo } from '../part-info.ts'
 import { TextSlideThumbnail } from '../LecturePartThumbnail.tsx'
 import { textSlideLimits } from '../../../runtime/lecture/text-slide.ts'
-import { addAndEditLecturePart, LECTURE_PART_DRAG_TYPE, type DraggedLecturePart } from './LecturePartList.tsx'
-import { addLecturePart, useLectureEditor } from './editor-store.ts'
 import type { LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
 import { createRewoundWorkspaceCopy, getWorkspaceTitle } from '../../../ui/state/workspace-title-and-demo-copy.ts'
 import { openNamedSave } from '../../saved-work/restore-workspace.ts'
@@ -19,9 +16,17 @@ import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import type { Workspace } from '../../../ui/state/workspace.ts'
 import { showFileOrLinkError } from '../../share/link-trust-and-errors.ts'
-import { ChallengePicker } from './ChallengePicker.tsx'
-import { LecturePartNumberBadge } from './LecturePartRow.tsx'
 import { isRecordingShown } from '../../../ui/state/read-only-recording.ts'
+import { codingChallenges } from '../../../content/challenges/registry.ts'
+import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
+import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { FilePickerButton } from '../../../ui/components/FilePickerButton.tsx'
+import { createChallengeLink } from '../../challenge-editor/challenge-link.ts'
+import type { SiteSearchResults } from '../../catalog/search/search.ts'
+import { addAndEditLecturePart, LECTURE_PART_DRAG_TYPE, type DraggedLecturePart } from './LecturePartList.tsx'
+import { addLecturePart, useLectureEditor } from './editor-store.ts'
+import { LecturePartNumberBadge } from './LecturePartRow.tsx'
 
 export function LecturePartPicker({ field }: { field: RefObject<HTMLInputElement | null> }) {
   const [query, setQuery] = useState('')
@@ -181,3 +186,99 @@ function UserWorkspaces() {
 /** Converts the open run, rewound to its start, into an entry of a lecture. */
 const createPart = async (workspace: Workspace): Promise<LecturePart> =>
   preloadLecturePartInfo({ run: await createWorkspaceLink(createRewoundWorkspaceCopy(workspace)) })
+
+const ChallengePicker = () => (
+  <section className="pt-6">
+    <h3 className="text-18 font-bold">Challenges</h3>
+    <p className="max-w-prose text-14 text-muted">
+      Each student writes a program and submits a link or a file. To grade the submissions, open the part and choose
+      “Programs and files”.
+    </p>
+    <p className="max-w-prose pt-1 text-14">
+      The solutions of the built-in challenges are in Faultline’s public repository, so students can copy them. For
+      graded work, consider writing your own challenge file.
+    </p>
+    <ul className="flex flex-wrap gap-2 py-3 text-14">
+      {codingChallenges.map((challenge) => (
+        <li key={challenge.id}>
+          <Button
+            variant="outline"
+            aria-label={`Add challenge ${challenge.number}. ${challenge.title}`}
+            onClick={() => void addChallenge(challenge).catch(showFileOrLinkError)}
+          >
+            {challenge.number}. {challenge.title}
+          </Button>
+        </li>
+      ))}
+      <li>
+        <FilePickerButton
+          variant="outline"
+          label="Challenge file"
+          onFiles={(files) => addChallengeFiles(files).catch(showFileOrLinkError)}
+        >
+          Add a challenge file…
+        </FilePickerButton>
+      </li>
+    </ul>
+  </section>
+)
+
+async function addChallenge(challenge: CodingChallenge): Promise<void> {
+  const run = await createChallengeLink(challenge, challenge.starter)
+  addLecturePart(await preloadLecturePartInfo({ run, minutes: challenge.minutes }), challenge.title)
+}
+
+async function addChallengeFiles(files: readonly File[]): Promise<void> {
+  const { readChallengeFile } = await import('../../challenge-editor/read-challenge-file.ts')
+  for (const file of files) {
+    const content = await file.slice(0, untrustedInputLimits.workFileBytes).text()
+    await addChallenge(await readChallengeFile(content, file.name))
+  }
+}
+
+interface SearchFieldProps {
+  readonly inputRef: RefObject<HTMLInputElement | null>
+  readonly query: string
+  readonly onChange: (query: string) => void
+}
+
+function ScenarioSearchField({ inputRef, query, onChange }: SearchFieldProps) {
+  return (
+    <search className="relative min-w-0 flex-1">
+      <input
+        ref={inputRef}
+        type="search"
+        aria-label="Search"
+        aria-keyshortcuts="/"
+        className="peer h-11 w-full rounded-pill border-[1.5px] border-border bg-bg px-4 text-16 placeholder:text-muted laptop:w-105 [&::-webkit-search-cancel-button]:grayscale"
+        placeholder="Raft, 2PC, vector clock…"
+        value={query}
+        onChange={({ target }) => onChange(target.value)}
+      />
+      <kbd
+        aria-hidden="true"
+        className="pointer-events-none absolute inset-y-2 start-96 flex items-center rounded-cell border border-line px-2 text-14 text-muted peer-focus:hidden peer-not-placeholder-shown:hidden max-laptop:hidden"
+      >
+        /
+      </kbd>
+    </search>
+  )
+}
+
+/** Returns the results for `query`, or `undefined` if it is empty. Loads the search index on first use. */
+function useSiteSearch(query: string): SiteSearchResults | undefined {
+  const [result, setResult] = useState<SiteSearchResults>()
+  const trimmed = query.trim()
+  useEffect(() => {
+    let isCurrent = true
+    const runSearch = async () => {
+      const search = await import('../../catalog/search/search.ts')
+      if (isCurrent) setResult(search.searchSite(trimmed))
+    }
+    if (trimmed !== '') void runSearch()
+    return () => {
+      isCurrent = false
+    }
+  }, [trimmed])
+  return trimmed === '' ? undefined : result
+}

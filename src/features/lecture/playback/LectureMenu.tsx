@@ -1,4 +1,5 @@
 import { Button as MenuButton, Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components'
+import { useLayoutEffect } from 'react'
 import type { Lecture, LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
 import { Button } from '../../../ui/components/Button.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
@@ -9,9 +10,12 @@ import { countWithNoun } from '../../../lib/format-text.ts'
 import { SharedLinkContentLabel } from '../SharedLinkContentLabel.tsx'
 import { getLecturePartMinutes, useLecturePartTitle } from '../part-info.ts'
 import { isLectureWorkspace, leaveLecture, useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { useExerciseKind } from '../../../ui/state/useExerciseKind.ts'
+import { switchToRun } from '../../lesson/counterfactual/run-without-edits.ts'
+import { findEditedGoalAttemptIndex } from '../../lesson/goal-attempt.ts'
 import { returnToLecture, goToLecturePart, createWorkspaceSwitcher, type ShowWorkspaceCallback } from './navigate.ts'
-import { HandInButton } from './HandInButton.tsx'
 import '../../../ui/components/stage-menu.css'
+import './exercise-layout.css'
 
 interface LectureMenuProps {
   readonly workspace: Workspace
@@ -140,5 +144,32 @@ function PartMenuItem({ part, isCurrent, showsMinutes, onAction }: PartMenuItemP
         <span className="ms-auto text-muted tabular-nums">{countWithNoun(getLecturePartMinutes(part), 'minute')}</span>
       )}
     </MenuItem>
+  )
+}
+
+/** Opens the hand-in form from the title bar, which no panel covers. Also sets `data-exercise` for the page layout. */
+function HandInButton() {
+  const workspace = useWorkspace()
+  const kind = useExerciseKind()
+  const isOpen = useUiStore(({ drawer }) => drawer === 'handIn')
+  useLayoutEffect(() => {
+    if (!kind) return undefined
+    document.documentElement.setAttribute('data-exercise', kind)
+    return () => document.documentElement.removeAttribute('data-exercise')
+  }, [kind])
+  const open = () => {
+    const { player } = workspace
+    const attempt = findEditedGoalAttemptIndex(workspace)
+    player.pause()
+    player.compare(null)
+    if (attempt >= 0 && attempt !== player.getState().shown) switchToRun(player, attempt)
+    useUiStore.getState().openDrawer('handIn')
+  }
+  return (
+    kind && (
+      <Button variant="filled" className="order-last text-14" aria-expanded={isOpen} onClick={open}>
+        Hand in
+      </Button>
+    )
   )
 }

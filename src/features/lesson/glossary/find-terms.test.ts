@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { scenarioCards } from '../../../content/scenario-cards.ts'
-import { glossaryAliases } from './glossary-aliases.ts'
-import { glossary } from './glossary.ts'
+import { glossary, glossaryAliases } from './glossary.ts'
 import { splitAtGlossaryTerms, findGlossaryTerm } from './find-terms.ts'
 
 const termsIn = (text: string) => splitAtGlossaryTerms(text).flatMap(({ term }) => term ?? [])

@@ -1,5 +1,4 @@
-import { glossaryAliases } from './glossary-aliases.ts'
-import { glossary } from './glossary.ts'
+import { glossary, glossaryAliases } from './glossary.ts'
 
 const byName = new Map<string, string>([
   ...Object.keys(glossary).map((term) => [term.toLowerCase(), term] as const),
