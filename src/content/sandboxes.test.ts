@@ -9,8 +9,7 @@ import { playForSeconds } from '../runtime/player/testing/test-player.ts'
 import { algorithmCatalog } from './algorithms.ts'
 import { loadProtocolFor } from './protocol-registry.ts'
 import { getSandboxMembershipActions, supportsMembershipChanges } from './sandbox-membership.ts'
-import { getSandboxScenarioId, loadAlgorithmSandbox, sandboxSlugs } from './sandbox-registry.ts'
-import { createTopologyLinks } from './sandbox-topologies.ts'
+import { createTopologyLinks, getSandboxScenarioId, loadAlgorithmSandbox, sandboxSlugs } from './sandbox-registry.ts'
 import { loadScenario } from './scenario-registry.ts'
 
 async function openPlayer(id: string): Promise<Player> {

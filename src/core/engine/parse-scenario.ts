@@ -86,7 +86,7 @@ function setOwn(record: Record<string, unknown>, key: string, value: unknown): v
 
 export const withoutCaptions = (scenario: Scenario): Scenario => omit(scenario, 'beats')
 
-/** Returns a function that tests whether a lesson stop has the same content as one of `stops`. */
+/** Returns a function that tests whether a pause point has the same content as one of `stops`. */
 export function createLessonStopMatcher(stops: readonly LessonStop[] = []): (stop: LessonStop) => boolean {
   const known = new Set(stops.map((stop) => JSON.stringify(stop)))
   return (stop) => known.has(JSON.stringify(stop))

@@ -140,7 +140,7 @@ export function planWithSeed(plan: RunPlan, seed: number): RunPlan {
   return { ...plan, seed, scenario, script, authored: plan.authored === plan.scenario ? scenario : plan.authored }
 }
 
-/** A run's title and lesson stops. `isDifferentRun` is true if the authored lesson no longer applies. */
+/** A run's title and pause points. `isDifferentRun` is true if the authored lesson no longer applies. */
 export type RunTitleAndLessonStops = Partial<Pick<Scenario, 'title' | 'stops'>> & { readonly isDifferentRun?: boolean }
 
 /** Returns the plan with a new title or stops (which replace the captions). May throw `ScenarioError`. */

@@ -108,7 +108,7 @@ export const lessonStopSchema = objectSchema({
   because: v.optional(longTextSchema),
   /** A speaker note that is never shown to the audience. */
   note: v.optional(longTextSchema),
-  /** Set if the run was edited before this lesson stop, so its text may be wrong until the author confirms it. */
+  /** Set if the run was edited before this pause point, so its text may be wrong until the author confirms it. */
   mayBeUntrue: v.optional(booleanSchema),
 })
 

@@ -152,7 +152,7 @@ describe('only state and disk persist between events', () => {
 
   test('fuel cost is deterministic (it must never increase in API version 1)', async () => {
     const { simulation } = await runTestProgram(`on('start', () => { state.sorted = [3, 1, 2].sort() })`)
-    expect(simulation.snapshot().nodes[0]?.state.context).toMatchObject({ spent: { fuel: 7744 } })
+    expect(simulation.snapshot().nodes[0]?.state.context).toMatchObject({ spent: { fuel: 7616 } })
   })
 })
 

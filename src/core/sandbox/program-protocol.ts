@@ -15,8 +15,6 @@ import {
   getProgramRoleDisplay,
 } from './program-views.ts'
 
-/** Do not name this file `protocol.ts`, or the registry would treat it as a built-in protocol. */
-
 /** Maelstrom's operation names, with their arguments and their semantics for the checkers. */
 const standardOps: Readonly<Record<string, Omit<ProtocolOperationSpec, 'op' | 'by' | 'label'>>> = {
   echo: { takes: ['value'], changes: false, template: 'echo ‘{value}’' },

@@ -343,7 +343,7 @@ export class ReplayedRunTestOracle {
     const replicas = new Set(this.replicasAt(at).map(({ id }) => id))
     const sent = this.trace.filter((event) => event.at <= at)
     const ended = new Set(
-      sent.flatMap((event) => (event.kind === 'deliver' || event.kind === 'gone' ? [event.send] : [])),
+      sent.flatMap((event) => (event.kind === 'deliver' || event.kind === 'undelivered' ? [event.send] : [])),
     )
     return JSON.stringify(
       sent.flatMap((event) =>
@@ -356,7 +356,7 @@ export class ReplayedRunTestOracle {
   serializeNodeEvents(id: NodeId, from: Micros, to: Micros): string {
     return this.trace
       .filter((event) => event.at >= from && event.at <= to && event.kind !== 'script' && event.node === id)
-      .filter(({ kind }) => kind !== 'send' && kind !== 'gone')
+      .filter(({ kind }) => kind !== 'send' && kind !== 'undelivered')
       .map((event) => JSON.stringify({ ...event, id: 0, cause: 0, step: 0, ...('send' in event && { send: 0 }) }))
       .join('\n')
   }
