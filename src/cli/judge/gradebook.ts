@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import {
+  gradebookFlagLabels,
   buildGradebook,
   formatLmsTable,
   formatGradebookReport,
@@ -8,7 +9,6 @@ import {
   type GradebookRow,
 } from '../../grading/lms/gradebook.ts'
 import type { ClassSubmissions } from '../../grading/lms/read-class-files.ts'
-import { gradebookFlagLabels } from '../../grading/lms/strings.ts'
 import type { RequirementResult, SubmissionResult } from '../../grading/submission.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { printError, printEscapedLines, printEscapedText, formatVerdictMark } from '../shared/output.ts'
@@ -82,7 +82,7 @@ function formatRow(row: GradebookRow, { maxPoints, options }: Gradebook, isBrief
   const status = getExitStatus(result)
   const marks = row.marks.filter(({ kind }) => kind !== result?.status)
   const outcome = points === null ? 'not graded' : `${points} of ${maxPoints} points`
-  const tags = [outcome, ...marks.map(({ kind }) => gradebookFlagLabels[kind]())].join('; ')
+  const tags = [outcome, ...marks.map(({ kind }) => gradebookFlagLabels[kind])].join('; ')
   const label = [name, id && `(${id})`].filter(Boolean).join(' ')
   const line = `${formatVerdictMark(status === 3 ? null : status === 0)} ${label}: ${result?.summary} [${tags}]`
   if (isBrief || !result) return [line]

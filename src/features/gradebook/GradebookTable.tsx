@@ -1,13 +1,13 @@
 import { countWithNoun } from '../../lib/format-text.ts'
 import { useState, type ReactNode } from 'react'
 import {
+  gradebookFlagLabels,
   formatGradebookReport,
   fractionToPoints,
   type Gradebook,
   type GradebookRow,
   type GradebookFlagKind,
 } from '../../grading/lms/gradebook.ts'
-import { gradebookFlagLabels } from '../../grading/lms/strings.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
 import { compareNatural } from '../../ui/browser/natural-sort.ts'
@@ -73,7 +73,7 @@ export function GradebookTable({ gradebook, children }: { gradebook: Gradebook; 
             aria-pressed={kind === filter}
             onClick={() => setFilter(kind)}
           >
-            {kind ? gradebookFlagLabels[kind]() : 'All'}{' '}
+            {kind ? gradebookFlagLabels[kind] : 'All'}{' '}
             <span className="font-normal">{kind ? counts.get(kind)?.length : rows.length}</span>
           </button>
         ))}
@@ -125,7 +125,7 @@ function StudentRow({ row, maxPoints }: { row: GradebookRow; maxPoints: number }
             <span className="flex flex-wrap content-start gap-1 max-laptop:col-span-2">
               {getKinds(row).map((kind) => (
                 <span key={kind} className="rounded-pill border border-border px-2 text-13 font-semibold">
-                  {gradebookFlagLabels[kind]()}
+                  {gradebookFlagLabels[kind]}
                 </span>
               ))}
             </span>

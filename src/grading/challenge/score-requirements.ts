@@ -1,8 +1,7 @@
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun, plural } from '../../lib/format-text.ts'
 import { formatNumber } from '../../view-model/narration/format-metrics.ts'
 import type { RequirementResult } from '../submission.ts'
 import { explainFailingRun, explainUndecidedRun, type FailedRunFeedback } from './feedback.ts'
-import { requirementTitles, strings } from './strings.ts'
 import {
   getTestCasesInGroup,
   isLivenessGuarantee,
@@ -13,6 +12,21 @@ import {
 import type { ProgramTestPlan, ProgramTestResults } from './run-program-tests.ts'
 import type { ScoredTest } from './weights.ts'
 import type { ProgramWorkMeter } from './work-meter.ts'
+
+/** Each title names a test and not a property, because passing the crash tests does not prove crash tolerance. */
+const requirementTitles = {
+  'no-faults': 'Run without faults',
+  concurrency: 'Test cases with concurrent requests',
+  crashes: 'Test cases with crashes',
+  partitions: 'Test cases with partitions',
+  delays: 'Test cases with delayed messages',
+  elections: 'Test cases with competing candidates',
+  'leader-changes': 'Test cases with leader changes',
+  retries: 'Test cases with retried requests',
+  random: 'Test case with a random workload',
+  combined: 'All test cases combined',
+  search: 'Bug search',
+}
 
 /** A requirement's result. `summary` is its outcome in one or two sentences. */
 type Outcome = Omit<RequirementResult, 'id' | 'title' | 'weight'> & { readonly summary: string }
@@ -43,9 +57,10 @@ export function scoreChallengeRequirements(
 
   function scoreCombinedRuns(): Outcome {
     const count = (holds: boolean | null) => combined.filter((run) => run.holds === holds).length
-    const counts = { passed: count(true), count: combined.length, undecided: count(null) }
-    const lead = counts.undecided > 0 ? strings.runsPassedOrUndecided(counts) : strings.runsPassed(counts)
-    return explain(count(false) > 0 ? 0 : counts.undecided > 0 ? null : 1, lead, combined)
+    const undecided = count(null)
+    const passed = `${count(true)} of ${countWithNoun(combined.length, 'run')} passed`
+    const lead = undecided > 0 ? `${passed}, ${undecided} undecided.` : `${passed}.`
+    return explain(count(false) > 0 ? 0 : undecided > 0 ? null : 1, lead, combined)
   }
 
   function scoreSearch(): Outcome {
@@ -55,21 +70,18 @@ export function scoreChallengeRequirements(
         'Not started, because the program did not pass every run of the test cases.',
       )
     const { failure, isComplete, undecidedRuns } = search
-    const counts = { runs: formatNumber(search.runs), undecided: formatNumber(undecidedRuns) }
-    if (failure) return explain(0, strings.searchFailed(counts), [{ ...failure, challenge }])
+    const runs = formatNumber(search.runs)
+    if (failure) return explain(0, `The bug search found a failure in its run ${runs}.`, [{ ...failure, challenge }])
     if (!isComplete)
       return toOutcome(
         null,
         'The bug search reached the work limit before it finished, so the program could not be graded. It had found no bug until then.',
       )
-    if (2 * undecidedRuns > search.runs) return toOutcome(null, strings.searchUndecided(counts))
+    if (2 * undecidedRuns > search.runs)
+      return toOutcome(null, `The bug search could not check ${formatNumber(undecidedRuns)} of its ${runs} runs.`)
     const passed = `Bug search: no bug found in ${formatNumber(search.runs - undecidedRuns)} runs.`
-    return toOutcome(
-      1,
-      undecidedRuns > 0
-        ? `${passed} ${plural(undecidedRuns, 'One more run was undecided.', `${undecidedRuns} more runs were undecided.`)}`
-        : passed,
-    )
+    const more = plural(undecidedRuns, 'One more run was undecided.', `${undecidedRuns} more runs were undecided.`)
+    return toOutcome(1, undecidedRuns > 0 ? `${passed} ${more}` : passed)
   }
 
   function scoreGroup(group: TestCaseGroup): Outcome {
@@ -77,8 +89,8 @@ export function scoreChallengeRequirements(
     const passed = ids.filter((id) => !failures.has(id))
     const runs = ids.flatMap((id) => failures.get(id) ?? [])
     const score = runs.some(({ holds }) => holds === null) ? null : getWeight(passed) / getWeight(ids)
-    const counts = { passed: passed.length, count: ids.length }
-    const lead = all.score === 1 ? strings.testCasesPassed(counts) : strings.testCasesPassedSeparately(counts)
+    const tally = `${passed.length} of ${countWithNoun(ids.length, 'test case')} passed`
+    const lead = all.score === 1 ? `${tally}.` : `${tally} when run ${plural(ids.length, 'on its own', 'separately')}.`
     const undecided = runs.filter(({ holds }) => holds === null)
     const isMixed = undecided.length > 0 && undecided.length < runs.length
     return explain(score, isMixed ? `${lead} ${explainUndecidedRun(meter, undecided).text}` : lead, runs)
@@ -86,13 +98,13 @@ export function scoreChallengeRequirements(
 
   const { holds } = withoutFaults
   const scope = challenge.guarantees.some(isLivenessGuarantee)
-    ? ` Only the combined runs and the search check how a run ends, such as whether the messages stop or the logs converge.`
+    ? ' Only the combined runs and the search check how a run ends, such as whether the messages stop or the logs converge.'
     : ''
   const basicLead =
     holds === null
       ? 'The run without faults could not be checked.'
       : holds
-        ? 'No bug found in a run without faults.' + scope
+        ? `No bug found in a run without faults.${scope}`
         : 'The program fails in a run without faults.'
   const basics = explain(holds === null ? null : Number(holds), basicLead, [withoutFaults])
   const unlessBasicsFail = (score: () => Outcome) =>
@@ -103,7 +115,7 @@ export function scoreChallengeRequirements(
 
   const toRequirement = (id: keyof typeof requirementTitles, tests: readonly ScoredTest[], outcome: Outcome) => {
     const { summary: _, ...result } = outcome
-    return { id, title: requirementTitles[id](), weight: getWeight(tests), ...result }
+    return { id, title: requirementTitles[id], weight: getWeight(tests), ...result }
   }
   const groups = testCaseGroups.flatMap((group) => {
     const ids = getTestCasesInGroup(challenge, group)

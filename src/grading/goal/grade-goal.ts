@@ -21,7 +21,15 @@ import { getGoalAnswerFingerprint, isNearlySameGoalAnswer } from './detect-simil
 import { loadGoalExercise, type GoalExercise } from './load-exercise.ts'
 import { parseSubmittedRuns, type SubmittedRunOrProblem, type SubmittedRun } from './parse-submitted-runs.ts'
 import { scoreAllRequirementsZero, scoreGoalSolution } from './score-solution.ts'
-import { strings } from './strings.ts'
+
+const lockedFieldNames = {
+  nodes: 'servers',
+  clients: 'clients',
+  network: 'network settings',
+  seed: 'random seed',
+  workload: 'requests',
+  program: 'program code',
+}
 
 export interface GoalAssignment {
   readonly kind: 'goal'
@@ -108,7 +116,7 @@ function gradeRun(run: SubmittedRun, exercise: GoalExercise): SubmissionResult {
     requirements: scoreAllRequirementsZero(exercise, summary),
     flags: [],
   })
-  const changedFields = findChangedLockedFields(scenario, authored).map((field) => strings[field]())
+  const changedFields = findChangedLockedFields(scenario, authored).map((field) => lockedFieldNames[field])
   if (changedFields.length > 0)
     return reject(`This run does not match the exercise because of a difference in the ${formatList(changedFields)}.`)
   if (scenario.script.length > authored.script.length + MAX_ADDED_SCRIPT_ENTRIES) {

@@ -1,5 +1,5 @@
 import type { LearnerGoalCondition } from '../../core/engine/scenario-schema.ts'
-import { plural } from '../../lib/format-text.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { GoalAttemptResult } from '../../runtime/exercise-grading/evaluate-goal-attempt.ts'
 import {
@@ -12,7 +12,6 @@ import { getMetricLabel } from '../../view-model/narration/format-metrics.ts'
 import { describeUnmetGoalRequirement, explainMissedGoal } from '../../view-model/narration/goal/explain-missed-goal.ts'
 import type { RequirementResult, SubmissionResult } from '../submission.ts'
 import type { GoalExercise } from './load-exercise.ts'
-import { strings } from './strings.ts'
 
 /** The share of the points for reaching the goal within its fault limit, and not with one more fault. */
 const FAULT_LIMIT_WEIGHT = 0.5
@@ -44,9 +43,7 @@ function describeCondition(
   title: string | undefined,
   clients: GoalExercise['authored']['clients'],
 ): string {
-  if ('check' in condition) {
-    return strings[condition.holds ? 'holds' : 'violated']({ guarantee: title ?? condition.check })
-  }
+  if ('check' in condition) return `“${title ?? condition.check}” ${condition.holds ? 'holds' : 'is violated'}`
   const { measure: id, min, max, by } = condition
   const label = getMetricLabel(id, [{ id, title }])
   const client = (typeof clients === 'object' && clients.find((other) => other.id === by)?.name) || by
@@ -64,11 +61,7 @@ export function scoreAllRequirementsZero(exercise: GoalExercise, why: string): r
   const weight = (faultsMax > 0 ? 1 - FAULT_LIMIT_WEIGHT : 1) / titles.length
   const limit = {
     id: 'fault-limit',
-    title: plural(
-      faultsMax,
-      `Reach the goal with at most ${faultsMax} fault`,
-      `Reach the goal with at most ${faultsMax} faults`,
-    ),
+    title: `Reach the goal with at most ${countWithNoun(faultsMax, 'fault')}`,
     weight: FAULT_LIMIT_WEIGHT,
   }
   return [

@@ -37,10 +37,8 @@ export interface CollectedStudentFiles extends StudentFiles {
 
 function readTable(file: LazyFile): ParsedLmsTable | undefined {
   const name = file.path || 'Pasted text'
-  if (/\.(?:xlsx?|ods|numbers)$/i.test(name))
-    throw new LmsFileError(
-      `${name} is not a CSV file. Export the table as CSV, or save it as CSV in your spreadsheet program.`,
-    )
+  const notCsv = `${name} is not a CSV file. Export the table as CSV, or save it as CSV in your spreadsheet program.`
+  if (/\.(?:xlsx?|ods|numbers)$/i.test(name)) throw new LmsFileError(notCsv)
   const mustBeTable = /\.[ct]sv$/i.test(name)
   if (!mustBeTable && !/^$|\.txt$/i.test(file.path)) return undefined
   const bytes = file.read(MAX_LMS_TABLE_BYTES)
@@ -51,7 +49,7 @@ function readTable(file: LazyFile): ParsedLmsTable | undefined {
     throw new LmsFileError(
       bytes === 'tooLarge'
         ? `${name} is too large. A table can have at most ${megabytes} MB. Export one group or section at a time.`
-        : `${name} is not a CSV file. Export the table as CSV, or save it as CSV in your spreadsheet program.`,
+        : notCsv,
     )
   }
   const csv = parseCsv(text, (bytes[0] ?? 0) >= 0xef)

@@ -3,24 +3,32 @@ import { plural } from '../../lib/format-text.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { normalizeStudentId } from '../../lib/student-id.ts'
 import { truncate } from '../../lib/truncate.ts'
-import { createUngradedResult, type SubmissionFlag, type SubmissionResult } from '../submission.ts'
+import { createUngradedResult, type SubmissionResult } from '../submission.ts'
 import { DEFAULT_CSV_DIALECT, formatCsv, escapeCsvFormula } from './csv.ts'
 import { parseDecimal, type GradeColumn, type LmsTable } from './lms-table.ts'
 import type { SubmissionRow, ClassSubmissions } from './read-class-files.ts'
-import { gradebookFlagLabels, strings } from './strings.ts'
 import { normalizeStudentName } from './decode-and-normalize-text.ts'
 
-export type GradebookFlagKind =
-  | Exclude<SubmissionResult['status'], 'graded'>
-  | SubmissionFlag['kind']
-  | 'late'
-  | 'draft'
-  | 'identical'
-  | 'other-name'
-  | 'same-name'
-  | 'unmatched'
-  | 'skipped-file'
-  | 'existing-grade'
+export const gradebookFlagLabels = {
+  missing: 'Missing',
+  unreadable: 'Unreadable',
+  'not-graded': 'Not graded',
+  late: 'Late',
+  draft: 'Draft',
+  identical: 'Identical',
+  'other-name': 'Classmate’s name',
+  'same-name': 'Same name',
+  unmatched: 'Not in the table',
+  'skipped-file': 'File skipped',
+  'existing-grade': 'Existing grade',
+  'shipped-solution': 'Public solution',
+  'other-student-id': 'Other student ID',
+  'unverified-student-id': 'Unverified ID',
+  'other-version': 'Other version',
+  'several-answers': 'Several answers',
+}
+
+export type GradebookFlagKind = keyof typeof gradebookFlagLabels
 
 /** An observation for the lecturer. Its text may name other students. */
 interface Mark {
@@ -187,7 +195,12 @@ export function buildGradebook(
     // In Canvas, EX excuses a student from the assignment.
     const keepsExistingGrade = differs && (options.overwrite !== true || points === null || cell.toUpperCase() === 'EX')
     if (differs)
-      mark('existing-grade', (keepsExistingGrade ? strings.gradeKept : strings.gradeReplaced)({ grade: cell }))
+      mark(
+        'existing-grade',
+        keepsExistingGrade
+          ? `The table already has the grade ${cell}, which is kept.`
+          : `The table’s grade ${cell} is replaced.`,
+      )
 
     const typedId = result?.typedStudentId ?? ''
     const isOwnId = row.submission.studentIds.some((id) => normalizeStudentId(id) === normalizeStudentId(typedId))
@@ -298,7 +311,7 @@ export function formatGradebookReport({ table, options, maxPoints, rows }: Grade
     ['Name', (row) => row.name],
     ['Points', (row) => formatPoints(row.points)],
     ['Maximum points', () => formatPoints(maxPoints)],
-    ['Flags', (row) => row.marks.map(({ kind }) => gradebookFlagLabels[kind]()).join(', ')],
+    ['Flags', (row) => row.marks.map(({ kind }) => gradebookFlagLabels[kind]).join(', ')],
     ['Feedback', (row) => row.feedback],
     ['Notes for the lecturer', (row) => [...new Set(row.marks.map(({ text }) => text)), ...row.notes].join('\n')],
     ['Name in the answer', (row) => row.result?.typedName],

@@ -5,7 +5,6 @@ import { createUngradedResult, type StudentSubmission, type SubmissionResult } f
 import { collectFilesByStudent, type UploadedLmsFile, type CollectedStudentFiles } from './collect-files.ts'
 import { DEFAULT_CSV_DIALECT, escapeCsvFormula } from './csv.ts'
 import type { LmsTable, ParsedLmsTable, LmsTableStudent } from './lms-table.ts'
-import { strings } from './strings.ts'
 import { normalizeStudentName } from './decode-and-normalize-text.ts'
 
 export interface SubmissionRow {
@@ -157,14 +156,20 @@ function createRow(
 const toUnmatchedRow = (work: CollectedStudentFiles): SubmissionRow =>
   createRow({ id: work.owner?.id ?? '', name: work.name, studentIds: [], texts: [] }, [work])
 
+const archiveOnlyNotices = {
+  'moodle-worksheet':
+    'Moodle’s archive lists only the students who submitted, and has no email addresses or submission times. Add the grading worksheet to include them. Without it, Moodle can import the table only if its language is English and the assignment has the offline grading worksheet enabled.',
+  canvas:
+    'Canvas’s archive lists only the students who submitted, and has no login ids. Add the gradebook export to include them. Without it, Canvas may ask which assignment the grades are for.',
+  roster: undefined,
+}
+
 function listWithoutTable(works: readonly CollectedStudentFiles[]): ClassSubmissions {
   const { table, students, listed } = generateTable(works)
-  const notice = { 'moodle-worksheet': strings.moodleZipAlone, canvas: strings.canvasZipAlone, roster: undefined }[
-    table.format
-  ]
+  const notice = archiveOnlyNotices[table.format]
   const rows = students.map((student, index) => createRow(student, listed.slice(index, index + 1)))
   const others = works.filter((work) => !listed.includes(work)).map(toUnmatchedRow)
-  return { table, rows: [...rows, ...others], notices: notice ? [notice()] : [] }
+  return { table, rows: [...rows, ...others], notices: notice ? [notice] : [] }
 }
 
 /** Lists each link as the submission of one unnamed student. */

@@ -1,10 +1,11 @@
 import type { SubmittedText } from '../submission.ts'
 import { isZipName, MEGABYTE } from './student-paths-and-size-limits.ts'
-import { strings } from './strings.ts'
 import { decodeText, htmlToText } from './decode-and-normalize-text.ts'
 import { listZipEntries, type LazyFile } from './zip.ts'
 
 const limits = { textBytes: MEGABYTE, zipBytes: 20 * MEGABYTE, totalTextBytes: 3 * MEGABYTE, files: 100, zipDepth: 2 }
+
+const readFailures = { tooLarge: 'too large to read', encrypted: 'protected by a password', damaged: 'damaged' }
 
 /** Normalizes the paths, and removes folders and the files that operating systems and tools create. */
 export const withoutSystemFiles = (files: readonly LazyFile[]): LazyFile[] =>
@@ -41,11 +42,11 @@ export function readStudentFiles(files: readonly LazyFile[]): StudentFiles {
     if (typeof bytes === 'string') {
       // Finding the damage may have used the whole budget for archives.
       if (isZip && bytes === 'damaged') left.zipBytes /= 2
-      problems.push(strings[bytes]({ name }))
+      problems.push(`${name} is ${readFailures[bytes]}.`)
     } else if (isZip) {
       left.zipBytes -= bytes.length
       const entries = listZipEntries(bytes, 20_000)
-      if (typeof entries === 'string') problems.push(strings[entries]({ name }))
+      if (typeof entries === 'string') problems.push(`${name} is ${readFailures[entries]}.`)
       else for (const entry of withoutSystemFiles(entries)) read(entry, `${name}/${entry.path}`, depth + 1)
     } else {
       const text = decodeText(bytes)

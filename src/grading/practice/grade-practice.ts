@@ -16,7 +16,6 @@ import { derivePracticeQuestions, getAssignmentFingerprint, loadAssignmentQuesti
 import { gradePracticeAnswer, isQuestionAnswered, isWellFormedAnswer } from './grade-answer.ts'
 import type { PracticeAssignment } from './practice-assignment.ts'
 import { decodePracticeLink, encodePracticeLink, type PracticeSubmission } from './practice-link.ts'
-import { strings } from './strings.ts'
 
 /** Returns the answers in a link, or the reason why it cannot be graded. */
 function readAnswers(assignment: PracticeAssignment, link: string): PracticeSubmission | string {
@@ -26,7 +25,9 @@ function readAnswers(assignment: PracticeAssignment, link: string): PracticeSubm
       return 'The link contains no answers. Answer the questions, select “Hand in” and submit that link.'
     if (getAssignmentFingerprint(payload.assignment) === getAssignmentFingerprint(assignment)) return payload
     const { title } = payload.assignment
-    return strings[title === assignment.title ? 'otherQuestions' : 'otherAssignment']({ title })
+    return title === assignment.title
+      ? `The answers are for an assignment that is also named “${title}”, but has other questions.`
+      : `The answers are for another assignment, “${title}”.`
   } catch (error) {
     if (error instanceof ShareLinkError) return error.message
     throw error
@@ -38,7 +39,7 @@ function gradeQuestion({ entry, type, given, address }: AssignedQuestion, answer
   const { score, notes } = gradePracticeAnswer(type, given, answer)
   const isValid = isWellFormedAnswer(fields, answer)
   const isAnswered = isQuestionAnswered(fields, answer)
-  const verdict = isValid && !isAnswered ? [] : [strings[score > 0 ? 'partlyCorrect' : 'wrong']()]
+  const verdict = isValid && !isAnswered ? [] : [score > 0 ? 'Partly correct.' : 'Incorrect.']
   const text = isAnswered ? formatQuestionAnswer(fields, answer) : 'Not answered.'
   return {
     isAnswered,

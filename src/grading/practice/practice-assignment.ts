@@ -1,6 +1,5 @@
 import * as v from 'valibot'
 import { questionCatalog } from '../../practice/questions/question-catalog.ts'
-import { strings } from './strings.ts'
 
 /** Questions that each student answers in the browser. The student's id selects the questions. */
 export interface PracticeAssignment {
@@ -18,18 +17,19 @@ export const practiceAssignmentLimits = { questions: 60, textChars: 100 } as con
 export const countPracticeQuestions = (assignment: Pick<PracticeAssignment, 'types' | 'questionsPerType'>): number =>
   assignment.types.length * assignment.questionsPerType
 
-const expectedText = () => `It must be a text with 1 to ${practiceAssignmentLimits.textChars} characters.`
+const expectedText = `It must be a text with 1 to ${practiceAssignmentLimits.textChars} characters.`
 const text = v.pipe(
   v.string(expectedText),
   v.regex(/\S/, expectedText),
   v.maxLength(practiceAssignmentLimits.textChars, expectedText),
 )
-const { expectedCount, expectedTypes } = strings
+const expectedCount = 'It must be a whole number of at least 1.'
+const expectedTypes = 'It must list at least one question type, and each type only once.'
 const count = v.pipe(v.number(expectedCount), v.safeInteger(expectedCount), v.minValue(1, expectedCount))
 const typeIds = questionCatalog.map(({ id }) => id)
 const type = v.strictObject(
-  { id: v.picklist(typeIds, () => `It must be one of these question types: ${typeIds.join(', ')}.`), version: count },
-  () => `The fields must be: id, version.`,
+  { id: v.picklist(typeIds, `It must be one of these question types: ${typeIds.join(', ')}.`), version: count },
+  'The fields must be: id, version.',
 )
 
 export const practiceAssignmentSchema = v.pipe(
@@ -43,12 +43,12 @@ export const practiceAssignmentSchema = v.pipe(
       ),
       questionsPerType: count,
     },
-    () => `The fields must be: title, studentIdLabel, types, questionsPerType.`,
+    'The fields must be: title, studentIdLabel, types, questionsPerType.',
   ),
   v.forward(
     v.check(
       (fields) => countPracticeQuestions(fields) <= practiceAssignmentLimits.questions,
-      () => `An assignment can have at most ${practiceAssignmentLimits.questions} questions.`,
+      `An assignment can have at most ${practiceAssignmentLimits.questions} questions.`,
     ),
     ['questionsPerType'],
   ),

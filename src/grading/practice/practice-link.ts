@@ -71,22 +71,15 @@ export function decodePracticeLink(text: string): PracticeLinkPayload {
       'The link does not contain practice questions.',
       'Use the link of the practice assignment.',
     )
+  const unreadable = 'The link contains practice questions that this version of Faultline cannot read.'
   const { success, output } = v.safeParse(payloadSchema, decodeJsonLinkBody(body))
-  if (!success)
-    throw new ShareLinkError(
-      'The link contains practice questions that this version of Faultline cannot read.',
-      RELOAD_PAGE_HINT,
-    )
+  if (!success) throw new ShareLinkError(unreadable, RELOAD_PAGE_HINT)
   if (output[0] === 0) return { kind: 'assignment', assignment: output[1] }
   if (output[0] === 2) {
     const [, type, version, seed, answer] = output
     return { kind: 'solution', address: { type, version, seed }, answer }
   }
   const [, assignment, studentId, answers] = output
-  if (answers.length !== countPracticeQuestions(assignment))
-    throw new ShareLinkError(
-      'The link contains practice questions that this version of Faultline cannot read.',
-      COPY_LINK_AGAIN_HINT,
-    )
+  if (answers.length !== countPracticeQuestions(assignment)) throw new ShareLinkError(unreadable, COPY_LINK_AGAIN_HINT)
   return { kind: 'submission', assignment, studentId, answers }
 }
