@@ -17,14 +17,3 @@ export function getWriteDurabilityStatus(
   if (write === undefined || write.status === 'none' || write.status === 'overwritten') return undefined
   return write.status === 'atRisk' && write.copies === 0 ? 'outOfReach' : write.status
 }
-
-/** Builds a plural template such as `x = 2 is lost` / `ten writes are lost`. */
-const statusTemplate = <Label extends string>(label: Label) =>
-  ({ one: `{what} is ${label}`, other: `{what} are ${label}` }) as const
-
-export const writeDurabilityTemplates = {
-  lost: statusTemplate(writeDurabilityLabels.lost),
-  outOfReach: statusTemplate(writeDurabilityLabels.outOfReach),
-  atRisk: statusTemplate(writeDurabilityLabels.atRisk),
-  kept: statusTemplate(writeDurabilityLabels.kept),
-} as const

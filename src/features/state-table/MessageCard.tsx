@@ -14,7 +14,7 @@ import {
   watchHoveredOrSelectedMessage,
   type HoveredOrSelectedMessage,
 } from './watch-hovered-message.ts'
-import { messageWaitReasonLabels } from '../../view-model/scene/strings.ts'
+import { messageWaitReasonLabels } from '../../view-model/scene/packet-model.ts'
 import { IfEditable } from '../../ui/components/IfEditable.tsx'
 import './message-card.css'
 
@@ -68,7 +68,7 @@ function OpenCard({ messageId, isLow }: HoveredOrSelectedMessage) {
         : undefined
   const statusLabel =
     status === 'link' || status === 'earlierMessage' || status === 'scheduler'
-      ? messageWaitReasonLabels[status]()
+      ? messageWaitReasonLabels[status]
       : statusLabels[status]
   return (
     <section

@@ -15,7 +15,7 @@ import {
 } from './counterfactual/user-visible-run-state.ts'
 import { spellOutSmallCount, describeImpactMetric } from './counterfactual/phrases.ts'
 import { formatVerdictTitle, getViolatedProperties, type TranslatedVerdict } from './verdict-summary.ts'
-import { strings } from './strings.ts'
+import { writeDurabilityLabels } from '../../lib/acknowledged-write-status.ts'
 
 /** The one-sentence caption under the stage. */
 export interface StageCaption {
@@ -122,11 +122,10 @@ function describeLostWrites(run: Run, moment: RunMoment): string | undefined {
   const lost = getWritesWithDurability('lost', run, moment)
   const [first, ...more] = lost
   if (!first) return undefined
-  const names = [...new Set(lost.map(({ client }) => getNodeName(plan, client)))]
-  const clients = formatList(names)
+  const clients = formatList([...new Set(lost.map(({ client }) => getNodeName(plan, client)))])
   return more.length === 0
-    ? strings.lost({ client: clients, write: formatQuotedRequest(first.op, plan) })
-    : strings.lostMany({ count: names.length, clients, number: spellOutSmallCount(lost.length) })
+    ? `${clients} got an OK for ${formatQuotedRequest(first.op, plan)}, but the write is ${writeDurabilityLabels.lost}.`
+    : `${clients} got an OK for ${spellOutSmallCount(lost.length)} writes that are now ${writeDurabilityLabels.lost}.`
 }
 
 /** Describes the event that caused the first lost write. Uses the protocol's note about that event, if there is one. */

@@ -1,7 +1,6 @@
 import { isFaultKind, type FaultKind } from '../../core/engine/interventions.ts'
-import { defineStrings } from '../../lib/i18n.ts'
 
-const strings = defineStrings('faults-met', {
+const faultNames: Readonly<Record<FaultKind, string>> = {
   crash: 'crash',
   wipe: 'disk wipe',
   pause: 'pause',
@@ -22,8 +21,8 @@ const strings = defineStrings('faults-met', {
   duplicate: 'duplicated message',
   hold: 'delayed message',
   tamper: 'tampered message',
-} satisfies Record<FaultKind, string>)
+}
 
 /** Returns the display names of the faults in `kinds`, such as "disk wipe" for `wipe`. Skips non-faults. */
 export const getFaultDisplayNames = (kinds: readonly string[]): readonly string[] =>
-  kinds.filter(isFaultKind).map((kind) => strings[kind]())
+  kinds.filter(isFaultKind).map((kind) => faultNames[kind])

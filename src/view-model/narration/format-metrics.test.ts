@@ -3,8 +3,7 @@ import { createCheckersAndMetrics } from '../../core/checkers/checkers-and-metri
 import { createCheckerReducers } from '../../core/checkers/checker-reducers.ts'
 import { protocol as primaryBackup } from '../../content/protocols/primary-backup/protocol.ts'
 import { protocol as raft } from '../../content/protocols/raft/protocol.ts'
-import { splitCamelCase } from './format-metrics.ts'
-import { metricNames } from './strings.ts'
+import { splitCamelCase, metricNames } from './format-metrics.ts'
 
 test('splitCamelCase turns field names into words', () => {
   expect(['commitIndex', 'votedFor', 'p99Ms'].map(splitCamelCase)).toEqual(['commit index', 'voted for', 'p99 ms'])

@@ -1,16 +1,35 @@
 import { capitalize } from '../../lib/format-text.ts'
-import { metricNames } from './strings.ts'
 
 type MetricTitles = readonly { readonly id: string; readonly title?: string | undefined }[]
 
-const isCommonMetric = (id: string): id is keyof typeof metricNames => Object.hasOwn(metricNames, id)
+/** Names of the common metrics, by their ids in `core/checkers/checkers-and-metrics.ts`. Protocols name their own. */
+export const metricNames: Readonly<Record<string, string>> = {
+  ok: 'Successful requests',
+  failed: 'Failed requests',
+  unknown: 'Timed-out requests',
+  ackLatencyMs: 'Median write latency',
+  ackLatencyP99Ms: '99th percentile write latency',
+  longestWaitMs: 'Longest wait',
+  ackedLost: 'Acknowledged writes lost',
+  lostWindowMs: 'Data loss window (compare with the RPO)',
+  availability: 'Availability (fraction of requests that succeed)',
+  goodput: 'Goodput (successful requests per second)',
+  timeToRestoreMs: 'Longest client outage (compare with the RTO)',
+  messagesSent: 'Messages sent',
+  bytesSent: 'Bytes sent',
+  leaderlessMs: 'Time without a leader',
+  idsOwnedTwice: 'IDs assigned twice',
+  crossUserViews: 'Reads of another user’s row',
+  aborts: 'Transactions rolled back',
+  commits: 'Transactions committed',
+}
 
 /** Returns a metric's name without its unit: `ackLatencyMs` → `Median write latency`. */
 export function getMetricName(id: string, metrics: MetricTitles): string {
   const title = metrics.find((metric) => metric.id === id)?.title
   if (title !== undefined) return title
-  if (isCommonMetric(id)) return metricNames[id]()
-  return capitalize(splitCamelCase(id.replace(/Ms$/, '')))
+  const commonName = Object.hasOwn(metricNames, id) ? metricNames[id] : undefined
+  return commonName ?? capitalize(splitCamelCase(id.replace(/Ms$/, '')))
 }
 
 /** Returns a metric's name with its unit: `ackLatencyMs` → `Median write latency (ms)`. */
@@ -19,7 +38,7 @@ export function getMetricLabel(id: string, metrics: MetricTitles): string {
   return id.endsWith('Ms') ? `${measure} (ms)` : measure
 }
 
-/** Formats 12345.678 as `12,345.68` in every locale. Magnitudes below 1 get up to four decimals. */
+/** Formats 12345.678 as `12,345.68`. Magnitudes below 1 get up to four decimals. */
 export function formatNumber(value: number | null): string {
   if (value === null) return '–'
   const [whole = '', decimals] = String(Number(value.toFixed(Math.abs(value) < 1 ? 4 : 2))).split('.')

@@ -14,8 +14,7 @@ import {
   formatShortRequest,
   formatTransactionSteps,
 } from '../scene/format-requests.ts'
-import { getWriteDurabilityStatus } from '../../lib/acknowledged-write-status.ts'
-import { strings } from './strings.ts'
+import { getWriteDurabilityStatus, writeDurabilityLabels } from '../../lib/acknowledged-write-status.ts'
 
 /** A table row for one operation: what its client saw, and where the write is actually stored. */
 export interface OperationTableRow {
@@ -32,6 +31,13 @@ export interface OperationTableRow {
   /** Where the write is stored or, for a transaction, its steps. */
   readonly detail: string
   readonly lostAt?: number
+}
+
+/** The outcome of a write that was acknowledged but is not safe. */
+export const acknowledgedWriteOutcomes = {
+  lost: `OK, then ${writeDurabilityLabels.lost}`,
+  atRisk: `OK, ${writeDurabilityLabels.atRisk}`,
+  outOfReach: `OK, ${writeDurabilityLabels.outOfReach}`,
 }
 
 export function getOperationTableRows(run: Run, moment: RunMoment): readonly OperationTableRow[] {
@@ -78,7 +84,7 @@ function buildRow(
       return {
         ...row,
         outcome: 'failed',
-        outcomeText: (semantics === 'txn' && !plan.protocol.tape ? strings.rolledBack : strings.refused)(),
+        outcomeText: semantics === 'txn' && !plan.protocol.tape ? 'rolled back' : 'rejected',
         detail: row.detail || (semantics === 'txn' || isRead ? '' : noEffect),
       }
     case 'unknown': {
@@ -109,10 +115,10 @@ function buildRow(
       if (status === 'lost') {
         const { discardedAt } = durability
         const since = discardedAt !== undefined && { lostAt: discardedAt }
-        return { ...acknowledged, risk: 'lost', outcomeText: strings.thenLost(), ...since }
+        return { ...acknowledged, risk: 'lost', outcomeText: acknowledgedWriteOutcomes.lost, ...since }
       }
       if (status === 'atRisk' || status === 'outOfReach')
-        return { ...acknowledged, risk: 'atRisk', outcomeText: strings[status]() }
+        return { ...acknowledged, risk: 'atRisk', outcomeText: acknowledgedWriteOutcomes[status] }
       return acknowledged
     }
   }
@@ -130,19 +136,20 @@ function describeWriteLocation(
   down: ReadonlySet<string>,
   name: (id: string) => string,
 ): string {
-  if (status === 'overwritten' && copies === 0) return (semantics === 'add' ? strings.removed : strings.overwritten)()
+  if (status === 'overwritten' && copies === 0)
+    return semantics === 'add' ? 'later removed' : 'overwritten by another write'
   const downNodes = inactiveOn.filter((id) => down.has(id))
-  const disks = { count: downNodes.length, nodes: formatList(downNodes.map(name)) }
+  const onDisk = `on disk at ${formatList(downNodes.map(name))}`
   if (copies > 0) {
     const isNamed = copies === 1 && (targetCopies === 1 || status !== 'none')
     const isOnly = isNamed && targetCopies > 1 && downNodes.length === 0
     const node = name(liveOn[0] ?? '')
-    const named = isOnly ? strings.onOnly : strings.on
-    const running = isNamed ? named({ node }) : `on ${copies} of ${targetCopies}`
-    const where = downNodes.length > 0 ? strings.andOnDisks({ ...disks, running }) : running
+    const named = isOnly ? `on ${node} only` : `on ${node}`
+    const running = isNamed ? named : `on ${copies} of ${targetCopies}`
+    const where = downNodes.length > 0 ? `${running}, and ${onDisk}` : running
     return status === 'overwritten' ? `overwritten, but still ${where}` : where
   }
-  if (downNodes.length > 0) return strings.onDisks(disks)
+  if (downNodes.length > 0) return onDisk
   if (inactiveOn.length > 0) return `stored on ${formatList(inactiveOn.map(name))} but not in use`
   return status === 'none' ? '' : 'not on any server'
 }

@@ -4,22 +4,20 @@ import { describeIntervention, getKnobName, formatKnobValue } from '../scene/int
 import type { SweepParameter } from '../../runtime/batch/sweep-parameters.ts'
 import type { SweepParameterSetting } from '../../runtime/batch/sweep-grid.ts'
 import { isCensoredNumber, censoredLowerBound, type CensoredNumber } from '../../runtime/batch/metric-sample.ts'
-import { defineStrings } from '../../lib/i18n.ts'
 import { formatNumber } from './format-metrics.ts'
 
-const strings = defineStrings('dials', {
-  width: '{range}: range width',
+const settingNames = {
   delay: 'Network delay',
   delays: 'Multiplier for all delays',
   loss: 'Message loss',
   servers: 'Servers',
-})
+}
 
 function getSettingName({ target }: SweepParameter, plan: RunPlan): string {
   if (target.kind === 'knob') return capitalize(getKnobName(target.knob))
   return target.kind === 'intervention'
     ? `Time of “${describeIntervention(target.movable.intervention, plan)}”`
-    : strings[target.kind]()
+    : settingNames[target.kind]
 }
 
 const isWidth = ({ target }: Pick<SweepParameter, 'target'>): boolean => 'part' in target && target.part === 'width'
@@ -32,10 +30,8 @@ export function getSweepParameterName(parameter: SweepParameter, plan: RunPlan):
 
 const units = { delay: 'ms', intervention: 'ms', loss: '%', delays: undefined, servers: undefined }
 
-function getUnit({ target }: SweepParameter): string | undefined {
-  const unit = target.kind === 'knob' ? target.knob.unit : units[target.kind]
-  return unit
-}
+const getUnit = ({ target }: SweepParameter): string | undefined =>
+  target.kind === 'knob' ? target.knob.unit : units[target.kind]
 
 export function getSweepAxisLabel(parameter: SweepParameter, plan: RunPlan): string {
   const [name, unit] = [getSettingName(parameter, plan), getUnit(parameter)]
@@ -71,34 +67,29 @@ export function getSweepParameterNotes(
   { target, current, settingAt }: SweepParameter,
   plan: RunPlan,
 ): readonly string[] {
+  const notes: string[] = []
   if (target.kind === 'intervention') {
     const { ends, latestMs } = target.movable
     const [end] = ends
-    return [
-      ...(end
-        ? [
-            `The action “${describeIntervention(end, plan)}” is shifted by the same amount, so the fault always has the same duration.`,
-          ]
-        : []),
-      ...(latestMs < Infinity
-        ? [
-            `The fault still ends at ${formatNumber(latestMs)} ms, because the action that ends it also ends other faults.`,
-          ]
-        : []),
-    ]
+    if (end)
+      notes.push(
+        `The action “${describeIntervention(end, plan)}” is shifted by the same amount, so the fault always has the same duration.`,
+      )
+    if (latestMs < Infinity)
+      notes.push(
+        `The fault still ends at ${formatNumber(latestMs)} ms, because the action that ends it also ends other faults.`,
+      )
+    return notes
   }
   const range = settingAt(current)
   const isWide = Array.isArray(range) && range[0] !== range[1]
-  return [
-    ...(isWidth({ target })
-      ? ['The sweep varies the width of the range and keeps its lower bound fixed.']
-      : isWide
-        ? ['The sweep varies the lower bound of the range and keeps its width fixed.']
-        : []),
-    ...(target.kind === 'knob' && target.isSetInScript
-      ? ['This setting is normally changed by a scheduled action. During the sweep, it stays fixed for the whole run.']
-      : []),
-  ]
+  if (isWidth({ target })) notes.push('The sweep varies the width of the range and keeps its lower bound fixed.')
+  else if (isWide) notes.push('The sweep varies the lower bound of the range and keeps its width fixed.')
+  if (target.kind === 'knob' && target.isSetInScript)
+    notes.push(
+      'This setting is normally changed by a scheduled action. During the sweep, it stays fixed for the whole run.',
+    )
+  return notes
 }
 
 /** Formats a measurement, which may be only a lower bound, for a table: `168.4` or `≥ 2,019`. */

@@ -6,7 +6,7 @@ import type { Run } from '../../runtime/run.ts'
 import { humanizeIdsAndTimes } from '../scene/narrate-events.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
 
-/** A checker's result with translated, readable text. `since` is when the result began to apply, if known. */
+/** A checker's result with readable text. `since` is when the result began to apply, if known. */
 export interface TranslatedVerdict extends Verdict {
   readonly since?: Micros
 }
@@ -31,7 +31,6 @@ const computeRunStatus = memoizeWeak((_input: object, run: Run, moment: RunMomen
   const { plan } = run
   const all = verdictsAt(run, moment).map((verdict): TranslatedVerdict => ({
     ...verdict,
-    title: verdict.title,
     why: humanizeIdsAndTimes(verdict.why, plan),
     ...(verdict.at !== undefined && { since: verdict.at }),
   }))
@@ -54,6 +53,6 @@ export function getViolatedProperties(run: Run, moment: RunMoment): readonly Tra
   return [...violated, ...notGuaranteed.filter(({ holds }) => holds === false)]
 }
 
-/** Returns a verdict's translated title, with a remark if the algorithm does not guarantee the property. */
+/** Returns a verdict's title, with a remark if the algorithm does not guarantee the property. */
 export const formatVerdictTitle = ({ title, isNotGuaranteed }: Pick<Verdict, 'title' | 'isNotGuaranteed'>): string =>
   isNotGuaranteed ? `${title} (not guaranteed)` : title

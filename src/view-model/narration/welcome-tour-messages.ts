@@ -8,19 +8,9 @@ import { isLinkBlocked } from '../scene/link-model.ts'
 import { toSentence } from '../scene/narrate-events.ts'
 import type { UntimedIntervention } from '../../runtime/player/player.ts'
 import type { Run } from '../../runtime/run.ts'
-import { plural } from '../../lib/format-text.ts'
-import { defineStrings } from '../../lib/i18n.ts'
+import { capitalize, plural } from '../../lib/format-text.ts'
 import { getWritesWithDurability, getLeadershipIntervalsUpTo } from './counterfactual/user-visible-run-state.ts'
 import { spellOutSmallCount } from './counterfactual/phrases.ts'
-
-const strings = defineStrings('welcome tour', {
-  unreplicated: {
-    one: 'Ana got an OK for a write that {primary} does not have.',
-    other: 'Ana got an OK for {number} writes that {primary} does not have.',
-  },
-
-  lost: { one: 'One write is lost.', other: '{number} writes are lost.' },
-})
 
 /** The partition that the welcome tour asks the user to draw. It separates S1 and Ana from S2 and S3. */
 export const welcomeTourPartition = {
@@ -135,8 +125,9 @@ function describeCluster(run: Run, moment: RunMoment, action: string): WelcomeTo
       up.length < servers.length
         ? 'What happens when all servers are back online?'
         : world.sides.length + world.links.length > 0 && 'What happens when the network heals?'
+    const writes = plural(count, 'a write', `${spellOutSmallCount(count)} writes`)
     return question
-      ? message('predict', lines, [strings.unreplicated({ ...countValues(count), primary }), question], count)
+      ? message('predict', lines, [`Ana got an OK for ${writes} that ${primary} does not have.`, question], count)
       : message(
           'healed',
           [action],
@@ -153,19 +144,13 @@ function describeCluster(run: Run, moment: RunMoment, action: string): WelcomeTo
     action,
     acknowledged.every(({ copies }) => copies > 0) ? 'No data lost so far.' : 'Some data is unavailable.',
   ]
+  const startOver = 'Start over and draw along the dotted line.'
   const explain = (...sentences: readonly (string | false)[]) =>
     message('fault', lines, [isClientBlocked && 'Ana cannot reach S1, so her new writes time out.', ...sentences])
 
-  if (!newest)
-    return explain(
-      'No server is primary.',
-      canElect ? 'Wait for an election.' : 'Start over and draw along the dotted line.',
-    )
+  if (!newest) return explain('No server is primary.', canElect ? 'Wait for an election.' : startOver)
   if (newest.id !== 'n1' && count === 0)
-    return explain(
-      `${primary} is the new primary and has every acknowledged write.`,
-      'Start over and draw along the dotted line.',
-    )
+    return explain(`${primary} is the new primary and has every acknowledged write.`, startOver)
   const canLoseWrites = newest.id === 'n1' && canElect && !isClientBlocked
   const replicas = peersOf(newest.id).map((id) => getNodeName(plan, id))
   if (replicas.length === 0) {
@@ -174,20 +159,16 @@ function describeCluster(run: Run, moment: RunMoment, action: string): WelcomeTo
         'S2 and S3 get no heartbeats from S1. They cannot tell whether it has crashed. Watch what they do.',
       )
     const noMajority = !canElect && !isClientBlocked && 'The others cannot form a majority to elect a new primary.'
-    return explain(
-      `${primary} cannot replicate to any server.`,
-      noMajority,
-      'Start over and draw along the dotted line.',
-    )
+    return explain(`${primary} cannot replicate to any server.`, noMajority, startOver)
   }
   const reaches = `${primary} can still reach ${formatList(replicas)}.`
   return canLoseWrites
     ? message('retry', lines, [reaches, 'Now cut S1 off from both replicas.'])
-    : explain(reaches, 'Start over and draw along the dotted line.')
+    : explain(reaches, startOver)
 }
 
 function describeLoss(run: Run, moment: RunMoment, count: number): WelcomeTourMessage {
-  const lost = toSentence(strings.lost(countValues(count)))
+  const lost = plural(count, 'One write is lost.', `${capitalize(spellOutSmallCount(count))} writes are lost.`)
   const interval = getLeadershipIntervalsUpTo(run, moment).findLast(({ leaders }) => leaders.length > 1)
   const primaries = interval?.leaders.map((id) => getNodeName(run.plan, id))
   const why = plural(
@@ -199,5 +180,3 @@ function describeLoss(run: Run, moment: RunMoment, count: number): WelcomeTourMe
   const overlap = `${formatList(primaries)} were primary at the same time.`
   return message('splitBrain', [lost, 'This is split brain.'], [overlap, why], count)
 }
-
-const countValues = (count: number) => ({ count, number: spellOutSmallCount(count) })

@@ -9,9 +9,8 @@ import type { RunPlan } from '../../core/engine/run-plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
 import { isUnscriptedCrash, type TraceEvent } from '../../core/engine/trace.ts'
-import { faultBandStrings } from './strings.ts'
 import { formatList, getNodeName } from './format-names-and-times.ts'
-import { onOffNodeFaultStrings } from './on-off-node-fault-strings.ts'
+import { toggleFaultLabels } from './toggle-fault-labels.ts'
 import { describeIntervention } from './intervention-labels.ts'
 
 /** A labeled time span during which a fault was active. `to` is `Infinity` if it has not ended. */
@@ -178,7 +177,7 @@ function getInterventionTransition(
   plan: RunPlan,
 ): FaultTransition {
   const [node = ''] = nodes
-  const named = { node: getNodeName(plan, node) }
+  const name = getNodeName(plan, node)
   switch (intervention.do) {
     case 'partition': {
       const sides = resolveSides(nodes, intervention.sides)
@@ -202,12 +201,12 @@ function getInterventionTransition(
     case 'pause':
       return {
         ends: matchesFault('paused', nodes),
-        begins: { kind: 'paused', nodes, text: faultBandStrings.paused(named) },
+        begins: { kind: 'paused', nodes, text: `${name} paused` },
       }
     case 'resume':
       return { ends: matchesFault('paused', nodes) }
     case 'remove':
-      return { ends: isInactiveFault(node), begins: { kind: 'down', nodes, text: faultBandStrings.removed(named) } }
+      return { ends: isInactiveFault(node), begins: { kind: 'down', nodes, text: `${name} removed` } }
     case 'add':
       return { ends: isInactiveFault(node) }
     default:
@@ -224,7 +223,7 @@ function getSettingTransition(intervention: Intervention, nodes: readonly NodeId
   if (!lasting.isActive(intervention)) return { ends }
   const node = getNodeName(plan, nodes[0] ?? '')
   const text = isOnOffNodeFault(intervention)
-    ? `${node}: ${onOffNodeFaultStrings[intervention.do].state()}`
+    ? `${node}: ${toggleFaultLabels[intervention.do].state}`
     : describeIntervention(intervention, plan)
   const cut = intervention.do === 'cut' && intervention.type === undefined && { sides: nodes.map((id) => [id]) }
   return { ends, begins: { kind, nodes, text, isHealable: target === 'link', ...cut } }

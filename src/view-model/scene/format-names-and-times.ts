@@ -24,8 +24,7 @@ export function getNodeNameInSentence(plan: RunPlan, id: string): string {
   return COMMON_NOUNS.test(name) ? `the ${name.toLowerCase()}` : name
 }
 
-export const joinWithCommas = (texts: readonly string[]): string =>
-  texts.length === 0 ? '' : texts.reduce((before, next) => `${before}, ${next}`)
+export const joinWithCommas = (texts: readonly string[]): string => texts.join(', ')
 
 const MAX_LISTED_NAMES = 9
 const TRUNCATED_LIST_LENGTH = 3

@@ -5,7 +5,6 @@ import { wasResponseAwaited, type OperationRecord } from '../../core/engine/worl
 import { fillTemplate } from '../../lib/format-text.ts'
 import { joinWithCommas, formatList, getNodeName, formatTime } from './format-names-and-times.ts'
 import { parseNodeIds } from './request-target-servers.ts'
-import { strings } from './intervention-label-strings.ts'
 
 export function formatOpValue(value: Value | undefined): string {
   if (value === undefined || value === null || value === '') return 'nothing'
@@ -108,8 +107,8 @@ function formatStandardOp(opKind: string, key: string, input: Value | undefined)
       return key === '' ? 'read' : `read ${key}`
     case 'cas': {
       const [expected, next] = Array.isArray(input) ? (input as readonly Value[]) : []
-      const change = { expected: formatOpValue(expected), next: formatOpValue(next) }
-      return key === '' ? strings.cas(change) : strings.casKey({ key, ...change })
+      const change = `from ${formatOpValue(expected)} to ${formatOpValue(next)}`
+      return key === '' ? `set ${change}` : `set ${key} ${change}`
     }
     case 'append':
       return key === '' ? `append ${value}` : `append ${value} to ${key}`
@@ -128,28 +127,21 @@ function formatStandardOp(opKind: string, key: string, input: Value | undefined)
   }
 }
 
-const stepFormatters: Readonly<Record<string, (values: { readonly rows: string }) => string>> = {
-  read: strings.reads,
-  r: strings.reads,
-  select: strings.finds,
-  append: strings.appends,
-}
+const stepVerbs: Readonly<Record<string, string>> = { read: 'reads', r: 'reads', select: 'finds', append: 'appends' }
 
 /** Formats the steps of a transaction from a history: `finds ana = 1 and ben = 1, writes ana = 0`. */
 export function formatTransactionSteps(steps: Value | undefined): string {
-  const groups: { readonly format: (values: { readonly rows: string }) => string; readonly rows: string[] }[] = []
+  const groups: { readonly verb: string; readonly rows: string[] }[] = []
   for (const step of asArray(steps)) {
     const [stepKind, ...row] = asArray(step)
-    const format = stepFormatters[String(stepKind)] ?? strings.writes
+    const verb = stepVerbs[String(stepKind)] ?? 'writes'
     // A `select` step holds its predicate first, then the matching rows.
     const rows = stepKind === 'select' ? asArray(row[1]).map((match) => formatRow(asArray(match))) : [formatRow(row)]
     const last = groups.at(-1)
-    if (last?.format === format) last.rows.push(...rows)
-    else groups.push({ format, rows })
+    if (last?.verb === verb) last.rows.push(...rows)
+    else groups.push({ verb, rows })
   }
-  return joinWithCommas(
-    groups.map(({ format, rows }) => format({ rows: rows.length === 0 ? 'nothing' : formatList(rows) })),
-  )
+  return joinWithCommas(groups.map(({ verb, rows }) => `${verb} ${rows.length === 0 ? 'nothing' : formatList(rows)}`))
 }
 
 const asArray = (value: Value | undefined): readonly Value[] =>
@@ -159,7 +151,7 @@ const formatRow = ([key, value]: readonly Value[]): string => `${formatOpValue(k
 
 /** Formats "late response at 3.63 s" for a response after a timeout. Omits "late" if the client never waited. */
 export const formatLateResponse = (record: OperationRecord, at: Micros, plan: RunPlan): string =>
-  strings[wasResponseAwaited(record) ? 'answeredLate' : 'answeredAt']({ time: formatTime(at, plan) })
+  `${wasResponseAwaited(record) ? 'late response' : 'response'} at ${formatTime(at, plan)}`
 
 /** Returns true if the response says that the operation had no effect, such as a failed CAS or a busy lock. */
 export const isNoEffectResponse = (

@@ -4,12 +4,21 @@ import { isOnOffNodeFault, type Intervention, type InterventionOf } from '../../
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import { isLifecycleIntervention } from '../../core/engine/user-script-edits.ts'
 import { formatList, getNodeName, getProtocolIdentifierLabel, formatTime } from './format-names-and-times.ts'
-import { onOffNodeFaultStrings } from './on-off-node-fault-strings.ts'
+import { toggleFaultLabels } from './toggle-fault-labels.ts'
 import { formatRequest } from './format-requests.ts'
-import { strings } from './intervention-label-strings.ts'
 
 const formatMs = (ms: number) => (Math.abs(ms) >= 1000 ? `${ms / 1000} s` : `${ms} ms`)
 const formatSignedMs = (ms: number) => `${ms < 0 ? '−' : '+'}${formatMs(Math.abs(ms))}`
+
+const lifecycleLabels = {
+  crash: (node: string) => `Crash ${node}`,
+  restart: (node: string) => `Restart ${node}`,
+  wipe: (node: string) => `Wipe ${node}’s disk`,
+  pause: (node: string) => `Pause ${node}`,
+  resume: (node: string) => `Resume ${node}`,
+}
+
+const messageFaultVerbs = { drop: 'Drop', duplicate: 'Duplicate', release: 'Deliver', tamper: 'Tamper with' }
 
 export const isCrashWhileSending = (
   intervention: Intervention | undefined,
@@ -26,9 +35,9 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
       ? `Crash ${node} while sending, reaching no node`
       : `Crash ${node} while sending, reaching only ${nodes}`
   }
-  if (isLifecycleIntervention(intervention)) return strings[intervention.do]({ node })
+  if (isLifecycleIntervention(intervention)) return lifecycleLabels[intervention.do](node)
   if (isOnOffNodeFault(intervention))
-    return onOffNodeFaultStrings[intervention.do][intervention.on ? 'startAction' : 'endAction']({ node })
+    return toggleFaultLabels[intervention.do][intervention.on ? 'startAction' : 'endAction'](node)
   switch (intervention.do) {
     case 'slow':
       return intervention.delayMs === 0
@@ -45,8 +54,10 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
     }
     case 'byzantine':
       return `Make ${node} Byzantine: “${getByzantineStrategyLabel(intervention.strategy, plan)}”`
-    case 'send':
-      return strings.send({ node, ...formatComposedMessage(intervention, plan) })
+    case 'send': {
+      const { message, recipients } = formatComposedMessage(intervention, plan)
+      return `Send ${message} from ${node} to ${recipients}`
+    }
     case 'manual':
       return intervention.on ? 'Switch to manual delivery' : 'Switch to automatic delivery'
     case 'add':
@@ -81,11 +92,11 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
     case 'duplicate':
     case 'release':
     case 'tamper':
-      return strings[intervention.do]({ message: formatMessageTarget(intervention, plan) })
+      return `${messageFaultVerbs[intervention.do]} ${formatMessageTarget(intervention, plan)}`
     case 'replay': {
       const type = getProtocolIdentifierLabel(plan.protocol, 'messages', intervention.type)
       const message = `${type} ${name(intervention.from)} → ${name(intervention.to)}`
-      return strings[intervention.lostOnly ? 'replayLost' : 'replay']({ message })
+      return intervention.lostOnly ? `Deliver the lost ${message} late` : `Deliver a late copy of ${message}`
     }
     case 'hold': {
       const message = formatMessageTarget(intervention, plan)
@@ -131,7 +142,7 @@ export function describeInterventionGroup(interventions: readonly Intervention[]
   return isLifecycleIntervention(first) &&
     nodes.length === interventions.length &&
     !interventions.some(isCrashWhileSending)
-    ? strings[first.do]({ node: formatList(nodes.map((id) => getNodeName(plan, id))) })
+    ? lifecycleLabels[first.do](formatList(nodes.map((id) => getNodeName(plan, id))))
     : `${describeIntervention(first, plan)} and ${others.length} more at the same time`
 }
 

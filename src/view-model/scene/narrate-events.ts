@@ -2,7 +2,12 @@ import { msToMicros, type Message, type NodeId } from '../../core/engine/protoco
 import type { Intervention, InterventionOf } from '../../core/engine/interventions.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import { isManualDeliveryMove } from '../../core/engine/manual-delivery-moves.ts'
-import { engineFailureNoteNames, type TraceEvent, type TraceEventOf } from '../../core/engine/trace.ts'
+import {
+  engineFailureNoteNames,
+  type EngineFailureNoteName,
+  type TraceEvent,
+  type TraceEventOf,
+} from '../../core/engine/trace.ts'
 import { isLifecycleIntervention } from '../../core/engine/user-script-edits.ts'
 import { capitalize, plural } from '../../lib/format-text.ts'
 import { replaceNodeIdsWithNames } from './protocol-view-cache.ts'
@@ -13,26 +18,17 @@ import {
   getProtocolIdentifierLabel,
   formatTime,
 } from './format-names-and-times.ts'
-import {
-  formatResponseValue,
-  isReadOnlyOp,
-  isNoEffectResponse,
-  formatQuotedRequest,
-  formatRequest,
-  formatTransactionSteps,
-  formatOpValue,
-} from './format-requests.ts'
+import { formatRequest, formatOpValue } from './format-requests.ts'
 import {
   isFaultMaskedByDowntime,
   isFaultActiveAtEvent,
   getFaultIntervals,
   getDownOrPausedAtEvent,
 } from './fault-intervals.ts'
-import { narrateIntervention, narrateFaultOnInactiveNode } from './intervention-sentences.ts'
-import { getEventNarrationStrings, strings } from './narrate-events-strings.ts'
+import { narrateIntervention, narrateFaultOnInactiveNode, narrateRequest } from './intervention-sentences.ts'
 import { describeIntervention, isCrashWhileSending } from './intervention-labels.ts'
 import { formatDuration } from './format-duration.ts'
-import { hasNodeInitiatedCommands } from '../../core/engine/applicable-settings.ts'
+import { narrateResponse } from './response-sentences.ts'
 
 // This module is pure, so that the CLI can use it too.
 
@@ -104,14 +100,22 @@ export function fillProtocolNoteTemplate(template: string, event: TraceEventOf<'
   })
 }
 
+const engineNoteSentences: Readonly<Record<EngineFailureNoteName, (node: string, messages: string) => string>> = {
+  invalidMessage: (node) => `${node} crashes after receiving an invalid message that no correct server would send.`,
+  outOfDisk: (node) => `${node}’s disk is full, so ${node} stops rather than acknowledge data that it cannot store.`,
+  notStored: (node) => `${node}’s disk is full, so ${node} cannot store the update and ignores the event.`,
+  byzantineLie: (node, messages) => `${node} is Byzantine and sends ${messages}.`,
+  byzantineSilence: (node, messages) => `${node} is Byzantine and does not send ${messages}.`,
+  byzantineTurn: (node, messages) => `${node} is Byzantine. A correct server would now send ${messages}.`,
+}
+
 /** Returns the sentence for a note: an event with which a protocol or the engine explains a decision. */
 function narrateNote(event: TraceEventOf<'note'>, plan: RunPlan): string {
   const engineNote = engineFailureNoteNames.find((note) => note === event.note)
-  if (engineNote)
-    return strings[engineNote]({
-      node: getNodeName(plan, event.node),
-      messages: humanizeIdsAndTimes(String(event.values['messages'] ?? ''), plan),
-    })
+  if (engineNote) {
+    const messages = humanizeIdsAndTimes(String(event.values['messages'] ?? ''), plan)
+    return engineNoteSentences[engineNote](getNodeName(plan, event.node), messages)
+  }
   const template = plan.protocol.noteTemplates[event.note]
   const text = toSentence(humanizeIdsAndTimes(fillProtocolNoteTemplate(template ?? event.note, event), plan))
   const isTimed = template !== undefined && template.includes('Ms}') && !/\bclock\b/.test(template)
@@ -145,30 +149,21 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
   const name = (id: string) => getNodeName(plan, id)
   switch (event.kind) {
     case 'start':
-      return getEventNarrationStrings(plan)[event.isRestart ? 'restarts' : 'starts']({ node: name(event.node) })
+      if (!event.isRestart) return `${name(event.node)} starts.`
+      // A recording shows only what a process wrote, so its sentences claim nothing about the process's state.
+      return `${name(event.node)} restarts ${plan.protocol.tape ? 'as a new process' : 'from the state on its disk'}.`
     case 'send':
     case 'deliver':
-    case 'undelivered': {
-      const { from, to } = event.messageId
-      const values = { from: name(from), to: name(to), message: formatMessageText(event.message, plan) }
-      if (event.kind === 'undelivered') {
-        const cause = trace[event.cause]
-        const isCrash = event.why === 'dropped' && cause?.kind === 'script' && plan.script[cause.line]?.do === 'crash'
-        return strings[isCrash ? 'lostInCrash' : event.why](values)
-      }
-      return event.kind === 'send' ? strings.sends(values) : strings.receives(values)
-    }
+    case 'undelivered':
+      return narrateMessage(event, context)
     case 'stall':
       return `A message from ${name(event.messageId.from)} to ${name(event.messageId.to)} waits on its link.`
     case 'timer': {
-      const values = { node: name(event.node), timer: getProtocolIdentifierLabel(plan.protocol, 'timers', event.name) }
-      return event.forced ? strings.timerForced(values) : strings.timerFires(values)
+      const timer = getProtocolIdentifierLabel(plan.protocol, 'timers', event.name)
+      return `${name(event.node)}’s ${timer} timer ${event.forced ? 'is triggered manually' : 'fires'}.`
     }
-    case 'call': {
-      const values = { node: name(event.node), request: formatRequest(event.op, plan) }
-      if (!event.operator) return strings.clientRequest(values)
-      return hasNodeInitiatedCommands(plan.protocol) ? strings.nodeOperation(values) : strings.operatorRequest(values)
-    }
+    case 'call':
+      return narrateRequest(name(event.node), formatRequest(event.op, plan), event.operator, plan)
     case 'return':
       return narrateResponse(event, plan, trace)
     case 'note':
@@ -178,10 +173,12 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
         return `${name(event.node)} starts the state machine “${formatStateName(event.machine, plan)}”.`
       return `${name(event.node)} changes from ${formatStateName(event.from, plan)} to ${formatStateName(event.to, plan)}.`
     case 'clock': {
-      const values = { node: name(event.node), time: formatMs(Math.abs(event.byUs) / 1000) }
-      if (event.byUs === 0) return strings.endsSlew(values)
-      if (event.slewPpm) return strings[event.byUs > 0 ? 'slewsForward' : 'slewsBack'](values)
-      return strings[event.byUs > 0 ? 'stepsForward' : 'stepsBack'](values)
+      const [node, time] = [name(event.node), formatMs(Math.abs(event.byUs) / 1000)]
+      if (event.byUs === 0) return `${node} stops slewing its clock.`
+      if (!event.slewPpm) return `${node} sets its clock ${event.byUs > 0 ? 'forward' : 'back'} by ${time}.`
+      return event.byUs > 0
+        ? `${node} speeds up its clock to gain ${time}.`
+        : `${node} slows down its clock to lose ${time}.`
     }
     case 'persist':
       return `${name(event.node)} writes to disk.`
@@ -198,6 +195,30 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
   }
 }
 
+function narrateMessage(
+  event: TraceEventOf<'send' | 'deliver' | 'undelivered'>,
+  { plan, trace }: NarrationContext,
+): string {
+  const [from, to] = [getNodeName(plan, event.messageId.from), getNodeName(plan, event.messageId.to)]
+  const message = formatMessageText(event.message, plan)
+  if (event.kind === 'send') return `${from} sends ${message} to ${to}.`
+  if (event.kind === 'deliver') return `${to} receives ${message} from ${from}.`
+  switch (event.why) {
+    case 'blocked':
+      return `A network fault blocks ${message} from ${from} to ${to}. ${from} is not notified.`
+    case 'lost':
+      return `${message} from ${from} to ${to} is lost at random.`
+    case 'refused':
+      return `${to} is down, so ${message} from ${from} is lost.`
+    case 'dropped': {
+      const cause = trace[event.cause]
+      return cause?.kind === 'script' && plan.script[cause.line]?.do === 'crash'
+        ? `${from} crashed while sending, so ${to} does not get ${message}.`
+        : `${message} from ${from} to ${to} is dropped in flight.`
+    }
+  }
+}
+
 /** Returns the timeout or delivery that a move of manual delivery caused. A paused or slow receiver delays it. */
 function findEffectOfMove({ id, at, nodes }: TraceEventOf<'script'>, trace: readonly TraceEvent[]) {
   let effect: TraceEvent | undefined
@@ -207,6 +228,14 @@ function findEffectOfMove({ id, at, nodes }: TraceEventOf<'script'>, trace: read
     if ((event.kind === 'deliver' || event.kind === 'undelivered') && event.node === nodes[1]) effect = event
   }
   return effect
+}
+
+const simultaneousFaultPredicates = {
+  crash: 'crash at the same time. Only the data on their disks survives.',
+  restart: 'are restarted.',
+  wipe: 'lose their disks at the same time.',
+  pause: 'are paused. Their messages and timers wait until they resume.',
+  resume: 'resume.',
 }
 
 /** Describes an event together with simultaneous faults of the same kind, such as three crashes at once. */
@@ -223,16 +252,13 @@ export function narrateSimultaneousEvents(event: TraceEvent, context: NarrationC
     if (other?.kind === 'script' && other.applied && plan.script[other.line]?.do === intervention.do)
       group.unshift(other)
   }
-  if (!isLifecycleIntervention(intervention) || group.some(({ line }) => isCrashWhileSending(plan.script[line])))
-    return group.length > 1
-      ? plural(
-          group.length - 1,
-          `${text} One more change of this kind happens at the same time.`,
-          `${text} ${group.length - 1} more changes of this kind happen at the same time.`,
-        )
-      : text
+  if (!isLifecycleIntervention(intervention) || group.some(({ line }) => isCrashWhileSending(plan.script[line]))) {
+    const more = group.length - 1
+    const changes = plural(more, 'One more change of this kind happens', `${more} more changes of this kind happen`)
+    return more > 0 ? `${text} ${changes} at the same time.` : text
+  }
   const names = [...new Set(group.flatMap(({ nodes }) => nodes))].map((id) => getNodeName(plan, id))
-  return names.length > 1 ? strings[`${intervention.do}Together`]({ nodes: formatList(names) }) : text
+  return names.length > 1 ? `${formatList(names)} ${simultaneousFaultPredicates[intervention.do]}` : text
 }
 
 /** Returns the sentence for a scripted action that was applied, such as `S1 is restarted.` */
@@ -256,12 +282,16 @@ function narrateScriptEvent(
       return `${node} is restarted.`
     case 'wipe': {
       const starts = trace.some(({ kind, cause }) => kind === 'start' && cause === event.id)
-      return strings[starts ? 'isWiped' : 'isWipedDown']({ node })
+      return starts
+        ? `${node}’s disk is wiped, and ${node} restarts with no data.`
+        : `${node} is down, and now its disk is wiped too.`
     }
     case 'pause':
       return `${node} is paused. Its messages and timers wait until it resumes.`
     case 'resume':
-      return getEventNarrationStrings(plan).resumes({ node })
+      return plan.protocol.tape
+        ? `${node} resumes.`
+        : `${node} resumes and immediately handles any waiting messages and timers.`
     case 'partition': {
       const groups = intervention.sides
         .map((members, i) => {
@@ -270,17 +300,17 @@ function narrateScriptEvent(
         })
         .filter((side) => side !== '')
       if (groups.length < 2) return 'All the listed nodes are on the same side, so the network is not partitioned now.'
-      const next = groups.length === 2 ? strings.onTheOther : strings.onAnother
-      const sides = groups.map((side, i) => (i === 0 ? strings.onOneSide : next)({ side }))
+      const next = groups.length === 2 ? 'the other' : 'another'
+      const sides = groups.map((side, i) => `${side} on ${i === 0 ? 'one side' : next}`)
       const text = `The network is partitioned: ${joinWithCommas(sides)}.`
       const unaffected = getNodesOnNoSide(event, context).map((id) => getNodeName(plan, id))
       return unaffected.length > 0 ? `${text} The partition does not affect ${formatList(unaffected)}.` : text
     }
-    case 'cut': {
+    case 'cut':
       if (intervention.type !== undefined) return narrateIntervention(intervention, names, plan)
-      const values = { from: node, to: other }
-      return intervention.oneWay ? strings.cutOneWay(values) : strings.cut(values)
-    }
+      return intervention.oneWay
+        ? `Messages from ${node} to ${other} are now blocked.`
+        : `The link between ${node} and ${other} is cut.`
     case 'heal':
       return narrateHeal(intervention, event, context)
     default: {
@@ -323,52 +353,6 @@ function getNodesOnNoSide({ id, nodes }: TraceEventOf<'script'>, { plan, trace }
     if (action === 'remove') for (const node of event.nodes) present.delete(node)
   }
   return [...present].filter((node) => !nodes.includes(node))
-}
-
-/** Returns the sentence for a response. An unknown outcome must never be described as a failure. */
-function narrateResponse(event: TraceEventOf<'return'>, plan: RunPlan, trace: readonly TraceEvent[]): string {
-  const client = getNodeName(plan, event.node)
-  const call = findCall(event, trace)
-  const chosen = event.key === undefined ? {} : { key: event.key }
-  const request = call ? formatQuotedRequest({ ...call.op, ...chosen }, plan) : event.op
-  const semantics = plan.protocol.operations.find(({ op }) => op === call?.op.op)?.semantics
-  // A response is not late if the client never waited for it.
-  if (event.late && !(call && returnsImmediately(call, trace)))
-    return `${client} receives a late response to ${request}. Until now, the outcome was unknown.`
-  switch (event.outcome) {
-    case 'ok': {
-      const value = formatResponseValue(event.value)
-      if (semantics === 'txn') return `${client}’s transaction commits: ${formatTransactionSteps(event.value)}.`
-      if (semantics === 'read') return `${client} reads ${call?.op.key ?? ''} = ${value}.`
-      if (isNoEffectResponse(event, semantics)) return getEventNarrationStrings(plan).rejected({ client, request })
-      if (semantics === undefined && event.value !== undefined)
-        return `The response to ${client}’s ${request} is ${withNodeDisplayNames(value, plan)}.`
-      return `${client} gets an OK for ${request}.`
-    }
-    case 'failed':
-      if (semantics === 'txn') return getEventNarrationStrings(plan).rolledBack({ client })
-      return semantics === 'read'
-        ? `${client}’s request ${request} fails.`
-        : getEventNarrationStrings(plan).failed({ client, request })
-    case 'unknown':
-      return strings[call && isReadOnlyOp(call.op, plan.protocol) ? 'noResponse' : 'unknown']({ client, request })
-  }
-}
-
-function findCall(event: TraceEventOf<'return'>, trace: readonly TraceEvent[]): TraceEventOf<'call'> | undefined {
-  for (let id = event.id; id >= 0; id--) {
-    const candidate = trace[id]
-    if (candidate?.kind === 'call' && candidate.op.id === event.op) return candidate
-  }
-  return undefined
-}
-
-function returnsImmediately({ id, at, op }: TraceEventOf<'call'>, trace: readonly TraceEvent[]): boolean {
-  for (let next = id + 1; trace[next]?.at === at; next++) {
-    const event = trace[next]
-    if (event?.kind === 'return' && event.op === op.id) return true
-  }
-  return false
 }
 
 /** Whether an event gets a caption: a response, restart, scripted action, command or non-routine decision. */

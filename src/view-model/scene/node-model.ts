@@ -6,19 +6,18 @@ import { getHighestEpochLeader } from '../../core/engine/highest-epoch-leader.ts
 import type { StageDisplayOptions } from '../../core/engine/scenario-schema.ts'
 import type { NodeSnapshot, TimerSnapshot, WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { createWeakCache } from '../../lib/memoize.ts'
-import { countWithNoun, fillTemplate } from '../../lib/format-text.ts'
+import { fillTemplate } from '../../lib/format-text.ts'
 import {
   getNodeRoleDisplay,
   getCachedNodeVisuals,
   getCachedNodeCollections,
   replaceNodeIdsWithNames,
 } from './protocol-view-cache.ts'
-import { onOffNodeFaultStrings } from './on-off-node-fault-strings.ts'
+import { toggleFaultLabels } from './toggle-fault-labels.ts'
 import { getStableCollectionModels, getAtRiskWritesWarning, getAtRiskWriteIdsOnNode } from './node-store-model.ts'
 import type { NodeCollectionViewModel, AckedWriteRiskByOp } from './stored-item-cells.ts'
 import { joinWithCommas, formatTime, type NodeNameLookup, type TimeFormatContext } from './format-names-and-times.ts'
 import { formatDuration, formatTimeOffset } from './format-duration.ts'
-import { strings } from './strings.ts'
 
 /** View model of a node. Valid until the next simulation step. */
 export interface NodeViewModel {
@@ -258,15 +257,12 @@ function findCountdown(
     const timer = visual.is === 'countdown' ? timers.find(({ name }) => name === visual.timer) : undefined
     if (visual.is !== 'countdown' || !timer) continue
     const { text } = visual.withoutRule && !config.rules[visual.withoutRule.id] ? visual.withoutRule : visual
-    return { text: text, timer }
+    return { text, timer }
   }
   return undefined
 }
 
-export function formatNodeStatus(up: NodeState['up']): string {
-  if (up === 'up') return ''
-  return up === 'down' ? 'down' : 'paused'
-}
+export const formatNodeStatus = (up: NodeState['up']): string => (up === 'up' ? '' : up)
 
 type FaultFormatter = (view: NodeSnapshot) => string
 
@@ -280,11 +276,11 @@ const faultFormatters: Readonly<
   ...(Object.fromEntries(
     onOffNodeFaultKinds.map((kind): [string, FaultFormatter] => [
       kind,
-      (view) => (view[kind] ? onOffNodeFaultStrings[kind].state() : ''),
+      (view) => (view[kind] ? toggleFaultLabels[kind].state : ''),
     ]),
   ) as Record<OnOffNodeFaultKind, FaultFormatter>),
   deferredCount: ({ state, deferredCount }) =>
-    state.up === 'paused' && deferredCount > 0 ? countWithNoun(deferredCount, 'waiting', 'waiting') : '',
+    state.up === 'paused' && deferredCount > 0 ? `${deferredCount} waiting` : '',
 }
 
 const faultKeys = Object.keys(faultFormatters) as (keyof typeof faultFormatters)[]
@@ -323,7 +319,7 @@ export function getCountdownAt(
     fractionLeft: fractionLeft(countdown.timer, now),
     text: countdown.text.includes('{time}')
       ? fillTemplate(countdown.text, { time })
-      : joinWithCommas([countdown.text, `${time} left`]),
+      : `${countdown.text}, ${time} left`,
   }
 }
 
@@ -344,5 +340,5 @@ export function describeClockSkew({ clock }: NodeViewModel, at: Micros, { protoc
   if (!clock) return ''
   const skew = readWallClock(restoreNodeClock(clock, clock.at), at) - at
   if (skew === 0) return 'clock correct'
-  return (skew > 0 ? strings.clockFast : strings.clockSlow)({ time: formatDuration(skew, protocol) })
+  return `clock ${formatDuration(skew, protocol)} ${skew > 0 ? 'ahead' : 'behind'}`
 }

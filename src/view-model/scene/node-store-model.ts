@@ -7,7 +7,7 @@ import {
   type NodeCollectionViewModel,
   type StoredItemCell,
 } from './stored-item-cells.ts'
-import { strings } from './strings.ts'
+import { writeDurabilityLabels } from '../../lib/acknowledged-write-status.ts'
 
 /** Returns the ids of the at-risk writes that a node stores. */
 export const getAtRiskWriteIdsOnNode = memoizeWeak((store: readonly NodeCollectionViewModel[]): readonly string[] => [
@@ -25,28 +25,23 @@ export function getAtRiskWritesWarning(
   shared: ReadonlySet<string>,
 ): string {
   if (!hasAtRiskWrites(store)) return ''
-  const describe = (
-    wanted: StoredItemCell['state'],
-    generic: () => string,
-    specific: (values: { readonly what: string }) => string,
-    collections = store,
-  ): string => {
+  const describe = (wanted: StoredItemCell['state'], warning: string, collections = store): string => {
     const collection = collections.find(({ groups }) => groups.some(({ state }) => state === wanted))
     if (!collection) return ''
     const matching = collection.groups.filter(({ state }) => state === wanted)
     return collection.groups.at(-1)?.state === wanted
-      ? generic()
-      : specific({ what: joinWithCommas(matching.map(({ text }) => text)) })
+      ? warning
+      : `${warning}: ${joinWithCommas(matching.map(({ text }) => text))}`
   }
   // A box already labels its lost items.
   const rows = store.filter(({ as }) => as === 'row')
   const atRiskOps = getAtRiskWriteIdsOnNode(store)
   const atRisk = atRiskOps.some((op) => onDisks.has(op))
-    ? describe('risk', strings.copiesDown, strings.copiesDownOf)
+    ? describe('risk', 'replicas down')
     : atRiskOps.some((op) => shared.has(op))
       ? ''
-      : describe('risk', strings.onlyCopy, strings.onlyCopyOf)
-  return atRisk || describe('lost', strings.lostWrite, strings.lostWriteOf, rows)
+      : describe('risk', 'only copy')
+  return atRisk || describe('lost', writeDurabilityLabels.lost, rows)
 }
 
 type StoreCacheEntry = { readonly risks: AckedWriteRiskByOp; readonly collections: readonly NodeCollectionViewModel[] }

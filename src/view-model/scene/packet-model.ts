@@ -1,12 +1,10 @@
-import { countWithNoun } from '../../lib/format-text.ts'
 import type { NodeRoleDisplay, Micros, NodeId, Protocol } from '../../core/engine/protocol.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type { MessageId } from '../../core/engine/trace.ts'
-import type { InFlightMessage, WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
+import type { InFlightMessage, MessageWaitReason, WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { getNodeRoleDisplay, getMessageLabel, formatMessageLabel } from './protocol-view-cache.ts'
-import { joinWithCommas, type NodeNameLookup } from './format-names-and-times.ts'
+import type { NodeNameLookup } from './format-names-and-times.ts'
 import { arePartitioned, getEffectivePartition } from './link-model.ts'
-import { strings, messageWaitReasonLabels } from './strings.ts'
 import { createWeakCache } from '../../lib/memoize.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { clamp } from './layout/geometry.ts'
@@ -86,7 +84,7 @@ export function buildPacketModels(world: WorldSnapshot, plan: RunPlan, nameOf: N
       waitsFor,
       isQueued: queue.length > 1,
       isBlocked: arePartitioned(messageId.from, messageId.to, partition),
-      text: queue.length > 1 && queue[0] === inFlight ? countWithNoun(queue.length, 'waiting', 'waiting') : text,
+      text: queue.length > 1 && queue[0] === inFlight ? `${queue.length} waiting` : text,
       routine,
       carriesItems: carries !== undefined && carries.length > 0,
       isRepeated: waitsFor ? queue[0] !== inFlight : !labeled.has(inFlight),
@@ -98,15 +96,20 @@ export function buildPacketModels(world: WorldSnapshot, plan: RunPlan, nameOf: N
   })
 }
 
+/** Why a message has stopped although the user did not hold it. */
+export const messageWaitReasonLabels: Readonly<Record<MessageWaitReason, string>> = {
+  link: 'waiting for its reliable link to heal',
+  earlierMessage: 'waiting for an earlier message on its FIFO link',
+  scheduler: 'waiting for you to deliver it',
+}
+
 /** A message stays in flight for many steps, so its texts are reused. */
 const packetTexts = createWeakCache<ReturnType<typeof describePacket>>()
 
 function describePacket({ messageId, heldAt, waitsFor }: InFlightMessage, text: string, nameOf: NodeNameLookup) {
   const name = `${text} from ${nameOf(messageId.from)} to ${nameOf(messageId.to)}`
-  const title = waitsFor
-    ? joinWithCommas([name, messageWaitReasonLabels[waitsFor]()])
-    : strings[heldAt === undefined ? 'inFlight' : 'held']({ message: name })
-  return { key: messageIdToKey(messageId), text, name, title }
+  const status = waitsFor ? messageWaitReasonLabels[waitsFor] : heldAt === undefined ? 'in flight' : 'held'
+  return { key: messageIdToKey(messageId), text, name, title: `${name}, ${status}` }
 }
 
 /** Returns the size of each bundle for the message that arrives last, which stands for it, and 0 for the others. */

@@ -7,8 +7,7 @@ import type {
 } from '../../core/engine/protocol-visuals.ts'
 import type { Rect } from './layout/geometry.ts'
 import { isPortraitStage, type StageViewport, type StageElementSizes } from './layout/stage-sizes.ts'
-import { storedItemStateLabels } from './strings.ts'
-import { groupStoredValuesIntoRanges, type StoredItemCell } from './stored-item-cells.ts'
+import { describeStoredItem, groupStoredValuesIntoRanges, type StoredItemCell } from './stored-item-cells.ts'
 import { arc } from 'd3-shape'
 import { LABEL_LINE_HEIGHT_EM } from './layout/label-slots.ts'
 
@@ -97,7 +96,7 @@ const createCollection = (collection: CollectionVisual, x: number, y: number): P
 
 /** Describes a collection for screen readers, listing identical items once. */
 const describeCollection = ({ name, text, items }: CollectionVisual): string => {
-  const labels = items.map((item) => storedItemStateLabels[item.state ?? 'plain']({ text: item.text }))
+  const labels = items.map((item) => describeStoredItem(item.text, item.state))
   return [name, [...new Set(labels)].join('; '), text ?? ''].filter((part) => part !== '').join(': ')
 }
 
@@ -107,7 +106,7 @@ const layOutKeyFigure = (
   anchor: ProtocolOverlayText['anchor'],
   { small }: StageElementSizes,
 ): readonly ProtocolOverlayText[] => [
-  { ...position, anchor, text: text, size: small * 2, as: 'figure' },
+  { ...position, anchor, text, size: small * 2, as: 'figure' },
   { ...position, y: position.y + small * 1.9, anchor, text: description, size: small, as: 'says' },
 ]
 

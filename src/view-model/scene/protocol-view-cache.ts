@@ -22,6 +22,6 @@ export const getMessageLabel = (protocol: Protocol, message: Message): MessageLa
 export const replaceNodeIdsWithNames = (text: string, nameOf: (id: string) => string): string =>
   text.replaceAll(/\b[A-Za-z][\w-]*\b/g, (word) => nameOf(word))
 
-/** Returns the translated label of a message, with node ids replaced by display names. */
+/** Returns the label of a message, with node ids replaced by display names. */
 export const formatMessageLabel = (protocol: Protocol, message: Message, nameOf: (id: string) => string): string =>
   replaceNodeIdsWithNames(getMessageLabel(protocol, message).text, nameOf)

@@ -40,7 +40,7 @@ export function buildChainOrShardLines(
     })
     if (as === 'chain') {
       const d = line<Point>(...axes)(members.map(({ position }) => position)) ?? ''
-      return { key, as, d, description: description, dots: [], isMissing: false }
+      return { key, as, d, description, dots: [], isMissing: false }
     }
     const lane = claimLane(nodeIds, taken)
     const dots = members.map(({ id, position }) => {
@@ -50,8 +50,7 @@ export function buildChainOrShardLines(
     })
     const isMissing = !dots.some((dot) => dot.isUp)
     const d = line<Point>(...axes).curve(curveCatmullRom)(dots) ?? ''
-    const text = description
-    return { key, as, d, description: isMissing ? `${text}, missing` : text, dots, isMissing }
+    return { key, as, d, description: isMissing ? `${description}, missing` : description, dots, isMissing }
   })
 }
 

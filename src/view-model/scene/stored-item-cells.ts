@@ -6,6 +6,7 @@ import type {
 import { countWithNoun } from '../../lib/format-text.ts'
 import type { NodeNameLookup } from './format-names-and-times.ts'
 import { replaceNodeIdsWithNames } from './protocol-view-cache.ts'
+import { writeDurabilityLabels } from '../../lib/acknowledged-write-status.ts'
 
 /** One stored item, or several consecutive ones, drawn as a single cell under a node. */
 export interface StoredItemCell {
@@ -42,7 +43,7 @@ export const buildNodeCollectionModels = (
     .map(({ key, as, name, items }) => ({
       key,
       as,
-      name: name,
+      name,
       isTable: as === 'row' && items.every(({ at }) => typeof at === 'string'),
       groups: groupStoredValuesIntoRanges(
         items.map((item) => ({
@@ -84,15 +85,14 @@ export function groupStoredValuesIntoRanges(
 ): readonly StoredItemCell[] {
   const runs: ItemRun[] = []
   for (const item of items) {
-    const label = item.text
-    if (label === '') continue
+    if (item.text === '') continue
     const state = getItemState(item, risks)
     let run = runs.at(-1)
     const { shortVersion } = item
     if (run?.state !== state || run.version !== shortVersion)
       runs.push((run = { state, version: shortVersion, ranges: [], count: 0 }))
     run.count++
-    addToRanges(run.ranges, label, item.op)
+    addToRanges(run.ranges, item.text, item.op)
   }
   const keys = new Set(runs.flatMap(({ ranges }) => ranges.map(({ key }) => key)))
   return runs.flatMap(({ state, version, ranges, count }): readonly StoredItemCell[] =>
@@ -148,3 +148,17 @@ const formatKeyedRange = (range: ValueRange, isOnlyKey: boolean): string =>
     : range.first === range.last
       ? `${range.key} = ${range.first}`
       : `${range.key} = ${range.first} to ${range.last}`
+
+const itemStateLabels: Readonly<Record<Exclude<StoredItemCell['state'], 'plain'>, string>> = {
+  open: 'not final',
+  confirmed: 'confirmed',
+  uncertain: 'in doubt',
+  out: 'inactive',
+  empty: 'missing',
+  risk: 'only copy',
+  lost: `acknowledged but ${writeDurabilityLabels.lost}`,
+}
+
+/** Describes a stored item, such as a log entry, for a screen reader: `x = 2, not final`. */
+export const describeStoredItem = (text: string, state: StoredItemCell['state'] = 'plain'): string =>
+  state === 'plain' ? text : `${text}, ${itemStateLabels[state]}`

@@ -4,7 +4,6 @@ import { formatMessageLabel } from './protocol-view-cache.ts'
 import type { Point } from './layout/geometry.ts'
 import type { NodeNameLookup } from './format-names-and-times.ts'
 import { messageIdToKey } from './packet-model.ts'
-import { strings } from './strings.ts'
 import { getPacketPosition, easePacketProgress, type MessageFlightPath } from './message-flight-path.ts'
 
 export type UndeliveredMessageEvent = TraceEventOf<'undelivered'>
@@ -63,7 +62,7 @@ export function buildUndeliveredMarkers(
     const { x, y } = getMarkerPosition(event, path)
     const label = formatMessageLabel(protocol, event.message, nameOf)
     const message = `${label} from ${nameOf(messageId.from)} to ${nameOf(messageId.to)}`
-    const [text, title] = [formatMessageLossReason(reason), lossTexts[reason].title({ message })]
+    const [text, title] = [formatMessageLossReason(reason), `${message}: ${lossTexts[reason].explanation}`]
     const opacity = age < FADE_START ? 1 : Math.max(0, (1 - age) / (1 - FADE_START))
     markers.set(key, { key, reason, x, y, from: path.start, text, side: getLabelSide(event, path), opacity, title })
   }
@@ -87,14 +86,14 @@ function getLabelSide(
 }
 
 const lossTexts = {
-  blocked: { label: strings.blocked, title: strings.wasBlocked },
-  lost: { label: strings.lost, title: strings.wasLost },
-  dropped: { label: strings.dropped, title: strings.wasDropped },
-  refused: { label: strings.notReceived, title: strings.wasRefused },
+  blocked: { label: 'blocked', explanation: 'blocked by a partition or cut link' },
+  lost: { label: 'lost', explanation: 'lost at random' },
+  dropped: { label: 'dropped', explanation: 'dropped in flight' },
+  refused: { label: 'not received', explanation: 'destination was down' },
 } as const satisfies Record<MessageLossReason, unknown>
 
 /** Returns a short label for why a message was not delivered, such as `not received`. */
-export const formatMessageLossReason = (reason: MessageLossReason): string => lossTexts[reason].label()
+export const formatMessageLossReason = (reason: MessageLossReason): string => lossTexts[reason].label
 
 function getMarkerPosition({ why, progress }: UndeliveredMessageEvent, path: MessageFlightPath): Point {
   if (why === 'blocked') return path.barrier

@@ -9,7 +9,7 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Icon } from '../../../ui/components/Icon.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
-import { messageWaitReasonLabels } from '../../../view-model/scene/strings.ts'
+import { messageWaitReasonLabels } from '../../../view-model/scene/packet-model.ts'
 import { IfEditable } from '../../../ui/components/IfEditable.tsx'
 
 const MAX_MESSAGES = 40
@@ -96,7 +96,7 @@ function toMessageModel(message: InFlightMessage, at: number, label: string) {
 
 function describeStatus({ heldAt, waitsFor, isBlocked, arrivesAt }: InFlightMessage, at: number): string {
   if (isBlocked) return 'blocked'
-  if (waitsFor) return messageWaitReasonLabels[waitsFor]()
+  if (waitsFor) return messageWaitReasonLabels[waitsFor]
   if (heldAt !== undefined) return 'held'
   const remainingMs = Math.max(0, microsToMs(arrivesAt - at))
   return `due in ${remainingMs.toFixed(remainingMs < 10 ? 1 : 0)} ms`

@@ -5,12 +5,12 @@ import { formatViolationTime } from '../../../view-model/scene/format-names-and-
 import { formatDuration } from '../../../view-model/scene/format-duration.ts'
 import type { CounterfactualDiff } from '../../../view-model/narration/counterfactual/diff-verdicts-and-metrics.ts'
 import { getMetricName, formatNumber } from '../../../view-model/narration/format-metrics.ts'
+import { acknowledgedWriteOutcomes } from '../../../view-model/narration/operation-table-rows.ts'
 import { formatVerdictTitle } from '../../../view-model/narration/verdict-summary.ts'
-import { writeDurabilityLabels } from '../../../lib/acknowledged-write-status.ts'
 
 const metricLabels: Readonly<Record<string, string>> = {
-  ackedLost: `OK, then ${writeDurabilityLabels.lost}`,
-  outOfReach: `OK, ${writeDurabilityLabels.outOfReach}`,
+  ackedLost: acknowledgedWriteOutcomes.lost,
+  outOfReach: acknowledgedWriteOutcomes.outOfReach,
   leaderlessMs: 'Time without a leader',
 }
 

@@ -10,7 +10,7 @@ import {
 import { getNodeRoleDisplay, getCachedNodeCollections } from '../../../view-model/scene/protocol-view-cache.ts'
 import { withNodeDisplayNames } from '../../../view-model/scene/narrate-events.ts'
 import { formatRoleLabel, describeNodeFaults } from '../../../view-model/scene/node-model.ts'
-import { storedItemStateLabels } from '../../../view-model/scene/strings.ts'
+import { describeStoredItem } from '../../../view-model/scene/stored-item-cells.ts'
 import { buildNodeCollectionModels } from '../../../view-model/scene/stored-item-cells.ts'
 import { formatDuration, formatTimeOffset } from '../../../view-model/scene/format-duration.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
@@ -84,8 +84,7 @@ export function describeNodeCollections(player: Player, id: string): readonly st
   if (!nodeState) return []
   return getCachedNodeCollections(plan.protocol, nodeState).flatMap((collection) =>
     buildNodeCollectionModels([collection], new Map(), (nodeId) => getNodeName(plan, nodeId)).map(
-      ({ name, groups }) =>
-        `${name}: ${groups.map(({ text, state }) => storedItemStateLabels[state]({ text })).join('; ')}`,
+      ({ name, groups }) => `${name}: ${groups.map(({ text, state }) => describeStoredItem(text, state)).join('; ')}`,
     ),
   )
 }

@@ -13,7 +13,7 @@ import { buildInterventionFromForm, type FormValues } from '../input/actions/men
 import { useUiStore, type StageMenuState } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '../../state/usePlayer.ts'
 import { ContextMenu } from './ContextMenu.tsx'
-import { messageWaitReasonLabels } from '../../../view-model/scene/strings.ts'
+import { messageWaitReasonLabels } from '../../../view-model/scene/packet-model.ts'
 import { findDroppableMessage } from '../input/intervention-builders.ts'
 
 /** How long playback waits for the user to choose an action that is possible only for a moment. */
@@ -43,7 +43,7 @@ function OpenMenu({ target, anchor, action: initialEntryId }: StageMenuState) {
   const waitsFor = usePlayerSelector(() =>
     target.kind === 'message' ? findDroppableMessage(target.messageId, player.world())?.waitsFor : undefined,
   )
-  const title = joinWithCommas([getMenuTitle(target, plan), ...(waitsFor ? [messageWaitReasonLabels[waitsFor]()] : [])])
+  const title = joinWithCommas([getMenuTitle(target, plan), ...(waitsFor ? [messageWaitReasonLabels[waitsFor]] : [])])
   const entries = actions
     .filter(({ isTransient }) => showsTransient || !isTransient)
     .map((action) => ({

@@ -14,7 +14,6 @@ import {
 } from '../../../runtime/challenge-grading/causes/record-server-steps.ts'
 import { formatList, formatTime, getNodeName } from '../../scene/format-names-and-times.ts'
 import { humanizeIdsAndTimes } from '../../scene/narrate-events.ts'
-import { strings } from './strings.ts'
 
 /** Longer values are left out of a sentence. The stage shows them. */
 const MAX_VALUE_CHARS = 48
@@ -62,9 +61,8 @@ export function describeProgramFailureCause(
           ? `${server} does not keep the value of ${variable} across the restart.`
           : `${server} forgets ${variable}: it was ${before} before the crash and is now ${after}.`
       const all = causes.filter(({ kind }) => kind === 'forgotten')
-      return cause === all.at(-1)
-        ? `${change} ${plural(all.length, 'If the old value is kept, the violation does not occur.', `If these ${all.length} old values are kept, the violation does not occur.`)}`
-        : change
+      const values = plural(all.length, 'the old value is', `these ${all.length} old values are`)
+      return cause === all.at(-1) ? `${change} If ${values} kept, the violation does not occur.` : change
     }
     case 'message':
       return describeLateOrDuplicateMessage(
@@ -75,13 +73,9 @@ export function describeProgramFailureCause(
     case 'storedTwice':
       return `${server} stores ${describeWrite(cause.write, plan)} a second time ${describeTrigger(cause.step, run)}.`
     case 'minorityWrite': {
-      const values = {
-        server,
-        write: describeWrite(cause.write, plan),
-        servers: formatServers(cause.servers),
-        count: cause.servers.length,
-      }
-      return cause.write === cause.request ? strings.acknowledgesEarly(values) : strings.returnsEarly(values)
+      const action = cause.write === cause.request ? 'acknowledges' : 'returns the value of'
+      const holders = `${formatServers(cause.servers)} ${plural(cause.servers.length, 'has', 'have')}`
+      return `${server} ${action} ${describeWrite(cause.write, plan)}, although only ${holders} stored it.`
     }
     case 'immediate':
       return `${server} responds to ${getNodeName(plan, cause.request.client)} immediately, without waiting for another server.`
@@ -106,13 +100,16 @@ export function describeLateOrDuplicateMessage(
 ): string {
   const fields = omit(message, 'type')
   const contents = Object.keys(fields).length > 0 && messageId.type !== 'request' ? formatData(fields, plan) : undefined
-  const values = {
-    server: getNodeName(plan, messageId.to),
-    sender: getNodeName(plan, messageId.from),
-    message: contents === undefined ? `“${messageId.type}”` : `“${messageId.type}” ${contents}`,
-    time: formatTime(messageId.sentAt, plan, 1000),
-  }
-  const arrival = strings[anomaly](values)
+  const server = getNodeName(plan, messageId.to)
+  const name = `${getNodeName(plan, messageId.from)}’s “${messageId.type}”`
+  const received = contents === undefined ? name : `${name} ${contents}`
+  const time = formatTime(messageId.sentAt, plan, 1000)
+  const arrival = {
+    late: `${server} receives ${received} late. It was sent at ${time}.`,
+    reordered: `${server} receives ${received} out of order. It was sent at ${time}.`,
+    duplicate: `${server} receives a duplicate of ${received}, sent at ${time}.`,
+    replayed: `${server} receives a delayed duplicate of ${received}, sent at ${time}.`,
+  }[anomaly]
   const step = steps.find(({ event }) => event.traceId === id)
   const changes = (['disk', 'state'] as const).flatMap((store) =>
     step

@@ -26,7 +26,6 @@ import type { GradedRun } from '../../../runtime/challenge-grading/grade.ts'
 import { shrinkFailingRun } from '../../../runtime/challenge-grading/shrink.ts'
 import { plural } from '../../../lib/format-text.ts'
 import { describeProgramFailureCause, describeLateOrDuplicateMessage } from './describe-causes.ts'
-import { strings } from './strings.ts'
 
 export interface ProgramFailureReport {
   /** One-sentence summary, e.g. `Your program lost Ben’s write of 4.` */
@@ -142,11 +141,7 @@ function getScriptSteps(run: RunWithServerSteps): readonly TracedStep[] {
           at,
           id,
           kind: 'fault',
-          summary: plural(
-            count,
-            `${describeIntervention(intervention, plan)}, which drops one message in flight`,
-            `${describeIntervention(intervention, plan)}, which drops ${count} messages in flight`,
-          ),
+          summary: `${describeIntervention(intervention, plan)}, which drops ${formatCount(count, 'message')} in flight`,
         },
       ]
     // Name the type of the message that a fault such as "drop the next message" hit.
@@ -199,7 +194,8 @@ function getRequestSteps(
   const response = hasValue ? `${client} receives ${quoteValue(value)}` : `${client} gets an OK`
   const responder = findRespondingServerStep(run, record)?.event.node ?? to
   const ok = responder === to ? response : `${response} from ${getNodeName(plan, responder)}`
-  const summary = outcome === 'ok' ? ok : strings[outcome === 'failed' ? 'refused' : 'givesUp']({ client })
+  const failure = outcome === 'failed' ? `${client}’s request is rejected` : `${client} gets no response and gives up`
+  const summary = outcome === 'ok' ? ok : failure
   return [call, { at: returnedAt, id: returnId, summary, kind: 'request' }]
 }
 
@@ -225,13 +221,14 @@ function getElectionStep(
   return toTracedStep(step, 'leader', summary)
 }
 
+const formatCount = (count: number, noun: string): string =>
+  count === 0 ? `no ${noun}s` : plural(count, `one ${noun}`, `${count} ${noun}s`)
+
 function describeSize(scenario: Scenario, requests: number, isMinimal: boolean): string {
-  const count = scenario.script.filter(isFault).length
-  const faults = count === 0 ? 'no faults' : plural(count, 'one fault', `${count} faults`)
-  return strings[isMinimal ? 'size' : 'unshrunkSize']({
-    faults: hasRandomLoss(scenario) ? `${faults} apart from random message loss or duplication` : faults,
-    requests: requests === 0 ? 'no requests' : plural(requests, 'one request', `${requests} requests`),
-  })
+  const faults = formatCount(scenario.script.filter(isFault).length, 'fault')
+  const heading = isMinimal ? 'Shortest counterexample found' : 'Counterexample, which may have unnecessary steps'
+  const exception = hasRandomLoss(scenario) ? ' apart from random message loss or duplication' : ''
+  return `${heading}: ${faults}${exception}, ${formatCount(requests, 'request')}`
 }
 
 function getHeadline(
@@ -241,28 +238,29 @@ function getHeadline(
 ): string {
   const [first, second] = (evidence.operations ?? []).map((id) => operations.find(({ op }) => op.id === id))
   const client = getNodeName(plan, first?.client ?? '')
-  const params = { client, op: first?.op.op ?? '', value: quoteValue(first?.op.value) }
-  const headlines: Readonly<Record<string, (values: typeof params) => string>> = {
-    [NO_PROGRAM_ERRORS_CHECK_ID]: strings.programError,
-    'serves-requests': strings.missingHandler,
-    'answers-say-what-was-asked': strings.wrongEcho,
-    'answers-differ': strings.duplicateId,
-    'all-know-in-the-end': () =>
-      second
-        ? strings.broadcastMissed({ ...params, value: quoteValue(second.op.value) })
-        : strings.broadcastInvented(params),
-    'counts-add-up': strings.miscounted,
-    'acked-writes-survive': strings.lost,
-    'seen-writes-survive': strings.lostSeen,
-    'no-duplicate-effects': strings.duplicateEffect,
-    linearizable: strings.notLinearizable,
-    'one-leader-per-term': strings.twoLeaders,
-    'nobody-leads-alone': strings.selfElected,
-    'somebody-leads': strings.leaderless,
-    'sure-entries-agree': strings.conflictingCommits,
-    'copies-catch-up': strings.logsDiverge,
-    'falls-silent': strings.notQuiescent,
-    'enough-answered': first?.responder ? strings.answeredElsewhere : strings.unanswered,
+  const request = `${client}’s ${first?.op.op ?? ''} of ${quoteValue(first?.op.value)}`
+  const headlines: Readonly<Record<string, string>> = {
+    [NO_PROGRAM_ERRORS_CHECK_ID]: 'A server crashed because of a runtime error in your program.',
+    'serves-requests': 'Your program has no handler for a client’s request.',
+    'answers-say-what-was-asked': `Your program’s response to ${client} does not match what ${client} sent.`,
+    'answers-differ': 'Your program issued the same ID twice.',
+    'all-know-in-the-end': second
+      ? `Your program did not deliver ${quoteValue(second.op.value)} to ${client}.`
+      : `Your program returned a value to ${client} that no client had sent.`,
+    'counts-add-up': `Your program returned the wrong count to ${client}.`,
+    'acked-writes-survive': `Your program lost ${request}.`,
+    'seen-writes-survive': `Your program lost a write whose value ${client} had already read.`,
+    'no-duplicate-effects': `Your program applied ${request} twice.`,
+    linearizable: `Your program gave ${client} a response that is not linearizable.`,
+    'one-leader-per-term': 'Your program elected two leaders in the same term.',
+    'nobody-leads-alone': 'An isolated server made itself leader.',
+    'somebody-leads': 'Your servers did not elect a single stable leader.',
+    'sure-entries-agree': 'Your servers committed two different writes at the same log position.',
+    'copies-catch-up': 'Your servers’ logs do not converge.',
+    'falls-silent': 'Your servers never stop sending messages.',
+    'enough-answered': first?.responder
+      ? `Your program answered ${client}’s request from the wrong server.`
+      : `Your program did not complete ${client}’s request.`,
   }
-  return headlines[check]?.(params) ?? `Your program violated “${title}”.`
+  return headlines[check] ?? `Your program violated “${title}”.`
 }

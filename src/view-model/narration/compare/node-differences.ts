@@ -6,8 +6,8 @@ import type { Run } from '../../../runtime/run.ts'
 import { getNodeName } from '../../scene/format-names-and-times.ts'
 import { getNodeRoleDisplay, getCachedNodeCollections } from '../../scene/protocol-view-cache.ts'
 import { formatNodeStatus } from '../../scene/node-model.ts'
-import { storedItemStateLabels } from '../../scene/strings.ts'
 import { formatTimeOffset } from '../../scene/format-duration.ts'
+import { describeStoredItem } from '../../scene/stored-item-cells.ts'
 
 export interface RunComparisonRow {
   readonly label: string
@@ -53,7 +53,7 @@ function getNodeProperties({ run: { plan, timeline }, moment }: ComparedRun, nod
   const itemEntries = getCachedNodeCollections(plan.protocol, view.state).flatMap(({ name, items }) =>
     items.map((item, i): [string, string] => [
       `${name}: ${getNodeName(plan, String(item.at ?? i + 1))}`,
-      storedItemStateLabels[item.state ?? 'plain']({ text: formatCollectionItemAndVersion(item) }),
+      describeStoredItem(formatCollectionItemAndVersion(item), item.state),
     ]),
   )
   return new Map([

@@ -16,7 +16,6 @@ import { shortenGuaranteeTitle } from '../counterfactual/phrases.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
 import { getMetricName, formatNumber } from '../format-metrics.ts'
-import { strings } from './strings.ts'
 import { formatVerdictTitle } from '../verdict-summary.ts'
 
 export interface ComparedRunAtMoment {
@@ -130,9 +129,9 @@ function describeFewerSuccesses(
       ? `No client gets an OK. In the other run, clients get an OK ${other}.`
       : `Clients get an OK ${describeTimes(count)} instead of ${other}.`
   }
-  const values = { name: getNodeName(plan, client), times: describeTimes(count), other }
-  if (count === 0) return isOver ? strings.noOks(values) : strings.noOksSoFar(values)
-  return strings.fewerOks(values)
+  const name = getNodeName(plan, client)
+  if (count > 0) return `${name} gets an OK ${describeTimes(count)} instead of ${other}.`
+  return `${name} ${isOver ? 'never gets an OK' : 'has no OK yet'}. In the other run, ${name} gets an OK ${other}.`
 }
 
 const describeTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
@@ -166,9 +165,9 @@ function describeMetric({ state }: CheckedRun, other: CheckedRun): OutcomeText |
   const name = names?.find((id) => others?.includes(id) && !costIds.includes(id) && values?.[id] !== otherValues?.[id])
   const value = values?.[name ?? ''] ?? null
   if (name === undefined || value === null || typeof otherValues?.[name] !== 'number') return undefined
-  const isMs = name.endsWith('Ms')
+  const unit = name.endsWith('Ms') ? ' ms' : ''
   const measure = getMetricName(name, state.run.plan.protocol.metrics)
-  return { text: strings[isMs ? 'measuredMs' : 'measured']({ measure, value: formatNumber(value) }) }
+  return { text: `${measure}: ${formatNumber(value)}${unit}.` }
 }
 
 const getExpectedMetrics = ({ authored: { expect } }: RunPlan): readonly string[] =>

@@ -8,7 +8,6 @@ import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import { findFirstDifferingEvent, countStepsBeforeDivergence } from '../../../runtime/player/divergence.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { diffNodeStatesAcrossRuns } from './node-differences.ts'
-import { strings } from './strings.ts'
 
 /** The events of a run that playback has shown so far. */
 export interface PlayedTracePrefix {
@@ -144,7 +143,6 @@ const getViewedTrace = ({ run: { plan, timeline }, frontier }: RunListEntry): Pl
 export function describeDivergence({ a, b }: TraceDivergence, plan: RunPlan): readonly string[] {
   const next = [a, b].flatMap(({ notable, first }) => notable ?? first ?? [])
   const isSameText = next.length > 1 && next[0]?.text === next[1]?.text
-  return (isSameText ? next.slice(0, 1) : next).map(({ at, text }) =>
-    strings[isSameText ? 'nextInBoth' : 'next']({ time: formatTime(at, plan), what: text }),
-  )
+  const sentences = next.map(({ at, text }) => `${formatTime(at, plan)}: ${text}`)
+  return isSameText ? [`${sentences[0]} This happens in both runs, but with different data.`] : sentences
 }

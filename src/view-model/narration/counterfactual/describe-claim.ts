@@ -5,7 +5,7 @@ import { humanizeIdsAndTimes } from '../../scene/narrate-events.ts'
 import { formatResponseValue } from '../../scene/format-requests.ts'
 import { formatDuration } from '../../scene/format-duration.ts'
 import { plural } from '../../../lib/format-text.ts'
-import type { CounterfactualClaim } from './claim-types.ts'
+import type { CounterfactualClaim, EditNoEffectReason } from './claim-types.ts'
 import {
   describeWriteCount,
   spellOutSmallCount,
@@ -20,7 +20,7 @@ import {
   shortenGuaranteeTitle,
 } from './phrases.ts'
 import { getNumberStatedByClaim } from './run-comparator-helpers.ts'
-import { strings } from './strings.ts'
+import { writeDurabilityLabels } from '../../../lib/acknowledged-write-status.ts'
 
 type ClaimOf<Kind extends CounterfactualClaim['is']> = Extract<CounterfactualClaim, { readonly is: Kind }>
 
@@ -43,13 +43,7 @@ export function describeCounterfactualClaim(claim: CounterfactualClaim, context:
     case 'writes':
       return describeWritesClaim(claim, context)
     case 'guarantee': {
-      // Omit the guarantee's title if it follows another claim or is long.
-      const title = shortenGuaranteeTitle(claim.title)
-      const guarantee = wasJustMentioned(claim, preceding)
-        ? plural(1, 'it', 'they')
-        : preceding.length > 0 || isLongGuaranteeTitle(title)
-          ? strings[claim.isNotGuaranteed ? 'someProperty' : 'someGuarantee']()
-          : strings[claim.isNotGuaranteed ? 'quotedProperty' : 'quoted']({ text: title })
+      const guarantee = nameGuarantee(claim, preceding)
       if (claim.holds === null) return `${guarantee} is undecided`
       return claim.holds ? `${guarantee} still holds` : `${guarantee} is violated`
     }
@@ -58,29 +52,34 @@ export function describeCounterfactualClaim(claim: CounterfactualClaim, context:
     case 'takesOver': {
       const [who, { leaderTitle: title }] = [name(claim.node), plan.protocol]
       if (!claim.hasRival) return `${who} takes over`
-      return title ? `${who} also became ${title}` : `${who} also became leader`
+      return `${who} also became ${title || 'leader'}`
     }
     case 'successCount': {
       const { client, count, shortfall, isLate } = claim
       const isNone = count === 0 && !isLate
-      const values = { count: shortfall, number: spellOutSmallCount(shortfall) }
-      if (client === undefined) return isNone ? 'no client has received an OK' : strings.fewerServedOfAll(values)
+      const fewer = `${spellOutSmallCount(shortfall)} fewer`
+      if (client === undefined)
+        return isNone
+          ? 'no client has received an OK'
+          : `${fewer} ${plural(shortfall, 'request succeeds', 'requests succeed')}`
       const who = name(client)
-      return isNone ? `${who} has not received an OK` : strings.fewerServed({ who, ...values })
+      return isNone
+        ? `${who} has not received an OK`
+        : `${fewer} of ${who}’s requests ${plural(shortfall, 'succeeds', 'succeed')}`
     }
     case 'response':
       return describeResponseClaim(claim, context)
     case 'latency': {
       const time = formatDuration(claim.laterBy, plan.protocol)
-      const values = { request: describeClientRequest(claim.client, claim.op, plan), time }
-      return claim.laterBy > 0 ? strings.takesLonger(values) : strings.takesLess(values)
+      const request = describeClientRequest(claim.client, claim.op, plan)
+      return claim.laterBy > 0 ? `${request} takes ${time} longer` : `${request} completes ${time} sooner`
     }
     case 'storedValues':
       return `${name(claim.node)} has ${describeStoredValues(claim.key, claim.values, plan)}`
     case 'writeCount': {
       const { count } = claim
       const number = count === 0 ? 'no' : spellOutSmallCount(count)
-      return plural(count, `${name(claim.node)} has ${number} write`, `${name(claim.node)} has ${number} writes`)
+      return `${name(claim.node)} has ${number} ${plural(count, 'write', 'writes')}`
     }
     case 'label': {
       const [node, label] = [name(claim.node), claim.label]
@@ -97,12 +96,8 @@ export function describeCounterfactualClaim(claim: CounterfactualClaim, context:
         : count === 1 && first
           ? describeClientWrite(first, plan)
           : 'some acknowledged writes'
-      const servers = plural(
-        on.length,
-        `${spellOutSmallCount(on.length)} running server`,
-        `${spellOutSmallCount(on.length)} running servers`,
-      )
-      return plural(count, `${what} is on ${servers}`, `${what} are on ${servers}`)
+      const servers = `${spellOutSmallCount(on.length)} running ${plural(on.length, 'server', 'servers')}`
+      return `${what} ${plural(count, 'is', 'are')} on ${servers}`
     }
     case 'resent': {
       const time = formatDuration(claim.after, plan.protocol)
@@ -115,16 +110,17 @@ export function describeCounterfactualClaim(claim: CounterfactualClaim, context:
     case 'unchanged': {
       const { because } = claim
       if (!because) return isOver ? 'it made no difference' : 'no node has been affected yet'
-      const nodes = { node: name(because.node), to: name(because.to ?? because.node) }
-      return strings[isOver ? 'unchangedToTheEndBecause' : 'unchangedBecause']({ why: strings[because.is](nodes) })
+      const reason = describeNoEffectReason(because, plan)
+      return isOver ? `nothing changed: ${reason}` : `nothing has changed yet: ${reason}`
     }
     case 'unnoticed':
       return isOver ? 'no other node was affected' : 'no other node has been affected yet'
     case 'unharmed':
       return isOver ? 'the outcome is neither better nor worse' : 'so far the outcome has not improved or worsened'
     case 'already':
+      return 'that was already the case, so nothing changed'
     case 'noClock':
-      return strings[claim.is]()
+      return 'nothing changes, because this protocol uses clocks only to measure durations'
     // `describeCounterfactualFinding` appends this claim to the previous one as its reason.
     case 'competingCandidates':
       return ''
@@ -167,12 +163,37 @@ function getSubjectKey(claim: CounterfactualClaim): string | undefined {
   return 'op' in claim ? claim.op.id : undefined
 }
 
+/** Names a guarantee. Omits its title if that is long, or if the guarantee follows another claim. */
+function nameGuarantee(claim: ClaimOf<'guarantee'>, preceding: readonly CounterfactualClaim[]): string {
+  if (wasJustMentioned(claim, preceding)) return 'it'
+  const title = shortenGuaranteeTitle(claim.title)
+  if (preceding.length > 0 || isLongGuaranteeTitle(title))
+    return claim.isNotGuaranteed ? 'a property that is not guaranteed' : 'a guarantee'
+  return claim.isNotGuaranteed ? `“${title}” (not guaranteed)` : `“${title}”`
+}
+
+function describeNoEffectReason(reason: EditNoEffectReason, plan: RunPlan): string {
+  const node = getNodeNameInSentence(plan, reason.node)
+  switch (reason.is) {
+    case 'stillDown':
+      return `${node} is down`
+    case 'nothingToStore':
+      return `${node} has had no new data to store since then`
+    case 'nothingToDo':
+      return `${node} has been idle since then`
+    case 'noTimer':
+      return `none of ${node}’s timers has fired since then`
+    case 'notCrashed':
+      return `this would matter if ${node} crashed`
+    case 'quiet':
+      return `${node} and ${getNodeNameInSentence(plan, reason.to ?? reason.node)} have exchanged no messages since then`
+  }
+}
+
 function describeLeaders({ nodes, during }: ClaimOf<'leaders'>, { plan, others = [] }: PhrasingContext): string {
-  const title = plan.protocol.leaderTitle ?? ''
   const [count, names] = [nodes.length || 1, nodes.length === 0 ? 'no node' : formatNodeNames(nodes, plan)]
-  const values = { count, who: names, title }
-  const [past, present] = title ? [strings.hadLeaderTitle, strings.hasLeaderTitle] : [strings.led, strings.leads]
-  const text = (during ? past : present)(values)
+  const verb = during ? plural(count, 'was', 'were') : plural(count, 'is', 'are')
+  const text = `${names} ${verb} ${plan.protocol.leaderTitle || plural(count, 'the leader', 'leaders')}`
   if (nodes.length > 1) {
     const concurrent = `${text} at the same time`
     return during ? `${concurrent} for ${formatDuration(during[1] - during[0], plan.protocol)}` : concurrent
@@ -195,7 +216,7 @@ function describeWritesClaim(claim: ClaimOf<'writes'>, { plan, isOver, preceding
   if (isMentioned && last?.is === 'writes' && ['waits', 'unacknowledged'].includes(last.outcome)) {
     // The other run gave no OK, so point out that this run acknowledged the write despite its status.
     const pronoun = plural(count, 'it', 'they')
-    return `${plural(count, `${pronoun} is acknowledged`, `${pronoun} are acknowledged`)}, but ${describeWriteOutcome(claim, pronoun)}`
+    return `${pronoun} ${plural(count, 'is', 'are')} acknowledged, but ${describeWriteOutcome(claim, pronoun)}`
   }
   const sharesSubject = last?.is === 'writes' && count !== 1 && (writer === undefined || last.writer === writer)
   const what = isMentioned
@@ -208,11 +229,14 @@ function describeWritesClaim(claim: ClaimOf<'writes'>, { plan, isOver, preceding
   const text = describeWriteOutcome(claim, what)
   if (count === 0 && !isOver) return `${text} yet`
   if (on.length === 0) return text
-  return `${text} because ${plural(on.length, `${formatNodeNames(on, plan)} is down`, `${formatNodeNames(on, plan)} are down`)}`
+  return `${text} because ${formatNodeNames(on, plan)} ${plural(on.length, 'is', 'are')} down`
 }
 
 function describeWriteOutcome({ outcome, writes }: ClaimOf<'writes'>, what: string): string {
-  return strings[outcome]({ what, count: writes.length || 1 })
+  if (outcome === 'replaced') return `${what} is overwritten by a later write`
+  if (outcome === 'waits') return `${what} is not acknowledged yet`
+  if (outcome === 'unacknowledged') return `${what} is not acknowledged in time`
+  return `${what} ${writes.length > 1 ? 'are' : 'is'} ${writeDurabilityLabels[outcome]}`
 }
 
 function describeResponseClaim(claim: ClaimOf<'response'>, { plan, preceding = [] }: PhrasingContext): string {
@@ -224,7 +248,7 @@ function describeResponseClaim(claim: ClaimOf<'response'>, { plan, preceding = [
       ? `${who} finds no value for ${key}`
       : `${who} reads ${key} = ${formatResponseValue(answer.value)}`
   }
-  const request = wasJustMentioned(claim, preceding) ? plural(1, 'it', 'they') : describeClientRequest(client, op, plan)
+  const request = wasJustMentioned(claim, preceding) ? 'it' : describeClientRequest(client, op, plan)
   switch (answer.outcome) {
     case 'open':
       return opKind === 'write' ? `${request} is not acknowledged yet` : `${request} has no response yet`
@@ -236,9 +260,7 @@ function describeResponseClaim(claim: ClaimOf<'response'>, { plan, preceding = [
       // A response that only echoes the requested key is treated as a plain acknowledgement.
       if (!isAckWithoutValue(answer.value, opKind) && answer.value !== op.key)
         return `${request} returns ${formatResponseValue(answer.value)}`
-      return opKind === 'write'
-        ? plural(1, `${request} is acknowledged`, `${request} are acknowledged`)
-        : `${request} gets a response`
+      return opKind === 'write' ? `${request} is acknowledged` : `${request} gets a response`
   }
 }
 

@@ -5,7 +5,6 @@ import type { CounterfactualClaim, CounterfactualFinding } from './claim-types.t
 import { describeContrastBetweenRuns, describeCounterfactualClaim } from './describe-claim.ts'
 import { formatNodeNames } from './phrases.ts'
 import { findSameCounterfactualClaim } from './run-comparator-helpers.ts'
-import { strings } from './strings.ts'
 
 export interface CounterfactualSentences {
   readonly now: string
@@ -62,9 +61,10 @@ export function describeCounterfactualFinding(
   )
   const cost = remaining.length > 0 ? [] : omitted
   const others = remaining.length > 0 ? fitToLength(remaining, MAX_WORDS.without, describeOther) : []
+  // The edit was described just before, so phrase the difference as its consequence.
+  const consequence = isOpen ? `so far ${text}` : `so ${text}`
   return {
-    // The edit was described just before, so phrase the difference as its consequence.
-    now: `${capitalize(effect === 'nothing' ? text : strings[isOpen ? 'soFar' : 'thus']({ text }))}.`,
+    now: `${capitalize(effect === 'nothing' ? text : consequence)}.`,
     ...(now[0]?.is === 'noClock' && {
       without: 'To see clock skew cause a failure, open “Last write wins: clock skew”.',
     }),

@@ -8,7 +8,7 @@ import type { Intervention } from '../../../core/engine/interventions.ts'
 import type { RunPlan } from '../../../core/engine/run-plan.ts'
 import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import { getNodeNameInSentence, formatList, formatTime } from '../../scene/format-names-and-times.ts'
-import { spellOutSmallCount } from './phrases.ts'
+import { formatNodeNames, spellOutSmallCount } from './phrases.ts'
 import {
   describeIntervention,
   describeInterventionGroup,
@@ -18,20 +18,7 @@ import {
 } from '../../scene/intervention-labels.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { getFaultIntervals, getPartitionIntervals, getPartitionHealTime } from '../../scene/fault-intervals.ts'
-import { defineStrings } from '../../../lib/i18n.ts'
-
-const strings = defineStrings('did', {
-  killed: 'You killed {node}.',
-  restarted: 'You restarted {node}.',
-  paused: 'You paused {node}.',
-  resumed: 'You resumed {node}.',
-  wiped: { one: 'You wiped {node}’s disk.', other: 'You wiped the disks of {node}.' },
-  cut: 'You cut the link between {from} and {to}.',
-  cutMany: 'You cut {count} links.',
-  healedLink: 'You healed the link between {from} and {to}.',
-  healedMany: 'You healed {count} links.',
-  set: 'You set “{knob}” to {value}.',
-})
+import { plural } from '../../../lib/format-text.ts'
 
 /** Describes a user's edit and when its effect ended. Avoids "You" if the edit came from a shared link. */
 export function describeEditWithDuration(
@@ -58,20 +45,20 @@ export function describeUserEdit(
   const name = (id: string) => getNodeNameInSentence(plan, id)
   const generic = () => `Your action: ${describeIntervention(intervention, plan)}.`
   const nodes = getEditInterventions(edit).flatMap((other) => (isLifecycleIntervention(other) ? name(other.node) : []))
-  const names = { node: formatList([...new Set(nodes)]) }
+  const names = formatList([...new Set(nodes)])
   switch (intervention.do) {
     case 'crash':
       return getEditInterventions(edit).some(isCrashWhileSending)
         ? `Your action: ${describeInterventionGroup(getEditInterventions(edit), plan)}.`
-        : strings.killed(names)
+        : `You killed ${names}.`
     case 'restart':
-      return strings.restarted(names)
+      return `You restarted ${names}.`
     case 'pause':
-      return strings.paused(names)
+      return `You paused ${names}.`
     case 'resume':
-      return strings.resumed(names)
+      return `You resumed ${names}.`
     case 'wipe':
-      return strings.wiped({ ...names, count: new Set(nodes).size })
+      return plural(new Set(nodes).size, `You wiped ${names}’s disk.`, `You wiped the disks of ${names}.`)
     case 'skew': {
       const node = name(intervention.node)
       const next = plan.script.find((other) => isUndoneBy(intervention, other) && other.atMs > intervention.atMs)
@@ -84,10 +71,10 @@ export function describeUserEdit(
     case 'heal':
       if (intervention.partitionOnly) return 'You healed the partition.'
       if (intervention.from && intervention.to && !intervention.all)
-        return describeLinkEdit(edit, plan, 'healedLink', 'healedMany')
+        return `You healed ${describeEditedLinks(edit, plan)}.`
       return intervention.from || intervention.to || intervention.all ? generic() : 'You healed the network.'
     case 'cut':
-      return intervention.oneWay || intervention.type ? generic() : describeLinkEdit(edit, plan, 'cut', 'cutMany')
+      return intervention.oneWay || intervention.type ? generic() : `You cut ${describeEditedLinks(edit, plan)}.`
     case 'drop':
       // This drop waits for the next message, which may never be sent.
       if (intervention.sentAtMs === undefined) return generic()
@@ -102,25 +89,17 @@ export function describeUserEdit(
   }
 }
 
-/** Describes cutting or healing links: by node names if one node is on all of them, otherwise by their count. */
-function describeLinkEdit(
-  edit: UserScriptEdit,
-  plan: RunPlan,
-  singleKey: 'cut' | 'healedLink',
-  manyKey: 'cutMany' | 'healedMany',
-): string {
+/** Describes the links of an edit: by node names if one node is on all of them, otherwise by their count. */
+function describeEditedLinks(edit: UserScriptEdit, plan: RunPlan): string {
   const ends = getEditInterventions(edit).flatMap((entry) =>
     'from' in entry && entry.from !== undefined && entry.to !== undefined ? [[entry.from, entry.to]] : [],
   )
   const keys = ends.map((link) => link.toSorted().join())
   const links = ends.filter((_, i) => keys.indexOf(keys[i] ?? '') === i)
   const hub = links[0]?.find((end) => links.every((link) => link.includes(end)))
-  if (hub === undefined) return strings[manyKey]({ count: spellOutSmallCount(links.length) })
+  if (hub === undefined) return `${spellOutSmallCount(links.length)} links`
   const others = links.flatMap((link) => link.filter((end) => end !== hub))
-  return strings[singleKey]({
-    from: getNodeNameInSentence(plan, hub),
-    to: formatList(others.map((end) => getNodeNameInSentence(plan, end))),
-  })
+  return `the link between ${getNodeNameInSentence(plan, hub)} and ${formatNodeNames(others, plan)}`
 }
 
 /** Returns when an edit's effect ended, or `undefined` if it is still in force or never applied. */

@@ -42,9 +42,7 @@ export function describeWriteCount(
 ): string {
   const [count, number] = [writes.length, spellOutSmallCount(writes.length)]
   if (writer !== undefined) return `${number} of ${getNodeNameInSentence(plan, writer)}’s writes`
-  return count === 0
-    ? 'no acknowledged write'
-    : plural(count, `${number} acknowledged write`, `${number} acknowledged writes`)
+  return count === 0 ? 'no acknowledged write' : `${number} acknowledged ${plural(count, 'write', 'writes')}`
 }
 
 /** Whether a read found nothing, because the key was never written or all its values were removed. */

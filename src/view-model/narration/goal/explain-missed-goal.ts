@@ -6,7 +6,6 @@ import type {
 } from '../../../runtime/exercise-grading/evaluate-goal-attempt.ts'
 import { getFaultDisplayNames } from '../fault-names.ts'
 import { formatNumber, getMetricLabel } from '../format-metrics.ts'
-import { strings } from './strings.ts'
 
 /** Explains why a run misses its goal: the first disallowed change, or else the first unmet requirement. */
 export function explainMissedGoal({ excess, unmet }: Pick<GoalAttemptResult, 'excess' | 'unmet'>): string {
@@ -19,23 +18,28 @@ function describeExcess(excess: GoalAttemptResult['excess'][number]): string {
   const title = excess.title ?? ''
   switch (excess.is) {
     case 'faults':
-      return `${countWithNoun(excess.count, 'fault added', 'faults added')}, but the limit is ${excess.max}. Remove a fault.`
+      return `${countWithNoun(excess.count, 'fault')} added, but the limit is ${excess.max}. Remove a fault.`
     case 'settings':
       return `You changed too many settings and safety rules (${excess.count}). The limit is ${excess.max}.`
     case 'kind':
       return `You may not add a fault of this type (${getFaultDisplayNames([excess.kind]).join('')}).`
     case 'faultsRemoved':
+      return 'You may not remove the faults of the original run.'
     case 'partitionChanged':
-      return strings[excess.is]()
+      return 'The partition must separate the same servers as in the original run, and it must start before the same request.'
     case 'scriptChanged': {
       if (excess.kind === 'manual') return 'You may not switch between automatic and manual delivery.'
       if (!isFaultKind(excess.kind)) return 'You may not make any other repairs, additions or removals.'
       const fault = getFaultDisplayNames([excess.kind]).join('')
       if (excess.only === 'moved') return `You may change only the time of the ${fault} from the original run.`
-      return strings[excess.only ? 'keepFaultTime' : 'keepAuthoredFault']({ fault })
+      return excess.only
+        ? `The ${fault} must happen at about the same time as in the original run.`
+        : `Do not change the ${fault} from the original run.`
     }
     case 'requestChanged':
-      return strings[excess.only ? 'changeOnlyRequestTime' : 'otherRequest']({ request: title || excess.op })
+      return excess.only
+        ? `You may change only the time of the request “${title || excess.op}”.`
+        : `You may not change the client or the time of the request “${title || excess.op}”.`
     case 'set':
       return `Do not change the setting “${title || excess.name}”.`
   }
@@ -53,7 +57,7 @@ export function describeUnmetGoalRequirement(unmet: UnmetGoalRequirement): strin
     const [setting = ''] = (title || unmet.name).split(' (')
     if (typeof unmet.value !== 'boolean')
       return `“${setting}” must be set to “${String(unmet.value)}” for the whole run.`
-    return strings[unmet.value ? 'mustBeOn' : 'mustBeOff']({ setting })
+    return `“${setting}” must be ${unmet.value ? 'on' : 'off'} for the whole run.`
   }
   const { condition, actual } = unmet
   const value = formatNumber(actual)
@@ -63,12 +67,17 @@ export function describeUnmetGoalRequirement(unmet: UnmetGoalRequirement): strin
     return `This run has no data for the metric “${getMetricLabel(condition.measure, [{ id: condition.measure, title: unmet.title }])}”.`
   if (condition.missed !== undefined) return fillTemplate(condition.missed, { came: value })
   if ('check' in condition) {
-    return strings[condition.holds ? 'mustHold' : 'mustBreak']({ guarantee: title || condition.check })
+    const guarantee = title || condition.check
+    return condition.holds
+      ? `“${guarantee}” must hold until the end of the run.`
+      : `“${guarantee}” must be violated at the end of the run.`
   }
   const { measure: id, min, max } = condition
-  const params = { measure: getMetricLabel(id, [{ id, title: unmet.title }]), value }
-  if (min === max) return strings.goalExactly({ ...params, wanted: min ?? 0 })
-  if (max === undefined) return strings.goalAtLeast({ ...params, wanted: min ?? 0 })
-  if (min === undefined) return strings.goalAtMost({ ...params, wanted: max })
-  return strings.goalBetween({ ...params, min, max })
+  return `${getMetricLabel(id, [{ id, title: unmet.title }])}: ${value}. The goal is ${describeRange(min, max)}.`
+}
+
+function describeRange(min: number | undefined, max: number | undefined): string {
+  if (min === max) return String(min ?? 0)
+  if (max === undefined) return `at least ${min}`
+  return min === undefined ? `at most ${max}` : `between ${min} and ${max}`
 }

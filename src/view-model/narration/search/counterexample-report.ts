@@ -19,29 +19,9 @@ import { getLosslessNetwork, hasRandomLoss } from '../../../runtime/fault-search
 import { isRecurringOp } from '../../../runtime/fault-search/shrink.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { plural } from '../../../lib/format-text.ts'
-import { defineStrings } from '../../../lib/i18n.ts'
 import { getKnobValuesOfBothRuns } from '../compare/setup-differences.ts'
 import { formatNumber } from '../format-metrics.ts'
 import type { RunBudget } from '../../../core/engine/run-budget.ts'
-
-const strings = defineStrings('found', {
-  withKnob: 'With “{knob}” set to {value}',
-  knobReverted: 'With “{knob}” reset to {value}',
-
-  breaksByItself: '“{guarantee}” is violated without any faults.',
-  breaksByOperator: 'An operator’s action violates “{guarantee}” even though no faults occur.',
-  holdsWithKnob: 'With “{knob}” set to {value}, the same scenario does not violate the guarantee.',
-  fromLibrary: 'This counterexample is based on scenario {id} and differs from your run: {differences}.',
-  fromDrawn: 'This counterexample is based on a random configuration and differs from your run: {differences}.',
-  fromOwn: 'This counterexample differs from your run: {differences}.',
-
-  // Status messages while no counterexample has been found.
-  nothingYet: { one: '{number} run, no failure found yet', other: '{number} runs, no failure found yet' },
-  nothing: {
-    one: 'No failure was found in {number} run. That does not prove that none exists.',
-    other: 'No failure was found in {number} runs. That does not prove that none exists.',
-  },
-})
 
 export interface FaultSearchReport {
   readonly headline: string
@@ -73,8 +53,11 @@ export function buildCounterexampleReport(
 ): FaultSearchReport {
   const { check } = found
   const { plan, verdicts } = runScenarioHeadless(found.scenario, protocol, found.scenario.seed, budget)
-  const { title = check, why = '', at = plan.endsAt } = verdicts.find((verdict) => verdict.check === check) ?? {}
-  const guarantee = title
+  const {
+    title: guarantee = check,
+    why = '',
+    at = plan.endsAt,
+  } = verdicts.find((verdict) => verdict.check === check) ?? {}
   const { underTest } = request
   const pace = Math.ceil(microsToMs(at) / MAX_PLAYBACK_SECONDS)
   return {
@@ -109,20 +92,19 @@ export function describeFaultSearchProgress(
 ): string {
   if (isOver && stage === 'shrinking')
     return 'The search found a failure but was stopped before it could show the counterexample.'
-  const tried = strings[isOver ? 'nothing' : 'nothingYet']({ count: runs, number: formatNumber(runs) })
-  return undecided && isOver ? `${tried} The search could not check “${undecided.title}”. ${undecided.why}` : tried
+  const tried = `${formatNumber(runs)} ${plural(runs, 'run', 'runs')}`
+  if (!isOver) return `${tried}, no failure found yet`
+  const result = `No failure was found in ${tried}. That does not prove that none exists.`
+  return undecided ? `${result} The search could not check “${undecided.title}”. ${undecided.why}` : result
 }
 
 function getHeadline(scenario: Scenario, guarantee: string): string {
   const { faults } = countLearnerScenarioEdits(scenario, { ...scenario, script: [] })
-  if (faults > 0)
-    return plural(
-      faults,
-      `${faults} fault causes a violation of “${guarantee}”.`,
-      `${faults} faults cause a violation of “${guarantee}”.`,
-    )
+  if (faults > 0) return `${faults} ${plural(faults, 'fault causes', 'faults cause')} a violation of “${guarantee}”.`
   if (hasRandomLoss(scenario)) return `“${guarantee}” is violated without any added faults.`
-  return strings[countFaultsAndCommands(scenario) > 0 ? 'breaksByOperator' : 'breaksByItself']({ guarantee })
+  return countFaultsAndCommands(scenario) > 0
+    ? `An operator’s action violates “${guarantee}” even though no faults occur.`
+    : `“${guarantee}” is violated without any faults.`
 }
 
 /** Returns all requests and interventions, sorted by time. */
@@ -149,22 +131,20 @@ function describeKnobSetting({ knobs }: Protocol, { knob: name = '', value }: Kn
 function getTitle(protocol: Protocol, current: KnobOrRuleSetting | undefined): string {
   if (!current) return `${protocol.title}: counterexample`
   const set = describeKnobSetting(protocol, current)
-  return set ? strings.withKnob(set) : `Without the rule “${getRuleTitle(protocol, current.rule ?? '')}”`
+  return set
+    ? `With “${set.knob}” set to ${set.value}`
+    : `Without the rule “${getRuleTitle(protocol, current.rule ?? '')}”`
 }
 
 function describeCause({ scenario, protocol }: RunPlan, { underTest }: FaultSearchRequest): readonly string[] {
   const off = (scenario.rulesOff ?? []).filter((id) => id !== underTest?.current.rule)
   const rules = formatList(off.map((id) => `“${getRuleTitle(protocol, id)}”`))
   const others =
-    off.length > 0
-      ? [plural(off.length, `Another rule is also off: ${rules}.`, `Other rules are also off: ${rules}.`)]
-      : []
+    off.length > 0 ? [`${plural(off.length, 'Another rule is', 'Other rules are')} also off: ${rules}.`] : []
   if (underTest) {
     const set = describeKnobSetting(protocol, underTest.previous)
-    return [
-      set ? strings.holdsWithKnob(set) : 'With the rule on, the same scenario does not violate the guarantee.',
-      ...others,
-    ]
+    const fix = set ? `“${set.knob}” set to ${set.value}` : 'the rule on'
+    return [`With ${fix}, the same scenario does not violate the guarantee.`, ...others]
   }
   const togglesRules = scenario.script.some((entry) => entry.do === 'set' && entry.rule !== undefined)
   return off.length > 0 || togglesRules || protocol.rules.length === 0 ? others : ['All safety rules are on.']
@@ -179,13 +159,13 @@ function describeSetupDifferences(
   const differs = (part: (side: RunPlan) => unknown) => !hasSameJsonText(part(plan), part(userPlan))
   const servers = ({ nodes }: RunPlan) => nodes.filter(({ client }) => !client)
   const countServers = (side: RunPlan) => servers(side).length
+  const serverCount = countServers(plan)
   const differences = [
     ...(userPlan.scenario.rulesOff ?? [])
       .filter((id) => plan.config.rules[id])
       .map((id) => `“${getRuleTitle(plan.protocol, id)}” is on`),
     ...getKnobValuesOfBothRuns(plan, userPlan).flatMap(({ label, a, b }) => (a === b ? [] : [`“${label}” is ${a}`])),
-    differs(countServers) &&
-      plural(countServers(plan), `there is ${countServers(plan)} server`, `there are ${countServers(plan)} servers`),
+    differs(countServers) && plural(serverCount, 'there is 1 server', `there are ${serverCount} servers`),
     !differs(countServers) && differs(servers) && 'the servers are configured differently',
     differs(({ nodes }) => nodes.filter(({ client }) => client)) && 'the clients are different',
     differs(({ scenario }) => getLosslessNetwork(scenario))
@@ -195,9 +175,10 @@ function describeSetupDifferences(
         'the network does not lose or duplicate messages at random',
   ].filter((text) => text !== false)
   if (differences.length === 0) return []
-  const all = { differences: differences.join('; ') }
-  if (origin.is === 'library') return [strings.fromLibrary({ id: origin.id, ...all })]
-  return [strings[origin.is === 'own' ? 'fromOwn' : 'fromDrawn'](all)]
+  const differsFromRun = `differs from your run: ${differences.join('; ')}`
+  if (origin.is === 'own') return [`This counterexample ${differsFromRun}.`]
+  const basis = origin.is === 'library' ? `scenario ${origin.id}` : 'a random configuration'
+  return [`This counterexample is based on ${basis} and ${differsFromRun}.`]
 }
 
 function describeReproducibility({ failingSeeds: count }: FaultSearchCounterexample): string {
@@ -221,7 +202,7 @@ function buildFixVariant(
   )
   return {
     id: 'fixed',
-    title: set ? strings.knobReverted(set) : 'With the rule on',
+    title: set ? `With “${set.knob}” reset to ${set.value}` : 'With the rule on',
     patch: set ? { knobs: fixed.knobs } : { rulesOff: fixed.rulesOff ?? null },
     expect: doesHold ? [{ check, holds: true }] : [],
   }

@@ -45,13 +45,8 @@ export function findMessagesCrossingCut(
     if (isInside(send) === isInside(receive)) return []
     const message = getSentMessageName(diagram, id)
     if (isInside(send)) return [{ id, kind: end && !receive ? 'lost' : 'inTransit', text: message }]
-    return [
-      {
-        id,
-        kind: 'orphan',
-        text: `${message} (received in ${receive?.name ?? ''}, but sent in ${send.name}, outside the cut)`,
-      },
-    ]
+    const text = `${message} (received in ${receive?.name ?? ''}, but sent in ${send.name}, outside the cut)`
+    return [{ id, kind: 'orphan', text }]
   })
 }
 
@@ -64,8 +59,7 @@ export function describeCutConsistency(crossings: readonly MessageCrossingCut[])
     crossings.flatMap((crossing) => (crossing.kind === kind ? crossing.text : [])),
   )
   const sentences = [
-    orphans.length > 0 &&
-      plural(orphans.length, `Orphan message: ${formatList(orphans)}.`, `Orphan messages: ${formatList(orphans)}.`),
+    orphans.length > 0 && `Orphan ${plural(orphans.length, 'message', 'messages')}: ${formatList(orphans)}.`,
     inTransit.length > 0 ? `In transit: ${formatList(inTransit)}.` : 'No message is in transit.',
     lost.length > 0 && `Sent and lost: ${formatList(lost)}.`,
   ]

@@ -2,15 +2,7 @@ import { formatList, getNodeName } from '../format-names-and-times.ts'
 import { formatRequest } from '../format-requests.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 import type { CausalCone } from './causal-cone.ts'
-import { countWithNoun, plural } from '../../../lib/format-text.ts'
-import { defineStrings } from '../../../lib/i18n.ts'
-
-const strings = defineStrings('concurrency', {
-  election: '{node}’s election',
-  takeover: '{node} becoming the {title}',
-  candidacy: '{node}’s candidacy',
-  crash: '{node}’s crash',
-})
+import { countWithNoun } from '../../../lib/format-text.ts'
 
 const MAX_NAMED_EVENTS = 3
 
@@ -22,13 +14,8 @@ export function describeConcurrentEvents(diagram: SpaceTimeDiagramModel, cone: C
   const listed = named.slice(0, MAX_NAMED_EVENTS)
   const rest = marks.length - listed.length
   if (marks.length === 0) return 'No concurrent events: every other event happened before or after this one.'
-  if (listed.length === 0)
-    return plural(
-      marks.length,
-      `Concurrent with ${marks.length} other event.`,
-      `Concurrent with ${marks.length} other events.`,
-    )
-  return `Concurrent with ${formatList(rest > 0 ? [...listed, countWithNoun(rest, 'more', 'more')] : listed)}.`
+  if (listed.length === 0) return `Concurrent with ${countWithNoun(marks.length, 'other event')}.`
+  return `Concurrent with ${formatList(rest > 0 ? [...listed, `${rest} more`] : listed)}.`
 }
 
 /** Returns names for the concurrent elections, client requests, candidacies and crashes. */
@@ -45,13 +32,13 @@ function nameNotableEvents(
     const previousKind = kinds.get(node)
     kinds.set(node, kind)
     if (kind === previousKind || !isConcurrent(event)) continue
-    const values = { node: getNodeName(plan, node) }
-    if (kind === 'down') others.push(strings.crash(values))
+    const name = getNodeName(plan, node)
+    if (kind === 'down') others.push(`${name}’s crash`)
     // A protocol with `leaderTitle: null` has fixed roles.
     if (title === null) continue
     const isElected = title === undefined || previousKind === 'candidate'
-    if (kind === 'leader') elections.push(isElected ? strings.election(values) : strings.takeover({ ...values, title }))
-    if (kind === 'candidate') others.push(strings.candidacy(values))
+    if (kind === 'leader') elections.push(isElected ? `${name}’s election` : `${name} becoming the ${title}`)
+    if (kind === 'candidate') others.push(`${name}’s candidacy`)
   }
   const calls = trace.flatMap((event) =>
     event.kind === 'call' && isConcurrent(event.id)

@@ -1,6 +1,5 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
-import { defineStrings } from '../../../lib/i18n.ts'
 import { formatList } from '../format-names-and-times.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 
@@ -8,13 +7,6 @@ import type { SpaceTimeDiagramModel } from './diagram-model.ts'
  * The events of a textbook's diagram: a, b, c and so on. A protocol marks them with the values of its `laneLabels` notes:
  * `event` and `time` for an event, `checkpoint` for a checkpoint, and `rollbackTo` for a return to a checkpoint.
  */
-
-const strings = defineStrings('namedEvents', {
-  ordered: '{first} → {second}: {first} happened before {second}, through {chain}.',
-  sameProcess: '{first} → {second}: {first} happened before {second} in the same process.',
-  concurrent:
-    '{first} ∥ {second}: the events are concurrent, because no chain of messages leads from one to the other.',
-})
 
 export interface NamedSpaceTimeEvent {
   /** The trace id of the note. */
@@ -128,12 +120,12 @@ export function describeCausalOrder(
   b: NamedSpaceTimeEvent,
 ): string {
   const [first, second] = a.step < b.step ? [a, b] : [b, a]
-  const names = { first: first.name, second: second.name }
+  const ordered = `${first.name} → ${second.name}: ${first.name} happened before ${second.name}`
   const chain = findCausalMessageChain(diagram, first, second)?.map((id) => getSentMessageName(diagram, id))
   const text = !chain
-    ? strings.concurrent(names)
+    ? `${first.name} ∥ ${second.name}: the events are concurrent, because no chain of messages leads from one to the other.`
     : chain.length === 0
-      ? strings.sameProcess(names)
-      : strings.ordered({ ...names, chain: formatList(chain) })
+      ? `${ordered} in the same process.`
+      : `${ordered}, through ${formatList(chain)}.`
   return first.time && second.time ? `${text} Their timestamps are ${first.time} and ${second.time}.` : text
 }

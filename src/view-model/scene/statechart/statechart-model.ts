@@ -113,7 +113,7 @@ export const getStateAndAncestors = (chart: Pick<StatechartModel, 'states'>, lea
 export function formatTransitionTrigger({ event, guard, otherwise }: StatechartTransition): string {
   const trigger = event ?? ''
   if (guard !== null) return `${trigger} [${guard}]`.trim()
-  if (trigger === '') return otherwise ? `[else]` : 'immediately'
+  if (trigger === '') return otherwise ? '[else]' : 'immediately'
   return otherwise ? `${trigger}, otherwise` : trigger
 }
 

@@ -6,7 +6,7 @@ import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world-
 import { buildPartitionIntervention } from '../intervention-builders.ts'
 import { createMenuAction, createNumberFormField, type InterventionMenuAction } from './menu-action.ts'
 import { getProtocolIdentifierLabel, getNodeName } from '../../../../view-model/scene/format-names-and-times.ts'
-import { onOffNodeFaultStrings } from '../../../../view-model/scene/on-off-node-fault-strings.ts'
+import { toggleFaultLabels } from '../../../../view-model/scene/toggle-fault-labels.ts'
 import {
   getClientRequestMenuActions,
   getAdminCommandMenuActions,
@@ -216,12 +216,12 @@ const diskFaultActions = (node: NodeId, view: NodeSnapshot, hasDisk: boolean): r
   onOffNodeFaultKinds
     .filter((kind) => hasDisk || view[kind])
     .map((kind) => {
-      const labels = onOffNodeFaultStrings[kind]
+      const labels = toggleFaultLabels[kind]
       const isOn = view[kind]
       return {
         id: kind,
-        label: isOn ? labels.end() : labels.start(),
-        hint: isOn ? labels.endHint() : labels.startHint(),
+        label: isOn ? labels.end : labels.start,
+        hint: isOn ? labels.endHint : labels.startHint,
         intervention: { do: kind, node, on: !isOn },
       }
     })
