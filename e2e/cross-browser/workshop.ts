@@ -15,7 +15,7 @@ export async function solveFirstChallenge(driver: BrowserDriver, url: string): P
 }
 
 /**
- * A program in which each server gradually exceeds one limit of the interpreter: fuel, call depth, message depth, memory or JSON
+ * A program in which each server gradually exceeds one limit: fuel, call depth, message depth, memory or JSON
  * nesting. The checksum depends on when that happens, so it differs in an engine that counts differently or overflows
  * its own stack first.
  */

@@ -1,5 +1,4 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { posix } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { loadScenario, scenarioIds } from './scenario-registry.ts'
 import { getProtocolFolder, loadProtocolById, protocolIds } from './protocol-registry.ts'
@@ -13,7 +12,7 @@ import { applyScenarioVariant } from '../core/engine/parse-scenario.ts'
 import type { Scenario } from '../core/engine/scenario-schema.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import type { TraceEvent } from '../core/engine/trace.ts'
-import { defaultClientSpec } from '../core/protocol-kit/default-client.ts'
+import { defaultClientSpec } from 'src/core/protocol-kit/default-client.ts'
 import { createRandomFaultScenario } from './protocols/testing/random-faults.ts'
 
 /** Checks that every protocol is deterministic and that each of its knobs and safety rules has an effect. */
@@ -84,7 +83,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       const file =
         name in defaultClientSpec.settings
           ? '../core/protocol-kit/default-client.ts'
-          : `protocols/${getProtocolFolder(id)}`
+          : `src/content/protocols/${getProtocolFolder(id)}`
       expect(hasEffect, formatNoEffect(`The knob ${name}`, file, 'or ')).toBe(true)
     },
   )
@@ -96,7 +95,10 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       return isChangedBy(scenario, { rulesOff: rulesOff.includes(rule) ? others : [...others, rule] })
     })
     const remedy = 'write a scenario in src/content/scenarios that needs it, or '
-    expect(hasEffect, formatNoEffect(`The rule ${rule}`, `protocols/${getProtocolFolder(id)}`, remedy)).toBe(true)
+    expect(
+      hasEffect,
+      formatNoEffect(`The rule ${rule}`, `src/content/protocols/${getProtocolFolder(id)}`, remedy),
+    ).toBe(true)
   })
 
   it('every safety rule has a test that names the check violated without it', () => {
@@ -114,7 +116,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
 })
 
 const formatNoEffect = (name: string, file: string, remedy: string): string =>
-  `${name} changes no run: use it in a handler, ${remedy}remove it from ${posix.join('src/content', file)}`
+  `${name} changes no run: use it in a handler, ${remedy}remove it from ${file}`
 
 /** Returns operator commands that make servers leave and join, if the protocol has such operations. */
 const getJoinAndLeaveOps = ({ operations }: Protocol): readonly Intervention[] =>

@@ -27,7 +27,7 @@ import {
   programLimitMessages,
   formatCompileError,
 } from './error-messages.ts'
-import world from './world.js?raw'
+import apiSource from './world.js?raw'
 import type { ProgramFuelUsage } from '../engine/cooperative-scheduler.ts'
 
 /** Runs a student's program in QuickJS. Each event starts from a memory snapshot and is metered. */
@@ -72,7 +72,7 @@ export interface Interpreter extends Readonly<Record<(typeof entryPoints)[number
 
 export async function createInterpreter(wasm: Uint8Array): Promise<Interpreter> {
   const vm = await QuickJsVm.create(wasm)
-  const { value } = vm.evaluate(world, 'world.js')
+  const { value } = vm.evaluate(apiSource, 'world.js')
   vm.call(vm.getProperty(value, 'setFetch'), vm.createHostFunction('fetch'))
   vm.call(vm.getProperty(value, 'setGive'), vm.createHostFunction('give'))
   const handles = Object.fromEntries(entryPoints.map((entry) => [entry, vm.getProperty(value, entry)]))
