@@ -8,7 +8,6 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer } from '../../../ui/state/usePlayer.ts'
 import { VideoExportControls } from './VideoExportControls.tsx'
 import { exportStageImage } from './export-image.ts'
-import { strings } from './strings.ts'
 import type { MediaExportOptions, MediaExportSize, MediaExportTheme } from './export-settings.ts'
 
 /** Resolves the page's theme to light or dark. Projector mode counts as light. */
@@ -49,7 +48,7 @@ export function MediaExportForm() {
             <span className="font-semibold">Graph</span>{' '}
             <span className="text-muted">at the current time, with the caption</span>
           </span>
-          <SaveAs label={strings.saveStage} save={(kind) => exportStageImage(player, kind, options)} />
+          <SaveAs save={(kind) => exportStageImage(player, kind, options)} />
         </li>
         <li className="flex items-center justify-between gap-3 border-b border-line py-1 text-14">
           <span>
@@ -65,12 +64,7 @@ export function MediaExportForm() {
   )
 }
 
-interface SaveAsProps {
-  readonly label: (values: { readonly format: string }) => string
-  readonly save: (kind: ImageFormat) => Promise<void>
-}
-
-function SaveAs({ label, save }: SaveAsProps) {
+function SaveAs({ save }: { save: (kind: ImageFormat) => Promise<void> }) {
   return (
     <span className="flex">
       {(['svg', 'png'] as const).map((kind) => (
@@ -78,7 +72,7 @@ function SaveAs({ label, save }: SaveAsProps) {
           key={kind}
           variant="link"
           className="text-14"
-          aria-label={label({ format: kind.toUpperCase() })}
+          aria-label={`Save the graph as ${kind.toUpperCase()}`}
           onClick={() => void save(kind)}
         >
           {kind.toUpperCase()}

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import type { PlaybackLoopInterval } from '../../../runtime/player/session.ts'
 import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
@@ -8,14 +8,12 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Select } from '../../../ui/components/Select.tsx'
 import { formatPlaybackLoop } from '../../../ui/timeline/stepping/loop-range.ts'
 import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
-import { gifFormat, findWebmFormat, type VideoFormat } from './video-formats.ts'
 import {
   exceedsMaxVideoDuration,
   getRecentPlaybackInterval,
-  mediaExportSizes,
   type MediaExportOptions,
 } from './export-settings.ts'
-import { cancelVideoExport, exportVideo, useVideoExportProgress } from './export-video.ts'
+import { cancelVideoExport, exportVideo, MAX_GIF_DURATION_MS, useVideoExportProgress } from './export-video.ts'
 
 const MAX_START_EVENTS = 8
 
@@ -23,7 +21,6 @@ export function VideoExportControls({ options }: { options: MediaExportOptions }
   const player = usePlayer()
   const { loop, at, moment } = usePlayerState()
   const progress = useVideoExportProgress((state) => state.progress)
-  const formats = useFormats()
   const run = player.run()
   const { plan, timeline } = run
   const events = getRecentNarratedEvents(run, moment, MAX_START_EVENTS).filter((event) => event.at < at)
@@ -32,7 +29,11 @@ export function VideoExportControls({ options }: { options: MediaExportOptions }
   const interval: PlaybackLoopInterval =
     loop ?? (startEvent ? { from: startEvent.at, to: at } : getRecentPlaybackInterval(at, plan.pace))
   const isEmpty = interval.from >= interval.to
-  const truncated = formats.find(({ maxDurationMs }) => exceedsMaxVideoDuration(interval, plan.pace, maxDurationMs))
+  const isTruncated = exceedsMaxVideoDuration(interval, plan.pace, MAX_GIF_DURATION_MS)
+  const save = () => {
+    const { movedNodes } = player.session()
+    void exportVideo({ run, hidesOutcome: isOutcomeHidden(player), movedNodes, interval, options })
+  }
   return (
     <>
       <div className="flex items-center justify-between gap-3 py-1 text-14">
@@ -44,32 +45,9 @@ export function VideoExportControls({ options }: { options: MediaExportOptions }
               : `${formatTime(interval.from, plan)} to ${formatTime(interval.to, plan)}`}
           </span>
         </span>
-        <span className="flex">
-          {formats.map((format) => {
-            const name = getFormatName(format)
-            return (
-              <Button
-                key={name}
-                variant="link"
-                className="text-14"
-                disabled={isEmpty || progress !== null}
-                aria-label={`Save the animation as ${name}`}
-                onClick={() =>
-                  void exportVideo({
-                    run,
-                    hidesOutcome: isOutcomeHidden(player),
-                    movedNodes: player.session().movedNodes,
-                    interval,
-                    options,
-                    format,
-                  })
-                }
-              >
-                {name}
-              </Button>
-            )
-          })}
-        </span>
+        <Button variant="link" className="text-14" disabled={isEmpty || progress !== null} aria-label="Save the animation as GIF" onClick={save}>
+          GIF
+        </Button>
       </div>
       {!loop && events.length > 0 && (
         <Select
@@ -86,22 +64,14 @@ export function VideoExportControls({ options }: { options: MediaExportOptions }
         />
       )}
       {isEmpty && <p className="text-13 text-muted">Play part of the run first, or set a loop with [ and ].</p>}
-      {truncated && (
+      {isTruncated && (
         <p className="mt-1 text-13 text-muted">
-          {`${getFormatName(truncated)} export is limited to ${truncated.maxDurationMs / 1000} s, so the rest is cut off.`}
+          {`GIF export is limited to ${MAX_GIF_DURATION_MS / 1000} s, so the rest is cut off.`}
         </p>
       )}
       {progress && <Progress {...progress} />}
     </>
   )
-}
-
-const getFormatName = ({ extension }: VideoFormat): string => (extension === 'webm' ? 'WebM' : 'GIF')
-
-function useFormats(): readonly VideoFormat[] {
-  const [webm, setWebm] = useState<VideoFormat>()
-  useEffect(() => void findWebmFormat(mediaExportSizes.wide).then(setWebm), [])
-  return webm ? [webm, gifFormat] : [gifFormat]
 }
 
 function Progress({ done, all }: { done: number; all: number }) {

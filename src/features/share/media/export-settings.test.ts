@@ -46,7 +46,7 @@ test('names files after the scenario and the time', () => {
   const inDays = { pace: 1000, protocol: { ...protocol, timeUnit: 'day' as const } }
   expect(getMediaFileName('A6', [59_013_000], inDays, 'png')).toBe('faultline-A6-day59.png')
   expect(getMediaFileName('E3', [5_104_000], inSeconds, 'svg')).toBe('faultline-E3-5.10s.svg')
-  expect(getMediaFileName('F1', [4_300_000, 4_960_400], { ...inSeconds, pace: 50 }, 'webm')).toBe(
-    'faultline-F1-4.300s-4.960s.webm',
+  expect(getMediaFileName('F1', [4_300_000, 4_960_400], { ...inSeconds, pace: 50 }, 'gif')).toBe(
+    'faultline-F1-4.300s-4.960s.gif',
   )
 })

@@ -29,7 +29,7 @@ export function getVideoFrameTimes(
 export const exceedsMaxVideoDuration = (interval: PlaybackLoopInterval, pace: number, maxDurationMs: number): boolean =>
   getPlaybackMs(interval, pace) > maxDurationMs
 
-/** Returns a name such as `faultline-E3-4.30s-4.96s.webm`, with the same time precision as the UI. */
+/** Returns a name such as `faultline-E3-4.30s-4.96s.gif`, with the same time precision as the UI. */
 export function getMediaFileName(
   scenarioId: string,
   times: readonly Micros[],

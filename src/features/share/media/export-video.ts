@@ -1,16 +1,21 @@
 import type { PlaybackLoopInterval } from '../../../runtime/player/session.ts'
 import { OffscreenStageRenderer, type RunForMediaExport } from './OffscreenStageRenderer.ts'
-import type { VideoFormat } from './video-formats.ts'
 import { getVideoFrameTimes, getMediaFileName, type MediaExportOptions } from './export-settings.ts'
+import { transfer } from 'comlink'
 import { create } from 'zustand'
+import { reserveWorker } from '../../../ui/browser/workers.ts'
 import { loadSvgImage, downloadBlob } from '../../../ui/browser/download.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import type { AnimationFrameClock } from '../../../ui/stage/draw/animator.ts'
 
+/** The encoder holds all frames in memory, so a GIF is short, has few frames and is smaller than an exported image. */
+export const MAX_GIF_DURATION_MS = 15_000
+const FRAME_MS = 100
+const SCALE = 0.75
+
 interface VideoRequest extends RunForMediaExport {
   readonly interval: PlaybackLoopInterval
   readonly options: MediaExportOptions
-  readonly format: VideoFormat
 }
 
 interface RecordingHooks {
@@ -18,32 +23,33 @@ interface RecordingHooks {
   readonly onFrame: (done: number, all: number) => void
 }
 
-/** Renders a video frame by frame without blocking the page. Rejects with the signal's reason if aborted. */
+/** Renders a GIF frame by frame without blocking the page. Rejects with the signal's reason if aborted. */
 async function recordVideo(
-  { run, hidesOutcome, movedNodes, interval, options, format }: VideoRequest,
+  { run, hidesOutcome, movedNodes, interval, options }: VideoRequest,
   { signal, onFrame }: RecordingHooks,
 ): Promise<Blob> {
   const { timeline, plan } = run
-  const frameTimes = getVideoFrameTimes(interval, plan.pace, format.frameMs, format.maxDurationMs)
+  const frameTimes = getVideoFrameTimes(interval, plan.pace, FRAME_MS, MAX_GIF_DURATION_MS)
   const clock = new FrameSteppedAnimationClock()
   const stage = await OffscreenStageRenderer.open({ run, hidesOutcome, movedNodes }, options, clock)
-  const canvas = new OffscreenCanvas(stage.width * format.scale, stage.height * format.scale)
-  const context = canvas.getContext('2d', { willReadFrequently: true })
-  const recorder = format.open(canvas)
+  const [width, height] = [stage.width * SCALE, stage.height * SCALE]
+  const context = new OffscreenCanvas(width, height).getContext('2d', { willReadFrequently: true })
+  const { api: encoder, terminate } = reserveWorker('gif')
   try {
     for (const [index, at] of frameTimes.entries()) {
       await nextTask()
       signal.throwIfAborted()
-      if (index > 0) clock.advance(format.frameMs)
+      if (index > 0) clock.advance(FRAME_MS)
       timeline.advanceTo(at)
       const svg = await stage.renderSvg(at, timeline.momentAt(at), false)
-      context?.drawImage(await loadSvgImage(svg), 0, 0, canvas.width, canvas.height)
-      await recorder.add()
+      context?.drawImage(await loadSvgImage(svg), 0, 0, width, height)
+      const pixels = context?.getImageData(0, 0, width, height).data
+      if (pixels) await encoder.add(transfer(pixels, [pixels.buffer]), FRAME_MS)
       onFrame(index + 1, frameTimes.length)
     }
-    return await Promise.race([recorder.finish(), rejectOnAbort(signal)])
+    return await Promise.race([encoder.finish(width, height), rejectOnAbort(signal)])
   } finally {
-    recorder.close()
+    terminate()
     stage.close()
   }
 }
@@ -66,7 +72,7 @@ export const useVideoExportProgress = create<{ readonly progress: ExportProgress
 
 let controller: AbortController | undefined
 
-/** Records and downloads a video, cancelling any export in progress. */
+/** Records and downloads a GIF, cancelling any export in progress. */
 export async function exportVideo(request: VideoRequest): Promise<void> {
   cancelVideoExport()
   const current = new AbortController()
@@ -78,9 +84,9 @@ export async function exportVideo(request: VideoRequest): Promise<void> {
       signal: current.signal,
       onFrame: (done, all) => useVideoExportProgress.setState({ progress: { done, all } }),
     })
-    const { run, interval, format } = request
+    const { run, interval } = request
     const { plan } = run
-    const name = getMediaFileName(plan.scenario.id, [interval.from, interval.to], plan, format.extension)
+    const name = getMediaFileName(plan.scenario.id, [interval.from, interval.to], plan, 'gif')
     downloadBlob(name, blob)
     showToast({ text: `Saved as ${name}.` })
   } catch (error) {
