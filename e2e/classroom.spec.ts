@@ -67,7 +67,7 @@ const expectVoteCounts = (page: Page, counts: readonly number[]) =>
   expect(voteBars(page).locator('.bar-count > [aria-hidden]')).toHaveText(counts.map(String))
 
 test('a phone joins by QR code and votes, and Enter reveals the results', async ({ page, browser, server }) => {
-  await page.goto(`${server.localUrl}?theme=projector&scenario=E3`)
+  await page.goto(`${server.localUrl}scenarios/write-concern/?theme=projector`)
   await waitUntilReady(page)
   // Regression test: this malformed URL once crashed the server.
   await once(get(server.localUrl, { path: 'http://[/' }), 'response')
@@ -255,7 +255,7 @@ test('a three-phone lecture survives reloads, a broker crash and a forged messag
 test('without a broker, counts hands and opens no WebSocket', async ({ page }) => {
   const sockets: string[] = []
   page.on('websocket', (socket) => sockets.push(socket.url()))
-  await page.goto('/?theme=projector&scenario=E3')
+  await page.goto('/scenarios/write-concern/?theme=projector')
   await waitUntilReady(page)
   const panel = await openRoomPanel(page)
   await expect(panel).toContainText('This copy of Faultline has no message broker')

@@ -194,7 +194,7 @@ test('the intro works by keyboard through to the fix @soak', async ({ page }) =>
   await expect(scrubber(page)).toBeVisible()
 })
 
-for (const path of ['?scenario=F2', '%23ABpjBM-soWmqN']) {
+for (const path of ['#ABpjBM-soWmqN', '%23ABpjBM-soWmqN']) {
   test(`${path} shows an empty shell instead of the intro while loading`, async ({ page }) => {
     const releaseScripts = await openWithScriptsBlocked(page, `/${path}`)
     await expect(page.locator('#prerender')).toBeVisible()

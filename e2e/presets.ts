@@ -18,6 +18,9 @@ const files = new Map(
 
 export const presetIds: readonly string[] = [...files.keys()]
 
+/** Returns the path of a scenario's page, without the leading slash. */
+export const getPresetPath = (id: string): string => `scenarios/${files.get(id)?.replaceAll(/^.*\/[^-]*-|\.ts$/g, '')}/`
+
 export async function loadPreset(id: string): Promise<Scenario> {
   const { scenario } = (await import(files.get(id) ?? id)) as { scenario: Scenario }
   return scenario

@@ -22,7 +22,7 @@ export async function runSmokeTest(driver: BrowserDriver, url: string): Promise<
   await waitInPage(driver, () => document.querySelector('.welcome[data-step=predict]') !== null)
   await driver.click('//*[@class="welcome-actions"]/button')
   await waitInPage(driver, () => document.querySelector('.welcome[data-step=splitBrain]') !== null)
-  await loadApp(driver, `${url}?scenario=E3&variant=opening`)
+  await loadApp(driver, `${url}scenarios/write-concern/?variant=opening`)
   await waitInPage(driver, () => {
     const term = document.querySelector('.caption-box .term')
     const { textDecorationLine: line, textDecorationStyle: style } = getComputedStyle(term ?? document.body)

@@ -44,19 +44,6 @@ export async function openSavedWorkPanel(page: Page): Promise<Locator> {
   return saved
 }
 
-export async function saveWorkAs(page: Page, name: string): Promise<void> {
-  const saved = await openSavedWorkPanel(page)
-  await saved.getByRole('textbox', { name: 'Name', exact: true }).fill(name)
-  await saved.getByRole('button', { name: 'Save', exact: true }).click()
-  await expect(saved.getByText(`Saved as “${name}” just now.`)).toBeVisible()
-}
-
-/** Opens the saved work whose name starts with `name`. */
-export async function openSavedByName(page: Page, name: string): Promise<void> {
-  const saved = await openSavedWorkPanel(page)
-  await saved.getByRole('button', { name: `Open “${name}` }).click()
-}
-
 export async function openFile(page: Page, path: string): Promise<void> {
   await openSavedWorkPanel(page)
   await page.getByLabel('Saved work or scenario file').setInputFiles(path)

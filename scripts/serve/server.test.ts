@@ -108,7 +108,7 @@ describe.each([
   })
   afterAll(() => stop(server))
 
-  test.each(['/', '/index.html?scenario=E3', '/%23ABpjBM-soWmqN'])('serves the app at %s', async (path) => {
+  test.each(['/', '/index.html?theme=dark', '/%23ABpjBM-soWmqN'])('serves the app at %s', async (path) => {
     const response = await get(path)
     expect(await response.text()).toContain('the app')
     expect(response.headers.get('cache-control')).toBe('no-cache')

@@ -202,7 +202,7 @@ async function deliverInput({ target, texts }) {
   } else if (target === 'kept') {
     const request = indexedDB.open('faultline')
     await new Promise((resolve) => request.addEventListener('success', resolve))
-    const tables = ['works', 'slots', 'lectures']
+    const tables = ['autosaves', 'lectures']
     const transaction = request.result.transaction(tables, 'readwrite')
     for (const table of tables)
       transaction.objectStore(table).put({ ...JSON.parse(texts[0] ?? ''), id: 'a', isUnsaved: true })

@@ -16,10 +16,11 @@ function hideStaleMarkup() {
   if (theme) dataset['theme'] = theme
   // Some mail and chat clients encode a link's # as %23.
   const [, fragment] = /(?:#|%23)(.+)/.exec(location.href) ?? []
-  if (hasAny('embed', 'speaker', 'lang', 'essay', 'room', 'page')) dataset['opens'] = 'other'
-  else if (theme === 'projector' || hasAny('workshop', 'is-it-true', 'recording')) dataset['opens'] ??= 'elsewhere'
+  if (hasAny('embed', 'speaker', 'essay', 'room', 'page')) dataset['opens'] = 'other'
+  else if (theme === 'projector' || hasAny('workshop', 'recording')) dataset['opens'] ??= 'elsewhere'
   else if (fragment !== undefined) dataset['opens'] ??= /^(A|v\d)/.test(fragment) ? 'run' : 'elsewhere'
-  else if (hasAny('scenario', 'variant')) dataset['opens'] ??= 'run'
+  else if (hasAny('scenario')) dataset['opens'] ??= 'elsewhere'
+  else if (hasAny('variant')) dataset['opens'] ??= 'run'
 }
 
 /** For a returning visitor, replaces the home page's markup with that of the page that the app will open. */
@@ -31,7 +32,7 @@ function showReturningVisitorsPage() {
     const isReturning = localStorage.getItem('faultline.visited') !== null
     if (isReturning || sessionStorage.length > 0) dataset['opens'] = 'elsewhere'
     // A reload restores the tab's saved work.
-    if (!isReturning || sessionStorage.getItem('faultline')?.endsWith(` ${location.pathname}`)) return
+    if (!isReturning || sessionStorage.getItem('faultline.autosave')?.endsWith(` ${location.pathname}`)) return
     page = localStorage.getItem('faultline.teach') === null ? 'course/' : 'teach/'
   } catch {
     // Storage is unavailable, so treat this as a first visit.

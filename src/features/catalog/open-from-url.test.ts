@@ -4,7 +4,7 @@ import { openScenarioFromUrl } from './open-from-url.ts'
 
 const assign = vi.fn<(url: string) => void>()
 beforeEach(() => {
-  vi.stubGlobal('location', { search: '?scenario=E7&theme=dark', assign })
+  vi.stubGlobal('location', { search: '?theme=dark', assign })
   useUiStore.getState().setNotice(null)
 })
 

@@ -5,7 +5,6 @@ import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
 import { getLecturePosition, useLecturePosition } from '../../ui/state/lecture-position.ts'
 import { isExternalLecture } from './is-external-lecture.ts'
-import { useSavedWork } from '../saved-work/saved-work-store.ts'
 import './external-content.css'
 
 type ExternalContent = 'run' | 'lecture'
@@ -30,14 +29,13 @@ export function SharedLinkContentLabel({ only }: { only?: ExternalContent }) {
 /** Returns the kind of content that came from a link and has not been saved in this browser. */
 function useExternalContent(): ExternalContent | undefined {
   const workspace = useWorkspace()
-  const isNamed = useSavedWork(({ currentSave }) => currentSave !== null)
   const current = useLecturePosition(({ lecture }) => lecture)
   const saved = useSavedLectures()
   const position = getLecturePosition(workspace)
   const lecture = position?.lecture ?? current
   const isLectureExternal = lecture !== null && saved !== undefined && isExternalLecture(lecture, saved)
   // A part counts as the user's own if its lecture does.
-  const isOwn = position?.lecture ? !isLectureExternal : isNamed
+  const isOwn = Boolean(position?.lecture) && !isLectureExternal
   // The exercise's text is not shown in projector mode.
   const isPresenting = useUiStore(({ theme }) => theme === 'projector')
   const hasGoal = !isPresenting && position?.lecture?.parts[position.part]?.goal !== undefined

@@ -11,7 +11,7 @@ import { getPresetLectures } from '../catalog/preset-lectures.ts'
 import { OpenChallengeFileButton } from '../catalog/OpenChallengeFileButton.tsx'
 import { getTopLevelPage } from '../catalog/site-pages.ts'
 import { universityCourses, type UniversityCourse } from '../catalog/university-course-topics.ts'
-import { UnreadableSavesNotice } from '../saved-work/UnreadableSavesNotice.tsx'
+import { UnreadableSavesNotice } from './UnreadableSavesNotice.tsx'
 import { OfflineButtons } from '../share/DownloadOfflineAppSection.tsx'
 import { openLectureInEditor } from './editor/editor-store.ts'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
@@ -27,7 +27,6 @@ interface TeachPageProps {
 export function TeachPage({ hasLiveVoting, onStart }: TeachPageProps) {
   const opener = useWorkspaceOpener()
   const [latest, ...others] = useLectureStore((state) => state.lectures)
-  const unreadable = useLectureStore((state) => state.unreadable)
   const [course, setCourse] = useState<UniversityCourse>()
   useEffect(() => void refreshLectures(), [])
   const present = (lecture: Lecture) => void startLecture(lecture, opener, onStart)
@@ -50,7 +49,7 @@ export function TeachPage({ hasLiveVoting, onStart }: TeachPageProps) {
           </ul>
         </section>
       )}
-      <UnreadableSavesNotice storeName="lectures" records={unreadable} refresh={refreshLectures} />
+      <UnreadableSavesNotice />
       <section className="pb-7">
         <h2 className="pb-2 text-20 font-bold">Ready-made lectures</h2>
         <ul className="grid gap-x-6 gap-y-4 tablet:grid-cols-2 laptop:grid-cols-5">

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { ScenarioError } from '../../core/engine/scenario-errors.ts'
 import { parseLecture, type Lecture } from '../../runtime/lecture/lecture-schema.ts'
-import { parseLectureRecords, findUnreadableSavedWork, type SavedLectureRecord } from '../saved-work/record-schemas.ts'
+import { parseLectureRecords, type SavedLectureRecord } from '../saved-work/record-schemas.ts'
 import { describeStorageError } from '../saved-work/storage-errors.ts'
 import { workspaceDb } from '../saved-work/database.ts'
 
@@ -12,7 +12,7 @@ interface SavedLecture extends SavedLectureRecord {
 interface LectureStore {
   /** The lectures saved in this browser, newest first. */
   readonly lectures: readonly SavedLecture[]
-  readonly unreadable: readonly unknown[]
+  readonly unreadable: readonly { readonly id: string }[]
   /** The error message if saving failed. Changes then last only until the page is closed. */
   readonly storageError?: string | undefined
   readonly pendingWrites: number
@@ -26,7 +26,8 @@ export async function refreshLectures(): Promise<void> {
   await tryStorage(async () => {
     const records = await workspaceDb.getAll('lectures')
     const lectures = parseLectureRecords(records).flatMap(parseRecord)
-    useLectureStore.setState({ lectures, unreadable: findUnreadableSavedWork(records, lectures) })
+    const unreadable = records.filter((record) => lectures.every(({ id }) => id !== record.id))
+    useLectureStore.setState({ lectures, unreadable })
   })
 }
 
@@ -61,5 +62,5 @@ export async function saveLecture(id: string, lecture: Lecture): Promise<void> {
 
 export async function deleteLecture(id: string): Promise<void> {
   useLectureStore.setState(({ lectures }) => ({ lectures: lectures.filter((saved) => saved.id !== id) }))
-  await tryStorage(() => workspaceDb.update('lectures', id, () => undefined))
+  await tryStorage(() => workspaceDb.delete('lectures', id))
 }

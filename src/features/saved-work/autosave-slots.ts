@@ -1,33 +1,16 @@
-import { type AutosaveRecord, generateSavedRecordId } from './record-schemas.ts'
+import { generateSavedRecordId, parseAutosaveRecords } from './record-schemas.ts'
 import type { WorkspaceDb } from './database.ts'
 
-/** The number of autosaves to retain, not counting those of open tabs. */
+/** The number of autosaves to keep, not counting those in use. A tab that shows another document may return to one. */
 export const MAX_AUTOSAVES = 20
 
-/** Returns the autosaves that closed tabs left with unsaved changes. `active` has the ids that open tabs use. */
-export const getOrphanedAutosaves = (
-  slots: readonly AutosaveRecord[],
-  active: ReadonlySet<string>,
-): readonly AutosaveRecord[] => slots.filter(({ id, isUnsaved }) => isUnsaved && !active.has(id))
-
-/** Deletes old autosaves of closed tabs. Keeps `MAX_AUTOSAVES` with unsaved changes, and as many without. */
-export async function pruneAutosaves(
-  db: WorkspaceDb,
-  slots: readonly AutosaveRecord[],
-  active: ReadonlySet<string>,
-): Promise<void> {
-  const closed = slots.filter(({ id }) => !active.has(id))
-  const unsaved = getOrphanedAutosaves(closed, active)
-  for (const { id } of [
-    ...closed.filter(({ isUnsaved }) => !isUnsaved).slice(MAX_AUTOSAVES),
-    ...unsaved.slice(MAX_AUTOSAVES),
-  ]) {
-    await db.update('slots', id, () => undefined)
-  }
+/** Deletes the oldest autosaves. `active` has the ids that open tabs use. */
+export async function pruneAutosaves(db: WorkspaceDb, active: ReadonlySet<string>): Promise<void> {
+  const closed = parseAutosaveRecords(await db.getAll('autosaves')).filter(({ id }) => !active.has(id))
+  for (const { id } of closed.slice(MAX_AUTOSAVES)) await db.delete('autosaves', id)
 }
 
 /** The name prefix of the Web Lock that a tab holds on its autosave, to tell other tabs that it is in use. */
-
 const LOCK_PREFIX = 'faultline '
 
 /** How long to wait for an autosave's lock. After a reload, the previous page may still hold it briefly. */

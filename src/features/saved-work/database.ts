@@ -1,23 +1,20 @@
-import type { SavedLectureRecord, NamedSaveRecord, AutosaveRecord } from './record-schemas.ts'
 import { openDB, type IDBPDatabase } from 'idb'
 
-/** IndexedDB storage for named workspaces (`works`), per-tab autosaves (`slots`) and lectures. */
+/** IndexedDB storage for autosaves and lectures. */
 
-export type IndexedDbStoreName = 'works' | 'slots' | 'lectures'
-
-type StoredRecord = NamedSaveRecord | AutosaveRecord | SavedLectureRecord
+type StoreName = 'autosaves' | 'lectures'
 
 /** The database of saved work. Every method rejects with a `DOMException` if storage is unavailable. */
 export interface WorkspaceDb {
-  getAll(storeName: IndexedDbStoreName): Promise<readonly unknown[]>
-  put(storeName: IndexedDbStoreName, record: StoredRecord): Promise<void>
-  /** Atomically replaces a record with the result of `updater`, or deletes it if that is `undefined`. */
-  update(storeName: IndexedDbStoreName, id: string, updater: (current: unknown) => unknown): Promise<void>
+  /** Returns the records without validating them. Even a corrupt one has an `id`, because that is the store's key. */
+  getAll(storeName: StoreName): Promise<readonly { readonly id: string }[]>
+  /** Adds a record, or replaces the one with the same `id`. */
+  put(storeName: StoreName, record: object): Promise<void>
+  delete(storeName: StoreName, id: string): Promise<void>
 }
 
-/** The IndexedDB schema version. Version 2 added the `lectures` store. */
-const VERSION = 2
-const storeNames: readonly IndexedDbStoreName[] = ['works', 'slots', 'lectures']
+const VERSION = 3
+const storeNames: readonly StoreName[] = ['autosaves', 'lectures']
 
 let dbPromise: Promise<IDBPDatabase> | undefined
 
@@ -53,22 +50,11 @@ export const workspaceDb: WorkspaceDb = {
 
   put: async (storeName, record) => {
     const transaction = (await getDb()).transaction(storeName, 'readwrite')
-    const request = put(transaction.store, record)
+    const request = transaction.store.put(record)
     // Commit explicitly: auto-commit waits for the page, which may have been unloaded by then.
     transaction.commit()
     await Promise.all([request, transaction.done])
   },
 
-  update: async (storeName, id, updater) => {
-    const transaction = (await getDb()).transaction(storeName, 'readwrite')
-    const { store } = transaction
-    const apply = async () => {
-      const next = updater(await store.get(id))
-      await (next === undefined ? store.delete(id) : store.put(next))
-    }
-    await Promise.all([apply(), transaction.done])
-  },
+  delete: async (storeName, id) => (await getDb()).delete(storeName, id),
 }
-
-/** Stores a record. It is `async` so that a synchronous throw becomes a rejection. */
-const put = async (store: { put(record: unknown): Promise<unknown> }, record: unknown) => store.put(record)

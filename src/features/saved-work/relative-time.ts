@@ -1,5 +1,4 @@
 import { countWithNoun } from '../../lib/format-text.ts'
-import type { AutosaveRecord } from './record-schemas.ts'
 
 const MINUTE_MS = 60_000
 const HOUR_MS = 60 * MINUTE_MS
@@ -12,9 +11,4 @@ export function formatTimeAgo(then: number, now: number): string {
   if (elapsedMs < HOUR_MS) return countWithNoun(Math.floor(elapsedMs / MINUTE_MS), 'minute ago', 'minutes ago')
   if (elapsedMs < DAY_MS) return countWithNoun(Math.floor(elapsedMs / HOUR_MS), 'hour ago', 'hours ago')
   return countWithNoun(Math.floor(elapsedMs / DAY_MS), 'day ago', 'days ago')
-}
-
-/** Formats a saved workspace's run count and age, such as "3 runs · 5 minutes ago". */
-export function formatSaveRunCountAndAge({ runs, savedAt }: Pick<AutosaveRecord, 'runs' | 'savedAt'>): string {
-  return `${countWithNoun(runs, 'run')} · ${formatTimeAgo(savedAt, Date.now())}`
 }

@@ -1,4 +1,3 @@
-import { withDeletedServersListed } from '../../core/engine/deleted-server-references.ts'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import {
@@ -30,7 +29,7 @@ import {
 } from './workspace-file.ts'
 import { markWorkspaceSaved } from './unsaved-changes.ts'
 import { restoreLessonStopDrafts } from '../stop-editor/stop-drafts-and-actions.ts'
-import { parseAutosaveRecords, type NamedSaveRecord, type AutosaveRecord } from './record-schemas.ts'
+import { parseAutosaveRecords, type AutosaveRecord } from './record-schemas.ts'
 import { workspaceDb } from './database.ts'
 import { defaultRunBudget, extendedRunBudget } from '../../core/engine/run-budget.ts'
 import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
@@ -45,7 +44,7 @@ export async function openWorkspaceOrScenarioText(content: string, file: string)
     const workspace = await restoreWorkspace(parsed, file)
     // The file already holds this state.
     markWorkspaceSaved(workspace)
-    return { ...workspace, ...(parsed.name !== undefined && { saved: { name: parsed.name } }) }
+    return workspace
   }
   return withFilePath(file, '', async () => {
     const protocol = await loadProtocolFor(parsed)
@@ -92,7 +91,7 @@ async function loadOrigin(savedOrigin: SavedOriginScenario) {
   const origin = isPreset ? await loadScenario(savedOrigin) : savedOrigin
   const protocol = await loadProtocolFor(origin)
   if (!isPreset) assertKnownCheckIds(origin, protocol)
-  return { origin: isPreset ? origin : withDeletedServersListed(origin, protocol), isPreset, protocol }
+  return { origin, isPreset, protocol }
 }
 
 /** Restores one saved run. It must use the protocol of `base`, unless it has its own `source`. */
@@ -103,7 +102,7 @@ async function restoreRun(
   task: LongTaskContext,
   isOwn: boolean,
 ): Promise<RunListEntry> {
-  const { variant, source, title, kind, name = '', parent, forkedAt, isPruned: isHidden = false, seen } = saved
+  const { variant, source, title, kind, name = '', parent, forkedAt, isHidden = false, frontier } = saved
   const { scenario, ...stored } = await loadSavedScenario(saved)
   const loaded = source === undefined ? undefined : await loadOrigin(source)
   const {
@@ -117,7 +116,7 @@ async function restoreRun(
   const authored =
     original && !hasSameCluster(original, stored.authored) ? withoutLessonStops(original) : stored.authored
   const protocol = await loadProtocolFor(scenario)
-  if (protocol.id !== id) throw new ScenarioError('plays.protocol', `"${protocol.id}"`, formatAllowedValues([id]))
+  if (protocol.id !== id) throw new ScenarioError('scenario.protocol', `"${protocol.id}"`, formatAllowedValues([id]))
   const run = createTimeSlicedRun(scenario, protocol, authored, isOwn ? extendedRunBudget : defaultRunBudget)
   await simulateRunWithProgress(run, task).catch((error: unknown) => {
     if (!isOwn || !(error instanceof InputLimitExceededError)) throw error
@@ -128,13 +127,12 @@ async function restoreRun(
     variant,
     ...(loaded && { source: { origin: loaded.origin, isPreset: loaded.isPreset, variant } }),
     ...(kind && { kind }),
-    // Older files call the original run 'Story'.
-    ...(title !== undefined && { title: title === 'Story' ? 'Original' : title }),
+    ...(title !== undefined && { title }),
     name,
     ...(parent !== undefined && { parent: getRunLetter(parent) }),
     ...(forkedAt !== undefined && { forkedAt }),
     isHidden,
-    frontier: simulateToTimeAndStep(run.timeline, Math.min(seen.at, getReachableEnd(run)), seen.steps),
+    frontier: simulateToTimeAndStep(run.timeline, Math.min(frontier.at, getReachableEnd(run)), frontier.steps),
   }
 }
 
@@ -147,9 +145,8 @@ const getReachableEnd = ({ timeline, plan }: Run): number =>
 
 const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 
-async function loadSavedScenario({ plays }: SavedRun): Promise<{ scenario: Scenario; authored: Scenario }> {
-  if (typeof plays === 'string') return openShareLink(plays, registry)
-  const scenario = withDeletedServersListed(plays, await loadProtocolFor(plays))
+async function loadSavedScenario({ scenario }: SavedRun): Promise<{ scenario: Scenario; authored: Scenario }> {
+  if (typeof scenario === 'string') return openShareLink(scenario, registry)
   return { scenario, authored: withoutLessonStops(scenario) }
 }
 
@@ -160,33 +157,26 @@ async function withFilePath<Result>(file: string, path: string, open: () => Prom
   } catch (error) {
     if (error instanceof ShareLinkError) {
       throw new FileOpenError(
-        `“${file}” cannot be opened because the link at ${path}.plays is invalid. ${error.message}`,
+        `“${file}” cannot be opened because the link at ${path}.scenario is invalid. ${error.message}`,
       )
     }
     throw scenarioErrorToFileError(file, error, path)
   }
 }
 
-export async function openNamedSave({ id, name, savedAt, work: json }: NamedSaveRecord): Promise<Workspace> {
-  const workspace = await restoreWorkspace(parseWorkspaceFile(json, name), name, true)
-  markWorkspaceSaved(workspace)
-  return { ...workspace, saved: { named: { id, name, savedAt } } }
-}
-
 /** Restores an autosave. Later changes overwrite the same record. Throws `FileOpenError`. */
-export async function openAutosave(slot: AutosaveRecord): Promise<Workspace> {
-  const { id, title, named, isUnsaved, drafts, hasSentWords: shareLinkHasCustomText, work: json } = slot
-  const name = named?.name ?? title
-  const workspace = await restoreWorkspace(parseWorkspaceFile(json, name), name, true)
+export async function openAutosave(record: AutosaveRecord): Promise<Workspace> {
+  const { id, title, isUnsaved, drafts, hasThirdPartyText } = record
+  const workspace = await restoreWorkspace(parseWorkspaceFile(record.workspace, title), title, true)
   if (isUnsaved) markWorkspaceSaved(workspace, [])
   else markWorkspaceSaved(workspace)
   restoreLessonStopDrafts(workspace.player, drafts)
-  return { ...workspace, shareLinkHasCustomText, saved: { slot: id, ...(named && { named }) } }
+  return { ...workspace, shareLinkHasCustomText: hasThirdPartyText, autosaveId: id }
 }
 
 /** Restores this tab's workspace after a reload. Returns `undefined` if there is none; throws `FileOpenError`. */
 export async function restoreAutosaveAfterReload(slot: string): Promise<Workspace | undefined> {
-  const records = await workspaceDb.getAll('slots').catch(() => [])
+  const records = await workspaceDb.getAll('autosaves').catch(() => [])
   const record = parseAutosaveRecords(records).find(({ id }) => id === slot)
   return record && openAutosave(record)
 }

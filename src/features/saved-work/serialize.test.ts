@@ -66,10 +66,10 @@ describe('workspace round trip', () => {
     const names = Array.from({ length: 9000 }, (_, i) => `a stop that says ${(i * 7919) % 9973} ${i * i}`)
     const large = {
       ...serializeWorkspace(workspace).runs[0]!,
-      plays: { ...workspace.player.run().plan.scenario, stops: names.map((say) => ({ when: 1, say })) },
+      scenario: { ...workspace.player.run().plan.scenario, stops: names.map((say) => ({ when: 1, say })) },
     }
     const opened = await restoreWorkspace({ ...serializeWorkspace(workspace), runs: [large] }, 'large')
-    expect(typeof serializeWorkspace(opened).runs[0]!.plays).toBe('object')
+    expect(typeof serializeWorkspace(opened).runs[0]!.scenario).toBe('object')
     expect(snapshot((await roundTrip(opened)).player)).toEqual(snapshot(opened.player))
   })
 
@@ -114,7 +114,6 @@ describe('saved answers', () => {
 
   test('omits answers by default, so that the questions are asked again', async () => {
     const file = serializeWorkspace(await createAnsweredWorkspace())
-    expect(file).toMatchObject({ faultline: 1 })
     expect(file).not.toHaveProperty('answers')
     expect(isAskedAgain(await restoreWorkspace(file, 'old'))).toBe(true)
   })
@@ -131,12 +130,17 @@ describe('saved answers', () => {
 describe('invalid files', () => {
   test.each<[string, (file: Record<string, any>) => unknown, RegExp]>([
     ['invalid JSON', () => '{"faultline": 1, "runs": [', /“mine\.json” is not valid JSON/],
-    ['newer version', (file) => ({ ...file, faultline: 3 }), /newer version of Faultline \(format 3\).*Reload/],
+    ['newer version', (file) => ({ ...file, faultline: 4 }), /newer version of Faultline \(format 4\).*Reload/],
+    ['older version', (file) => ({ ...file, faultline: 2 }), /older version of Faultline \(format 2\)/],
     ['no runs', (file) => ({ ...file, runs: [] }), /at runs\. .*found a list of 0/],
     ['missing moment', (file) => void delete file['moment'], /at moment\. .*found nothing/],
     ['unknown field', (file) => ({ ...file, extra: 1 }), /at extra\. .*found the unknown field/],
-    ['invalid answer', (file) => void (file['answers'] = [{ stop: 'Well?', given: -1 }]), /at answers\[0\]\.given/],
-    ['pruned run shown', (file) => ({ ...file, shown: 2 }), /at shown\. .*found 2/],
+    [
+      'invalid answer',
+      (file) => void (file['answers'] = [{ question: 'Well?', answer: -1 }]),
+      /at answers\[0\]\.answer/,
+    ],
+    ['hidden run shown', (file) => ({ ...file, shown: 2 }), /at shown\. .*found 2/],
     ['unknown preset', (file) => ({ ...file, origin: 'Z99' }), /at origin\S* .*found "Z99"/],
     [
       'parent after its child',
@@ -145,17 +149,17 @@ describe('invalid files', () => {
     ],
     [
       'truncated link',
-      (file) => void (file['runs'][1].plays = file['runs'][1].plays.slice(0, -4)),
-      /the link at runs\[1\]\.plays is invalid\. The link is incomplete/,
+      (file) => void (file['runs'][1].scenario = file['runs'][1].scenario.slice(0, -4)),
+      /the link at runs\[1\]\.scenario is invalid\. The link is incomplete/,
     ],
     [
       'invalid scenario',
-      (file) => void (file['runs'][1].plays = { ...sampleScenario, nodes: -1 }),
-      /at runs\[1\]\.plays\.nodes\. Expected a whole number .*found -1/,
+      (file) => void (file['runs'][1].scenario = { ...sampleScenario, nodes: -1 }),
+      /at runs\[1\]\.scenario\.nodes\. Expected a whole number .*found -1/,
     ],
     [
       'unknown protocol',
-      (file) => void (file['runs'][1].plays = { ...sampleScenario, protocol: 'paxi' }),
+      (file) => void (file['runs'][1].scenario = { ...sampleScenario, protocol: 'paxi' }),
       /at runs\[1\]\S* .*found "paxi"/,
     ],
     ['excessive nesting', () => `{"faultline":${'['.repeat(100_000)}`, /not valid JSON/],

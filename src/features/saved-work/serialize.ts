@@ -9,7 +9,7 @@ import type { Run } from '../../runtime/run.ts'
 import { toShareLinkMoment } from '../../ui/state/share-link-moment.ts'
 import { runTimeSliced } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
-import type { SavedOriginScenario, SavedRun, WorkspaceFile } from './workspace-file.ts'
+import { FORMAT_VERSION, type SavedOriginScenario, type SavedRun, type WorkspaceFile } from './workspace-file.ts'
 import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
 
 export function serializeWorkspace(workspace: Workspace): WorkspaceFile {
@@ -17,7 +17,7 @@ export function serializeWorkspace(workspace: Workspace): WorkspaceFile {
   const { movedNodes } = workspace.player.session()
   const indexById = new Map(runs.map(({ id }, index) => [id, index]))
   return {
-    faultline: 1,
+    faultline: FORMAT_VERSION,
     origin: toSavedOrigin(workspace),
     runs: runs.map((entry) => serializeRun(entry, workspace, indexById)),
     shown,
@@ -40,7 +40,7 @@ function serializeRun(entry: RunListEntry, workspace: Workspace, indexById: Read
   const { run, variant, source, kind, title, name, parent, forkedAt, isHidden, frontier } = entry
   const parentIndex = parent === undefined ? undefined : indexById.get(parent)
   return {
-    plays: toLinkOrScenario(run, source ?? workspace, variant),
+    scenario: toLinkOrScenario(run, source ?? workspace, variant),
     ...(variant !== undefined && { variant }),
     ...(source && { source: toSavedOrigin(source) }),
     ...(kind && { kind }),
@@ -48,8 +48,8 @@ function serializeRun(entry: RunListEntry, workspace: Workspace, indexById: Read
     ...(name !== '' && { name }),
     ...(parentIndex !== undefined && { parent: parentIndex }),
     ...(forkedAt !== undefined && { forkedAt }),
-    ...(isHidden && { isPruned: isHidden }),
-    seen: toShareLinkMoment(run.timeline, frontier),
+    ...(isHidden && { isHidden }),
+    frontier: toShareLinkMoment(run.timeline, frontier),
   }
 }
 
@@ -92,4 +92,4 @@ export const isSameWorkspaceFile = (a: WorkspaceFile, b: WorkspaceFile): boolean
   comparisonKey(a) === comparisonKey(b)
 
 const comparisonKey = ({ origin, runs }: WorkspaceFile): string =>
-  JSON.stringify([origin, runs.map((run) => ({ ...run, seen: undefined }))])
+  JSON.stringify([origin, runs.map((run) => ({ ...run, frontier: undefined }))])

@@ -68,20 +68,20 @@ describe('oversized runs', () => {
     )
   })
 
-  const start = { plays: bare, seen: { at: 0 } }
+  const start = { scenario: bare, frontier: { at: 0 } }
   const getFileOutcome = (origin: string, runs: readonly object[]) => {
-    const file = parseWorkspaceFile({ faultline: 1, origin, runs, shown: 0, moment: { at: 0 } }, 'a.json')
+    const file = parseWorkspaceFile({ faultline: 3, origin, runs, shown: 0, moment: { at: 0 } }, 'a.json')
     return getOutcome(restoreWorkspace(file, 'a.json'))
   }
 
   test('rejects a saved workspace in which a hidden run is endless', async () => {
-    const runs = [start, { plays: { ...bare, endMs: YEARS_MS }, seen: { at: YEARS_MS * 1000 } }]
+    const runs = [start, { scenario: { ...bare, endMs: YEARS_MS }, frontier: { at: YEARS_MS * 1000 } }]
     expect(await getFileOutcome('E3', runs)).toMatch(/^FileError: .*at runs\[1\]\.endMs/)
   })
 
   test("rejects a saved run whose protocol differs from its origin's", async () => {
     expect(await getFileOutcome('F1', [start])).toMatch(
-      /^FileError: .*at runs\[0\]\.plays\.protocol\. Expected "raft", but found "primary-backup"/,
+      /^FileError: .*at runs\[0\]\.scenario\.protocol\. Expected "raft", but found "primary-backup"/,
     )
   })
 

@@ -4,7 +4,7 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 export function describeStorageError(error: unknown): string {
   if (!(error instanceof DOMException)) throw error
   if (error.name === 'QuotaExceededError')
-    return 'Browser storage is full, so your work will be lost when you close the page. Save it as a file, or delete saved work that you no longer need.'
+    return 'Browser storage is full, so your work will be lost when you close the page. Save it as a file, or delete lectures that you no longer need.'
   if (error.name === 'VersionError')
     return 'This browser contains work saved by a newer version of Faultline, so this version cannot open or save work in the browser. Reload the page to update. Until then, save your work as a file.'
   if (error.name === 'NetworkError')

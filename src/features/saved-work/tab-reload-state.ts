@@ -4,7 +4,7 @@ import { useUiStore, type Theme } from '../../ui/state/ui-store.ts'
 import { parseThemeParam } from '../../ui/state/theme.ts'
 
 /** Stores the id of this tab's autosave across reloads. Without storage, a reload falls back to the URL. */
-const lastSlot = webStorageItem('sessionStorage', 'faultline')
+const lastSlot = webStorageItem('sessionStorage', 'faultline.autosave')
 
 /** Returns the part of the URL that identifies the run: the fragment, or else the path and query. */
 const getUrlKey = (): string => location.hash || `${location.pathname}${location.search}`
@@ -18,19 +18,19 @@ export function loadTabAutosaveSlot(): string | undefined {
   return urlKey === getUrlKey() ? slot : undefined
 }
 
-/** The theme and lecture position (`going`) that this tab restores after a reload or crash. */
+/** The theme and lecture position that this tab restores after a reload or crash. */
 interface StoredPresentation {
   readonly theme: Theme
-  readonly going?: unknown
+  readonly lecturePosition?: unknown
 }
 
-const presentation = webStorageItem('sessionStorage', 'faultline.given')
+const presentation = webStorageItem('sessionStorage', 'faultline.presentation')
 
-export function saveThemeAndLecturePosition(position: unknown): void {
+export function saveThemeAndLecturePosition(lecturePosition: unknown): void {
   const { theme } = useUiStore.getState()
   // Store nothing for the defaults, so that the next load can render immediately.
-  const isDefault = position === undefined && theme === parseThemeParam('')
-  presentation.write(isDefault ? undefined : JSON.stringify({ theme, going: position }))
+  const isDefault = lecturePosition === undefined && theme === parseThemeParam('')
+  presentation.write(isDefault ? undefined : JSON.stringify({ theme, lecturePosition }))
 }
 
 /** Returns the theme and lecture position from before a reload, or `undefined` after opening another link. */
@@ -43,7 +43,7 @@ export function loadThemeAndLecturePosition(): StoredPresentation | undefined {
   // Speaker windows and embedded frames share the tab's session storage, but must not restore from it.
   if (/[?&](?:speaker|embed)=/.test(location.search)) return undefined
   const stored = tryParseJson(presentation.read())
-  return isRecord(stored)
-    ? { theme: parseThemeParam(isFresh ? location.search : `theme=${String(stored['theme'])}`), going: stored['going'] }
-    : undefined
+  if (!isRecord(stored)) return undefined
+  const theme = parseThemeParam(isFresh ? location.search : `theme=${String(stored['theme'])}`)
+  return { theme, lecturePosition: stored['lecturePosition'] }
 }

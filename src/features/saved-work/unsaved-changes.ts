@@ -2,7 +2,7 @@ import type { RunListEntry } from '../../runtime/player/run-list.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 
-/** Each workspace's runs at the time it was last saved under a name or to a file. */
+/** Each workspace's runs at the time it was last known to be stored elsewhere, such as in a file. */
 const savedRuns = new WeakMap<Player, readonly RunListEntry[]>()
 
 /** Records `runs` as saved. Pass `[]` to mark the whole workspace as unsaved. */

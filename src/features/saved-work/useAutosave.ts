@@ -6,36 +6,31 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { formatTimeAgo } from './relative-time.ts'
 import { parseAutosaveRecords, type AutosaveRecord } from './record-schemas.ts'
-import { getOrphanedAutosaves, getLockedAutosaveSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
+import { getLockedAutosaveSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
 import { workspaceDb } from './database.ts'
 import { hasLessonStopDrafts, getLessonStopDrafts } from '../stop-editor/stop-drafts-and-actions.ts'
 import { getWorkspaceTitle } from '../../ui/state/workspace-title-and-demo-copy.ts'
 import { computeRunChecksum } from '../../ui/state/time-slicing.ts'
 import type { Workspace } from '../../ui/state/workspace.ts'
 import { saveTabAutosaveSlot } from './tab-reload-state.ts'
-import { useSavedWork } from './saved-work-store.ts'
 import { hasStorageFailed, reportStorageError } from './storage-errors.ts'
 import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
-import { hasAnsweredAnyQuestion, withLearnerAnswers } from './workspace-file.ts'
+import { hasAnsweredAnyQuestion, withLearnerAnswers, type WorkspaceFile } from './workspace-file.ts'
 
 /** Autosaves the open workspace and offers to restore unsaved work from earlier sessions. */
 export function useAutosave(): void {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
   const offered = useRef<Notice>(undefined)
-  const offer = useStableCallback((text: string, label: string, slot: AutosaveRecord, hasMore: boolean) => {
+  const offer = useStableCallback((text: string, label: string, slot: AutosaveRecord) => {
     const open = async () => {
       const { openAutosave } = await import('./restore-workspace.ts')
       await opener.workspace(() => openAutosave(slot))
     }
-    const seeAll = { label: 'See all', onClick: () => useUiStore.getState().openDrawer('saved') }
-    offered.current = {
-      text,
-      actions: [{ label, onClick: () => void open() }, ...(hasMore ? [seeAll] : [])],
-    }
+    offered.current = { text, actions: [{ label, onClick: () => void open() }] }
     queueNotice(offered.current)
   })
-  // Dismiss the offer once the user plays, seeks or intervenes. The autosave remains in the panel.
+  // Dismiss the offer once the user plays, seeks or intervenes.
   useEffect(() => {
     const { player } = workspace
     const [run, { at }] = [player.run(), player.getState()]
@@ -47,19 +42,19 @@ export function useAutosave(): void {
   }, [workspace])
   useEffect(() => {
     const onAbandoned = (slot: AutosaveRecord) => {
-      if (!isPresenting()) offer(`Your work on “${slot.title}” was autosaved.`, 'Reopen', slot, false)
+      if (!isPresenting()) offer(`Your work on “${slot.title}” was autosaved.`, 'Reopen', slot)
     }
     return startAutosave(workspace, onAbandoned)
   }, [workspace, offer])
-  const isFresh = useRef(workspace.saved === undefined)
+  const isFresh = useRef(workspace.autosaveId === undefined)
   useEffect(() => {
     const offerLast = async () => {
-      const [slot, ...others] = await loadOrphanedAutosaves()
+      const slot = await findOrphanedAutosave()
       if (!slot || slot.isOffered) return
-      await workspaceDb.put('slots', { ...slot, isOffered: true }).catch(ignoreError)
+      await workspaceDb.put('autosaves', { ...slot, isOffered: true }).catch(ignoreError)
       const ago = formatTimeAgo(slot.savedAt, Date.now())
       const text = `You were working on “${slot.title}” ${ago}.`
-      offer(text, 'Continue', slot, others.length > 0)
+      offer(text, 'Continue', slot)
     }
     // The course page has its own offer to continue.
     const isOffered = useNavigation.getState().path.startsWith('/course/') && readLastVisitedScenario() !== undefined
@@ -82,9 +77,13 @@ function queueNotice(notice: Notice): void {
   })
 }
 
-async function loadOrphanedAutosaves(): Promise<readonly AutosaveRecord[]> {
-  const [slots, active] = await Promise.all([workspaceDb.getAll('slots').catch(ignoreError), getLockedAutosaveSlots()])
-  return getOrphanedAutosaves(parseAutosaveRecords(slots), active)
+/** Returns the latest autosave that a closed tab left with unsaved changes. */
+async function findOrphanedAutosave(): Promise<AutosaveRecord | undefined> {
+  const [slots, active] = await Promise.all([
+    workspaceDb.getAll('autosaves').catch(ignoreError),
+    getLockedAutosaveSlots(),
+  ])
+  return parseAutosaveRecords(slots).find(({ id, isUnsaved }) => isUnsaved && !active.has(id))
 }
 
 /** Treats a storage error as an empty result. Errors matter only once there is something to save. */
@@ -95,37 +94,49 @@ const SAVE_DELAY_MS = 500
 
 /** The delay before the serializer is preloaded. Loading it later could fail after a new deployment. */
 const PRELOAD_DELAY_MS = 2000
-const loadSerializer = () =>
-  import('./serialize.ts').catch(() => {
+
+/** The serializer, once it has loaded. Even a repeated `import()` waits for a task, which an unloading page never runs. */
+let serializer: { readonly serializeWorkspaceAsync: (workspace: Workspace) => Promise<WorkspaceFile> } | undefined
+
+const loadSerializer = async () =>
+  (serializer ??= await import('./serialize.ts').catch(() => {
     throw new DOMException('The module that saves your work failed to load.', 'NetworkError')
-  })
+  }))
+const preloadSerializer = () => void loadSerializer().catch(() => undefined)
 
 /** The root element has this attribute from a change until its autosave. */
 const PENDING = 'data-autosave-pending'
 const markPending = (value: boolean) => document.documentElement.toggleAttribute(PENDING, value)
 const isPending = () => document.documentElement.hasAttribute(PENDING)
 
+/** The autosave of this tab's previous workspace. It is kept until the open workspace has an autosave of its own. */
+let replacedId: string | undefined
+
+async function deleteOldAutosaves(): Promise<void> {
+  const active = await getLockedAutosaveSlots()
+  if (replacedId !== undefined && !active.has(replacedId)) await workspaceDb.delete('autosaves', replacedId)
+  await pruneAutosaves(workspaceDb, active)
+}
+
 /**
  * Autosaves the workspace whenever playback is paused and when the page is hidden. The returned function stops
  * autosaving, and calls `onAbandoned` if there were unsaved changes.
  */
 function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord) => void): () => void {
-  const { player, saved } = workspace
+  const { player, autosaveId } = workspace
   const slotLock = new AbortController()
   const listeners = new AbortController()
-  let named = saved?.named ?? null
   let slot: string | undefined
   let isWritten = false
   let changeCount = 0
   let timer: ReturnType<typeof setTimeout> | undefined
-  const slotPromise = claimAutosaveSlot(saved?.slot, slotLock.signal)
+  const slotPromise = claimAutosaveSlot(autosaveId, slotLock.signal)
   void slotPromise.then((id) => (slot = id))
-  useSavedWork.setState({ currentSave: named })
 
   const shouldSave = () => hasUserChanges(workspace) || hasAnsweredAnyQuestion(workspace) || hasLessonStopDrafts(player)
   async function write(id: string): Promise<AutosaveRecord | undefined> {
     if (!shouldSave()) {
-      if (isWritten) await workspaceDb.update('slots', id, () => undefined)
+      if (isWritten) await workspaceDb.delete('autosaves', id)
       isWritten = false
       return undefined
     }
@@ -134,23 +145,16 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
     const record = {
       id,
       title: getWorkspaceTitle(workspace),
-      runs: player.getState().runs.length,
       savedAt: Date.now(),
       isUnsaved: hasUnsavedChanges(workspace) || hasLessonStopDrafts(player),
       isOffered: false,
       drafts: [...getLessonStopDrafts(player)],
-      hasSentWords: workspace.shareLinkHasCustomText ?? false,
-      ...(named && { named }),
-      work: withLearnerAnswers(file, workspace),
+      hasThirdPartyText: workspace.shareLinkHasCustomText ?? false,
+      workspace: withLearnerAnswers(file, workspace),
     }
     // Write first: if the page is unloading, later requests will not run.
-    await workspaceDb.put('slots', record)
-    if (!isWritten)
-      await pruneAutosaves(
-        workspaceDb,
-        parseAutosaveRecords(await workspaceDb.getAll('slots')),
-        await getLockedAutosaveSlots(),
-      )
+    await workspaceDb.put('autosaves', record)
+    if (!isWritten) await deleteOldAutosaves()
     isWritten = true
     return record
   }
@@ -170,6 +174,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
   function writeSoon(): void {
     changeCount++
     markPending(true)
+    if (shouldSave()) preloadSerializer()
     clearTimeout(timer)
     if (player.getState().status !== 'playing') timer = setTimeout(() => void writeWithChecksum(), SAVE_DELAY_MS)
   }
@@ -196,25 +201,19 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
     (hasUnsavedChanges(workspace) || hasLessonStopDrafts(player))
   addEventListener('beforeunload', (event) => void (isAtRisk() && event.preventDefault()), { signal })
   document.addEventListener('visibilitychange', () => document.hidden && void tryWrite(), { signal })
-  const unsubscribers = [
-    player.subscribe(writeSoon),
-    useSavedWork.subscribe(({ currentSave }) => {
-      if (currentSave === named) return
-      named = currentSave
-      writeSoon()
-    }),
-  ]
+  const unsubscribe = player.subscribe(writeSoon)
   if (hasUserChanges(workspace)) writeSoon()
-  const preloadTimer = setTimeout(() => void loadSerializer().catch(() => undefined), PRELOAD_DELAY_MS)
+  const preloadTimer = setTimeout(preloadSerializer, PRELOAD_DELAY_MS)
 
   return () => {
     clearTimeout(preloadTimer)
     listeners.abort()
     markPending(false)
-    unsubscribers.forEach((unsubscribe) => unsubscribe())
+    unsubscribe()
     const finish = async () => {
       const record = await tryWrite()
       slotLock.abort()
+      if (record) replacedId = record.id
       if (record?.isUnsaved) onAbandoned(record)
     }
     void finish()

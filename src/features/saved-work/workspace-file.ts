@@ -22,25 +22,24 @@ import type { Workspace } from '../../ui/state/workspace.ts'
 import { AlteredRecordingError } from '../../core/engine/tape.ts'
 
 /**
- * The JSON format of a saved workspace, in IndexedDB and in files: `{ "faultline": 1, … }`. A run is stored as a share
+ * The JSON format of a saved workspace, in IndexedDB and in files: `{ "faultline": 3, … }`. A run is stored as a share
  * link, whose format is stable, or as a full scenario if it does not fit in a link.
  */
 
-/** The newest file format. Version 2 adds quiz answers; a file without any is still written as version 1. */
-const LATEST_VERSION = 2
+export const FORMAT_VERSION = 3
 const MAX_RUNS = 1000
 
 /** The id of a built-in scenario, or a full scenario. */
 const originSchema = v.lazy((input) => (typeof input === 'string' ? textSchema : scenarioSchema))
 /** A share link's hash, or the full scenario of the run. */
-const playsSchema = v.lazy((input) => (typeof input === 'string' ? shareLinkFragmentSchema : scenarioSchema))
+const runScenarioSchema = v.lazy((input) => (typeof input === 'string' ? shareLinkFragmentSchema : scenarioSchema))
 
 const naturalSchema = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
 /** A point in a run. `at` is in µs. `steps` counts the events done at that instant, and is omitted if all are. */
 const momentSchema = objectSchema({ at: naturalSchema, steps: v.optional(naturalSchema) })
 
 const runSchema = objectSchema({
-  plays: playsSchema,
+  scenario: runScenarioSchema,
   /** The id of the scenario variant that this run is based on. */
   variant: v.optional(textSchema),
   /** The scenario that this run is based on, if it differs from the workspace's. */
@@ -51,23 +50,22 @@ const runSchema = objectSchema({
   /** The index of the run that this one was forked from. `forkedAt` is the time of the fork in µs. */
   parent: v.optional(naturalSchema),
   forkedAt: v.optional(naturalSchema),
-  isPruned: v.optional(booleanSchema),
+  isHidden: v.optional(booleanSchema),
   /** The furthest moment that has been played. */
-  seen: momentSchema,
+  frontier: momentSchema,
 })
 
 const answerSchema = objectSchema({
   /** Identifies the question that was answered: its caption and its text, on one line each. */
-  stop: boundedTextSchema(2 * untrustedInputLimits.paragraphChars + 1),
+  question: boundedTextSchema(2 * untrustedInputLimits.paragraphChars + 1),
   /** The index of the chosen option, or `skip`. */
-  given: v.union([naturalSchema, v.literal('skip')], 'a number (0 or more) or "skip"'),
+  answer: v.union([naturalSchema, v.literal('skip')], 'a number (0 or more) or "skip"'),
 })
 
 const coordinateSchema = integerRangeSchema(0, MAX_NODE_COORDINATE)
 
 const workspaceSchema = objectSchema({
-  faultline: v.picklist([1, LATEST_VERSION], `format version 1 or ${LATEST_VERSION}`),
-  name: v.optional(textSchema),
+  faultline: v.literal(FORMAT_VERSION, `format version ${FORMAT_VERSION}`),
   origin: originSchema,
   /** The saved runs, in the order of their labels A, B, … */
   runs: boundedListSchema(runSchema),
@@ -101,9 +99,14 @@ export function parseJsonFile(content: string, fileName: string): unknown {
 /** Validates a saved workspace from IndexedDB or a file. Throws `FileOpenError`. */
 export function parseWorkspaceFile(json: unknown, fileName: string): WorkspaceFile {
   const version = isRecord(json) ? json['faultline'] : undefined
-  if (typeof version === 'number' && version > LATEST_VERSION) {
+  if (typeof version === 'number' && version < FORMAT_VERSION) {
     throw new FileOpenError(
-      `“${fileName}” was saved by a newer version of Faultline (format ${version}). This version reads formats up to ${LATEST_VERSION}. Reload the page or update Faultline, then open the file again.`,
+      `“${fileName}” was saved by an older version of Faultline (format ${version}), and this version cannot open it.`,
+    )
+  }
+  if (typeof version === 'number' && version > FORMAT_VERSION) {
+    throw new FileOpenError(
+      `“${fileName}” was saved by a newer version of Faultline (format ${version}). This version reads format ${FORMAT_VERSION}. Reload the page or update Faultline, then open the file again.`,
     )
   }
   return withFileErrors(fileName, () => {
@@ -141,7 +144,7 @@ function validateRunIndexes({ runs, shown: shownIndex }: WorkspaceFile): void {
       throw new ScenarioError(`runs[${i}].parent`, formatValueForError(parent), 'the index of an earlier run')
   }
   const found = runs[shownIndex]
-  if (!found || found.isPruned) {
+  if (!found || found.isHidden) {
     throw new ScenarioError('shown', formatValueForError(shownIndex), 'the index of a run that is not hidden')
   }
 }
@@ -184,12 +187,11 @@ export function isWorkspaceOrScenario(content: string): boolean {
 export const hasAnsweredAnyQuestion = ({ player }: Workspace): boolean =>
   [...player.session().answers.values()].some((answer) => answer !== 'skip')
 
-/** Adds the learner's answers to an autosave. Named saves and files omit them, because others may see those. */
+/** Adds the learner's answers to an autosave. Files omit them, because others may see a file. */
 export const withLearnerAnswers = (file: WorkspaceFile, { player }: Workspace): WorkspaceFile => ({
   ...file,
-  faultline: 2,
-  answers: [...player.session().answers].map(([stop, given]) => ({ stop, given })),
+  answers: [...player.session().answers].map(([question, answer]) => ({ question, answer })),
 })
 
 export const getSavedLessonAnswers = ({ answers = [] }: WorkspaceFile): ReadonlyMap<string, LessonStopAnswer> =>
-  new Map(answers.map(({ stop, given }) => [stop, given]))
+  new Map(answers.map(({ question, answer }) => [question, answer]))

@@ -35,7 +35,7 @@ test.each([
 describe('getShareLinkDeployment', () => {
   test("uses a public page's own URL even if a hosted copy exists", () => {
     const site = { url: 'https://a.example/b/', reach: 'everyone' }
-    expect(siteAt('https://a.example/b/?lang=de#A123', { hostedUrl: hosted })).toEqual(site)
+    expect(siteAt('https://a.example/b/?theme=dark#A123', { hostedUrl: hosted })).toEqual(site)
   })
 
   test.each([

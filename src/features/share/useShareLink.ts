@@ -41,15 +41,13 @@ function useRefreshableLink(workspace: Workspace): readonly [ShareLinkResult | n
 
 export const useShareLink = (workspace: Workspace): ShareLinkResult | null => useRefreshableLink(workspace)[0]
 
-/** Returns anchor props that open the current moment in the full app, in a new tab and the same language. */
+/** Returns anchor props that open the current moment in the full app, in a new tab. */
 export function useOpenInFullAppLinkProps() {
   const [result, refresh] = useRefreshableLink(useWorkspace())
-  const lang = new URLSearchParams(location.search).get('lang')
-  const query = lang === null ? '' : `?${new URLSearchParams({ lang }).toString()}`
   // If the run is too large for a link, open the app without it.
   const link = result && 'link' in result ? result.link : ''
   return {
-    href: toPageHref(`/simulator/${query}${link}`),
+    href: toPageHref(`/simulator/${link}`),
     target: '_blank',
     rel: 'noopener',
     onPointerEnter: refresh,

@@ -33,21 +33,8 @@ export interface Workspace {
   readonly notice?: PageNotice
   /** The page that generated this run: a counterexample's sandbox, a practice question or the worksheet. */
   readonly parentPage?: { readonly href: string; readonly title: string }
-  readonly saved?: SavedRef
-}
-
-/** Where a workspace was loaded from: an autosave slot, a named save, or a file that suggests a name. */
-interface SavedRef {
-  readonly slot?: string
-  readonly named?: SavedWorkspaceRef
-  readonly name?: string
-}
-
-export interface SavedWorkspaceRef {
-  readonly id: string
-  readonly name: string
-  /** Unix time in milliseconds. */
-  readonly savedAt: number
+  /** The id of the autosave that the workspace was restored from. */
+  readonly autosaveId?: string
 }
 
 export function getShownRunSource({ player, origin, isPreset }: Workspace): RunSourceScenario {

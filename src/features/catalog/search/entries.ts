@@ -116,7 +116,7 @@ const simulatorTools = [
     'Creates a link to a run. In the simulator, choose Share (on a small screen, under Tools).',
     'export, embed, QR code',
   ],
-  ['Saved work', 'Lists the runs saved in this browser. In the simulator, choose Tools → Saved work.', 'autosave'],
+  ['Saved work', 'Saves your work as a file, or opens one. In the simulator, choose Tools → Saved work.', 'autosave'],
   [
     'Help and settings',
     'Lists the keyboard shortcuts and settings. In the simulator, choose Tools → Help and settings.',

@@ -1,4 +1,4 @@
-import { useState, type DragEvent, type RefObject, useEffect } from 'react'
+import { useEffect, useState, type DragEvent, type RefObject } from 'react'
 import { scenarioCards, type ScenarioCard } from '../../../content/scenario-cards.ts'
 import { ScenarioThumbnail } from '../../catalog/thumbnails/ScenarioThumbnail.tsx'
 import { curriculumChapters } from '../../lesson/curriculum.ts'
@@ -8,9 +8,6 @@ import { TextSlideThumbnail } from '../LecturePartThumbnail.tsx'
 import { textSlideLimits } from '../../../runtime/lecture/text-slide.ts'
 import type { LecturePart } from '../../../runtime/lecture/lecture-schema.ts'
 import { createRewoundWorkspaceCopy, getWorkspaceTitle } from '../../../ui/state/workspace-title-and-demo-copy.ts'
-import { openNamedSave } from '../../saved-work/restore-workspace.ts'
-import { useSavedWork } from '../../saved-work/saved-work-store.ts'
-import { refreshSavedWork } from '../../saved-work/saved-work-actions.ts'
 import { hasUserChanges } from '../../saved-work/unsaved-changes.ts'
 import { createWorkspaceLink } from '../../share/workspace-link.ts'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
@@ -46,7 +43,7 @@ export function LecturePartPicker({ field }: { field: RefObject<HTMLInputElement
         <ScenarioSearchField inputRef={field} query={query} onChange={setQuery} />
       </div>
       {!found && <SlidePicker />}
-      {!found && <UserWorkspaces />}
+      {!found && <OpenWorkspacePicker />}
       {found && sections[0]?.cards.length === 0 && <p className="pt-6 text-muted">No scenarios match your search.</p>}
       {sections
         .filter(({ cards }) => cards.length > 0)
@@ -133,52 +130,27 @@ function Card({ card: { id, title: name, question, minutes = 0 } }: { card: Scen
   )
 }
 
-function UserWorkspaces() {
+function OpenWorkspacePicker() {
   const workspace = useWorkspace()
-  const named = useSavedWork((state) => state.named)
-  useEffect(() => void refreshSavedWork(), [])
-  const add = async (title: string, load: () => Promise<Workspace>) => {
-    try {
-      addLecturePart(await createPart(await load()), title)
-    } catch (error) {
-      void showFileOrLinkError(error)
-    }
-  }
-  const openTitle = getWorkspaceTitle(workspace)
-  const entries = [
-    // The course's list has no recordings.
-    ...(hasUserChanges(workspace) || isRecordingShown(workspace.player)
-      ? [{ key: '', title: openTitle, kind: 'Currently open', load: async () => workspace }]
-      : []),
-    ...named.map((record) => ({
-      key: record.id,
-      title: record.name,
-      kind: 'Saved work',
-      load: () => openNamedSave(record),
-    })),
-  ]
-  if (entries.length === 0) return null
+  // The course's list has no recordings.
+  if (!hasUserChanges(workspace) && !isRecordingShown(workspace.player)) return null
+  const title = getWorkspaceTitle(workspace)
+  const add = async () => addLecturePart(await createPart(workspace), title)
   return (
     <section className="pt-6">
       <h3 className="text-18 font-bold">Your work</h3>
-      <ul className="flex flex-wrap gap-3 py-3">
-        {entries.map(({ key, title, kind, load }) => (
-          <li key={key} className="max-w-full">
-            <button
-              type="button"
-              aria-label={`Add ${title}`}
-              className="flex min-h-11 max-w-full items-center gap-3 rounded-card border-[1.5px] border-border px-3 py-1.5 text-start hover:border-ink"
-              onClick={() => void add(title, load)}
-            >
-              <span className="min-w-0">
-                <span className="block truncate text-15 font-bold">{title}</span>
-                <span className="block text-14 text-muted">{kind}</span>
-              </span>
-              <Icon name="plus" size={18} />
-            </button>
-          </li>
-        ))}
-      </ul>
+      <button
+        type="button"
+        aria-label={`Add ${title}`}
+        className="my-3 flex min-h-11 max-w-full items-center gap-3 rounded-card border-[1.5px] border-border px-3 py-1.5 text-start hover:border-ink"
+        onClick={() => void add().catch(showFileOrLinkError)}
+      >
+        <span className="min-w-0">
+          <span className="block truncate text-15 font-bold">{title}</span>
+          <span className="block text-14 text-muted">Currently open</span>
+        </span>
+        <Icon name="plus" size={18} />
+      </button>
     </section>
   )
 }

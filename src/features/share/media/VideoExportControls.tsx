@@ -8,11 +8,7 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { Select } from '../../../ui/components/Select.tsx'
 import { formatPlaybackLoop } from '../../../ui/timeline/stepping/loop-range.ts'
 import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
-import {
-  exceedsMaxVideoDuration,
-  getRecentPlaybackInterval,
-  type MediaExportOptions,
-} from './export-settings.ts'
+import { exceedsMaxVideoDuration, getRecentPlaybackInterval, type MediaExportOptions } from './export-settings.ts'
 import { cancelVideoExport, exportVideo, MAX_GIF_DURATION_MS, useVideoExportProgress } from './export-video.ts'
 
 const MAX_START_EVENTS = 8
@@ -45,7 +41,13 @@ export function VideoExportControls({ options }: { options: MediaExportOptions }
               : `${formatTime(interval.from, plan)} to ${formatTime(interval.to, plan)}`}
           </span>
         </span>
-        <Button variant="link" className="text-14" disabled={isEmpty || progress !== null} aria-label="Save the animation as GIF" onClick={save}>
+        <Button
+          variant="link"
+          className="text-14"
+          disabled={isEmpty || progress !== null}
+          aria-label="Save the animation as GIF"
+          onClick={save}
+        >
           GIF
         </Button>
       </div>

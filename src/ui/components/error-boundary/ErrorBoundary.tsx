@@ -109,8 +109,7 @@ export function FatalErrorPage({ onReset }: { onReset: () => void }) {
     <main role="alert" className="m-auto grid max-w-160 gap-4 p-6">
       <h1 className="text-24 font-bold">Faultline has stopped working.</h1>
       <p>
-        The work saved in this browser is safe. Reload the page to continue. If the problem happens again, start over
-        and look for your work under Tools → Saved work.
+        The work saved in this browser is safe. Reload the page to continue. If the problem happens again, start over.
       </p>
       <div className="flex flex-wrap gap-2">
         <Button variant="filled" onClick={() => location.reload()}>
