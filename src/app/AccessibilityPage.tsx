@@ -7,7 +7,7 @@ import { PageHeading } from '../ui/components/PageHeading.tsx'
 export const AccessibilityPage = () => (
   <div className="site-content">
     <PageHeading {...getTopLevelPage('accessibility')} />
-    <div lang="en" dir="ltr" className="max-w-3xl leading-relaxed laptop:text-18">
+    <div className="max-w-3xl leading-relaxed laptop:text-18">
       <MarkdownText text={statement.replace(/^# .*/, '')} />
     </div>
   </div>

@@ -269,7 +269,7 @@ function StateTableToggle({ isOpen }: { isOpen: boolean }) {
   return (
     <button type="button" className="tool" aria-expanded={isOpen} onClick={toggle}>
       <Icon name="table" size={28} />
-      {'State'}
+      State
     </button>
   )
 }

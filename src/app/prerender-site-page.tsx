@@ -13,7 +13,7 @@ import {
 import { isSimulatorPath } from '../ui/browser/page-url.ts'
 import { PageHeading } from '../ui/components/PageHeading.tsx'
 import { SiteLayout, SiteRouter } from '../ui/components/SiteLayout.tsx'
-import { getAlgorithmsParentLink, getScenarioParentLink } from './header/TitleBar.tsx'
+import { algorithmsPage, getScenarioParentLink } from './header/TitleBar.tsx'
 import { SimulatorPlaceholder } from './simulator-placeholder.tsx'
 import { SiteRoutes } from './SiteRoutes.tsx'
 
@@ -77,9 +77,7 @@ function SimulatorPage({ kind, path, shownTitle, description, picture = '' }: Pr
       }
       title={shownTitle}
       subtitle={kind === 'scenario' && shownTitle === card?.title ? card.subtitle : undefined}
-      parent={
-        kind === 'algorithm' ? getAlgorithmsParentLink() : getScenarioParentLink(card?.chapter ?? '', isChallenge)
-      }
+      parent={kind === 'algorithm' ? algorithmsPage : getScenarioParentLink(card?.chapter ?? '', isChallenge)}
       caption={description}
     >
       {card && kind === 'scenario' && (

@@ -37,11 +37,9 @@ export function TitleBar({ title }: { title: string }) {
       title={title}
       subtitle={isSandbox ? <SandboxSubtitle /> : !isInLecture && title === origin.title ? origin.subtitle : undefined}
       parent={
-        isSandbox
-          ? getAlgorithmsParentLink()
-          : (parentPage ?? getScenarioParentLink(origin.chapter, origin.program !== undefined))
+        isSandbox ? algorithmsPage : (parentPage ?? getScenarioParentLink(origin.chapter, origin.program !== undefined))
       }
-      grandparent={parentPage?.href.startsWith('/algorithms/') ? getAlgorithmsParentLink() : undefined}
+      grandparent={parentPage?.href.startsWith('/algorithms/') ? algorithmsPage : undefined}
     >
       <ThirdPartyTextWarning />
       {isSandbox ? <DisabledRulesBadge /> : <OriginalOrEditedRunToggle />}
@@ -67,7 +65,7 @@ export function TitleBar({ title }: { title: string }) {
   )
 }
 
-export const getAlgorithmsParentLink = (): ParentPage => ({ href: '/algorithms/', title: 'Algorithms' })
+export const algorithmsPage: ParentPage = { href: '/algorithms/', title: 'Algorithms' }
 
 /** Returns the page that lists a scenario: its chapter, the challenges, or else the course. */
 export function getScenarioParentLink(chapter: string, hasProgram: boolean): ParentPage {

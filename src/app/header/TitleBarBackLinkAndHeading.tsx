@@ -31,7 +31,7 @@ export function TitleBarBackLinkAndHeading({ title, subtitle, parent, grandparen
         href={parent.href}
         className="flex min-h-11 min-w-11 shrink-0 items-center justify-center gap-3 text-15 text-muted hover:text-ink"
       >
-        <Icon name="chevron" className="rotate-90 text-ink laptop:hidden rtl:-rotate-90" />
+        <Icon name="chevron" className="rotate-90 text-ink laptop:hidden" />
         <span className="max-laptop:sr-only">{parent.title}</span>
         <span aria-hidden="true" className="max-laptop:hidden">
           /

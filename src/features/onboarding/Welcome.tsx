@@ -16,8 +16,12 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { getRunWithFixApplied } from '../../ui/state/runs-with-fix-applied.ts'
 import { getOnboardingStartSession, startOnboarding } from './start-onboarding.ts'
-import { strings } from './strings.ts'
 import './welcome.css'
+
+const predictionFeedback = {
+  kept: 'Like Ana, you assumed that an OK meant the data was safe.',
+  lost: 'Your prediction was right.',
+}
 
 /** Delay before pausing playback, so that the stage's animations can finish. */
 const PAUSE_DELAY_MS = 900
@@ -59,7 +63,7 @@ export function WelcomeCaption() {
   const { player } = workspace
   const { step, text, detail, count } = useWelcomeMessage()
   const start = getOnboardingStartSession(player)
-  const [prediction, setPrediction] = useState<'predictedKept' | 'predictedLost'>()
+  const [prediction, setPrediction] = useState<keyof typeof predictionFeedback>()
   const section = useRef<HTMLElement>(null)
   const isPlaying = usePlayerState().status === 'playing'
   const misses = useUiStore((ui) => ui.missedGestures)
@@ -119,8 +123,8 @@ export function WelcomeCaption() {
   const buttons: Partial<Record<WelcomeTourMessage['step'], ReactNode>> = {
     invite: renderButton('Show me', 'outline', () => applyUserInterventions(player, welcomeTourPartition)),
     predict: [
-      renderButton(plural(count, 'It survives', 'They survive'), 'outline', heal('predictedKept')),
-      renderButton(plural(count, 'It is lost', 'They are lost'), 'outline', heal('predictedLost')),
+      renderButton(plural(count, 'It survives', 'They survive'), 'outline', heal('kept')),
+      renderButton(plural(count, 'It is lost', 'They are lost'), 'outline', heal('lost')),
     ],
     lost: ending,
     splitBrain: ending,
@@ -137,7 +141,7 @@ export function WelcomeCaption() {
         </span>{' '}
         <span className="welcome-detail" data-missed={misses > 0 || undefined}>
           {misses > 0 ? 'Draw across the links to cut them.' : detail || gestures}{' '}
-          {misses === 0 && isLost && prediction && strings[prediction]()}
+          {misses === 0 && isLost && prediction && predictionFeedback[prediction]}
         </span>
       </output>
       <div className="welcome-actions">

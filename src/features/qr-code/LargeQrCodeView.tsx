@@ -47,11 +47,7 @@ export function LargeQrCodeView({
         {children}
       </div>
       {code && <QrCode label="QR code for the address below" modules={code} />}
-      {code && (
-        <p className="qr-url text-16" dir="ltr">
-          {url}
-        </p>
-      )}
+      {code && <p className="qr-url text-16">{url}</p>}
       {result && !code && (
         <QrError reason={describeProblem(result, url)} fallbackDrawer={fallbackDrawer}>
           {isReachableFromPhones && shortenOptions}

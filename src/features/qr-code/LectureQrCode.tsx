@@ -99,11 +99,16 @@ interface PartQrCodeProps extends SelectedPart {
 
 function PartQrCode({ part, number, partLink, lectureTitle, onBack }: PartQrCodeProps) {
   const { goal } = part
+  const invitation = goal ? 'Scan to open the exercise.' : 'Scan to open this part of the lecture.'
   return (
     <LargeQrCodeView
       title={useLecturePartTitle(part)}
       result={partLink}
-      description={`${goal ? 'Scan to open the exercise.' : 'Scan to open this part of the lecture.'}${partLink.areStopsOmitted ? ` This code opens the same run, without its custom pause points.` : ''}`}
+      description={
+        partLink.areStopsOmitted
+          ? `${invitation} This code opens the same run, without its custom pause points.`
+          : invitation
+      }
       fallbackDrawer="lecture"
       shortenOptions={null}
       details={

@@ -32,7 +32,7 @@ export function RecordedStderrView({ node }: { node: string }) {
               checked={wantsMessages}
               onChange={({ target }) => setWantsMessages(target.checked)}
             />
-            {'Show messages'}
+            Show messages
           </label>
         )}
       </div>
@@ -42,7 +42,7 @@ export function RecordedStderrView({ node }: { node: string }) {
         tabIndex={0}
         className="flex max-h-[max(8.5rem,50dvh-13.5rem)] laptop:max-h-[max(9rem,100dvh-28rem)] flex-col-reverse overflow-y-auto rounded-card border border-line bg-bg text-13"
       >
-        <ol dir="ltr">
+        <ol>
           {rows.length === 0 && <li className="p-2 text-muted">Nothing has been recorded for this node yet.</li>}
           {rows.length === MAX_STDERR_VIEW_ROWS && <li className="p-2 text-muted">Rewind to see earlier lines.</li>}
           {rows.map(({ key, at, kind, text, detail }) => (

@@ -10,16 +10,20 @@ import { splitAtGlossaryTerms } from '../lesson/glossary/find-terms.ts'
 import { countWithNoun } from '../../lib/format-text.ts'
 import { glossary } from '../lesson/glossary/glossary.ts'
 import { SearchResultRow, type SearchResultItem } from './SearchResultRow.tsx'
-import { strings } from './strings.ts'
 import { useSavedWorkSearchResults } from './useSavedWorkSearchResults.ts'
 
-const groupIcons = {
-  algorithms: 'graph',
-  scenarios: 'play',
-  chapters: 'book',
-  challenges: 'code',
-  questions: 'write',
-  tools: 'settings',
+interface ResultGroup {
+  readonly title: string
+  readonly results: readonly SearchResultItem[]
+}
+
+const resultGroups = {
+  algorithms: { title: 'Algorithms', icon: 'graph' },
+  scenarios: { title: 'Scenarios', icon: 'play' },
+  chapters: { title: 'Chapters', icon: 'book' },
+  challenges: { title: 'Challenges', icon: 'code' },
+  questions: { title: 'Practice questions', icon: 'write' },
+  tools: { title: 'Tools and pages', icon: 'settings' },
 } as const
 
 const examples = ['Raft', 'two-phase commit', 'vector clocks', 'CAP', 'split brain', 'linearizability']
@@ -29,9 +33,11 @@ function search(query: string, userWork: readonly SearchResultItem[]) {
   const { hits, isApproximate, absence } = searchSite(query)
   const own = userWork.filter(({ title, description }) => matchesSearchQuery(query, `${title} ${description}`))
   const isOnlyOwn = own.length > 0 && isApproximate && absence === undefined
-  const groups = groupSearchHits(isOnlyOwn ? [] : hits).map(({ name, hits: members }) => ({
-    title: strings[name](),
-    results: members.map((hit): SearchResultItem => Object.assign({ icon: groupIcons[name], target: hit.path }, hit)),
+  const groups: ResultGroup[] = groupSearchHits(isOnlyOwn ? [] : hits).map(({ name, hits: members }) => ({
+    title: resultGroups[name].title,
+    results: members.map((hit): SearchResultItem =>
+      Object.assign({ icon: resultGroups[name].icon, target: hit.path }, hit),
+    ),
   }))
   const position = Number(hits.some(({ kind, isNameMatch }) => kind === 'algorithm' && isNameMatch))
   if (own.length > 0) groups.splice(position, 0, { title: 'Your work', results: own })
@@ -137,7 +143,7 @@ export function SearchPage({ isNotFound = false }: { isNotFound?: boolean }) {
       </output>
       {query.trim() === '' && (
         <p className="flex flex-wrap items-center gap-x-2 px-2 pt-2 text-15 text-muted">
-          {'For example:'}
+          For example:
           {examples.map((example) => (
             <Button
               key={example}

@@ -8,12 +8,11 @@ import { Button } from '../../ui/components/Button.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { useWorkspace } from '../../ui/state/usePlayer.ts'
 import { downloadText } from '../../ui/browser/download.ts'
-import { strings } from './strings.ts'
 import { runOrRetryAsLongTask } from '../../ui/state/time-slicing.ts'
 
 interface Format {
-  readonly title: () => string
-  readonly purpose: () => string
+  readonly title: string
+  readonly purpose: string
   readonly suffix: string
   readonly type: string
   readonly write: (run: Run) => string
@@ -21,22 +20,22 @@ interface Format {
 
 const formats: readonly Format[] = [
   {
-    title: strings.json,
-    purpose: strings.jsonPurpose,
+    title: 'JSON',
+    purpose: 'for the linearizability checker, in the browser or on the command line',
     suffix: 'history.json',
     type: 'application/json',
     write: (run) => formatHistoryAsJson(historyAtEnd(run), run.plan.scenario.id),
   },
   {
-    title: strings.edn,
-    purpose: strings.ednPurpose,
+    title: 'EDN',
+    purpose: 'for Jepsen’s checkers, Knossos and Elle',
     suffix: 'history.edn',
     type: 'application/edn',
     write: (run) => formatHistoryAsEdn(historyAtEnd(run)),
   },
   {
-    title: strings.shiViz,
-    purpose: strings.shiVizPurpose,
+    title: 'ShiViz log',
+    purpose: 'all node events with vector clocks, for ShiViz',
     suffix: 'shiviz.log',
     type: 'text/plain',
     write: ({ plan, timeline: { trace } }) => formatShiVizLog({ plan, trace }),
@@ -61,15 +60,9 @@ export function HistoryExportSection() {
         {formats.map((format) => (
           <li key={format.suffix} className="flex items-center justify-between gap-3 border-b border-line py-1">
             <span className="text-14">
-              <span className="font-semibold">{format.title()}</span>{' '}
-              <span className="text-muted">{format.purpose()}</span>
+              <span className="font-semibold">{format.title}</span> <span className="text-muted">{format.purpose}</span>
             </span>
-            <Button
-              variant="link"
-              className="text-14"
-              aria-label={`Save ${format.title()}`}
-              onClick={() => save(format)}
-            >
+            <Button variant="link" className="text-14" aria-label={`Save ${format.title}`} onClick={() => save(format)}>
               Save
             </Button>
           </li>

@@ -4,7 +4,14 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { downloadStandalonePage, singleFileBuildUrl } from '../saved-work/offline/download-standalone-page.ts'
 import { shareLinkDeployment } from './share-url.ts'
 import type { ShareLinkResult } from './useShareLink.ts'
-import { strings } from './strings.ts'
+
+const warnings = {
+  machine: 'Links from this page only work on this computer.',
+  network: 'Links from this page only work on your local network.',
+  frame: 'This page is embedded in another page. Before you send a link, check that it opens in a new tab.',
+  nowhere:
+    'This page was opened from a local file, so the links it creates are not web addresses. To open one, paste it into Faultline.',
+}
 
 interface LinkReachabilityProps {
   /** The base name of the downloaded file. */
@@ -26,7 +33,7 @@ export function NonPublicLinkWarning({ title, getLink }: LinkReachabilityProps) 
   }
   return (
     <div className="my-2 rounded-cell border-s-4 border-ink bg-panel px-3 py-2 text-14">
-      <p className="font-semibold">{strings[reach]()}</p>
+      <p className="font-semibold">{warnings[reach]}</p>
       {singleFileBuildUrl !== undefined && (
         <>
           <p className="mt-1">
@@ -34,7 +41,7 @@ export function NonPublicLinkWarning({ title, getLink }: LinkReachabilityProps) 
             computer, even offline.
           </p>
           <Button variant="outline" className="my-2" onClick={() => void save()}>
-            <Icon name="outside" size={16} /> {'Save as standalone page'}
+            <Icon name="outside" size={16} /> Save as standalone page
           </Button>
         </>
       )}

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { countWithNoun } from '../../lib/format-text.ts'
 import { MAX_CONVENIENT_LINK_LENGTH } from '../../runtime/share-link/create-and-open-link.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
@@ -7,7 +8,6 @@ import { useNavigation } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { NonPublicLinkWarning } from './NonPublicLinkWarning.tsx'
 import { toShareUrl } from './share-url.ts'
-import { strings } from './strings.ts'
 
 interface LinkBoxProps {
   readonly link: string
@@ -18,11 +18,12 @@ interface LinkBoxProps {
 export function ShareLinkBox({ link, title }: LinkBoxProps) {
   const path = useNavigation((state) => (/^\/(scenarios|challenges|algorithms)\/./.test(state.path) ? state.path : '/'))
   const url = toShareUrl(link, path)
+  const length = countWithNoun(url.length, 'character')
   return (
     <>
-      <CopyableTextBox label="Link" text={url} labels={strings}>
+      <CopyableTextBox label="Link" text={url} subject="link">
         <span className="text-13 text-muted">
-          {strings[link.length > MAX_CONVENIENT_LINK_LENGTH ? 'tooLong' : 'length']({ count: url.length })}
+          {link.length > MAX_CONVENIENT_LINK_LENGTH ? `${length}. Consider sharing a file instead.` : length}
         </span>
       </CopyableTextBox>
       {title !== undefined && <NonPublicLinkWarning title={title} getLink={() => ({ link })} />}
@@ -33,21 +34,22 @@ export function ShareLinkBox({ link, title }: LinkBoxProps) {
 interface CopyBoxProps {
   readonly label: string
   readonly text: string
-  readonly labels: Readonly<Record<'copy' | 'copied' | 'notCopied', () => string>>
+  readonly subject: 'link' | 'code'
   /** Details shown next to the copy button. */
   readonly children: ReactNode
 }
 
-export function CopyableTextBox({ label, text, labels: { copy, copied, notCopied }, children }: CopyBoxProps) {
+export function CopyableTextBox({ label, text, subject, children }: CopyBoxProps) {
   const showToast = useUiStore((ui) => ui.showToast)
-  const copyText = async () => showToast({ text: (await copyToClipboard(text)) ? copied() : notCopied() })
+  const copied = subject === 'link' ? 'Link copied.' : 'Code copied.'
+  const notCopied = `The browser blocked access to the clipboard. Select the ${subject} and copy it manually.`
+  const copyText = async () => showToast({ text: (await copyToClipboard(text)) ? copied : notCopied })
   return (
     <>
       <textarea
         readOnly
         aria-label={label}
         rows={5}
-        dir="ltr"
         value={text}
         onFocus={({ target }) => target.select()}
         className="w-full resize-none rounded-cell border-[1.5px] border-border bg-panel p-3 font-mono text-13 break-all"
@@ -55,7 +57,7 @@ export function CopyableTextBox({ label, text, labels: { copy, copied, notCopied
       <div className="mt-1 flex flex-wrap items-center justify-between gap-2">
         {children}
         <Button variant="filled" onClick={() => void copyText()}>
-          <Icon name="copy" size={18} /> {copy()}
+          <Icon name="copy" size={18} /> {`Copy ${subject}`}
         </Button>
       </div>
     </>

@@ -18,7 +18,6 @@ export function createShareLinkVerifier(workspace: Workspace): () => Promise<voi
 }
 
 /** Marks `history.state` if the URL holds the user's own run, whose text is trusted. A link cannot forge it. */
-
 const OWN_SUFFIX = / own$/
 
 export const markOwnLinkInBrowserHistory = (state: unknown): string => `${String(state).replace(OWN_SUFFIX, '')} own`

@@ -30,7 +30,7 @@ export function reportWorkspaceOpenError(error: unknown): void {
   const { drawer, setNotice, showToast, openDrawer } = useUiStore.getState()
   const isFile = error instanceof FileOpenError
   if (!isFile && !(error instanceof ShareLinkError) && !(error instanceof ScenarioError)) throw error
-  const text = isFile ? error.message : error.message
+  const text = error.message
   // The lecture editor covers the notification banner, so use a toast.
   if (drawer === 'lecture') return showToast({ text })
   const actions = [

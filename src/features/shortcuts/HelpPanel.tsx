@@ -4,89 +4,85 @@ import { TitledSection } from '../../ui/components/TitledSection.tsx'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { useUiStore, type Theme } from '../../ui/state/ui-store.ts'
 import { skipLinkTargets } from './skip-link-panels.ts'
-import { strings } from './strings.ts'
 import { useIsRecordingShown } from '../../ui/state/usePlayer.ts'
 import { getRecordingReadOnlyReason } from '../../ui/state/read-only-recording.ts'
 
-type Text = () => string
-type KeyRow = readonly [key: string | Text, description: Text]
+type KeyRow = readonly [key: string, description: string]
 
 const keys: readonly KeyRow[] = [
-  [strings.space, strings.playPause],
-  [strings.arrows, strings.stepEvent],
-  [strings.shiftArrows, strings.stepSignificant],
-  [strings.pageKeys, strings.stepStop],
-  [strings.verticalArrows, strings.seekTenth],
-  [strings.shiftVerticalArrows, strings.seekHundredth],
-  [strings.homeEnd, strings.seekStartEnd],
-  [strings.tabArrows, strings.onStage],
-  [strings.enter, strings.menu],
-  [strings.delete, strings.dropOrCut],
-  [strings.altArrows, strings.moveNode],
-  ['+ −', strings.zoom],
-  ['0', strings.resetView],
-  [strings.escape, strings.cancelToolOrExit],
-  [strings.controlZ, strings.undo],
-  [strings.shiftControlZ, strings.redo],
+  ['Space', 'play or pause'],
+  ['← →', 'previous or next event'],
+  ['Shift + ← →', 'previous or next significant event'],
+  ['Page Up, Page Down', 'previous or next question, answer or pause point'],
+  ['↓ ↑', 'on the timeline: move back or forward by 10% of the run'],
+  ['Shift + ↓ ↑', 'on the timeline: move back or forward by 1% of the run'],
+  ['Home, End', 'go to the start or end'],
+  ['Tab, ↑ ↓', 'move between nodes, messages and links in the graph'],
+  ['Enter', 'open the menu for the focused item'],
+  ['Delete', 'drop the focused message or cut the focused link'],
+  ['Alt + ← → ↑ ↓', 'move the focused node'],
+  ['+ −', 'in the graph: zoom in or out (arrow keys on a zoom button pan)'],
+  ['0', 'in the graph: reset the zoom, then the node positions'],
+  ['Esc', 'cancel the current tool or end the presentation'],
+  ['Ctrl or ⌘ + Z', 'undo'],
+  ['Shift + Ctrl or ⌘ + Z', 'redo'],
 ]
-const withShift = (letter: string) => () => `Shift + ${letter}`
-const withOrWithoutShift = (letter: string) => () => `${letter}, Shift + ${letter}`
 const letterKeys: readonly KeyRow[] = [
-  ['W', strings.write],
-  ['D P K S', strings.tools],
-  ['Y', strings.manualDelivery],
-  ['Z', strings.deliverOldest],
-  ['1 … 9, A …', strings.schedulerChoice],
-  ['H', strings.history],
-  ['T', strings.spaceTime],
-  ['G', strings.charts],
-  ['J', strings.logs],
-  ['X', strings.compare],
-  ['I', strings.details],
-  [withShift('A'), strings.algorithm],
-  ['R', strings.runs],
-  ['E', strings.qrCode],
-  [withOrWithoutShift('M'), strings.stepMessage],
-  [withOrWithoutShift('N'), strings.stepNode],
-  ['V', strings.untilViolation],
-  ['L', strings.untilLeader],
-  ['Q', strings.untilQuiet],
-  ['[ ]', strings.loop],
-  ['\\', strings.clearLoop],
-  ['U', strings.undo],
-  ['A', strings.addStop],
-  ['.', strings.freeze],
-  ['B', strings.blackPage],
-  ['O', strings.spotlight],
-  [withShift('D'), strings.draw],
-  [strings.numberEnter, strings.stopByNumber],
-  [withShift('S'), strings.speaker],
-  ['F', strings.fullScreen],
-  ['?', strings.thisList],
+  ['W', 'send a write'],
+  ['D P K S', 'Drop, Partition, Kill, Skew clock (then press the target’s number)'],
+  ['Y', 'switch between automatic and manual delivery'],
+  ['Z', 'in manual delivery: deliver the oldest message'],
+  ['1 … 9, A …', 'in manual delivery: deliver the message or fire the timer that shows this key'],
+  ['H', 'operation history'],
+  ['T', 'space-time diagram'],
+  ['G', 'time-series charts'],
+  ['J', 'switch between the graph and the server logs'],
+  ['X', 'compare two runs'],
+  ['I', 'show or hide the side panel while presenting'],
+  ['Shift + A', 'show the pseudocode, also while presenting'],
+  ['R', 'show all runs'],
+  ['E', 'show a QR code that links to this point in the run'],
+  ['M, Shift + M', 'next or previous message event'],
+  ['N, Shift + N', 'next or previous event on the selected node'],
+  ['V', 'run until a guarantee is violated'],
+  ['L', 'run until there is a new leader'],
+  ['Q', 'run until the cluster is idle'],
+  ['[ ]', 'set the start or end of the loop'],
+  ['\\', 'clear the playback loop'],
+  ['U', 'undo'],
+  ['A', 'add a pause point here'],
+  ['.', 'play or pause'],
+  ['B', 'black screen (press any key to return)'],
+  ['O', 'spotlight the selected node'],
+  ['Shift + D', 'draw on the graph'],
+  ['1 … 9, Enter', 'go to the pause point with that number'],
+  ['Shift + S', 'open the speaker view'],
+  ['F', 'full screen'],
+  ['?', 'show this help'],
 ]
 const navigationKeys: readonly KeyRow[] = [
-  ['/', strings.search],
-  ...skipLinkTargets.map(({ letter, title }): KeyRow => [withShift(letter), () => `go to ${title()}`]),
+  ['/', 'search the site'],
+  ...skipLinkTargets.map(({ letter, title }): KeyRow => [`Shift + ${letter}`, `go to ${title}`]),
 ]
 
 const pointerTips = [
-  strings.toolsTip,
-  strings.repairTip,
-  strings.regionTip,
-  strings.noToolTip,
-  strings.manualDeliveryTip,
-  strings.moveTip,
-  strings.zoomTip,
-  strings.glossaryTip,
-  strings.scriptTip,
-  strings.branchTip,
+  'Select Drop, Partition, Kill or Skew clock, then select a target. The ⋯ button lists all other faults and actions.',
+  'Use Partition on a cut link to heal it. Use Kill on a crashed server to restart it.',
+  'With the Partition tool, click a region’s name to cut the region off from all others.',
+  'With no tool selected, click a message to drop it, a link to cut it, or a server to inspect it. In a sandbox, a click on a message shows its fields instead. Right-click or long-press for more options.',
+  'With manual delivery (in the Tools menu), messages wait in front of their receivers. Click a message to deliver it.',
+  'Drag a node to move it. Shared links keep the positions. With the Partition tool, dragging draws a line.',
+  'To zoom the graph, pinch or use the mouse wheel (with Ctrl if the page scrolls). To pan, drag with Shift or with two fingers.',
+  'Hover over or tap a word with a dotted underline to see its definition.',
+  'Every fault and action is listed in the Setup tab, where you can undo it or change its time. Shared links include them all.',
+  'If you rewind and inject a fault, a new run starts from that point. The earlier run is kept.',
 ]
 
-const themes: readonly { readonly id: Theme; readonly title: Text }[] = [
-  { id: 'system', title: strings.system },
-  { id: 'light', title: strings.light },
-  { id: 'dark', title: strings.dark },
-  { id: 'projector', title: strings.projector },
+const themes: readonly { readonly id: Theme; readonly title: string }[] = [
+  { id: 'system', title: 'system default' },
+  { id: 'light', title: 'light' },
+  { id: 'dark', title: 'dark' },
+  { id: 'projector', title: 'projector' },
 ]
 
 export function HelpPanel() {
@@ -101,7 +97,7 @@ export function HelpPanel() {
       <TitledSection title="Mouse and touch">
         <ul className="list-disc space-y-1.5 ps-5 text-14">
           {pointerTips.map((tip) => (
-            <li key={tip()}>{tip()}</li>
+            <li key={tip}>{tip}</li>
           ))}
         </ul>
       </TitledSection>
@@ -126,12 +122,7 @@ export function HelpPanel() {
         </>
       )}
       <TitledSection title="Theme">
-        <RadioGroup
-          label="Theme"
-          options={themes.map(({ id, title }) => ({ id, title: title() }))}
-          value={theme}
-          onChange={setTheme}
-        />
+        <RadioGroup label="Theme" options={themes} value={theme} onChange={setTheme} />
       </TitledSection>
       <TitledSection title="About">
         <p className="text-14 text-muted">{`Faultline ${import.meta.env.FAULTLINE_VERSION}`}</p>
@@ -143,15 +134,12 @@ export function HelpPanel() {
 function KeyList({ keys: list }: { keys: readonly KeyRow[] }) {
   return (
     <dl className="grid grid-cols-[fit-content(45%)_1fr] gap-x-5 gap-y-1.5 text-14">
-      {list.map(([name, description]) => {
-        const key = typeof name === 'string' ? name : name()
-        return (
-          <div key={key} className="contents">
-            <dt className="font-mono font-semibold">{key}</dt>
-            <dd className="text-muted">{description()}</dd>
-          </div>
-        )
-      })}
+      {list.map(([key, description]) => (
+        <div key={key} className="contents">
+          <dt className="font-mono font-semibold">{key}</dt>
+          <dd className="text-muted">{description}</dd>
+        </div>
+      ))}
     </dl>
   )
 }

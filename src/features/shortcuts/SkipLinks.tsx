@@ -18,7 +18,7 @@ export function SkipLinks() {
           aria-keyshortcuts={hasShortcuts ? `Shift+${panel.letter}` : undefined}
           onClick={() => focusSimulatorPanel(panel)}
         >
-          {`Skip to ${panel.title()}`}
+          {`Skip to ${panel.title}`}
           {hasShortcuts && <kbd aria-hidden="true">{`Shift + ${panel.letter}`}</kbd>}
         </button>
       ))}

@@ -3,12 +3,11 @@ import { setCollapsibleOpen } from '../../ui/components/Collapsible.tsx'
 import { revealInspectorTab } from '../../ui/state/inspector-actions.ts'
 import { useUiStore, type InspectorTab } from '../../ui/state/ui-store.ts'
 import { showProgramOrRunPane } from '../challenge-editor/ui-state.ts'
-import { strings } from './strings.ts'
 
 export interface SkipLinkTarget {
   /** The key that, with Shift, moves the focus to this panel. */
   readonly letter: string
-  readonly title: () => string
+  readonly title: string
   /** The condition under which the panel exists. A comparison of two runs has no `singleRun` panels. */
   readonly needs?: 'program' | 'singleRun' | 'editable' | 'rules'
   readonly tab?: InspectorTab
@@ -22,7 +21,7 @@ const firstOf =
 
 const tabPanel = (letter: string, tab: InspectorTab, name: string): SkipLinkTarget => ({
   letter,
-  title: () => `the ${name} tab`,
+  title: `the ${name} tab`,
   needs: 'singleRun',
   tab,
   find: firstOf(`.page-side [role=tab][data-key=${tab}][aria-selected=true]`),
@@ -32,15 +31,15 @@ const tabPanel = (letter: string, tab: InspectorTab, name: string): SkipLinkTarg
 export const skipLinkTargets: readonly SkipLinkTarget[] = [
   {
     letter: 'E',
-    title: strings.editorPanel,
+    title: 'the code editor',
     needs: 'program',
     find: () => document.querySelector('.program-text')?.shadowRoot?.querySelector('.cm-content'),
   },
-  { letter: 'G', title: strings.graphPanel, find: firstOf('.page-stage [tabindex="0"]', '.page-stage') },
-  { letter: 'Q', title: strings.captionPanel, needs: 'singleRun', find: firstOf('.answer', '.page-caption') },
-  { letter: 'T', title: strings.timelinePanel, find: firstOf('.timeline-scrubber', '.page-timeline') },
-  { letter: 'R', title: strings.rulesPanel, needs: 'rules', tab: 'script', find: firstOf('.page-side [data-rule]') },
-  { letter: 'F', title: strings.toolsPanel, needs: 'editable', find: firstOf('.page-tools [tabindex="0"]') },
+  { letter: 'G', title: 'the graph', find: firstOf('.page-stage [tabindex="0"]', '.page-stage') },
+  { letter: 'Q', title: 'the caption or question', needs: 'singleRun', find: firstOf('.answer', '.page-caption') },
+  { letter: 'T', title: 'the timeline', find: firstOf('.timeline-scrubber', '.page-timeline') },
+  { letter: 'R', title: 'the safety rules', needs: 'rules', tab: 'script', find: firstOf('.page-side [data-rule]') },
+  { letter: 'F', title: 'the fault tools', needs: 'editable', find: firstOf('.page-tools [tabindex="0"]') },
   tabPanel('C', 'evidence', 'Checks'),
   tabPanel('I', 'node', 'Node'),
   { ...tabPanel('U', 'script', 'Setup'), needs: 'editable' },

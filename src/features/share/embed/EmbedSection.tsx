@@ -4,13 +4,12 @@ import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
 import { CopyableTextBox } from '../ShareLinkBox.tsx'
 import { shareLinkDeployment } from '../share-url.ts'
-import { strings } from './strings.ts'
 import { buildEmbedSnippet } from './snippet.ts'
 
 const themes = [
-  { id: '', title: strings.systemTheme },
-  { id: 'light', title: strings.light },
-  { id: 'dark', title: strings.dark },
+  { id: '', title: 'System default' },
+  { id: 'light', title: 'Light' },
+  { id: 'dark', title: 'Dark' },
 ] as const
 
 export function EmbedSection({ link }: { link: string }) {
@@ -25,7 +24,7 @@ export function EmbedSection({ link }: { link: string }) {
   return (
     <TitledSection title="Embed">
       <p className="text-14">
-        {'Embed the run at this moment in a web page or slide. The host page can control playback.'}{' '}
+        Embed the run at this moment in a web page or slide. The host page can control playback.{' '}
         {shareLinkDeployment.reach !== 'everyone' &&
           'Visitors can see the embedded run only if they can open the link above.'}
       </p>
@@ -36,14 +35,9 @@ export function EmbedSection({ link }: { link: string }) {
         <Checkbox checked={options.shouldAutoplay} onChange={(shouldAutoplay) => change({ shouldAutoplay })}>
           Autoplay
         </Checkbox>
-        <Select
-          label="Theme"
-          options={themes.map(({ id, title }) => ({ id, title: title() }))}
-          value={options.theme}
-          onChange={(theme) => change({ theme })}
-        />
+        <Select label="Theme" options={themes} value={options.theme} onChange={(theme) => change({ theme })} />
       </div>
-      <CopyableTextBox label="Embed code" text={code} labels={strings}>
+      <CopyableTextBox label="Embed code" text={code} subject="code">
         <a
           href={new URL('embed.md', shareLinkDeployment.url).href}
           target="_blank"

@@ -137,17 +137,20 @@ function renderLegend(run: Run, moment: RunMoment, { width, y, palette }: Legend
   const title = truncateToWidth(plan.scenario.title, TITLE_PX, maxWidth - textWidth(time, TITLE_PX) - MARGIN_PX)
   const lines = wrapText(text, (line) => textWidth(line, CAPTION_PX) <= maxWidth, CAPTION_LINES)
 
-  const isRtl = document.documentElement.dir === 'rtl'
-  const [start, end] = isRtl ? [width - MARGIN_PX, MARGIN_PX] : [MARGIN_PX, width - MARGIN_PX]
   const textElement = (content: string, x: number, baseline: number, attributes: string) =>
-    `<text x="${x}" y="${y + baseline}" direction="${isRtl ? 'rtl' : 'ltr'}" ${attributes}>${escapeHtml(content)}</text>`
+    `<text x="${x}" y="${y + baseline}" ${attributes}>${escapeHtml(content)}</text>`
   const small = `font-size="${TITLE_PX}" fill="${palette.muted}"`
   const large = `font-size="${CAPTION_PX}" font-weight="600" fill="${tone === 'broken' ? palette.lost : palette.ink}"`
   return [
     `<rect y="${y}" width="${width}" height="${LEGEND_PX}" fill="${palette.bg}"/>`,
     `<path d="M0 ${y}H${width}" stroke="${palette.line}" stroke-width="2"/>`,
-    textElement(title, start, 32, `${small} font-weight="700"`),
-    textElement(time, end, 32, `${small} font-weight="600" text-anchor="end" font-variant-numeric="tabular-nums"`),
-    ...lines.map((line, index) => textElement(line, start, 66 + index * LINE_PX, large)),
+    textElement(title, MARGIN_PX, 32, `${small} font-weight="700"`),
+    textElement(
+      time,
+      width - MARGIN_PX,
+      32,
+      `${small} font-weight="600" text-anchor="end" font-variant-numeric="tabular-nums"`,
+    ),
+    ...lines.map((line, index) => textElement(line, MARGIN_PX, 66 + index * LINE_PX, large)),
   ].join('')
 }
