@@ -8,8 +8,12 @@ import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema
 import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { omit } from '../../lib/omit.ts'
-import { hasRandomLies, convertRandomLiesToScript } from './random-to-scripted-lies.ts'
-import { hasRandomLoss, convertRandomLossToScript } from './random-to-scripted-loss.ts'
+import {
+  convertRandomLiesToScript,
+  hasRandomLies,
+  hasRandomLoss,
+  convertRandomLossToScript,
+} from './random-to-scripted-loss.ts'
 import {
   ddmin,
   ROUNDABLE_FAULT_FIELDS,
