@@ -30,12 +30,12 @@ export const busyScenario = createRaftScenario({
   ],
 })
 
-/** Returns a link that opens `scenario` paused at `atMs`. Protocol version 1 skips the dummy checksum's check. */
+/** Returns a link that opens `scenario` paused at `atMs`. The link has no checksum. */
 export const buildScenarioLink = (scenario: Scenario, atMs: number): string =>
   encodeLinkFormatA({
     base: { scenario },
     edits: {},
     moment: { at: atMs * 1000 },
     protocolVersion: 1,
-    checksum: 'aaaa',
+    checksum: 'AAAA',
   })

@@ -46,7 +46,12 @@ test('a link whose disks name a deleted server opens with a notice, and can be s
     nodes: [{ id: 'shop', disk: { asks: [['db']], keeps: { greeting: 'hello' } } }],
     clients: [{ id: 'c1', disk: ['shop', 'shop2'] }],
   })
-  const link = encodeLinkFormatA({ base: { scenario }, edits: {}, protocolVersion: 1, checksum: 'AAAA' })
+  const link = encodeLinkFormatA({
+    base: { scenario: { ...scenario, deletedServers: ['db', 'shop2'] } },
+    edits: {},
+    protocolVersion: 1,
+    checksum: 'AAAA',
+  })
   expect(await getNoticeText(link)).toMatch(/deleted servers: db, shop2\./)
   expect(await getNoticeText(await reshare(link))).toMatch(/deleted servers: db, shop2\./)
 })

@@ -75,9 +75,9 @@ describe('a run round-trips through its share link', () => {
     expect(await roundTrip({ ...run, scenario })).toEqual({ ...opened(own, false), authored: scenario })
   })
 
-  test('without its checksum for protocol version 1, where it is not comparable', async () => {
+  test('without a checksum', async () => {
     const { shared: _shared, ...rest } = opened(run, true)
-    expect(await roundTrip({ ...run, protocolVersion: 1 })).toStrictEqual(rest)
+    expect(await roundTrip({ ...run, protocolVersion: 1, checksum: 'AAAA' })).toStrictEqual(rest)
   })
 })
 

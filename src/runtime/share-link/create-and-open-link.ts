@@ -1,7 +1,6 @@
 import type { DraggedNodePosition } from '../../core/engine/dragged-node-position.ts'
 import { scenariosProduceSameRun } from '../../core/engine/user-script-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { withDeletedServersListed } from '../../core/engine/deleted-server-references.ts'
 import { formatValueForError } from '../../core/engine/scenario-errors.ts'
 import { createRunPlan } from '../../core/engine/run-plan.ts'
 import {
@@ -43,7 +42,7 @@ export interface RunToShare extends RunFingerprint {
 export interface RunOpenedFromLink extends Omit<RunToShare, keyof RunFingerprint | 'hasStaleText'> {
   /** The version of the scenario that the captions and lesson stops describe. */
   readonly authored: Scenario
-  /** The sender's checksum and protocol version. Absent if the link has no checksum that can be compared. */
+  /** The sender's checksum and protocol version. Absent if the link has no checksum. */
   readonly shared?: RunFingerprint
   readonly handedIn?: StudentNameAndExplanation
   /** True if the run differs from the authored one, so that the scenario's expectations do not apply. */
@@ -101,9 +100,8 @@ export async function openShareLink(text: string, loader: ScenarioLoader): Promi
     )
   }
   try {
-    const loaded = isPreset ? await loader.loadScenario(base.preset) : base.scenario
-    const protocol = await loader.loadProtocolFor(loaded)
-    const origin = isPreset ? loaded : withDeletedServersListed(loaded, protocol)
+    const origin = isPreset ? await loader.loadScenario(base.preset) : base.scenario
+    const protocol = await loader.loadProtocolFor(origin)
     const original = resolveScenario(origin, variant, protocol)
     const edits = expandEdits(document, original)
     const { scenario } = createRunPlan(applyScenarioEdits(original, edits), protocol)
@@ -124,7 +122,7 @@ export async function openShareLink(text: string, loader: ScenarioLoader): Promi
       ...(movedNodes && { movedNodes }),
       ...(handedIn && { handedIn }),
       isEdited,
-      ...(hasComparableChecksum(document, protocol) && { shared: { protocolVersion, checksum } }),
+      ...(hasChecksum(document) && { shared: { protocolVersion, checksum } }),
     }
   } catch (error) {
     if (error instanceof RecordingEditError) throw new ShareLinkError('The link edits a recording.', error.message)
@@ -132,12 +130,9 @@ export async function openShareLink(text: string, loader: ScenarioLoader): Promi
   }
 }
 
-/**
- * A link without a checksum has version 1 and `AAAA`. Version 1 of a protocol that now has a later version may have
- * computed its checksums differently.
- */
-const hasComparableChecksum = ({ protocolVersion, checksum }: RunFingerprint, { version }: Protocol): boolean =>
-  protocolVersion > 1 || (version === 1 && checksum !== 'AAAA')
+/** A link without a checksum has version 1 and `AAAA`. */
+const hasChecksum = ({ protocolVersion, checksum }: RunFingerprint): boolean =>
+  protocolVersion > 1 || checksum !== 'AAAA'
 
 /**
  * Returns true if a link contains text that is not in the built-in scenario: a whole scenario, a new title or stop, or

@@ -73,7 +73,7 @@ export function encodeOrDecodeLinkPayload(
   const checksum = codeChecksum(fields, document?.checksum)
   const title = document?.edits.title
   const hasMoved = (document?.movedNodes?.length ?? 0) > 0
-  // The title and the moved nodes were added to the format later, each behind a flag, so that older links still open.
+  // Each optional part at the end follows a flag, so that a later version can add another.
   const text = fields.flag('more', title !== undefined || hasMoved) ? fields.text('title', title) : undefined
   const movedNodes =
     text !== undefined && fields.flag('more', hasMoved) ? codeMovedNodes(fields, document?.movedNodes) : undefined
