@@ -18,7 +18,7 @@ import { WIDE_SCREEN_QUERY, openInspector } from '../ui/state/inspector-actions.
 import { useTextSlide } from '../ui/state/lecture-position.ts'
 import type { TextSlide } from '../runtime/lecture/text-slide.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
-import { useApplyTheme } from '../ui/state/theme.ts'
+import { useApplyTheme, useIsPresenting } from '../ui/state/theme.ts'
 import { TimelineOrLessonPrompt } from './TimelineOrLessonPrompt.tsx'
 import { skipOnboardingFlag } from '../features/onboarding/skip-onboarding-flag.ts'
 import { isUneditedRun } from '../core/engine/user-script-edits.ts'
@@ -29,11 +29,12 @@ import {
   useSandboxSlug,
   useWorkspace,
   WorkspaceContext,
+  usePlayer,
 } from '../ui/state/usePlayer.ts'
 import type { Workspace } from '../ui/state/workspace.ts'
 import { Icon } from '../ui/components/Icon.tsx'
 import { useIsPanelBelowStage } from '../ui/state/useIsPanelBelowStage.ts'
-import { useStateTableSize } from './useStateTableSize.ts'
+import { getDefaultStateTableSize, STATE_TABLE_MEDIA_QUERY, type StateTableSize } from './default-state-table-size.ts'
 import './docked-panel.css'
 
 // Components that the first paint does not need are loaded lazily.
@@ -285,4 +286,16 @@ function StageOrLogs() {
       onClose={() => showDiagnosticLog(player, null)}
     />
   )
+}
+
+/** Returns the size of the state table beside the graph: the user's choice, or else the scenario's default. */
+function useStateTableSize(): StateTableSize {
+  const player = usePlayer()
+  const choice = useUiStore((ui) => ui.isStateTableOpen)
+  const hasRoom = useMediaQuery(useIsPresenting() ? '(min-width: 1600px)' : STATE_TABLE_MEDIA_QUERY)
+  return useSyncExternalStore(player.subscribe, () => {
+    const plan = player.run().plan
+    if (choice === undefined) return getDefaultStateTableSize(plan, hasRoom)
+    return choice ? (plan.scenario.stage?.table === 'wide' ? 'wide' : 'open') : 'closed'
+  })
 }

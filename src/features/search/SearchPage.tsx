@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react'
+import { useLayoutEffect, useRef, useState, type KeyboardEvent, useEffect } from 'react'
 import { readPagePath } from '../../ui/browser/page-url.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
@@ -10,7 +10,9 @@ import { splitAtGlossaryTerms } from '../lesson/glossary/find-terms.ts'
 import { countWithNoun } from '../../lib/format-text.ts'
 import { glossary } from '../lesson/glossary/glossary.ts'
 import { SearchResultRow, type SearchResultItem } from './SearchResultRow.tsx'
-import { useSavedWorkSearchResults } from './useSavedWorkSearchResults.ts'
+import { openLectureInEditor } from '../lecture/editor/editor-store.ts'
+import { refreshLectures, useLectureStore } from '../lecture/lecture-store.ts'
+import { sortProgramsByRecency, useStoredPrograms } from '../challenge-editor/program-storage.ts'
 
 interface ResultGroup {
   readonly title: string
@@ -193,4 +195,29 @@ function Definition({ query }: { query: string }) {
       <dfn className="font-bold not-italic">{match.term}</dfn>: {glossary[match.term] ?? ''}
     </p>
   )
+}
+
+/** Returns the lectures and programs in this browser, except attempts at challenges. */
+function useSavedWorkSearchResults(): readonly SearchResultItem[] {
+  const lectures = useLectureStore((state) => state.lectures)
+  const programs = useStoredPrograms((state) => state.programs)
+  useEffect(() => void refreshLectures(), [])
+  return [
+    ...lectures.map(({ id, lecture }): SearchResultItem => ({
+      id: `lecture ${id}`,
+      title: lecture.title,
+      description: 'Lecture',
+      icon: 'screen',
+      target: () => openLectureInEditor(lecture, id),
+    })),
+    ...sortProgramsByRecency(programs)
+      .filter(({ scenario }) => scenario !== undefined)
+      .map(({ key, title }): SearchResultItem => ({
+        id: `program ${key}`,
+        title,
+        description: 'Program',
+        icon: 'code',
+        target: `/simulator/?workshop=${encodeURIComponent(key)}`,
+      })),
+  ]
 }

@@ -1,4 +1,4 @@
-import type { ImageFormat } from '../../../ui/browser/download.ts'
+import { type ImageFormat, downloadSvgAsImage } from '../../../ui/browser/download.ts'
 import { useState } from 'react'
 import { Button } from '../../../ui/components/Button.tsx'
 import { RadioGroup } from '../../../ui/components/Select.tsx'
@@ -7,8 +7,15 @@ import { navigate } from '../../../ui/state/navigation.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer } from '../../../ui/state/usePlayer.ts'
 import { VideoExportControls } from './VideoExportControls.tsx'
-import { exportStageImage } from './export-image.ts'
-import type { MediaExportOptions, MediaExportSize, MediaExportTheme } from './export-settings.ts'
+import {
+  type MediaExportOptions,
+  type MediaExportSize,
+  type MediaExportTheme,
+  getMediaFileName,
+} from './export-settings.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
+import { OffscreenStageRenderer } from './OffscreenStageRenderer.ts'
 
 /** Resolves the page's theme to light or dark. Projector mode counts as light. */
 function getCurrentTheme(): MediaExportTheme {
@@ -80,4 +87,20 @@ function SaveAs({ save }: { save: (kind: ImageFormat) => Promise<void> }) {
       ))}
     </span>
   )
+}
+
+async function exportStageImage(player: Player, format: ImageFormat, options: MediaExportOptions): Promise<void> {
+  const run = player.run()
+  const { at, moment } = player.getState()
+  const stage = await OffscreenStageRenderer.open(
+    { run, hidesOutcome: isOutcomeHidden(player), movedNodes: player.session().movedNodes },
+    options,
+  )
+  try {
+    const svg = await stage.renderSvg(at, moment, true)
+    const { plan } = run
+    await downloadSvgAsImage(getMediaFileName(plan.scenario.id, [at], plan, format), svg, format)
+  } finally {
+    stage.close()
+  }
 }
