@@ -1,6 +1,10 @@
+import { omit } from '../../lib/omit.ts'
 import { isRecord } from './scenario-errors.ts'
 
-/** Fills in the fields that a scenario file may omit. Only `protocol` and `nodes` have no default. */
+/**
+ * Fills in the fields that a scenario file may omit. Only `protocol` and `nodes` have no default. Drops `$schema`, which
+ * is only for editors.
+ */
 export function withScenarioFileDefaults(input: unknown): unknown {
   if (!isRecord(input)) return input
   const title = typeof input['title'] === 'string' ? input['title'] : 'Untitled scenario'
@@ -8,5 +12,5 @@ export function withScenarioFileDefaults(input: unknown): unknown {
   const missing = Object.entries({ v: 1, ...text, seed: 1, endMs: 5000, script: [], expect: [] }).filter(
     ([field]) => input[field] === undefined,
   )
-  return { ...input, ...Object.fromEntries(missing) }
+  return { ...omit(input, '$schema'), ...Object.fromEntries(missing) }
 }

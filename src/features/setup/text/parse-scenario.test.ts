@@ -31,6 +31,11 @@ test('accepts a byte order mark and CRLF line endings', async () => {
   expect(await parseScenarioText(text)).toEqual({ scenario: e3 })
 })
 
+test('ignores $schema', async () => {
+  const text = JSON.stringify({ $schema: './scenario.schema.json', ...e3 })
+  expect(await parseScenarioText(text)).toEqual({ scenario: e3 })
+})
+
 type Path = readonly (string | number)[]
 
 const isTree = (value: unknown): value is object => typeof value === 'object' && value !== null
