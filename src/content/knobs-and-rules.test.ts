@@ -12,7 +12,7 @@ import { applyScenarioVariant } from '../core/engine/parse-scenario.ts'
 import type { Scenario } from '../core/engine/scenario-schema.ts'
 import { Simulation } from '../core/engine/simulation.ts'
 import type { TraceEvent } from '../core/engine/trace.ts'
-import { defaultClientSpec } from 'src/core/protocol-kit/default-client.ts'
+import { defaultClientSpec } from '../core/protocol-kit/default-client.ts'
 import { createRandomFaultScenario } from './protocols/testing/random-faults.ts'
 
 /** Checks that every protocol is deterministic and that each of its knobs and safety rules has an effect. */
@@ -82,7 +82,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       )
       const file =
         name in defaultClientSpec.settings
-          ? '../core/protocol-kit/default-client.ts'
+          ? 'src/core/protocol-kit/default-client.ts'
           : `src/content/protocols/${getProtocolFolder(id)}`
       expect(hasEffect, formatNoEffect(`The knob ${name}`, file, 'or ')).toBe(true)
     },
