@@ -1,7 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import { FuzzRng } from './rng.ts'
 import { entryPoints } from './entry-points.ts'
-import { findErrorDefect } from './error-quality.ts'
 
 /**
  * A child process that runs fuzz inputs, so that the fuzzer can kill it if it hangs. Reports the longest event loop
@@ -108,3 +107,18 @@ process.on('message', (message: Job | 'ping') => {
   return undefined
 })
 process.send?.('ready')
+
+const userFacingErrors = ['LinkError', 'ScenarioError', 'FileError', 'HistoryError', 'UsageError']
+
+/** Describes what is wrong with an error thrown for hostile input. Returns `''` for a clear, user-facing error. */
+function findErrorDefect(error: unknown): string {
+  if (!(error instanceof Error)) return `thrown: ${String(error).slice(0, 300)}`
+  const { name, message, stack = '' } = error
+  if (!userFacingErrors.includes(name)) return `uncaught: ${stack.slice(0, 1200)}`
+  if (message.length > 1500) return `a refusal of ${message.length} characters: ${message.slice(0, 300)}`
+  const isClear =
+    message.length > 20 &&
+    // Ignore quoted text: it echoes the input, which may contain these words.
+    !/undefined|\[object|NaN/.test(message.replaceAll(/["'“`].*["'”`]/gs, ''))
+  return isClear ? '' : `an unclear refusal: ${message}`
+}

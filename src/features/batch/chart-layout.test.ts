@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { getChartXFractions, buildYAxis } from './chart-axes.ts'
+import { getChartXFractions, buildYAxis } from './chart-layout.ts'
 import { buildLineChartLayout, getDefinedAdjacentPairs, CHART_CENSORED_STRIP_PCT } from './chart-layout.ts'
 
 test('spaces x ticks by value, or evenly if they would be crowded', () => {

@@ -16,8 +16,9 @@ import { useWorkspaceOpener, useWorkspace } from '../../ui/state/usePlayer.ts'
 import { createUserScenarioWorkspace } from '../../ui/state/create-user-scenario-workspace.ts'
 import { addFixRun } from '../lesson/ShowFixButton.tsx'
 import { FaultSearchButton } from './FaultSearchButton.tsx'
-import { pauseAtViolation } from './pause-at-violation.ts'
 import { useFaultSearch } from './useFaultSearch.ts'
+import type { Micros } from '../../core/engine/protocol.ts'
+import type { Player } from '../../runtime/player/player.ts'
 
 const stageDescriptions = {
   own: 'Testing your configuration with faults that the protocol is designed to tolerate.',
@@ -135,4 +136,18 @@ function CounterexampleCard({ found, request }: { found: FaultSearchCounterexamp
       ))}
     </section>
   )
+}
+
+/** Pauses playback the first time it reaches `violationAt`, and calls `onReached`. Does nothing in an edited run. */
+export function pauseAtViolation(player: Player, violationAt: Micros, onReached: () => void): void {
+  const run = player.run()
+  const unsubscribe = player.onFrame((at) => {
+    if (at < violationAt || player.run() !== run) return
+    unsubscribe()
+    if (player.getState().status === 'playing') {
+      player.pause()
+      player.seek(violationAt)
+    }
+    onReached()
+  })
 }

@@ -3,16 +3,29 @@ import { create } from 'zustand'
 import { practiceAssignmentLimits } from '../../grading/practice/practice-assignment.ts'
 import { countWithNoun } from '../../lib/format-text.ts'
 import { groupBy } from '../../lib/lists.ts'
-import { questionCatalog } from '../../practice/questions/question-catalog.ts'
-import { getLatestQuestionVersion } from '../../practice/questions/question-registry.ts'
+import { questionCatalog, type QuestionCatalogEntry } from '../../practice/questions/question-catalog.ts'
+import { getLatestQuestionVersion, loadLatestQuestionType } from '../../practice/questions/question-registry.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { PageHeading } from '../../ui/components/PageHeading.tsx'
 import { TextArea, textFieldClass } from '../../ui/components/TextArea.tsx'
-import { isAbortError } from '../../ui/state/long-task.ts'
+import { isAbortError, runLongTask } from '../../ui/state/long-task.ts'
 import { OnlineAssignmentSection } from './assignment/OnlineAssignmentSection.tsx'
-import { countRequestedQuestions, downloadMoodleBank, printQuestionSheetsOrKey } from './print-and-moodle-export.ts'
-import { removePrintout } from './printout.ts'
+import {
+  removePrintout,
+  createAnswerKeyEntry,
+  createPrintedQuestion,
+  createStudentSheet,
+  openPrintDialog,
+} from './printout.ts'
 import './printout.css'
+import {
+  generateAssignedQuestions,
+  type AssignedQuestion,
+  type QuestionSheetSpec,
+} from '../../practice/assignments/question-sheets.ts'
+import { formatMoodleBank, formatMoodleQuestion } from '../../practice/assignments/moodle-xml.ts'
+import { downloadText, toSafeFileName } from '../../ui/browser/download.ts'
+import { runTimeSliced } from '../../ui/state/time-slicing.ts'
 
 const MAX_PER_TYPE = 500
 /** A browser's print preview becomes very slow beyond this. */
@@ -215,4 +228,49 @@ export function QuestionSheetsPage({ title, description }: { title: string; desc
       </div>
     </div>
   )
+}
+
+interface QuestionSheetRequest extends Omit<QuestionSheetSpec, 'types'> {
+  readonly entries: readonly QuestionCatalogEntry[]
+}
+
+const countRequestedQuestions = ({ entries, questionsPerType, students }: QuestionSheetRequest): number =>
+  entries.length * questionsPerType * students.length
+
+/** Generates the questions in time slices, with a progress bar. Rejects with an `AbortError` if the user cancels. */
+const forEachQuestion = (request: QuestionSheetRequest, visit: (question: AssignedQuestion) => void): Promise<void> =>
+  runLongTask('Generating questions…', async (signal, report) => {
+    const types = await Promise.all(request.entries.map(loadLatestQuestionType))
+    const questions = generateAssignedQuestions({ ...request, types })
+    let count = 0
+    await runTimeSliced(
+      () => {
+        const next = questions.next()
+        if (next.done || signal.aborted) return true
+        visit(next.value)
+        count++
+        return false
+      },
+      () => report(count / countRequestedQuestions(request)),
+    )
+  })
+
+async function printQuestionSheetsOrKey(request: QuestionSheetRequest, kind: 'sheets' | 'key'): Promise<void> {
+  const title = kind === 'key' ? `Answer key: ${request.name}` : request.name
+  const sections = request.students.map((student) => createStudentSheet(title, student))
+  await forEachQuestion(request, (question) => {
+    const section = sections[question.student]
+    section?.append(
+      (kind === 'key' ? createAnswerKeyEntry : createPrintedQuestion)(question, section.childElementCount),
+    )
+  })
+  openPrintDialog(sections, kind)
+}
+
+async function downloadMoodleBank(request: QuestionSheetRequest): Promise<void> {
+  const questions: { title: string; xml: string }[] = []
+  await forEachQuestion(request, (question) =>
+    questions.push({ title: question.entry.title, xml: formatMoodleQuestion(question) }),
+  )
+  downloadText(toSafeFileName(request.name, 'xml'), formatMoodleBank(request.name, questions), 'application/xml')
 }

@@ -2,7 +2,12 @@ import { useEffect } from 'react'
 import { Header, MenuSection, Separator } from 'react-aria-components'
 import type { AlgorithmSandbox } from '../../content/algorithm-sandbox.ts'
 import { algorithmCatalog, algorithmGroups } from '../../content/algorithms.ts'
-import { countUnjoinedServers, supportsMembershipChanges } from '../../content/sandbox-membership.ts'
+import {
+  countUnjoinedServers,
+  supportsMembershipChanges,
+  getSandboxMembershipActions,
+  explainBlockedMembershipChange,
+} from '../../content/sandbox-membership.ts'
 import { scenarioCards } from '../../content/scenario-cards.ts'
 import { getScenarioPath } from '../../content/scenario-registry.ts'
 import { countWithNoun } from '../../lib/format-text.ts'
@@ -18,12 +23,13 @@ import { navigate } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, useSandboxSlug } from '../../ui/state/usePlayer.ts'
 import { findChapterCardSummary } from '../../view-model/essay/chapter-card-summaries.ts'
-import { MembershipMenuItems } from './MembershipMenuItems.tsx'
 import { sendSandboxRequest } from './send-request.ts'
 import { useAlgorithmSandbox, useSandboxRequests } from './useAlgorithmSandbox.ts'
 import { useOpenInSandbox } from './useOpenInSandbox.ts'
 import { useSandboxActions } from './useSandboxActions.ts'
 import { getApplicableSafetyRules } from '../../core/engine/applicable-settings.ts'
+import { applyUserInterventions } from '../../ui/state/intervene.ts'
+import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
 
 const topologyNames = { mesh: 'Full mesh', grid: 'Grid', tree: 'Tree', racks: 'Racks' }
 
@@ -231,6 +237,38 @@ function CompactControls({ sandbox }: { sandbox: AlgorithmSandbox }) {
         <ScenarioItems />
       </MenuSection>
       <MenuSeparator />
+    </>
+  )
+}
+
+const obstacleDescriptions = {
+  noLeader: 'Raft needs a leader to add or remove a server',
+  noMajority: 'No server can be removed: a majority must keep running',
+  noController: 'The controller must be running to add or remove a server',
+  noMembershipChange: 'This cluster is too small to lose a server and has no room for a new one',
+}
+
+/** The menu entries that add or remove a server during the run. With `isBrief`, there is at most one of each kind. */
+function MembershipMenuItems({ isBrief = false }: { isBrief?: boolean }) {
+  const player = usePlayer()
+  const { plan } = player.run()
+  const all = usePlayerSelector(() => getSandboxMembershipActions(player.run().plan, player.world()))
+  const obstacle = usePlayerSelector(() => explainBlockedMembershipChange(player.run().plan, player.world()))
+  const changes = all.filter(({ kind }, index) => !isBrief || all[index + 1]?.kind !== kind)
+  const items = changes.map(({ kind, server, steps }) => {
+    const name = steps[0]?.do === 'add' ? server.toUpperCase() : getNodeName(plan, server)
+    return (
+      <DropdownMenuItem
+        key={`${kind} ${server}`}
+        title={kind === 'add' ? `Add ${name} to the running cluster` : `Remove ${name}`}
+        onAction={() => applyUserInterventions(player, ...steps)}
+      />
+    )
+  })
+  return (
+    <>
+      {items}
+      {obstacle && <DropdownMenuItem title={obstacleDescriptions[obstacle]} isDisabled />}
     </>
   )
 }

@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import type { StateTableDefinition } from '../../core/engine/state-table-types.ts'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { hasProtocolOverlay } from '../../ui/stage/overlay/registry.ts'
@@ -7,8 +7,8 @@ import { usePlayer, usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import { createStateTableSelector } from './state-table-selector.ts'
 import { StateTableView } from './StateTableView.tsx'
 import { useStateTableDefinition } from './useStateTableDefinition.ts'
-import { MessageCountSection } from './MessageCountSection.tsx'
 import './state-table.css'
+import { buildMessageCountTables } from './message-count-table.ts'
 
 const StateGraphsView = lazyComponent(() => import('./StateGraphsView.tsx'), 'StateGraphsView')
 
@@ -76,4 +76,36 @@ function useTables(definition: StateTableDefinition | undefined, canReplaceLogs:
     return () => useUiStore.setState({ isLogInTable: false })
   }, [isLogInTable])
   return { tables, selected }
+}
+
+interface MessageCountsProps {
+  readonly definition: StateTableDefinition | undefined
+}
+
+/** Shows the number of messages sent by type. It starts collapsed unless the protocol has formulas to compare with. */
+function MessageCountSection({ definition }: MessageCountsProps) {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <div className="message-counts">
+      {definition?.messageCost ? (
+        <CountTable definition={definition} />
+      ) : (
+        <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+          <summary>Messages sent</summary>
+          {isOpen && <CountTable definition={definition} />}
+        </details>
+      )}
+    </div>
+  )
+}
+
+function CountTable({ definition }: MessageCountsProps) {
+  const [table] = usePlayerSelector(
+    useMemo(() => createStateTableSelector(definition, undefined, buildMessageCountTables), [definition]),
+  ).tables
+  return table ? (
+    <StateTableView table={table} selected={undefined} />
+  ) : (
+    <p className="state-footnote">The message counts are hidden while a node’s state is hidden.</p>
+  )
 }

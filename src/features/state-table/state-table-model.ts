@@ -1,17 +1,22 @@
-import type { NodeId, NodeRoleDisplay, NodeState } from '../../core/engine/protocol.ts'
-import type { CollectionItemStatus } from '../../core/engine/protocol-visuals.ts'
+import type { NodeId, NodeRoleDisplay, NodeState, Protocol } from '../../core/engine/protocol.ts'
+import type { CollectionItemStatus, CollectionVisualItem } from '../../core/engine/protocol-visuals.ts'
 import type { RunPlan } from '../../core/engine/run-plan.ts'
 import type {
   StateTableCell,
   StateTableColumn,
   StateTableDefinition,
   StateTableInput,
+  StateTable,
 } from '../../core/engine/state-table-types.ts'
 import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
 import { getNodeName } from '../../view-model/scene/format-names-and-times.ts'
-import { getNodeRoleDisplay, replaceNodeIdsWithNames } from '../../view-model/scene/protocol-view-cache.ts'
+import {
+  getNodeRoleDisplay,
+  replaceNodeIdsWithNames,
+  getCachedNodeCollections,
+} from '../../view-model/scene/protocol-view-cache.ts'
 import { getNodesWithHiddenState, getWorldWithoutHiddenNodes } from '../../view-model/scene/scenario-hidden-nodes.ts'
-import { buildProgramStateTables } from './program-state-tables.ts'
+import { compareNatural } from '../../ui/browser/natural-sort.ts'
 
 /** A state table as it is displayed: with node names, and without hidden nodes. */
 export interface StateTableModel {
@@ -102,4 +107,42 @@ export function dropOldestStateTableColumns(table: StateTableModel, count: numbe
     columns: columns.toSpliced(start, excess),
     rows: rows.map((row) => ({ ...row, cells: row.cells.toSpliced(start, excess) })),
   }
+}
+
+/** A table has the last columns of a log, or the first ones of a collection with keys. */
+const MAX_COLUMNS = 40
+
+const getColumnLabel = ({ at, text }: CollectionVisualItem): string => String(at ?? text)
+
+const toCell = ({ text, version, state = 'plain', description }: CollectionVisualItem): StateTableCell => ({
+  text: text || '–',
+  status: state,
+  ...(version !== undefined && { detail: version }),
+  ...(description !== undefined && { description }),
+})
+
+/** Builds one table for each collection that the servers store, aligned by index or key. Used for users' programs. */
+function buildProgramStateTables(protocol: Protocol, servers: readonly NodeState[]): readonly StateTable[] {
+  const stored = servers.map((state) => getCachedNodeCollections(protocol, state))
+  const titles = new Map(stored.flat().flatMap(({ key, name, items }) => (items.length > 0 ? [[key, name]] : [])))
+  return [...titles].map(([key, title]) => {
+    const copies = stored.map((collections) => collections.find((collection) => collection.key === key)?.items ?? [])
+    const isLog = copies.some((items) => typeof items[0]?.at === 'number')
+    const byLabel = copies.map(
+      (items) => new Map((isLog ? items.slice(-MAX_COLUMNS) : items).map((item) => [getColumnLabel(item), item])),
+    )
+    const all = [...new Set(byLabel.flatMap((items) => [...items.keys()]))].toSorted(compareNatural)
+    const labels = isLog ? all.slice(-MAX_COLUMNS) : all.slice(0, MAX_COLUMNS)
+    return {
+      title,
+      columns: labels.map((label) => (isLog ? { label, isSeries: true } : { label })),
+      rows: servers.map(({ id }, row) => ({
+        label: id,
+        cells: labels.map((label) => {
+          const item = byLabel[row]?.get(label)
+          return item ? toCell(item) : null
+        }),
+      })),
+    }
+  })
 }

@@ -26,7 +26,6 @@ export const viewNames = {
   NoticeBar: 'A notification',
   GlobalEffects: 'Part of the page',
   PresentationLayer: 'Part of the presentation',
-  HistoryCheckerView: 'The linearizability checker',
   Drawers: 'This panel',
   SiteRoutes: 'This page',
   RestartRequiredKnobRow: 'This setting',

@@ -1,20 +1,25 @@
 import { useDeferredValue, useMemo, useState, memo, type CSSProperties, type ReactNode } from 'react'
-import { getBinWidth } from '../../../view-model/scene/charts/nice-numbers.ts'
+import { getBinWidth, ceilToNiceNumber } from '../../../view-model/scene/charts/nice-numbers.ts'
 import {
   getCallLatency,
   countCompletedCalls,
   countUndelivered,
   type CompletedCall,
   type TimeBinnedRunStats,
+  getTimeBinnedRunStats,
 } from '../../../view-model/scene/charts/time-bins.ts'
-import { getSuccessfulCallsBetween } from '../../../view-model/scene/charts/chart-columns.ts'
+import {
+  getSuccessfulCallsBetween,
+  getTimeBinChartColumns,
+  getLatencyStatsPerBin,
+} from '../../../view-model/scene/charts/chart-columns.ts'
 import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { getMedianInterServerDelay } from '../../../view-model/scene/median-network-delay.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useIsLargeTextMode } from '../../state/useIsLargeTextMode.ts'
-import { usePlayer } from '../../state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '../../state/usePlayer.ts'
 import { selectAndSeekToOperation } from '../../state/inspector-actions.ts'
 import {
   assignFaultLabelRows,
@@ -34,6 +39,8 @@ import {
   getChartValuesAt,
   type TimeSeriesChartId,
   type ChartPlayheadReadout,
+  formatChartPercent,
+  formatShortCount,
 } from './playhead-readouts.ts'
 import {
   ThroughputChartRow,
@@ -43,9 +50,13 @@ import {
   MessageRateChartRow,
   type PlotArea,
 } from './ChartRows.tsx'
-import { getChartScales, type ChartScales } from './chart-scales.ts'
-import { useChartSeries } from './useChartSeries.ts'
 import './charts.css'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import { formatDuration } from '../../../view-model/scene/format-duration.ts'
+import { getLeadershipIntervals, getRoleChanges, getTermIntervals } from '../../../core/engine/role-history.ts'
+import { getFaultBands } from '../../../view-model/scene/fault-intervals.ts'
+import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { useUiStore } from '../../state/ui-store.ts'
 
 const chartTitles = {
   answered: 'Responses',
@@ -295,3 +306,76 @@ const HatchPatterns = memo(function HatchPatterns() {
     </defs>
   )
 })
+
+interface ChartScales {
+  /** Calls per second at the top of the throughput chart. */
+  readonly maxRate: number
+  readonly yOf: (latency: Micros) => number
+  /** For the message chart: pixels per message per second, and the height of the baseline. */
+  readonly pxPerRate: number
+  readonly baseline: number
+  readonly maxLabels: Readonly<Partial<Record<TimeSeriesChartId, string>>>
+}
+
+const DOT_MARGIN_PX = 3
+const MIN_UNDELIVERED_PX = 4
+
+/** Returns scales with round maxima, so that they rarely change during playback. */
+function getChartScales({ max, width }: Pick<TimeBinnedRunStats, 'max' | 'width'>, height: number): ChartScales {
+  const perSecond = (count: number) => (count * 1_000_000) / width
+  const maxRate = ceilToNiceNumber(perSecond(max.completed))
+  const latency = ceilToNiceNumber(max.latency, 1000)
+  const delivered = ceilToNiceNumber(perSecond(max.delivered))
+  const undelivered = perSecond(max.undelivered)
+  const baseline =
+    undelivered > 0 ? Math.max(MIN_UNDELIVERED_PX, (height * undelivered) / (delivered + undelivered)) : 0
+  return {
+    maxRate,
+    yOf: (value) => height - DOT_MARGIN_PX - (value / latency) * (height - 2 * DOT_MARGIN_PX),
+    pxPerRate: (height - baseline) / delivered,
+    baseline,
+    maxLabels: {
+      answered: formatShortCount(maxRate),
+      latency: formatDuration(latency),
+      available: formatChartPercent(1),
+      messages: formatShortCount(delivered),
+    },
+  }
+}
+
+/** With more calls per time bin than this on average, the latency chart shows median and maximum, not dots. */
+const MAX_DOTS_PER_BIN = 2
+
+/** Returns the chart data between `from` and `to` in bins of `width`, up to the furthest time played. */
+function useChartSeries(width: Micros, from: Micros, to: Micros) {
+  const player = usePlayer()
+  const { version } = usePlayerState()
+  const run = player.run()
+  const { timeline } = run
+  const { now, at, step } = usePlayerSelector(() => ({ now: player.getState().at, ...getFurthestPlayedMoment(player) }))
+  const frontier = useMemo(() => ({ at, step }), [at, step])
+
+  const bins = getTimeBinnedRunStats(timeline, frontier, width)
+  const { eventCount } = bins
+  const fullBins = Math.floor(at / width)
+  const visible = useMemo(() => {
+    const columns = getTimeBinChartColumns(bins, from, to, frontier.at)
+    const calls = getSuccessfulCallsBetween(bins, from, to)
+    const isCrowded = calls.length > columns.length * MAX_DOTS_PER_BIN
+    return { columns, calls, spreads: isCrowded ? getLatencyStatsPerBin(bins, calls) : undefined }
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the result changes only with new events or completed bins
+  }, [bins, eventCount, fullBins, from, to])
+  const leaders = useMemo(() => {
+    const roles = getRoleChanges(timeline, frontier)
+    return { leadership: getLeadershipIntervals(roles), terms: getTermIntervals(roles) }
+  }, [timeline, frontier])
+  const faults = useMemo(() => getFaultBands(run, frontier), [run, frontier])
+
+  const selectedOpId = useUiStore(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
+  const selectedCall = useMemo(
+    () => bins.succeeded.find(({ op }) => op.id === selectedOpId),
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the selected call may have completed since
+    [bins, eventCount, selectedOpId],
+  )
+  return { player, version, now, frontierAt: at, bins, ...visible, ...leaders, faults, selectedOpId, selectedCall }
+}

@@ -2,9 +2,19 @@ import { memo } from 'react'
 import type { HistoryCall } from '../../../core/checkers/history.ts'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { Icon } from '../../components/Icon.tsx'
-import type { layOutCallBars, PositionedCallBar, LateResponseLookup } from './history-layout.ts'
-import { getCallRoleInCounterexample, type LinearizationPoint } from './linearization-points.ts'
-import { getCallAriaLabel } from './call-aria-label.ts'
+import {
+  type layOutCallBars,
+  type PositionedCallBar,
+  type LateResponseLookup,
+  getCallEndTime,
+  getCallStartTime,
+} from './history-layout.ts'
+import {
+  getCallRoleInCounterexample,
+  type LinearizationPoint,
+  type CallRoleInCounterexample,
+} from './linearization-points.ts'
+import { formatTimeSpan } from '../pane/FaultBands.tsx'
 
 interface CallRowProps {
   readonly clientName: string
@@ -131,4 +141,37 @@ function CallPoint({ positioned: { bar, x, width, labelWidth }, at, ordinal, top
       )}
     </>
   )
+}
+
+const outcomes = { ok: 'acknowledged', failed: 'failed with no effect', unknown: 'no response' } as const
+
+export function getCallAriaLabel(
+  call: HistoryCall,
+  details: {
+    readonly clientName: string
+    readonly text: string
+    readonly formatAt: (at: number) => string
+    readonly role: CallRoleInCounterexample
+    readonly isInViolation: boolean
+    readonly isPending: boolean
+    readonly lateResponse: string | undefined
+    readonly point: LinearizationPoint | undefined
+  },
+): string {
+  const { clientName, text, formatAt, role, isInViolation, isPending, lateResponse, point } = details
+  return [
+    call.kind === 'write' && call.key !== '' ? `${clientName}: write ${text}` : `${clientName}: ${text}`,
+    formatTimeSpan(getCallStartTime(call), getCallEndTime(call), formatAt),
+    isPending
+      ? 'waiting'
+      : call.kind === 'read' && call.outcome === 'ok'
+        ? 'completed'
+        : (lateResponse ?? outcomes[call.outcome]),
+    point && `position ${point.ordinal} in the linearization`,
+    role === 'culprit' && 'does not fit in any valid order',
+    role === 'part' && 'part of the counterexample',
+    isInViolation && 'involved in a guarantee violation',
+  ]
+    .filter(Boolean)
+    .join(', ')
 }

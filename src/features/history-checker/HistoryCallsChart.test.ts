@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { HistoryCall } from '../../core/checkers/history.ts'
 import type { OpOutcome } from '../../core/engine/protocol.ts'
-import { assignProcessesToChartRows } from './process-chart-rows.ts'
+import { assignProcessesToChartRows } from './HistoryCallsChart.tsx'
 
 const calls = (...specs: readonly (readonly [process: string, outcome: OpOutcome])[]): readonly HistoryCall[] =>
   specs.map(([process, outcome], i) => ({

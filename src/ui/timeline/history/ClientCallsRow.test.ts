@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { HistoryCall } from '../../../core/checkers/history.ts'
 import { createTestWriteCall as createCall } from './testing/call-builders.ts'
 import { formatHistoryOp } from '../../../view-model/scene/format-requests.ts'
-import { getCallAriaLabel } from './call-aria-label.ts'
+import { getCallAriaLabel } from './ClientCallsRow.tsx'
 
 const text = (overrides: Partial<HistoryCall>) => formatHistoryOp(createCall('1', 'p', 4, 5, overrides))
 

@@ -3,7 +3,7 @@ import { protocol } from '../../content/protocols/raft/protocol.ts'
 import { clusterTestScenario } from '../../content/protocols/testing/scenario-builders.ts'
 import { createPlayer } from '../../runtime/player/player.ts'
 import { Run } from '../../runtime/run.ts'
-import { pauseAtViolation } from './pause-at-violation.ts'
+import { pauseAtViolation } from './FaultSearchSection.tsx'
 
 test('playback pauses at the violation once, and can then continue', () => {
   const player = createPlayer({ run: Run.create(clusterTestScenario(protocol), protocol), at: 0 })

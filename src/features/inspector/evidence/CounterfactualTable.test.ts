@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { getCounterfactualDiff } from '../../../view-model/narration/counterfactual/diff-verdicts-and-metrics.ts'
 import { runLibraryScenarioForTest } from '../../../view-model/narration/testing/sample-runs.ts'
-import { getCounterfactualRows } from './counterfactual-rows.ts'
+import { getCounterfactualRows } from './CounterfactualTable.tsx'
 
 test('E9: an undecided verdict reads "cannot be decided" once the run has ended', async () => {
   const authored = await runLibraryScenarioForTest('E9')
