@@ -33,7 +33,7 @@ import {
 } from '../ui/state/usePlayer.ts'
 import type { Workspace } from '../ui/state/workspace.ts'
 import { Icon } from '../ui/components/Icon.tsx'
-import { useIsPanelBelowStage } from '../ui/state/useIsPanelBelowStage.ts'
+import { useIsPanelBelowStage } from '../ui/state/useIsLargeTextMode.ts'
 import { getDefaultStateTableSize, STATE_TABLE_MEDIA_QUERY, type StateTableSize } from './default-state-table-size.ts'
 import './docked-panel.css'
 

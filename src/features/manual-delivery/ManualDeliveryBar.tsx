@@ -3,7 +3,7 @@ import { useEffect } from 'react'
 import { Button } from '../../ui/components/Button.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useIsDeliveryQueueAboveTabs } from '../../ui/state/useIsDeliveryManual.ts'
-import { useIsPanelBelowStage } from '../../ui/state/useIsPanelBelowStage.ts'
+import { useIsPanelBelowStage } from '../../ui/state/useIsLargeTextMode.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
 import {
   deliverOldestMessage,

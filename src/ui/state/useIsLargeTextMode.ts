@@ -1,5 +1,6 @@
 import { useIsPresenting } from './theme.ts'
 import { useMediaQuery } from '../hooks/useMediaQuery.ts'
+import { useSandboxSlug } from './usePlayer.ts'
 
 /** Matches screens on which theme.css increases the root font size by a quarter or more. */
 const HUGE_SCREEN_QUERY = '(min-width: 3080px) and (min-height: 1740px)'
@@ -9,4 +10,10 @@ export function useIsLargeTextMode(): boolean {
   const isPresenting = useIsPresenting()
   const isHugeScreen = useMediaQuery(HUGE_SCREEN_QUERY)
   return isPresenting || isHugeScreen
+}
+
+/** Whether the side panel is always open below the graph: in a sandbox, on an upright phone or tablet. */
+export function useIsPanelBelowStage(): boolean {
+  const isUpright = useMediaQuery('(max-width: 999px) and (min-height: 660px)')
+  return useSandboxSlug() !== undefined && isUpright
 }
