@@ -112,7 +112,7 @@ describe('narrateEvent', () => {
     )
     const kinds = new Set(crash.trace.map(({ kind }) => kind))
     expect([...kinds].toSorted()).toEqual(
-      'call deliver gone note persist return script send start state timer'.split(' '),
+      'call deliver note persist return script send start state timer undelivered'.split(' '),
     )
     for (const event of crash.trace) {
       const sentence = narrateEvent(event, crash)
