@@ -6,6 +6,7 @@ import { App } from './App.tsx'
 import { saveTabAutosaveSlot } from '../features/saved-work/tab-reload-state.ts'
 import { isLoadErrorShown, reportIfDownloadError } from '../ui/browser/load-error.ts'
 import { isEssayPath, readPagePath } from '../ui/browser/page-url.ts'
+import { supportTranslation } from '../ui/browser/translation.ts'
 import { SiteRouter } from '../ui/components/SiteLayout.tsx'
 import { BaseErrorBoundary, FatalErrorPage } from '../ui/components/error-boundary/ErrorBoundary.tsx'
 import '../ui/theme.css'
@@ -41,6 +42,7 @@ export async function renderApp(
   onRendered?: () => void,
 ): Promise<void> {
   const errorPage = <FatalErrorPage onReset={() => saveTabAutosaveSlot(undefined)} />
+  supportTranslation(document.body)
   const reactRoot = createRoot(root)
   const render = (content?: ReactNode) =>
     reactRoot.render(

@@ -9,7 +9,7 @@ export const toNodeSpecs = (prefix: 'n' | 'c', nodes: Scenario['nodes']): readon
 export const getNodeDisplayName = ({ id, name }: Pick<ScenarioNodeSpec, 'id' | 'name'>, isClient: boolean): string =>
   name ?? (isClient ? getClientName(id) : id.replace(/^n(\d+)$/i, 'S$1'))
 
-const CLIENT_NAMES = ['Ana', 'Ben', 'Chi', 'Dana', 'Eli', 'Fay', 'Gus', 'Hana']
+export const CLIENT_NAMES = ['Ana', 'Ben', 'Chi', 'Dana', 'Eli', 'Fay', 'Gus', 'Hana']
 const getClientName = (id: string): string => CLIENT_NAMES[Number(/^c(\d+)$/i.exec(id)?.[1]) - 1] ?? id
 
 interface NamedNode {

@@ -59,7 +59,7 @@ function FigureCanvas(props: CaseFigureProps & { readonly layout: FigureLayoutMo
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex, jsx-a11y/prefer-tag-over-role -- it must scroll by keyboard
     <div className="case-figure-scroller" role="group" aria-label={label} tabIndex={targets.length > 0 ? undefined : 0}>
-      <div className="case-figure-canvas" style={size}>
+      <div translate="no" className="case-figure-canvas" style={size}>
         <svg viewBox={`0 0 ${width} ${height}`} data-dragging={drag && ''} {...svgProps}>
           <g className="case-figure-shapes">
             {(preview ?? figure).shapes.map((shape, index) => (

@@ -79,6 +79,7 @@ function ResumeCard() {
         {title}
       </h2>
       <pre
+        translate="no"
         aria-hidden="true"
         className="mt-3 rounded-card bg-panel p-4 font-mono text-13 leading-relaxed wrap-anywhere whitespace-pre-wrap max-laptop:hidden"
       >

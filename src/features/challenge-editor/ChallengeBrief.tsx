@@ -105,7 +105,7 @@ const InlineCode = ({ text }: { text: string }) =>
       part
     ) : (
       // oxlint-disable-next-line react/no-array-index-key -- the parts of a sentence are never reordered
-      <code key={i} className="font-mono text-[0.93em] font-semibold">
+      <code translate="no" key={i} className="font-mono text-[0.93em] font-semibold">
         {part}
       </code>
     ),

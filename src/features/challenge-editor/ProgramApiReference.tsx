@@ -89,7 +89,9 @@ export const ProgramApiReference = ({ onClose }: { onClose: () => void }) => (
         <dl className="text-14">
           {entries.map(([code, description]) => (
             <div key={code} className="mb-2">
-              <dt className="font-mono font-semibold whitespace-pre-wrap">{code}</dt>
+              <dt translate="no" className="font-mono font-semibold whitespace-pre-wrap">
+                {code}
+              </dt>
               <dd className="text-muted">{description}</dd>
             </div>
           ))}

@@ -5,6 +5,7 @@ import { formatDiagnosticLogLine, getMergedDiagnosticLog } from '../../view-mode
 import type { Player } from '../../runtime/player/player.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
+import { Prose } from '../../ui/components/Prose.tsx'
 import { usePlayerSelector } from '../../ui/state/usePlayer.ts'
 import './logs.css'
 
@@ -73,8 +74,10 @@ export function DiagnosticLogView({ order, onSort, onClose }: DiagnosticLogViewP
                 onClick={() => setPickedId(id === selectedId ? undefined : id)}
               >
                 <time>{time}</time>
-                <b>{name}</b>
-                <span>{text}</span>
+                <b translate="no">{name}</b>
+                <span>
+                  <Prose text={text} />
+                </span>
                 {relation && <i>{relation}</i>}
               </button>
             </li>

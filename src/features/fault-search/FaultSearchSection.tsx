@@ -9,6 +9,7 @@ import {
   describeFaultSearchProgress,
 } from '../../view-model/narration/search/counterexample-report.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { Prose } from '../../ui/components/Prose.tsx'
 import { useStableCallback } from '../../ui/hooks/useStableCallback.ts'
 import { navigate } from '../../ui/state/navigation.ts'
 import { useUiStore } from '../../ui/state/ui-store.ts'
@@ -112,11 +113,15 @@ function CounterexampleCard({ found, request }: { found: FaultSearchCounterexamp
         {steps.map(({ index, time, summary }) => (
           <li key={index} className="col-span-2 grid grid-cols-subgrid">
             <span className="text-end font-mono text-13 whitespace-nowrap text-muted">{time}</span>
-            <span className="min-w-0 wrap-break-word">{summary}</span>
+            <span className="min-w-0 wrap-break-word">
+              <Prose text={summary} />
+            </span>
           </li>
         ))}
       </ol>
-      <p className="font-semibold text-lost">{why}</p>
+      <p className="font-semibold text-lost">
+        <Prose text={why} />
+      </p>
       <div className="my-2 flex flex-wrap gap-2">
         <Button variant="filled" onClick={() => open(scenario, false)}>
           Play the counterexample

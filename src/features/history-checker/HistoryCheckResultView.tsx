@@ -173,7 +173,7 @@ function CallDetail({ call, checked }: { call: HistoryCall; checked: DisplayedHi
       className="shrink-0 overflow-y-auto border-t outline-offset-[-3px] laptop:max-h-1/2 border-line px-4 py-3 laptop:px-6"
     >
       <p className="flex flex-wrap items-baseline gap-x-4">
-        <span className="font-mono text-18 font-semibold">
+        <span translate="no" className="font-mono text-18 font-semibold">
           {call.kind === 'txn' && `${call.id}: `}
           {formatHistoryOp(call)}
         </span>
@@ -201,7 +201,9 @@ function SourceLines({ excerpt: { marked, lines } }: { excerpt: HistoryFileExcer
             <span className="shrink-0 text-right" style={{ minWidth: `${digits}ch` }}>
               {number}
             </span>
-            <span className="min-w-0 break-words whitespace-pre-wrap">{text}</span>
+            <span translate="no" className="min-w-0 break-words whitespace-pre-wrap">
+              {text}
+            </span>
           </p>
         </li>
       ))}

@@ -8,6 +8,7 @@ import type { IsolationResult } from '../../core/checkers/isolation/result.ts'
 import { plural } from '../../lib/format-text.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { TitledSection } from '../../ui/components/TitledSection.tsx'
+import { Prose } from '../../ui/components/Prose.tsx'
 import { layOutStatechart } from '../../view-model/scene/statechart/layout.ts'
 import { StatechartDiagram } from '../statechart/StatechartDiagram.tsx'
 import { type HistoryCallSelectionProps, HistoryCallRows } from './LinearizabilityEvidenceView.tsx'
@@ -71,7 +72,9 @@ function AnomalyDetail({ anomaly, ...selection }: SelectionProps & { anomaly: Is
   return (
     <section className="mb-8">
       <h3 className="text-18 font-bold">{formatAnomalyName(anomaly)}</h3>
-      <p className="mt-1 text-14">{why}</p>
+      <p className="mt-1 text-14">
+        <Prose text={why} />
+      </p>
       <div className="mt-3">
         <HistoryCallRows ids={transactions} {...selection} />
       </div>

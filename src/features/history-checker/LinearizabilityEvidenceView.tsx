@@ -88,7 +88,7 @@ export const HistoryCallRows = ({ ids, checked, culprit, calls, selected, onSele
             >
               {isCulprit && <ViolationIcon size={16} />}
               {call.kind === 'txn' && <span className="font-bold">{call.id}</span>}
-              <span className="me-auto font-mono font-semibold">
+              <span translate="no" className="me-auto font-mono font-semibold">
                 <span aria-hidden={isCulprit}>{text}</span>
                 {isCulprit && <span className="sr-only">{`${text}, the failing operation`}</span>}
               </span>

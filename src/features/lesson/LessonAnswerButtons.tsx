@@ -1,6 +1,7 @@
 import type { LessonStopAnswer } from '../../runtime/player/session.ts'
 import { formatTime } from '../../view-model/scene/format-names-and-times.ts'
 import { Button } from '../../ui/components/Button.tsx'
+import { Prose } from '../../ui/components/Prose.tsx'
 import { usePlayer, usePlayerState } from '../../ui/state/usePlayer.ts'
 import { GlossaryText } from './glossary/GlossaryText.tsx'
 import { splitAtGlossaryTerms } from './glossary/find-terms.ts'
@@ -20,7 +21,7 @@ export function LessonAnswerButtons({ options, onAnswer }: AnswerOptionsProps) {
         {options.map((option, index) => (
           <li key={option}>
             <button type="button" className="answer" onClick={() => onAnswer(index)}>
-              {option}
+              <Prose text={option} />
             </button>
           </li>
         ))}

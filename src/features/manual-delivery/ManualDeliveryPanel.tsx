@@ -7,6 +7,7 @@ import type { Player } from '../../runtime/player/player.ts'
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { Checkbox } from '../../ui/components/Select.tsx'
+import { Prose } from '../../ui/components/Prose.tsx'
 import { ManualDeliverySwitch } from '../../ui/stage/tools/ManualDeliverySwitch.tsx'
 import { applyManualDeliveries } from '../../ui/state/apply-manual-deliveries.ts'
 import { getVisibleManualDeliveryHint, manualDeliveryStore } from '../../ui/state/manual-delivery-store.ts'
@@ -66,7 +67,10 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
           aria-disabled={!findOldestDeliverableMessage(choices)}
           onClick={() => deliverOldestMessage(player)}
         >
-          Deliver oldest <kbd aria-hidden="true">{DELIVER_OLDEST_KEY}</kbd>
+          Deliver oldest{' '}
+          <kbd translate="no" aria-hidden="true">
+            {DELIVER_OLDEST_KEY}
+          </kbd>
         </Button>
         <Button aria-label="Undo" title="Undo" disabled={!canUndo} onClick={() => player.undo()}>
           <Icon name="undo" size={18} />
@@ -104,7 +108,9 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
           return group && <NodeChoices key={node} {...{ node, group, keys }} />
         })}
         {[...reasons].map((reason) => (
-          <p key={reason}>{reason}</p>
+          <p key={reason}>
+            <Prose text={reason} />
+          </p>
         ))}
         {messages.length > listed.length && (
           <p>
@@ -170,7 +176,8 @@ function NodeChoices({ node, group, keys }: NodeChoicesProps) {
   return (
     <div className="delivery-group">
       <p>
-        <b>{name}</b> {up !== 'up' && <span className="text-muted">{up === 'down' ? 'crashed' : 'paused'}</span>}
+        <b translate="no">{name}</b>{' '}
+        {up !== 'up' && <span className="text-muted">{up === 'down' ? 'crashed' : 'paused'}</span>}
       </p>
       <ul aria-label={`Messages to ${name}, and its timers`}>
         {group.map((choice) => (
@@ -208,9 +215,11 @@ function ChoiceItem({ choice, shortcut }: { choice: ManualDeliveryChoice; shortc
         onFocus={() => pointAt(id)}
         onBlur={() => pointAt()}
       >
-        <kbd>{advice === 'forbidden' ? '×' : shortcut}</kbd>
+        <kbd translate="no">{advice === 'forbidden' ? '×' : shortcut}</kbd>
         {messageId ? <span className="text-muted">{from}:</span> : <Icon name="timer" size={15} />}
-        <span>{text}</span>
+        <span>
+          <Prose text={text} />
+        </span>
         {!messageId && leftUs <= 0 && <span className="font-normal text-muted">{due}</span>}
       </button>
       {messageId && (

@@ -4,6 +4,7 @@ import {
   toggleAnswerOption,
 } from '../../practice/questions/read-and-grade-answers.ts'
 import type { AnswerField, QuestionAnswer } from '../../practice/questions/question-type.ts'
+import { Prose } from '../../ui/components/Prose.tsx'
 
 interface AnswerControlProps {
   readonly field: AnswerField
@@ -48,7 +49,9 @@ export function AnswerControl({ field, answer, onChange }: AnswerControlProps) {
   const chosen = isChoice ? [getSingleValueAnswer(answer, field.id)] : getListAnswer(answer, field.id)
   return (
     <fieldset disabled={!onChange} className="answer-options">
-      <legend>{field.label}</legend>
+      <legend>
+        <Prose text={field.label} />
+      </legend>
       {field.options.map((option) => {
         const [label, position] = [option.label, chosen.indexOf(option.value) + 1]
         return (
@@ -66,7 +69,7 @@ export function AnswerControl({ field, answer, onChange }: AnswerControlProps) {
                 )
               }
             />
-            {field.type === 'sequence' && position > 0 ? `${position}. ${label}` : label}
+            <Prose text={field.type === 'sequence' && position > 0 ? `${position}. ${label}` : label} />
           </label>
         )
       })}

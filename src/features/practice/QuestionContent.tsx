@@ -4,6 +4,7 @@ import type { FigureLayoutMode } from '../../practice/figure/figure.ts'
 import type { QuestionAnswer, QuestionFeedback, QuestionType } from '../../practice/questions/question-type.ts'
 import { InteractiveFigure } from '../case-figure/InteractiveFigure.tsx'
 import { AnswerControl, AnswerInput } from './AnswerControls.tsx'
+import { Prose } from '../../ui/components/Prose.tsx'
 
 const correctnessLabels = { correct: 'Correct', partlyCorrect: 'Partly correct', wrong: 'Not quite' }
 
@@ -33,7 +34,7 @@ export const QuestionFeedbackText = ({ feedback }: { readonly feedback: Question
     <strong>{correctnessLabels[getFeedbackCorrectness(feedback)]}</strong>
     {[...new Set(feedback.notes)].map((note, at) => (
       <span key={note} className={at === 0 && feedback.misconceptions.length ? 'font-bold' : ''}>
-        {note}{' '}
+        <Prose text={note} />{' '}
       </span>
     ))}
   </>
@@ -75,9 +76,15 @@ export function QuestionContent(props: QuestionContentProps) {
   return (
     <>
       <div className="question-prompt">
-        <p>{situation}</p>
-        <h2>{question}</h2>
-        <p className="text-muted">{instruction}</p>
+        <p>
+          <Prose text={situation} />
+        </p>
+        <h2>
+          <Prose text={question} />
+        </h2>
+        <p className="text-muted">
+          <Prose text={instruction} />
+        </p>
       </div>
       {children}
       <InteractiveFigure

@@ -111,7 +111,7 @@ const Item = ({ entry: { title, key }, onAction }: { entry: MenuEntry; onAction:
   <MenuItem textValue={title} onAction={onAction} className="stage-menu-item">
     {title}
     {key !== undefined && (
-      <kbd aria-hidden="true" className="ms-auto font-mono text-muted">
+      <kbd translate="no" aria-hidden="true" className="ms-auto font-mono text-muted">
         {key}
       </kbd>
     )}

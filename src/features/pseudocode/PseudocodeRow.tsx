@@ -52,7 +52,7 @@ export function PseudocodeRow({ line, outcome, rule, isOff, isOpen, isTouch, act
           aria-expanded={opensOnTap ? isOpen : undefined}
           onClick={() => (opensOnTap || isOff ? actions.toggleDetails(line) : actions.runTo(line))}
         >
-          <Text>{line.text}</Text>
+          <Text translate="no">{line.text}</Text>
           {opensOnTap && <span className="pseudocode-switch" data-off={isOff || undefined} />}
         </button>
         {rule && !isTouch && (
@@ -79,7 +79,7 @@ export function PseudocodeRow({ line, outcome, rule, isOff, isOpen, isTouch, act
             <span className="sr-only">{result === 'passed' ? 'True:' : 'False:'} </span>
           </>
         )}
-        {values}
+        {values !== undefined && <span translate="no">{values}</span>}
       </p>
       {rule && isOpen && (
         <div className="pseudocode-card">

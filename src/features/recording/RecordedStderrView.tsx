@@ -49,7 +49,10 @@ export function RecordedStderrView({ node }: { node: string }) {
             <li key={key} className={`flex gap-2 px-2 py-0.5 ${kind === 'stderr' ? 'bg-panel' : ''}`}>
               <time className="min-w-[4.2em] shrink-0 text-muted tabular-nums">{formatTime(at, plan)}</time>
               <span className="min-w-0 wrap-anywhere">
-                <span className={rowClassNames[kind]}>{text}</span> <span className="text-muted">{detail}</span>
+                <span translate={kind === 'stderr' ? 'no' : undefined} className={rowClassNames[kind]}>
+                  {text}
+                </span>{' '}
+                <span className="text-muted">{detail}</span>
               </span>
             </li>
           ))}

@@ -29,7 +29,9 @@ export const RecordingsPage = (heading: { title: string; description: string }) 
           Faultline can run a program in any language that uses Maelstrom’s protocol, such as a Gossip Glomers solution.
           Run this command in a checkout of Faultline:
         </p>
-        <pre className="rounded-card bg-panel p-4 font-mono text-14 whitespace-pre-wrap">{COMMAND}</pre>
+        <pre translate="no" className="rounded-card bg-panel p-4 font-mono text-14 whitespace-pre-wrap">
+          {COMMAND}
+        </pre>
         <p>Then drop run.json on any page, or open it here. The file docs/real-programs.md has a tutorial.</p>
         <FilePickerButton variant="outline" label="Recording file">
           Open a recording

@@ -39,6 +39,7 @@ export function SearchResultRow({ result, isFirst }: { result: SearchResultItem;
         </span>
         {isFirst && (
           <kbd
+            translate="no"
             aria-hidden="true"
             className="invisible rounded-cell border border-line px-2 text-13 text-muted group-has-[input:focus]/search:visible max-laptop:hidden"
           >

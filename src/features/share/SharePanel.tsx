@@ -40,7 +40,7 @@ export function SharePanel() {
           {isFileOnly
             ? 'Everyone who opens the file sees the same run and the same checksum:'
             : 'Everyone who opens the link sees the same run and the same checksum:'}{' '}
-          <output aria-label="Run checksum" className="font-mono text-20 font-bold">
+          <output translate="no" aria-label="Run checksum" className="font-mono text-20 font-bold">
             {getRunChecksumIfCheap(timeline)}
           </output>
         </p>

@@ -136,7 +136,9 @@ function KeyList({ keys: list }: { keys: readonly KeyRow[] }) {
     <dl className="grid grid-cols-[fit-content(45%)_1fr] gap-x-5 gap-y-1.5 text-14">
       {list.map(([key, description]) => (
         <div key={key} className="contents">
-          <dt className="font-mono font-semibold">{key}</dt>
+          <dt translate="no" className="font-mono font-semibold">
+            {key}
+          </dt>
           <dd className="text-muted">{description}</dd>
         </div>
       ))}

@@ -19,7 +19,7 @@ export function SkipLinks() {
           onClick={() => focusSimulatorPanel(panel)}
         >
           {`Skip to ${panel.title}`}
-          {hasShortcuts && <kbd aria-hidden="true">{`Shift + ${panel.letter}`}</kbd>}
+          {hasShortcuts && <kbd translate="no" aria-hidden="true">{`Shift + ${panel.letter}`}</kbd>}
         </button>
       ))}
     </nav>

@@ -80,7 +80,7 @@ function OpenCard({ messageId, isLow }: HoveredOrSelectedMessage) {
     >
       <header>
         <p>
-          <strong>{name}</strong>
+          <strong translate="no">{name}</strong>
           <span>{`${from} to ${to}, ${statusLabel}`}</span>
         </p>
         <IfEditable>
@@ -97,7 +97,7 @@ function OpenCard({ messageId, isLow }: HoveredOrSelectedMessage) {
           <Icon name="close" size={18} />
         </Button>
       </header>
-      <dl>
+      <dl translate="no">
         {fields.map(([field, value]) => (
           <div key={field}>
             <dt>{field}</dt> <dd>{value}</dd>

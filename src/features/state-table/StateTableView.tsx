@@ -6,6 +6,7 @@ import { useUiStore } from '../../ui/state/ui-store.ts'
 import { usePlayerState } from '../../ui/state/usePlayer.ts'
 import { dropOldestStateTableColumns, type StateTableModel, type StateTableRowModel } from './state-table-model.ts'
 import { useScrollToNewestColumns } from './useScrollToNewestColumns.ts'
+import { Prose } from '../../ui/components/Prose.tsx'
 
 const MAX_VALUE_CHARS = 24
 
@@ -33,7 +34,7 @@ export function StateTableView({ table, selected }: { table: StateTableModel; se
       <h2 id={titleId}>{title}</h2>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard users must be able to scroll it */}
       <figure ref={scroller} tabIndex={0} aria-labelledby={titleId} className="state-scroller" onScroll={onScroll}>
-        <table aria-labelledby={titleId} aria-rowcount={rows.length + 1} style={{ width }}>
+        <table translate="no" aria-labelledby={titleId} aria-rowcount={rows.length + 1} style={{ width }}>
           <thead>
             <tr>
               <td {...getFixedProps(0, fixedCount)} />
@@ -54,7 +55,11 @@ export function StateTableView({ table, selected }: { table: StateTableModel; se
         </table>
       </figure>
       <StateTableLegend legend={legend} />
-      {footnote && <p className="state-footnote">{withNbspAroundOperators(footnote)}</p>}
+      {footnote && (
+        <p className="state-footnote">
+          <Prose text={withNbspAroundOperators(footnote)} />
+        </p>
+      )}
     </div>
   )
 }

@@ -2,6 +2,7 @@ import type { WorksheetAnswer, WorksheetAnswerSection } from '../../practice/cas
 import { Button } from '../../ui/components/Button.tsx'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { toUniqueKeys } from '../../ui/components/react-keys.ts'
+import { Prose } from '../../ui/components/Prose.tsx'
 import type { WorksheetSolveState } from './useWorksheetSolver.ts'
 
 const statusMessages = {
@@ -65,9 +66,13 @@ export function WorksheetAnswerView({ statement, verdict, reason }: WorksheetAns
     <p className="text-15 wrap-anywhere">
       <b className={`flex gap-1.5 font-semibold ${color}`}>
         {icon && <Icon name={icon} size={16} className="mt-0.5" />}
-        {statement}
+        <Prose text={statement} />
       </b>{' '}
-      {reason && <span className="block">{reason}</span>}
+      {reason && (
+        <span className="block">
+          <Prose text={reason} />
+        </span>
+      )}
     </p>
   )
 }
@@ -83,7 +88,11 @@ function AnswerTable({ title, table }: { title: string; table: readonly (readonl
           <tr>
             {header.map((cell, column) => {
               const Cell = cell === '' ? 'td' : 'th'
-              return <Cell key={columnKeys[column]}>{cell}</Cell>
+              return (
+                <Cell key={columnKeys[column]}>
+                  <Prose text={cell} />
+                </Cell>
+              )
             })}
           </tr>
         </thead>
@@ -91,7 +100,9 @@ function AnswerTable({ title, table }: { title: string; table: readonly (readonl
           {rows.map((row, index) => (
             <tr key={rowKeys[index]}>
               {row.map((cell, column) => (
-                <td key={columnKeys[column]}>{cell}</td>
+                <td key={columnKeys[column]}>
+                  <Prose text={cell} />
+                </td>
               ))}
             </tr>
           ))}

@@ -51,7 +51,9 @@ export function SiteNav() {
       <Link href="/search/" className="site-search" aria-keyshortcuts="/" onClick={handleSearchLinkClick}>
         <Icon name="search" />
         <span>Search</span>
-        <kbd aria-hidden="true">/</kbd>
+        <kbd translate="no" aria-hidden="true">
+          /
+        </kbd>
       </Link>
     </div>
   )

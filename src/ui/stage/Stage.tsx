@@ -24,7 +24,13 @@ function StageSvg({ player }: { player: Player }) {
 
   return (
     // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no group tag, and its default role hides its children
-    <svg ref={svg} className="stage" role="group" aria-label="Graph of nodes, messages and links" />
+    <svg
+      ref={svg}
+      {...{ translate: 'no' }}
+      className="stage"
+      role="group"
+      aria-label="Graph of nodes, messages and links"
+    />
   )
 }
 

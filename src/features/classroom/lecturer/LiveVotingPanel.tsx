@@ -71,7 +71,9 @@ function OpenRoomStatus({ lecturer: { code, inbox, dropped } }: { lecturer: Lect
   return (
     <>
       <p>
-        <span className="me-3 font-mono text-28 font-bold">{shortRoomCode(code)}</span>
+        <span translate="no" className="me-3 font-mono text-28 font-bold">
+          {shortRoomCode(code)}
+        </span>
         {countWithNoun(inbox.connected.size, 'phone connected', 'phones connected')}
       </p>
       {inbox.connected.size === 0 && (

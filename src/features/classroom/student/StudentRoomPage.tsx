@@ -51,7 +51,9 @@ export function StudentRoomPage() {
     >
       <header className="flex min-h-13 shrink-0 items-center gap-3 border-b border-line pe-2 ps-4">
         <Logo />
-        <p className="flex-1 font-mono text-20 font-bold">{phone?.broadcast && shortRoomCode(phone.session.code)}</p>
+        <p translate="no" className="flex-1 font-mono text-20 font-bold">
+          {phone?.broadcast && shortRoomCode(phone.session.code)}
+        </p>
         <Button
           className="text-14"
           onClick={isPracticing ? () => useStudentViewStore.setState({ practiceId: null }) : leaveRoom}

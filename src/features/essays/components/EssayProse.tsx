@@ -12,6 +12,7 @@ import { getEssayPath, toPageHref } from '../../../ui/browser/page-url.ts'
 import { getScenarioPath } from '../../../content/scenario-registry.ts'
 import { EssayPageContext, type EssayPageContextValue } from './essay-page-context.ts'
 import { ExternalLinkHostname } from '../../../ui/components/ExternalLinkHostname.tsx'
+import { Prose } from '../../../ui/components/Prose.tsx'
 
 /* oxlint-disable react/no-array-index-key -- an essay is rendered once and never reordered */
 
@@ -29,7 +30,7 @@ export function EssayProse({ heading, blocks }: { heading?: string | undefined; 
 
 function Block({ block }: { block: EssayBlock }) {
   if (block.is === 'figure') return null
-  if (block.is === 'code') return <pre>{block.text}</pre>
+  if (block.is === 'code') return <pre translate="no">{block.text}</pre>
   if (block.is === 'list') {
     const List = block.isOrdered ? 'ol' : 'ul'
     return (
@@ -55,7 +56,7 @@ export const EssayRichText = ({ words }: { words: RichText }): ReactNode =>
 
 function Inline({ inline }: { inline: EssayInlineNode }): ReactNode {
   const context = use(EssayPageContext)
-  if (typeof inline === 'string') return keepUnitsTogether(inline)
+  if (typeof inline === 'string') return <Prose text={keepUnitsTogether(inline)} />
   const words = <EssayRichText words={inline.words} />
   if ('figure' in inline) return <FigureControlText handle={inline}>{words}</FigureControlText>
   if (inline.is === 'web') {
@@ -70,6 +71,7 @@ function Inline({ inline }: { inline: EssayInlineNode }): ReactNode {
     )
   }
   if (inline.is === 'essay' || inline.is === 'scenario') return <a href={getEssayLinkUrl(inline, context)}>{words}</a>
+  if (inline.is === 'code') return <code translate="no">{richTextToPlainText(inline.words)}</code>
   return <inline.is>{words}</inline.is>
 }
 

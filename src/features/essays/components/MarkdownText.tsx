@@ -22,7 +22,7 @@ const renderTokens = (tokens: readonly Token[], depth: number): ReactNode =>
 
 function Block({ token, depth }: { token: MarkedToken; depth: number }): ReactNode {
   if (token.type === 'space') return null
-  if (token.type === 'code') return <pre>{token.text}</pre>
+  if (token.type === 'code') return <pre translate="no">{token.text}</pre>
   if (token.type === 'heading') return <h2>{renderInline(token.tokens)}</h2>
   if (token.type === 'paragraph' || token.type === 'text') return <p>{renderInline(token.tokens ?? [token])}</p>
   if (token.type !== 'list' || depth >= MAX_LIST_DEPTH) return <p className="whitespace-pre-wrap">{token.raw.trim()}</p>

@@ -1,3 +1,4 @@
+import { splitAtNotation } from '../../../ui/browser/notation.ts'
 import { mountEssayStageFigure, type MountedEssayFigure } from '../../../ui/stage/figure/mount-figure.ts'
 import { ScenarioError } from '../../../core/engine/scenario-errors.ts'
 import type { EssayFigure, FigureCaption } from '../../../view-model/essay/figure-types.ts'
@@ -159,11 +160,17 @@ export class EssayFigureView {
     const { lead, rest } = caption
     if (lead === this.caption.lead && rest === this.caption.rest) return
     this.caption = caption
-    const bold = Object.assign(document.createElement('b'), { textContent: lead })
-    this.getPart('span', '.essay-live').replaceChildren(bold, rest)
+    const bold = document.createElement('b')
+    bold.append(...toProseNodes(lead))
+    this.getPart('span', '.essay-live').replaceChildren(bold, ...toProseNodes(rest))
     this.options.onChange(this)
   }
 }
+
+const toProseNodes = (text: string) =>
+  splitAtNotation(text).map((part, index) =>
+    index % 2 === 0 ? part : Object.assign(document.createElement('span'), { textContent: part, translate: false }),
+  )
 
 /** Makes a link open the figure's current state in the simulator. `href` is updated on hover, focus or click. */
 function attachSimulatorLink(

@@ -75,7 +75,9 @@ function Row({ group, showsClient }: { group: SameOutcomeRequestGroup; showsClie
         className="flex min-h-11 w-full items-start justify-between gap-3 px-3 py-2 text-start outline-offset-[-3px]"
       >
         <span className="min-w-0">
-          <span className="block font-mono font-semibold break-words">{summary}</span>
+          <span translate="no" className="block font-mono font-semibold break-words">
+            {summary}
+          </span>
           <span className="block text-14 text-muted">{showsClient ? `${clientName} · ${count}` : count}</span>
         </span>
         <span className="max-w-[55%] shrink-0">

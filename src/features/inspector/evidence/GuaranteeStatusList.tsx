@@ -18,6 +18,7 @@ import { Button } from '../../../ui/components/Button.tsx'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { IfEditable } from '../../../ui/components/IfEditable.tsx'
+import { Prose } from '../../../ui/components/Prose.tsx'
 
 export function GuaranteeStatusList() {
   const { primary, rest, hasStarted, showsStatus, hasEnded } = usePlayerSelector(getGroupedGuaranteeStatuses)
@@ -82,7 +83,12 @@ function GuaranteeList({ guarantees, showsStatus, isOver }: ListProps) {
             {isOpen ? (
               <GuaranteeDetails guarantee={guarantee} />
             ) : (
-              showsStatus && needsExplanation && <p className="pb-3 text-14 text-muted">{why}</p>
+              showsStatus &&
+              needsExplanation && (
+                <p className="pb-3 text-14 text-muted">
+                  <Prose text={why} />
+                </p>
+              )
             )}
           </li>
         )
@@ -140,7 +146,9 @@ function GuaranteeDetails({ guarantee }: { guarantee: GuaranteeStatus }) {
   const records = player.world().operations.filter(({ op }) => operations.includes(op.id))
   return (
     <div className="pb-3 text-14">
-      <p>{why}</p>
+      <p>
+        <Prose text={why} />
+      </p>
       {records.length + nodes.length > 0 && (
         <ul aria-label="Evidence" className="mt-2 flex flex-wrap gap-2">
           {records.slice(0, MAX_OPERATIONS).map((record) => (

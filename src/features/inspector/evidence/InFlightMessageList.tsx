@@ -11,6 +11,7 @@ import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { messageWaitReasonLabels } from '../../../view-model/scene/packet-model.ts'
 import { IfEditable } from '../../../ui/components/IfEditable.tsx'
+import { Prose } from '../../../ui/components/Prose.tsx'
 
 const MAX_MESSAGES = 40
 
@@ -24,7 +25,7 @@ export function InFlightMessageList() {
         {groups.map(({ label, messages }) => (
           <li key={label} className="border-b border-line py-1">
             <p className="flex justify-between gap-3 font-semibold">
-              {label}
+              <Prose text={label} />
               {messages.length > 1 && <span className="text-muted">× {messages.length}</span>}
             </p>
             <ul>

@@ -2,6 +2,7 @@ import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
 import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
 import { narrateEvent } from '../../../view-model/scene/narrate-events.ts'
 import { getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
+import { Prose } from '../../../ui/components/Prose.tsx'
 
 export interface SeekableEventItem {
   readonly key: string
@@ -25,7 +26,9 @@ export function SeekableEventList({ moments }: { moments: readonly SeekableEvent
             <span className={`w-17 shrink-0 font-mono text-14 ${isViolation ? '' : 'text-muted'}`}>
               {formatTime(at, plan)}
             </span>
-            <span className={isViolation === undefined ? 'text-14' : 'font-semibold'}>{text}</span>
+            <span className={isViolation === undefined ? 'text-14' : 'font-semibold'}>
+              <Prose text={text} />
+            </span>
           </button>
         </li>
       ))}

@@ -1,5 +1,6 @@
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { Prose } from '../../../ui/components/Prose.tsx'
 import { useLazyTableRowCount } from '../../../ui/hooks/useLazyTableRowCount.ts'
 import { openNodeInInspector } from '../../../ui/state/inspector-actions.ts'
 import { usePlayerSelector } from '../../../ui/state/usePlayer.ts'
@@ -97,7 +98,9 @@ function SpanCell({
       onClick={() => select(isSelected ? null : { kind: 'op', id: op })}
       className={`cell cell-${state} ${isBad ? 'cell-at-risk' : ''} flex w-full items-center justify-start aria-pressed:outline-2 aria-pressed:outline-ink`}
     >
-      <span>{text}</span>
+      <span>
+        <Prose text={text} />
+      </span>
     </button>
   )
 }

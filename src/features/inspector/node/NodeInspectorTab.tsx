@@ -41,6 +41,7 @@ export function NodeInspectorTab() {
         {nodes.map(({ id, name }) => (
           <Button
             key={id}
+            translate="no"
             className="px-2 text-14 aria-pressed:bg-ink aria-pressed:text-bg"
             aria-pressed={id === selected}
             onClick={() => select(id === selected ? null : { kind: 'node', id })}
@@ -72,7 +73,7 @@ function NodeHeading({ summary, hasClock }: { summary: InspectorNodeSummary; has
   return (
     <div className="mb-2">
       <h2 className="text-20 font-bold">
-        {name} <span className="text-16 text-muted">{state}</span>
+        <span translate="no">{name}</span> <span className="text-16 text-muted">{state}</span>
       </h2>
       <p className="text-14 text-muted">{[...(hasClock ? [`Local clock: ${clock}`] : []), ...faults].join(' · ')}</p>
     </div>
@@ -221,12 +222,14 @@ function StateTable({ rows, valueHeading }: { rows: readonly NodeStateFieldRow[]
       <tbody>
         {rows.map(({ name, memory, disk, differs }) => (
           <tr key={name} className="border-t border-line align-top">
-            <th scope="row" className="py-1 pe-3 text-start font-normal text-muted">
+            <th scope="row" translate="no" className="py-1 pe-3 text-start font-normal text-muted">
               {name}
             </th>
-            <td className="py-1 pe-3 font-mono break-words whitespace-pre-line">{memory}</td>
+            <td translate="no" className="py-1 pe-3 font-mono break-words whitespace-pre-line">
+              {memory}
+            </td>
             {hasDisk && (
-              <td className={`py-1 font-mono break-words ${differs ? 'font-bold text-lost' : ''}`}>
+              <td translate="no" className={`py-1 font-mono break-words ${differs ? 'font-bold text-lost' : ''}`}>
                 {disk ?? <span className="font-sans text-muted">volatile</span>}
               </td>
             )}

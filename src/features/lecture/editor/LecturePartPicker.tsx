@@ -228,6 +228,7 @@ function ScenarioSearchField({ inputRef, query, onChange }: SearchFieldProps) {
         onChange={({ target }) => onChange(target.value)}
       />
       <kbd
+        translate="no"
         aria-hidden="true"
         className="pointer-events-none absolute inset-y-2 start-96 flex items-center rounded-cell border border-line px-2 text-14 text-muted peer-focus:hidden peer-not-placeholder-shown:hidden max-laptop:hidden"
       >

@@ -2,13 +2,14 @@ import { withNbspAroundOperators } from '../../../ui/browser/non-breaking-spaces
 import { usePlayerState } from '../../../ui/state/usePlayer.ts'
 import { splitAtGlossaryTerms } from './find-terms.ts'
 import { glossary } from './glossary.ts'
+import { Prose } from '../../../ui/components/Prose.tsx'
 import './terms.css'
 
 /** Text whose glossary terms show a definition on hover, tap or focus. Renders plain text during playback. */
 export function GlossaryText({ text }: { text: string }) {
   const { status } = usePlayerState()
   const formatted = withNbspAroundOperators(text)
-  if (status === 'playing') return formatted
+  if (status === 'playing') return <Prose text={formatted} />
   return splitAtGlossaryTerms(formatted).map(({ text: part, term }, index) =>
     term ? (
       <dfn
@@ -23,7 +24,7 @@ export function GlossaryText({ text }: { text: string }) {
       </dfn>
     ) : (
       // oxlint-disable-next-line react/no-array-index-key -- text parts have no stable id
-      <span key={index}>{part}</span>
+      <Prose key={index} text={part} />
     ),
   )
 }

@@ -120,7 +120,7 @@ export function OperationHistoryChart(props: HistoryChartProps) {
       {...{ time, label, sizes, height, hasPlayhead, formatAt }}
       style={{ '--row': `${sizes.rowHeight}px` } as CSSProperties}
       rowLabels={
-        <div className="chart-names" aria-hidden="true" style={{ height }}>
+        <div translate="no" className="chart-names" aria-hidden="true" style={{ height }}>
           {visibleRows.map(({ name, top }) => (
             <span key={name} style={{ top }}>
               {name}

@@ -55,7 +55,7 @@ export function TimelineLanes() {
     <div ref={containerRef} className="lanes" aria-hidden="true">
       {width > 0 && (
         <>
-          <ul className="lanes-names">
+          <ul translate="no" className="lanes-names">
             {lanes.map(({ node, nodes, name }, i) => (
               <li
                 key={node}

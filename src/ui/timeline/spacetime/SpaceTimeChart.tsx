@@ -212,7 +212,7 @@ function LaneNames({ model, coords, height, selected }: LaneNamesProps) {
   const select = useUiStore((ui) => ui.select)
   const rowHeight = Math.min(coords.laneSpacing, coords.firstLaneY * 2)
   return (
-    <ul className="chart-names lane-names" aria-label="Nodes" style={{ height }}>
+    <ul translate="no" className="chart-names lane-names" aria-label="Nodes" style={{ height }}>
       {lanes.map((node, i) => {
         const offset = offsets[i] ?? 0
         return (

@@ -101,14 +101,15 @@ function StepButton({ direction, ...props }: { direction: 1 | -1 } & ComponentPr
 function CurrentTime() {
   const player = usePlayer()
   const text = useRef<HTMLSpanElement>(null)
+  const textNode = useRef<Node | null>(undefined)
   usePlayheadEffect(() => {
-    const textNode = text.current?.firstChild
+    textNode.current ??= text.current?.firstChild
     const now = formatTime(player.getState().at, player.run().plan)
-    if (textNode && textNode.nodeValue !== now) textNode.nodeValue = now
+    if (textNode.current && textNode.current.nodeValue !== now) textNode.current.nodeValue = now
   })
   return (
     <div className="timeline-now">
-      <span ref={text} title="Real time (not visible to any node)">
+      <span ref={text} translate="no" title="Real time (not visible to any node)">
         {formatTime(0, player.run().plan)}
       </span>
     </div>
