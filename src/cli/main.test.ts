@@ -27,6 +27,7 @@ test.each(commands)('help %s prints the usage of the command', (name) => {
 test.each([
   [[], 'Usage: faultline <command>'],
   [['chek'], "Unknown command 'chek'. Did you mean check?"],
+  [['smi'], 'Did you mean sim?'],
   [['help', 'constructor'], "Unknown command 'constructor'. To list"],
 ])('%j is bad usage', (args, message) => {
   expect(faultline(...args)).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining(message) })

@@ -57,6 +57,7 @@ ${formatTableSection(
   faultline --version        Print the version.`
 
 const isHelp = (name: string): boolean => ['help', '--help', '-h'].includes(name)
+const sortLetters = (word: string): string => word.split('').toSorted().join('')
 
 async function main([name, ...args]: readonly string[]): Promise<ExitStatus> {
   if (name === undefined) throw new UsageError(usage)
@@ -67,7 +68,10 @@ async function main([name, ...args]: readonly string[]): Promise<ExitStatus> {
   }
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined
   if (!command) {
-    const hint = formatDidYouMean(name, [...Object.keys(commands), 'help']) || '.'
+    const names = [...Object.keys(commands), 'help']
+    // The names are so short that two swapped letters are already too far from them.
+    const unswapped = names.find((other) => sortLetters(other) === sortLetters(name))
+    const hint = formatDidYouMean(unswapped ?? name, names) || '.'
     throw new UsageError(`Unknown command '${name}'${hint} To list the commands, run faultline --help.`)
   }
   const run = await command.load()
