@@ -3,8 +3,8 @@ import { get } from 'node:http'
 import { expect, type Page, type WebSocketRoute } from '@playwright/test'
 import { connectAsync } from 'mqtt'
 import { getLecturerMqttTopic } from '../src/runtime/classroom/room-code.ts'
-import { signLecturerBroadcast } from '../src/runtime/classroom/messages.ts'
-import { encodeLectureLink } from '../src/runtime/share-link/lecture-link.ts'
+import { signBroadcast } from '../src/runtime/classroom/messages.ts'
+import { encodeLectureLink } from '../src/runtime/link/lecture-link.ts'
 import { scanQrCode } from './pages/qr-reader.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 import {
@@ -139,7 +139,7 @@ test('a three-phone lecture survives reloads, a broker crash and a forged messag
   })
 
   await test.step('both the broker and a phone reject a forged message', async () => {
-    const forged = signLecturerBroadcast('A'.repeat(43), {
+    const forged = signBroadcast('A'.repeat(43), {
       v: 1,
       turn: Number.MAX_SAFE_INTEGER,
       since: 1,

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { findProtocolFolder } from '../scripts/build/plugins/protocol-ids.js'
 import type { Protocol } from '../src/core/engine/protocol.ts'
-import type { Scenario } from '../src/core/engine/scenario-schema.ts'
+import type { Scenario } from '../src/core/engine/scenario/schema.ts'
 
 /** Loads the built-in scenarios on demand, for tests that run outside the Vite build. */
 
@@ -34,7 +34,7 @@ async function loadProtocol(scenario: Scenario): Promise<Protocol> {
 /** Returns the times of the stops, of the peak in non-routine messages in flight, and of the end. */
 export async function getKeyTimesMs(id: string): Promise<{ stops: number[]; busiest: number; end: number }> {
   const { Run } = await import('../src/runtime/run.ts')
-  const { getReachedLessonStops } = await import('../src/runtime/player/lesson-stops.ts')
+  const { getReachedPausePoints } = await import('../src/runtime/player/pause-points.ts')
   const scenario = await loadPreset(id)
   const protocol = await loadProtocol(scenario)
   const { timeline, plan } = Run.create(scenario, protocol)
@@ -47,14 +47,14 @@ export async function getKeyTimesMs(id: string): Promise<{ stops: number[]; busi
     const count = inFlight.filter(({ message }) => !protocol.label(message).routine).length
     if (count > busiest.count) busiest = { at: (now.at + next.at) / 2, count }
   }
-  const stops = getReachedLessonStops(timeline).map(({ moment }) => moment.at / 1000)
+  const stops = getReachedPausePoints(timeline).map(({ moment }) => moment.at / 1000)
   return { stops, busiest: Math.floor(busiest.at) / 1000, end: plan.endsAt / 1000 }
 }
 
 /** Builds a share link to a built-in scenario at `atMs`. */
 export async function presetLink(id: string, atMs: number, variant?: string): Promise<string> {
-  const { applyScenarioVariant } = await import('../src/core/engine/parse-scenario.ts')
-  const { encodeLinkFormatA } = await import('../src/runtime/share-link/run-link.ts')
+  const { applyScenarioVariant } = await import('../src/core/engine/scenario/parser.ts')
+  const { encodeLinkFormatA } = await import('../src/runtime/link/run-link.ts')
   const { runScenarioHeadless } = await import('../src/runtime/verdicts.ts')
   const scenario = await loadPreset(id)
   const protocol = await loadProtocol(scenario)

@@ -1,5 +1,5 @@
-import { createProgramTestScenario } from '../../src/core/sandbox/testing/program-scenario.ts'
-import corpus from '../../src/runtime/share-link/corpus.json' with { type: 'json' }
+import { createProgramScenario } from '../../src/core/interpreter/testing/program-scenario.ts'
+import corpus from '../../src/runtime/link/corpus.json' with { type: 'json' }
 import { buildScenarioLink } from '../benchmark-scenarios.ts'
 import type { BrowserDriver } from './driver.ts'
 import { expectChecksumMatchesCli, loadApp, waitInPage } from './smoke-test.ts'
@@ -34,7 +34,7 @@ every('further', 10, () => { tries[me](++state.n) })`
 
 const links = [
   ...corpus.filter(({ name }) => name.startsWith('a program')).map(({ link }) => link),
-  buildScenarioLink(createProgramTestScenario(limitsProgram, { nodes: 5 }), 0),
+  buildScenarioLink(createProgramScenario(limitsProgram, { nodes: 5 }), 0),
 ]
 
 export async function checkProgramLinks(driver: BrowserDriver, url: string): Promise<void> {

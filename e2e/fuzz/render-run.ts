@@ -1,14 +1,14 @@
-import type { WorldSnapshot } from '../../src/core/engine/world-snapshot-types.ts'
-import { truncateToWidth, textWidth, abbreviateToWidth } from '../../src/ui/stage/draw/text-measure.ts'
-import { wrapText } from '../../src/ui/stage/draw/wrap-text.ts'
-import { usesRingLayout } from '../../src/view-model/scene/layout/ring-layout-threshold.ts'
-import { fitNodesToStage } from '../../src/view-model/scene/layout/fit-to-stage.ts'
+import type { WorldSnapshot } from '../../src/core/engine/world.ts'
+import { truncateToWidth, textWidth, abbreviateToWidth } from '../../src/ui/stage/draw/svg/text-width.ts'
+import { wrapText } from '../../src/ui/stage/draw/svg/text-wrapping.ts'
+import { usesRingLayout } from '../../src/view-model/scene/layout/ring/threshold.ts'
+import { fitNodesToStage } from '../../src/view-model/scene/layout/nodes/scaling.ts'
 import { layOutSmallCluster, applyPartitionToLayout } from '../../src/view-model/scene/layout/stage-layout.ts'
-import { layOutLargeClusterOnRing } from '../../src/view-model/scene/layout/ring-layout.ts'
-import { testStageViewports } from '../../src/view-model/scene/layout/testing/find-layout-overlaps.ts'
-import { humanizeIdsAndTimes, isCaptionWorthy, narrateEvent } from '../../src/view-model/scene/narrate-events.ts'
-import { buildStageScene } from '../../src/view-model/scene/build-stage-scene.ts'
-import { getSpaceTimeDiagramModel } from '../../src/view-model/scene/spacetime/diagram-model.ts'
+import { layOutRing } from '../../src/view-model/scene/layout/ring/ring-layout.ts'
+import { testStageViewports } from '../../src/view-model/scene/testing/layout-overlaps.ts'
+import { humanizeIdsAndTimes, isCaptionWorthy, narrateEvent } from '../../src/view-model/scene/text/event-sentences.ts'
+import { buildStageScene } from '../../src/view-model/scene/stage-scene.ts'
+import { getSpaceTimeDiagram } from '../../src/view-model/scene/spacetime/diagram-model.ts'
 import type { Player } from '../../src/runtime/player/player.ts'
 import { verdictsAt } from '../../src/runtime/verdicts.ts'
 
@@ -42,9 +42,9 @@ export async function renderRunHeadless(player: Player, yieldTask: () => Promise
     }
     for (const { why } of verdictsAt(run, moment)) humanizeIdsAndTimes(why, plan)
     await yieldTask()
-    getSpaceTimeDiagramModel(timeline, moment)
+    getSpaceTimeDiagram(timeline, moment)
     await yieldTask()
-    const layOut = usesRingLayout(plan.nodes.length) ? layOutLargeClusterOnRing : layOutSmallCluster
+    const layOut = usesRingLayout(plan.nodes.length) ? layOutRing : layOutSmallCluster
     const layout = applyPartitionToLayout(
       layOut(fitNodesToStage(plan.nodes, box), world.sides, box),
       plan.nodes,

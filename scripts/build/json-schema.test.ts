@@ -5,15 +5,15 @@ import { expect, test } from 'vitest'
 import { loadProtocolFor } from '../../src/content/protocol-registry.ts'
 import { loadSandboxScenario, sandboxSlugs } from '../../src/content/sandbox-registry.ts'
 import { loadScenario, recordingIds, scenarioIds } from '../../src/content/scenario-registry.ts'
-import { applyScenarioVariant, parseScenario } from '../../src/core/engine/parse-scenario.ts'
-import { createRunPlan } from '../../src/core/engine/run-plan.ts'
-import { withScenarioFileDefaults } from '../../src/core/engine/scenario-defaults.ts'
+import { applyScenarioVariant, parseScenario } from '../../src/core/engine/scenario/parser.ts'
+import { createRunPlan } from '../../src/core/engine/plan.ts'
+import { withFileDefaults } from '../../src/core/engine/scenario/defaults.ts'
 import { buildJsonSchema } from './json-schema.ts'
 
 const schema = await buildJsonSchema()
 const validate = new Ajv({ allowUnionTypes: true, validateFormats: false }).compile(schema as object)
 const findErrors = (scenario: unknown) => (validate(JSON.parse(JSON.stringify(scenario))) ? [] : validate.errors)
-const parseFile = (file: unknown) => parseScenario(withScenarioFileDefaults(file))
+const parseFile = (file: unknown) => parseScenario(withFileDefaults(file))
 
 const smallest = { protocol: 'raft', nodes: 3 }
 

@@ -7,19 +7,19 @@ import { toJsonSchema, type JsonSchema } from '@valibot/to-json-schema'
 import { marked, type Token, type Tokens } from 'marked'
 import type * as v from 'valibot'
 import { loadProtocolById, protocolIds } from '../../src/content/protocol-registry.ts'
-import type { ProtocolKnob } from '../../src/core/engine/protocol-settings.ts'
+import type { ProtocolKnob } from '../../src/core/engine/protocol/settings.ts'
 import type { Protocol } from '../../src/core/engine/protocol.ts'
-import { withScenarioFileDefaults } from '../../src/core/engine/scenario-defaults.ts'
-import { scenarioSchema } from '../../src/core/engine/scenario-schema.ts'
-import { uncheckedRecordSchema } from '../../src/core/engine/schema-primitives.ts'
+import { withFileDefaults } from '../../src/core/engine/scenario/defaults.ts'
+import { scenarioSchema } from '../../src/core/engine/scenario/schema.ts'
+import { uncheckedRecordSchema } from '../../src/core/engine/scenario/schema-primitives.ts'
 import { RECORDED_PROTOCOL_ID } from '../../src/core/engine/tape.ts'
-import { PROGRAM_PROTOCOL_ID } from '../../src/core/engine/user-program-types-and-errors.ts'
+import { PROGRAM_PROTOCOL_ID } from '../../src/core/engine/program/user-program.ts'
 
 export async function buildJsonSchema(): Promise<JsonSchema> {
   const schema = convert(scenarioSchema)
   describeFields(schema, ['Top-level fields'], '')
   const protocols = await Promise.all(protocolIds.map(loadProtocolById))
-  const defaults = withScenarioFileDefaults({}) as object
+  const defaults = withFileDefaults({}) as object
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: 'Faultline scenario',

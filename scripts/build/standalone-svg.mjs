@@ -16,7 +16,7 @@ export const theme = Object.fromEntries(
 
 const window = new Window()
 const { document } = window
-const rules = ['ui/stage/stage.css', 'features/catalog/thumbnails/thumbnails.css']
+const rules = ['ui/stage/stage.css', 'features/course/catalog/thumbnails/thumbnails.css']
   .map(readCss)
   .join('')
   // happy-dom misreads selectors that span several lines, and combinators inside `:is()`.

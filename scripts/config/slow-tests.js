@@ -7,31 +7,34 @@ export const slowTests = [
   'src/**/*.{random,fuzz}.test.ts',
   'src/content/protocols/*/{*faults,availability-formulas,quorum-theory,valency,mean-rounds,crash-patterns,rates}.test.ts',
   'src/core/checkers/isolation/{reference-stores,brute-force}.test.ts',
-  'src/core/*/{unknown-initial-values,format-history-as-edn}.test.ts',
-  'src/features/**/{untrusted-input,edits,parse-scenario,traitor-view-model}.test.ts',
+  'src/core/checkers/history/unknown-initial-values.test.ts',
+  'src/core/history/edn/writer.test.ts',
+  'src/features/**/{untrusted-input,edits,scenario-parser,view-model}.test.ts',
   'src/practice/**/*reference.test.ts',
 
   // Sweeps over every scenario, sandbox, essay or question type
-  'src/content/!(golden-transcripts).test.ts',
+  'src/content/tests/!(golden-transcripts).test.ts',
+  'src/content/sandboxes/shared/membership.test.ts',
   'src/content/scenarios/*.test.ts',
   'src/features/**/{lab-link,fix-summary,textbook-names,scenario-captions}.test.ts',
-  'src/features/qr-code/encode.test.ts',
+  'src/features/share/qr/encoder.test.ts',
   'src/practice/*/{kinds,question-types}.test.ts',
   'src/runtime/validation/registry.test.ts',
-  'src/ui/stage/*/{lesson-goals-reachable,get-menu-actions,scenario-visuals}.test.ts',
+  'src/ui/stage/**/{lesson-goals,target-actions,scenario-visuals}.test.ts',
   'src/view-model/essay/book.{figures,numbers}*.test.ts',
-  'src/view-model/narration/**/{golden,welcome-tour-messages,operation-table-rows,shard-loss-crash-combinations}.test.ts',
-  'src/view-model/scene/*/{reserve-space-around-nodes,handled-events,layout}.test.ts',
+  'src/view-model/narration/**/{golden,welcome-tour,operation-rows,crash-combinations}.test.ts',
+  'src/view-model/scene/**/{reserved-space,handled-events,layout}.test.ts',
 
   // Searches, and the grading of whole programs and classes
   'src/content/challenges/registry.test.ts',
-  'src/grading/*/{grade-challenge,grade-practice,student-variants,round-trip}.test.ts',
+  'src/grading/{challenge,practice}/grader.test.ts',
+  'src/grading/*/{student-variants,round-trip}.test.ts',
   'src/runtime/**/{search,bug-search,undecided,challenge-file}.test.ts',
   'src/view-model/narration/challenges/counterexamples.test.ts',
 
   // Runs that exhaust a limit
-  'src/core/sandbox/attacks.test.ts',
-  'src/features/*/{limits,step-budget}.test.ts',
+  'src/core/interpreter/attacks.test.ts',
+  'src/features/**/{limits,step-budget}.test.ts',
 
   // Real processes and sockets
   'scripts/serve/*server.test.ts',

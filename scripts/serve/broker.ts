@@ -7,7 +7,7 @@ import { Aedes, type AuthenticateError, type Client, type PublishPacket } from '
 import { createWebSocketStream, WebSocketServer } from 'ws'
 import { parseRoomTopic, shortRoomCode, getPhoneMqttTopic } from '../../src/runtime/classroom/room-code.ts'
 import { classroomLimits } from '../../src/runtime/classroom/messages.ts'
-import { verifyLecturerBrokerPassword } from '../../src/runtime/classroom/signatures.ts'
+import { verifyBrokerPassword } from '../../src/runtime/classroom/signatures.ts'
 
 /** Rate limits per phone. A client that exceeds them is disconnected. */
 const rateLimits = {
@@ -88,7 +88,7 @@ export async function attachBroker(server: Pick<EventEmitter, 'on'>, hostName?: 
     authenticate(client, name, password, done) {
       if (name === undefined) return done(null, true)
       const session = sessions.get(client)
-      const code = session?.isLocal ? verifyLecturerBrokerPassword(String(password), client.id) : undefined
+      const code = session?.isLocal ? verifyBrokerPassword(String(password), client.id) : undefined
       if (!session || code === undefined) return done(authError(NOT_AUTHORIZED), false)
       const room = shortRoomCode(code)
       if ((owners.get(room) ?? code) !== code) return done(authError(IDENTIFIER_REJECTED), false)

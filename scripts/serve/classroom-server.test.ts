@@ -9,20 +9,20 @@ import { connectAsync, type IClientOptions, type MqttClient } from 'mqtt'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import { eventually } from '../../src/testing/eventually.ts'
-import { generateBase64urlSecret } from '../../src/features/classroom/broker-connection.ts'
+import { generateSecret } from '../../src/features/teach/classroom/broker-connection.ts'
 import {
   hostVotingRoom,
   type MqttBrokerOptions,
   type RoomHostError,
-} from '../../src/features/classroom/lecturer/host-voting-room.ts'
-import { createStudentRoomClient } from '../../src/features/classroom/student/room-client.ts'
-import { parseBrokerUrl } from '../../src/features/share/url-reachability.ts'
+} from '../../src/features/teach/classroom/lecturer/room-host.ts'
+import { createRoomClient } from '../../src/features/teach/classroom/student/room-client.ts'
+import { parseBrokerUrl } from '../../src/features/share/link/url-reachability.ts'
 import { countVotesByOption } from '../../src/runtime/classroom/lecturer-inbox.ts'
 import { deriveMqttClientId, getLecturerMqttTopic, getPhoneMqttTopic } from '../../src/runtime/classroom/room-code.ts'
-import { createLecturerSessionState } from '../../src/runtime/classroom/lecturer-state-machine.ts'
-import { createStudentPhoneState } from '../../src/runtime/classroom/student-state-machine.ts'
-import { createLecturerBrokerPassword } from '../../src/runtime/classroom/signatures.ts'
-import { collidingRoomCodeTestKeys } from '../../src/runtime/classroom/testing/colliding-secrets.ts'
+import { createLecturerState } from '../../src/runtime/classroom/lecturer.ts'
+import { createPhoneState } from '../../src/runtime/classroom/student.ts'
+import { createBrokerPassword } from '../../src/runtime/classroom/signatures.ts'
+import { collidingSecrets } from '../../src/runtime/classroom/testing/colliding-secrets.ts'
 import { attachBroker } from './broker.ts'
 import { getLanAddresses } from './classroom-server.mjs'
 import { mosquitto, startMosquitto } from './mosquitto.ts'
@@ -59,8 +59,8 @@ afterAll(() => kill())
 const question = { id: 7, link: '#Cabcdefgh', options: 4 }
 const exercise = { id: 8, link: '#Cabcdefgh' }
 
-function openRoom(secret = generateBase64urlSecret(), options = broker) {
-  const room = { state: createLecturerSessionState(secret), error: undefined as RoomHostError | undefined }
+function openRoom(secret = generateSecret(), options = broker) {
+  const room = { state: createLecturerState(secret), error: undefined as RoomHostError | undefined }
   const host = hostVotingRoom(room.state, options, (state, error) => Object.assign(room, { state, error }))
   host.show(() => ({ question, exercise }))
   cleanups.push(() => host.close())
@@ -71,8 +71,8 @@ function openRoom(secret = generateBase64urlSecret(), options = broker) {
 }
 
 function join(code: string) {
-  const phone = { state: createStudentPhoneState(deriveMqttClientId(code, generateBase64urlSecret()), code) }
-  const client = createStudentRoomClient(phone.state, broker.url, (state) => (phone.state = state))
+  const phone = { state: createPhoneState(deriveMqttClientId(code, generateSecret()), code) }
+  const client = createRoomClient(phone.state, broker.url, (state) => (phone.state = state))
   cleanups.push(() => client.leave())
   return Object.assign(phone, client)
 }
@@ -90,7 +90,7 @@ async function openRoomWithVote() {
 async function connectRawClient(options: IClientOptions = {}): Promise<MqttClient> {
   const client = await connectAsync(
     broker.url,
-    { clientId: deriveMqttClientId('EVIL', generateBase64urlSecret()), reconnectPeriod: 0, ...options },
+    { clientId: deriveMqttClientId('EVIL', generateSecret()), reconnectPeriod: 0, ...options },
     false,
   )
   cleanups.push(() => client.end(true))
@@ -145,9 +145,9 @@ test('a flooding phone is blocked, and other votes are still counted', async () 
 })
 
 test('rejects a second lecturer with the same code, and empties a closed room', async () => {
-  const first = openRoom(collidingRoomCodeTestKeys[0])
+  const first = openRoom(collidingSecrets[0])
   await eventually(() => expect(first.state.status).toBe('open'))
-  const second = openRoom(collidingRoomCodeTestKeys[1])
+  const second = openRoom(collidingSecrets[1])
   await eventually(() => expect(second.state.status).toBe('taken'))
   const ana = join(first.code)
   await eventually(() => expect(ana.state.status).toBe('joined'))
@@ -167,7 +167,7 @@ test.skipIf(isMosquitto)('removes a phone that disconnects without a will messag
 })
 
 test('reports a wrong broker password', async () => {
-  const room = openRoom(generateBase64urlSecret(), { ...broker, login: { username: 'lecturer', password: 'guessed' } })
+  const room = openRoom(generateSecret(), { ...broker, login: { username: 'lecturer', password: 'guessed' } })
   await eventually(() => expect(room.error).toBe('refused'))
 })
 
@@ -176,7 +176,7 @@ test.skipIf(isMosquitto)('the embedded broker rejects remote lecturers and cross
   const refused = connectRawClient({
     clientId: 'A',
     username: 'lecturer',
-    password: createLecturerBrokerPassword(generateBase64urlSecret(), 'A'),
+    password: createBrokerPassword(generateSecret(), 'A'),
   })
   await expect(refused.finally(() => (isRemote = false))).rejects.toThrow('Not authorized')
   await expect(once(new WebSocket(broker.url, { origin: 'https://other.example' }), 'open')).rejects.toThrow('hang up')

@@ -12,10 +12,10 @@ import {
 } from '../../src/content/protocol-registry.ts'
 import { scenarioCards } from '../../src/content/scenario-cards.ts'
 import { loadScenario } from '../../src/content/scenario-registry.ts'
-import { interventionKinds } from '../../src/core/engine/interventions.ts'
-import { applyScenarioVariant, parseScenario } from '../../src/core/engine/parse-scenario.ts'
-import { scenarioSchema } from '../../src/core/engine/scenario-schema.ts'
-import { toScenarioProgramFields } from '../../src/core/engine/user-program-types-and-errors.ts'
+import { interventionKinds } from '../../src/core/engine/faults/interventions.ts'
+import { applyScenarioVariant, parseScenario } from '../../src/core/engine/scenario/parser.ts'
+import { scenarioSchema } from '../../src/core/engine/scenario/schema.ts'
+import { toProgramFields } from '../../src/core/engine/program/user-program.ts'
 import { runScenarioHeadless } from '../../src/runtime/verdicts.ts'
 import { root } from '../process.mjs'
 
@@ -37,7 +37,7 @@ const pages = [
   ...docsPages,
   'public/embed.md',
   'src/content/essays/README.md',
-  'src/runtime/share-link/format.md',
+  'src/runtime/link/format.md',
 ]
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
@@ -204,5 +204,5 @@ test.each(['docs/scenario-format.md', 'docs/program-api.md'])(
 test('the example programs in docs/program-api.md load', async () => {
   const programs = codeBlocks('docs/program-api.md', 'js')
   expect(programs).not.toEqual([])
-  for (const text of programs) await expect(loadProtocolFor(toScenarioProgramFields(text))).resolves.toBeDefined()
+  for (const text of programs) await expect(loadProtocolFor(toProgramFields(text))).resolves.toBeDefined()
 })

@@ -20,7 +20,7 @@ const budgets = {
 }
 
 /** Modules that a first gesture does not need. */
-const lateModules = /^node_modules\/(react-dom|idb|@codemirror)\/|^src\/runtime\/verdicts\.ts|^src\/core\/sandbox\//
+const lateModules = /^node_modules\/(react-dom|idb|@codemirror)\/|^src\/runtime\/verdicts\.ts|^src\/core\/interpreter\//
 
 /** @typedef {Record<string, { file: string, name?: string, imports?: string[] }>} Manifest */
 
@@ -102,7 +102,7 @@ function getChapterModules(page) {
   const protocol = /"origins":.*?"protocol":"([\w-]+)"/.exec(readFileSync(page, 'utf8'))?.[1]
   if (protocol === undefined) throw new Error(`${page} names no protocol`)
   return [
-    'src/features/essays/static/main.ts',
+    'src/features/course/essays/static/main.ts',
     ...['protocol', 'overlay'].map(
       (part) => `src/content/protocols/${basename(findProtocolFolder(protocol))}/${part}.ts`,
     ),
@@ -143,5 +143,5 @@ checkBudget('JavaScript for the first figure of a chapter', chapters, budgets.ch
 
 const editor = Object.keys(app).find((key) => app[key]?.name === 'codemirror')
 if (!editor) throw new Error('The build has no chunk named codemirror: see scripts/config/chunks.js')
-const editorChunks = [editor, 'src/core/sandbox/load-program.ts', 'node_modules/quickjs-wasi/quickjs.wasm']
+const editorChunks = [editor, 'src/core/interpreter/loader.ts', 'node_modules/quickjs-wasi/quickjs.wasm']
 checkBudget('The editor and interpreter for challenges', [getFiles(app, editorChunks)], budgets.editor)

@@ -138,8 +138,8 @@ const soakSuites = [
           'faults.test.ts',
           'auto-increment.test.ts',
           'random-script.test.ts',
-          'src/content/protocols.test.ts',
-          'src/content/false-positives.test.ts',
+          'src/content/tests/protocols.test.ts',
+          'src/content/tests/false-positives.test.ts',
         ],
         {
           SEEDS: '500',
@@ -158,10 +158,9 @@ const soakSuites = [
   {
     name: 'batch expectations of all scenarios, and 200 seeds of each fixed variant',
     start: () =>
-      runUnitTests(
-        ['src/content/scenarios.test.ts', 'src/content/scenarios', 'shard-loss-crash-combinations.test.ts'],
-        { SEEDS: '200' },
-      ),
+      runUnitTests(['src/content/tests/scenarios.test.ts', 'src/content/scenarios', 'crash-combinations.test.ts'], {
+        SEEDS: '200',
+      }),
   },
   {
     name: 'every run of every study, against the published numbers',
@@ -170,7 +169,7 @@ const soakSuites = [
   {
     name: 'fault search for every safety rule and every goal',
     start: (firstSeed) =>
-      runUnitTests(['src/content/fault-search.test.ts'], { SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/content/tests/fault-search.test.ts'], { SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'per-student variants of every goal',
@@ -182,7 +181,7 @@ const soakSuites = [
     start: (firstSeed) =>
       runUnitTests(
         [
-          'src/view-model/narration/counterfactual/find-difference.fuzz.test.ts',
+          'src/view-model/narration/counterfactual/edit-effect.fuzz.test.ts',
           'src/view-model/narration/caption.fuzz.test.ts',
           'src/view-model/narration/write-status.fuzz.test.ts',
         ],
@@ -195,13 +194,13 @@ const soakSuites = [
   {
     name: 'bug search on the benchmark of correct and wrong programs',
     start: (firstSeed) =>
-      runUnitTests(['src/runtime/challenge-grading/search'], { BUG_SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/runtime/program-tests/search'], { BUG_SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'every challenge program in 100 runs: solutions pass and mutants fail',
     start: (firstSeed) =>
       runUnitTests(
-        ['src/content/challenges', 'counterexamples.test.ts', 'challenge-file.test.ts', 'substitute-program.test.ts'],
+        ['src/content/challenges', 'counterexamples.test.ts', 'challenge-file.test.ts', 'adapted-scenario.test.ts'],
         {
           LADDER: 'all',
           FIRST_SEED: `${firstSeed}`,
@@ -218,7 +217,7 @@ const soakSuites = [
   },
   {
     name: 'a million corrupted links',
-    start: () => runUnitTests(['src/runtime/share-link/invalid-links.test.ts'], { RUNS: '500000' }),
+    start: () => runUnitTests(['src/runtime/link/invalid-links.test.ts'], { RUNS: '500000' }),
   },
   {
     name: '20,000 hostile requests to the server',

@@ -1,28 +1,28 @@
 import { useEffect, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react'
-import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
+import { CaptionBand } from '../features/course/lesson/caption/CaptionBand.tsx'
 import { TitleBar } from './header/TitleBar.tsx'
 import { isSimulatorPath } from '../ui/browser/page-url.ts'
 import { SiteLayout, SiteNav } from '../ui/components/SiteLayout.tsx'
 import { useNavigation } from '../ui/state/navigation.ts'
-import { useClassroomRoleStore } from '../features/classroom/room-config.ts'
-import { showDiagnosticLog, useDiagnosticLogSortOrder } from '../features/diagnostic-log/view-state.ts'
+import { useClassroomRoleStore } from '../features/teach/classroom/room-config.ts'
+import { showDiagnosticLog, useLogOrder } from '../features/simulator/logs/view-state.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
-import { ErrorBoundary } from '../ui/components/error-boundary/ErrorBoundary.tsx'
-import { createWorkspaceOpener } from './open-link-file-or-scenario.ts'
-import { ThirdPartyTextWarning } from '../features/lecture/ThirdPartyTextWarning.tsx'
-import { ManualDeliveryControls } from '../features/manual-delivery/ManualDeliveryControls.tsx'
+import { ErrorBoundary } from '../ui/components/ErrorBoundary.tsx'
+import { createWorkspaceOpener } from './workspace-opener.ts'
+import { ThirdPartyWarning } from '../features/teach/lecture/ThirdPartyWarning.tsx'
+import { ManualDeliveryControls } from '../features/simulator/manual-delivery/ManualDeliveryControls.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
 import { Button } from '../ui/components/Button.tsx'
 import { useMediaQuery } from '../ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY, openInspector } from '../ui/state/inspector-actions.ts'
+import { WIDE_SCREEN_QUERY, openInspector } from '../ui/state/actions/inspector.ts'
 import { useTextSlide } from '../ui/state/lecture-position.ts'
 import type { TextSlide } from '../runtime/lecture/text-slide.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { useApplyTheme, useIsPresenting } from '../ui/state/theme.ts'
-import { TimelineOrLessonPrompt } from './TimelineOrLessonPrompt.tsx'
-import { skipOnboardingFlag } from '../features/onboarding/skip-onboarding-flag.ts'
-import { isUneditedRun } from '../core/engine/user-script-edits.ts'
-import { tickWhilePlaying } from '../ui/state/tick-while-playing.ts'
+import { TimelineSlot } from './TimelineSlot.tsx'
+import { skipOnboardingFlag } from '../features/course/onboarding/skip-onboarding-flag.ts'
+import { isUneditedRun } from '../core/engine/scenario/user-edits.ts'
+import { tickWhilePlaying } from '../ui/state/scheduling/playback-ticks.ts'
 import {
   useIsRecordingShown,
   WorkspaceOpenerContext,
@@ -33,73 +33,73 @@ import {
 } from '../ui/state/usePlayer.ts'
 import type { Workspace } from '../ui/state/workspace.ts'
 import { Icon } from '../ui/components/Icon.tsx'
-import { useIsPanelBelowStage } from '../ui/state/useIsLargeTextMode.ts'
-import { getDefaultStateTableSize, STATE_TABLE_MEDIA_QUERY, type StateTableSize } from './default-state-table-size.ts'
+import { useIsPanelBelowStage } from '../ui/state/selectors/layout.ts'
+import { getDefaultStateTableSize, STATE_TABLE_MEDIA_QUERY, type StateTableSize } from './state-table-size.ts'
 import './docked-panel.css'
 
 // Components that the first paint does not need are loaded lazily.
-const Inspector = lazyComponent(() => import('../features/inspector/Inspector.tsx'), 'Inspector')
+const Inspector = lazyComponent(() => import('../features/simulator/inspector/Inspector.tsx'), 'Inspector')
 const MobileReplicatedLogHider = lazyComponent(
-  () => import('../features/state-table/StateTablePanel.tsx'),
+  () => import('../features/simulator/state-table/StateTablePanel.tsx'),
   'MobileReplicatedLogHider',
 )
-const StateTablePanel = lazyComponent(() => import('../features/state-table/StateTablePanel.tsx'), 'StateTablePanel')
-const MessageCard = lazyComponent(() => import('../features/state-table/MessageCard.tsx'), 'MessageCard')
-const MainSpaceTimeView = lazyComponent(() => import('../ui/timeline/views/MainSpaceTimeView.tsx'), 'MainSpaceTimeView')
+const StateTablePanel = lazyComponent(
+  () => import('../features/simulator/state-table/StateTablePanel.tsx'),
+  'StateTablePanel',
+)
+const MessageCard = lazyComponent(() => import('../features/simulator/state-table/MessageCard.tsx'), 'MessageCard')
+const MainDiagram = lazyComponent(() => import('../ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
 const NoticeBar = lazyComponent(() => import('../ui/notifications/NoticeBar.tsx'), 'NoticeBar')
 const DiagnosticLogView = lazyComponent(
-  () => import('../features/diagnostic-log/DiagnosticLogView.tsx'),
+  () => import('../features/simulator/logs/DiagnosticLogView.tsx'),
   'DiagnosticLogView',
 )
-const CompareView = lazyComponent(() => import('../features/runs/compare/CompareView.tsx'), 'CompareView')
+const CompareView = lazyComponent(() => import('../features/simulator/runs/compare/CompareView.tsx'), 'CompareView')
 const FixAppliedBanner = lazyComponent(
-  () => import('../features/runs/compare/FixAppliedBanner.tsx'),
+  () => import('../features/simulator/runs/compare/FixAppliedBanner.tsx'),
   'FixAppliedBanner',
 )
-const TimelineRunLabel = lazyComponent(() => import('../features/runs/compare/CompareView.tsx'), 'TimelineRunLabel')
+const TimelineRunLabel = lazyComponent(
+  () => import('../features/simulator/runs/compare/CompareView.tsx'),
+  'TimelineRunLabel',
+)
 const FaultToolbar = lazyComponent(() => import('../ui/stage/tools/FaultToolbar.tsx'), 'FaultToolbar')
-const RecordingReadOnlyNotice = lazyComponent(
-  () => import('../features/recording/RecordingReadOnlyNotice.tsx'),
-  'RecordingReadOnlyNotice',
+const ReadOnlyNotice = lazyComponent(
+  () => import('../features/algorithms/recordings/ReadOnlyNotice.tsx'),
+  'ReadOnlyNotice',
 )
 const SandboxRequestButtons = lazyComponent(
-  () => import('../features/sandbox/SandboxRequestButtons.tsx'),
+  () => import('../features/algorithms/sandbox/SandboxRequestButtons.tsx'),
   'SandboxRequestButtons',
 )
 const NextRoundButton = lazyComponent(() => import('../ui/timeline/stepping/NextRoundButton.tsx'), 'NextRoundButton')
-const RunSwitcherControls = lazyComponent(
-  () => import('../features/runs/compare/RunSwitcherControls.tsx'),
-  'RunSwitcherControls',
-)
+const RunSwitcher = lazyComponent(() => import('../features/simulator/runs/compare/RunSwitcher.tsx'), 'RunSwitcher')
 const MobilePlaybackControls = lazyComponent<'MobilePlaybackControls', { children: ReactNode }>(
   () => import('../ui/timeline/transport/PlaybackBar.tsx'),
   'MobilePlaybackControls',
 )
 const PlaybackBar = lazyComponent(() => import('../ui/timeline/transport/PlaybackBar.tsx'), 'PlaybackBar')
-const loadWelcome = () => import('../features/onboarding/Welcome.tsx')
+const loadWelcome = () => import('../features/course/onboarding/Welcome.tsx')
 const OnboardingRunner = lazyComponent(loadWelcome, 'OnboardingRunner')
 const WelcomeCaption = lazyComponent(loadWelcome, 'WelcomeCaption')
 const DrawPartitionHint = lazyComponent(loadWelcome, 'DrawPartitionHint')
 const GlobalEffects = lazyComponent(() => import('./GlobalEffects.tsx'), 'GlobalEffects')
 const ChallengeEditor = lazyComponent<'ChallengeEditor', { setWorkspace: (workspace: Workspace) => void }>(
-  () => import('../features/challenge-editor/ChallengeEditor.tsx'),
+  () => import('../features/challenges/editor/ChallengeEditor.tsx'),
   'ChallengeEditor',
 )
-const LiveVotingStatusView = lazyComponent(
-  () => import('../features/classroom/lecturer/LiveVotingStatusView.tsx'),
-  'LiveVotingStatusView',
+const VotingStatus = lazyComponent(
+  () => import('../features/teach/classroom/lecturer/VotingStatus.tsx'),
+  'VotingStatus',
 )
-const StudentVotingView = lazyComponent(
-  () => import('../features/classroom/student/StudentVotingView.tsx'),
-  'StudentVotingView',
-)
+const StudentView = lazyComponent(() => import('../features/teach/classroom/student/StudentView.tsx'), 'StudentView')
 const TextSlidePage = lazyComponent<'TextSlidePage', { slide: TextSlide }>(
   () => import('./TextSlidePage.tsx'),
   'TextSlidePage',
 )
 const SiteRoutes = lazyComponent(() => import('./SiteRoutes.tsx'), 'SiteRoutes')
-const SkipLinks = lazyComponent(() => import('../features/shortcuts/SkipLinks.tsx'), 'SkipLinks')
-const Drawers = lazyComponent(() => import('./drawers/Drawers.tsx'), 'Drawers')
+const SkipLinks = lazyComponent(() => import('../features/simulator/shortcuts/SkipLinks.tsx'), 'SkipLinks')
+const Drawers = lazyComponent(() => import('./Drawers.tsx'), 'Drawers')
 
 /** The root component. Holds the workspace (the open scenario and its player), even while on another page. */
 export function App({ initial }: { initial: Workspace }) {
@@ -137,7 +137,7 @@ export function App({ initial }: { initial: Workspace }) {
           </SiteLayout>
         )}
         <NoticeBar />
-        {isStudent && <StudentVotingView />}
+        {isStudent && <StudentView />}
         {drawer && <Drawers open={drawer} />}
         <GlobalEffects />
         {isOnboarding && <OnboardingRunner />}
@@ -173,7 +173,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
   const isDocked = useIsPanelBelowStage() && !isComparing
   const tableSize = useStateTableSize()
   // Server logs replace the state: an operator sees nothing else.
-  const showsLogs = useDiagnosticLogSortOrder() !== null
+  const showsLogs = useLogOrder() !== null
   const canShowTable = isWide && !program && !isRecording && !isOnboarding && !isComparing && !showsLogs
   const hasTable = canShowTable && tableSize !== 'closed'
   // The title comes from the run, because the user can edit it.
@@ -206,10 +206,10 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
       <main className="contents">
         {program && <ChallengeEditor setWorkspace={setWorkspace} />}
         <div className="page-stage">
-          {!isWide && <ThirdPartyTextWarning isAlone />}
+          {!isWide && <ThirdPartyWarning isAlone />}
           {!isComparing && !showsLogs && <ManualDeliveryControls />}
           {isComparing ? <CompareView /> : <StageOrLogs />}
-          {!isComparing && workspace.origin.stage?.diagram && <MainSpaceTimeView />}
+          {!isComparing && workspace.origin.stage?.diagram && <MainDiagram />}
           {hasTable && <StateTablePanel isBesideGraph />}
           {isDocked && <MobileReplicatedLogHider />}
           {!isOnboarding && !isComparing && !showsLogs && <MessageCard />}
@@ -222,7 +222,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
         )}
         {!isComparing && onboardingStep !== 'stage' && (
           <>
-            {isRecording && <RecordingReadOnlyNotice />}
+            {isRecording && <ReadOnlyNotice />}
             {hasTools && !isRecording && (
               <FaultToolbar trailing={canShowTable && <StateTableToggle isOpen={hasTable} />}>
                 {isSandbox && <SandboxRequestButtons />}
@@ -235,7 +235,7 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
               </ErrorBoundary>
               <div className="page-controls">
                 <MobilePlaybackControls>
-                  <RunSwitcherControls />
+                  <RunSwitcher />
                 </MobilePlaybackControls>
                 {hasRounds && (
                   <NextRoundButton className="min-h-11 w-14 text-13 leading-tight font-semibold laptop:hidden" />
@@ -252,15 +252,15 @@ function Simulator({ setWorkspace }: { setWorkspace: (workspace: Workspace) => v
         )}
       </main>
       {onboardingStep !== 'stage' && (
-        <ErrorBoundary view="TimelineOrLessonPrompt" className="page-timeline">
-          <TimelineOrLessonPrompt>
+        <ErrorBoundary view="TimelineSlot" className="page-timeline">
+          <TimelineSlot>
             <PlaybackBar title={isComparing && <TimelineRunLabel />}>
-              <RunSwitcherControls />
+              <RunSwitcher />
             </PlaybackBar>
-          </TimelineOrLessonPrompt>
+          </TimelineSlot>
         </ErrorBoundary>
       )}
-      {role === 'lecturer' && <LiveVotingStatusView />}
+      {role === 'lecturer' && <VotingStatus />}
     </div>
   )
 }
@@ -277,7 +277,7 @@ function StateTableToggle({ isOpen }: { isOpen: boolean }) {
 
 function StageOrLogs() {
   const { player } = useWorkspace()
-  const logOrder = useDiagnosticLogSortOrder()
+  const logOrder = useLogOrder()
   if (logOrder === null) return <Stage player={player} />
   return (
     <DiagnosticLogView

@@ -1,34 +1,34 @@
 import { useEffect } from 'react'
-import { SimulationInterruptedError } from '../core/engine/cooperative-scheduler.ts'
+import { SimulationInterruptedError } from '../core/engine/run/cooperative-scheduler.ts'
 import { FileDropHost } from './FileDropHost.tsx'
-import { installKeyBindings } from '../features/shortcuts/key-bindings.ts'
-import { installFocusRestorer } from '../ui/browser/restore-focus.ts'
+import { installKeyBindings } from '../features/simulator/shortcuts/key-bindings.ts'
+import { installFocusRestorer } from '../ui/browser/focus-restorer.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { ToastBar } from '../ui/notifications/ToastBar.tsx'
-import { syncPlayerNarrationMode } from '../features/lesson/store.ts'
-import { RunAnnouncerLiveRegion } from '../ui/live-region/RunAnnouncerLiveRegion.tsx'
+import { syncNarrationMode } from '../features/course/lesson/store.ts'
+import { RunAnnouncer } from '../ui/live-region/RunAnnouncer.tsx'
 import { StageTargetMenu } from '../ui/stage/menu/StageTargetMenu.tsx'
-import { enableOfflineCache } from '../features/saved-work/offline/offline-cache.ts'
+import { enableOfflineCache } from '../features/share/saved-work/offline/cache.ts'
 import { isLoadErrorShown, reportIfDownloadError } from '../ui/browser/load-error.ts'
-import { trackLearnerProgress, syncProgressAcrossTabs } from '../features/lesson/progress/store.ts'
-import { persistLecturePosition } from '../features/lecture/playback/position-sync.ts'
-import { trackCurrentSlide } from '../features/lecture/playback/sync-slide-with-player.ts'
-import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../features/lecture/playback/navigate.ts'
-import { useAutosave } from '../features/saved-work/useAutosave.ts'
+import { trackLearnerProgress, syncProgressAcrossTabs } from '../features/course/lesson/progress.ts'
+import { persistLecturePosition } from '../features/teach/lecture/playback/position-sync.ts'
+import { trackCurrentSlide } from '../features/teach/lecture/playback/slide-sync.ts'
+import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../features/teach/lecture/playback/navigation.ts'
+import { useAutosave } from '../features/share/saved-work/useAutosave.ts'
 import { syncUrlWithWorkspace, listenForNavigation } from './url-sync.ts'
 import { isTextField, listenForShortcuts } from '../ui/browser/keyboard-shortcuts.ts'
 import { isSimulatorPath } from '../ui/browser/page-url.ts'
 import { useTextSlide } from '../ui/state/lecture-position.ts'
 import { useNavigation } from '../ui/state/navigation.ts'
-import { openSiteSearchPage } from '../ui/state/open-search.ts'
-import { openTraitorTabOnTurn } from '../ui/state/traitor-actions.ts'
+import { openSiteSearchPage } from '../ui/state/search.ts'
+import { openTraitorTabOnTurn } from '../ui/state/actions/traitor.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
-import { useExerciseKind } from '../ui/state/useExerciseKind.ts'
+import { useExerciseKind } from '../ui/state/selectors/useExerciseKind.ts'
 import { useWorkspaceOpener, useWorkspace } from '../ui/state/usePlayer.ts'
-import { InputLimitExceededError } from '../core/engine/scenario-errors.ts'
+import { InputLimitError } from '../core/engine/scenario/errors.ts'
 
 const PresentationLayer = lazyComponent(
-  () => import('../features/presentation/PresentationLayer.tsx'),
+  () => import('../features/teach/presentation/PresentationLayer.tsx'),
   'PresentationLayer',
 )
 
@@ -51,7 +51,7 @@ export function GlobalEffects() {
   useEffect(() => trackCurrentSlide(workspace), [workspace])
   useEffect(() => persistLecturePosition(workspace), [workspace])
   useEffect(() => trackLearnerProgress(workspace), [workspace])
-  useEffect(() => syncPlayerNarrationMode(workspace), [workspace])
+  useEffect(() => syncNarrationMode(workspace), [workspace])
   useEffect(
     () =>
       isSimulator
@@ -75,7 +75,7 @@ export function GlobalEffects() {
     <>
       <StageTargetMenu />
       {!hasOwnToasts && <ToastBar />}
-      {!isOnboarding && !isTextSlide && <RunAnnouncerLiveRegion />}
+      {!isOnboarding && !isTextSlide && <RunAnnouncer />}
       <FileDropHost />
       <PresentationLayer />
     </>
@@ -107,7 +107,7 @@ function toastUncaughtErrors(): () => void {
 }
 
 function describeError(error: Error): string {
-  if (error instanceof InputLimitExceededError)
+  if (error instanceof InputLimitError)
     return 'This run is too large to simulate any further. Undo your last change, or open a smaller run.'
   return error instanceof SimulationInterruptedError
     ? 'The program took too long to finish this step. Try again.'

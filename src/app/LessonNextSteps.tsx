@@ -1,27 +1,27 @@
 import { use, useId, useState } from 'react'
-import type { ScenarioVariant } from '../core/engine/scenario-schema.ts'
+import type { ScenarioVariant } from '../core/engine/scenario/schema.ts'
 import type { RunListEntry } from '../runtime/player/run-list.ts'
 import type { Workspace } from '../ui/state/workspace.ts'
 import { Button } from '../ui/components/Button.tsx'
 import { Icon } from '../ui/components/Icon.tsx'
-import { showVariantSideBySide } from '../ui/state/runs-with-fix-applied.ts'
+import { showVariantSideBySide } from '../ui/state/actions/fixed-runs.ts'
 import { WorkspaceOpenerContext, usePlayerState, useWorkspace } from '../ui/state/usePlayer.ts'
-import type { LecturePart } from '../runtime/lecture/lecture-schema.ts'
-import { useLecturePartTitle } from '../features/lecture/part-info.ts'
-import { goToLecturePart, createWorkspaceSwitcher } from '../features/lecture/playback/navigate.ts'
+import type { LecturePart } from '../runtime/lecture/schema.ts'
+import { usePartTitle } from '../features/teach/lecture/part-info.ts'
+import { goToLecturePart, createWorkspaceSwitcher } from '../features/teach/lecture/playback/navigation.ts'
 import { isLectureWorkspace, useLecturePosition } from '../ui/state/lecture-position.ts'
 import { getScenarioPath } from '../content/scenario-registry.ts'
 import { navigate } from '../ui/state/navigation.ts'
-import { anomalyScenarios, navigateToAnomalyTable } from '../features/catalog/anomalies/anomaly-matrix.ts'
-import { startGoalAttempt } from '../features/lesson/goal-attempt.ts'
-import { getNextCurriculumScenario } from '../features/lesson/curriculum.ts'
-import { useScenarioFix } from '../features/lesson/ShowFixButton.tsx'
-import { ScenarioCitations } from '../features/lesson/ScenarioCitations.tsx'
-import { getExerciseOrScenarioGoal } from '../features/lesson/exercise-or-scenario-goal.ts'
-import { useOpenInSandbox } from '../features/sandbox/useOpenInSandbox.ts'
-import '../features/lesson/lesson.css'
-import { useOpenInFullAppLinkProps } from '../features/share/useShareLink.ts'
-import { useRelatedRecordings } from '../features/recording/RecordingLinks.tsx'
+import { anomalyScenarios, navigateToAnomalyTable } from '../features/course/catalog/anomaly-matrix.ts'
+import { startGoalAttempt } from '../features/course/lesson/goal/attempt.ts'
+import { getNextScenario } from '../features/course/lesson/curriculum.ts'
+import { useScenarioFix } from '../features/course/lesson/ShowFixButton.tsx'
+import { ScenarioCitations } from '../features/course/lesson/ScenarioCitations.tsx'
+import { getCurrentGoal } from '../features/course/lesson/goal/current-goal.ts'
+import { useSandboxOpener } from '../features/algorithms/sandbox/useSandboxOpener.ts'
+import '../features/course/lesson/lesson.css'
+import { useFullAppLink } from '../features/share/link/useShareLink.ts'
+import { useRelatedRecordings } from '../features/algorithms/recordings/RecordingLinks.tsx'
 
 /** Text longer than this gets a smaller font, so that it fits. */
 const LONG_TEXT_LENGTH = 90
@@ -43,9 +43,9 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
   const { lecture, part: partIndex } = useLecturePosition()
   const isInLecture = lecture !== null && isLectureWorkspace(workspace)
   const nextPart = isInLecture && lecture.parts[partIndex + 1]
-  const next = opener && !isInLecture ? getNextCurriculumScenario(origin.id) : undefined
-  const sandbox = useOpenInSandbox()
-  const goal = getExerciseOrScenarioGoal(workspace)?.say
+  const next = opener && !isInLecture ? getNextScenario(origin.id) : undefined
+  const sandbox = useSandboxOpener()
+  const goal = getCurrentGoal(workspace)?.say
   const [recording] = useRelatedRecordings()
   const [showsSources, setShowsSources] = useState(false)
   const id = useId()
@@ -141,13 +141,13 @@ const StepButton = ({ name, detail, isFix = false, onClick }: StepButtonProps) =
 )
 
 function NextPart({ part, onClick }: { part: LecturePart; onClick: () => void }) {
-  return <StepButton name="Next" detail={useLecturePartTitle(part)} onClick={onClick} />
+  return <StepButton name="Next" detail={usePartTitle(part)} onClick={onClick} />
 }
 
 /** Link from an embed to the full app, where the lesson continues. */
 function FullAppLink({ fix }: { fix: string | undefined }) {
   return (
-    <a className="next-step next-step-fix" {...useOpenInFullAppLinkProps()}>
+    <a className="next-step next-step-fix" {...useFullAppLink()}>
       <span className="next-step-name">Open in Faultline (new tab)</span>
       {fix !== undefined && <span className="next-step-detail">{`The fix: ${fix}.`}</span>}
     </a>

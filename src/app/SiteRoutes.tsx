@@ -1,47 +1,46 @@
 import { Route, Switch } from 'wouter'
-import { AlgorithmsPage } from '../features/catalog/AlgorithmsPage.tsx'
-import { ChallengesPage } from '../features/catalog/ChallengesPage.tsx'
-import { CourseChapterPage } from '../features/catalog/CourseChapterPage.tsx'
-import { courseChapters, getTopLevelPage } from '../features/catalog/site-pages.ts'
-import {
-  getQuestionTypePath,
-  questionCatalog,
-  type QuestionCatalogEntry,
-} from '../practice/questions/question-catalog.ts'
+import { AlgorithmsPage } from '../features/algorithms/catalog/AlgorithmsPage.tsx'
+import { ChallengesPage } from '../features/challenges/catalog/ChallengesPage.tsx'
+import { ChapterPage } from '../features/course/catalog/ChapterPage.tsx'
+import { courseChapters, getTopLevelPage } from '../features/course/catalog/site-pages.ts'
+import { getQuestionTypePath, questionCatalog, type QuestionCatalogEntry } from '../practice/questions/catalog.ts'
 import { getChapterPath } from '../ui/browser/page-url.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 
 const TeachPage = lazyComponent(() => import('./LecturerPageRoute.tsx'), 'LecturerPageRoute')
 const GradingPage = lazyComponent(() => import('./GradingPageRoute.tsx'), 'GradingPageRoute')
 const HistoryCheckerPage = lazyComponent<'HistoryCheckerPage', { title: string; description: string }>(
-  () => import('../features/history-checker/HistoryCheckerPage.tsx'),
+  () => import('../features/algorithms/history-checker/HistoryCheckerPage.tsx'),
   'HistoryCheckerPage',
 )
 const RecordingsPage = lazyComponent<'RecordingsPage', { title: string; description: string }>(
-  () => import('../features/recording/RecordingsPage.tsx'),
+  () => import('../features/algorithms/recordings/RecordingsPage.tsx'),
   'RecordingsPage',
 )
-const ValidationPage = lazyComponent(() => import('../features/validation/ValidationPage.tsx'), 'ValidationPage')
+const ValidationPage = lazyComponent(
+  () => import('../features/algorithms/validation/ValidationPage.tsx'),
+  'ValidationPage',
+)
 const PracticePage = lazyComponent<'PracticePage', { title: string; description: string }>(
-  () => import('../features/practice/PracticePage.tsx'),
+  () => import('../features/practice/questions/PracticePage.tsx'),
   'PracticePage',
 )
 const QuestionPage = lazyComponent<'QuestionPage', { entry: QuestionCatalogEntry }>(
-  () => import('../features/practice/QuestionPage.tsx'),
+  () => import('../features/practice/questions/QuestionPage.tsx'),
   'QuestionPage',
 )
 const QuestionSheetsPage = lazyComponent<'QuestionSheetsPage', { title: string; description: string }>(
-  () => import('../features/practice/QuestionSheetsPage.tsx'),
+  () => import('../features/practice/questions/QuestionSheetsPage.tsx'),
   'QuestionSheetsPage',
 )
 const AssignmentPage = lazyComponent<'AssignmentPage', { title: string; description: string }>(
-  () => import('../features/practice/assignment/AssignmentPage.tsx'),
+  () => import('../features/practice/questions/assignment/AssignmentPage.tsx'),
   'AssignmentPage',
 )
 const AccessibilityPage = lazyComponent(() => import('./AccessibilityPage.tsx'), 'AccessibilityPage')
-const WorksheetPage = lazyComponent(() => import('../features/worksheet/WorksheetPage.tsx'), 'WorksheetPage')
+const WorksheetPage = lazyComponent(() => import('../features/practice/worksheet/WorksheetPage.tsx'), 'WorksheetPage')
 const SearchPage = lazyComponent<'SearchPage', { isNotFound?: boolean }>(
-  () => import('../features/search/SearchPage.tsx'),
+  () => import('../features/course/search/SearchPage.tsx'),
   'SearchPage',
 )
 
@@ -49,11 +48,11 @@ const SearchPage = lazyComponent<'SearchPage', { isNotFound?: boolean }>(
 export const SiteRoutes = () => (
   <Switch>
     <Route path="/course/">
-      <CourseChapterPage />
+      <ChapterPage />
     </Route>
     {courseChapters.map((chapter) => (
       <Route key={chapter.number} path={getChapterPath(chapter)}>
-        <CourseChapterPage chapter={chapter} />
+        <ChapterPage chapter={chapter} />
       </Route>
     ))}
     <Route path="/algorithms/" component={AlgorithmsPage} />

@@ -1,10 +1,10 @@
 import { useEffect } from 'react'
-import { useClassroomRoleStore } from '../features/classroom/room-config.ts'
-import { getTextSlideTitle } from '../features/lecture/part-info.ts'
-import { MainWindowLectureMenu } from '../features/lecture/playback/LectureMenu.tsx'
-import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../features/lecture/playback/navigate.ts'
-import { TextSlideView } from '../features/lecture/slide/TextSlideView.tsx'
-import { ThirdPartyTextWarning } from '../features/lecture/ThirdPartyTextWarning.tsx'
+import { useClassroomRoleStore } from '../features/teach/classroom/room-config.ts'
+import { getTextSlideTitle } from '../features/teach/lecture/part-info.ts'
+import { MainWindowLectureMenu } from '../features/teach/lecture/playback/LectureMenu.tsx'
+import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../features/teach/lecture/playback/navigation.ts'
+import { TextSlideView } from '../features/teach/lecture/slide/TextSlideView.tsx'
+import { ThirdPartyWarning } from '../features/teach/lecture/ThirdPartyWarning.tsx'
 import type { TextSlide } from '../runtime/lecture/text-slide.ts'
 import { Button } from '../ui/components/Button.tsx'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
@@ -13,11 +13,11 @@ import { useLecturePosition } from '../ui/state/lecture-position.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { useWorkspace, useWorkspaceOpener } from '../ui/state/usePlayer.ts'
 import { PresentButton } from './header/TitleBar.tsx'
-import { TitleBarBackLinkAndHeading } from './header/TitleBarBackLinkAndHeading.tsx'
+import { Breadcrumbs } from './header/Breadcrumbs.tsx'
 
-const LiveVotingStatusView = lazyComponent(
-  () => import('../features/classroom/lecturer/LiveVotingStatusView.tsx'),
-  'LiveVotingStatusView',
+const VotingStatus = lazyComponent(
+  () => import('../features/teach/classroom/lecturer/VotingStatus.tsx'),
+  'VotingStatus',
 )
 
 /** Shows a lecture's title or text slide in place of the simulator. */
@@ -38,10 +38,10 @@ export function TextSlidePage({ slide }: { slide: TextSlide }) {
     <div className="page page-slide">
       <header className="page-header">
         <SiteNav />
-        <TitleBarBackLinkAndHeading title={title} subtitle={undefined} parent={{ href: '/course/', title: 'Course' }}>
+        <Breadcrumbs title={title} subtitle={undefined} parent={{ href: '/course/', title: 'Course' }}>
           <MainWindowLectureMenu className="ms-auto laptop:flex-1 max-laptop:shrink-0" />
           <PresentButton />
-        </TitleBarBackLinkAndHeading>
+        </Breadcrumbs>
       </header>
       <main className="contents">
         <div className="page-stage" aria-live="polite">
@@ -52,14 +52,14 @@ export function TextSlidePage({ slide }: { slide: TextSlide }) {
             Previous
           </Button>
           <div className="min-w-0 self-center laptop:hidden">
-            <ThirdPartyTextWarning isAlone />
+            <ThirdPartyWarning isAlone />
           </div>
           <Button variant={variant} className={className} disabled={!lecture?.parts[part + 1]} onClick={() => step(1)}>
             Next
           </Button>
         </nav>
       </main>
-      {isLecturer && <LiveVotingStatusView />}
+      {isLecturer && <VotingStatus />}
     </div>
   )
 }

@@ -1,47 +1,42 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import { ScenarioError } from '../core/engine/scenario-errors.ts'
-import { ShareLinkError } from '../runtime/share-link/error.ts'
-import { isAbortError } from '../ui/state/long-task.ts'
+import { ScenarioError } from '../core/engine/scenario/errors.ts'
+import { ShareLinkError } from '../runtime/link/error.ts'
+import { isAbortError } from '../ui/state/scheduling/long-task.ts'
 import { useUiStore } from '../ui/state/ui-store.ts'
 import { openDefaultScenario, type Workspace } from '../ui/state/workspace.ts'
-import { openScenarioFromUrl } from '../features/catalog/open-from-url.ts'
-import { openRunOrLectureLink } from '../features/lecture/open-run-or-lecture-link.ts'
-import { CaptionBand } from '../features/lesson/caption/CaptionBand.tsx'
-import { TimelineOrLessonPrompt } from './TimelineOrLessonPrompt.tsx'
-import { getWorkspaceTitle } from '../ui/state/workspace-title-and-demo-copy.ts'
-import { installFocusRestorer } from '../ui/browser/restore-focus.ts'
-import { installKeyBindings } from '../features/shortcuts/key-bindings.ts'
+import { openScenarioFromUrl } from '../features/course/catalog/scenario-url.ts'
+import { openLink } from '../features/teach/lecture/link-opener.ts'
+import { CaptionBand } from '../features/course/lesson/caption/CaptionBand.tsx'
+import { TimelineSlot } from './TimelineSlot.tsx'
+import { getWorkspaceTitle } from '../ui/state/shared-workspace.ts'
+import { installFocusRestorer } from '../ui/browser/focus-restorer.ts'
+import { installKeyBindings } from '../features/simulator/shortcuts/key-bindings.ts'
 import { NoticeBar } from '../ui/notifications/NoticeBar.tsx'
 import { ToastBar } from '../ui/notifications/ToastBar.tsx'
-import { RunAnnouncerLiveRegion } from '../ui/live-region/RunAnnouncerLiveRegion.tsx'
+import { RunAnnouncer } from '../ui/live-region/RunAnnouncer.tsx'
 import { StageTargetMenu } from '../ui/stage/menu/StageTargetMenu.tsx'
-import { ManualDeliveryControls } from '../features/manual-delivery/ManualDeliveryControls.tsx'
+import { ManualDeliveryControls } from '../features/simulator/manual-delivery/ManualDeliveryControls.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
-import { ErrorBoundary } from '../ui/components/error-boundary/ErrorBoundary.tsx'
+import { ErrorBoundary } from '../ui/components/ErrorBoundary.tsx'
 import { useApplyTheme } from '../ui/state/theme.ts'
-import { tickWhilePlaying } from '../ui/state/tick-while-playing.ts'
+import { tickWhilePlaying } from '../ui/state/scheduling/playback-ticks.ts'
 import { PlaybackBar } from '../ui/timeline/transport/PlaybackBar.tsx'
 import { WorkspaceContext } from '../ui/state/usePlayer.ts'
-import { EmbedVerdictBar } from '../features/inspector/verdicts/EmbedVerdictBar.tsx'
+import { EmbedVerdictBar } from '../features/simulator/inspector/EmbedVerdictBar.tsx'
 import '../features/share/embed/embed.css'
-import { RunSwitcherControls } from '../features/runs/compare/RunSwitcherControls.tsx'
-import { ThirdPartyTextWarning } from '../features/lecture/ThirdPartyTextWarning.tsx'
-import {
-  getEmbedHost,
-  connectEmbedHost,
-  parseEmbedParams,
-  type EmbedParams,
-} from '../features/share/embed/post-message.ts'
+import { RunSwitcher } from '../features/simulator/runs/compare/RunSwitcher.tsx'
+import { ThirdPartyWarning } from '../features/teach/lecture/ThirdPartyWarning.tsx'
+import { getEmbedHost, connectEmbedHost, parseEmbedParams, type EmbedParams } from '../features/share/embed/host.ts'
 import { readPagePath } from '../ui/browser/page-url.ts'
 import { Icon } from '../ui/components/Icon.tsx'
-import { useOpenInFullAppLinkProps } from '../features/share/useShareLink.ts'
-import { forwardClickerToParentPage, stepToAdjacentLessonStop } from '../features/share/embed/presentation-clicker.ts'
+import { useFullAppLink } from '../features/share/link/useShareLink.ts'
+import { forwardClicker, stepToPausePoint } from '../features/share/embed/clicker.ts'
 import type { TextSlide } from '../runtime/lecture/text-slide.ts'
 import { lazyComponent } from '../ui/components/lazy-component.tsx'
 import { getTextSlide } from '../ui/state/lecture-position.ts'
 
 const TextSlideView = lazyComponent<'TextSlideView', { slide: TextSlide }>(
-  () => import('../features/lecture/slide/TextSlideView.tsx'),
+  () => import('../features/teach/lecture/slide/TextSlideView.tsx'),
   'TextSlideView',
 )
 
@@ -55,7 +50,7 @@ export async function loadEmbeddedPage({ search, hash }: Location): Promise<Reac
 async function openInitialWorkspace({ scenario, variant }: EmbedParams, link: string): Promise<Workspace> {
   if (link.length > 1) {
     try {
-      return await openRunOrLectureLink(link)
+      return await openLink(link)
     } catch (error) {
       const isInvalid = error instanceof ShareLinkError || error instanceof ScenarioError
       if (isInvalid) useUiStore.getState().setNotice({ text: error.message, actions: [] })
@@ -78,7 +73,7 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
     const host = getEmbedHost(window, params.origin)
     const navigate = (direction: 1 | -1) => {
       if (!host) player.stepStop(direction)
-      else if (slide || !stepToAdjacentLessonStop(player, direction)) forwardClickerToParentPage(host.origin, direction)
+      else if (slide || !stepToPausePoint(player, direction)) forwardClicker(host.origin, direction)
     }
     return installKeyBindings(player, navigate, slide !== undefined)
   }, [player, params, slide])
@@ -103,7 +98,7 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
       <WorkspaceContext value={workspace}>
         <main className="grid h-dvh grid-rows-[minmax(0,1fr)_auto]">
           <TextSlideView slide={slide} />
-          <ThirdPartyTextWarning isAlone />
+          <ThirdPartyWarning isAlone />
         </main>
       </WorkspaceContext>
     )
@@ -115,7 +110,7 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
           <div className="page-stage">
             <ManualDeliveryControls />
             <Stage player={player} />
-            <ThirdPartyTextWarning />
+            <ThirdPartyWarning />
             <NoticeBar />
           </div>
           <div className="page-verdicts">
@@ -129,26 +124,26 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
             </ErrorBoundary>
           </div>
         </main>
-        <ErrorBoundary view="TimelineOrLessonPrompt" className="page-timeline">
-          <TimelineOrLessonPrompt>
+        <ErrorBoundary view="TimelineSlot" className="page-timeline">
+          <TimelineSlot>
             {params.controls && (
               <PlaybackBar>
-                <RunSwitcherControls />
+                <RunSwitcher />
               </PlaybackBar>
             )}
-          </TimelineOrLessonPrompt>
+          </TimelineSlot>
         </ErrorBoundary>
       </div>
       <StageTargetMenu />
       <ToastBar />
-      <RunAnnouncerLiveRegion />
+      <RunAnnouncer />
     </WorkspaceContext>
   )
 }
 
 function FullAppLink() {
   return (
-    <a className="embed-full" {...useOpenInFullAppLinkProps()}>
+    <a className="embed-full" {...useFullAppLink()}>
       <span>Open in Faultline</span>
       <Icon name="outside" size={16} />
     </a>

@@ -1,4 +1,4 @@
-import { algorithmGroupTitles, type Algorithm } from './algorithm-sandbox.ts'
+import { algorithmGroupTitles, type Algorithm } from './sandboxes/shared/definition.ts'
 
 export interface AlgorithmCatalogEntry extends Omit<Algorithm, 'aliases' | 'terms'> {
   /** The name of the sandbox file, and the last segment of the page's URL. */

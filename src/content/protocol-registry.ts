@@ -1,8 +1,8 @@
 import type { Protocol } from '../core/engine/protocol.ts'
-import { ScenarioError, formatValueForError } from '../core/engine/scenario-errors.ts'
-import { PROGRAM_PROTOCOL_ID } from '../core/engine/user-program-types-and-errors.ts'
+import { ScenarioError, formatValueForError } from '../core/engine/scenario/errors.ts'
+import { PROGRAM_PROTOCOL_ID } from '../core/engine/program/user-program.ts'
 import { RECORDED_PROTOCOL_ID } from '../core/engine/tape.ts'
-import type { Scenario } from '../core/engine/scenario-schema.ts'
+import type { Scenario } from '../core/engine/scenario/schema.ts'
 
 /** Discovers the protocols by folder. Separate from the scenario registry, which workers do not need. */
 
@@ -50,7 +50,7 @@ export async function loadProtocolFor(
       formatValueForError(protocol),
       `"${PROGRAM_PROTOCOL_ID}", because the scenario contains a program`,
     )
-  const { loadProgram } = await import('../core/sandbox/load-program.ts')
+  const { loadProgram } = await import('../core/interpreter/loader.ts')
   return loadProgram(program.text)
 }
 

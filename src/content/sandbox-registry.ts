@@ -1,7 +1,7 @@
-import type { NetworkSpec, Scenario } from '../core/engine/scenario-schema.ts'
-import { toNodeSpecs } from '../core/engine/node-display-names.ts'
+import type { NetworkSpec, Scenario } from '../core/engine/scenario/schema.ts'
+import { toNodeSpecs } from '../core/engine/scenario/node-names.ts'
 import { omit } from '../lib/omit.ts'
-import type { AlgorithmSandbox, AlgorithmSandboxSetup, AlgorithmSandboxTopology } from './algorithm-sandbox.ts'
+import type { AlgorithmSandbox, SandboxSetup, SandboxTopology } from './sandboxes/shared/definition.ts'
 import { algorithmCatalog } from './algorithms.ts'
 import { createUnknownIdError } from './protocol-registry.ts'
 
@@ -28,7 +28,7 @@ const ID_SUFFIXES: Readonly<Record<string, string>> = {
   'byzantine-generals': 'rounds',
 }
 
-export const getSandboxScenarioId = (slug: string, size: number, topology?: AlgorithmSandboxTopology): string =>
+export const getSandboxScenarioId = (slug: string, size: number, topology?: SandboxTopology): string =>
   [slug, size, ID_SUFFIXES[slug] ?? topology].filter((part) => part !== undefined).join('-')
 
 /** Loads the sandbox that `id` names, or returns `undefined`. A slug alone names the default cluster. */
@@ -56,7 +56,7 @@ const FIRST_TIMELINE_SECONDS = 40
 /** The pace at which the default network plays. */
 const TYPICAL_PACE = 15
 
-function createSandboxScenario(id: string, slug: string, setup: AlgorithmSandboxSetup): Scenario {
+function createSandboxScenario(id: string, slug: string, setup: SandboxSetup): Scenario {
   const { name = slug, summary = '' } = algorithmCatalog.find((algorithm) => algorithm.slug === slug) ?? {}
   const endMs = Math.ceil(FIRST_TIMELINE_SECONDS * (setup.pace ?? TYPICAL_PACE))
   const text = { title: name, chapter: '', question: summary, sources: [] }
@@ -101,8 +101,8 @@ const toLink = (from: string, to: string): [string, string] => [from, to]
  * binary tree, or form racks. A rack is a full mesh, and the first servers of the racks form a ring.
  */
 export function createTopologyLinks(
-  topology: AlgorithmSandboxTopology,
-  { nodes, clients = 1 }: Pick<AlgorithmSandboxSetup, 'nodes' | 'clients'>,
+  topology: SandboxTopology,
+  { nodes, clients = 1 }: Pick<SandboxSetup, 'nodes' | 'clients'>,
 ): [string, string][] | undefined {
   if (topology === 'mesh') return undefined
   const ids = toNodeSpecs('n', nodes).map(({ id }) => id)

@@ -1,5 +1,5 @@
 import { scenarioIds } from './scenario-registry.ts'
-import type { Scenario } from '../core/engine/scenario-schema.ts'
+import type { Scenario } from '../core/engine/scenario/schema.ts'
 
 /** The summary of a scenario that its card in the scenario library shows. */
 

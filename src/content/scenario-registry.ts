@@ -1,5 +1,5 @@
 import { findClosestMatch } from '../lib/closest-match.ts'
-import type { Scenario } from '../core/engine/scenario-schema.ts'
+import type { Scenario } from '../core/engine/scenario/schema.ts'
 import { indexFilePathsById, createUnknownIdError } from './protocol-registry.ts'
 
 /** Discovers the scenarios by file name. To add a scenario, add its file. */

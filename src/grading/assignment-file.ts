@@ -1,17 +1,17 @@
 import { codingChallenges } from '../content/challenges/registry.ts'
 import { loadScenario } from '../content/scenario-registry.ts'
-import { formatValueForError, isRecord, ScenarioError } from '../core/engine/scenario-errors.ts'
-import { parseJsonSource } from '../core/history-formats/json-scanner.ts'
+import { formatValueForError, isRecord, ScenarioError } from '../core/engine/scenario/errors.ts'
+import { parseJsonSource } from '../core/history/json/scanner.ts'
 import { prettyPrintJson } from '../lib/format-json.ts'
-import { isSameJsonValue } from '../lib/is-same-json-value.ts'
-import { formatChallengeFile, parseChallengeFile } from '../runtime/challenge-grading/challenge-file.ts'
-import { parseLecture, type Lecture } from '../runtime/lecture/lecture-schema.ts'
-import { findShareLinks } from '../runtime/share-link/find-links.ts'
-import { decodeLectureLink } from '../runtime/share-link/lecture-link.ts'
+import { isSameJsonValue } from '../lib/json-equality.ts'
+import { formatChallengeFile, parseChallengeFile } from '../runtime/program-tests/challenge-file.ts'
+import { parseLecture, type Lecture } from '../runtime/lecture/schema.ts'
+import { findShareLinks } from '../runtime/link/pasted-links.ts'
+import { decodeLectureLink } from '../runtime/link/lecture-link.ts'
 import type { GradingAssignment } from './assignment.ts'
-import type { GoalAssignment } from './goal/grade-goal.ts'
-import { formatPracticeAssignmentFile, parsePracticeAssignmentFile } from './practice/assignment-file.ts'
-import { decodePracticeLink } from './practice/practice-link.ts'
+import type { GoalAssignment } from './goal/grader.ts'
+import { formatPracticeFile, parsePracticeFile } from './practice/assignment-file.ts'
+import { decodePracticeLink } from './practice/link.ts'
 
 /**
  * Reads the assignments in a lecture (one for each part with a goal), a challenge file or a practice assignment. The
@@ -27,7 +27,7 @@ export async function parseGradingAssignments(text: string, fileName: string): P
   if (link !== undefined) return listExercises(decodeLectureLink(link), fileName)
   const json = parseJsonSource({ name: fileName, text: text.replace(/^\uFEFF/, ''), firstLine: 1 })
   const fields = isRecord(json) ? json : {}
-  if ('practice' in fields) return [parsePracticeAssignmentFile(text, fileName)]
+  if ('practice' in fields) return [parsePracticeFile(text, fileName)]
   if ('lecture' in fields) return listExercises(parseLecture(json), fileName)
   const challenge =
     'challenge' in fields
@@ -63,7 +63,7 @@ export function formatAssignmentFile(assignment: GradingAssignment): string {
     case 'goal':
       return prettyPrintJson({ lecture: 1, title: assignment.title, parts: [assignment.part] } satisfies Lecture)
     case 'practice':
-      return formatPracticeAssignmentFile(assignment)
+      return formatPracticeFile(assignment)
     case 'challenge':
       // A challenge file would open as a custom challenge, and reject the links to programs for the built-in one.
       return codingChallenges.some((challenge) => isSameJsonValue(challenge, assignment.challenge))

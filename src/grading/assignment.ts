@@ -1,6 +1,6 @@
-import type { ChallengeAssignment } from './challenge/grade-challenge.ts'
-import type { GoalAssignment } from './goal/grade-goal.ts'
-import type { PracticeAssignment } from './practice/practice-assignment.ts'
+import type { ChallengeAssignment } from './challenge/grader.ts'
+import type { GoalAssignment } from './goal/grader.ts'
+import type { PracticeAssignment } from './practice/assignment.ts'
 import {
   createUngradedResult,
   type GradingOptions,
@@ -20,13 +20,11 @@ export async function gradeSubmission(
   try {
     switch (assignment.kind) {
       case 'goal':
-        return await (await import('./goal/grade-goal.ts')).gradeGoalSubmission(assignment, submission)
+        return await (await import('./goal/grader.ts')).gradeGoalSubmission(assignment, submission)
       case 'challenge':
-        return await (
-          await import('./challenge/grade-challenge.ts')
-        ).gradeChallengeSubmission(assignment, submission, options)
+        return await (await import('./challenge/grader.ts')).gradeChallengeSubmission(assignment, submission, options)
       case 'practice':
-        return await (await import('./practice/grade-practice.ts')).gradePracticeSubmission(assignment, submission)
+        return await (await import('./practice/grader.ts')).gradePracticeSubmission(assignment, submission)
     }
   } catch (error) {
     return createUngradedResult('not-graded', error instanceof Error ? error.message : String(error))

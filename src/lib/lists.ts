@@ -11,7 +11,7 @@ export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item) =>
 }
 
 /** Counts the leading items that satisfy `predicate`, by binary search. All matching items must come first. */
-export function binarySearchPartitionPoint<T>(list: readonly T[], predicate: (item: T) => boolean): number {
+export function partitionPoint<T>(list: readonly T[], predicate: (item: T) => boolean): number {
   let [low, high] = [0, list.length]
   while (low < high) {
     const middle = (low + high) >>> 1

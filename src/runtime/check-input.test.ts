@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../core/engine/interventions.ts'
+import type { Intervention } from '../core/engine/faults/interventions.ts'
 import { loadScenario } from '../content/scenario-registry.ts'
 import { loadProtocolById } from '../content/protocol-registry.ts'
-import { untrustedInputLimits } from '../core/engine/input-limits.ts'
+import { untrustedInputLimits } from '../core/engine/scenario/input-limits.ts'
 import { Run } from './run.ts'
 import { runScenarioHeadless } from './verdicts.ts'
-import { simulateTestRunToEnd } from './testing/finish-run.ts'
+import { simulateTestRunToEnd } from './testing/finished-run.ts'
 
 test('a cut link to an unjoined server does not suspend the convergence check', async () => {
   const scenario = await loadScenario('D1')

@@ -1,13 +1,13 @@
 import type { CheckerInput } from '../core/checkers/checker.ts'
-import { whyNotQuiescent } from '../core/checkers/quiescence.ts'
+import { whyNotQuiescent } from '../core/checkers/applicability/quiescence.ts'
 import type { CheckerReducers } from '../core/checkers/checker-reducers.ts'
-import { getWriteDurability } from '../core/checkers/write-durability.ts'
-import { untrustedInputLimits } from '../core/engine/input-limits.ts'
+import { getWriteDurability } from '../core/checkers/durability/write-durability.ts'
+import { untrustedInputLimits } from '../core/engine/scenario/input-limits.ts'
 import { msToMicros, microsToMs, type RunStepReducer, type Micros, type NodeId } from '../core/engine/protocol.ts'
-import { getExtendedRunEnd } from '../core/engine/extend-run.ts'
-import { planWithInterventions, type RunPlan } from '../core/engine/run-plan.ts'
+import { getExtendedRunEnd } from '../core/engine/run/extension.ts'
+import { planWithInterventions, type RunPlan } from '../core/engine/plan.ts'
 import { Simulation, type SimulationSnapshot } from '../core/engine/simulation.ts'
-import type { WorldSnapshot } from '../core/engine/world-snapshot-types.ts'
+import type { WorldSnapshot } from '../core/engine/world.ts'
 
 export function buildCheckerInput(
   plan: RunPlan,
@@ -71,7 +71,7 @@ function getPartitionStart(
 export function buildFinalCheckerInput(plan: RunPlan, suite: CheckerReducers, simulation: Simulation): CheckerInput {
   return {
     ...buildCheckerInput(plan, simulation.world(), (reducer) => simulation.getReducerState(reducer)),
-    afterRecovery: () => buildPostRecoveryCheckerInput(plan, suite, simulation.snapshot(), plan.endsAt),
+    afterRecovery: () => buildRecoveredInput(plan, suite, simulation.snapshot(), plan.endsAt),
   }
 }
 
@@ -96,7 +96,7 @@ function getLongestDelay({ timers }: CheckerInput, { inFlight }: WorldSnapshot):
  * Simulates restarting all servers and healing the network after a run ends, and returns the result for the checkers. A
  * write that is still missing then is lost. `finalSnapshot` must include the reducers' state.
  */
-export function buildPostRecoveryCheckerInput(
+export function buildRecoveredInput(
   plan: RunPlan,
   { reducers, copyChanges }: CheckerReducers,
   finalSnapshot: SimulationSnapshot,

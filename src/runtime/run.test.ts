@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { msToMicros } from '../core/engine/protocol.ts'
-import type { Intervention } from '../core/engine/interventions.ts'
+import type { Intervention } from '../core/engine/faults/interventions.ts'
 import { Run } from './run.ts'
 import {
   testCrashIntervention,
@@ -8,7 +8,7 @@ import {
   getTestRunFinalWorld,
   testRestartIntervention,
 } from './testing/counter-run.ts'
-import { simulateTestRunToEnd } from './testing/finish-run.ts'
+import { simulateTestRunToEnd } from './testing/finished-run.ts'
 
 const scriptSummary = (run: Run): readonly string[] => run.plan.script.map(({ atMs, do: name }) => `${atMs} ${name}`)
 

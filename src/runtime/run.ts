@@ -1,30 +1,25 @@
 import type { CheckerInput } from '../core/checkers/checker.ts'
-import type { DurabilityByWrite } from '../core/checkers/write-durability.ts'
+import type { DurabilityByWrite } from '../core/checkers/durability/write-durability.ts'
 import {
   getScenarioCheckerReducers,
   createCheckerReducers,
   type CheckerReducers,
 } from '../core/checkers/checker-reducers.ts'
-import type { RunBudget } from '../core/engine/run-budget.ts'
+import type { RunBudget } from '../core/engine/run/budget.ts'
 import { microsToMs, type Micros, type Protocol } from '../core/engine/protocol.ts'
-import type { Intervention } from '../core/engine/interventions.ts'
-import { isUneditedRun } from '../core/engine/user-script-edits.ts'
+import type { Intervention } from '../core/engine/faults/interventions.ts'
+import { isUneditedRun } from '../core/engine/scenario/user-edits.ts'
 import {
-  getEndTimesBeforeExtension,
+  getEarlierEndTimes,
   getExtendedRunEnd,
   getNextEndlessRunEnd,
   isEndlessRun,
-} from '../core/engine/extend-run.ts'
-import {
-  createRunPlan,
-  type RunPlan,
-  type RunTitleAndLessonStops,
-  sortInterventionsByTime,
-} from '../core/engine/run-plan.ts'
-import { getRoleChangeReducer } from '../core/engine/role-history.ts'
-import type { Scenario } from '../core/engine/scenario-schema.ts'
+} from '../core/engine/run/extension.ts'
+import { createRunPlan, type RunPlan, type RunAnnotations, sortInterventionsByTime } from '../core/engine/plan.ts'
+import { getRoleChangeReducer } from '../core/engine/run/role-history.ts'
+import type { Scenario } from '../core/engine/scenario/schema.ts'
 import { Timeline, type RunMoment } from '../core/engine/timeline.ts'
-import { buildCheckerInput, buildPostRecoveryCheckerInput } from './check-input.ts'
+import { buildCheckerInput, buildRecoveredInput } from './check-input.ts'
 
 /**
  * An immutable execution of a scenario: its timeline and its checkers. An intervention or edit creates a new run, which
@@ -43,7 +38,7 @@ export class Run {
   private constructor(timeline: Timeline, suite: CheckerReducers) {
     this.timeline = timeline
     this.suite = suite
-    this.earlierEnds = isEndlessRun(timeline.plan) ? [] : getEndTimesBeforeExtension(timeline.plan)
+    this.earlierEnds = isEndlessRun(timeline.plan) ? [] : getEarlierEndTimes(timeline.plan)
   }
 
   /**
@@ -110,7 +105,7 @@ export class Run {
   }
 
   /** Returns this run with a new title or lesson stops, and the same events. Throws `ScenarioError`. */
-  annotate(annotations: RunTitleAndLessonStops): Run {
+  annotate(annotations: RunAnnotations): Run {
     const isDifferentRun = !isUneditedRun(this.plan)
     return new Run(this.timeline.withAnnotations({ ...annotations, isDifferentRun }), this.suite)
   }
@@ -140,7 +135,7 @@ export class Run {
       ...input,
       endsAt,
       inputAt,
-      afterRecovery: () => buildPostRecoveryCheckerInput(plan, this.suite, timeline.snapshotAt(moment), endsAt),
+      afterRecovery: () => buildRecoveredInput(plan, this.suite, timeline.snapshotAt(moment), endsAt),
       ...(lastEnd !== undefined && { atPlannedEnd: this.inputAtEnd(lastEnd) }),
     }
   }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../content/scenario-registry.ts'
 import { msToMicros } from '../core/engine/protocol.ts'
-import type { Intervention } from '../core/engine/interventions.ts'
-import { applyScenarioVariant } from '../core/engine/parse-scenario.ts'
+import type { Intervention } from '../core/engine/faults/interventions.ts'
+import { applyScenarioVariant } from '../core/engine/scenario/parser.ts'
 import { loadProtocolById } from '../content/protocol-registry.ts'
 import { Run } from './run.ts'
 import { metricAt, verdictsAt } from './verdicts.ts'
-import { simulateTestRunToEnd } from './testing/finish-run.ts'
+import { simulateTestRunToEnd } from './testing/finished-run.ts'
 
 /** Extends E1, which loses five writes, and returns a function that gives its durability result at a time in ms. */
 async function extendedE1(...later: readonly Intervention[]): Promise<(ms: number) => readonly unknown[]> {

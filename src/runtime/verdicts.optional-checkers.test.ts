@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../core/engine/interventions.ts'
-import { toScenarioProgramFields } from '../core/engine/user-program-types-and-errors.ts'
-import type { WorkloadOpSpec, Scenario } from '../core/engine/scenario-schema.ts'
+import type { Intervention } from '../core/engine/faults/interventions.ts'
+import { toProgramFields } from '../core/engine/program/user-program.ts'
+import type { WorkloadOpSpec, Scenario } from '../core/engine/scenario/schema.ts'
 import { protocol as chain } from '../content/protocols/chain-replication/protocol.ts'
 import { protocol as crdt } from '../content/protocols/crdt/protocol.ts'
 import { protocol as paxos } from '../content/protocols/paxos/protocol.ts'
@@ -35,10 +35,9 @@ const request = (atMs: number, op: string, to: string, value?: number): Workload
 const partition = (atMs: number, ...sides: string[][]): Intervention => ({ atMs, do: 'partition', sides })
 const lossy = { network: { delayMs: [10, 10], links: [{ from: 'n1', to: 'n3', lossPct: 100 }] } } as const
 const n3Unreachable = { network: { links: ['n1', 'n2'].map((from) => ({ from, to: 'n3', lossPct: 100 })) } }
-const program = (text: string, more: Partial<Scenario>) =>
-  clusterTestScenario(raft, toScenarioProgramFields(text), more)
+const program = (text: string, more: Partial<Scenario>) => clusterTestScenario(raft, toProgramFields(text), more)
 const withText = (scenario: Scenario, from: string, to: string) =>
-  toScenarioProgramFields(scenario.program?.text.replace(from, to) ?? '')
+  toProgramFields(scenario.program?.text.replace(from, to) ?? '')
 
 const echo = program("serve('echo', (r) => reply(r, r.value))", { workload: [request(10, 'echo', 'n1', 7)] })
 const tickets = program("serve('generate', (r) => reply(r, me))", {
@@ -62,7 +61,7 @@ const cases: readonly { check: string; passing: Scenario; change: Partial<Scenar
   {
     check: 'nobody-leads-alone',
     passing: clusterTestScenario(raft, { script: [partition(0, ['n1'], ['n2', 'n3'])], endMs: 1500 }),
-    change: toScenarioProgramFields(
+    change: toProgramFields(
       "state = { role: 'follower', term: 0 }; every('alone', 300, () => { state.role = 'leader'; state.term = 1 }); serve('read', () => {})",
     ),
     why: /n1 became leader of term 1/,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { WorkloadOpSpec } from '../core/engine/scenario-schema.ts'
-import { toScenarioProgramFields } from '../core/engine/user-program-types-and-errors.ts'
+import type { WorkloadOpSpec } from '../core/engine/scenario/schema.ts'
+import { toProgramFields } from '../core/engine/program/user-program.ts'
 import { protocol as raft } from '../content/protocols/raft/protocol.ts'
 import { clusterTestScenario } from '../content/protocols/testing/scenario-builders.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
@@ -15,7 +15,7 @@ async function checkProgram(text: string, ...requests: readonly (readonly [strin
     key: 'x',
     ...(value !== undefined && { value }),
   }))
-  const scenario = clusterTestScenario(raft, toScenarioProgramFields(text), { nodes: 1, workload, endMs: 2000 })
+  const scenario = clusterTestScenario(raft, toProgramFields(text), { nodes: 1, workload, endMs: 2000 })
   const { verdicts } = runScenarioHeadless(scenario, await loadProtocolFor(scenario))
   return {
     violated: verdicts.filter(({ holds }) => holds === false).map(({ check }) => check),

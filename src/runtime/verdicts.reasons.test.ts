@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../content/scenario-registry.ts'
 import type { Verdict } from '../core/checkers/verdict.ts'
 import { loadProtocolById, loadProtocolFor } from '../content/protocol-registry.ts'
-import { openShareLink } from './share-link/create-and-open-link.ts'
+import { openShareLink } from './link/share-link.ts'
 import { Run } from './run.ts'
 import { verdictsAt } from './verdicts.ts'
 

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest'
 import { type Protocol, msToMicros } from '../core/engine/protocol.ts'
-import type { Scenario } from '../core/engine/scenario-schema.ts'
-import { counterTestProtocol, counterTestScenario } from '../core/engine/testing/counter-protocol.ts'
+import type { Scenario } from '../core/engine/scenario/schema.ts'
+import { counterProtocol, counterScenario } from '../core/engine/testing/counter-protocol.ts'
 import { runScenarioHeadless, metricsAt, getCostOfFix, assertKnownCheckIds, verdictsAt } from './verdicts.ts'
 import { testCrashIntervention, createCounterTestRun, testRestartIntervention } from './testing/counter-run.ts'
-import { simulateTestRunToEnd } from './testing/finish-run.ts'
+import { simulateTestRunToEnd } from './testing/finished-run.ts'
 
-const runHeadless = (change: Partial<Scenario> = {}, protocol: Protocol = counterTestProtocol) =>
-  runScenarioHeadless(counterTestScenario(change), protocol)
+const runHeadless = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol) =>
+  runScenarioHeadless(counterScenario(change), protocol)
 
 describe('verdicts and metrics', () => {
   it('are the same for a recorded run and a headless run', () => {
     const scenario = { script: [testCrashIntervention, testRestartIntervention] }
     const run = simulateTestRunToEnd(createCounterTestRun(scenario))
     const { frontier } = run.timeline
-    const headless = runHeadless(scenario, counterTestProtocol)
+    const headless = runHeadless(scenario, counterProtocol)
     expect(verdictsAt(run, frontier)).toEqual(headless.verdicts)
     expect(metricsAt(run, frontier)).toEqual(headless.measures)
     expect(run.timeline.checksum()).toBe(headless.checksum)
@@ -26,20 +26,20 @@ describe('verdicts and metrics', () => {
 
   it('omit the replication and history checks for a protocol that stores no data', () => {
     const stateless: Protocol = {
-      ...counterTestProtocol,
-      operations: counterTestProtocol.operations.map(({ op, label, by, takes }) => ({ op, label, by, takes })),
+      ...counterProtocol,
+      operations: counterProtocol.operations.map(({ op, label, by, takes }) => ({ op, label, by, takes })),
     }
     const result = runHeadless({}, stateless)
-    expect(result.verdicts.map(({ check }) => check)).toEqual(counterTestProtocol.invariants.map(({ id }) => id))
+    expect(result.verdicts.map(({ check }) => check)).toEqual(counterProtocol.invariants.map(({ id }) => id))
     expect(result.measures).not.toHaveProperty('ackedLost')
     expect(runHeadless().measures).toHaveProperty('ackedLost')
   })
 
   it('report a violation only from the moment at which it occurs', () => {
-    const { server } = counterTestProtocol.roles
+    const { server } = counterProtocol.roles
     const start = (boot: object) => server?.start({ ...boot, disk: undefined } as never)
-    const roles = { ...counterTestProtocol.roles, server: { ...server, start } as never }
-    const forgetful: Protocol = { ...counterTestProtocol, roles }
+    const roles = { ...counterProtocol.roles, server: { ...server, start } as never }
+    const forgetful: Protocol = { ...counterProtocol, roles }
     const run = simulateTestRunToEnd(
       createCounterTestRun({ script: [testCrashIntervention, testRestartIntervention] }, forgetful),
     )
@@ -54,10 +54,10 @@ describe('verdicts and metrics', () => {
 
   it('mark vacuous checks as undecided, and omit checks that never apply', () => {
     const operations = [
-      ...counterTestProtocol.operations,
+      ...counterProtocol.operations,
       { op: 'look', label: 'Look', by: 'client', takes: [], semantics: 'read' } as const,
     ]
-    const run = simulateTestRunToEnd(createCounterTestRun({}, { ...counterTestProtocol, operations }))
+    const run = simulateTestRunToEnd(createCounterTestRun({}, { ...counterProtocol, operations }))
     const vacuousAt = (ms: number) =>
       verdictsAt(run, run.timeline.momentAt(msToMicros(ms))).filter(({ isVacuous }) => isVacuous)
     expect(vacuousAt(0).map(({ check }) => check)).toEqual(
@@ -78,11 +78,11 @@ describe('verdicts and metrics', () => {
     const failWith = (name: string) => () => {
       throw new Error(`no ${name}`)
     }
-    const [monotonic] = counterTestProtocol.invariants
+    const [monotonic] = counterProtocol.invariants
     const faulty: Protocol = {
-      ...counterTestProtocol,
+      ...counterProtocol,
       invariants: [
-        ...counterTestProtocol.invariants,
+        ...counterProtocol.invariants,
         { id: 'throws-at-first', title: 'At first', start: failWith('start'), step: (state: unknown) => ({ state }) },
         {
           id: 'throws-later',
@@ -95,7 +95,7 @@ describe('verdicts and metrics', () => {
         { id: 'badStep', unit: 'steps', start: () => 0, step: failWith('step'), value: () => 1 },
         { id: 'badValue', unit: 'steps', start: () => 0, step: (count: number) => count + 1, value: failWith('value') },
       ],
-      replica: (node) => (node.up === 'down' ? failWith('copies')() : counterTestProtocol.replica(node)),
+      replica: (node) => (node.up === 'down' ? failWith('copies')() : counterProtocol.replica(node)),
     }
     const run = simulateTestRunToEnd(createCounterTestRun({ script: [testCrashIntervention] }, faulty))
     const verdictLookupAt = (ms: number) => {
@@ -115,7 +115,7 @@ describe('verdicts and metrics', () => {
     expect(late(monotonic?.id ?? '')).toMatchObject({ holds: true })
     const { frontier } = run.timeline
     expect(run.writeStatusesAt(frontier)).toEqual(new Map())
-    const healthy = runHeadless({ script: [testCrashIntervention] }, counterTestProtocol)
+    const healthy = runHeadless({ script: [testCrashIntervention] }, counterProtocol)
     const { availability } = healthy.measures
     expect(metricsAt(run, frontier)).toMatchObject({ badStep: null, badValue: null, availability })
 
@@ -133,8 +133,7 @@ describe('verdicts and metrics', () => {
   })
 
   it('reject expectations on unknown checks and metrics, with their path', () => {
-    const validate = (change: Partial<Scenario>) =>
-      assertKnownCheckIds(counterTestScenario(change), counterTestProtocol)
+    const validate = (change: Partial<Scenario>) => assertKnownCheckIds(counterScenario(change), counterProtocol)
     expect(() => validate({ expect: [{ check: 'linearisable', holds: true }] })).toThrow(
       /^expect\[0\]\.check: found "linearisable"; expected .*"no-duplicate-effects"/,
     )
@@ -146,9 +145,9 @@ describe('verdicts and metrics', () => {
   })
 
   it('come from a different run for a different seed', () => {
-    const scenario = counterTestScenario({ network: { delayMs: [1, 30] } })
-    expect(runScenarioHeadless(scenario, counterTestProtocol, 2).checksum).not.toBe(
-      runScenarioHeadless(scenario, counterTestProtocol, 1).checksum,
+    const scenario = counterScenario({ network: { delayMs: [1, 30] } })
+    expect(runScenarioHeadless(scenario, counterProtocol, 2).checksum).not.toBe(
+      runScenarioHeadless(scenario, counterProtocol, 1).checksum,
     )
   })
 })
@@ -156,10 +155,10 @@ describe('verdicts and metrics', () => {
 describe('getCostOfFix', () => {
   it('returns the metric of both runs, or the description of the cost', () => {
     const measure = { price: { measure: 'ackLatencyMs' } }
-    const cost = getCostOfFix(measure, counterTestProtocol, { ackLatencyMs: 4 }, { ackLatencyMs: 24 })
+    const cost = getCostOfFix(measure, counterProtocol, { ackLatencyMs: 4 }, { ackLatencyMs: 24 })
     expect(cost).toEqual({ name: 'ackLatencyMs', unit: 'ms', broken: 4, fixed: 24 })
     const price = { words: 'Two more machines.' }
-    expect(getCostOfFix({ price }, counterTestProtocol, {}, {})).toEqual(price)
-    expect(getCostOfFix({}, counterTestProtocol, {}, {})).toBeUndefined()
+    expect(getCostOfFix({ price }, counterProtocol, {}, {})).toEqual(price)
+    expect(getCostOfFix({}, counterProtocol, {}, {})).toBeUndefined()
   })
 })

@@ -15,7 +15,7 @@ export const titleWithSkipReason = (title: string): string =>
  * Returns the absolute path of a third-party file such as `raft/tables.json`. All access to that data goes through this function.
  * Throws if the variable is not set or the file does not exist.
  */
-export function thirdPartyTestDataPath(name: string): string {
+export function testDataPath(name: string): string {
   if (!hasThirdPartyTestData()) throw new Error(`${name} is third-party data. Set ${ENV_VAR}; see docs/test-data.md.`)
   const path = resolve(getDataDir(), name)
   if (existsSync(path)) return path
@@ -25,8 +25,8 @@ export function thirdPartyTestDataPath(name: string): string {
   )
 }
 
-/** Returns the text of a third-party file. Throws like `thirdPartyTestDataPath`. */
-export const readThirdPartyTestData = (name: string): string => readFileSync(thirdPartyTestDataPath(name), 'utf8')
+/** Returns the text of a third-party file. Throws like `testDataPath`. */
+export const readTestData = (name: string): string => readFileSync(testDataPath(name), 'utf8')
 
 /** Returns the absolute path of one of our own history files in `src/testing/fixtures`. */
 export const historyFixturePath = (name: string): string => resolve(import.meta.dirname, 'fixtures', name)

@@ -1,7 +1,7 @@
 // These rules are for test files. This helper registers tests whose titles and assertions come from its caller.
 /* oxlint-disable vitest/no-disabled-tests, vitest/no-conditional-tests, vitest/valid-title, vitest/expect-expect */
 import { describe, test } from 'vitest'
-import { hasThirdPartyTestData, readThirdPartyTestData, titleWithSkipReason } from './test-data.ts'
+import { hasThirdPartyTestData, readTestData, titleWithSkipReason } from './test-data.ts'
 
 /**
  * Runs `check` as one test per case: always on our `own` cases, and on the third-party cases that `loadExternal` returns if the data
@@ -28,7 +28,7 @@ export function testOwnAndThirdPartyCases<Case extends object>(
 
 /** Returns one of the tables from etcd's Raft tests, parsed but not validated. Throws if the table is missing. */
 export function readEtcdRaftTestTable(name: string) {
-  const table = JSON.parse(readThirdPartyTestData('raft/tables.json')).tables?.[name]
+  const table = JSON.parse(readTestData('raft/tables.json')).tables?.[name]
   if (!table) throw new Error(`raft/tables.json has no table '${name}'. Add it; see docs/test-data.md.`)
   return table
 }

@@ -1,13 +1,13 @@
-import { InputLimitExceededError } from '../core/engine/scenario-errors.ts'
-import type { Scenario } from '../core/engine/scenario-schema.ts'
+import { InputLimitError } from '../core/engine/scenario/errors.ts'
+import type { Scenario } from '../core/engine/scenario/schema.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
 import {
   deriveStudentVariant,
   sampleStudentVariants,
   type ExerciseTemplate,
-} from '../runtime/exercise-grading/student-variant.ts'
+} from '../runtime/exercise/student-variant.ts'
 import { runWithSeed, type BatchRunOutcome } from '../runtime/batch/run-outcome.ts'
-import { extendedRunBudget } from '../core/engine/run-budget.ts'
+import { extendedRunBudget } from '../core/engine/run/budget.ts'
 
 /** How long the worker simulates before it returns the results so far. */
 const TIME_SLICE_MS = 80
@@ -63,7 +63,7 @@ async function runSlice(
         else outcomes[index]?.push(runWithSeed(seed, scenario, protocol, budget))
       } catch (error) {
         const reason = error instanceof Error ? error.message : String(error)
-        const failure = { scenarioIndex: index, seed, reason, isOverLimit: error instanceof InputLimitExceededError }
+        const failure = { scenarioIndex: index, seed, reason, isOverLimit: error instanceof InputLimitError }
         if (failure.isOverLimit) abandoned.set(index, failure)
         failures.push(failure)
       }

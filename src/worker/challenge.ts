@@ -1,15 +1,15 @@
-import { toScenarioProgramFields, ProgramLoadError } from '../core/engine/user-program-types-and-errors.ts'
-import type { Scenario } from '../core/engine/scenario-schema.ts'
+import { toProgramFields, ProgramLoadError } from '../core/engine/program/user-program.ts'
+import type { Scenario } from '../core/engine/scenario/schema.ts'
 import type { CodingChallenge } from '../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
-import { gradeChallengeScenario, generateAndGradeRun, type GradedRun } from '../runtime/challenge-grading/grade.ts'
-import { continueBugSearch, type BugSearchState } from '../runtime/challenge-grading/search/bug-search.ts'
+import { gradeChallengeScenario, generateAndGradeRun, type GradedRun } from '../runtime/program-tests/grade.ts'
+import { continueBugSearch, type BugSearchState } from '../runtime/program-tests/search/bug-search.ts'
 import { buildMinimalFailureReport } from '../view-model/narration/challenges/failure-report.ts'
 
 /** Grades programs. */
 export const api = {
   gradeRun: async (challenge: CodingChallenge, text: string, run: number) =>
-    generateAndGradeRun(challenge, await loadProtocolFor(toScenarioProgramFields(text)), run),
+    generateAndGradeRun(challenge, await loadProtocolFor(toProgramFields(text)), run),
   /** Grades the program on the first test run only. Returns `undefined` if the program does not compile. */
   gradeDraft: (challenge: CodingChallenge, text: string): Promise<GradedRun | undefined> =>
     api.gradeRun(challenge, text, 1).catch((error: unknown) => {
@@ -19,7 +19,7 @@ export const api = {
   gradeChallengeScenario: async (challenge: CodingChallenge, scenario: Scenario) =>
     gradeChallengeScenario(challenge, await loadProtocolFor(scenario), scenario),
   search: async (challenge: CodingChallenge, text: string, search: BugSearchState, untilEvents: number) =>
-    continueBugSearch(challenge, await loadProtocolFor(toScenarioProgramFields(text)), search, untilEvents),
+    continueBugSearch(challenge, await loadProtocolFor(toProgramFields(text)), search, untilEvents),
   shrink: async (challenge: CodingChallenge, graded: GradedRun) =>
     buildMinimalFailureReport(challenge, await loadProtocolFor(graded.scenario), graded),
 }

@@ -1,18 +1,15 @@
 import { loadProtocolFor } from '../content/protocol-registry.ts'
-import { getUserEditsUpTo } from '../core/engine/user-script-edits.ts'
+import { getUserEditsUpTo } from '../core/engine/scenario/user-edits.ts'
 import type { Micros } from '../core/engine/protocol.ts'
-import type { Scenario, LessonStop } from '../core/engine/scenario-schema.ts'
+import type { Scenario, PausePoint } from '../core/engine/scenario/schema.ts'
 import type { RunMoment } from '../core/engine/timeline.ts'
-import { findLastEditEffect, findEditEffect } from '../view-model/narration/counterfactual/find-edit-effect.ts'
-import type { CounterfactualFinding } from '../view-model/narration/counterfactual/claim-types.ts'
-import { getCounterfactualPairForEdit } from '../view-model/narration/counterfactual/run-pair.ts'
+import { findLastEditEffect, findEditEffect } from '../view-model/narration/counterfactual/edit-effect.ts'
+import type { CounterfactualFinding } from '../view-model/narration/counterfactual/claims.ts'
+import { getRunPairForEdit } from '../view-model/narration/counterfactual/run-pair.ts'
 import { Run } from '../runtime/run.ts'
-import {
-  getCounterfactualDiff,
-  type CounterfactualDiff,
-} from '../view-model/narration/counterfactual/diff-verdicts-and-metrics.ts'
-import { getCounterfactualLaneDiff, type CounterfactualLaneDiff } from '../view-model/lanes/lane-diff.ts'
-import { extendedRunBudget } from '../core/engine/run-budget.ts'
+import { getCounterfactualDiff, type CounterfactualDiff } from '../view-model/narration/counterfactual/result-diff.ts'
+import { getLaneDiff, type LaneDiff } from '../view-model/lanes/lane-diff.ts'
+import { extendedRunBudget } from '../core/engine/run/budget.ts'
 
 /** Worker API that replays the current run with and without a user edit, off the main thread. */
 export const api = {
@@ -31,13 +28,13 @@ export const api = {
 
   findEffect(index: number, moment: RunMoment): CounterfactualFinding | undefined {
     const edit = this.run && getUserEditsUpTo(this.run.plan, moment.at)[index]
-    const pair = this.run && edit && getCounterfactualPairForEdit(this.run, edit)
+    const pair = this.run && edit && getRunPairForEdit(this.run, edit)
     return pair && findEditEffect(pair, moment)
   },
 
-  getLaneDiff(at: Micros, unanswered: readonly LessonStop[]): CounterfactualLaneDiff | undefined {
+  getLaneDiff(at: Micros, unanswered: readonly PausePoint[]): LaneDiff | undefined {
     this.run?.timeline.advanceTo(at)
-    return this.run && getCounterfactualLaneDiff(this.run, at, unanswered)
+    return this.run && getLaneDiff(this.run, at, unanswered)
   },
 }
 

@@ -1,6 +1,6 @@
-import type { Scenario } from '../core/engine/scenario-schema.ts'
+import type { Scenario } from '../core/engine/scenario/schema.ts'
 import { loadProtocolFor } from '../content/protocol-registry.ts'
-import type { ExerciseSpec } from '../runtime/exercise-grading/grade.ts'
+import type { ExerciseSpec } from '../runtime/exercise/grade.ts'
 import {
   searchForViolation,
   type FaultSearchProgress,

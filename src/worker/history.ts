@@ -1,24 +1,20 @@
-import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../core/checkers/history.ts'
+import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../core/checkers/history/history.ts'
 import {
   decideHistoryConsistency,
   type HistoryCheckResult,
   type HistoryVerdict,
-} from '../core/checkers/check-history.ts'
-import {
-  getVerdictSummary,
-  withVerdictExplanation,
-  isLazilyExplainedViolation,
-} from '../core/checkers/linearizability/result.ts'
-import { formatImportedCall } from '../core/checkers/imported-history-labels.ts'
-import type { InferredHistorySettings } from '../core/history-formats/build-imported-history.ts'
-import type { SkippedHistoryLines } from '../core/history-formats/jepsen-event.ts'
+} from '../core/checkers/history/check.ts'
+import { getVerdictSummary, withVerdictExplanation, isLazyViolation } from '../core/checkers/linearizability/result.ts'
+import { formatImportedCall } from '../core/checkers/history/labels.ts'
+import type { InferredSettings } from '../core/history/import/builder.ts'
+import type { SkippedHistoryLines } from '../core/history/jepsen/event.ts'
 import {
   readHistoryFiles,
   readNthHistoryInFiles,
   type TextFile,
   type SkippedHistoryFile,
-} from '../core/history-formats/read-history.ts'
-import type { ImportedHistory } from '../core/history-formats/raw-history.ts'
+} from '../core/history/reader.ts'
+import type { ImportedHistory } from '../core/history/raw-history.ts'
 
 /** The user's choice of data model (such as a register) and initial value, replacing those in the file. */
 export interface HistoryModelOverrides {
@@ -32,7 +28,7 @@ export interface ImportedHistoryMetadata {
   readonly model: HistoryModelName
   readonly initial: HistoryInitialValue
   /** Which of `model` and `initial` were guessed because the file does not specify them. */
-  readonly assumed: InferredHistorySettings
+  readonly assumed: InferredSettings
   readonly calls: number
   readonly skippedLines?: SkippedHistoryLines
   /** The verdict that the file declares for this history. */
@@ -91,7 +87,7 @@ export class HistoryFileChecker {
   /** Checks the history at `index`. Throws `HistoryParseError` if the overrides do not fit its operations. */
   check(index: number, overrides: HistoryModelOverrides, reportProgress?: (progress: HistoryCheckProgress) => void) {
     const { history, result: verdict, notes } = this.runCheck(index, overrides, reportProgress)
-    if (isLazilyExplainedViolation(verdict)) reportProgress?.('violated')
+    if (isLazyViolation(verdict)) reportProgress?.('violated')
     const result: HistoryCheckResult = withVerdictExplanation(verdict)
     const { calls, ...rest } = history
     this.currentCalls = calls

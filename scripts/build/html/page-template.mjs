@@ -15,7 +15,7 @@ export const firstScreenFile = '.vite/first-screen.json'
 
 /** The source files of the run that the app opens if the URL names none. */
 const defaultRunFiles = ['src/content/protocols/primary-backup/protocol.ts', 'src/content/scenarios/e3-']
-const linkDecoderFile = 'src/runtime/share-link/create-and-open-link.ts'
+const linkDecoderFile = 'src/runtime/link/share-link.ts'
 
 /**
  * Removes the rules of minified CSS that start with a class that `html` lacks. Rules with several selectors stay.

@@ -1,8 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import {
-  extractEssayCardSummary,
-  extractEssayHeadings,
-} from '../../../src/view-model/essay/extract-summary-and-headings.ts'
+import { extractEssaySummary, extractEssayHeadings } from '../../../src/view-model/essay/book/outline.ts'
 import { renderBookDocument, getMarkdownPath } from '../html/book-page.js'
 
 /**
@@ -19,7 +16,7 @@ export const bookPlugin = () => ({
       const file = id.replace(/\?\w+$/, '')
       this.addWatchFile(file)
       const [name, extract] = id.endsWith('?cover')
-        ? ['cover', extractEssayCardSummary]
+        ? ['cover', extractEssaySummary]
         : ['headings', extractEssayHeadings]
       const value = extract(await readFile(file, 'utf8'))
       return { code: `export const ${name} = ${JSON.stringify(value)}`, moduleType: 'js' }
@@ -58,10 +55,10 @@ async function serveBookRequest(server, url, response, next) {
 
 /** @param {import('vite').ViteDevServer} server @param {string} slug an essay's name without its number */
 async function renderDevPage(server, slug) {
-  const { essayPageNames, renderEssayPage } = await server.ssrLoadModule('/src/features/essays/static/pages.tsx')
-  const { getSitePages } = await server.ssrLoadModule('/src/features/catalog/site-pages.ts')
+  const { essayPageNames, renderEssayPage } = await server.ssrLoadModule('/src/features/course/essays/static/pages.tsx')
+  const { getSitePages } = await server.ssrLoadModule('/src/features/course/catalog/site-pages.ts')
   const name = essayPageNames.find((/** @type {string} */ other) => other.replace(/^\d+-/, '') === slug)
   const page = await renderEssayPage(name, false)
-  const script = '<script type="module" src="/src/features/essays/static/main.ts"></script>'
+  const script = '<script type="module" src="/src/features/course/essays/static/main.ts"></script>'
   return page && server.transformIndexHtml(page.path, renderBookDocument(page, getSitePages(), script))
 }

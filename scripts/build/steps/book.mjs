@@ -27,7 +27,7 @@ async function buildScript() {
       copyPublicDir: false,
       cssCodeSplit: false,
       rolldownOptions: {
-        input: { book: join(root, 'src/features/essays/static/main.ts') },
+        input: { book: join(root, 'src/features/course/essays/static/main.ts') },
         // The book statically imports modules that the app loads lazily.
         checks: { ineffectiveDynamicImport: false },
         // Drop unused imports, which keeps React and the app's stores out of the bundle.
@@ -59,8 +59,8 @@ const assetTags = await buildScript()
 
 installBlankDom()
 const { essayPageNames, renderEssayPage, getSitePages } = await importForNode('book', [
-  'src/features/essays/static/pages.tsx',
-  'src/features/catalog/site-pages.ts',
+  'src/features/course/essays/static/pages.tsx',
+  'src/features/course/catalog/site-pages.ts',
 ])
 const selected = process.argv.slice(2)
 const chapters = []

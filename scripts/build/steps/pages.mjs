@@ -9,7 +9,7 @@ import { root } from '../../process.mjs'
 const dist = join(root, 'dist')
 
 const { getPrerenderedPages, getSimulatorPageSources, prerenderSitePage } = await importForNode('pages', [
-  'src/app/prerender-site-page.tsx',
+  'src/app/prerendered-pages.tsx',
 ])
 /** @type {(import('../html/page-head.js').Page & { kind: string, shownTitle: string })[]} */
 const pages = getPrerenderedPages()

@@ -6,7 +6,5 @@ import { root } from '../../process.mjs'
 import { importForNode } from '../node-bundle.mjs'
 
 installBlankDom()
-const { renderAllThumbnails } = await importForNode('pictures', [
-  'src/features/catalog/thumbnails/render-thumbnails.ts',
-])
+const { renderAllThumbnails } = await importForNode('pictures', ['src/features/course/catalog/thumbnails/renderer.ts'])
 writeFileSync(join(root, 'dist/pictures.json'), JSON.stringify(await renderAllThumbnails()))

@@ -2,27 +2,27 @@ import { useRef, useState } from 'react'
 import { Link } from 'wouter'
 import { getChapterPath } from '../../ui/browser/page-url.ts'
 import { useSandboxSlug, useWorkspace } from '../../ui/state/usePlayer.ts'
-import { findChapterCardSummary } from '../../view-model/essay/chapter-card-summaries.ts'
+import { findChapterSummary } from '../../view-model/essay/book/summaries.ts'
 import { Button } from '../../ui/components/Button.tsx'
-import { handleSearchLinkClick } from '../../ui/state/open-search.ts'
+import { handleSearchLinkClick } from '../../ui/state/search.ts'
 import { Icon } from '../../ui/components/Icon.tsx'
 import { lazyComponent } from '../../ui/components/lazy-component.tsx'
 import { useUiStore } from '../../ui/state/ui-store.ts'
 import { useLecturePosition } from '../../ui/state/lecture-position.ts'
-import { ThirdPartyTextWarning } from '../../features/lecture/ThirdPartyTextWarning.tsx'
-import { TitleBarBackLinkAndHeading, type ParentPage } from './TitleBarBackLinkAndHeading.tsx'
+import { ThirdPartyWarning } from '../../features/teach/lecture/ThirdPartyWarning.tsx'
+import { Breadcrumbs, type ParentPage } from './Breadcrumbs.tsx'
 
 const ToolsMenu = lazyComponent(() => import('./ToolsMenu.tsx'), 'ToolsMenu')
-const preloadShare = () => void import('../../features/share/SharePanel.tsx').catch(() => {})
+const preloadShare = () => void import('../../features/share/panel/SharePanel.tsx').catch(() => {})
 const MainWindowLectureMenu = lazyComponent(
-  () => import('../../features/lecture/playback/LectureMenu.tsx'),
+  () => import('../../features/teach/lecture/playback/LectureMenu.tsx'),
   'MainWindowLectureMenu',
 )
-const OriginalOrEditedRunToggle = lazyComponent(
-  () => import('../../features/lesson/counterfactual/OriginalOrEditedRunToggle.tsx'),
-  'OriginalOrEditedRunToggle',
+const OriginalRunToggle = lazyComponent(
+  () => import('../../features/course/lesson/counterfactual/OriginalRunToggle.tsx'),
+  'OriginalRunToggle',
 )
-const loadSandboxControls = () => import('../../features/sandbox/SandboxControls.tsx')
+const loadSandboxControls = () => import('../../features/algorithms/sandbox/SandboxControls.tsx')
 const SandboxControls = lazyComponent(loadSandboxControls, 'SandboxControls')
 const SandboxSubtitle = lazyComponent(loadSandboxControls, 'SandboxSubtitle')
 const DisabledRulesBadge = lazyComponent(loadSandboxControls, 'DisabledRulesBadge')
@@ -33,7 +33,7 @@ export function TitleBar({ title }: { title: string }) {
   const { origin, parentPage } = useWorkspace()
   const isSandbox = useSandboxSlug() !== undefined
   return (
-    <TitleBarBackLinkAndHeading
+    <Breadcrumbs
       title={title}
       subtitle={isSandbox ? <SandboxSubtitle /> : !isInLecture && title === origin.title ? origin.subtitle : undefined}
       parent={
@@ -41,8 +41,8 @@ export function TitleBar({ title }: { title: string }) {
       }
       grandparent={parentPage?.href.startsWith('/algorithms/') ? algorithmsPage : undefined}
     >
-      <ThirdPartyTextWarning />
-      {isSandbox ? <DisabledRulesBadge /> : <OriginalOrEditedRunToggle />}
+      <ThirdPartyWarning />
+      {isSandbox ? <DisabledRulesBadge /> : <OriginalRunToggle />}
       {isInLecture && (
         <MainWindowLectureMenu className="laptop:flex-1 max-laptop:shrink-0 max-laptop:[fieldset~&]:shrink" />
       )}
@@ -61,7 +61,7 @@ export function TitleBar({ title }: { title: string }) {
         <ShareButton />
         <PresentButton />
       </nav>
-    </TitleBarBackLinkAndHeading>
+    </Breadcrumbs>
   )
 }
 
@@ -69,7 +69,7 @@ export const algorithmsPage: ParentPage = { href: '/algorithms/', title: 'Algori
 
 /** Returns the page that lists a scenario: its chapter, the challenges, or else the course. */
 export function getScenarioParentLink(chapter: string, hasProgram: boolean): ParentPage {
-  const cover = findChapterCardSummary(chapter)
+  const cover = findChapterSummary(chapter)
   if (hasProgram) return { href: '/challenges/', title: 'Challenges' }
   if (!cover) return { href: '/course/', title: 'Course' }
   return { href: getChapterPath(cover), title: `${cover.number} ${cover.title}` }

@@ -1,17 +1,17 @@
 import type { RefObject } from 'react'
 import { Menu, Popover } from 'react-aria-components'
 import { DropdownMenuItem as Item, menuPopoverClassName } from '../../ui/components/DropdownMenu.tsx'
-import { SandboxMenuItems } from '../../features/sandbox/SandboxControls.tsx'
+import { SandboxMenuItems } from '../../features/algorithms/sandbox/SandboxControls.tsx'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
-import { openInspector } from '../../ui/state/inspector-actions.ts'
+import { openInspector } from '../../ui/state/actions/inspector.ts'
 import { useUiStore, type DrawerId } from '../../ui/state/ui-store.ts'
 import { toggleManualDelivery } from '../../ui/stage/tools/ManualDeliverySwitch.tsx'
-import { useIsDeliveryManual } from '../../ui/state/useIsDeliveryManual.ts'
+import { useIsDeliveryManual } from '../../ui/state/selectors/delivery-mode.ts'
 import { usePlayer } from '../../ui/state/usePlayer.ts'
-import { mqttBrokerConfig, useClassroomRoleStore } from '../../features/classroom/room-config.ts'
-import { toggleDiagnosticLog, useDiagnosticLogSortOrder } from '../../features/diagnostic-log/view-state.ts'
+import { mqttBrokerConfig, useClassroomRoleStore } from '../../features/teach/classroom/room-config.ts'
+import { toggleDiagnosticLog, useLogOrder } from '../../features/simulator/logs/view-state.ts'
 import { IfEditable } from '../../ui/components/IfEditable.tsx'
-import { canOpenDrawer } from '../../ui/state/read-only-recording.ts'
+import { canOpenDrawer } from '../../ui/state/selectors/read-only-recording.ts'
 
 interface ToolsMenuProps {
   readonly button: RefObject<HTMLButtonElement | null>
@@ -30,7 +30,7 @@ export function ToolsMenu({ button, onClose }: ToolsMenuProps) {
   const player = usePlayer()
   const role = useClassroomRoleStore((state) => state.role)
   const isManual = useIsDeliveryManual()
-  const hasLogs = useDiagnosticLogSortOrder() !== null
+  const hasLogs = useLogOrder() !== null
   const { openDrawer, setTheme, theme } = useUiStore()
   return (
     <Popover

@@ -1,16 +1,16 @@
-import type { OperationHistory } from '../../core/checkers/history.ts'
-import { checkIsolation } from '../../core/checkers/isolation/check-isolation.ts'
-import { runTxnsOnReferenceStore } from '../../core/checkers/isolation/testing/reference-stores.ts'
-import { checkLinearizability } from '../../core/checkers/linearizability/check-linearizability.ts'
+import type { OperationHistory } from '../../core/checkers/history/history.ts'
+import { checkIsolation } from '../../core/checkers/isolation/check.ts'
+import { runOnReferenceStore } from '../../core/checkers/isolation/testing/reference-stores.ts'
+import { checkLinearizability } from '../../core/checkers/linearizability/check.ts'
 import {
   createMulberry32,
   repeatedAppendsWorkload,
-  fewValuesRegisterWorkload,
+  fewValuesWorkload,
   generateLinearizableHistory,
-  uniqueWritesTestWorkload,
+  uniqueWritesWorkload,
 } from '../../core/checkers/linearizability/testing/synthetic-histories.ts'
-import { readHistories } from '../../core/history-formats/read-history.ts'
-import { hasThirdPartyTestData, readThirdPartyTestData, titleWithSkipReason } from '../../testing/test-data.ts'
+import { readHistories } from '../../core/history/reader.ts'
+import { hasThirdPartyTestData, readTestData, titleWithSkipReason } from '../../testing/test-data.ts'
 import { measureBestSeconds } from './measurement.ts'
 import type { BenchResult } from './result.ts'
 
@@ -32,18 +32,16 @@ export function* benchConsistencyCheckers(): Generator<BenchResult> {
       console.log(`  ${titleWithSkipReason(label)}`)
       continue
     }
-    const histories = readHistories(readThirdPartyTestData(`linearizability/${name}.jsonl`), name).map(
-      ({ history }) => history,
-    )
+    const histories = readHistories(readTestData(`linearizability/${name}.jsonl`), name).map(({ history }) => history)
     yield { label, value: 1000 * timeLinearizability(histories), unit: 'ms', atMost }
   }
-  const register = generateLinearizableHistory(uniqueWritesTestWorkload, { count: 100_000, clients: 50, seed: 1 })
+  const register = generateLinearizableHistory(uniqueWritesWorkload, { count: 100_000, clients: 50, seed: 1 })
   yield timeHistory('register, 100,000 calls, 50 clients', register, 1)
   yield timeHistory('the same history, with a stale last response', withStaleLastRead(register), 2)
   const appends = { count: 10_000, clients: 10, seed: 1, lostEvery: 500 }
   const text = generateLinearizableHistory(repeatedAppendsWorkload, appends)
   yield timeHistory('key-value, 10,000 calls, repeated values', text, 1)
-  const small = generateLinearizableHistory(fewValuesRegisterWorkload, { count: 10_000, clients: 5, seed: 1 })
+  const small = generateLinearizableHistory(fewValuesWorkload, { count: 10_000, clients: 5, seed: 1 })
   yield timeHistory('register, 10,000 calls, ten values', small, 1)
   const lists = generateTransactions(10_000, 10)
   yield {
@@ -75,5 +73,5 @@ function generateTransactions(count: number, clients: number): OperationHistory 
   const randomTxn = () => listOf(4, () => ({ isRead: random() < 0.5, key: `k${randomInt(100)}` }))
   const txnsByClient = listOf(clients, () => listOf(count / clients, randomTxn))
   const schedule = listOf(count * 6, () => randomInt(clients))
-  return runTxnsOnReferenceStore({ model: 'list-append', clients: txnsByClient, schedule }, 'strong-snapshot-isolation')
+  return runOnReferenceStore({ model: 'list-append', clients: txnsByClient, schedule }, 'strong-snapshot-isolation')
 }

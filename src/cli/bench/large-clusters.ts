@@ -1,9 +1,9 @@
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { percentile } from '../../core/checkers/availability-latency-metrics.ts'
+import { percentile } from '../../core/checkers/metrics.ts'
 import { createCheckerReducers } from '../../core/checkers/checker-reducers.ts'
-import { unlimitedRunBudget } from '../../core/engine/run-budget.ts'
-import { InputLimitExceededError } from '../../core/engine/scenario-errors.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { unlimitedRunBudget } from '../../core/engine/run/budget.ts'
+import { InputLimitError } from '../../core/engine/scenario/errors.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { Run } from '../../runtime/run.ts'
 import { measureHeapMb, measureMs } from './measurement.ts'
@@ -63,7 +63,7 @@ export function* benchLargeRun(): Generator<BenchResult> {
   try {
     while (timeline.advanceStep());
   } catch (error) {
-    if (!(error instanceof InputLimitExceededError)) throw error
+    if (!(error instanceof InputLimitError)) throw error
   }
   yield { label: 'length of the run', value: timeline.frontier.at / 1e6, unit: 's', atLeast: 60 }
   yield { label: 'memory', value: measureHeapMb() - heapMb, unit: 'MB', atMost: 400 }

@@ -4,7 +4,7 @@ import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { mutants } from '../../content/challenges/07-quorum-register/mutants.ts'
 import solution from '../../content/challenges/07-quorum-register/solution.js?raw'
-import { buildMutantSource } from '../../content/challenges/apply-mutant.ts'
+import { buildMutantSource } from '../../content/challenges/mutant.ts'
 import type { BenchResult } from './result.ts'
 
 const SUBMISSIONS = 24

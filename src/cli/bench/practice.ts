@@ -1,6 +1,6 @@
 import { getWorksheetEditor, parseWorksheetCase } from '../../practice/cases/editor-registry.ts'
 import { worksheetKindIds } from '../../practice/cases/kind-ids.ts'
-import { questionCatalog } from '../../practice/questions/question-catalog.ts'
+import { questionCatalog } from '../../practice/questions/catalog.ts'
 import { loadLatestQuestionType } from '../../practice/questions/question-registry.ts'
 import { generateQuestion } from '../../practice/questions/question-type.ts'
 import { measureMs } from './measurement.ts'

@@ -1,21 +1,21 @@
 import { transition } from 'xstate'
 import type { NodeState } from '../../core/engine/protocol.ts'
-import { createRunPlan, type RunPlan } from '../../core/engine/run-plan.ts'
+import { createRunPlan, type RunPlan } from '../../core/engine/plan.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import {
   type StatechartSnapshot,
   type CompiledStatechart,
   compileStatechart,
-} from '../../core/engine/compile-statechart.ts'
+} from '../../core/engine/statechart/compiler.ts'
 import { measureBestSeconds } from './measurement.ts'
 import { raftBenchScenario, raftBenchProtocol } from './raft-scenario.ts'
 import type { BenchResult } from './result.ts'
 import {
-  stepHandwrittenStatechart,
+  stepHandwritten,
   benchmarkStatechart,
   initialBenchmarkContext,
   createBenchmarkEvents,
-  type BenchmarkStatechartState,
+  type BenchmarkState,
 } from '../../core/engine/testing/benchmark-statechart.ts'
 
 /** Compares the speed of our compiled statechart and XState's `transition()` on a Raft run's events. */
@@ -91,12 +91,12 @@ export function* benchStepperOverhead(): Generator<BenchResult> {
   })
 
   const reduced = measureBestSeconds(rounds, () => {
-    const start: BenchmarkStatechartState = { value: 'booting', context: initialBenchmarkContext }
+    const start: BenchmarkState = { value: 'booting', context: initialBenchmarkContext }
     const nodes = Array.from({ length: 5 }, () => start)
     let i = 0
     for (const event of events) {
       const node = i++ % 5
-      const [state, effects] = stepHandwrittenStatechart(nodes[node] ?? start, event)
+      const [state, effects] = stepHandwritten(nodes[node] ?? start, event)
       nodes[node] = state
       effectCount += effects.length
     }

@@ -1,7 +1,7 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { createRunPlan } from '../../core/engine/run-plan.ts'
-import { toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import { toProgramFields } from '../../core/engine/program/user-program.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { createCheckerReducers } from '../../core/checkers/checker-reducers.ts'
 import solution from '../../content/challenges/11-crash-recovery/solution.js?raw'
@@ -9,7 +9,7 @@ import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { measureMs } from './measurement.ts'
 import { raftBenchScenario, raftBenchProtocol } from './raft-scenario.ts'
 import type { BenchResult } from './result.ts'
-import { unlimitedRunBudget } from '../../core/engine/run-budget.ts'
+import { unlimitedRunBudget } from '../../core/engine/run/budget.ts'
 
 const rounds = 8
 const minority = ['n1', 'n2']
@@ -39,7 +39,7 @@ function measureEventRate(workload: Scenario, protocol: Protocol): number {
 async function* compareWithBuiltIn(load: string, workload: Scenario): AsyncGenerator<BenchResult> {
   let [builtIn, programRate] = [0, 0]
   for (let round = 0; round < rounds; round++) {
-    const asProgram = { ...workload, knobs: {}, ...toScenarioProgramFields(`${solution}// ${load} ${round}`) }
+    const asProgram = { ...workload, knobs: {}, ...toProgramFields(`${solution}// ${load} ${round}`) }
     programRate = Math.max(programRate, measureEventRate(asProgram, await loadProtocolFor(asProgram)))
     for (let i = 0; i < rounds; i++) builtIn = Math.max(builtIn, measureEventRate(workload, raftBenchProtocol))
   }

@@ -5,12 +5,12 @@ import { testOwnAndThirdPartyCases } from '../../testing/third-party-cases.ts'
 import {
   historyFixturePath,
   hasThirdPartyTestData,
-  thirdPartyTestDataPath,
+  testDataPath,
   titleWithSkipReason,
 } from '../../testing/test-data.ts'
-import { buildSequentialEdnHistory } from '../../core/history-formats/testing/history-helpers.ts'
-import { readHistories } from '../../core/history-formats/read-history.ts'
-import type { ImportedHistory } from '../../core/history-formats/raw-history.ts'
+import { buildSequentialEdnHistory } from '../../core/history/testing/history-helpers.ts'
+import { readHistories } from '../../core/history/reader.ts'
+import type { ImportedHistory } from '../../core/history/raw-history.ts'
 import { printReport, runCheckCommand } from './command.ts'
 import { printSummaries, summarizeCheck } from './text-report.ts'
 import { runSimCommand } from '../sim/command.ts'
@@ -330,7 +330,7 @@ describe('sim --history', () => {
 })
 
 describe('recorded histories', () => {
-  const external = (name: string) => thirdPartyTestDataPath(`linearizability/${name}`)
+  const external = (name: string) => testDataPath(`linearizability/${name}`)
 
   testOwnAndThirdPartyCases(
     'the exit status is 0 for a linearizable history and 1 for a violation',

@@ -1,13 +1,13 @@
-import { historyModelNames } from '../../core/checkers/history.ts'
-import { decideHistoryConsistency, type HistoryVerdict } from '../../core/checkers/check-history.ts'
+import { historyModelNames } from '../../core/checkers/history/history.ts'
+import { decideHistoryConsistency, type HistoryVerdict } from '../../core/checkers/history/check.ts'
 import {
   getVerdictSummary,
   withVerdictExplanation,
-  isLazilyExplainedViolation,
+  isLazyViolation,
 } from '../../core/checkers/linearizability/result.ts'
-import type { HistoryImportOptions } from '../../core/history-formats/build-imported-history.ts'
-import { parseHistoryInitialValue } from '../../core/history-formats/json-edn-conversion.ts'
-import type { ImportedHistory } from '../../core/history-formats/raw-history.ts'
+import type { HistoryImportOptions } from '../../core/history/import/builder.ts'
+import { parseHistoryInitialValue } from '../../core/history/edn/json-conversion.ts'
+import type { ImportedHistory } from '../../core/history/raw-history.ts'
 import { readHistoriesFromPaths } from './history-files.ts'
 import { buildEvidenceJson, buildJsonReport, type CheckedHistory } from './json-report.ts'
 import {
@@ -76,7 +76,7 @@ export async function runCheckCommand(args: readonly string[]): Promise<ExitStat
   for (const imported of histories) {
     const decided = decideAndTime(imported, json)
     if (json) jsonLines.push(JSON.stringify(buildJsonReport(decided)))
-    const isDeferred = !json && isLazilyExplainedViolation(decided.verdict) && deferredCalls < MAX_DEFERRED_CALLS
+    const isDeferred = !json && isLazyViolation(decided.verdict) && deferredCalls < MAX_DEFERRED_CALLS
     if (isDeferred) deferredCalls += imported.history.calls.length
     rows.push(summarizeCheck(decided, isDeferred))
     only = rows.length === 1 ? decided : undefined

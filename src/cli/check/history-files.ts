@@ -1,16 +1,12 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
-import type { HistoryImportOptions } from '../../core/history-formats/build-imported-history.ts'
-import { HistoryParseError } from '../../core/history-formats/history-parse-error.ts'
-import { isJsonLines, readJsonHistoryLine } from '../../core/history-formats/read-json.ts'
-import { readHistoryFiles, readHistories, type SkippedHistoryFile } from '../../core/history-formats/read-history.ts'
-import { importHistories, type ImportedHistory } from '../../core/history-formats/raw-history.ts'
-import {
-  splitSourceLines,
-  getSourceLocation,
-  type NamedSourceText,
-} from '../../core/history-formats/source-text-locations.ts'
+import { untrustedInputLimits } from '../../core/engine/scenario/input-limits.ts'
+import type { HistoryImportOptions } from '../../core/history/import/builder.ts'
+import { HistoryParseError } from '../../core/history/parse-error.ts'
+import { isJsonLines, readJsonHistoryLine } from '../../core/history/json/reader.ts'
+import { readHistoryFiles, readHistories, type SkippedHistoryFile } from '../../core/history/reader.ts'
+import { importHistories, type ImportedHistory } from '../../core/history/raw-history.ts'
+import { splitSourceLines, getSourceLocation, type NamedSourceText } from '../../core/history/source-text.ts'
 import { UsageError } from '../shared/command.ts'
 
 const megabyte = 1_048_576

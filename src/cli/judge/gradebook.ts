@@ -8,7 +8,7 @@ import {
   type GradebookOptions,
   type GradebookRow,
 } from '../../grading/lms/gradebook.ts'
-import type { ClassSubmissions } from '../../grading/lms/read-class-files.ts'
+import type { ClassSubmissions } from '../../grading/lms/class-submissions.ts'
 import type { RequirementResult, SubmissionResult } from '../../grading/submission.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { printError, printEscapedLines, printEscapedText, formatVerdictMark } from '../shared/output.ts'

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { isRecord } from '../../core/engine/scenario-errors.ts'
-import type { ClassSubmissions } from '../../grading/lms/read-class-files.ts'
+import { isRecord } from '../../core/engine/scenario/errors.ts'
+import type { ClassSubmissions } from '../../grading/lms/class-submissions.ts'
 import type { SubmissionResult } from '../../grading/submission.ts'
 import type { Shard } from '../shared/arguments.ts'
 import { UsageError } from '../shared/command.ts'

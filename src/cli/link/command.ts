@@ -1,4 +1,4 @@
-import { MAX_CONVENIENT_LINK_LENGTH, createShareLink } from '../../runtime/share-link/create-and-open-link.ts'
+import { MAX_CONVENIENT_LINK_LENGTH, createShareLink } from '../../runtime/link/share-link.ts'
 import { Run } from '../../runtime/run.ts'
 import { assertKnownCheckIds } from '../../runtime/verdicts.ts'
 import { parseArguments } from '../shared/arguments.ts'

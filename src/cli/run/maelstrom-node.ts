@@ -1,5 +1,5 @@
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
-import type { MaelstromBody, RecordedStdioLine } from '../../core/recording/maelstrom-lines.ts'
+import type { MaelstromBody, StdioLine } from '../../core/recording/maelstrom-lines.ts'
 import { NodeProcess } from './node-process.ts'
 
 /** The sender of `init` and `topology`. These requests and their responses are not recorded. */
@@ -19,7 +19,7 @@ export const serializeMessage = (src: NodeId, dest: NodeId, body: object): strin
 export const addMessageId = (line: string): string =>
   line.includes('"id"') && 'id' in JSON.parse(line) ? line : line.replace('{', `{"id":${nextLineId++},`)
 
-type Line = Pick<RecordedStdioLine, 'stream' | 'text'>
+type Line = Pick<StdioLine, 'stream' | 'text'>
 
 export interface MaelstromNodeOptions {
   readonly id: NodeId

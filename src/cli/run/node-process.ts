@@ -1,6 +1,6 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import type { RecordedStdioLine } from '../../core/recording/maelstrom-lines.ts'
+import type { StdioLine } from '../../core/recording/maelstrom-lines.ts'
 
 const MAX_LINE_CHARS = 4 * 1024 * 1024
 
@@ -10,7 +10,7 @@ const DRAIN_MS = 200
 const isWindows = process.platform === 'win32'
 
 export interface NodeProcessListener {
-  onLine(stream: RecordedStdioLine['stream'], text: string): void
+  onLine(stream: StdioLine['stream'], text: string): void
   /** `problem` completes a sentence whose subject is the node. */
   onFailure(problem: string): void
 }

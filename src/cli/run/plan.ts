@@ -1,12 +1,12 @@
 import { basename } from 'node:path'
-import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
-import type { Intervention } from '../../core/engine/interventions.ts'
-import { parseScenario } from '../../core/engine/parse-scenario.ts'
-import { withScenarioFileDefaults } from '../../core/engine/scenario-defaults.ts'
-import { invalidValueError, isRecord } from '../../core/engine/scenario-errors.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { parseScenario } from '../../core/engine/scenario/parser.ts'
+import { withFileDefaults } from '../../core/engine/scenario/defaults.ts'
+import { invalidValueError, isRecord } from '../../core/engine/scenario/errors.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { RECORDED_PROTOCOL_ID } from '../../core/engine/tape.ts'
-import type { RecordedProtocolConfig } from '../../core/recording/definitions.ts'
+import type { RecordingConfig } from '../../core/recording/spec.ts'
 import {
   maelstromWorkloads,
   type MaelstromWorkload,
@@ -32,7 +32,7 @@ export interface MaelstromRunSettings {
   readonly script: readonly Intervention[]
   /** The time without faults and updates before the final reads. */
   readonly recoveryMs: number
-  readonly knobs: Partial<RecordedProtocolConfig> & Pick<RecordedProtocolConfig, 'clientTimeoutMs'>
+  readonly knobs: Partial<RecordingConfig> & Pick<RecordingConfig, 'clientTimeoutMs'>
 }
 
 /** The interventions that need no control over a process's clock, disk or code. */
@@ -63,9 +63,7 @@ export function parseFaultScript(input: unknown): {
   readonly nodes?: number
 } {
   const fields = isRecord(input) ? input : { script: input }
-  const scenario = parseScenario(
-    withScenarioFileDefaults({ protocol: RECORDED_PROTOCOL_ID, nodes: [{ id: 'n0' }], ...fields }),
-  )
+  const scenario = parseScenario(withFileDefaults({ protocol: RECORDED_PROTOCOL_ID, nodes: [{ id: 'n0' }], ...fields }))
   for (const [i, { do: kind }] of scenario.script.entries()) {
     if (!supportedInterventions.includes(kind))
       throw invalidValueError(

@@ -1,22 +1,22 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { deflateRawSync } from 'node:zlib'
-import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
-import type { Intervention } from '../../core/engine/interventions.ts'
+import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
 import { microsToMs, msToMicros, type Micros, type NodeId } from '../../core/engine/protocol.ts'
-import { defaultRunBudget, getStepLimit, unlimitedRunBudget } from '../../core/engine/run-budget.ts'
-import { createRunPlan, buildRunPlanNodes, planWithInterventions, type RunPlan } from '../../core/engine/run-plan.ts'
-import type { Scenario, WorkloadOpSpec } from '../../core/engine/scenario-schema.ts'
+import { defaultRunBudget, getStepLimit, unlimitedRunBudget } from '../../core/engine/run/budget.ts'
+import { createRunPlan, buildPlanNodes, planWithInterventions, type RunPlan } from '../../core/engine/plan.ts'
+import type { Scenario, WorkloadOpSpec } from '../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import {
-  InvalidMaelstromLineError,
+  InvalidLineError,
   RAW_STDOUT_LINE_KEY,
-  parseRecordedStdioLine,
+  parseStdioLine,
   type MaelstromBody,
-  type RecordedStdioLine,
+  type StdioLine,
 } from '../../core/recording/maelstrom-lines.ts'
 import { createRecordedProtocol } from '../../core/recording/protocol.ts'
-import { RecordedTape } from '../../core/recording/process-output-tape.ts'
+import { RecordedTape } from '../../core/recording/recorded-tape.ts'
 import { encodeTape, withRecordingDigest, recordingSizeLimits } from '../../core/recording/recording-file.ts'
 import type { MaelstromWorkloadName } from '../../core/recording/maelstrom-workloads.ts'
 import { truncate } from '../../lib/truncate.ts'
@@ -88,7 +88,7 @@ class Recorder {
   private readonly faults: PlannedFault[]
   private readonly nodes = new Map<NodeId, MaelstromNode>()
   private readonly services = new Map<NodeId, ReturnType<typeof createService>>()
-  private readonly responses: Omit<RecordedStdioLine, 'at'>[] = []
+  private readonly responses: Omit<StdioLine, 'at'>[] = []
   private readonly bytesByNode = new Map<NodeId, number>()
   private tapeBytes = 0
   private hasFinalRequests = false
@@ -237,22 +237,22 @@ class Recorder {
     }
   }
 
-  private recordLine(line: RecordedStdioLine): void {
+  private recordLine(line: StdioLine): void {
     if (this.failure) return
     const { node: id, stream, text } = line
     try {
-      const output = parseRecordedStdioLine(line)
+      const output = parseStdioLine(line)
       const node = this.nodes.get(id)
       if (output?.send?.to === SETUP_CLIENT_ID) return node?.handleSetupResponse(output.send.message, text)
       if (node && output?.send) node.needsNetwork = true
       if (this.reserveTapeSpace(line)) this.tape.append(line, this.findOrAddNode, output)
     } catch (error) {
-      if (!(error instanceof InvalidMaelstromLineError)) throw error
+      if (!(error instanceof InvalidLineError)) throw error
       this.fail(id, `wrote a line to ${stream} that ${error.message}. The line is: ${truncate(text, 200) || '(empty)'}`)
     }
   }
 
-  private reserveTapeSpace({ node, text }: RecordedStdioLine): boolean {
+  private reserveTapeSpace({ node, text }: StdioLine): boolean {
     const bytes = Buffer.byteLength(text) + node.length + 16
     this.bytesByNode.set(node, (this.bytesByNode.get(node) ?? 0) + bytes)
     this.tapeBytes += bytes
@@ -299,7 +299,7 @@ class Recorder {
     const changed = {
       ...plan,
       scenario,
-      nodes: buildRunPlanNodes(scenario, plan.protocol),
+      nodes: buildPlanNodes(scenario, plan.protocol),
       workload: change.workload ?? plan.workload,
     }
     this.trace = []

@@ -1,14 +1,14 @@
-import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
+import { untrustedInputLimits } from '../../core/engine/scenario/input-limits.ts'
 import { microsToMs } from '../../core/engine/protocol.ts'
-import { defaultRunBudget, getStepLimit } from '../../core/engine/run-budget.ts'
+import { defaultRunBudget, getStepLimit } from '../../core/engine/run/budget.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import { getRequiredMaelstromCheckId } from '../../core/recording/adapt-checkers-to-recording.ts'
+import { getRequiredCheckId } from '../../core/recording/checkers.ts'
 import { maelstromWorkloads, type MaelstromWorkloadName } from '../../core/recording/maelstrom-workloads.ts'
 import { groupBy } from '../../lib/lists.ts'
 import { truncate } from '../../lib/truncate.ts'
 import { runScenarioHeadless } from '../../runtime/verdicts.ts'
-import { formatNumber } from '../../view-model/narration/format-metrics.ts'
-import { narrateEvent } from '../../view-model/scene/narrate-events.ts'
+import { formatNumber } from '../../view-model/narration/metrics.ts'
+import { narrateEvent } from '../../view-model/scene/text/event-sentences.ts'
 import { countOutcomes, toVerdictJson } from '../sim/json-report.ts'
 import { formatCountWithNoun, formatTableSection, formatVerdictMark } from '../shared/output.ts'
 import type { RecordedRealRun } from './recorder.ts'
@@ -49,9 +49,7 @@ function listWarnings({ plan, trace }: RecordedRealRun, sentByType: ReadonlyMap<
 export function buildRealRunReport(run: RecordedRealRun, workload: MaelstromWorkloadName) {
   const { plan } = run
   const { verdicts, world, checksum } = runScenarioHeadless(run.scenario, plan.protocol, plan.seed, plan.budget)
-  const required = verdicts.find(
-    ({ check }) => check === getRequiredMaelstromCheckId(maelstromWorkloads[workload], plan.config),
-  )
+  const required = verdicts.find(({ check }) => check === getRequiredCheckId(maelstromWorkloads[workload], plan.config))
   const violated = verdicts.find(({ holds, isNotGuaranteed }) => holds === false && !isNotGuaranteed)
   const { holds = null, why = '' } = (required?.holds === false ? required : (violated ?? required)) ?? {}
   const scriptedRequests = plan.script.filter((entry) => entry.do === 'op').length

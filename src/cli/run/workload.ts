@@ -1,5 +1,5 @@
-import { createSequentialRng, type SequentialRng } from '../../core/engine/keyed-rng.ts'
-import type { WorkloadOpSpec } from '../../core/engine/scenario-schema.ts'
+import { createSequentialRng, type SequentialRng } from '../../core/engine/primitives/keyed-rng.ts'
+import type { WorkloadOpSpec } from '../../core/engine/scenario/schema.ts'
 import type { MaelstromWorkloadName } from '../../core/recording/maelstrom-workloads.ts'
 
 type Request = Pick<WorkloadOpSpec, 'op' | 'key' | 'value'>

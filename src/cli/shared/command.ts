@@ -1,6 +1,6 @@
-import { ScenarioError } from '../../core/engine/scenario-errors.ts'
-import { HistoryParseError } from '../../core/history-formats/history-parse-error.ts'
-import { ShareLinkError } from '../../runtime/share-link/error.ts'
+import { ScenarioError } from '../../core/engine/scenario/errors.ts'
+import { HistoryParseError } from '../../core/history/parse-error.ts'
+import { ShareLinkError } from '../../runtime/link/error.ts'
 import { escapeControlChars, printError } from './output.ts'
 
 export class UsageError extends Error {

@@ -1,14 +1,14 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { loadScenario, findNearestScenarioId, scenarioIds } from '../../content/scenario-registry.ts'
 import { loadSandboxScenario } from '../../content/sandbox-registry.ts'
-import { withScenarioFileDefaults } from '../../core/engine/scenario-defaults.ts'
-import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
+import { withFileDefaults } from '../../core/engine/scenario/defaults.ts'
+import { untrustedInputLimits } from '../../core/engine/scenario/input-limits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { applyScenarioVariant, parseScenario } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { parseJsonSource } from '../../core/history-formats/json-scanner.ts'
+import { applyScenarioVariant, parseScenario } from '../../core/engine/scenario/parser.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { parseJsonSource } from '../../core/history/json/scanner.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { openShareLink, type RunFingerprint } from '../../runtime/share-link/create-and-open-link.ts'
+import { openShareLink, type RunFingerprint } from '../../runtime/link/share-link.ts'
 import { formatDidYouMean } from './arguments.ts'
 import { UsageError } from './command.ts'
 
@@ -31,7 +31,7 @@ export async function loadScenarioArgument(name: string, variant?: string): Prom
   // A file takes precedence over a sandbox of the same name, such as `raft`.
   const sandbox = existsSync(name) ? undefined : await loadSandboxScenario(name, loadScenario)
   const preset = isListed ? await loadScenario(name) : sandbox
-  const origin = preset ?? parseScenario(withScenarioFileDefaults(readScenarioFile(name)))
+  const origin = preset ?? parseScenario(withFileDefaults(readScenarioFile(name)))
   return {
     origin,
     isPreset: preset !== undefined,

@@ -1,9 +1,9 @@
 import { checkBatchExpectations, type ExpectationResult } from '../../core/checkers/expectations.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { formatHistoryAsEdn } from '../../core/history-formats/format-history-as-edn.ts'
-import { formatHistoryAsJson } from '../../core/history-formats/format-history-as-json.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { formatHistoryAsEdn } from '../../core/history/edn/writer.ts'
+import { formatHistoryAsJson } from '../../core/history/json/writer.ts'
 import { getFaultBands } from '../../view-model/scene/fault-intervals.ts'
 import { formatShiVizLog } from '../../view-model/scene/shiviz-export.ts'
 import { getBatchChecksAndMetrics, toBatchRunOutcome } from '../../runtime/batch/run-outcome.ts'
@@ -30,7 +30,7 @@ import {
   formatTraceLines,
   formatUndecidedChecks,
 } from './text-report.ts'
-import { headlessRunBudget, unlimitedRunBudget, type RunBudget } from '../../core/engine/run-budget.ts'
+import { headlessRunBudget, unlimitedRunBudget, type RunBudget } from '../../core/engine/run/budget.ts'
 
 const usage = `Runs a scenario and prints the results.
 

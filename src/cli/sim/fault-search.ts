@@ -1,22 +1,22 @@
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
+import { scenarioWithSetting } from '../../core/engine/scenario/setting-change.ts'
 import { disabledRuleUnderTest } from '../../runtime/fault-search/setting-under-test.ts'
 import { searchForViolation, type FaultSearchProgress } from '../../runtime/fault-search/search.ts'
 import {
   buildCounterexampleReport,
   describeFaultSearchProgress,
-} from '../../view-model/narration/search/counterexample-report.ts'
+} from '../../view-model/narration/counterexample-report.ts'
 import { parseEnumOption } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import type { LoadedScenario } from '../shared/input.ts'
-import { getApplicableSafetyRules } from '../../core/engine/applicable-settings.ts'
-import { resolveInitialConfig } from '../../core/engine/run-plan.ts'
+import { getApplicableRules } from '../../core/engine/protocol/applicable-settings.ts'
+import { resolveInitialConfig } from '../../core/engine/plan.ts'
 
 export function disableSafetyRules(input: LoadedScenario, ruleIds: readonly string[]): LoadedScenario {
   if (ruleIds.length === 0) return input
   const { shared: _, protocol, ...rest } = input
-  const known = getApplicableSafetyRules(protocol, resolveInitialConfig(input.scenario, protocol)).map(({ id }) => id)
+  const known = getApplicableRules(protocol, resolveInitialConfig(input.scenario, protocol)).map(({ id }) => id)
   if (known.length === 0) throw new UsageError(`--without: ${protocol.id} has no safety rule that can be turned off`)
   const off = ruleIds.map((rule) => disabledRuleUnderTest(parseEnumOption('without', rule, known)).current)
   return { ...rest, protocol, scenario: off.reduce(scenarioWithSetting, input.scenario), isEdited: true }

@@ -1,6 +1,6 @@
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
-import type { OperationRecord, WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
+import type { OperationRecord, WorldSnapshot } from '../../core/engine/world.ts'
 import type { HeadlessRunResult, CostOfFix } from '../../runtime/verdicts.ts'
 
 /** Builds the `sim --json` output for one run. Other programs read it, so its keys must not change. */

@@ -1,16 +1,16 @@
 import type { ExpectationResult } from '../../core/checkers/expectations.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
-import type { RunPlan } from '../../core/engine/run-plan.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import { formatTime, getProtocolIdentifierLabel } from '../../view-model/scene/format-names-and-times.ts'
-import { convertTimesInText, narrateEvent } from '../../view-model/scene/narrate-events.ts'
-import { formatDuration } from '../../view-model/scene/format-duration.ts'
+import { formatTime, getIdLabel } from '../../view-model/scene/text/format.ts'
+import { convertTimesInText, narrateEvent } from '../../view-model/scene/text/event-sentences.ts'
+import { formatDuration } from '../../view-model/scene/text/durations.ts'
 import type { HeadlessRunResult, CostOfFix } from '../../runtime/verdicts.ts'
 import type { SimJsonReport } from './json-report.ts'
 import type { BatchTotals } from '../../runtime/batch/totals.ts'
-import { formatNumber } from '../../view-model/narration/format-metrics.ts'
+import { formatNumber } from '../../view-model/narration/metrics.ts'
 import { formatVerdictMark, formatCountWithNoun, formatTableSection } from '../shared/output.ts'
-import { planHasClients } from '../../core/engine/applicable-settings.ts'
+import { planHasClients } from '../../core/engine/protocol/applicable-settings.ts'
 
 /** Formats the run's length in exact milliseconds, or in the protocol's own time unit if it has one. */
 const formatRunLength = ({ endsAt, protocol }: RunPlan): string =>
@@ -41,7 +41,7 @@ export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonRepor
     ...formatTableSection(
       'Messages sent',
       [...run.world.sentByType].map(([type, count]) => [
-        getProtocolIdentifierLabel(run.plan.protocol, 'messages', type),
+        getIdLabel(run.plan.protocol, 'messages', type),
         formatNumber(count),
       ]),
     ),

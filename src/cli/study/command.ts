@@ -2,11 +2,11 @@ import {
   getPublishedValueBounds,
   isStudyResultExpected,
   hasWideStudyTolerance,
-  type PublishedValueComparison,
-} from '../../runtime/validation/compare-with-published.ts'
-import { runPaperReproductionStudy } from '../../runtime/validation/run-study.ts'
+  type StudyComparison,
+} from '../../runtime/validation/comparison.ts'
+import { runStudy } from '../../runtime/validation/runner.ts'
 import { validationStudies } from '../../runtime/validation/registry.ts'
-import type { PaperReproductionStudy } from '../../runtime/validation/study-types.ts'
+import type { ValidationStudy } from '../../runtime/validation/study.ts'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { isCensoredNumber, censoredLowerBound } from '../../runtime/batch/metric-sample.ts'
 import { parseEnumOption, parseArguments, parseIntegerOption } from '../shared/arguments.ts'
@@ -35,7 +35,7 @@ export async function runStudyCommand(args: readonly string[]): Promise<ExitStat
   )
   let allExpected = true
   for (const study of chosen) {
-    const comparisons = runPaperReproductionStudy(study, await loadProtocolById(study.scenario.protocol), seeds)
+    const comparisons = runStudy(study, await loadProtocolById(study.scenario.protocol), seeds)
     printEscapedLines(formatStudy(study, comparisons, seeds ?? study.seeds))
     allExpected &&= comparisons.every(isStudyResultExpected)
   }
@@ -43,8 +43,8 @@ export async function runStudyCommand(args: readonly string[]): Promise<ExitStat
 }
 
 const formatStudy = (
-  { title, source, calibration }: PaperReproductionStudy,
-  comparisons: readonly PublishedValueComparison[],
+  { title, source, calibration }: ValidationStudy,
+  comparisons: readonly StudyComparison[],
   seeds: number,
 ) => [
   `${title} · ${source.author} ${source.year}, ${source.where}`,
@@ -58,7 +58,7 @@ const formatStudy = (
 
 const roundForDisplay = (value: number): number => Number(value.toPrecision(5))
 
-const formatComparison = ({ series, point, actual, isMatch, published }: PublishedValueComparison) => [
+const formatComparison = ({ series, point, actual, isMatch, published }: StudyComparison) => [
   formatVerdictMark(isMatch),
   series.title,
   point.label,

@@ -1,6 +1,6 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
-import type { OptionalCheckId } from '../../core/engine/optional-check-types.ts'
-import type { NetworkLinkSpec } from '../../core/engine/scenario-schema.ts'
+import type { OptionalCheckId } from '../../core/engine/protocol/optional-checks.ts'
+import type { NetworkLinkSpec } from '../../core/engine/scenario/schema.ts'
 
 /**
  * A programming challenge, defined in `challenges/<number>-<topic>/challenge.ts`. Backticks in its texts mark code.
@@ -31,10 +31,10 @@ export interface ChallengeDefinition {
   /** The kinds of random faults to inject while clients send requests. */
   readonly faults: Protocol['tolerates']
   /** The fault patterns to test a solution with. Each run applies all of them in random order, then `finalCase`. */
-  readonly testCases: readonly ChallengeFaultPatternId[]
-  readonly finalCase: ChallengeFaultPatternId
+  readonly testCases: readonly FaultPatternId[]
+  readonly finalCase: FaultPatternId
   /** The test cases that a solution to the previous challenge fails. They earn most of the points in this one. */
-  readonly newTestCases?: readonly ChallengeFaultPatternId[]
+  readonly newTestCases?: readonly FaultPatternId[]
 
   /** The guarantees to check, in the order in which violations are reported. */
   readonly guarantees: readonly ChallengeCheckId[]
@@ -61,7 +61,7 @@ export interface CodingChallenge extends ChallengeDefinition {
 type WorkloadKind = 'nothing' | 'echo' | 'generate' | 'write' | 'broadcast' | 'add' | 'append'
 
 /** The id of a test case. It seeds the RNG, so it is frozen. `testCasesById` gives each a descriptive name. */
-export type ChallengeFaultPatternId =
+export type FaultPatternId =
   | 'busy'
   | 'atOnce'
   | 'blackout'

@@ -1,5 +1,5 @@
-import type { Algorithm } from '../algorithm-sandbox.ts'
-import { createClockSyncSandbox } from '../clock-sync-sandbox.ts'
+import type { Algorithm } from './shared/definition.ts'
+import { createClockSyncSandbox } from './shared/clock-sync.ts'
 
 export const algorithm: Algorithm = {
   name: 'Berkeley algorithm',

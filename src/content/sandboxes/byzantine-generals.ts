@@ -1,5 +1,5 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import { createGeneralsSandboxSetup, generalsSandboxRequests } from '../generals-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { createGeneralsSetup, generalsRequests } from './shared/generals.ts'
 
 export const algorithm: Algorithm = {
   name: 'Byzantine generals',
@@ -27,6 +27,6 @@ export const sandbox: AlgorithmSandbox = {
   sizes: [3, 4, 5, 7, 10],
   defaultSize: 4,
   // Three generals run OM(1) too, which works only as long as none of them lies.
-  setup: (size) => createGeneralsSandboxSetup(size, 'oral', Math.max(1, Math.floor((size - 1) / 3))),
-  requests: generalsSandboxRequests,
+  setup: (size) => createGeneralsSetup(size, 'oral', Math.max(1, Math.floor((size - 1) / 3))),
+  requests: generalsRequests,
 }

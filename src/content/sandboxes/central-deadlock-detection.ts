@@ -1,5 +1,5 @@
-import type { Algorithm } from '../algorithm-sandbox.ts'
-import { createTxnLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
+import type { Algorithm } from './shared/definition.ts'
+import { createLockingSandbox, createDeadlockRingSchedule } from './shared/locking.ts'
 
 export const algorithm: Algorithm = {
   name: 'Central deadlock detection',
@@ -15,4 +15,4 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createTxnLockingSandbox('central', 'Ho and Ramamoorthy, 1982', createDeadlockRingSchedule)
+export const sandbox = createLockingSandbox('central', 'Ho and Ramamoorthy, 1982', createDeadlockRingSchedule)

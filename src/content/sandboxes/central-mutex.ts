@@ -1,5 +1,5 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import { allNodesMutexSandboxRequest, createMutexSandboxSetup, singleMutexSandboxRequest } from '../mutex-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { allNodesRequest, createMutexSetup, oneNodeRequest } from './shared/mutex.ts'
 
 export const algorithm: Algorithm = {
   name: 'Central server mutual exclusion',
@@ -24,7 +24,7 @@ export const sandbox: AlgorithmSandbox = {
   defaultSize: 4,
   // The coordinator is S0, so that the processes are numbered from 1.
   setup: (size) => ({
-    ...createMutexSandboxSetup('central', size - 1, [
+    ...createMutexSetup('central', size - 1, [
       [0, 1],
       [5, 3],
       [12, 2],
@@ -32,5 +32,5 @@ export const sandbox: AlgorithmSandbox = {
     ]),
     nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i}` })),
   }),
-  requests: [singleMutexSandboxRequest, allNodesMutexSandboxRequest],
+  requests: [oneNodeRequest, allNodesRequest],
 }

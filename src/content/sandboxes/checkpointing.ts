@@ -1,10 +1,6 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import {
-  createLogicalClocksSandboxSetup,
-  createLogicalClocksRequest,
-  LOGICAL_CLOCKS_SANDBOX_SIZES,
-} from '../logical-clocks-sandbox.ts'
-import { pickRunningServer } from '../pick-running-server.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { createLogicalClocksSetup, createLogicalClocksRequest, CLUSTER_SIZES } from './shared/logical-clocks.ts'
+import { pickRunningServer } from './shared/running-server.ts'
 
 export const algorithm: Algorithm = {
   name: 'Checkpointing',
@@ -23,11 +19,11 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Randell, 1975; Elnozahy et al., 2002',
-  sizes: LOGICAL_CLOCKS_SANDBOX_SIZES,
+  sizes: CLUSTER_SIZES,
   defaultSize: 3,
   // The last checkpoints of P1 and P2 are inconsistent, so a crash of P1 rolls both back to their first ones.
   setup: (size) =>
-    createLogicalClocksSandboxSetup(size, {
+    createLogicalClocksSetup(size, {
       clock: 'none',
       checkpointing: 'uncoordinated',
       diagram: size === 2 ? 'a * b * c; * d e *; d>b c>e' : 'a * b * c; * d e *; f g *; d>b c>e d>g',

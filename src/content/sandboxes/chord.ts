@@ -1,5 +1,5 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import { pickRunningServer } from '../pick-running-server.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { pickRunningServer } from './shared/running-server.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chord',

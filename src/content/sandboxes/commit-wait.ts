@@ -1,6 +1,6 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import { pickRunningServer } from '../pick-running-server.ts'
-import { createRegisterSandboxSetup, createRegisterSandboxWrite as write } from '../register-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { pickRunningServer } from './shared/running-server.ts'
+import { createRegisterSetup, createWrite as write } from './shared/register.ts'
 
 export const algorithm: Algorithm = {
   name: 'Commit wait',
@@ -23,7 +23,7 @@ export const sandbox: AlgorithmSandbox = {
   sizes: [2, 3, 4, 5],
   defaultSize: 3,
   setup: (size) => ({
-    ...createRegisterSandboxSetup(size, { order: 'server clock', waitOutMs: 100, clientTimeoutMs: 300 }),
+    ...createRegisterSetup(size, { order: 'server clock', waitOutMs: 100, clientTimeoutMs: 300 }),
     nodes: CLOCK_OFFSETS_MS.slice(0, size).map((offsetMs, i) => ({ id: `n${i + 1}`, clock: { offsetMs } })),
     // One client, because unlike in Spanner, another client could read a write during its commit wait.
     clients: 1,

@@ -1,9 +1,5 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import {
-  createLogicalClocksSandboxSetup,
-  LOGICAL_CLOCKS_SANDBOX_SIZES,
-  logicalClocksSandboxRequests,
-} from '../logical-clocks-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { createLogicalClocksSetup, CLUSTER_SIZES, logicalClocksRequests } from './shared/logical-clocks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Consistent cuts',
@@ -21,9 +17,9 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Mattern, 1989; Babaoğlu and Marzullo, 1993',
-  sizes: LOGICAL_CLOCKS_SANDBOX_SIZES,
+  sizes: CLUSTER_SIZES,
   defaultSize: 3,
   setup: (size) =>
-    createLogicalClocksSandboxSetup(size, { clock: 'vector' }, { cut: size === 2 ? ['c', 'e'] : ['c', 'd', 'g'] }),
-  requests: logicalClocksSandboxRequests,
+    createLogicalClocksSetup(size, { clock: 'vector' }, { cut: size === 2 ? ['c', 'e'] : ['c', 'd', 'g'] }),
+  requests: logicalClocksRequests,
 }

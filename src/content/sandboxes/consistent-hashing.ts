@@ -1,6 +1,6 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import { pickRunningServer } from '../pick-running-server.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
+import { pickRunningServer } from './shared/running-server.ts'
 import type { ControllerState } from '../protocols/sharding/nodes.ts'
 
 export const algorithm: Algorithm = {

@@ -1,5 +1,5 @@
-import type { Algorithm, AlgorithmSandbox, AlgorithmSandboxRequest } from '../algorithm-sandbox.ts'
-import { pickRunningServer } from '../pick-running-server.ts'
+import type { Algorithm, AlgorithmSandbox, SandboxRequest } from './shared/definition.ts'
+import { pickRunningServer } from './shared/running-server.ts'
 
 export const algorithm: Algorithm = {
   name: 'CRDTs',
@@ -18,7 +18,7 @@ export const algorithm: Algorithm = {
 const createRequest = (
   label: string,
   operation: { op: string; key: string; value?: number | string },
-): AlgorithmSandboxRequest => ({
+): SandboxRequest => ({
   label,
   create: (count, world) => [{ ...operation, client: `c${2 - (count % 2)}`, to: pickRunningServer(world, count) }],
 })

@@ -1,5 +1,5 @@
-import type { Algorithm } from '../algorithm-sandbox.ts'
-import { createTxnLockingSandbox } from '../locking-sandbox.ts'
+import type { Algorithm } from './shared/definition.ts'
+import { createLockingSandbox } from './shared/locking.ts'
 
 export const algorithm: Algorithm = {
   name: 'Deadlock timeouts',
@@ -10,7 +10,7 @@ export const algorithm: Algorithm = {
   scenarios: ['I9'],
 }
 
-export const sandbox = createTxnLockingSandbox(
+export const sandbox = createLockingSandbox(
   'timeout',
   'Bernstein, Hadzilacos and Goodman, 1987',
   () => 'r1(y) r2(y) w1(y) - w2(y)',

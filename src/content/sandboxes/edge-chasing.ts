@@ -1,5 +1,5 @@
-import type { Algorithm } from '../algorithm-sandbox.ts'
-import { createTxnLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
+import type { Algorithm } from './shared/definition.ts'
+import { createLockingSandbox, createDeadlockRingSchedule } from './shared/locking.ts'
 
 export const algorithm: Algorithm = {
   name: 'Edge chasing',
@@ -15,8 +15,4 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createTxnLockingSandbox(
-  'edge-chasing',
-  'Chandy, Misra and Haas, 1983',
-  createDeadlockRingSchedule,
-)
+export const sandbox = createLockingSandbox('edge-chasing', 'Chandy, Misra and Haas, 1983', createDeadlockRingSchedule)

@@ -1,4 +1,4 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 
 export const algorithm: Algorithm = {
   name: 'FloodSet',

@@ -1,5 +1,5 @@
-import type { Algorithm } from '../algorithm-sandbox.ts'
-import { createBroadcastSandbox } from '../broadcast-sandbox.ts'
+import type { Algorithm } from './shared/definition.ts'
+import { createBroadcastSandbox } from './shared/broadcast.ts'
 
 export const algorithm: Algorithm = {
   name: 'Total order: ISIS',

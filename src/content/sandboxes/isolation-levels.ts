@@ -1,5 +1,5 @@
 import type { Op } from '../../core/engine/protocol.ts'
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 
 export const algorithm: Algorithm = {
   name: 'Isolation levels',

@@ -1,9 +1,5 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import {
-  createLogicalClocksSandboxSetup,
-  LOGICAL_CLOCKS_SANDBOX_SIZES,
-  logicalClocksSandboxRequests,
-} from '../logical-clocks-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { createLogicalClocksSetup, CLUSTER_SIZES, logicalClocksRequests } from './shared/logical-clocks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Lamport clocks',
@@ -21,8 +17,8 @@ export const algorithm: Algorithm = {
 
 export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, 1978',
-  sizes: LOGICAL_CLOCKS_SANDBOX_SIZES,
+  sizes: CLUSTER_SIZES,
   defaultSize: 3,
-  setup: (size) => createLogicalClocksSandboxSetup(size, { clock: 'lamport' }),
-  requests: logicalClocksSandboxRequests,
+  setup: (size) => createLogicalClocksSetup(size, { clock: 'lamport' }),
+  requests: logicalClocksRequests,
 }

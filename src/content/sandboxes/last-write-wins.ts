@@ -1,9 +1,5 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import {
-  createRegisterSandboxSetup,
-  createRegisterSandboxWrite as write,
-  requestsForRegisterSandbox,
-} from '../register-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { createRegisterSetup, createWrite as write, registerRequests } from './shared/register.ts'
 
 export const algorithm: Algorithm = {
   name: 'Last write wins',
@@ -23,7 +19,7 @@ export const sandbox: AlgorithmSandbox = {
   sizes: [2, 3, 4, 5, 7],
   defaultSize: 3,
   setup: (size) => ({
-    ...createRegisterSandboxSetup(size, { order: 'server clock' }),
+    ...createRegisterSetup(size, { order: 'server clock' }),
     // The second and third writes are concurrent, so one of them is discarded.
     workload: [
       write(0, 'c1', 'a', 'n1'),
@@ -32,5 +28,5 @@ export const sandbox: AlgorithmSandbox = {
       { atMs: 260, client: 'c1', op: 'read', key: 'x', to: 'n1' },
     ],
   }),
-  requests: requestsForRegisterSandbox,
+  requests: registerRequests,
 }

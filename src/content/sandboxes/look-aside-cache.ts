@@ -1,5 +1,5 @@
-import type { Algorithm } from '../algorithm-sandbox.ts'
-import { createCacheSandbox } from '../cache-sandbox.ts'
+import type { Algorithm } from './shared/definition.ts'
+import { createCacheSandbox } from './shared/cache.ts'
 
 export const algorithm: Algorithm = {
   name: 'Look-aside cache',

@@ -1,5 +1,5 @@
-import type { Algorithm, AlgorithmSandbox, AlgorithmSandboxRequest } from '../algorithm-sandbox.ts'
-import { createMutexSandboxSetup, getReleasedMutexNodes, singleMutexSandboxRequest } from '../mutex-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox, SandboxRequest } from './shared/definition.ts'
+import { createMutexSetup, getReleasedMutexNodes, oneNodeRequest } from './shared/mutex.ts'
 
 export const algorithm: Algorithm = {
   name: 'Maekawa',
@@ -19,7 +19,7 @@ export const algorithm: Algorithm = {
  * At every size, the nodes 1, 2 and 5 (or the last one) need each other's votes, and each votes for itself first. If the
  * critical section is in use, those votes may be taken, so all other nodes make a request.
  */
-const conflictingRequests: AlgorithmSandboxRequest = {
+const conflictingRequests: SandboxRequest = {
   label: 'Try deadlock',
   create(_count, world) {
     const ids = getReleasedMutexNodes(world)
@@ -35,10 +35,10 @@ export const sandbox: AlgorithmSandbox = {
   defaultSize: 7,
   // The basic form can deadlock if requests overlap. Here each request starts after the previous one is granted.
   setup: (size) =>
-    createMutexSandboxSetup('maekawa', size, [
+    createMutexSetup('maekawa', size, [
       [0, 1],
       [26, 3],
       [110, 2],
     ]),
-  requests: [singleMutexSandboxRequest, conflictingRequests],
+  requests: [oneNodeRequest, conflictingRequests],
 }

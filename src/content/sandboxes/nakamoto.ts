@@ -1,5 +1,5 @@
-import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import type { Algorithm, AlgorithmSandbox, AlgorithmSandboxRequest } from '../algorithm-sandbox.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
+import type { Algorithm, AlgorithmSandbox, SandboxRequest } from './shared/definition.ts'
 
 export const algorithm: Algorithm = {
   name: 'Nakamoto consensus',
@@ -45,7 +45,7 @@ function payNextMiner(node: string, world: WorldSnapshot) {
 }
 
 /** A new seed restarts the attack even if the miner already has this strategy. */
-const startAttack = (label: string, strategy: string): AlgorithmSandboxRequest => ({
+const startAttack = (label: string, strategy: string): SandboxRequest => ({
   label,
   create: () => [],
   createFaults: (_count, world) => [{ do: 'byzantine', node: getAttacker(world), strategy, seed: world.step }],

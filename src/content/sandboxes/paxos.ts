@@ -1,5 +1,5 @@
-import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
 
 export const algorithm: Algorithm = {
   name: 'Paxos',

@@ -1,5 +1,5 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import { allNodesMutexSandboxRequest, createMutexSandboxSetup, singleMutexSandboxRequest } from '../mutex-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { allNodesRequest, createMutexSetup, oneNodeRequest } from './shared/mutex.ts'
 
 export const algorithm: Algorithm = {
   name: 'Ricart–Agrawala',
@@ -16,10 +16,10 @@ export const sandbox: AlgorithmSandbox = {
   sizes: [2, 3, 4, 5, 6, 7],
   defaultSize: 4,
   setup: (size) =>
-    createMutexSandboxSetup('ricart-agrawala', size, [
+    createMutexSetup('ricart-agrawala', size, [
       [0, 2],
       [4, 1],
       [45, 3],
     ]),
-  requests: [singleMutexSandboxRequest, allNodesMutexSandboxRequest],
+  requests: [oneNodeRequest, allNodesRequest],
 }

@@ -1,5 +1,5 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import { createGeneralsSandboxSetup, generalsSandboxRequests } from '../generals-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { createGeneralsSetup, generalsRequests } from './shared/generals.ts'
 
 export const algorithm: Algorithm = {
   name: 'Signed messages',
@@ -16,9 +16,9 @@ export const sandbox: AlgorithmSandbox = {
   source: 'Lamport, Shostak and Pease, 1982',
   sizes: [3, 4, 5, 7, 10],
   defaultSize: 3,
-  setup: (size) => createGeneralsSandboxSetup(size, 'signed', Math.min(3, size - 2)),
+  setup: (size) => createGeneralsSetup(size, 'signed', Math.min(3, size - 2)),
   // A lieutenant cannot forge a false order, so it can only withhold the true one.
-  requests: generalsSandboxRequests.map((request) =>
+  requests: generalsRequests.map((request) =>
     request.label === 'Lieutenant lies' ? { ...request, label: 'Lieutenant withholds' } : request,
   ),
 }

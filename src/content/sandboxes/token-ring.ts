@@ -1,5 +1,5 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import { allNodesMutexSandboxRequest, createMutexSandboxSetup, singleMutexSandboxRequest } from '../mutex-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { allNodesRequest, createMutexSetup, oneNodeRequest } from './shared/mutex.ts'
 
 export const algorithm: Algorithm = {
   name: 'Token ring',
@@ -20,10 +20,10 @@ export const sandbox: AlgorithmSandbox = {
   sizes: [2, 3, 4, 5, 6, 7, 8],
   defaultSize: 5,
   setup: (size) =>
-    createMutexSandboxSetup('token-ring', size, [
+    createMutexSetup('token-ring', size, [
       [5, 3],
       [15, 2],
       [30, 5],
     ]),
-  requests: [singleMutexSandboxRequest, allNodesMutexSandboxRequest],
+  requests: [oneNodeRequest, allNodesRequest],
 }

@@ -1,5 +1,5 @@
-import type { Algorithm } from '../algorithm-sandbox.ts'
-import { createTxnLockingSandbox } from '../locking-sandbox.ts'
+import type { Algorithm } from './shared/definition.ts'
+import { createLockingSandbox } from './shared/locking.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two-phase locking',
@@ -15,7 +15,7 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createTxnLockingSandbox(
+export const sandbox = createLockingSandbox(
   'none',
   'Eswaran, Gray, Lorie and Traiger, 1976',
   () => 'r1(y) r2(y) w1(x) w3(y) r2(x) c1 c2 c3',

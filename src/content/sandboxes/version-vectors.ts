@@ -1,9 +1,5 @@
-import type { Algorithm, AlgorithmSandbox } from '../algorithm-sandbox.ts'
-import {
-  createRegisterSandboxSetup,
-  createRegisterSandboxWrite as write,
-  requestsForRegisterSandbox,
-} from '../register-sandbox.ts'
+import type { Algorithm, AlgorithmSandbox } from './shared/definition.ts'
+import { createRegisterSetup, createWrite as write, registerRequests } from './shared/register.ts'
 
 export const algorithm: Algorithm = {
   name: 'Version vectors',
@@ -25,7 +21,7 @@ export const sandbox: AlgorithmSandbox = {
   sizes: [2, 3, 4, 5],
   defaultSize: 3,
   setup: (size) => ({
-    ...createRegisterSandboxSetup(size, { order: 'version vector', after: 'client' }),
+    ...createRegisterSetup(size, { order: 'version vector', after: 'client' }),
     // Two concurrent writes become siblings. A client reads both, so its next write replaces them.
     workload: [
       write(0, 'c1', 'a', 'n1'),
@@ -34,5 +30,5 @@ export const sandbox: AlgorithmSandbox = {
       write(280, 'c1', 'ab', 'n1'),
     ],
   }),
-  requests: requestsForRegisterSandbox,
+  requests: registerRequests,
 }

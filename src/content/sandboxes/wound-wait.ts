@@ -1,5 +1,5 @@
-import type { Algorithm } from '../algorithm-sandbox.ts'
-import { createTxnLockingSandbox, createDeadlockRingSchedule } from '../locking-sandbox.ts'
+import type { Algorithm } from './shared/definition.ts'
+import { createLockingSandbox, createDeadlockRingSchedule } from './shared/locking.ts'
 
 export const algorithm: Algorithm = {
   name: 'Wound-wait',
@@ -14,7 +14,7 @@ export const algorithm: Algorithm = {
   },
 }
 
-export const sandbox = createTxnLockingSandbox(
+export const sandbox = createLockingSandbox(
   'wound-wait',
   'Rosenkrantz, Stearns and Lewis, 1978',
   createDeadlockRingSchedule,

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** A partition that separates four drones from the command centre and the other two drones. */
 const partition: Scenario['script'] = [

@@ -1,4 +1,4 @@
-import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 const END_MS = 19_000
 /** Shop names with their opening times in ms. The number of open shops doubles every ten seconds. */

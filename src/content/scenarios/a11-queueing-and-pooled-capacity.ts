@@ -1,4 +1,4 @@
-import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 const server = { workMs: 100, varies: true }
 const tenants = ['bakery', 'school', 'clinic', 'garage']

@@ -1,4 +1,4 @@
-import type { NetworkSpec, ScenarioNodeSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { NetworkSpec, ScenarioNodeSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 const app: ScenarioNodeSpec['disk'] = { asks: [['db1', 'db2'], ['licences']] }
 const services: readonly ScenarioNodeSpec[] = [

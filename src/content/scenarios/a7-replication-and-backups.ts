@@ -1,4 +1,4 @@
-import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 const writes: readonly WorkloadOpSpec[] = [
   { atMs: 100, every: 200, untilMs: 5000, client: 'c1', op: 'write', key: 'thesis' },

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Server positions, clockwise from the top, so that consecutive servers are drawn next to each other. */
 const positions: readonly [number, number][] = [

@@ -1,4 +1,4 @@
-import type { ScenarioNodeSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { ScenarioNodeSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 const positions: readonly Pick<ScenarioNodeSpec, 'at' | 'upright'>[] = [
   { at: [0.42, 0.14], upright: [0.6, 0.16] },

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Drops the bank's first response. It is selected by send time, so that no later response is dropped instead. */
 const dropResponse: Scenario['script'][number] = {

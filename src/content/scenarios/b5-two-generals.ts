@@ -1,5 +1,5 @@
-import type { Intervention } from '../../core/engine/interventions.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const captureMessenger: Intervention = { atMs: 25, do: 'drop', from: 'n2', to: 'n1', nth: 1 }
 

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Silences three workers just after their heartbeats at 5,000 ms: by a crash, a cut link and a pause. */
 const script: Scenario['script'] = [

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** A crash right after a heartbeat. The next heartbeat is due at 1,200 ms. */
 const crash: Scenario['script'][number] = { atMs: 1050, do: 'crash', node: 'C' }

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const pause: Scenario['script'] = [
   { atMs: 10_105, do: 'pause', node: 'n2' },

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const inboundFaults: Scenario['script'] = ['n2', 'n3', 'c1'].map((from) => ({
   atMs: 5105,

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const outageHours = [3, 9, 14, 20, 6, 14, 11]
 const outages = (startHours: readonly number[]): Scenario['script'] =>

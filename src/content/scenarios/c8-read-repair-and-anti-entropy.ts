@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** One disk failure every two seconds, twice per server. An empty disk replaces the failed one at once. */
 const diskFailures: Scenario['script'] = ['n1', 'n2', 'n3', 'n1', 'n2', 'n3'].map((node, i) => ({

@@ -1,4 +1,4 @@
-import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** The simulated duration of a 40-hour working week. */
 const WEEK_MS = 1000

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { pickRandom } from '../../core/engine/random.ts'
-import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
-import { formatCollectionItemAndVersion } from '../../core/engine/protocol-visuals.ts'
-import { getCollectionVisuals } from '../../core/engine/testing/format-collection-items.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { pickRandom } from '../../core/engine/primitives/random.ts'
+import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
+import { formatVersionedItem } from '../../core/engine/protocol/visuals.ts'
+import { getCollectionVisuals } from '../../core/engine/testing/collection-items.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { protocol } from '../protocols/multi-writer-register/protocol.ts'
 import { reducedTestSeeds } from '../protocols/testing/random-test-seeds.ts'
 import type { HeadlessRunResult } from '../../runtime/verdicts.ts'
@@ -206,9 +206,7 @@ describe('D7', () => {
   const versions = (run: HeadlessRunResult) =>
     servers(run).map(({ state }) => {
       const [store, siblings] = getCollectionVisuals(protocol, state)
-      return siblings
-        ? siblings.items.map(({ at, text }) => `${at}·${text}`)
-        : store?.items.map(formatCollectionItemAndVersion)
+      return siblings ? siblings.items.map(({ at, text }) => `${at}·${text}`) : store?.items.map(formatVersionedItem)
     })
   const readValues = ({ world }: HeadlessRunResult) =>
     world.operations.filter(({ op }) => op.op === 'read').map(({ value }) => value)

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const script: Scenario['script'] = [
   { atMs: 880, do: 'crash', node: 'n1' },

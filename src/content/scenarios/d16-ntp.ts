@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const delayedResponse = { atMs: 1750, do: 'hold', from: 'n1', to: 'n2', type: 'time', nth: 1, forMs: 200 } as const
 

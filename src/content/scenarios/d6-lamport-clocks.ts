@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const script: Scenario['script'] = [
   { atMs: 505, do: 'cut', from: 'S1', to: 'S2' },

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const script: Scenario['script'] = [
   { atMs: 50.5, do: 'skew', node: 'S1', offsetMs: 3000 },

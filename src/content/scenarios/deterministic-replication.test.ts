@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { protocol } from '../protocols/partitioned-store/protocol.ts'
 import { reducedTestSeeds } from '../protocols/testing/random-test-seeds.ts'
 import { runScenarioHeadless } from '../../runtime/verdicts.ts'

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** One write every 10 ms, spread over three clients so that no write waits for the previous one. */
 const writes = ['c1', 'c2', 'c3'].map((client, i) => ({

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const pauseAna = (fromMs: number, untilMs: number): Scenario['script'] => [
   { atMs: fromMs, do: 'pause', node: 'c1' },

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Overloads the primary briefly. If a failover happens, the new primary is slow for longer (cold cache). */
 const overload: Scenario['script'] = [

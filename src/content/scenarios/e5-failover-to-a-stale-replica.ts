@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Stops replication to S3, which still receives heartbeats from S1. */
 const stopReplication = { atMs: 1500, do: 'cut', from: 'n1', to: 'n3', oneWay: true, type: 'ship' } as const

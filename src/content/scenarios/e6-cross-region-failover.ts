@@ -1,4 +1,4 @@
-import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 const cut: Scenario['script'][number] = {
   atMs: 5105,

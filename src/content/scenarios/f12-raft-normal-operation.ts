@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Raft without faults. The links from n1 to n4 and n5 are slow, which shows that the leader needs only a majority. */
 export const scenario: Scenario = {

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Paxos with one proposer and no faults. The link to n3 is slow, which shows that each phase needs only a majority. */
 export const scenario: Scenario = {

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Returns a disk from ballot 1 in which slot i writes x = i. Each slot is chosen (`c`), accepted (`a`) or empty. */
 const createDisk = (slots: string) => ({

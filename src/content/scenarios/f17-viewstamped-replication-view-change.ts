@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /**
  * Normal operation and two view changes. n1 collects uncommitted writes in view 0 while view 1 commits another write, so

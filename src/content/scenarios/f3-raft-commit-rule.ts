@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const script: Scenario['script'] = [
   { atMs: 10, do: 'timeout', node: 'n2', timer: 'election' },

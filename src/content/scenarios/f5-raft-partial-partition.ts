@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const others = ['n1', 'n3', 'n4', 'n5']
 /** Cuts every link except those to and from S2. */

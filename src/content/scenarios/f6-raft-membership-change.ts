@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** The initial disk of all five servers. Its one log entry holds the three-member configuration. */
 const disk = { term: 1, log: [{ term: 1, members: ['S1', 'S2', 'S3'] }] }

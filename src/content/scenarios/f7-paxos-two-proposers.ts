@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Cuts the link between the two proposers, so that only S2 receives messages from both. */
 const cut: Scenario['script'][number] = { atMs: 50, do: 'cut', from: 'n1', to: 'n3' }

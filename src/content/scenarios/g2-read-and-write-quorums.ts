@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Returns the links from a client to the replicas, with the given one-way delays in ms. */
 const clientLinks = (client: string, ms: readonly number[]) =>

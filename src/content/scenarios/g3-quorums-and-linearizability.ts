@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Adds 300 ms of delay in one direction to the messages sent between `atMs` and `untilMs`. */
 const slow = (from: string, to: string, atMs: number, untilMs: number): Scenario['script'] => [

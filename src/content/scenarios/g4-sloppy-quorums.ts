@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const partition = (sideA: string[], sideB: string[]) =>
   ({ atMs: 1005, do: 'partition', sides: [sideA, sideB] }) as const

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const partition = (atMs: number, sideA: string[], sideB: string[]) =>
   ({ atMs, do: 'partition', sides: [sideA, sideB] }) as const

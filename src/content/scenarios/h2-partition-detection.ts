@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const partition = (atMs: number, untilMs: number): Scenario['script'] => [
   { atMs, do: 'partition', sides: [['n1', 'c1'], ['n2', 'c2']] }, // prettier-ignore

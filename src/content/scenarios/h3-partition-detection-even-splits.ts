@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const crash = (atMs: number, node: string) => ({ atMs, do: 'crash', node }) as const
 

@@ -1,4 +1,4 @@
-import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 const servers = ['n1', 'n2', 'n3']
 const clientIds = ['c1', 'c2', 'c3', 'c4', 'c5']

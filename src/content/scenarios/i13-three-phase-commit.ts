@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const script: Scenario['script'] = [{ atMs: 1305, do: 'crash', node: 'n1', reaching: ['n2'] }]
 

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** The coordinator's leader crashes just after the last vote. Its messages reach only G2's leader and the client. */
 const crash: Scenario['script'][number] = { atMs: 165, do: 'crash', node: 'n1', reaching: ['n4', 'c1'] }

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 type Workload = NonNullable<Scenario['workload']>
 type Steps = NonNullable<Workload[number]['txn']>

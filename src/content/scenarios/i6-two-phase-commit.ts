@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const lostDecision: Scenario['script'] = [
   { atMs: 1195, do: 'drop', from: 'n1', to: 'n3', type: 'verdict', nth: 1 },

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Two-phase commit without faults: one transfer commits, and one aborts. The link to n3 is slow. */
 export const scenario: Scenario = {

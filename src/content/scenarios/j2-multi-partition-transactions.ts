@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Each client sells tickets for one town, whose data is on server `to`. `at` and `from` are stage positions. */
 const sellers = [

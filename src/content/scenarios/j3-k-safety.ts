@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const crash = (node: string) => ({ atMs: 2005, do: 'crash', node }) as const
 

@@ -1,4 +1,4 @@
-import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 const calls = (op: string, ...times: readonly number[]): readonly WorkloadOpSpec[] =>
   times.map((atMs) => ({ atMs, client: 'c1', op, key: 'ticket', to: 'n1' }))

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const sellTicket = (client: string, atMs: number, evening: string): NonNullable<Scenario['workload']>[number] => ({
   atMs,

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const END_MS = 14_000
 const server = { workMs: 20 }

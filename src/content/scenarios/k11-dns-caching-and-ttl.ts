@@ -1,4 +1,4 @@
-import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 const END_MS = 13_000
 const cache: ScenarioNodeSpec['disk'] = { directory: 'names', workMs: 0 }

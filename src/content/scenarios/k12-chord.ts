@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** The keys to look up. They are stored on S15, S10, S6 and S3. */
 const songs = ['Summertime', 'Africa', 'Photograph', 'Yesterday']

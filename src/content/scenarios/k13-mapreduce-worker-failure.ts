@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const crashAt = (atMs: number) => ({ atMs, do: 'crash', node: 'n2' }) as const
 

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const slowSet = { atMs: 200, do: 'hold', from: 'n4', to: 'n2', type: 'set', forMs: 180 } as const
 

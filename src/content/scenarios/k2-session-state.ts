@@ -1,4 +1,4 @@
-import type { NetworkSpec, ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { NetworkSpec, ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 const END_MS = 8000
 const loadBalancer: ScenarioNodeSpec = {

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const join = { atMs: 105.3, do: 'op', node: 'keeper', op: 'join', key: 'd4' } as const
 const leave = { atMs: 105.3, do: 'op', node: 'keeper', op: 'leave', key: 'd4' } as const

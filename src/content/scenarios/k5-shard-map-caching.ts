@@ -1,4 +1,4 @@
-import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** The keys that are on S1 until S3 joins. */
 const movedKeys = ['k9', 'k10', 'k11', 'k12']

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const invalidation = { atMs: 300, from: 'n1', to: 'n3', type: 'invalidate' } as const
 

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const workers = ['w1', 'w2', 'w3', 'w4']
 const PARTS = 12

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const droppedPut = { atMs: 1100, do: 'drop', from: 'n1', to: 'n3', type: 'put', nth: 1 } as const
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { protocol } from '../protocols/service-calls/protocol.ts'
 import { getNodeRoleDisplay } from '../../view-model/scene/protocol-view-cache.ts'
-import { captionCueAt } from '../../runtime/player/caption-cue-pacing.ts'
+import { captionCueAt } from '../../runtime/player/caption-pacing.ts'
 import { Run } from '../../runtime/run.ts'
 import { scenario as k1 } from './k1-load-balancing.ts'
 import { scenario as k2 } from './k2-session-state.ts'
-import { simulateTestRunToEnd } from '../../runtime/testing/finish-run.ts'
+import { simulateTestRunToEnd } from '../../runtime/testing/finished-run.ts'
 
 test('K2: each caption about Ana’s basket matches the response she gets at that time', () => {
   const { plan, timeline } = simulateTestRunToEnd(Run.create(k2, protocol))

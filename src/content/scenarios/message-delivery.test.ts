@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../core/engine/interventions.ts'
-import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { protocol } from '../protocols/message-delivery/protocol.ts'
 import type { ServerState } from '../protocols/message-delivery/server.ts'
 import { Run } from '../../runtime/run.ts'
 import { scenario as b1 } from './b1-message-loss-and-sequence-numbers.ts'
 import { scenario as b2 } from './b2-retries-and-idempotency.ts'
 import { createScenarioRunners, seedsUpTo, withNetworkSettings } from '../protocols/testing/scenario-runners.ts'
-import { dropNthMessageTestFault } from '../protocols/message-delivery/testing/harness.ts'
+import { dropNthMessage } from '../protocols/message-delivery/testing/harness.ts'
 
 /** Verifies the claims of the scenarios in chapter 2 (message loss and retries). */
 
@@ -25,7 +25,7 @@ describe('B1', () => {
   })
 
   test('detects a lost message only if a later message arrives', () => {
-    const lost = (nth: number) => ({ ...applyScenarioVariant(b1, 'numbered'), script: [dropNthMessageTestFault(nth)] })
+    const lost = (nth: number) => ({ ...applyScenarioVariant(b1, 'numbered'), script: [dropNthMessage(nth)] })
     expect([1, 2, 3].map((nth) => simulate(lost(nth)).measures['gapsSeen'])).toEqual([1, 1, 0])
   })
 
@@ -38,7 +38,7 @@ describe('B1', () => {
   test('only dropping the first and the last message reaches the goal', () => {
     const attempt = (...lost: number[]): unknown => {
       const numbersOn: Intervention = { atMs: 5, do: 'set', rule: 'numbers', on: true }
-      const script = [...lost.map((nth) => dropNthMessageTestFault(nth)), numbersOn]
+      const script = [...lost.map((nth) => dropNthMessage(nth)), numbersOn]
       const { delivered, gapsSeen } = simulate({ ...b1, script }).measures
       return [delivered, gapsSeen]
     }

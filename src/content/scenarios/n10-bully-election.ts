@@ -1,5 +1,5 @@
-import type { Intervention } from '../../core/engine/interventions.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const crashCoordinator: Intervention = { atMs: 5, do: 'crash', node: 'n5' }
 const detectAt = (node: string): Intervention => ({ atMs: 10, do: 'op', node, op: 'detect' })

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const lowerNodes = ['n1', 'n2', 'n3', 'n4', 'n5']
 

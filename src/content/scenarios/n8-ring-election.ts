@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const nodes = ['A', 'B', 'C', 'D', 'E'].map((name, i) => ({ id: `n${i + 1}`, name }))
 

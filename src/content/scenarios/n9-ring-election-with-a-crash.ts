@@ -1,5 +1,5 @@
-import type { Intervention } from '../../core/engine/interventions.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const delayMessageToD: Intervention = { atMs: 40, do: 'hold', from: 'n3', to: 'n4', type: 'election', forMs: 100 }
 

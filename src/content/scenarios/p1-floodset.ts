@@ -1,5 +1,5 @@
-import type { Intervention } from '../../core/engine/interventions.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const firstCrash: Intervention = { atMs: 15, do: 'crash', node: 'n1', reaching: ['n2'] }
 const bothCrashes: readonly Intervention[] = [firstCrash, { atMs: 35, do: 'crash', node: 'n2', reaching: ['n3'] }]

@@ -1,5 +1,5 @@
-import type { Intervention } from '../../core/engine/interventions.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** The message that each node receives first in each phase. This schedule turns the estimates 0, 1, 1 into 0, 1, 1. */
 const firstMessages = [

@@ -1,4 +1,4 @@
-import type { NetworkSpec, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { NetworkSpec, Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** Makes the messages of one type on a link take 4 ms longer, so that they arrive too late to count. */
 const delayType = (from: string, to: string, type: string): NonNullable<NetworkSpec['links']>[number] => ({

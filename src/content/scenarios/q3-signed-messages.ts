@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const fourGenerals = [
   { id: 'n1', name: 'C', at: [0.5, 0.14] },

@@ -1,5 +1,5 @@
-import type { Intervention } from '../../core/engine/interventions.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 const mineInSecret: Intervention = { atMs: 5, do: 'byzantine', node: 'n1', strategy: 'secret' }
 const publishAt = (atMs: number): Intervention => ({ atMs, do: 'op', node: 'n1', op: 'publish' })

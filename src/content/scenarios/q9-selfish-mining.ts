@@ -1,4 +1,4 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 
 /** About 300 blocks, because a short run says little about a share. */
 const LONG_RUN = { endMs: 18_000, pace: 900, network: { delayMs: [0, 0] } } as const

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { protocol } from '../protocols/quorum-replication/protocol.ts'
 import { scenario as g2 } from './g2-read-and-write-quorums.ts'
 import { scenario as g3 } from './g3-quorums-and-linearizability.ts'

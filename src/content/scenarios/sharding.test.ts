@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
 import { protocol } from '../protocols/sharding/protocol.ts'
 import { countRows } from '../protocols/sharding/spec.ts'
 import type { State } from '../protocols/sharding/nodes.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
-import type { WorkloadOpSpec } from '../../core/engine/scenario-schema.ts'
+import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
+import type { WorkloadOpSpec } from '../../core/engine/scenario/schema.ts'
 import { protocol as transactions } from '../protocols/transaction-isolation/protocol.ts'
 import { protocol } from '../protocols/two-phase-commit/protocol.ts'
 import { runScenarioHeadless } from '../../runtime/verdicts.ts'

@@ -1,22 +1,26 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { ReplicaEntry, RunStepReducer, Invariant, Metric, Protocol, Micros } from '../engine/protocol.ts'
-import { getProgramCheckabilityReducer } from '../engine/checker-data-requirement-types.ts'
-import { createBatchRoleChangeReducer, getRoleChangeReducer, type RoleChangeReducer } from '../engine/role-history.ts'
-import type { Scenario } from '../engine/scenario-schema.ts'
-import { skipAllStepsFilter } from '../engine/reducer-step-filters.ts'
+import { getCheckabilityReducer } from '../engine/program/checkability.ts'
+import {
+  createBatchRoleChangeReducer,
+  getRoleChangeReducer,
+  type RoleChangeReducer,
+} from '../engine/run/role-history.ts'
+import type { Scenario } from '../engine/scenario/schema.ts'
+import { skipAllStepsFilter } from '../engine/run/reducer-filters.ts'
 import type { CheckerInput } from './checker.ts'
-import { getWriteDurability, type DurabilityByWrite, type WriteDurability } from './write-durability.ts'
-import { whyProgramDataUncheckable } from './skip-checks-on-unreadable-data.ts'
-import { createStoredWritesReducer, type StoredWritesHistory } from './reducers/stored-write-changes.ts'
+import { getWriteDurability, type DurabilityByWrite, type WriteDurability } from './durability/write-durability.ts'
+import { whyProgramDataUncheckable } from './applicability/unreadable-data.ts'
+import { createStoredWritesReducer, type StoredWritesHistory } from './reducers/stored-writes.ts'
 import { createDuplicateEffectsReducer, type DuplicateExecutionState } from './reducers/duplicate-effects.ts'
 import { createVersionOrderReducer, type InstalledVersionsByKey } from './reducers/version-order.ts'
-import { lastServerMessageTimeReducer } from './reducers/last-server-message-time.ts'
+import { lastServerMessageReducer } from './reducers/last-message.ts'
 import { getReplicatedLogReducer } from './reducers/replicated-log-changes.ts'
-import { createStoredWritesDiffer } from './reducers/stored-writes-step-diff.ts'
+import { createStoredWritesDiffer } from './reducers/stored-writes-diff.ts'
 import { createInvariantMonitor, type InvariantMonitorState } from './reducers/invariant-monitor.ts'
 import { getSimultaneousFailuresReducer } from './reducers/simultaneous-failures.ts'
 import { createSplitBrainReducer, type NodesAcceptingWrites } from './reducers/split-brain-writers.ts'
-import { withWriteLossTimes, type WriteDurabilityGetter } from './write-loss-time.ts'
+import { withWriteLossTimes, type WriteDurabilityGetter } from './durability/loss-time.ts'
 
 /** The reducers that run with a simulation, so that checkers and metrics can be evaluated at any time. */
 export interface CheckerReducers {
@@ -58,7 +62,7 @@ export function createCheckerReducers(
     monitor: createInvariantMonitor(invariant),
   }))
   const { metrics } = protocol
-  const readability = getProgramCheckabilityReducer(protocol)
+  const readability = getCheckabilityReducer(protocol)
   const failures = getSimultaneousFailuresReducer(protocol)
   const invariantReducers = [readability ?? [], failures ?? [], invariants.map(({ monitor }) => monitor)].flat()
   const withLossTimes = withWriteLossTimes((input) => getWriteDurability(input, copyChanges))
@@ -88,7 +92,7 @@ export function withOptionalCheckReducers(suite: CheckerReducers): CheckerReduce
   return {
     ...suite,
     roles,
-    reducers: [...reducers, lastServerMessageTimeReducer, getReplicatedLogReducer(suite.protocol)],
+    reducers: [...reducers, lastServerMessageReducer, getReplicatedLogReducer(suite.protocol)],
   }
 }
 

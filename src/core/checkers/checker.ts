@@ -1,7 +1,7 @@
 import type { Config, RunStepReducer, Message, Micros, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
-import type { RunPlan } from '../engine/run-plan.ts'
-import type { NetworkSpec } from '../engine/scenario-schema.ts'
-import type { InterventionStatus, OperationRecord } from '../engine/world-snapshot-types.ts'
+import type { RunPlan } from '../engine/plan.ts'
+import type { NetworkSpec } from '../engine/scenario/schema.ts'
+import type { InterventionStatus, OperationRecord } from '../engine/world.ts'
 import type { Verdict } from './verdict.ts'
 
 /** Everything a checker may read about a run up to time `at`. Can be built without a running simulation. */

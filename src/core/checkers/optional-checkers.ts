@@ -1,27 +1,27 @@
 import { msToMicros } from '../engine/protocol.ts'
-import type { OptionalCheckId, OptionalCheckerOpNames } from '../engine/optional-check-types.ts'
+import type { OptionalCheckId, CheckedOpNames } from '../engine/protocol/optional-checks.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import {
   createUniqueIdsChecker,
   echoChecker,
   createAvailabilityChecker,
   type AvailabilityRequirement,
-} from './response-checkers.ts'
+} from './guarantees/responses.ts'
 import type { Checker, CheckerInput } from './checker.ts'
 import { getReplicatedLogReducer } from './reducers/replicated-log-changes.ts'
 import {
   createBroadcastChecker,
   createEventualCounterChecker,
   createQuiescenceChecker,
-} from './eventual-consistency.ts'
-import { createIsolatedElectionChecker, createEventualLeaderChecker } from './leader-liveness.ts'
+} from './guarantees/eventual-consistency.ts'
+import { createIsolatedElectionChecker, createEventualLeaderChecker } from './guarantees/leader-liveness.ts'
 import {
   logCatchUpChecker,
   observedWritesSurviveChecker,
   stateMachineSafetyChecker,
-} from './replicated-log-checkers.ts'
-import { whyRunNotOver } from './quiescence.ts'
-import { getLivenessCheckIntervals, type LivenessCheckIntervals } from './stable-fault-intervals.ts'
+} from './guarantees/replicated-log.ts'
+import { whyRunNotOver } from './applicability/quiescence.ts'
+import { getLivenessIntervals, type LivenessIntervals } from './applicability/stable-intervals.ts'
 import type { CheckerReducers } from './checker-reducers.ts'
 
 /**
@@ -32,8 +32,8 @@ import type { CheckerReducers } from './checker-reducers.ts'
 export interface OptionalCheckerContext {
   /** The run's reducers, including the extra ones that `withOptionalCheckReducers` adds. */
   readonly suite: CheckerReducers
-  readonly stable: LivenessCheckIntervals
-  readonly requests: OptionalCheckerOpNames
+  readonly stable: LivenessIntervals
+  readonly requests: CheckedOpNames
   readonly availability: AvailabilityRequirement
 }
 
@@ -63,7 +63,7 @@ const deferToEnd = (checker: Checker): Checker => ({
 })
 
 export const DEFAULT_LIVENESS_GRACE_MS = 3000
-const DEFAULT_OPERATIONS: OptionalCheckerOpNames = { change: 'write', read: 'read' }
+const DEFAULT_OPERATIONS: CheckedOpNames = { change: 'write', read: 'read' }
 
 const withManualStart = ({ nodes, script }: CheckerInput['plan']): CheckerInput['plan'] => ({
   nodes,
@@ -79,7 +79,7 @@ export function getEnabledOptionalCheckers(suite: CheckerReducers): readonly Che
       optionalCheckers[check]({
         suite,
         requests,
-        stable: getLivenessCheckIntervals(network?.manual ? withManualStart(plan) : plan, msToMicros(patienceMs), {
+        stable: getLivenessIntervals(network?.manual ? withManualStart(plan) : plan, msToMicros(patienceMs), {
           canReconfigure: suite.protocol.admitsServers !== undefined,
         }),
         availability: { ops: [requests.change, requests.read], needs: 'majority', inARow: 3 },

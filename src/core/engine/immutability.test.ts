@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { NodeBootInfo, RunStepReducer, Protocol } from './protocol.ts'
-import { createRunPlan } from './run-plan.ts'
-import { applyJsonMergePatch, parseScenario } from './parse-scenario.ts'
+import { createRunPlan } from './plan.ts'
+import { applyJsonMergePatch, parseScenario } from './scenario/parser.ts'
 import { Timeline } from './timeline.ts'
-import { counterTestProtocol } from './testing/counter-protocol.ts'
+import { counterProtocol } from './testing/counter-protocol.ts'
 import { allFieldsTestScenario } from './testing/all-fields-scenario.ts'
-import { busyCounterTestScenario } from './testing/busy-counter-scenario.ts'
+import { busyCounterScenario } from './testing/busy-counter-scenario.ts'
 
 /** Deep-freezes a value. Modules run in strict mode, so any later write throws a `TypeError`. */
 function freeze<T>(value: T): T {
@@ -17,9 +17,9 @@ function freeze<T>(value: T): T {
 
 /** The counter protocol with frozen boot data and initial contexts. `freezer` freezes all later states. */
 const frozenProtocol: Protocol = {
-  ...counterTestProtocol,
+  ...counterProtocol,
   roles: Object.fromEntries(
-    Object.entries(counterTestProtocol.roles).map(([id, role]) => [
+    Object.entries(counterProtocol.roles).map(([id, role]) => [
       id,
       { ...role, start: (boot: NodeBootInfo<never>) => freeze(role.start(freeze(boot))) },
     ]),
@@ -39,11 +39,11 @@ describe('the engine never mutates its inputs or outputs', () => {
     const scenario = freeze(allFieldsTestScenario())
     expect(parseScenario(scenario)).toEqual(scenario)
     applyJsonMergePatch(scenario, freeze({ nodes: 5, network: { delayMs: null, lossPct: 3 } }))
-    createRunPlan(scenario, counterTestProtocol)
+    createRunPlan(scenario, counterProtocol)
   })
 
   test('states, worlds, trace and script stay unchanged through faults, forks and replays', () => {
-    const scenario = freeze(busyCounterTestScenario({ script: allFieldsTestScenario().script, clients: 2 }))
+    const scenario = freeze(busyCounterScenario({ script: allFieldsTestScenario().script, clients: 2 }))
     const timeline = new Timeline(createRunPlan(scenario, frozenProtocol), [freezer])
     freeze(timeline.plan.scenario)
     let count = 0
@@ -62,7 +62,7 @@ describe('the engine never mutates its inputs or outputs', () => {
   })
 
   test('a world snapshot does not change as the run continues', () => {
-    const timeline = new Timeline(createRunPlan(busyCounterTestScenario(), counterTestProtocol), [])
+    const timeline = new Timeline(createRunPlan(busyCounterScenario(), counterProtocol), [])
     timeline.advanceTo(200_000)
     const world = timeline.worldAt(timeline.frontier)
     const before = JSON.stringify(world)

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Intervention, InterventionKind } from './interventions.ts'
+import type { Intervention, InterventionKind } from './faults/interventions.ts'
 import { runTestScenario, type TestRun } from './testing/test-run.ts'
 import { buildFuzzIntervention } from './testing/arbitrary-intervention.ts'
-import { counterTestProtocol } from './testing/counter-protocol.ts'
-import { busyCounterTestScenario } from './testing/busy-counter-scenario.ts'
+import { counterProtocol } from './testing/counter-protocol.ts'
+import { busyCounterScenario } from './testing/busy-counter-scenario.ts'
 
 /** Interventions that do not change links, so every message that is still sent keeps its delay and loss. */
 const kinds: InterventionKind[] = [
@@ -16,8 +16,8 @@ const intervention = fc
   .map((numbers) => buildFuzzIntervention(numbers, kinds))
 const runWith = (script: readonly Intervention[], seed: number): TestRun =>
   runTestScenario(
-    busyCounterTestScenario({ script: [...script, { atMs: 300, do: 'add', node: 'n4' }], seed }),
-    counterTestProtocol,
+    busyCounterScenario({ script: [...script, { atMs: 300, do: 'add', node: 'n4' }], seed }),
+    counterProtocol,
   )
 
 /** Maps each original message's id to its arrival time and random loss. Omits messages dropped by the script. */

@@ -1,6 +1,6 @@
-import type { ProgramSource } from './program-source.ts'
-import type { ClockAdjustment, NodeClock } from './node-clock.ts'
-import type { OptionalCheckSpec } from './optional-check-types.ts'
+import type { ProgramSource } from './program/source.ts'
+import type { ClockAdjustment, NodeClock } from './nodes/clock.ts'
+import type { OptionalCheckSpec } from './protocol/optional-checks.ts'
 import type { AnyStateMachine } from 'xstate'
 import type { GenericSchema } from 'valibot'
 import type {
@@ -8,14 +8,14 @@ import type {
   ProtocolKnob,
   SettingDependent,
   InvalidKnobReason,
-  SwitchableSafetyRule,
-} from './protocol-settings.ts'
-import type { RoundSchedule, SystemAssumptions, RandomWorkloadGenerator } from './system-model.ts'
-import type { ProtocolOperationSpec } from './protocol-operations.ts'
-import type { ByzantineCapabilities } from './byzantine-types.ts'
+  SafetyRule,
+} from './protocol/settings.ts'
+import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from './protocol/system-model.ts'
+import type { ProtocolOperationSpec } from './protocol/operations.ts'
+import type { ByzantineCapabilities } from './byzantine/types.ts'
 import type { Tape } from './tape.ts'
-import type { ProtocolVisual } from './protocol-visuals.ts'
-import type { Config, Message, Micros, NodeId, NodeState, SendMessageParams } from './protocol-base-types.ts'
+import type { ProtocolVisual } from './protocol/visuals.ts'
+import type { Config, Message, Micros, NodeId, NodeState, SendMessageParams } from './protocol/base-types.ts'
 
 export type { Config, Message, Micros, NodeId, NodeState, SendMessageParams }
 
@@ -313,14 +313,14 @@ export interface Protocol {
   /** Which servers added mid-run may join the cluster: those with a `new` id, or `all`. Default: none. */
   readonly admitsServers?: 'new' | 'all'
   readonly knobs: Readonly<Record<string, ProtocolKnob>>
-  readonly rules: readonly SwitchableSafetyRule[]
+  readonly rules: readonly SafetyRule[]
   /** Returns one-sentence warnings about unsafe or useless settings. `disks` has the servers' initial disks. */
   configWarnings?(config: Config, servers: number, disks?: ReadonlyMap<NodeId, unknown>): readonly string[]
   /** Returns why a run cannot start with these fixed settings and servers, or undefined if it can. */
   validateSetup?(config: Config, servers: readonly NodeId[]): InvalidKnobReason | undefined
   /** Returns the system model for these settings and this number of servers. If it returns one, it replaces `tolerates`. */
   assumes?(this: void, config: Config, servers: number): SystemAssumptions | undefined
-  typicalCluster?(this: void, config: Config): RandomWorkloadGenerator
+  typicalCluster?(this: void, config: Config): WorkloadGenerator
   /** The messages and strategies of a Byzantine server. Default: it can change any simple field of a message. */
   readonly byzantine?: ByzantineCapabilities
   /** Returns the rounds of a synchronous algorithm, which the timeline draws. */

@@ -2,8 +2,8 @@ import {
   applyIntervention,
   armNthMessageFault,
   skipIntervention,
-  interventionAwaitsMessage,
-} from './apply-intervention.ts'
+  awaitsMessage,
+} from './faults/intervention-handlers.ts'
 import { msToMicros, microsToMs, type RunStepReducer, type Micros, type NodeState, type Op } from './protocol.ts'
 import {
   cloneNodeRuntime,
@@ -14,33 +14,33 @@ import {
   type WorkloadCursor,
   type NodeRuntime,
   type NodeTimerState,
-} from './simulation-state.ts'
+} from './run/simulation-state.ts'
 import {
   createStepLimitError,
   getStepLimit,
   isWithinLargeRunLimits,
   mayExceedStepLimit,
   type RunUsage,
-} from './run-budget.ts'
-import { InputLimitExceededError } from './scenario-errors.ts'
-import { deliverMessage, dispatchTapeOutput, dispatchTimer } from './dispatch.ts'
-import type { Intervention } from './interventions.ts'
-import { crashOnTamperedMessage } from './crash-node.ts'
-import * as lifecycle from './node-lifecycle.ts'
-import type { NetworkLinkCheckpoint } from './network-link-table.ts'
-import type { RunPlan } from './run-plan.ts'
-import { enforceLinkGuarantees, isFifoMessage } from './fifo-and-reliable-links.ts'
-import { queueForManualDelivery } from './manual-delivery.ts'
-import { releaseHeldMessage } from './message-faults.ts'
-import { listReplayableMessages, type ReplayableMessage } from './replay-message.ts'
-import { issueWorkloadRequest, startNextClientOp, runOperatorCommand, scheduleWorkload } from './submit-operations.ts'
-import { computeSimulationChecksum } from './run-checksum.ts'
-import { requeueNodeEvent, getExpiredTimer } from './timers.ts'
+} from './run/budget.ts'
+import { InputLimitError } from './scenario/errors.ts'
+import { deliverMessage, dispatchTapeOutput, dispatchTimer } from './nodes/dispatch.ts'
+import type { Intervention } from './faults/interventions.ts'
+import { crashOnTamperedMessage } from './nodes/crashes.ts'
+import * as lifecycle from './nodes/lifecycle.ts'
+import type { NetworkLinkCheckpoint } from './network/link-table.ts'
+import type { RunPlan } from './plan.ts'
+import { enforceLinkGuarantees, isFifoMessage } from './network/link-guarantees.ts'
+import { queueForManualDelivery } from './network/manual-delivery.ts'
+import { releaseHeldMessage } from './faults/message-faults.ts'
+import { listReplayableMessages, type ReplayableMessage } from './faults/message-replay.ts'
+import { issueWorkloadRequest, startNextClientOp, runOperatorCommand, scheduleWorkload } from './nodes/requests.ts'
+import { computeChecksum } from './run/checksum.ts'
+import { requeueNodeEvent, getExpiredTimer } from './nodes/timers.ts'
 import type { Tape } from './tape.ts'
 import type { TraceEvent } from './trace.ts'
-import type { OperationRecord, WorldSnapshot } from './world-snapshot-types.ts'
-import { buildWorldSnapshot } from './build-world-snapshot.ts'
-import type { ProgramFuelUsage } from './cooperative-scheduler.ts'
+import type { OperationRecord, WorldSnapshot } from './world.ts'
+import { buildWorldSnapshot } from './run/world-builder.ts'
+import type { ProgramFuelUsage } from './run/cooperative-scheduler.ts'
 
 export interface SimulationOptions {
   // oxlint-disable-next-line no-explicit-any -- each reducer has its own state type
@@ -58,7 +58,7 @@ const STEPS_PER_USAGE_CHECK = 512
 const MAX_STEPS_PER_INSTANT = 100_000
 function createLivelockError(at: Micros): Error {
   const found = `more than ${MAX_STEPS_PER_INSTANT} steps at ${microsToMs(at)} ms`
-  return new InputLimitExceededError('', found, 'a run in which time advances')
+  return new InputLimitError('', found, 'a run in which time advances')
 }
 
 /** A copy of a simulation's complete state, taken when no event is left at the current time. */
@@ -187,7 +187,7 @@ export class Simulation {
 
   /**
    * Handles one event or intervention. Returns false if nothing is due up to `until`. Throws `SimulationInterruptedError`, or
-   * `InputLimitExceededError` once the budget is used up. Neither changes the state.
+   * `InputLimitError` once the budget is used up. Neither changes the state.
    */
   step(until: Micros = Infinity): boolean {
     const { fuelUsage, tape } = this
@@ -232,7 +232,7 @@ export class Simulation {
       } else {
         const intervention = this.plan.script[this.scriptIndex++] as Intervention
         const skipReason = this.skipReasons.get(intervention)
-        if (skipReason === undefined && interventionAwaitsMessage(intervention)) continue
+        if (skipReason === undefined && awaitsMessage(intervention)) continue
         sim.steps++
         sim.lastStepAt = at
         if (skipReason === undefined) applyIntervention(sim, intervention)
@@ -265,7 +265,7 @@ export class Simulation {
 
   /** Returns a four-character checksum of all events and client responses so far. */
   checksum(): string {
-    return computeSimulationChecksum(this.sim)
+    return computeChecksum(this.sim)
   }
 
   /** Copies the state for a checkpoint. Call it only when no event is left at the current time. */
@@ -311,7 +311,7 @@ export class Simulation {
       const intervention = this.plan.script[this.armedUpTo]
       if (!intervention || msToMicros(intervention.atMs) > at) return
       this.armedUpTo++
-      const skipReason = interventionAwaitsMessage(intervention) ? armNthMessageFault(sim, intervention) : null
+      const skipReason = awaitsMessage(intervention) ? armNthMessageFault(sim, intervention) : null
       if (skipReason !== null) skipReasons.set(intervention, skipReason)
     }
   }
@@ -358,7 +358,7 @@ export class Simulation {
         startNextClientOp(sim, node, event.cause)
         return true
       case 'start':
-        lifecycle.dispatchNodeStartEvent(sim, node, event.cause)
+        lifecycle.dispatchStart(sim, node, event.cause)
         return true
       case 'release': {
         const held = sim.heldMessages.find((other) => other.event.cause === event.cause)

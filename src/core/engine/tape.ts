@@ -1,5 +1,5 @@
-import type { Message, Micros, NodeId } from './protocol-base-types.ts'
-import { ScenarioError } from './scenario-errors.ts'
+import type { Message, Micros, NodeId } from './protocol/base-types.ts'
+import { ScenarioError } from './scenario/errors.ts'
 
 /** The `protocol` id of a scenario that contains a recording of real processes. See `core/recording`. */
 export const RECORDED_PROTOCOL_ID = 'recorded'

@@ -2,16 +2,16 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { propertyRuns } from '../../testing/property-runs.ts'
 import type { RunStepReducer } from './protocol.ts'
-import type { Intervention } from './interventions.ts'
-import { createRunPlan } from './run-plan.ts'
-import type { Scenario } from './scenario-schema.ts'
+import type { Intervention } from './faults/interventions.ts'
+import { createRunPlan } from './plan.ts'
+import type { Scenario } from './scenario/schema.ts'
 import { Simulation } from './simulation.ts'
 import { Timeline, type RunMoment } from './timeline.ts'
 import { buildFuzzIntervention } from './testing/arbitrary-intervention.ts'
-import { counterTestProtocol } from './testing/counter-protocol.ts'
+import { counterProtocol } from './testing/counter-protocol.ts'
 import { allFieldsTestScenario } from './testing/all-fields-scenario.ts'
-import { busyCounterTestScenario } from './testing/busy-counter-scenario.ts'
-import { findFirstListDifference } from './testing/test-run.ts'
+import { busyCounterScenario } from './testing/busy-counter-scenario.ts'
+import { findFirstDifference } from './testing/test-run.ts'
 
 const END_MS = 600
 const anySeed = fc.nat({ max: 1_000_000 })
@@ -33,7 +33,7 @@ const digest: RunStepReducer<{ readonly count: number; readonly sum: number }> =
 }
 
 const timelineOf = (overrides: Partial<Scenario>): Timeline =>
-  new Timeline(createRunPlan(busyCounterTestScenario(overrides), counterTestProtocol), [digest])
+  new Timeline(createRunPlan(busyCounterScenario(overrides), counterProtocol), [digest])
 
 function finished(timeline: Timeline): Timeline {
   timeline.advanceTo(timeline.plan.endsAt)
@@ -57,7 +57,7 @@ describe('a run is a pure function of a scenario and its script', () => {
       fc.property(anyScript, anySeed, (script, seed) => {
         const first = runTimeline(script, seed)
         const second = runTimeline(script, seed)
-        expect(findFirstListDifference(first.trace, second.trace)).toBeUndefined()
+        expect(findFirstDifference(first.trace, second.trace)).toBeUndefined()
         expect(second.worldAt(second.frontier)).toEqual(first.worldAt(first.frontier))
         expect(second.checksum()).toBe(first.checksum())
         const bare = new Simulation(first.plan)
@@ -143,7 +143,7 @@ describe('replay from checkpoints', () => {
           expect(replayed.worldAt(replayed.momentAt(at))).toEqual(straight[i])
         }
         stopped.advanceTo(stopped.plan.endsAt)
-        expect(findFirstListDifference(stopped.trace, replayed.trace)).toBeUndefined()
+        expect(findFirstDifference(stopped.trace, replayed.trace)).toBeUndefined()
       }),
       fewRuns,
     )
@@ -176,11 +176,11 @@ describe('forking near a checkpoint', () => {
     const around = new Set([505, 511, 512, 513, 520, 1023, 1024, 1025].map((step) => original.momentOfStep(step).at))
     for (const at of [...around].flatMap((us) => [us - 1000, us, us + 1000])) {
       const same = finished(original.fork(at, original.plan.script))
-      expect(findFirstListDifference(same.trace, original.trace)).toBeUndefined()
+      expect(findFirstDifference(same.trace, original.trace)).toBeUndefined()
       const drop: Intervention = { atMs: at / 1000, do: 'drop', from: 'n1', to: 'n2' }
       const edited = finished(original.fork(at, [...original.plan.script, drop]))
       expect(
-        findFirstListDifference(edited.trace, finished(denseTimeline(network, [...denseScript, drop])).trace),
+        findFirstDifference(edited.trace, finished(denseTimeline(network, [...denseScript, drop])).trace),
       ).toBeUndefined()
     }
   })
@@ -253,12 +253,12 @@ describe('forks', () => {
         b.advanceTo(b.plan.endsAt)
 
         const shared = a.traceCount(a.momentAt(at - 1))
-        expect(findFirstListDifference(b.trace.slice(0, shared), trace.slice(0, shared))).toBeUndefined()
-        expect(findFirstListDifference(a.trace, trace)).toBeUndefined()
+        expect(findFirstDifference(b.trace.slice(0, shared), trace.slice(0, shared))).toBeUndefined()
+        expect(findFirstDifference(a.trace, trace)).toBeUndefined()
         expect(a.worldAt(a.frontier)).toEqual(end)
 
-        const replayed = finished(new Timeline(createRunPlan(b.plan.scenario, counterTestProtocol), [digest]))
-        expect(findFirstListDifference(replayed.trace, b.trace)).toBeUndefined()
+        const replayed = finished(new Timeline(createRunPlan(b.plan.scenario, counterProtocol), [digest]))
+        expect(findFirstDifference(replayed.trace, b.trace)).toBeUndefined()
         expect(b.worldAt(b.frontier)).toEqual(replayed.worldAt(replayed.frontier))
         expect(b.reducerStateAt(digest, b.frontier)).toEqual(replayed.reducerStateAt(digest, replayed.frontier))
       }),

@@ -1,17 +1,12 @@
 import { msToMicros, type RunStepReducer, type Micros } from './protocol.ts'
-import type { Intervention } from './interventions.ts'
-import {
-  planWithInterventions,
-  withTitleAndLessonStops,
-  type RunPlan,
-  type RunTitleAndLessonStops,
-} from './run-plan.ts'
+import type { Intervention } from './faults/interventions.ts'
+import { planWithInterventions, withAnnotations, type RunPlan, type RunAnnotations } from './plan.ts'
 import { Simulation, type SimulationOptions, type SimulationSnapshot } from './simulation.ts'
 import type { TraceEvent } from './trace.ts'
-import type { WorldSnapshot } from './world-snapshot-types.ts'
-import { extendStepBudget, isWithinLargeRunLimits, isEndlessRunAtLimit } from './run-budget.ts'
-import { isEndlessRun } from './extend-run.ts'
-import { binarySearchPartitionPoint } from '../../lib/lists.ts'
+import type { WorldSnapshot } from './world.ts'
+import { extendStepBudget, isWithinLargeRunLimits, isEndlessRunAtLimit } from './run/budget.ts'
+import { isEndlessRun } from './run/extension.ts'
+import { partitionPoint } from '../../lib/lists.ts'
 
 /** A point in a run: the time `at`, after `step` engine steps. */
 export interface RunMoment {
@@ -99,7 +94,7 @@ export class Timeline {
 
   /** Returns the last moment at or before `at`, but no later than the run has been simulated. */
   momentAt(at: Micros): RunMoment {
-    const step = binarySearchPartitionPoint(this.stepTimes, (time) => time <= at)
+    const step = partitionPoint(this.stepTimes, (time) => time <= at)
     return { at: Math.max(0, Math.min(at, this.head.at)), step }
   }
 
@@ -196,8 +191,8 @@ export class Timeline {
   }
 
   /** Returns a timeline of the same run with a new title or stops. Throws a `ScenarioError` if they are invalid. */
-  withAnnotations(annotations: RunTitleAndLessonStops): Timeline {
-    return this.forkWithPlan(this.frontier.at, withTitleAndLessonStops(this.plan, annotations))
+  withAnnotations(annotations: RunAnnotations): Timeline {
+    return this.forkWithPlan(this.frontier.at, withAnnotations(this.plan, annotations))
   }
 
   private forkWithPlan(at: Micros, plan: RunPlan): Timeline {
@@ -246,7 +241,7 @@ export class Timeline {
   }
 
   private checkpointBefore(step: number): SimulationSnapshot | undefined {
-    return this.checkpoints[binarySearchPartitionPoint(this.checkpoints, ({ steps }) => steps <= step) - 1]
+    return this.checkpoints[partitionPoint(this.checkpoints, ({ steps }) => steps <= step) - 1]
   }
 }
 

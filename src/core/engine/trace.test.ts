@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runTestScenario } from './testing/test-run.ts'
 import { buildFuzzIntervention } from './testing/arbitrary-intervention.ts'
-import { counterTestProtocol } from './testing/counter-protocol.ts'
-import { busyCounterTestScenario } from './testing/busy-counter-scenario.ts'
+import { counterProtocol } from './testing/counter-protocol.ts'
+import { busyCounterScenario } from './testing/busy-counter-scenario.ts'
 import { isSignificantEvent, type TraceEvent } from './trace.ts'
 
 const intervention = fc
@@ -14,7 +14,7 @@ const anyTrace = fc
   .tuple(fc.array(intervention, { maxLength: 25 }), fc.nat({ max: 1_000_000 }))
   .map(([interventions, seed]): readonly TraceEvent[] => {
     const script = [...interventions, { atMs: 250, do: 'add', node: 'n4' } as const]
-    return runTestScenario(busyCounterTestScenario({ script, seed }), counterTestProtocol).trace
+    return runTestScenario(busyCounterScenario({ script, seed }), counterProtocol).trace
   })
 const forAnyTrace = (check: (trace: readonly TraceEvent[]) => void) =>
   fc.assert(fc.property(anyTrace, check), { numRuns: 20 })
@@ -69,11 +69,11 @@ test('a message is delivered or lost at most once, with its id and progress in [
 
 test('`isSignificantEvent` excludes routine traffic and first boots', () => {
   const { trace } = runTestScenario(
-    busyCounterTestScenario({
+    busyCounterScenario({
       script: [{ atMs: 100, do: 'wipe', node: 'n1' }],
       workload: [{ atMs: 50, node: 'n2', op: 'order' }],
     }),
-    counterTestProtocol,
+    counterProtocol,
   )
   const kinds = new Set(trace.filter(isSignificantEvent).map((event) => event.kind))
   expect(kinds).toEqual(new Set(['call', 'note', 'script', 'start']))

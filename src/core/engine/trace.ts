@@ -1,4 +1,4 @@
-import type { ClockAdjustment } from './node-clock.ts'
+import type { ClockAdjustment } from './nodes/clock.ts'
 import type { Message, Micros, NodeId, NoteSignificance, Op, OpOutcome, Value } from './protocol.ts'
 
 /**
@@ -102,7 +102,7 @@ export type TraceEvent = TraceEventBase &
   )
 
 /** Failures that the engine records. Only `invalidMessage` and `outOfDisk` crash the node. */
-export const engineFailureNoteNames = [
+export const engineNoteNames = [
   'invalidMessage',
   'outOfDisk',
   'notStored',
@@ -110,7 +110,7 @@ export const engineFailureNoteNames = [
   'byzantineSilence',
   'byzantineTurn',
 ] as const
-export type EngineFailureNoteName = (typeof engineFailureNoteNames)[number]
+export type EngineNoteName = (typeof engineNoteNames)[number]
 
 /** Returns true if the event is a crash caused by bad input or a full disk, not by a `crash` intervention. */
 export const isUnscriptedCrash = (event: TraceEvent): boolean =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import type { Intervention } from '../engine/interventions.ts'
-import { applyScenarioVariant } from '../engine/parse-scenario.ts'
+import type { Intervention } from '../engine/faults/interventions.ts'
+import { applyScenarioVariant } from '../engine/scenario/parser.ts'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 

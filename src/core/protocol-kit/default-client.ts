@@ -304,7 +304,7 @@ export function createDefaultClientKind(hooks?: AnyHooks): NodeKind {
   return createNodeKind(machine, { diskSchema: serverListSchema })
 }
 
-export const getDefaultClientRoleDisplay = ({ leaf }: NodeState): NodeRoleDisplay => ({
+export const getClientRoleDisplay = ({ leaf }: NodeState): NodeRoleDisplay => ({
   kind: 'client',
   label: leaf.path,
 })

@@ -36,7 +36,7 @@ interface LastCrash {
 }
 
 /** Creates a metric: the time from the most recent crash until the last time that a node began to suspect it. */
-export const crashDetectionTimeMetric = <State>(
+export const detectionTimeMetric = <State>(
   id: string,
   title: string,
   getNewSuspects: GetNewSuspects<State>,

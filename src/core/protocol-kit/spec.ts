@@ -1,6 +1,6 @@
 import type { ByzantineStrategyEvent, Message, MessageEventOf, MessageLabel } from '../engine/protocol.ts'
 import type { NodeEventBase, NodeStartEvent, NoteSignificance, OpRequestEvent } from '../engine/protocol.ts'
-import type { ProtocolKnob, SwitchableSafetyRule } from '../engine/protocol-settings.ts'
+import type { ProtocolKnob, SafetyRule } from '../engine/protocol/settings.ts'
 import type { ClientRequestMessage } from './client-messages.ts'
 
 /** The declarations of one protocol. The types of its messages, events and settings are inferred from them. */
@@ -12,7 +12,7 @@ export interface Spec {
   /** The settings by name. `defineProtocol` checks their full types, for clearer type errors. */
   readonly settings: Readonly<Record<string, { readonly kind: ProtocolKnob['kind'] }>>
   /** Safety rules that can be switched off, each with its rationale and its section in the paper. */
-  readonly safety: Readonly<Record<string, Omit<SwitchableSafetyRule, 'id'>>>
+  readonly safety: Readonly<Record<string, Omit<SafetyRule, 'id'>>>
   /** The template of each note, which states the cause before the effect. `{node}` is the node that emits it. */
   readonly sentences: Readonly<Record<string, string>>
 }

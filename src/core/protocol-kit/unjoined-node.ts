@@ -1,6 +1,6 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { NodeState, Protocol, NodeKind, NodeRoleDisplay } from '../engine/protocol.ts'
-import type { ProtocolOperationSpec } from '../engine/protocol-operations.ts'
+import type { ProtocolOperationSpec } from '../engine/protocol/operations.ts'
 import { createNodeKind } from './node-kind.ts'
 import { ProtocolNode, setup } from './node.ts'
 import { defineSpec, type EventOf } from './spec.ts'
@@ -48,7 +48,7 @@ export const unjoinedNodeKind: NodeKind = createNodeKind(
   }),
 )
 
-export const unjoinedNodeRoleDisplay: NodeRoleDisplay = { kind: 'other', label: 'not in a cluster' }
+export const unjoinedRoleDisplay: NodeRoleDisplay = { kind: 'other', label: 'not in a cluster' }
 
 export const hasJoinedCluster = (node: NodeState): boolean => node.role !== 'newcomer'
 
@@ -67,7 +67,7 @@ const DEFAULT_RESULTS = {
 type NodeQuery = keyof typeof DEFAULT_RESULTS
 
 /** Makes a protocol's per-node methods return `DEFAULT_RESULTS` if a node has not joined or fails `isOwnNode`. */
-export function withUnjoinedNodeDefaults(
+export function withUnjoinedDefaults(
   protocol: Protocol,
   isOwnNode: (node: NodeState, query?: NodeQuery) => boolean,
 ): Protocol {
@@ -81,7 +81,7 @@ export function withUnjoinedNodeDefaults(
   return {
     ...protocol,
     ...(Object.fromEntries(wrapped) as Partial<Protocol>),
-    view: (node) => (hasJoinedCluster(node) ? protocol.view(node) : unjoinedNodeRoleDisplay),
+    view: (node) => (hasJoinedCluster(node) ? protocol.view(node) : unjoinedRoleDisplay),
     isReplica: (node, key, servers) =>
       hasJoinedCluster(node) &&
       isOwnNode(node) &&

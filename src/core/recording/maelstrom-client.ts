@@ -1,7 +1,7 @@
 import type { Message, NodeId, NodeKind, Op, OpOutcome, Value } from '../engine/protocol.ts'
 import { createNodeKind } from '../protocol-kit/node-kind.ts'
 import { ProtocolNode, setup } from '../protocol-kit/node.ts'
-import { recordedProtocolSpec } from './definitions.ts'
+import { recordedProtocolSpec } from './spec.ts'
 import type { MaelstromBody } from './maelstrom-lines.ts'
 import type { MaelstromOperation, MaelstromWorkload } from './maelstrom-workloads.ts'
 

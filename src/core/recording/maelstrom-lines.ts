@@ -1,11 +1,11 @@
-import { untrustedInputLimits } from '../engine/input-limits.ts'
+import { untrustedInputLimits } from '../engine/scenario/input-limits.ts'
 import type { Message, Micros, NodeId } from '../engine/protocol.ts'
-import { isRecord } from '../engine/scenario-errors.ts'
+import { isRecord } from '../engine/scenario/errors.ts'
 import type { TapeOutput } from '../engine/tape.ts'
 
 /** Parses what a process writes: messages of Maelstrom's protocol on stdout, and role reports on stderr. */
 
-export interface RecordedStdioLine {
+export interface StdioLine {
   readonly at: Micros
   readonly node: NodeId
   readonly stream: 'stdout' | 'stderr'
@@ -31,7 +31,7 @@ export interface RecordedOutput extends TapeOutput {
 }
 
 /** The message completes the sentence "The line …". */
-export class InvalidMaelstromLineError extends Error {}
+export class InvalidLineError extends Error {}
 
 const ROLE_PREFIX = 'faultline:'
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
@@ -61,7 +61,7 @@ const isDeeperThan = (value: unknown, levels: number): boolean =>
 function parseMessage(text: string): NonNullable<RecordedOutput['send']> {
   const parsed = parseJson(text)
   if (!isRecord(parsed)) {
-    throw new InvalidMaelstromLineError(
+    throw new InvalidLineError(
       /^\s*\{.*\}\s*\{/.test(text)
         ? 'has several messages. Write each message and its newline in one call, and use a lock if there are threads'
         : 'is not a JSON object. Write only messages to stdout, one per line, and write logs to stderr',
@@ -69,16 +69,13 @@ function parseMessage(text: string): NonNullable<RecordedOutput['send']> {
   }
   const { src, dest, body } = parsed
   if (typeof src !== 'string' || typeof dest !== 'string' || !isRecord(body))
-    throw new InvalidMaelstromLineError(
-      'is not a message. A message has the strings "src" and "dest", and the object "body"',
-    )
+    throw new InvalidLineError('is not a message. A message has the strings "src" and "dest", and the object "body"')
   // Only the messages for clients must have a string as their type.
   const type = typeof body['type'] === 'string' ? body['type'] : 'message'
   const { lineChars, depth } = untrustedInputLimits
   if (type.length > lineChars)
-    throw new InvalidMaelstromLineError(`has an invalid "type". Use a string of at most ${lineChars} characters`)
-  if (isDeeperThan(body, depth))
-    throw new InvalidMaelstromLineError(`has more than ${depth} levels of nesting. Use fewer`)
+    throw new InvalidLineError(`has an invalid "type". Use a string of at most ${lineChars} characters`)
+  if (isDeeperThan(body, depth)) throw new InvalidLineError(`has more than ${depth} levels of nesting. Use fewer`)
   return { to: dest, message: Object.assign(body, { type, [RAW_STDOUT_LINE_KEY]: text }), bytes: text.length }
 }
 
@@ -89,13 +86,13 @@ function parseRoleReport(text: string): ProcessRoleReport {
   const isTerm = term === undefined || (typeof term === 'number' && Number.isSafeInteger(term) && term >= 0)
   if (isRole && isTerm && Object.keys(others).length === 0)
     return { ...(role !== undefined && { role: role.toLowerCase() }), ...(term !== undefined && { term }) }
-  throw new InvalidMaelstromLineError(
+  throw new InvalidLineError(
     `is not a role report. Write it as ${ROLE_PREFIX} {"role":"leader","term":3}, with a role of at most 16 letters`,
   )
 }
 
-/** Returns the event for a line, or undefined for an ordinary log line. Throws an `InvalidMaelstromLineError`. */
-export function parseRecordedStdioLine({ at, node, stream, text }: RecordedStdioLine): RecordedOutput | undefined {
+/** Returns the event for a line, or undefined for an ordinary log line. Throws an `InvalidLineError`. */
+export function parseStdioLine({ at, node, stream, text }: StdioLine): RecordedOutput | undefined {
   if (stream === 'stdout') return { at, node, send: parseMessage(text) }
   return text.startsWith(ROLE_PREFIX)
     ? { at, node, report: parseRoleReport(text.slice(ROLE_PREFIX.length)) }

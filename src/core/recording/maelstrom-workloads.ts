@@ -1,7 +1,7 @@
-import { canonicalJson, isSameJsonValue } from '../../lib/is-same-json-value.ts'
-import type { OptionalCheckSpec } from '../engine/optional-check-types.ts'
+import { canonicalJson, isSameJsonValue } from '../../lib/json-equality.ts'
+import type { OptionalCheckSpec } from '../engine/protocol/optional-checks.ts'
 import type { Op, Value } from '../engine/protocol.ts'
-import type { ProtocolOperationSpec } from '../engine/protocol-operations.ts'
+import type { ProtocolOperationSpec } from '../engine/protocol/operations.ts'
 import type { MaelstromBody } from './maelstrom-lines.ts'
 
 /** The requests and responses of Maelstrom's workloads (`doc/workloads.md` in github.com/jepsen-io/maelstrom). */

@@ -2,27 +2,23 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { Run } from '../../runtime/run.ts'
 import { runScenarioHeadless } from '../../runtime/verdicts.ts'
-import { withScenarioFileDefaults } from '../engine/scenario-defaults.ts'
-import { ScenarioError } from '../engine/scenario-errors.ts'
-import type { Scenario } from '../engine/scenario-schema.ts'
+import { withFileDefaults } from '../engine/scenario/defaults.ts'
+import { ScenarioError } from '../engine/scenario/errors.ts'
+import type { Scenario } from '../engine/scenario/schema.ts'
 import { RecordingEditError } from '../engine/tape.ts'
-import type { RecordedStdioLine } from './maelstrom-lines.ts'
+import type { StdioLine } from './maelstrom-lines.ts'
 import { encodeTape, loadRecordedProtocol, withRecordingDigest } from './recording-file.ts'
 
-const log = (atMs: number, text: string): RecordedStdioLine => ({ at: atMs * 1000, node: 'n1', stream: 'stderr', text })
-const message = (atMs: number, dest: string, body: object): RecordedStdioLine => ({
+const log = (atMs: number, text: string): StdioLine => ({ at: atMs * 1000, node: 'n1', stream: 'stderr', text })
+const message = (atMs: number, dest: string, body: object): StdioLine => ({
   ...log(atMs, JSON.stringify({ src: 'n1', dest, body })),
   stream: 'stdout',
 })
 
 /** Creates a recording in which c1 sends one request to n1, which receives it at 3 ms. */
-const record = (
-  lines: readonly RecordedStdioLine[],
-  op: object = { op: 'write', key: 'k0', value: 1 },
-  workload = 'lin-kv',
-) =>
+const record = (lines: readonly StdioLine[], op: object = { op: 'write', key: 'k0', value: 1 }, workload = 'lin-kv') =>
   withRecordingDigest(
-    withScenarioFileDefaults({
+    withFileDefaults({
       protocol: 'recorded',
       nodes: 1,
       endMs: 100,

@@ -2,20 +2,20 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
 import * as v from 'valibot'
-import { canonicalJson } from '../../lib/is-same-json-value.ts'
+import { canonicalJson } from '../../lib/json-equality.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
-import { toNodeSpecs } from '../engine/node-display-names.ts'
-import { untrustedInputLimits } from '../engine/input-limits.ts'
-import { parseScenario, parseWithSchema } from '../engine/parse-scenario.ts'
+import { toNodeSpecs } from '../engine/scenario/node-names.ts'
+import { untrustedInputLimits } from '../engine/scenario/input-limits.ts'
+import { parseScenario, parseWithSchema } from '../engine/scenario/parser.ts'
 import { msToMicros, type Protocol } from '../engine/protocol.ts'
-import { createRunPlan } from '../engine/run-plan.ts'
-import { formatAllowedValues, InputLimitExceededError, ScenarioError } from '../engine/scenario-errors.ts'
-import type { Scenario } from '../engine/scenario-schema.ts'
-import { boundedListSchema, objectSchema, textSchema } from '../engine/schema-primitives.ts'
+import { createRunPlan } from '../engine/plan.ts'
+import { formatAllowedValues, InputLimitError, ScenarioError } from '../engine/scenario/errors.ts'
+import type { Scenario } from '../engine/scenario/schema.ts'
+import { boundedListSchema, objectSchema, textSchema } from '../engine/scenario/schema-primitives.ts'
 import { AlteredRecordingError, RecordingEditError } from '../engine/tape.ts'
-import { InvalidMaelstromLineError, type RecordedStdioLine } from './maelstrom-lines.ts'
+import { InvalidLineError, type StdioLine } from './maelstrom-lines.ts'
 import { createRecordedProtocol } from './protocol.ts'
-import { RecordedTape } from './process-output-tape.ts'
+import { RecordedTape } from './recorded-tape.ts'
 import { maelstromWorkloadNames } from './maelstrom-workloads.ts'
 
 /** Writes and reads the field `recording` of a scenario. `docs/real-programs.md` describes the format. */
@@ -42,7 +42,7 @@ const base64 = globalThis as unknown as Record<'atob' | 'btoa', (text: string) =
 
 /** Pass a native `deflate` where there is one, because it is several times faster. */
 export function encodeTape(
-  lines: readonly RecordedStdioLine[],
+  lines: readonly StdioLine[],
   deflate: (bytes: Uint8Array) => Uint8Array = deflateSync,
 ): string[] {
   const rows = lines.map(
@@ -70,11 +70,7 @@ function inflateTape(pieces: readonly string[]): string {
       throw new ScenarioError(`recording.tape[${i}]`, 'invalid data', 'DEFLATE data in Base64')
     }
     if (size > recordingSizeLimits.bytes)
-      throw new InputLimitExceededError(
-        'recording.tape',
-        `more than ${recordingSizeLimits.bytes} bytes of output`,
-        'fewer',
-      )
+      throw new InputLimitError('recording.tape', `more than ${recordingSizeLimits.bytes} bytes of output`, 'fewer')
   }
   const bytes = new Uint8Array(size)
   chunks.reduce((offset, chunk) => (bytes.set(chunk, offset), offset + chunk.length), 0)
@@ -87,18 +83,18 @@ function decodeTape(pieces: readonly string[], scenario: Scenario, tape: Recorde
   const rows = inflateTape(pieces).split('\n', recordingSizeLimits.lines + 2)
   if (rows.at(-1) === '') rows.pop()
   if (rows.length > recordingSizeLimits.lines)
-    throw new InputLimitExceededError('recording.tape', `more than ${recordingSizeLimits.lines} lines`, 'fewer')
+    throw new InputLimitError('recording.tape', `more than ${recordingSizeLimits.lines} lines`, 'fewer')
   let at = 0
   for (const [i, row] of rows.entries()) {
     const [prefix = '', delay, node = '', fd] = /^(\d{1,15}) (\S+) ([12]) /.exec(row) ?? []
     at += Number(delay)
     try {
       if (!servers.has(node) || at === 0 || at > msToMicros(scenario.endMs))
-        throw new InvalidMaelstromLineError('has no valid time, server and stream')
+        throw new InvalidLineError('has no valid time, server and stream')
       const line = { at, node, stream: fd === '1' ? 'stdout' : 'stderr', text: row.slice(prefix.length) } as const
       tape.append(line, (id) => nodes.has(id))
     } catch (error) {
-      if (!(error instanceof InvalidMaelstromLineError)) throw error
+      if (!(error instanceof InvalidLineError)) throw error
       throw new ScenarioError('recording.tape', `that line ${i + 1} ${error.message}`, 'a valid recording')
     }
   }

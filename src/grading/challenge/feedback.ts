@@ -1,12 +1,12 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { ignoreScenarioError } from '../../core/engine/scenario/errors.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { Run } from '../../runtime/run.ts'
-import { createShareLink } from '../../runtime/share-link/create-and-open-link.ts'
-import { ShareLinkError } from '../../runtime/share-link/error.ts'
-import { describeUndecidedChecks } from '../../view-model/narration/challenges/describe-undecided-checks.ts'
+import { createShareLink } from '../../runtime/link/share-link.ts'
+import { ShareLinkError } from '../../runtime/link/error.ts'
+import { describeUndecidedChecks } from '../../view-model/narration/challenges/undecided-checks.ts'
 import {
-  buildProgramFailureReport,
+  buildFailureReport,
   buildMinimalFailureReport,
   type ProgramFailureReport,
 } from '../../view-model/narration/challenges/failure-report.ts'
@@ -49,7 +49,7 @@ export function explainFailingRun(meter: ProgramWorkMeter, run: ChallengeRun, sh
   const minimal = shrinks
     ? attempt(SHRINK_WORK_LIMIT, () => buildMinimalFailureReport(run.challenge, protocol, run))
     : undefined
-  const report = minimal ?? attempt(RERUN_WORK_LIMIT, () => buildProgramFailureReport(protocol, run))
+  const report = minimal ?? attempt(RERUN_WORK_LIMIT, () => buildFailureReport(protocol, run))
   const headline = report?.headline ?? `Your program violated “${run.violation?.title ?? ''}”.`
   const lines = minimal?.size
     ? [`${headline} ${minimal.size}`, ...minimal.steps.map(({ time, summary }) => `  ${time}  ${summary}`)]

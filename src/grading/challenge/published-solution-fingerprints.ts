@@ -5,7 +5,7 @@ export const publishedSolutionFingerprints: ReadonlyMap<string, string> = new Ma
   ['3508b50001f3819c', '03-unique-ids/solution.js'],
   ['40579c681a0c0cfd', '04-broadcast/solution.js'],
   ['97bead0ad4249905', '05-reliable-broadcast/solution.js'],
-  ['9c58ca18915fb710', '06-replicated-counter/right-takes-the-last-total.js'],
+  ['9c58ca18915fb710', '06-replicated-counter/right-last-total.js'],
   ['c6be50dc0b4280fa', '06-replicated-counter/solution.js'],
   ['358d033c62a3d288', '07-quorum-register/solution.js'],
   ['afbe3634c2f23d8c', '08-leader-election/solution.js'],
@@ -13,6 +13,6 @@ export const publishedSolutionFingerprints: ReadonlyMap<string, string> = new Ma
   ['0cd08a9a77c8e4cb', '10-election-restriction/solution.js'],
   ['9d0a5b63bac8e49f', '11-crash-recovery/right-library-style.js'],
   ['8695ac904c534c56', '11-crash-recovery/solution.js'],
-  ['261a82595585216a', '12-exactly-once/right-as-in-the-paper.js'],
+  ['261a82595585216a', '12-exactly-once/right-paper-style.js'],
   ['842fa0fe56802e41', '12-exactly-once/solution.js'],
 ])

@@ -1,6 +1,6 @@
-import type { ChallengeFaultPatternId, CodingChallenge } from '../../content/challenges/challenge.ts'
+import type { FaultPatternId, CodingChallenge } from '../../content/challenges/challenge.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { runGradingTestCases, type GradedRun } from '../../runtime/challenge-grading/grade.ts'
+import { runGradingTestCases, type GradedRun } from '../../runtime/program-tests/grade.ts'
 
 /** The requirements that consist of test cases, in the order in which they are listed. */
 export const testCaseGroups = [
@@ -16,7 +16,7 @@ export const testCaseGroups = [
 export type TestCaseGroup = (typeof testCaseGroups)[number]
 
 /** The group of each test case. The two without a group inject no faults, and run after every other test case. */
-const groupsByTestCase: Readonly<Record<ChallengeFaultPatternId, TestCaseGroup | undefined>> = {
+const groupsByTestCase: Readonly<Record<FaultPatternId, TestCaseGroup | undefined>> = {
   everybodyAsked: undefined,
   allAgree: undefined,
   busy: 'random',
@@ -86,7 +86,7 @@ function toIsolatedChallenge(challenge: CodingChallenge): CodingChallenge {
  * Runs a program with one request at a time and no faults. Every challenge has a liveness guarantee, so a program
  * that does nothing fails here, although it violates no safety guarantee.
  */
-export function runChallengeWithoutFaults(original: CodingChallenge, protocol: Protocol, seed: number): ChallengeRun {
+export function runWithoutFaults(original: CodingChallenge, protocol: Protocol, seed: number): ChallengeRun {
   const isolated = toIsolatedChallenge(original)
   const { links, finalCase } = isolated
   const challenge: CodingChallenge = {
@@ -104,7 +104,7 @@ const RUNS_PER_TEST_CASE = 3
 export function findFailureOfTestCase(
   original: CodingChallenge,
   protocol: Protocol,
-  id: ChallengeFaultPatternId,
+  id: FaultPatternId,
   firstSeed: number,
 ): ChallengeRun | undefined {
   const challenge = toIsolatedChallenge(original)

@@ -1,16 +1,11 @@
-import type { ChallengeFaultPatternId, CodingChallenge } from '../../content/challenges/challenge.ts'
+import type { FaultPatternId, CodingChallenge } from '../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
-import { ProgramLoadError, toScenarioProgramFields } from '../../core/engine/user-program-types-and-errors.ts'
-import {
-  findFailureOfTestCase,
-  getTestCasesInGroup,
-  runChallengeWithoutFaults,
-  testCaseGroups,
-} from './test-case-groups.ts'
+import { ProgramLoadError, toProgramFields } from '../../core/engine/program/user-program.ts'
+import { findFailureOfTestCase, getTestCasesInGroup, runWithoutFaults, testCaseGroups } from './test-case-groups.ts'
 import { ProgramWorkMeter } from './work-meter.ts'
 
 /** The parts of a challenge that earn points: the run without faults, each test case, all of them, and the search. */
-export type ScoredTest = 'no-faults' | ChallengeFaultPatternId | 'combined' | 'search'
+export type ScoredTest = 'no-faults' | FaultPatternId | 'combined' | 'search'
 
 /** The total weight of the tests that the starter already passes. */
 const STARTER_WEIGHT = 0.1
@@ -29,10 +24,10 @@ async function findTestsThatStarterPasses(challenge: CodingChallenge): Promise<r
   const { newTestCases } = challenge
   if (newTestCases) return ['no-faults', ...getTestCases(challenge).filter((id) => !newTestCases.includes(id))]
   try {
-    const meter = new ProgramWorkMeter(await loadProtocolFor(toScenarioProgramFields(challenge.starter)))
-    const passes = (id: ChallengeFaultPatternId) => !findFailureOfTestCase(challenge, meter.protocol, id, 1)
+    const meter = new ProgramWorkMeter(await loadProtocolFor(toProgramFields(challenge.starter)))
+    const passes = (id: FaultPatternId) => !findFailureOfTestCase(challenge, meter.protocol, id, 1)
     const run = (): readonly ScoredTest[] =>
-      runChallengeWithoutFaults(challenge, meter.protocol, 1).holds
+      runWithoutFaults(challenge, meter.protocol, 1).holds
         ? ['no-faults', ...getTestCases(challenge).filter(passes)]
         : []
     return meter.attempt(STARTER_WORK_LIMIT, run) ?? []

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { gradeExerciseSolution, toExerciseSolution } from '../../runtime/exercise-grading/grade.ts'
-import { textMayMentionTime, textMayMentionServerNumber } from '../../runtime/exercise-grading/variant-transform.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { gradeExerciseSolution, toExerciseSolution } from '../../runtime/exercise/grade.ts'
+import { mayMentionTime, mayMentionServerNumber } from '../../runtime/exercise/variant-transform.ts'
 import {
   deriveStudentVariant,
   sampleStudentVariants,
-  type StudentExerciseVariant,
-} from '../../runtime/exercise-grading/student-variant.ts'
-import type { ExerciseGoal } from '../../runtime/lecture/lecture-schema.ts'
-import { createShareLink } from '../../runtime/share-link/create-and-open-link.ts'
-import { decodeLectureLink, encodeLectureLink, toAudienceLecture } from '../../runtime/share-link/lecture-link.ts'
-import { createSubmissionLink } from '../../runtime/share-link/run-link.ts'
-import { gradeGoalSubmission } from './grade-goal.ts'
-import { loadGoalExercise } from './load-exercise.ts'
+  type StudentVariant,
+} from '../../runtime/exercise/student-variant.ts'
+import type { ExerciseGoal } from '../../runtime/lecture/schema.ts'
+import { createShareLink } from '../../runtime/link/share-link.ts'
+import { decodeLectureLink, encodeLectureLink, toAudienceLecture } from '../../runtime/link/lecture-link.ts'
+import { createSubmissionLink } from '../../runtime/link/run-link.ts'
+import { gradeGoalSubmission } from './grader.ts'
+import { loadGoalExercise } from './exercise.ts'
 
 /** `VARIANTS=all` tests every goal, with ids that start at `FIRST_SEED`. */
 const isSoak = process.env['VARIANTS'] === 'all'
@@ -26,11 +26,7 @@ async function setExercise(scenario: string, changes: Partial<ExerciseGoal> = {}
   const exercise = await loadGoalExercise(part)
   const { protocol } = exercise
   const derive = (id: string) => deriveStudentVariant(exercise, id, protocol)
-  const grade = (
-    { authored, solution }: StudentExerciseVariant,
-    id: string | undefined,
-    studentIds: readonly string[],
-  ) => {
+  const grade = ({ authored, solution }: StudentVariant, id: string | undefined, studentIds: readonly string[]) => {
     const run: Scenario = { ...authored, ...solution }
     const shared = { origin: authored, isPreset: false, scenario: run, protocolVersion: 1, checksum: 'AAAA' }
     const text = createSubmissionLink(createShareLink(shared, protocol), { name: 'Ana', why: '', id })
@@ -39,7 +35,7 @@ async function setExercise(scenario: string, changes: Partial<ExerciseGoal> = {}
   return { exercise, protocol, derive, grade }
 }
 
-const describeTransform = ({ transform: { renamed, shiftMs } }: StudentExerciseVariant) =>
+const describeTransform = ({ transform: { renamed, shiftMs } }: StudentVariant) =>
   [...renamed.map(({ from, to }) => `${from.name}→${to.name}`), `+${shiftMs}`].join(' ')
 
 const [ana, ben] = ['ana@example.edu', 'ben@example.edu']
@@ -111,7 +107,7 @@ test.each([
   ['Ben saved 2 ms after Ana.', false],
   ['Add a second crash.', false],
 ])('recognizes whether “%s” may name a point in time', (text, expected) => {
-  expect(textMayMentionTime(text)).toBe(expected)
+  expect(mayMentionTime(text)).toBe(expected)
 })
 
 test.each([
@@ -120,7 +116,7 @@ test.each([
   ['Crash the first replica.', true],
   ['Crash two servers, but not S1.', false],
 ])('recognizes whether “%s” may refer to a server by its number', (text, expected) => {
-  expect(textMayMentionServerNumber(text)).toBe(expected)
+  expect(mayMentionServerNumber(text)).toBe(expected)
 })
 
 describe.runIf(isSoak)('every goal', async () => {

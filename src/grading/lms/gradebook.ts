@@ -5,9 +5,9 @@ import { normalizeStudentId } from '../../lib/student-id.ts'
 import { truncate } from '../../lib/truncate.ts'
 import { createUngradedResult, type SubmissionResult } from '../submission.ts'
 import { DEFAULT_CSV_DIALECT, formatCsv, escapeCsvFormula } from './csv.ts'
-import { parseDecimal, type GradeColumn, type LmsTable } from './lms-table.ts'
-import type { SubmissionRow, ClassSubmissions } from './read-class-files.ts'
-import { normalizeStudentName } from './decode-and-normalize-text.ts'
+import { parseDecimal, type GradeColumn, type LmsTable } from './table.ts'
+import type { SubmissionRow, ClassSubmissions } from './class-submissions.ts'
+import { normalizeStudentName } from './text.ts'
 
 export const gradebookFlagLabels = {
   missing: 'Missing',

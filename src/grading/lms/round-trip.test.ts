@@ -1,13 +1,13 @@
 import { strFromU8 } from 'fflate'
 import { expect, test } from 'vitest'
-import { decodeRunLink } from '../../runtime/share-link/run-link.ts'
+import { decodeRunLink } from '../../runtime/link/run-link.ts'
 import { gradeSubmission, type GradingAssignment } from '../assignment.ts'
 import type { StudentSubmission, SubmissionResult } from '../submission.ts'
 import { parseCsv } from './csv.ts'
 import { buildGradebook, formatLmsTable, formatGradebookReport } from './gradebook.ts'
-import { matchesAssignmentGuess, guessAssignment } from './guess-assignment.ts'
-import { readClassSubmissions } from './read-class-files.ts'
-import { generateClassSubmissions } from './testing/generate-class.ts'
+import { matchesAssignmentGuess, guessAssignment } from './assignment-guess.ts'
+import { readClassSubmissions } from './class-submissions.ts'
+import { generateClassSubmissions } from './testing/sample-class.ts'
 
 const toRecords = (csv = '') => parseCsv(csv.replace('\uFEFF', ''), false).records
 const decoded = new Map<string, Pick<ReturnType<typeof decodeRunLink>, 'edits' | 'handedIn'>>()

@@ -1,6 +1,6 @@
 import type { SubmittedText } from '../submission.ts'
-import { isZipName, MEGABYTE } from './student-paths-and-size-limits.ts'
-import { decodeText, htmlToText } from './decode-and-normalize-text.ts'
+import { isZipName, MEGABYTE } from './archive-layout.ts'
+import { decodeText, htmlToText } from './text.ts'
 import { listZipEntries, type LazyFile } from './zip.ts'
 
 const limits = { textBytes: MEGABYTE, zipBytes: 20 * MEGABYTE, totalTextBytes: 3 * MEGABYTE, files: 100, zipDepth: 2 }

@@ -3,7 +3,7 @@
  * trusts the declared sizes and ignores encryption and checksums.
  */
 import { Inflate } from 'fflate'
-import { decodeUtf8 } from './decode-and-normalize-text.ts'
+import { decodeUtf8 } from './text.ts'
 
 type ReadFailure = 'tooLarge' | 'encrypted' | 'damaged'
 

@@ -1,11 +1,11 @@
 import * as v from 'valibot'
-import { practiceAssignmentSchema, type PracticeAssignment } from './practice-assignment.ts'
+import { practiceAssignmentSchema, type PracticeAssignment } from './assignment.ts'
 
-export const formatPracticeAssignmentFile = (assignment: PracticeAssignment): string =>
+export const formatPracticeFile = (assignment: PracticeAssignment): string =>
   `${JSON.stringify({ practice: 1, ...assignment, kind: undefined }, null, 2)}\n`
 
 /** Reads an assignment file. Throws an `Error` that names the file and the invalid field. */
-export function parsePracticeAssignmentFile(text: string, fileName: string): PracticeAssignment {
+export function parsePracticeFile(text: string, fileName: string): PracticeAssignment {
   const file = v.safeParse(v.pipe(v.string(), v.parseJson(), v.looseObject({ practice: v.number() })), text.trim())
   if (!file.success)
     throw new Error(`${fileName} is not a practice assignment file. Save the assignment again from its page.`)

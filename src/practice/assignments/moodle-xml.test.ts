@@ -1,6 +1,6 @@
 import { Window } from 'happy-dom'
 import { expect, test } from 'vitest'
-import { questionCatalog, type QuestionCatalogEntry } from '../questions/question-catalog.ts'
+import { questionCatalog, type QuestionCatalogEntry } from '../questions/catalog.ts'
 import { loadLatestQuestionType } from '../questions/question-registry.ts'
 import type { AnswerField, QuestionAnswer, QuestionType } from '../questions/question-type.ts'
 import { generateAssignedQuestions, type AssignedQuestion } from './question-sheets.ts'

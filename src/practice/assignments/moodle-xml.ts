@@ -1,10 +1,10 @@
 /** Writes Moodle XML with questions of the type "Embedded answers (Cloze)". */
 import { groupBy } from '../../lib/lists.ts'
-import { escapeXmlText, figureToSvg } from '../figure/to-svg.ts'
-import { parseAnswerNumbers } from '../questions/read-and-grade-answers.ts'
-import { formatQuestionFragment } from '../questions/question-url.ts'
+import { escapeXmlText, figureToSvg } from '../figure/svg.ts'
+import { parseAnswerNumbers } from '../questions/answers.ts'
+import { formatQuestionFragment } from '../questions/url.ts'
 import type { AnswerField, QuestionAnswer } from '../questions/question-type.ts'
-import { formatQuestionAnswer, getAllCorrectAnswers, getAnswerFieldValues } from './format-answers.ts'
+import { formatQuestionAnswer, getAllCorrectAnswers, getAnswerFieldValues } from './answer-text.ts'
 import type { AssignedQuestion } from './question-sheets.ts'
 
 /** A value of one field: a right one, or a misconception's with its diagnosis. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { questionCatalog } from '../questions/question-catalog.ts'
+import { questionCatalog } from '../questions/catalog.ts'
 import { loadLatestQuestionType } from '../questions/question-registry.ts'
-import { generateQuestion, getQuestionTrapForSeed } from '../questions/question-type.ts'
+import { generateQuestion, getTrapForSeed } from '../questions/question-type.ts'
 import { generateAssignedQuestions, type QuestionSheetSpec } from './question-sheets.ts'
 
 const types = await Promise.all(
@@ -33,7 +33,7 @@ test('all students get the same traps, unless that would give away answers', () 
   const questions = generate()
   const hasOneTrap = types.map(({ type }) => {
     const traps = questions.flatMap((question) =>
-      question.type === type ? getQuestionTrapForSeed(type.traps, question.address.seed) : [],
+      question.type === type ? getTrapForSeed(type.traps, question.address.seed) : [],
     )
     return new Set(traps).size === 1
   })

@@ -1,8 +1,8 @@
-import { hashId } from '../../core/engine/random.ts'
-import { MAX_QUESTION_SEED, type GeneratedQuestionRef } from '../questions/question-url.ts'
-import { createSequentialRng } from '../../core/engine/keyed-rng.ts'
+import { hashId } from '../../core/engine/primitives/random.ts'
+import { MAX_QUESTION_SEED, type GeneratedQuestionRef } from '../questions/url.ts'
+import { createSequentialRng } from '../../core/engine/primitives/keyed-rng.ts'
 import type { LoadedQuestionType } from '../questions/question-registry.ts'
-import { generateQuestion, getQuestionTrapForSeed } from '../questions/question-type.ts'
+import { generateQuestion, getTrapForSeed } from '../questions/question-type.ts'
 
 export interface QuestionSheetSpec {
   readonly name: string
@@ -43,7 +43,7 @@ export function* generateAssignedQuestions(assignment: QuestionSheetSpec): Gener
       )) {
         for (let tries = 1; ;) {
           const seed = random.integer(0, MAX_QUESTION_SEED)
-          if (getQuestionTrapForSeed(type.traps, seed) !== trap) continue
+          if (getTrapForSeed(type.traps, seed) !== trap) continue
           const given = generateQuestion(type, seed)
           const fingerprint = JSON.stringify([entry.id, given])
           if (seen.has(fingerprint) && tries++ < MAX_TRIES) continue

@@ -1,9 +1,9 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import type { Figure, FigureGesture, FigureLayoutMode } from '../figure/figure.ts'
 import type { NotationSource } from './notation.ts'
 
 /** The exact size of a set, and its first `MAX_LISTED_SOLUTIONS` members in lexicographic order. */
-export interface TruncatedListWithTotal<T> {
+export interface TruncatedList<T> {
   readonly count: number
   readonly list: readonly T[]
 }

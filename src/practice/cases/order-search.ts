@@ -1,4 +1,4 @@
-import { MAX_LISTED_SOLUTIONS, type TruncatedListWithTotal } from './case-kind.ts'
+import { MAX_LISTED_SOLUTIONS, type TruncatedList } from './case-kind.ts'
 
 /** A search for the orders in which operations or transactions can run. Items are indexes, and sets are bit masks. */
 export interface OrderSearchProblem {
@@ -18,7 +18,7 @@ export interface OrderSearchBudget {
   stepsLeft: number
 }
 
-export interface OrderSearchResult extends TruncatedListWithTotal<readonly number[]> {
+export interface OrderSearchResult extends TruncatedList<readonly number[]> {
   /** A longest beginning of an order. It shows where an unsuccessful search gets stuck. */
   readonly longestPrefix: readonly number[]
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import type { QuestionCatalogEntry } from '../questions/question-catalog.ts'
-import { createSequentialRng } from '../../core/engine/keyed-rng.ts'
+import type { QuestionCatalogEntry } from '../questions/catalog.ts'
+import { createSequentialRng } from '../../core/engine/primitives/keyed-rng.ts'
 import type { LoadedQuestionType } from '../questions/question-registry.ts'
-import { getQuestionTrapForSeed, type QuestionType } from '../questions/question-type.ts'
+import { getTrapForSeed, type QuestionType } from '../questions/question-type.ts'
 import { mergeAttemptLogs, readAttemptLog, serializeAttemptLog, type QuestionAttempt } from './attempt-log.ts'
 import {
-  findQuestionTrapsDueForReview,
+  findDueTraps,
   findRecurringMisconceptions,
   getQuestionTypeMastery,
   pickNextQuestion,
@@ -34,9 +34,7 @@ const createLog = (answers: readonly (readonly [day: number, score: number])[], 
 const rightOn = (...days: number[]) => days.map((day) => [day, 1] as const)
 
 const findDueDay = (log: readonly QuestionAttempt[]) =>
-  Array.from({ length: 200 }, (_, day) => day).find(
-    (day) => findQuestionTrapsDueForReview(log, [single], day).length > 0,
-  )
+  Array.from({ length: 200 }, (_, day) => day).find((day) => findDueTraps(log, [single], day).length > 0)
 
 test('two right answers in a row master a trap, or three if guessing is easy', () => {
   const getMastery = (scores: number[], type = single) =>
@@ -80,11 +78,11 @@ test('a misconception recurs if it explains two of the last ten answers', () => 
 test('new questions prefer open traps, but also have mastered ones', () => {
   const double = createType('a', ['open', 'mastered'])
   const log = createLog(rightOn(...Array<number>(20).fill(0))).filter(
-    ({ seed }) => getQuestionTrapForSeed(double.type.traps, seed) === 'mastered',
+    ({ seed }) => getTrapForSeed(double.type.traps, seed) === 'mastered',
   )
   const random = createSequentialRng(1, 'test')
   const open = Array.from({ length: 100 }, () => pickNextQuestion(log, double, 0, random)).filter(
-    ({ seed }) => getQuestionTrapForSeed(double.type.traps, seed) === 'open',
+    ({ seed }) => getTrapForSeed(double.type.traps, seed) === 'open',
   )
   expect(open.length).toBeGreaterThan(75)
   expect(open.length).toBeLessThan(100)

@@ -1,9 +1,9 @@
 import { groupBy } from '../../lib/lists.ts'
-import type { GeneratedQuestionRef } from '../questions/question-url.ts'
-import type { QuestionCatalogEntry } from '../questions/question-catalog.ts'
-import type { SequentialRng } from '../../core/engine/keyed-rng.ts'
+import type { GeneratedQuestionRef } from '../questions/url.ts'
+import type { QuestionCatalogEntry } from '../questions/catalog.ts'
+import type { SequentialRng } from '../../core/engine/primitives/keyed-rng.ts'
 import type { LoadedQuestionType } from '../questions/question-registry.ts'
-import { getQuestionTrapForSeed } from '../questions/question-type.ts'
+import { getTrapForSeed } from '../questions/question-type.ts'
 import type { QuestionAttempt } from './attempt-log.ts'
 
 type Log = readonly QuestionAttempt[]
@@ -34,7 +34,7 @@ const getAttempts = (log: Log, { entry, version }: LoadedQuestionType): Log =>
 function getTrapProgress(log: Log, loaded: LoadedQuestionType): TrapProgress[] {
   const { traps } = loaded.type
   const required = getMasteryStreakLength(loaded.entry)
-  const attemptsByTrap = groupBy(getAttempts(log, loaded), ({ seed }) => getQuestionTrapForSeed(traps, seed))
+  const attemptsByTrap = groupBy(getAttempts(log, loaded), ({ seed }) => getTrapForSeed(traps, seed))
   return [...new Set(traps)].map((trap) => {
     let [streak, reviews, dueDay] = [0, 0, Infinity]
     for (const { score, day } of attemptsByTrap.get(trap) ?? []) {
@@ -56,7 +56,7 @@ export function getQuestionTypeMastery(log: Log, loaded: LoadedQuestionType): nu
   return traps.reduce((sum, { streak }) => sum + streak, 0) / (traps.length * getMasteryStreakLength(loaded.entry))
 }
 
-export const findQuestionTrapsDueForReview = (log: Log, types: readonly LoadedQuestionType[], today: number) =>
+export const findDueTraps = (log: Log, types: readonly LoadedQuestionType[], today: number) =>
   types.flatMap((loaded) =>
     getTrapProgress(log, loaded).flatMap(({ trap, dueDay }) => (dueDay <= today ? { loaded, trap } : [])),
   )
@@ -84,7 +84,7 @@ function pickUnseenQuestion(
   const seen = new Set(getAttempts(log, loaded).map(({ seed }) => seed))
   for (;;) {
     const seed = random.integer(0, MAX_NEW_SEED)
-    if (!seen.has(seed) && getQuestionTrapForSeed(loaded.type.traps, seed) === trap)
+    if (!seen.has(seed) && getTrapForSeed(loaded.type.traps, seed) === trap)
       return { type: loaded.entry.id, version: loaded.version, seed }
   }
 }
@@ -109,7 +109,7 @@ export function pickReviewQuestion(
   today: number,
   random: SequentialRng,
 ): GeneratedQuestionRef | undefined {
-  const due = random.shuffle(findQuestionTrapsDueForReview(log, types, today))
+  const due = random.shuffle(findDueTraps(log, types, today))
   const next = due.find(({ loaded }) => loaded.entry.id !== log.at(-1)?.type) ?? due[0]
   return next && pickUnseenQuestion(log, next.loaded, next.trap, random)
 }

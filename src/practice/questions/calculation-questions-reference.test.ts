@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { runTestScenario } from '../../core/engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { questionType as election } from './coordination/election-messages.v1.ts'

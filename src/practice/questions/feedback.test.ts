@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { questionType as sequential } from './consistency/sequential.v1.ts'
 import { questionType as election } from './coordination/election-messages.v1.ts'
 import { questionType as causalDelivery } from './logical-time/causal-delivery.v1.ts'
-import { generateQuestion, getQuestionTrapForSeed } from './question-type.ts'
+import { generateQuestion, getTrapForSeed } from './question-type.ts'
 import { questionType as quorum } from './replication/quorum.v1.ts'
 
 it('names a misconception only as a possible cause if it explains just one of the numbers', () => {
@@ -23,7 +23,7 @@ it('diagnoses each misconception about causal delivery in some question', () => 
   const diagnosed = causalDelivery.traps.flatMap((trap) => {
     const given = generateQuestion(
       causalDelivery,
-      seeds.find((seed) => getQuestionTrapForSeed(causalDelivery.traps, seed) === trap) ?? 0,
+      seeds.find((seed) => getTrapForSeed(causalDelivery.traps, seed) === trap) ?? 0,
     )
     return Object.values(causalDelivery.misconceptions).flatMap(
       (misconception) => causalDelivery.grade(given, misconception.answer(given)).misconceptions,

@@ -1,6 +1,6 @@
 import type { Figure, FigureLayoutMode, FigureShape } from '../figure/figure.ts'
-import { drawFigureLabel } from '../figure/draw-labels-and-tables.ts'
-import { getSingleValueAnswer, isSameAnswer, isSameFieldValue } from './read-and-grade-answers.ts'
+import { drawFigureLabel } from '../figure/elements.ts'
+import { getSingleValueAnswer, isSameAnswer, isSameFieldValue } from './answers.ts'
 import type { AnswerField, QuestionAnswer, QuestionFeedback, QuestionType } from './question-type.ts'
 
 /** Helpers of the questions that ask for a few numbers. */
@@ -42,7 +42,7 @@ export function gradeEachField<Given>(
 }
 
 /** Adds a row of inputs below a figure. With a `key`, it marks them and writes the right value below a wrong one. */
-export function addNumberInputsToFigure(
+export function addNumberInputs(
   { width, height: top, shapes }: Figure,
   fields: readonly AnswerField[],
   layout: FigureLayoutMode,

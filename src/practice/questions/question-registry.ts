@@ -1,4 +1,4 @@
-import type { QuestionCatalogEntry } from './question-catalog.ts'
+import type { QuestionCatalogEntry } from './catalog.ts'
 import type { QuestionType } from './question-type.ts'
 
 /** Each file is named `<type>.v<version>.ts`. A published version never changes its questions; add a new one instead. */

@@ -1,6 +1,6 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import type { Figure, FigureGesture, FigureLayoutMode } from '../figure/figure.ts'
-import { createSequentialRng, type SequentialRng } from '../../core/engine/keyed-rng.ts'
+import { createSequentialRng, type SequentialRng } from '../../core/engine/primitives/keyed-rng.ts'
 
 /** An answer maps field ids to values. An unanswered field is absent. */
 export type QuestionAnswer = Readonly<Record<string, string | readonly string[]>>
@@ -82,12 +82,12 @@ export interface QuestionType<Given = unknown> {
 const MAX_ATTEMPTS = 20_000
 
 /** Returns the trap (the kind of instance) that a seed selects, without generating the question. */
-export const getQuestionTrapForSeed = (traps: readonly string[], seed: number): string =>
+export const getTrapForSeed = (traps: readonly string[], seed: number): string =>
   createSequentialRng(seed, 'trap').pick(traps)
 
 /** Generates the question of a seed, which is an integer from 0 to 2³² − 1. */
 export function generateQuestion<Given>(type: QuestionType<Given>, seed: number): Given {
-  const trap = getQuestionTrapForSeed(type.traps, seed)
+  const trap = getTrapForSeed(type.traps, seed)
   const random = createSequentialRng(seed, 'instance')
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const given = type.generate(random, trap)

@@ -1,11 +1,11 @@
 import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
-import { hashId } from '../../core/engine/random.ts'
+import { hashId } from '../../core/engine/primitives/random.ts'
 import { runScenarioHeadless } from '../../runtime/verdicts.ts'
 import { loadWorksheetCase } from '../cases/kind-registry.ts'
 import { PAGE_WIDTH_PT } from '../figure/figure.ts'
-import { findFigureDefects } from '../figure/find-figure-defects.ts'
+import { findFigureDefects } from '../figure/defects.ts'
 import { loadQuestionType } from './question-registry.ts'
 import { generateQuestion, type QuestionAnswer } from './question-type.ts'
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { median, percentile } from '../../core/checkers/availability-latency-metrics.ts'
+import { median, percentile } from '../../core/checkers/metrics.ts'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { runScenarioHeadless } from '../verdicts.ts'
 import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED } from './run-outcome.ts'
@@ -14,7 +14,7 @@ import {
   buildMetricSample,
   type CensoredNumber,
 } from './metric-sample.ts'
-import { applySweepPoint } from './apply-sweep-point.ts'
+import { applySweepPoint } from './sweep-point.ts'
 import { fakeOutcomeWithMetric } from './testing/outcomes.ts'
 
 const columns = { checks: [{ id: 'safe', title: 'Safe' }], measures: [{ id: 'tookMs', unit: 'ms' }] }

@@ -1,5 +1,5 @@
-import { median, percentile } from '../../core/checkers/availability-latency-metrics.ts'
-import { formatAllowedValues, ScenarioError, formatValueForError } from '../../core/engine/scenario-errors.ts'
+import { median, percentile } from '../../core/checkers/metrics.ts'
+import { formatAllowedValues, ScenarioError, formatValueForError } from '../../core/engine/scenario/errors.ts'
 import { sum } from '../../lib/lists.ts'
 import { VERDICT_VIOLATED, VERDICT_UNDECIDED, type BatchChecksAndMetrics, type BatchRunOutcome } from './run-outcome.ts'
 
@@ -9,7 +9,7 @@ import { VERDICT_VIOLATED, VERDICT_UNDECIDED, type BatchChecksAndMetrics, type B
  */
 
 /** A metric id, or a check id. A check counts as 1 if violated and 0 otherwise, so its mean is a failure rate. */
-export type BatchMetricOrCheckRef = { readonly measure: string } | { readonly check: string }
+export type MetricOrCheckRef = { readonly measure: string } | { readonly check: string }
 
 /** An exact number, or a lower bound if the run ended before the value was known. */
 export type CensoredNumber = number | { readonly atLeast: number }
@@ -36,7 +36,7 @@ export interface MetricSample {
 /** Collects one metric from `outcomes` (sorted by seed). Throws `ScenarioError` for an unknown id. */
 export function buildMetricSample(
   outcomes: readonly BatchRunOutcome[],
-  metric: BatchMetricOrCheckRef,
+  metric: MetricOrCheckRef,
   columns: BatchChecksAndMetrics,
 ): MetricSample {
   const index = findColumnIndex(metric, columns)
@@ -61,7 +61,7 @@ export function buildMetricSample(
   }
 }
 
-function findColumnIndex(metric: BatchMetricOrCheckRef, { checks, measures }: BatchChecksAndMetrics): number {
+function findColumnIndex(metric: MetricOrCheckRef, { checks, measures }: BatchChecksAndMetrics): number {
   const [path, id, known] = 'check' in metric ? ['check', metric.check, checks] : ['measure', metric.measure, measures]
   const ids = known.map((column) => column.id)
   if (!ids.includes(id)) throw new ScenarioError(path, formatValueForError(id), formatAllowedValues(ids))

@@ -1,13 +1,8 @@
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { VERDICT_VIOLATED, type BatchChecksAndMetrics, type BatchRunOutcome } from './run-outcome.ts'
-import {
-  getOutcomeMetricValue,
-  isCensoredNumber,
-  censoredLowerBound,
-  type BatchMetricOrCheckRef,
-} from './metric-sample.ts'
+import { getOutcomeMetricValue, isCensoredNumber, censoredLowerBound, type MetricOrCheckRef } from './metric-sample.ts'
 
-export const getBatchMetricId = (metric: BatchMetricOrCheckRef): string =>
+export const getBatchMetricId = (metric: MetricOrCheckRef): string =>
   'check' in metric ? metric.check : metric.measure
 
 /** Ids of the metrics and checks worth plotting. Metrics that no run has, or that apply to none, are omitted. */
@@ -55,7 +50,7 @@ const lowerIsWorse = new Set(['ok', 'availability', 'goodput'])
 const higherIsWorse = new Set(['failed', 'unknown', 'ackedLost', 'messagesSent', 'bytesSent'])
 
 /** Returns the percentile of the worst run: 100 if higher values are worse, 0 if lower ones are, else `undefined`. */
-export function getWorstRunPercentileRank(metric: BatchMetricOrCheckRef, { stakes }: Scenario): 0 | 100 | undefined {
+export function getWorstPercentile(metric: MetricOrCheckRef, { stakes }: Scenario): 0 | 100 | undefined {
   if ('check' in metric) return 100
   const { measure } = metric
   if (stakes?.measure === measure) return stakes.of === undefined && stakes.atLeast === undefined ? 100 : 0

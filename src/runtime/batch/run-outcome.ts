@@ -1,8 +1,8 @@
-import type { RunBudget } from '../../core/engine/run-budget.ts'
-import { createCheckersAndMetrics } from '../../core/checkers/checkers-and-metrics.ts'
+import type { RunBudget } from '../../core/engine/run/budget.ts'
+import { createCheckersAndMetrics } from '../../core/checkers/registry.ts'
 import { getScenarioCheckerReducers, createCheckerReducers } from '../../core/checkers/checker-reducers.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { runScenarioHeadless, type HeadlessRunResult } from '../verdicts.ts'
 
 /** A checker's verdict as a small integer, because a batch keeps thousands of runs in memory. */

@@ -1,9 +1,9 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { ScenarioError } from '../../core/engine/scenario-errors.ts'
-import { createRunPlan } from '../../core/engine/run-plan.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { ScenarioError } from '../../core/engine/scenario/errors.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import type { SweepParameter, SweepParameterValue } from './sweep-parameters.ts'
-import { applySweepPoint } from './apply-sweep-point.ts'
+import { applySweepPoint } from './sweep-point.ts'
 
 export interface SweepAxis {
   readonly parameter: SweepParameter
@@ -18,14 +18,14 @@ export interface SweepParameterSetting {
 export const getSweepAxisSettings = ({ parameter, values }: SweepAxis): readonly SweepParameterSetting[] =>
   values.map((value) => ({ parameter, value }))
 
-export type SweepCellScenarioOrError = { readonly scenario: Scenario } | { readonly error: string }
+export type SweepCellResult = { readonly scenario: Scenario } | { readonly error: string }
 
 /** Applies the settings to `base` and returns the scenario as normalized by `createRunPlan`. */
 export function buildSweepCellScenario(
   base: Scenario,
   protocol: Protocol,
   settings: readonly SweepParameterSetting[],
-): SweepCellScenarioOrError {
+): SweepCellResult {
   try {
     const patched = settings.reduce(
       (scenario, { parameter, value }) => applySweepPoint(scenario, { patch: parameter.patchAt(value, scenario) }),

@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import type { Intervention } from '../../core/engine/interventions.ts'
-import { createRunPlan } from '../../core/engine/run-plan.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { getSweepParameters, getDefaultSweepValues, type SweepParameterValue } from './sweep-parameters.ts'
 import { buildSweepCellScenario } from './sweep-grid.ts'
 import { getSweepRangeAround, getSweepRangeValues } from './sweep-values.ts'
-import { wilsonInterval } from './sample-summary-stats.ts'
+import { wilsonInterval } from './statistics.ts'
 
 async function loadParameters(id: string, changes: Partial<Scenario> = {}) {
   const scenario = { ...(await loadScenario(id)), ...changes }

@@ -1,8 +1,8 @@
-import type { ProtocolKnob } from '../../core/engine/protocol-settings.ts'
-import { isRecord, ScenarioError } from '../../core/engine/scenario-errors.ts'
-import type { RunPlan } from '../../core/engine/run-plan.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { withDefaultNetworkDelays } from './network-delay-jitter.ts'
+import type { ProtocolKnob } from '../../core/engine/protocol/settings.ts'
+import { isRecord, ScenarioError } from '../../core/engine/scenario/errors.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { withDefaultDelays } from './jitter.ts'
 import {
   getSweepableInterventions,
   rescheduleIntervention,
@@ -15,8 +15,8 @@ import {
   getSweepRangeValues,
   type SweepParameterScale,
 } from './sweep-values.ts'
-import type { SweepPoint } from './apply-sweep-point.ts'
-import { getApplicableKnobs } from '../../core/engine/applicable-settings.ts'
+import type { SweepPoint } from './sweep-point.ts'
+import { getApplicableKnobs } from '../../core/engine/protocol/applicable-settings.ts'
 
 /** One value of a swept parameter, such as a timeout, a mode or a flag. */
 
@@ -146,10 +146,10 @@ function rangeParameters(
 }
 
 function networkParameters({ network }: Scenario): readonly SweepParameter[] {
-  const { delayMs, links = [], regions = [], lossPct = 0 } = withDefaultNetworkDelays(network)
+  const { delayMs, links = [], regions = [], lossPct = 0 } = withDefaultDelays(network)
   const hasUniformDelay = delayMs && regions.length === 0 && links.every((link) => !link.delayMs)
   const withDelay = (range: Range, scenario: Scenario) => ({
-    network: { ...withDefaultNetworkDelays(scenario.network), delayMs: range },
+    network: { ...withDefaultDelays(scenario.network), delayMs: range },
   })
   const lossGap = lossPct > 0 ? getNiceStepSize(lossPct / 2, MICROSECOND_MS) : 5
   const limits = { min: 0, max: MAX_DELAY_MS }
@@ -165,7 +165,7 @@ function networkParameters({ network }: Scenario): readonly SweepParameter[] {
       domain: { min: 0, max: 1000, resolution: MICROSECOND_MS, defaults: { gap: 0.5, min: 0.5 } },
       settingAt: identity,
       patchAt: (factor, scenario) => ({
-        network: scaleDelays(withDefaultNetworkDelays(scenario.network), Number(factor)),
+        network: scaleDelays(withDefaultDelays(scenario.network), Number(factor)),
       }),
     },
     {

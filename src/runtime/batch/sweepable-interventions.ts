@@ -1,5 +1,5 @@
-import { getEditInterventions, groupSimultaneousLinkEdits } from '../../core/engine/user-script-edits.ts'
-import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
+import { getEditInterventions, toUserEdits } from '../../core/engine/scenario/user-edits.ts'
+import { getInterventionTraits, type Intervention } from '../../core/engine/faults/interventions.ts'
 import { roundToSixDecimals } from './sweep-values.ts'
 
 /** A fault, repair or request in the script whose start time a parameter sweep can vary. */
@@ -24,7 +24,7 @@ export function getSweepableInterventions(script: readonly Intervention[]): read
   if (script.length > MAX_SCRIPT_LENGTH) return []
   const endings = findFaultEndings(script)
   const indexes = new Map(script.map((intervention, index) => [intervention, index]))
-  return groupSimultaneousLinkEdits(script)
+  return toUserEdits(script)
     .filter(({ intervention }) => !('sentAtMs' in intervention) || intervention.sentAtMs === undefined)
     .map((group) => {
       const own = getEditInterventions(group)

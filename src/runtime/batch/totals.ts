@@ -1,4 +1,4 @@
-import { median, percentile } from '../../core/checkers/availability-latency-metrics.ts'
+import { median, percentile } from '../../core/checkers/metrics.ts'
 import { sum } from '../../lib/lists.ts'
 import {
   VERDICT_VIOLATED,

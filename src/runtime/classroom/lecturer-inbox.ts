@@ -1,6 +1,6 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { hashToUint32 } from './room-code.ts'
-import { classroomLimits, type LecturerBroadcastContent, type StudentMessage } from './messages.ts'
+import { classroomLimits, type BroadcastContent, type StudentMessage } from './messages.ts'
 
 /** The lecturer's record of presence, votes and submissions. The inner maps are keyed by phone id. */
 export interface LecturerInbox {
@@ -29,7 +29,7 @@ export function applyStudentMessage(
   inbox: LecturerInbox,
   phone: string,
   message: StudentMessage,
-  content: LecturerBroadcastContent,
+  content: BroadcastContent,
 ): LecturerInbox | undefined {
   const next = withPhone(inbox, phone)
   if ('link' in message) {
@@ -54,7 +54,7 @@ function withPhone(inbox: LecturerInbox, phone: string): LecturerInbox {
 }
 
 /** Returns true if question or exercise `id` has the maximum number of responses, which suggests a bot. */
-export const hasMaxStudentResponses = ({ votes, submissions }: LecturerInbox, id: number): boolean =>
+export const hasMaxResponses = ({ votes, submissions }: LecturerInbox, id: number): boolean =>
   ((votes.get(id) ?? submissions.get(id))?.size ?? 0) >= classroomLimits.phones
 
 export function clearInboxResponses(inbox: LecturerInbox, id: number): LecturerInbox {
@@ -76,7 +76,7 @@ export function countVotesByOption({ votes }: LecturerInbox, question: number, o
 }
 
 /** Counts the phones that are connected, plus those that voted on `question` and then disconnected. */
-export const countConnectedOrVotedPhones = ({ connected, votes }: LecturerInbox, question: number): number =>
+export const countParticipants = ({ connected, votes }: LecturerInbox, question: number): number =>
   new Set([...connected, ...(votes.get(question)?.keys() ?? [])]).size
 
 /** Returns the hash that confirms a vote or submission. Only the phone that sent it can recognize the hash. */
@@ -86,7 +86,7 @@ export const createVoteReceipt = (phone: string, question: number, choice: numbe
   createReceiptHash(phone, `${question} ${choice}`)
 
 /** Returns the confirmation hashes of a question's votes, sorted so that they do not reveal the voting order. */
-export const getStudentVoteReceipts = memoizeWeak((choices: ReadonlyMap<string, number>, question: number) =>
+export const getVoteReceipts = memoizeWeak((choices: ReadonlyMap<string, number>, question: number) =>
   [...choices].map(([phone, choice]) => createVoteReceipt(phone, question, choice)).toSorted((a, b) => a - b),
 )
 

@@ -1,11 +1,11 @@
 import * as v from 'valibot'
-import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
+import { untrustedInputLimits } from '../../core/engine/scenario/input-limits.ts'
 import {
   shortListSchema,
   boundedListSchema,
   integerRangeSchema,
   type DeepReadonly,
-} from '../../core/engine/schema-primitives.ts'
+} from '../../core/engine/scenario/schema-primitives.ts'
 import { textSlideSchema } from '../lecture/text-slide.ts'
 import { signClassroomMessage, verifyClassroomMessage, type RoomSigningKey } from './signatures.ts'
 
@@ -69,7 +69,7 @@ const broadcastSchema = v.strictObject({
 })
 
 export type LecturerBroadcast = DeepReadonly<v.InferOutput<typeof broadcastSchema>>
-export type LecturerBroadcastContent = Pick<LecturerBroadcast, keyof typeof contentFields>
+export type BroadcastContent = Pick<LecturerBroadcast, keyof typeof contentFields>
 
 export const voteSchema = v.strictObject({ question: id, choice })
 export const submissionMessageSchema = v.strictObject({ exercise: id, link })
@@ -94,11 +94,11 @@ export function parseClassroomMessage<Schema extends v.GenericSchema>(
   }
 }
 
-export const signLecturerBroadcast = (secret: RoomSigningKey, broadcast: LecturerBroadcast): string =>
+export const signBroadcast = (secret: RoomSigningKey, broadcast: LecturerBroadcast): string =>
   signClassroomMessage(secret, JSON.stringify(broadcast))
 
 /** Verifies and parses a broadcast. Returns `undefined` if it is malformed or its signer does not match `code`. */
-export function verifyLecturerBroadcast(
+export function verifyBroadcast(
   text: string,
   code: string,
 ): { readonly code: string; readonly broadcast: LecturerBroadcast } | undefined {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { countVotesByOption, hasMaxStudentResponses, countConnectedOrVotedPhones } from './lecturer-inbox.ts'
+import { countVotesByOption, hasMaxResponses, countParticipants } from './lecturer-inbox.ts'
 import {
   deriveMqttClientId,
   parseRoomCode,
@@ -10,44 +10,39 @@ import {
 } from './room-code.ts'
 import {
   reduceLecturerSession,
-  createLecturerSessionState,
+  createLecturerState,
   type LecturerSessionState,
   type LecturerSessionEvent,
-} from './lecturer-state-machine.ts'
+} from './lecturer.ts'
 import {
   classroomLimits,
-  verifyLecturerBroadcast,
+  verifyBroadcast,
   parseStudentMessage,
-  signLecturerBroadcast,
+  signBroadcast,
   type LecturerBroadcast,
-  type LecturerBroadcastContent,
+  type BroadcastContent,
 } from './messages.ts'
 import {
   getCurrentVoteChoice,
   isStudentVoteCounted,
   isSubmissionReceived,
   reduceStudentPhone,
-  createStudentPhoneState,
+  createPhoneState,
   type StudentPhoneState,
   type StudentPhoneEvent,
-} from './student-state-machine.ts'
-import {
-  roomCodeFromSecret,
-  createLecturerBrokerPassword,
-  verifyLecturerBrokerPassword,
-  signClassroomMessage,
-} from './signatures.ts'
-import { collidingRoomCodeTestKeys } from './testing/colliding-secrets.ts'
+} from './student.ts'
+import { roomCodeFromSecret, createBrokerPassword, verifyBrokerPassword, signClassroomMessage } from './signatures.ts'
+import { collidingSecrets } from './testing/colliding-secrets.ts'
 
-const [secret, collidingSecret] = collidingRoomCodeTestKeys
+const [secret, collidingSecret] = collidingSecrets
 const code = roomCodeFromSecret(secret)
 const link = '#Cabcdefgh'
 const question = { id: 7, link, options: 4 }
 const broadcastAt = (turn: number, more: Partial<LecturerBroadcast> = {}, signer: string = secret) =>
-  signLecturerBroadcast(signer, { v: 1, turn, since: 1, ...more })
+  signBroadcast(signer, { v: 1, turn, since: 1, ...more })
 const receive = (phone: StudentPhoneState, ...texts: readonly string[]) =>
   texts.reduce((before, text) => reduceStudentPhone(before, { type: 'received', text })[0], phone)
-const newPhone = (roomCode = code, saved?: object) => createStudentPhoneState('P', roomCode, JSON.stringify(saved))
+const newPhone = (roomCode = code, saved?: object) => createPhoneState('P', roomCode, JSON.stringify(saved))
 const broadcastEvent = (text: string): LecturerSessionEvent => ({
   type: 'received',
   messages: [{ topic: getLecturerMqttTopic(code), text, isRetained: false }],
@@ -60,13 +55,11 @@ class Room {
   queue: string[] = []
   readonly history: string[] = []
   subscriptions: readonly string[] | 'all' = 'all'
-  lecturer: LecturerSessionState = createLecturerSessionState(secret)
+  lecturer: LecturerSessionState = createLecturerState(secret)
   readonly phones: StudentPhoneState[]
 
-  constructor(count: number, content: LecturerBroadcastContent = { question }) {
-    this.phones = Array.from({ length: count }, (_, i) =>
-      createStudentPhoneState(deriveMqttClientId(code, `${i}`), code),
-    )
+  constructor(count: number, content: BroadcastContent = { question }) {
+    this.phones = Array.from({ length: count }, (_, i) => createPhoneState(deriveMqttClientId(code, `${i}`), code))
     this.dispatch({ type: 'setContent', content })
     this.settle()
   }
@@ -144,18 +137,18 @@ describe('room code', () => {
   })
 
   test('is given up on a collision before the first broadcast, but never afterwards', () => {
-    const [opening] = reduceLecturerSession(createLecturerSessionState(secret), { type: 'up' }, 0)
+    const [opening] = reduceLecturerSession(createLecturerState(secret), { type: 'up' }, 0)
     const collision = broadcastAt(5, {}, collidingSecret)
     expect(reduceLecturerSession(opening, broadcastEvent(collision), 10)).toMatchObject([{ status: 'taken' }, []])
     const room = new Room(0)
     room.publish(collision)
     room.settle()
-    expect([room.lecturer.status, verifyLecturerBroadcast(room.retained, code)?.code]).toEqual(['open', code])
+    expect([room.lecturer.status, verifyBroadcast(room.retained, code)?.code]).toEqual(['open', code])
   })
 
   test('has an ownership proof that is valid for one connection and is never a broadcast', () => {
-    const proofs = [...['A', 'B'].map((id) => createLecturerBrokerPassword(secret, id)), broadcastAt(1)]
-    expect(proofs.map((proof) => verifyLecturerBrokerPassword(proof, 'A'))).toEqual([code, undefined, undefined])
+    const proofs = [...['A', 'B'].map((id) => createBrokerPassword(secret, id)), broadcastAt(1)]
+    expect(proofs.map((proof) => verifyBrokerPassword(proof, 'A'))).toEqual([code, undefined, undefined])
   })
 })
 
@@ -164,9 +157,9 @@ describe('message validation', () => {
     const text = broadcastAt(3, { question })
     fc.assert(
       fc.property(fc.nat(text.length - 1), fc.string({ minLength: 1, maxLength: 1 }), (i, character) => {
-        const read = verifyLecturerBroadcast(text.slice(0, i) + character + text.slice(i + 1), code)
+        const read = verifyBroadcast(text.slice(0, i) + character + text.slice(i + 1), code)
         // The last base64url character has unused bits.
-        expect([undefined, verifyLecturerBroadcast(text, code)]).toContainEqual(read)
+        expect([undefined, verifyBroadcast(text, code)]).toContainEqual(read)
       }),
       { numRuns: 30 },
     )
@@ -175,7 +168,7 @@ describe('message validation', () => {
   test('rejects a public key that is off the curve or would match every signature', () => {
     const keys = ['_'.repeat(43), 'A'.repeat(43), `Ag${'A'.repeat(41)}`, `AQ${'A'.repeat(41)}`]
     const texts = keys.map((key) => `${key}.AQ${'A'.repeat(84)}.{"v":1,"turn":1,"since":1}`)
-    expect(texts.map((text) => verifyLecturerBroadcast(text, ''))).toEqual(keys.map(() => undefined))
+    expect(texts.map((text) => verifyBroadcast(text, ''))).toEqual(keys.map(() => undefined))
   })
 
   test.each([
@@ -185,7 +178,7 @@ describe('message validation', () => {
     { turn: -1 },
   ])('rejects a signed broadcast that fails the schema: %#', (more) => {
     expect(
-      verifyLecturerBroadcast(signClassroomMessage(secret, JSON.stringify({ v: 1, turn: 1, since: 1, ...more })), code),
+      verifyBroadcast(signClassroomMessage(secret, JSON.stringify({ v: 1, turn: 1, since: 1, ...more })), code),
     ).toBeUndefined()
   })
 
@@ -228,10 +221,10 @@ describe('voting', () => {
           }
           if (action.kind === 'sleep') room.dispatchToPhone(action.index, { type: 'down' })
           if (action.kind === 'reload')
-            room.phones[action.index] = createStudentPhoneState(phone.id, code, JSON.stringify(phone.session))
+            room.phones[action.index] = createPhoneState(phone.id, code, JSON.stringify(phone.session))
           if (action.kind === 'lecturer reloads') {
             // Simulates a browser that stores only the key.
-            room.lecturer = { ...createLecturerSessionState(secret), isOwn: true, content: { question } }
+            room.lecturer = { ...createLecturerState(secret), isOwn: true, content: { question } }
             room.nowMs += 100
             room.publish('')
           }
@@ -261,7 +254,7 @@ describe('voting', () => {
     room.sendFrom(ana, '')
     room.dispatch({ type: 'setContent', content: { question: { ...question, votes: room.counts() } } })
     room.sendFrom(ben, '{"question":7,"choice":2}')
-    expect([room.counts(), countConnectedOrVotedPhones(room.lecturer.inbox, question.id)]).toEqual([[0, 1, 0, 0], 2])
+    expect([room.counts(), countParticipants(room.lecturer.inbox, question.id)]).toEqual([[0, 1, 0, 0], 2])
   })
 
   test('lets a phone detect that its vote came too late', () => {
@@ -280,7 +273,7 @@ describe('voting', () => {
     const votes = new Map([[question.id, new Map(fakeIds.map((phone) => [phone, 0]))]])
     room.lecturer = { ...room.lecturer, inbox: { ...room.lecturer.inbox, connected: new Set(fakeIds), votes } }
     room.dispatchToPhone(0, { type: 'choose', choice: 1 })
-    expect(hasMaxStudentResponses(room.lecturer.inbox, question.id)).toBe(true)
+    expect(hasMaxResponses(room.lecturer.inbox, question.id)).toBe(true)
     room.dispatch({ type: 'recount', id: question.id })
     room.settle()
     expect(room.counts()).toEqual([0, 1, 0, 0])
@@ -334,6 +327,6 @@ test('a lecturer tab yields the room to another tab with a newer broadcast', () 
 })
 
 test('a lecturer reconnects if its broadcasts are not echoed', () => {
-  const [connected] = reduceLecturerSession({ ...createLecturerSessionState(secret), isOwn: true }, { type: 'up' }, 1)
+  const [connected] = reduceLecturerSession({ ...createLecturerState(secret), isOwn: true }, { type: 'up' }, 1)
   expect(reduceLecturerSession(connected, { type: 'tick' }, 10_000)[1]).toEqual([{ do: 'reconnect' }])
 })

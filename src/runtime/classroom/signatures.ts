@@ -1,7 +1,7 @@
 import { getPublicKey, hashes, sign, verify } from '@noble/ed25519'
 import { sha512 } from '@noble/hashes/sha2.js'
 import { strToU8 } from 'fflate'
-import { fromBase64url, toBase64url } from '../share-link/base64url.ts'
+import { fromBase64url, toBase64url } from '../link/codec/base64url.ts'
 import { roomCodeFromKey } from './room-code.ts'
 
 /** A signed message has the form `<public key>.<signature>.<body>` and uses Ed25519 (RFC 8032). */
@@ -37,11 +37,11 @@ export function verifyClassroomMessage(text: string, code: string): { code: stri
 }
 
 /** Returns the lecturer's broker password. It signs the connection id, so that phones cannot replay it. */
-export const createLecturerBrokerPassword = (secret: RoomSigningKey, connection: string): string =>
+export const createBrokerPassword = (secret: RoomSigningKey, connection: string): string =>
   signClassroomMessage(secret, `I am ${connection}`)
 
 /** Returns the signer's room code if `proof` is valid for this connection, otherwise `undefined`. */
-export function verifyLecturerBrokerPassword(proof: string, connection: string): string | undefined {
+export function verifyBrokerPassword(proof: string, connection: string): string | undefined {
   const message = verifyClassroomMessage(proof, '')
   return message?.body === `I am ${connection}` ? message.code : undefined
 }

@@ -1,21 +1,21 @@
-import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
+import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
 import { microsToMs, type NodeId, type Protocol } from '../../core/engine/protocol.ts'
-import type { OpSemantics } from '../../core/engine/op-semantics.ts'
-import { getRandomByzantineStrategies, type FaultTargets } from '../../core/engine/random-faults.ts'
-import { appliesWithSettings } from '../../core/engine/protocol-settings.ts'
-import { getSystemAssumptions, resolveInitialConfig } from '../../core/engine/run-plan.ts'
-import type { SystemAssumptions, RandomWorkloadGenerator } from '../../core/engine/system-model.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { OpSemantics } from '../../core/engine/protocol/op-semantics.ts'
+import { getRandomByzantineStrategies, type FaultTargets } from '../../core/engine/faults/random-faults.ts'
+import { appliesWithSettings } from '../../core/engine/protocol/settings.ts'
+import { getSystemAssumptions, resolveInitialConfig } from '../../core/engine/plan.ts'
+import type { SystemAssumptions, WorkloadGenerator } from '../../core/engine/protocol/system-model.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 
 /** The scenario to which a search adds random faults, with the events, keys and timeouts of a run of it. */
-export interface FaultSearchBaseline extends FaultTargets {
+export interface Baseline extends FaultTargets {
   readonly protocol: Protocol
   readonly scenario: Scenario
   readonly model: SystemAssumptions
   /** The protocol's operations that exist with the scenario's settings. */
   readonly operations: Protocol['operations']
-  readonly typicalCluster: RandomWorkloadGenerator | undefined
+  readonly typicalCluster: WorkloadGenerator | undefined
   readonly keys: readonly string[]
   /** The keys that the workload adds or appends to, with the operation used. */
   readonly collections: ReadonlyMap<string, OpSemantics>
@@ -37,11 +37,7 @@ export const isAddOrAppendOp = (semantics: OpSemantics | undefined): semantics i
   semantics === 'add' || semantics === 'append'
 
 /** Collects what a fault search needs from a scenario and its trace: nodes, keys, timeouts and event times. */
-export function buildFaultSearchBaseline(
-  protocol: Protocol,
-  scenario: Scenario,
-  trace: readonly TraceEvent[] = [],
-): FaultSearchBaseline {
+export function buildBaseline(protocol: Protocol, scenario: Scenario, trace: readonly TraceEvent[] = []): Baseline {
   const requests = [...(scenario.workload ?? []), ...scenario.script.filter((entry) => entry.do === 'op')]
   const servers = toNodeSpecs('n', scenario.nodes).map(({ id }) => id)
   const dataRequests = requests.filter(
@@ -76,10 +72,7 @@ export function buildFaultSearchBaseline(
 const BURST_MS = 30
 
 /** Keeps only the events near the given one, so that several random faults hit the same request. */
-export function filterNearbyFaultAnchors(
-  baseline: FaultSearchBaseline,
-  { atMs }: FaultTimingAnchor,
-): FaultSearchBaseline {
+export function filterNearbyAnchors(baseline: Baseline, { atMs }: FaultTimingAnchor): Baseline {
   const near = baseline.anchors.filter((anchor) => Math.abs(anchor.atMs - atMs) <= BURST_MS)
   return { ...baseline, anchors: near.map((anchor, i) => ({ ...anchor, cumulativeWeight: i + 1 })) }
 }

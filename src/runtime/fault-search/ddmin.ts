@@ -48,7 +48,7 @@ function getRoundings(value: number): readonly number[] {
 }
 
 /** Returns a function that lists copies of an item with `field` rounded in different ways. */
-export const createFieldRoundingShrinker =
+export const createRoundingShrinker =
   (field: string) =>
   <T extends object>(item: T): readonly T[] => {
     const value = (item as Record<string, unknown>)[field]

@@ -1,9 +1,9 @@
 import type { Protocol } from '../../core/engine/protocol.ts'
-import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
-import { buildRandomFault, getFaultPeerCandidates, type FaultTimeAndTarget } from '../../core/engine/random-faults.ts'
-import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
-import { binarySearchPartitionPoint } from '../../lib/lists.ts'
-import type { FaultTimingAnchor, FaultSearchBaseline } from './baseline.ts'
+import type { KeyedRng } from '../../core/engine/primitives/keyed-rng.ts'
+import { buildRandomFault, getFaultPeers, type FaultTimeAndTarget } from '../../core/engine/faults/random-faults.ts'
+import { getInterventionTraits, type Intervention } from '../../core/engine/faults/interventions.ts'
+import { partitionPoint } from '../../lib/lists.ts'
+import type { FaultTimingAnchor, Baseline } from './baseline.ts'
 
 /** The kinds of fault that a protocol claims to tolerate, and that the search may therefore inject. */
 
@@ -21,12 +21,9 @@ export function randomSubset<T>(items: readonly T[], rng: KeyedRng): readonly T[
 }
 
 /** Picks a random event of the run near which to inject a fault, or sometimes any time and server. */
-export function pickRandomFaultAnchor(
-  { anchors, servers, scenario }: FaultSearchBaseline,
-  rng: KeyedRng,
-): FaultTimingAnchor {
+export function pickRandomFaultAnchor({ anchors, servers, scenario }: Baseline, rng: KeyedRng): FaultTimingAnchor {
   const weight = rng.fraction('anchor') * (anchors.at(-1)?.cumulativeWeight ?? 0)
-  const anchor = anchors[binarySearchPartitionPoint(anchors, ({ cumulativeWeight }) => cumulativeWeight < weight)]
+  const anchor = anchors[partitionPoint(anchors, ({ cumulativeWeight }) => cumulativeWeight < weight)]
   if (anchor && rng.chance('anchored', 0.85)) return anchor
   return {
     atMs: Math.floor(rng.fraction('at') * scenario.endMs * 0.7),
@@ -35,11 +32,7 @@ export function pickRandomFaultAnchor(
   }
 }
 
-export function randomFault(
-  baseline: FaultSearchBaseline,
-  kinds: ToleratedFaultKinds,
-  rng: KeyedRng,
-): readonly Intervention[] {
+export function randomFault(baseline: Baseline, kinds: ToleratedFaultKinds, rng: KeyedRng): readonly Intervention[] {
   if (kinds.length === 0) return []
   const kind = rng.pick('kind', kinds)
   const target = randomTarget(baseline, kind, rng)
@@ -55,7 +48,7 @@ export function randomFault(
 
 /** Picks the time, duration and nodes of a fault. Returns `undefined` if there are fewer than two nodes. */
 function randomTarget(
-  baseline: FaultSearchBaseline,
+  baseline: Baseline,
   kind: ToleratedFaultKinds[number],
   rng: KeyedRng,
 ): FaultTimeAndTarget | undefined {
@@ -87,7 +80,7 @@ function randomTarget(
     node: hitsClients ? rng.pick('node', nodes) : server,
     isolated: server,
     from,
-    to: message && message.to !== from ? message.to : rng.pick('to', getFaultPeerCandidates(from, baseline)),
+    to: message && message.to !== from ? message.to : rng.pick('to', getFaultPeers(from, baseline)),
     selector: message ? { type: message.type } : {},
   }
 }
@@ -98,7 +91,7 @@ const MAX_SERVERS_HIT = 8
 function spreadTarget(
   target: FaultTimeAndTarget,
   kind: ToleratedFaultKinds[number],
-  { servers }: FaultSearchBaseline,
+  { servers }: Baseline,
   rng: KeyedRng,
 ): readonly FaultTimeAndTarget[] {
   const spared = rng.chance('spares', 0.5) && rng.pick('spared', servers)

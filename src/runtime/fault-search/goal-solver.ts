@@ -1,35 +1,26 @@
-import {
-  countLearnerScenarioEdits,
-  getInterventionName,
-  type LearnerScenarioEditCounts,
-} from '../../core/checkers/learner-scenario-edits.ts'
-import { findDisallowedExerciseEdits, getGoalMaxSettingChanges } from '../../core/checkers/evaluate-learner-goal.ts'
-import { subtractInterventions } from '../../core/engine/user-script-edits.ts'
+import { countLearnerEdits, getInterventionName, type LearnerEditCounts } from '../../core/checkers/learner-edits.ts'
+import { findDisallowedEdits, getMaxSettingChanges } from '../../core/checkers/learner-goal.ts'
+import { subtractInterventions } from '../../core/engine/scenario/user-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { createKeyedRng, type KeyedRng } from '../../core/engine/keyed-rng.ts'
-import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
-import { interventionKinds, isFaultKind, type Intervention } from '../../core/engine/interventions.ts'
-import { sortInterventionsByTime, createRunPlan } from '../../core/engine/run-plan.ts'
-import type { LearnerGoalSpec, Scenario } from '../../core/engine/scenario-schema.ts'
-import { gradeExerciseSolution, type ExerciseSpec } from '../exercise-grading/grade.ts'
-import {
-  stripNarration,
-  FaultSearchTrialRunner,
-  isLexicographicallyLess,
-  SIM_STEPS_PER_CPU_SECOND,
-} from './trial-runner.ts'
+import { createKeyedRng, type KeyedRng } from '../../core/engine/primitives/keyed-rng.ts'
+import { ignoreScenarioError } from '../../core/engine/scenario/errors.ts'
+import { interventionKinds, isFaultKind, type Intervention } from '../../core/engine/faults/interventions.ts'
+import { sortInterventionsByTime, createRunPlan } from '../../core/engine/plan.ts'
+import type { LearnerGoalSpec, Scenario } from '../../core/engine/scenario/schema.ts'
+import { gradeExerciseSolution, type ExerciseSpec } from '../exercise/grade.ts'
+import { stripNarration, TrialRunner, isLexicographicallyLess, SIM_STEPS_PER_CPU_SECOND } from './trial-runner.ts'
 import { pickRandomFaultAnchor, randomFault } from './fault-generator.ts'
-import { buildFaultSearchBaseline, type FaultSearchBaseline } from './baseline.ts'
+import { buildBaseline, type Baseline } from './baseline.ts'
 import { randomOperatorCommand, randomRequests } from './workload-generator.ts'
-import { randomKnobValue } from './base-scenario-generator.ts'
-import { ddmin, shrinkEachItem, createFieldRoundingShrinker, ROUNDABLE_FAULT_FIELDS } from './ddmin.ts'
+import { randomKnobValue } from './scenario-generator.ts'
+import { ddmin, shrinkEachItem, createRoundingShrinker, ROUNDABLE_FAULT_FIELDS } from './ddmin.ts'
 
 type Script = Scenario['script']
 
 export interface GoalSolution {
   /** The complete script, including the remaining authored interventions and `set` interventions. */
   readonly script: Script
-  readonly changeCount: LearnerScenarioEditCounts
+  readonly changeCount: LearnerEditCounts
   readonly editCount: number
 }
 
@@ -47,9 +38,9 @@ export function findSimplestGoalSolution(
   { seed = 0, seconds, onProgress }: SolverOptions,
 ): { readonly found?: GoalSolution; readonly runs: number } {
   const authored = createRunPlan(stripNarration(scenario), protocol).scenario
-  const runner = new FaultSearchTrialRunner(protocol)
+  const runner = new TrialRunner(protocol)
   const trace = runner.recordTrace(authored) ?? []
-  const baseline = buildFaultSearchBaseline(protocol, authored, trace)
+  const baseline = buildBaseline(protocol, authored, trace)
   let runs = 0
   let best: GoalSolution | undefined
   const reachesGoal = (script: Script): boolean => {
@@ -57,8 +48,8 @@ export function findSimplestGoalSolution(
     const solution = { script, knobs: authored.knobs ?? {}, rulesOff: authored.rulesOff ?? [] }
     // Skip candidates that exceed the goal's limits or use more faults than the best so far.
     const isAllowed =
-      findDisallowedExerciseEdits(solution, authored, goal).length === 0 &&
-      countLearnerScenarioEdits(solution, authored).faults <= faultsMax
+      findDisallowedEdits(solution, authored, goal).length === 0 &&
+      countLearnerEdits(solution, authored).faults <= faultsMax
     // Estimate the cost of the replay from the length of the baseline trace.
     runner.addSteps(isAllowed ? trace.length : 0)
     if (!isAllowed) return false
@@ -90,13 +81,13 @@ const requiredSettings = ({ settings = {} }: LearnerGoalSpec, protocol: Protocol
     value === null ? [] : [toSetIntervention(protocol, name, value)],
   )
 
-type Mutation = (script: Script, baseline: FaultSearchBaseline, goal: LearnerGoalSpec, rng: KeyedRng) => Script
+type Mutation = (script: Script, baseline: Baseline, goal: LearnerGoalSpec, rng: KeyedRng) => Script
 
-function randomMutations(initial: Script, baseline: FaultSearchBaseline, goal: LearnerGoalSpec, rng: KeyedRng): Script {
+function randomMutations(initial: Script, baseline: Baseline, goal: LearnerGoalSpec, rng: KeyedRng): Script {
   const { may, faultsMax = Infinity } = goal
   const mutations = [
     ...(faultsMax > 0 ? [addFault, addFault] : []),
-    ...(getGoalMaxSettingChanges(goal) > 0 ? [changeSetting, changeSetting] : []),
+    ...(getMaxSettingChanges(goal) > 0 ? [changeSetting, changeSetting] : []),
     ...(initial.some((entry) => mayChange(entry, goal)) ? [editIntervention] : []),
     ...(!may || may.ask?.length ? [addRequest] : []),
   ]
@@ -198,14 +189,14 @@ function shrinkSolution(first: Script, authored: Scenario, reachesGoal: (script:
   let shortest = ddmin(all, stillReaches)
   for (const field of ROUNDABLE_FAULT_FIELDS) {
     const getRounded = (edit: ScriptEdit): readonly ScriptEdit[] =>
-      edit.added ? createFieldRoundingShrinker(field)(edit.added).map((added) => ({ ...edit, added })) : []
+      edit.added ? createRoundingShrinker(field)(edit.added).map((added) => ({ ...edit, added })) : []
     shortest = shrinkEachItem(shortest, getRounded, stillReaches)
   }
   // Keep the original if nothing shrank: rebuilding may reorder simultaneous interventions.
   const script = shortest === all ? first : scriptOf(shortest)
   return {
     script,
-    changeCount: countLearnerScenarioEdits({ ...authored, script }, authored),
+    changeCount: countLearnerEdits({ ...authored, script }, authored),
     editCount: shortest.length,
   }
 }

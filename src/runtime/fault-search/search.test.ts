@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { createRunPlan } from '../../core/engine/run-plan.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { protocol as messageDelivery } from '../../content/protocols/message-delivery/protocol.ts'
 import { protocol as primaryBackup } from '../../content/protocols/primary-backup/protocol.ts'
 import { protocol as quorum } from '../../content/protocols/quorum-replication/protocol.ts'
@@ -15,12 +15,12 @@ import { createRandomFaultScenario } from '../../content/protocols/testing/rando
 import { shrinkFaultScenario } from '../../content/protocols/testing/fault-tolerance-suite.ts'
 import { scenario as d11 } from '../../content/scenarios/d11-chandy-lamport-snapshots.ts'
 import { protocol as chandyLamport } from '../../content/protocols/chandy-lamport/protocol.ts'
-import { gradeExerciseSolution } from '../exercise-grading/grade.ts'
-import { FaultSearchTrialRunner } from './trial-runner.ts'
-import { isViolationCausedBySetting } from './violation-attribution.ts'
+import { gradeExerciseSolution } from '../exercise/grade.ts'
+import { TrialRunner } from './trial-runner.ts'
+import { isCausedBySetting } from './attribution.ts'
 import { countFaultsAndCommands, getFaultSearchScenario, searchForViolation } from './search.ts'
 import { ddmin } from './ddmin.ts'
-import { withSettingsFixedForWholeRun, createKnobUnderTest, disabledRuleUnderTest } from './setting-under-test.ts'
+import { withFixedSettings, createKnobUnderTest, disabledRuleUnderTest } from './setting-under-test.ts'
 import { findSimplestGoalSolution } from './goal-solver.ts'
 
 describe('search with a safety rule disabled', () => {
@@ -68,7 +68,7 @@ test('finds no violation in correct Raft and stops at maxRuns', () => {
 test('withFixedConfig applies the current settings to the whole run', () => {
   const script = [{ atMs: 5, ...disabledRuleUnderTest('apply-once').previous }]
   const plan = createRunPlan(clusterTestScenario(raft, { rulesOff: ['apply-once'], script }), raft)
-  const searched = withSettingsFixedForWholeRun(plan, { ...plan.config, rules: { 'apply-once': true } })
+  const searched = withFixedSettings(plan, { ...plan.config, rules: { 'apply-once': true } })
   expect(searched).toMatchObject({ rulesOff: [], knobs: {}, script: [] })
 })
 
@@ -86,8 +86,8 @@ test('overwriting a set with a write does not count as a lost write', () => {
   expect(findViolatedChecks(clusterTestScenario(quorum, { workload }), quorum)).not.toContain('acked-writes-survive')
 })
 
-describe('isViolationCausedBySetting', () => {
-  const runner = new FaultSearchTrialRunner(primaryBackup)
+describe('isCausedBySetting', () => {
+  const runner = new TrialRunner(primaryBackup)
   const backups = ['n2', 'n3']
   const asyncAcks = createKnobUnderTest('ack', 'async', 'majority')
   /** Builds a run in which a write is acknowledged and the primary is wiped before any replica receives it. */
@@ -109,11 +109,11 @@ describe('isViolationCausedBySetting', () => {
   test('is false if the write is also lost with the rule enabled', () => {
     const scenario = lostWriteScenario({ rulesOff: ['fencing'] })
     expect(findViolatedChecks(scenario, primaryBackup, 'fencing')).toContain(lost)
-    expect(isViolationCausedBySetting(runner, scenario, lost, disabledRuleUnderTest('fencing'))).toBe(false)
+    expect(isCausedBySetting(runner, scenario, lost, disabledRuleUnderTest('fencing'))).toBe(false)
   })
 
   test('is true if reverting the setting fixes this run and the perturbed runs', () => {
-    expect(isViolationCausedBySetting(runner, lostWriteScenario(), lost, asyncAcks)).toBe(true)
+    expect(isCausedBySetting(runner, lostWriteScenario(), lost, asyncAcks)).toBe(true)
   })
 
   test('is false if the invariant is also violated with the rule enabled', () => {
@@ -122,17 +122,17 @@ describe('isViolationCausedBySetting', () => {
     const script = [startElection(10, 'n1'), ...wiped, startElection(110, 'n2')]
     const scenario = clusterTestScenario(raft, { endMs: 500, rulesOff: ['apply-once'], script })
     expect(findViolatedChecks(scenario, raft, 'apply-once')).toContain('one-leader-per-term')
-    const [raftRunner, rule] = [new FaultSearchTrialRunner(raft), disabledRuleUnderTest('apply-once')]
-    expect(isViolationCausedBySetting(raftRunner, scenario, 'one-leader-per-term', rule)).toBe(false)
+    const [raftRunner, rule] = [new TrialRunner(raft), disabledRuleUnderTest('apply-once')]
+    expect(isCausedBySetting(raftRunner, scenario, 'one-leader-per-term', rule)).toBe(false)
   })
 
   test('is false if no perturbed run reproduces the violation', () => {
     const scenario = lostWriteScenario()
-    class SingleRunRunner extends FaultSearchTrialRunner {
-      override findViolations: FaultSearchTrialRunner['findViolations'] = (run, selection) =>
+    class SingleRunRunner extends TrialRunner {
+      override findViolations: TrialRunner['findViolations'] = (run, selection) =>
         run === scenario ? runner.findViolations(run, selection) : []
     }
-    expect(isViolationCausedBySetting(new SingleRunRunner(primaryBackup), scenario, lost, asyncAcks)).toBe(false)
+    expect(isCausedBySetting(new SingleRunRunner(primaryBackup), scenario, lost, asyncAcks)).toBe(false)
   })
 
   test('is false if reverting the setting fixes only this exact run', () => {
@@ -143,7 +143,7 @@ describe('isViolationCausedBySetting', () => {
     const timeoutMs = Array.from({ length: 80 }, (_, i) => 80 - i).find((ms) => !violationsWith(ms).includes(lost))
     expect(timeoutMs).toBeDefined()
     const longTimeout = createKnobUnderTest('clientTimeoutMs', 1000, timeoutMs)
-    expect(isViolationCausedBySetting(runner, scenario, lost, longTimeout)).toBe(false)
+    expect(isCausedBySetting(runner, scenario, lost, longTimeout)).toBe(false)
   })
 })
 

@@ -1,32 +1,23 @@
-import { interventionStartsFault } from '../../core/checkers/learner-scenario-edits.ts'
+import { interventionStartsFault } from '../../core/checkers/learner-edits.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
-import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../core/engine/scenario/user-edits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { createRunPlan } from '../../core/engine/run-plan.ts'
-import { withAutomaticDelivery } from '../../core/engine/manual-delivery-moves.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import { withAutomaticDelivery } from '../../core/engine/network/scheduler-moves.ts'
 import { omit } from '../../lib/omit.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
-import {
-  stripNarration,
-  FaultSearchTrialRunner,
-  isLexicographicallyLess,
-  SIM_STEPS_PER_CPU_SECOND,
-} from './trial-runner.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { scenarioWithSetting } from '../../core/engine/scenario/setting-change.ts'
+import { stripNarration, TrialRunner, isLexicographicallyLess, SIM_STEPS_PER_CPU_SECOND } from './trial-runner.ts'
 import {
   violatesCheck,
-  isViolationCausedBySetting,
+  isCausedBySetting,
   BLAME_RERUNS_WHILE_SHRINKING,
   RERUNS_TO_BLAME_SETTING,
-} from './violation-attribution.ts'
+} from './attribution.ts'
 import type { SettingUnderTest } from './setting-under-test.ts'
-import { listScenariosAndVariants } from './base-scenario-generator.ts'
+import { listLibraryEntries } from './scenario-generator.ts'
 import { shrinkScenario } from './shrink.ts'
-import {
-  generateFaultSearchRounds,
-  type FaultSearchScenarioSource,
-  type FaultSearchRoundInput,
-} from './search-round-generator.ts'
+import { generateRounds, type ScenarioSource, type SearchRoundInput } from './round-generator.ts'
 
 export interface FaultSearchRequest {
   readonly scenario: Scenario
@@ -40,7 +31,7 @@ export interface FaultSearchCounterexample {
   readonly scenario: Scenario
   readonly check: string
   /** Where the configuration came from. Its settings are reset to the user's unless the violation needs them. */
-  readonly origin: FaultSearchScenarioSource
+  readonly origin: ScenarioSource
   /** The number of other seeds, out of `COUNTEREXAMPLE_RERUN_COUNT`, with which the same violation occurs. */
   readonly failingSeeds: number
 }
@@ -89,17 +80,17 @@ export function searchForViolation(
   protocol: Protocol,
   { library, seed = 0, maxRuns = Infinity, maxSteps = Infinity, onProgress, shouldStop }: SearchOptions,
 ): { readonly found?: FaultSearchCounterexample; readonly runs: number } {
-  const runner = new FaultSearchTrialRunner(protocol)
-  const input: FaultSearchRoundInput = {
+  const runner = new TrialRunner(protocol)
+  const input: SearchRoundInput = {
     original: getFaultSearchScenario(request, protocol),
     underTest: request.underTest,
-    libraryRuns: listScenariosAndVariants(library.filter((entry) => entry.protocol === protocol.id)),
+    libraryRuns: listLibraryEntries(library.filter((entry) => entry.protocol === protocol.id)),
     seed,
   }
   let best: FaultSearchCounterexample | undefined
   let [runs, stepLimit, triedOtherConfigs] = [0, maxSteps, false]
   const isOver = () => runner.stepsUsed > stepLimit || (best !== undefined && shouldStop?.() === true)
-  for (const { origin, runs: round } of generateFaultSearchRounds(runner, input)) {
+  for (const { origin, runs: round } of generateRounds(runner, input)) {
     triedOtherConfigs ||= origin.is !== 'own'
     // Checks that fail in this configuration regardless of the setting under test.
     const ruledOut = new Set<string>()
@@ -138,20 +129,20 @@ type Violation = Pick<FaultSearchCounterexample, 'scenario' | 'check'>
 
 /** Returns the first violation caused by the setting under test. Adds checks that fail anyway to `ruledOut`. */
 function findCausedViolation(
-  runner: FaultSearchTrialRunner,
+  runner: TrialRunner,
   scenario: Scenario,
   selection: 'all' | 'invariants',
-  input: FaultSearchRoundInput,
+  input: SearchRoundInput,
   ruledOut: Set<string>,
 ): Violation | undefined {
   const { underTest } = input
   for (const { check } of runner.findViolations(scenario, selection) ?? []) {
     if (!underTest) return { scenario, check }
-    if (ruledOut.has(check) || !isViolationCausedBySetting(runner, scenario, check, underTest, 0)) continue
-    if (isViolationCausedBySetting(runner, scenario, check, underTest)) return { scenario, check }
+    if (ruledOut.has(check) || !isCausedBySetting(runner, scenario, check, underTest, 0)) continue
+    if (isCausedBySetting(runner, scenario, check, underTest)) return { scenario, check }
     // Other faults may violate the same guarantee by chance, so remove them and test again.
     const reduced = shrinkViolation(runner, { scenario, check }, input, createStepDeadline(runner, ISOLATION_STEPS), 0)
-    if (reduced !== scenario && isViolationCausedBySetting(runner, reduced, check, underTest))
+    if (reduced !== scenario && isCausedBySetting(runner, reduced, check, underTest))
       return { scenario: reduced, check }
     ruledOut.add(check)
   }
@@ -159,15 +150,15 @@ function findCausedViolation(
 }
 
 /** Returns a function that becomes true once `steps` more steps have been used. */
-function createStepDeadline(runner: FaultSearchTrialRunner, steps: number): () => boolean {
+function createStepDeadline(runner: TrialRunner, steps: number): () => boolean {
   const stepLimit = runner.stepsUsed + steps
   return () => runner.stepsUsed >= stepLimit
 }
 
 function shrinkViolation(
-  runner: FaultSearchTrialRunner,
+  runner: TrialRunner,
   { scenario, check }: Violation,
-  { original, underTest }: FaultSearchRoundInput,
+  { original, underTest }: SearchRoundInput,
   isOver: () => boolean,
   controlRuns: number,
 ): Scenario {
@@ -175,15 +166,15 @@ function shrinkViolation(
     !isOver() &&
     (!underTest || hasTestedSetting(candidate, underTest)) &&
     violatesCheck(runner, candidate, check) === true &&
-    (!underTest || isViolationCausedBySetting(runner, candidate, check, underTest, controlRuns))
+    (!underTest || isCausedBySetting(runner, candidate, check, underTest, controlRuns))
   return shrinkScenario(scenario, { protocol: runner.protocol, original, reproduces })
 }
 
 /** Shrinks a failing scenario until `isOver()` (default: a step limit), then counts how many other seeds fail too. */
 function buildCounterexample(
-  runner: FaultSearchTrialRunner,
+  runner: TrialRunner,
   first: Omit<FaultSearchCounterexample, 'failingSeeds'>,
-  input: FaultSearchRoundInput,
+  input: SearchRoundInput,
   isOver?: () => boolean,
 ): FaultSearchCounterexample {
   const { check } = first
@@ -191,7 +182,7 @@ function buildCounterexample(
   const shrink = (controlRuns: number) =>
     shrinkViolation(runner, first, input, isOver ?? createStepDeadline(runner, SHRINK_STEPS), controlRuns)
   const quick = shrink(BLAME_RERUNS_WHILE_SHRINKING)
-  const isSound = !underTest || isViolationCausedBySetting(runner, quick, check, underTest)
+  const isSound = !underTest || isCausedBySetting(runner, quick, check, underTest)
   const scenario = isSound ? quick : shrink(RERUNS_TO_BLAME_SETTING)
   const others = Array.from({ length: COUNTEREXAMPLE_RERUN_COUNT }, (_, i) => ({
     ...scenario,
@@ -225,10 +216,7 @@ const isMinimal = ({ scenario, failingSeeds }: FaultSearchCounterexample): boole
  * and commands, a protocol invariant, faults over commands, more failing seeds, the user's configuration, and a shorter
  * script.
  */
-const costsOf = (
-  { scenario, check, origin, failingSeeds }: FaultSearchCounterexample,
-  runner: FaultSearchTrialRunner,
-) => [
+const costsOf = ({ scenario, check, origin, failingSeeds }: FaultSearchCounterexample, runner: TrialRunner) => [
   scenario.rulesOff?.length ?? 0,
   countFaultsAndCommands(scenario),
   Number(!runner.isInvariant(check)),

@@ -1,15 +1,15 @@
-import { isEndlessRun } from '../../core/engine/extend-run.ts'
+import { isEndlessRun } from '../../core/engine/run/extension.ts'
 import { omit } from '../../lib/omit.ts'
-import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
+import { hasSameJsonText } from '../../core/engine/scenario/user-edits.ts'
 import type { Config } from '../../core/engine/protocol.ts'
-import type { RunPlan } from '../../core/engine/run-plan.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import type { KnobOrRuleSetting } from '../../core/engine/knob-or-rule-setting.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import type { SettingChange } from '../../core/engine/scenario/setting-change.ts'
 
 /** A disabled safety rule or a changed knob that the fault search tests, with its previous value. */
 export interface SettingUnderTest {
-  readonly current: KnobOrRuleSetting
-  readonly previous: KnobOrRuleSetting
+  readonly current: SettingChange
+  readonly previous: SettingChange
 }
 
 export const disabledRuleUnderTest = (rule: string): SettingUnderTest => ({
@@ -34,7 +34,7 @@ function getStartOfSandbox({ scenario, pace }: RunPlan): Scenario {
 }
 
 /** Applies `config` for the whole run and removes `set` interventions, so the search uses the settings shown. */
-export function withSettingsFixedForWholeRun(plan: RunPlan, { rules, ...values }: Config): Scenario {
+export function withFixedSettings(plan: RunPlan, { rules, ...values }: Config): Scenario {
   const { protocol } = plan
   const scenario = isEndlessRun(plan) ? getStartOfSandbox(plan) : plan.scenario
   const isNonDefault = ([name, value]: [string, unknown]) => !hasSameJsonText(value, protocol.knobs[name]?.default)

@@ -1,11 +1,11 @@
-import { interventionStartsFault, getInterventionTarget } from '../../core/checkers/learner-scenario-edits.ts'
-import { hasSameJsonText } from '../../core/engine/user-script-edits.ts'
-import { toNodeSpecs } from '../../core/engine/node-display-names.ts'
+import { interventionStartsFault, getInterventionTarget } from '../../core/checkers/learner-edits.ts'
+import { hasSameJsonText } from '../../core/engine/scenario/user-edits.ts'
+import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
 import { microsToMs, type Protocol } from '../../core/engine/protocol.ts'
-import { getInterventionTraits, type Intervention } from '../../core/engine/interventions.ts'
-import { createRunPlan } from '../../core/engine/run-plan.ts'
-import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario-schema.ts'
-import { scenarioWithSetting } from '../../core/engine/knob-or-rule-setting.ts'
+import { getInterventionTraits, type Intervention } from '../../core/engine/faults/interventions.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import type { WorkloadOpSpec, Scenario } from '../../core/engine/scenario/schema.ts'
+import { scenarioWithSetting } from '../../core/engine/scenario/setting-change.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { omit } from '../../lib/omit.ts'
 import {
@@ -13,14 +13,8 @@ import {
   hasRandomLies,
   hasRandomLoss,
   convertRandomLossToScript,
-} from './random-to-scripted-loss.ts'
-import {
-  ddmin,
-  ROUNDABLE_FAULT_FIELDS,
-  shrinkEachItem,
-  createFieldRoundingShrinker,
-  type ShrinkPredicate,
-} from './ddmin.ts'
+} from './scripted-faults.ts'
+import { ddmin, ROUNDABLE_FAULT_FIELDS, shrinkEachItem, createRoundingShrinker, type ShrinkPredicate } from './ddmin.ts'
 
 interface ShrinkContext {
   readonly protocol: Protocol
@@ -233,10 +227,10 @@ function getSimplerForms(entry: Intervention): readonly Intervention[] {
 
 function roundNumbers(scenario: Scenario, context: ShrinkContext): Scenario {
   const withoutTarget = (request: WorkloadOpSpec) => (request.to === undefined ? [] : [omit(request, 'to')])
-  const roundFaults = (field: string) => shrinkEach<Intervention>(createFieldRoundingShrinker(field))
+  const roundFaults = (field: string) => shrinkEach<Intervention>(createRoundingShrinker(field))
   const passes = [
     createListPass('workload', shrinkEach<WorkloadOpSpec>(withoutTarget)),
-    createListPass('workload', shrinkEach<WorkloadOpSpec>(createFieldRoundingShrinker('atMs'))),
+    createListPass('workload', shrinkEach<WorkloadOpSpec>(createRoundingShrinker('atMs'))),
     ...ROUNDABLE_FAULT_FIELDS.map((field) => createListPass('script', roundFaults(field))),
   ]
   return passes.reduce((current, pass) => pass(current, context), scenario)

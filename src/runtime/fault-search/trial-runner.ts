@@ -5,9 +5,9 @@ import {
 } from '../../core/checkers/checker-reducers.ts'
 import type { Verdict } from '../../core/checkers/verdict.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { ignoreScenarioError } from '../../core/engine/scenario-errors.ts'
-import { createRunPlan } from '../../core/engine/run-plan.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { ignoreScenarioError } from '../../core/engine/scenario/errors.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import { omit } from '../../lib/omit.ts'
@@ -31,7 +31,7 @@ export const isLexicographicallyLess = (a: readonly number[], b: readonly number
   (a.map((cost, i) => cost - (b[i] ?? 0)).find((diff) => diff !== 0) ?? 0) < 0
 
 /** Simulates the runs of a search. Counts simulation steps instead of time, so results match on every machine. */
-export class FaultSearchTrialRunner {
+export class TrialRunner {
   readonly protocol: Protocol
   private readonly suite: CheckerReducers
   stepsUsed = 0

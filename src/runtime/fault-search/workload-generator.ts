@@ -1,11 +1,11 @@
 import type { NodeId } from '../../core/engine/protocol.ts'
-import type { ProtocolOperationSpec } from '../../core/engine/protocol-operations.ts'
-import type { KeyedRng } from '../../core/engine/keyed-rng.ts'
-import type { Intervention, InterventionOf } from '../../core/engine/interventions.ts'
-import type { WorkloadOpSpec } from '../../core/engine/scenario-schema.ts'
+import type { ProtocolOperationSpec } from '../../core/engine/protocol/operations.ts'
+import type { KeyedRng } from '../../core/engine/primitives/keyed-rng.ts'
+import type { Intervention, InterventionOf } from '../../core/engine/faults/interventions.ts'
+import type { WorkloadOpSpec } from '../../core/engine/scenario/schema.ts'
 import { omit } from '../../lib/omit.ts'
 import { pickRandomFaultAnchor, randomSubset } from './fault-generator.ts'
-import { isAddOrAppendOp, type FaultSearchBaseline } from './baseline.ts'
+import { isAddOrAppendOp, type Baseline } from './baseline.ts'
 
 /** Generates random client requests and operator commands from a protocol's operation specs. */
 
@@ -14,8 +14,8 @@ type SingleRequest = Omit<InterventionOf<'op'>, 'do'>
 const MAX_VALUE = 99
 
 /** Returns the operations to generate from their specs. A protocol with a typical cluster generates its own. */
-export const getClientOrOperatorOpSpecs = (
-  { operations, typicalCluster }: FaultSearchBaseline,
+export const getOpSpecsToGenerate = (
+  { operations, typicalCluster }: Baseline,
   issuer: ProtocolOperationSpec['by'],
 ): readonly ProtocolOperationSpec[] => (typicalCluster ? [] : operations.filter(({ by }) => by === issuer))
 
@@ -24,7 +24,7 @@ export const getClientOrOperatorOpSpecs = (
  * each is repeated so that it is more likely to coincide with a fault.
  */
 export function randomRequestsWithReadBack(
-  baseline: FaultSearchBaseline,
+  baseline: Baseline,
   count: number,
   isRecurring: boolean,
   rng: KeyedRng,
@@ -35,7 +35,7 @@ export function randomRequestsWithReadBack(
     const untilMs = Math.min(rng.pick('period', [20, 100, 500, 2000]), Math.ceil(scenario.endMs / 2))
     return count > 0 ? typicalCluster.createWorkload(baseline, untilMs, rng) : []
   }
-  const all = getClientOrOperatorOpSpecs(baseline, 'client')
+  const all = getOpSpecsToGenerate(baseline, 'client')
   const allWrites = all.filter(({ semantics }) => semantics !== 'read')
   const writes = randomSubset(allWrites, rng.scope('kinds'))
   const reads = all.filter(({ semantics }) => semantics === 'read')
@@ -62,7 +62,7 @@ function toRecurring(request: SingleRequest, rng: KeyedRng): WorkloadOpSpec {
 
 /** Generates `count` requests, some close together to cause races. Returns none without clients or operations. */
 export function randomRequests(
-  baseline: FaultSearchBaseline,
+  baseline: Baseline,
   operations: readonly ProtocolOperationSpec[],
   count: number,
   rng: KeyedRng,
@@ -94,7 +94,7 @@ function unusedValue(earlier: readonly WorkloadOpSpec[], rng: KeyedRng): number 
   return value
 }
 
-function randomTime({ scenario }: FaultSearchBaseline, last: WorkloadOpSpec | undefined, rng: KeyedRng): number {
+function randomTime({ scenario }: Baseline, last: WorkloadOpSpec | undefined, rng: KeyedRng): number {
   if (last && rng.chance('close', 0.5)) return (last.atMs ?? 0) + rng.pick('after', [0, 0, 5, 20, 50, 100, 200, 500])
   return 10 * rng.integer('at', 2, Math.max(2, Math.floor(scenario.endMs * 0.065)))
 }
@@ -104,7 +104,7 @@ function racingRequest(
   { atMs = 0, op, key, value: old, to, txn }: WorkloadOpSpec,
   client: NodeId,
   value: number,
-  { keys }: FaultSearchBaseline,
+  { keys }: Baseline,
   rng: KeyedRng,
 ): SingleRequest {
   const swaps = rng.chance('swaps', 0.5)
@@ -125,7 +125,7 @@ function racingRequest(
 }
 
 function randomRequest(
-  baseline: FaultSearchBaseline,
+  baseline: Baseline,
   operations: readonly ProtocolOperationSpec[],
   { atMs, value, earlier }: { atMs: number; value: number; earlier: readonly WorkloadOpSpec[] },
   rng: KeyedRng,
@@ -155,14 +155,14 @@ function randomRequest(
 }
 
 /** Picks a key of the matching type (register, set or list), usually the first so that requests conflict. */
-function randomKey({ semantics }: ProtocolOperationSpec, { keys, collections }: FaultSearchBaseline, rng: KeyedRng) {
+function randomKey({ semantics }: ProtocolOperationSpec, { keys, collections }: Baseline, rng: KeyedRng) {
   const kind = isAddOrAppendOp(semantics) ? semantics : undefined
   const fitting = keys.filter((key) => semantics === 'read' || collections.get(key) === kind)
   if (fitting.length === 0) return { add: 'set', append: 'list', none: 'register' }[kind ?? 'none']
   return rng.pick('key', rng.chance('first', 0.7) ? fitting.slice(0, 1) : fitting)
 }
 
-function randomTxnSteps({ keys }: FaultSearchBaseline, fromMs: number, value: number, rng: KeyedRng) {
+function randomTxnSteps({ keys }: Baseline, fromMs: number, value: number, rng: KeyedRng) {
   let atMs = fromMs
   return Array.from({ length: rng.integer('steps', 1, 4) }, (_, i) => {
     const itemRng = rng.scope(`step${i}`)
@@ -178,7 +178,7 @@ function randomTxnSteps({ keys }: FaultSearchBaseline, fromMs: number, value: nu
 /** Picks the server, pair of servers or list of servers that the operation takes as its argument. */
 function randomServerArgument(
   { serverArgument }: ProtocolOperationSpec,
-  { servers }: FaultSearchBaseline,
+  { servers }: Baseline,
   recipient: NodeId | undefined,
   rng: KeyedRng,
 ): Pick<WorkloadOpSpec, 'key' | 'value'> {
@@ -195,7 +195,7 @@ function randomServerArgument(
 
 /** Returns a random operator command, such as a failover, timed just after a random event of the run. */
 export function randomOperatorCommand(
-  baseline: FaultSearchBaseline,
+  baseline: Baseline,
   operations: readonly ProtocolOperationSpec[],
   rng: KeyedRng,
 ): InterventionOf<'op'> {
@@ -216,12 +216,12 @@ export function randomOperatorCommand(
 
 /** Returns up to two requests (reads, or any request and a read) shortly after a random intervention. */
 export function randomFollowUpReads(
-  baseline: FaultSearchBaseline,
+  baseline: Baseline,
   interventions: readonly Intervention[],
   rng: KeyedRng,
 ): readonly SingleRequest[] {
   const { clients, scenario } = baseline
-  const clientOps = getClientOrOperatorOpSpecs(baseline, 'client')
+  const clientOps = getOpSpecsToGenerate(baseline, 'client')
   const reads = clientOps.filter(({ semantics }) => semantics === 'read')
   if (clients.length === 0 || reads.length === 0 || interventions.length === 0) return []
   const earlier = scenario.workload ?? []

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { locateAllLessonStops } from '../player/sync-between-players.ts'
+import { locateAllPausePoints } from '../player/position.ts'
 import { createPlayer } from '../player/player.ts'
 import {
   getFractionalSlideIndex,
   getSlides,
-  getSlideNavigationAction,
+  getSlideAction,
   type Slide,
   type SlideNavigationState,
-  type SlideNavigationAction,
+  type SlideAction,
   goToSlide,
 } from './slides.ts'
 import { createTestRun } from '../player/testing/test-player.ts'
@@ -19,7 +19,7 @@ const stops = [
   { when: 300, say: 'Three.', ask: 'And now?', options },
 ]
 const run = createTestRun({ stops })
-const located = locateAllLessonStops(run)
+const located = locateAllPausePoints(run)
 const names = (slides: readonly Slide[]) =>
   slides
     .map((slide) => `${slide.isFixed ? 'fixed ' : ''}${slide.kind}${'stopIndex' in slide ? slide.stopIndex + 1 : ''}`)
@@ -47,11 +47,11 @@ describe('getSlides', () => {
   })
 })
 
-describe('getSlideNavigationAction', () => {
+describe('getSlideAction', () => {
   const slides = getSlides(located, [], {})
-  const play: SlideNavigationAction = { to: 'play' }
-  const at = (slide: number): SlideNavigationAction => ({ to: 'scene', slide })
-  test.each<[string, Partial<SlideNavigationState>, 1 | -1, SlideNavigationAction]>([
+  const play: SlideAction = { to: 'play' }
+  const at = (slide: number): SlideAction => ({ to: 'scene', slide })
+  test.each<[string, Partial<SlideNavigationState>, 1 | -1, SlideAction]>([
     ['next plays from the start to the first question', { position: 0 }, 1, play],
     ['next jumps to the following slide during playback', { position: 0.5, isPlaying: true }, 1, at(1)],
     ['next resumes playback when paused between slides', { position: 0.5 }, 1, play],
@@ -68,7 +68,7 @@ describe('getSlideNavigationAction', () => {
     ['back does nothing at the start of the lecture', { position: 0, isFirst: true }, -1, { to: 'nowhere' }],
   ])('%s', (_, navigation, direction, expected) => {
     const state = { slides, position: 0, isPlaying: false, isFirst: false, isLast: false, ...navigation }
-    expect(getSlideNavigationAction(state, direction)).toEqual(expected)
+    expect(getSlideAction(state, direction)).toEqual(expected)
   })
 })
 

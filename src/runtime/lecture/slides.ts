@@ -1,17 +1,11 @@
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import { isMomentAfter } from '../player/stepping.ts'
-import { type LessonStopWithMoment, getLessonStopAnswerKey, getApplicableLessonStops } from '../player/lesson-stops.ts'
-import type { LecturePart } from './lecture-schema.ts'
-import { scenariosProduceSameRun } from '../../core/engine/user-script-edits.ts'
-import { locateAllLessonStops } from '../player/sync-between-players.ts'
+import { type LocatedPausePoint, getPausePointAnswerKey, getApplicablePausePoints } from '../player/pause-points.ts'
+import type { LecturePart } from './schema.ts'
+import { scenariosProduceSameRun } from '../../core/engine/scenario/user-edits.ts'
+import { locateAllPausePoints } from '../player/position.ts'
 import type { RunListEntry } from '../player/run-list.ts'
-import {
-  answerLessonStopQuestion,
-  setPlayhead,
-  showLessonStop,
-  simulateToTime,
-  type PlayerSession,
-} from '../player/session.ts'
+import { answerPausePoint, setPlayhead, showPausePoint, simulateToTime, type PlayerSession } from '../player/session.ts'
 import type { Run } from '../run.ts'
 
 /** One position in a lecture part at which pressing "next" pauses. */
@@ -27,7 +21,7 @@ export type Slide = {
     }
 )
 
-type Stops = readonly LessonStopWithMoment[]
+type Stops = readonly LocatedPausePoint[]
 
 /** Returns the slides for one scenario in a lecture: its lesson stops, those of the fixed run, then its exercise. */
 export function getSlides(
@@ -82,7 +76,7 @@ export function getFractionalSlideIndex(slides: readonly Slide[], stops: Stops, 
   return passed + 0.5
 }
 
-export type SlideNavigationAction =
+export type SlideAction =
   /** Resume playback, which pauses automatically at the next slide. */
   | { readonly to: 'play' }
   | { readonly to: 'scene'; readonly slide: number }
@@ -112,10 +106,10 @@ export interface SlideNavigationState {
  * Returns what pressing "next" or "previous" does in a lecture. The first "next" plays to the following slide, and a
  * second one during playback jumps there.
  */
-export function getSlideNavigationAction(
+export function getSlideAction(
   { slides, position, isPlaying, isFirst, isLast }: SlideNavigationState,
   direction: 1 | -1,
-): SlideNavigationAction {
+): SlideAction {
   if (direction === -1) {
     const slide = Math.ceil(position) - 1
     return slide >= 0 ? { to: 'scene', slide } : { to: isFirst ? 'nowhere' : 'before' }
@@ -135,7 +129,7 @@ export const findAuthoredRunIndex = (runs: readonly RunListEntry[], authoredRun:
 
 /** Returns true if two runs have the same events, and the first has lesson stops whenever the second has. */
 const isSameAuthoredRun = ({ plan }: Run, { plan: authored }: Run): boolean =>
-  (getApplicableLessonStops(plan).length > 0 || getApplicableLessonStops(authored).length === 0) &&
+  (getApplicablePausePoints(plan).length > 0 || getApplicablePausePoints(authored).length === 0) &&
   scenariosProduceSameRun(plan.scenario, authored.scenario)
 
 /**
@@ -148,16 +142,16 @@ export function goToSlide(session: PlayerSession, slide: Slide, authoredIndex: n
   const run = session.runs[shown]?.run
   if (!authored || !run) return session
   const { timeline } = run
-  const stops = locateAllLessonStops(run)
+  const stops = locateAllPausePoints(run)
   const until = 'stopIndex' in slide ? slide.stopIndex : slide.kind === 'begin' ? 0 : stops.length
-  const before = [...(slide.isFixed ? locateAllLessonStops(authored.run) : []), ...stops.slice(0, until)]
+  const before = [...(slide.isFixed ? locateAllPausePoints(authored.run) : []), ...stops.slice(0, until)]
   const answers = new Map(
     before.map(({ stop }) => [
-      getLessonStopAnswerKey(stop),
-      session.answers.get(getLessonStopAnswerKey(stop)) ?? 'skip',
+      getPausePointAnswerKey(stop),
+      session.answers.get(getPausePointAnswerKey(stop)) ?? 'skip',
     ]),
   )
-  for (const { stop } of stops.slice(until)) answers.delete(getLessonStopAnswerKey(stop))
+  for (const { stop } of stops.slice(until)) answers.delete(getPausePointAnswerKey(stop))
   const beside = slide.isFixed ? authored.id : null
   const reset: PlayerSession = { ...session, shown, beside, loop: null, stop: null, narration: 'each', answers }
   const target = stops[until]
@@ -165,8 +159,8 @@ export function goToSlide(session: PlayerSession, slide: Slide, authoredIndex: n
   if (!('stopIndex' in slide)) return setPlayhead(reset, simulateToTime(timeline, 0))
   // Show the previous stop first, so that this stop can reveal the outcome of its question.
   const last = stops[until - 1]
-  const atStop = showLessonStop(last ? showLessonStop(reset, last) : reset, target)
+  const atStop = showPausePoint(last ? showPausePoint(reset, last) : reset, target)
   return slide.kind === 'answer'
-    ? answerLessonStopQuestion(atStop, session.answers.get(getLessonStopAnswerKey(target.stop)) ?? 'skip')
+    ? answerPausePoint(atStop, session.answers.get(getPausePointAnswerKey(target.stop)) ?? 'skip')
     : atStop
 }

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { defaultRunBudget } from '../../core/engine/run-budget.ts'
-import { createCooperativeScheduler, SimulationInterruptedError } from '../../core/engine/cooperative-scheduler.ts'
-import { createProgramTestScenario } from '../../core/sandbox/testing/program-scenario.ts'
+import { defaultRunBudget } from '../../core/engine/run/budget.ts'
+import { createCooperativeScheduler, SimulationInterruptedError } from '../../core/engine/run/cooperative-scheduler.ts'
+import { createProgramScenario } from '../../core/interpreter/testing/program-scenario.ts'
 import { loadProtocolFor } from '../../content/protocol-registry.ts'
 import { Run } from '../run.ts'
 import { createPlayer } from './player.ts'
 
 /** Creates a player whose scheduler interrupts a student program after every two or three events. */
 async function createSlicedPlayer(name: string) {
-  const scenario = createProgramTestScenario(
+  const scenario = createProgramScenario(
     `every('${name}', 50, () => { state.at = Date.now(); Array(2000).includes(1) })`,
   )
   const retries: { attempt: () => void; stopped: (() => void) | undefined }[] = []

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { ScenarioError } from '../../core/engine/scenario-errors.ts'
-import { counterTestProtocol } from '../../core/engine/testing/counter-protocol.ts'
+import { ScenarioError } from '../../core/engine/scenario/errors.ts'
+import { counterProtocol } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
 import type { Player } from './player.ts'
 import {
@@ -14,7 +14,7 @@ import {
 } from './testing/test-player.ts'
 import { getTestRunFinalWorld } from '../testing/counter-run.ts'
 
-const freshWorld = (player: Player) => getTestRunFinalWorld(Run.create(player.run().plan.scenario, counterTestProtocol))
+const freshWorld = (player: Player) => getTestRunFinalWorld(Run.create(player.run().plan.scenario, counterProtocol))
 const shownLetter = (player: Player) => getTestPlayerRunIds(player)[player.getState().shown]
 
 describe('interventions', () => {

@@ -1,15 +1,15 @@
 import { afterAll, describe, expect, test } from 'vitest'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { clusterTestScenario } from '../../content/protocols/testing/scenario-builders.ts'
-import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
+import { untrustedInputLimits } from '../../core/engine/scenario/input-limits.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import { defaultRunBudget, getLargeRunStepLimit, unlimitedRunBudget } from '../../core/engine/run-budget.ts'
-import { createRunPlan } from '../../core/engine/run-plan.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import { defaultRunBudget, getLargeRunStepLimit, unlimitedRunBudget } from '../../core/engine/run/budget.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { omit } from '../../lib/omit.ts'
 import { Run } from '../run.ts'
-import { simulateTestRunToEnd } from '../testing/finish-run.ts'
+import { simulateTestRunToEnd } from '../testing/finished-run.ts'
 
 const raft = await loadProtocolById('raft')
 const unscalableRaft: Protocol = omit(raft, 'estimateStepCost')

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { LessonStop } from '../../core/engine/scenario-schema.ts'
+import type { PausePoint } from '../../core/engine/scenario/schema.ts'
 import { createPlayer, type Player } from './player.ts'
 import { createTestRun } from './testing/test-player.ts'
 
-const lessonStops: readonly LessonStop[] = [
+const lessonStops: readonly PausePoint[] = [
   { when: 100, say: 'So it begins.' },
   { when: 200, say: 'A crash.', ask: 'What now?', options: [{ say: 'a' }, { say: 'b', right: true }] },
   { when: 300, say: 'That came of it.' },

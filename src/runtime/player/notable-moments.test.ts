@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
 import { loadProtocolById, loadProtocolFor } from '../../content/protocol-registry.ts'
-import { createShareLink, openShareLink } from '../share-link/create-and-open-link.ts'
+import { createShareLink, openShareLink } from '../link/share-link.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
 

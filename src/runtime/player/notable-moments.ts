@@ -1,10 +1,10 @@
 import { memoizeWeak } from '../../lib/memoize.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import { getLeadershipIntervals, getRoleChanges } from '../../core/engine/role-history.ts'
+import { getLeadershipIntervals, getRoleChanges } from '../../core/engine/run/role-history.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
 import type { Run } from '../run.ts'
-import { getReachedLessonStops, getApplicableLessonStops } from './lesson-stops.ts'
+import { getReachedPausePoints, getApplicablePausePoints } from './pause-points.ts'
 
 /** Events closer together than this, in seconds of playback, share one automatic pause. */
 const MERGE_SECONDS = 0.5
@@ -45,13 +45,13 @@ const AFTERMATH_SECONDS = 2
 export function findUneventfulTailStart(run: Run): Micros {
   const { plan } = run
   const isExtended = plan.endsAt !== msToMicros(plan.authored.endMs)
-  return isExtended || getApplicableLessonStops(plan).length === 0 || !simulateBatch(run) ? Infinity : getIdleStart(run)
+  return isExtended || getApplicablePausePoints(plan).length === 0 || !simulateBatch(run) ? Infinity : getIdleStart(run)
 }
 
 const getIdleStart = memoizeWeak((run: Run): Micros => {
   const { timeline, plan } = run
   const last = Math.max(
-    ...[...findNotableMoments(run), ...getReachedLessonStops(timeline).map(({ moment }) => moment)].map(({ at }) => at),
+    ...[...findNotableMoments(run), ...getReachedPausePoints(timeline).map(({ moment }) => moment)].map(({ at }) => at),
   )
   return last + msToMicros(plan.pace * AFTERMATH_SECONDS)
 })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { counterTestProtocol, counterTestScenario } from '../../core/engine/testing/counter-protocol.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
 import {
@@ -343,8 +343,8 @@ describe('stops and questions', () => {
     player.seekToStart()
     player.seekToEnd()
     expect(player.getState().status).toBe('asking')
-    const authored = counterTestScenario({ pace: 1000, ...withQuestions })
-    const reseeded = createPlayer({ run: Run.create({ ...authored, seed: 99 }, counterTestProtocol, authored), at: 0 })
+    const authored = counterScenario({ pace: 1000, ...withQuestions })
+    const reseeded = createPlayer({ run: Run.create({ ...authored, seed: 99 }, counterProtocol, authored), at: 0 })
     reseeded.seekToEnd()
     expect(reseeded.getState().status).toBe('ended')
   })

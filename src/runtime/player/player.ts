@@ -1,15 +1,15 @@
-import type { DraggedNodePosition } from '../../core/engine/dragged-node-position.ts'
+import type { DraggedNodePosition } from '../../core/engine/scenario/node-position.ts'
 import { createActor } from 'xstate'
 import { microsToMs, type Micros } from '../../core/engine/protocol.ts'
-import type { Intervention, InterventionKind, InterventionOf } from '../../core/engine/interventions.ts'
-import type { RunTitleAndLessonStops } from '../../core/engine/run-plan.ts'
-import { isEndlessRun } from '../../core/engine/extend-run.ts'
-import type { LessonStop, Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Intervention, InterventionKind, InterventionOf } from '../../core/engine/faults/interventions.ts'
+import type { RunAnnotations } from '../../core/engine/plan.ts'
+import { isEndlessRun } from '../../core/engine/run/extension.ts'
+import type { PausePoint, Scenario } from '../../core/engine/scenario/schema.ts'
 import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
-import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
 import type { Run } from '../run.ts'
 import {
-  getComparedRunAtPlayhead,
+  getComparedMoment,
   getShownRunEntry,
   type SideBySideRun,
   type RunListEntry,
@@ -29,35 +29,31 @@ import {
   applyTitleOrStopsEdit,
   switchShownRun,
   undoEdit,
-} from './run-edits-and-undo.ts'
-import { isUneditedRun } from '../../core/engine/user-script-edits.ts'
-import { findNextByzantineTurn, findSyncSandboxEndTime } from './byzantine-turn-pauses.ts'
+} from './edits.ts'
+import { isUneditedRun } from '../../core/engine/scenario/user-edits.ts'
+import { findNextByzantineTurn, findSyncSandboxEndTime } from './byzantine-turns.ts'
 import { PlayerCommandQueue } from './command-queue.ts'
-import { playerMachine, type PlayerMachineEvent } from './player-machine.ts'
+import { playerMachine, type PlayerMachineEvent } from './machine.ts'
 import type { SteppingEventFilter } from './stepping.ts'
-import { getPlayheadAdvanceUs } from './caption-cue-pacing.ts'
+import { getPlayheadAdvanceUs } from './caption-pacing.ts'
 import {
   createPlayerSession,
   continueAfterRunEnd,
   advancePlayhead,
   stepPlayhead,
-  stepToLessonStop,
+  stepToPausePoint,
   seekToTime,
   seekToMoment,
-  type LessonStopAnswer,
+  type PausePointAnswer,
   type PlaybackLoopInterval,
   type PlayerOptions,
   type PlayerSession,
-  type ShownLessonStop,
+  type ShownPausePoint,
 } from './session.ts'
-import { getLessonStopAnswerKey, type LessonStopPausingMode } from './lesson-stops.ts'
-import {
-  findManualDeliveryPause,
-  withoutStaleManualDeliveries,
-  extendRunForManualDelivery,
-} from './manual-delivery-pauses.ts'
+import { getPausePointAnswerKey, type PausingMode } from './pause-points.ts'
+import { findManualDeliveryPause, withoutStaleDeliveries, extendRunForManualDelivery } from './manual-delivery.ts'
 import { findUneventfulTailStart } from './notable-moments.ts'
-import { getMessageSlowMotionIntervals, getFaultAndCaptionSlowMotion, SPEED_DURING_ANIMATION } from './slow-motion.ts'
+import { getMessageSlowMotion, getEventSlowMotion, SPEED_DURING_ANIMATION } from './slow-motion.ts'
 
 export type UntimedIntervention = {
   [K in InterventionKind]: Omit<InterventionOf<K>, 'atMs'>
@@ -79,8 +75,8 @@ export interface PlayerState {
   readonly shown: number
   readonly beside?: SideBySideRun
   readonly loop?: PlaybackLoopInterval
-  readonly stop?: ShownLessonStop
-  readonly narration: LessonStopPausingMode
+  readonly stop?: ShownPausePoint
+  readonly narration: PausingMode
   readonly canUndo: boolean
   readonly canRedo: boolean
   /** A counter that increases on every change except the playhead's motion during playback. */
@@ -124,7 +120,7 @@ export interface Player {
   /** Restarts the shown run with a changed scenario of the same protocol. Throws `ScenarioError`. */
   editSetup(scenario: Scenario): void
   /** Changes the shown run's title and stops, but not its events. Throws `ScenarioError` if a stop is invalid. */
-  annotate(annotations: RunTitleAndLessonStops): void
+  annotate(annotations: RunAnnotations): void
   undo(): void
   redo(): void
   /** Adds and shows another run at the same playhead. */
@@ -140,12 +136,12 @@ export interface Player {
   loop(interval: PlaybackLoopInterval | null): void
   /** Sets the nodes that the user has moved in the graph. This is not an edit of the run, so it is not undone. */
   moveNodes(movedNodes: readonly DraggedNodePosition[]): void
-  answer(option: LessonStopAnswer): void
+  answer(option: PausePointAnswer): void
   /** Records the user's answer to a lesson question that is no longer asked, because the run was edited. */
-  answerAuthored(stop: LessonStop, answer: LessonStopAnswer): void
+  answerAuthored(stop: PausePoint, answer: PausePointAnswer): void
   continueFromStop(): void
   /** Sets which lesson stops pause playback from now on. */
-  setNarration(narration: LessonStopPausingMode): void
+  setNarration(narration: PausingMode): void
   /** Returns the complete session. A modified copy can be applied with `setSession`. */
   session(): PlayerSession
   setSession(session: PlayerSession, isPlaying: boolean): void
@@ -168,7 +164,7 @@ export function createPlayer(options: PlayerOptions): Player {
   /** Runs the simulation that `event` needs in advance, because an error inside the state machine would stop it. */
   function prepare(event: PlayerMachineEvent): void {
     const session = previewEvent(actor.getSnapshot().context, state.status, event)
-    getComparedRunAtPlayhead(session, session.beside)
+    getComparedMoment(session, session.beside)
   }
   const events = new PlayerCommandQueue(scheduler, prepare, deliver)
   const send = (event: PlayerMachineEvent) => events.send(event)
@@ -231,7 +227,7 @@ export function createPlayer(options: PlayerOptions): Player {
     const idleFrom = isPreparedDemo ? findUneventfulTailStart(run) : Infinity
     const us = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, idleFrom })
     timeline.advanceTo(Math.min(Math.floor(exactAt + us), plan.endsAt))
-    const slowIntervals = [...getFaultAndCaptionSlowMotion(plan), ...getMessageSlowMotionIntervals(timeline)]
+    const slowIntervals = [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline)]
     return getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, slowIntervals, idleFrom })
   }
 
@@ -287,7 +283,7 @@ export function createPlayer(options: PlayerOptions): Player {
     step: (direction, filter) => move((session) => stepPlayhead(session, direction, filter)),
     stepEvent: (direction) => move((session) => stepPlayhead(session, direction, 'event')),
     stepSignificant: (direction) => move((session) => stepPlayhead(session, direction, 'significant')),
-    stepStop: (direction) => move((session) => stepToLessonStop(session, direction)),
+    stepStop: (direction) => move((session) => stepToPausePoint(session, direction)),
     seekToStart: () => move((session) => seekToTime(session, 0)),
     seekToEnd: () => move((session) => seekToTime(session, Infinity)),
     setSpeed: (speed) => change((session) => ({ ...session, speed: Math.min(Math.max(speed, MIN_SPEED), MAX_SPEED) })),
@@ -296,7 +292,7 @@ export function createPlayer(options: PlayerOptions): Player {
       const placed = interventions.map((intervention) => ({ ...intervention, atMs: microsToMs(at) }))
       const run = placed.reduce(
         (before, intervention) => before.intervene({ ...state.moment, at }, intervention),
-        withoutStaleManualDeliveries(getRunForEdit(), world(), interventions),
+        withoutStaleDeliveries(getRunForEdit(), world(), interventions),
       )
       const isManual = world().isManual === true || placed.some((entry) => entry.do === 'manual')
       if (!isManual) return change((session) => showRunWithIntervention(session, run))
@@ -336,7 +332,7 @@ export function createPlayer(options: PlayerOptions): Player {
     answerAuthored: (stop, answer) =>
       change((session) => ({
         ...session,
-        answers: new Map(session.answers).set(getLessonStopAnswerKey(stop), answer),
+        answers: new Map(session.answers).set(getPausePointAnswerKey(stop), answer),
       })),
     continueFromStop: () => send({ type: 'leaveStop' }),
     setNarration: (narration) => change((session) => ({ ...session, narration })),
@@ -352,7 +348,7 @@ function previewEvent(session: PlayerSession, status: PlayerStatus, event: Playe
 }
 
 function toPlayerState(session: PlayerSession, status: PlayerStatus, version: number): PlayerState {
-  const beside = getComparedRunAtPlayhead(session, session.beside)
+  const beside = getComparedMoment(session, session.beside)
   return {
     status,
     at: Math.floor(session.exactAt),

@@ -2,16 +2,16 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { defaultRunBudget, extendStepBudget, type RunBudget } from '../../core/engine/run-budget.ts'
-import { createCooperativeScheduler } from '../../core/engine/cooperative-scheduler.ts'
-import { InputLimitExceededError } from '../../core/engine/scenario-errors.ts'
-import { untrustedInputLimits } from '../../core/engine/input-limits.ts'
+import { defaultRunBudget, extendStepBudget, type RunBudget } from '../../core/engine/run/budget.ts'
+import { createCooperativeScheduler } from '../../core/engine/run/cooperative-scheduler.ts'
+import { InputLimitError } from '../../core/engine/scenario/errors.ts'
+import { untrustedInputLimits } from '../../core/engine/scenario/input-limits.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { Run } from '../run.ts'
 import { runScenarioHeadless } from '../verdicts.ts'
-import { simulateTestRunToEnd } from '../testing/finish-run.ts'
+import { simulateTestRunToEnd } from '../testing/finished-run.ts'
 import { createPlayer } from './player.ts'
-import { locateAllLessonStops } from './sync-between-players.ts'
+import { locateAllPausePoints } from './position.ts'
 
 const { variants: _variants, stops: _stops, lesson: _lesson, ...scenario } = await loadScenario('E3')
 const protocol = await loadProtocolById(scenario.protocol)
@@ -23,12 +23,12 @@ describe('an endless run exceeds its budget', () => {
   test.each<[string, (run: Run) => unknown]>([
     ['in advanceTo', ({ timeline, plan }) => timeline.advanceTo(plan.endsAt)],
     ['in checksum', ({ timeline }) => timeline.checksum()],
-    ['in a search for its stops', locateAllLessonStops],
+    ['in a search for its stops', locateAllPausePoints],
     [
       'in a fork',
-      (run) => locateAllLessonStops(run.intervene({ at: 0, step: 0 }, { atMs: 0, do: 'crash', node: 'n3' })),
+      (run) => locateAllPausePoints(run.intervene({ at: 0, step: 0 }, { atMs: 0, do: 'crash', node: 'n3' })),
     ],
-    ['in a derived run', (run) => locateAllLessonStops(run.derive({ ...endless, seed: 2 }))],
+    ['in a derived run', (run) => locateAllPausePoints(run.derive({ ...endless, seed: 2 }))],
     ['in a bare simulation', ({ plan }) => new Simulation(plan).runTo(plan.endsAt)],
     ['in runToEnd', () => runScenarioHeadless(endless, protocol, 1, small)],
   ])('%s', (_, simulate) => {
@@ -38,7 +38,7 @@ describe('an endless run exceeds its budget', () => {
 
 test('a player keeps its position and stays usable after a jump exceeds the budget', () => {
   const player = createPlayer({ run: createEndlessRun(), at: 5000 })
-  expect(() => player.seekToEnd()).toThrow(InputLimitExceededError)
+  expect(() => player.seekToEnd()).toThrow(InputLimitError)
   expect(player.getState()).toMatchObject({ at: 5000, status: 'paused' })
   player.seek(9000)
   expect(player.getState().at).toBe(9000)
@@ -47,7 +47,7 @@ test('a player keeps its position and stays usable after a jump exceeds the budg
 test('an intervention cannot add more nodes than the budget allows', () => {
   const { nodes } = Run.create(scenario, protocol).plan
   const run = Run.create(scenario, protocol, undefined, { ...defaultRunBudget, maxNodes: nodes.length })
-  expect(() => createPlayer({ run, at: 0 }).intervene({ do: 'add', node: 'n9' })).toThrow(InputLimitExceededError)
+  expect(() => createPlayer({ run, at: 0 }).intervene({ do: 'add', node: 'n9' })).toThrow(InputLimitError)
 })
 
 test('playing past the end extends the budget, up to a fixed limit', () => {
@@ -68,8 +68,8 @@ test('time slices of any length give the same run', () => {
       const scheduler = createCooperativeScheduler({ turnFuel: 0, nowMs: () => nowMs++, afterPause() {}, retry() {} })
       const run = Run.create(scenario, protocol, undefined, { ...defaultRunBudget, scheduler })
       const simulate = () => {
-        locateAllLessonStops(run)
-        locateAllLessonStops(run.extend())
+        locateAllPausePoints(run)
+        locateAllPausePoints(run.extend())
         run.extend().timeline.checksum()
       }
       let interruptions = 0

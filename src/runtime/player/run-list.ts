@@ -1,5 +1,5 @@
 import type { Micros } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../run.ts'
 import { countStepsBeforeDivergence } from './divergence.ts'
@@ -12,7 +12,7 @@ export interface RunSourceScenario {
 }
 
 /** The role of a run added by the app: the learner's attempt at the goal, the solution, or the run with the fix. */
-export type RunListEntryKind = 'attempt' | 'solution' | 'fix'
+type RunListEntryKind = 'attempt' | 'solution' | 'fix'
 
 export interface RunListEntry {
   /** A letter: A, B, C, … */
@@ -65,7 +65,7 @@ export function replaceRunListEntry<S extends UndoablePlayerState>(
 }
 
 /** Returns the moment in the compared run `id` that corresponds to the playhead in the shown run. */
-export function getComparedRunAtPlayhead(session: UndoablePlayerState, id: string | null): SideBySideRun | undefined {
+export function getComparedMoment(session: UndoablePlayerState, id: string | null): SideBySideRun | undefined {
   const index = session.runs.findIndex((entry) => entry.id === id && !entry.isHidden)
   const entry = session.runs[index]
   if (!entry || index === session.shown) return undefined

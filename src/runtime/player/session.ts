@@ -1,11 +1,11 @@
-import { isEndlessRun } from '../../core/engine/extend-run.ts'
+import { isEndlessRun } from '../../core/engine/run/extension.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import type { DraggedNodePosition } from '../../core/engine/dragged-node-position.ts'
-import type { LessonStop } from '../../core/engine/scenario-schema.ts'
+import type { DraggedNodePosition } from '../../core/engine/scenario/node-position.ts'
+import type { PausePoint } from '../../core/engine/scenario/schema.ts'
 import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
 import type { Run } from '../run.ts'
 import {
-  getComparedRunAtPlayhead,
+  getComparedMoment,
   getShownRunEntry,
   replaceRunListEntry,
   type RunListEntry,
@@ -19,27 +19,27 @@ import {
   type SteppingEventFilter,
 } from './stepping.ts'
 import {
-  findAdjacentLessonStop,
-  getReachedLessonStops,
-  getLessonStopAnswerKey,
-  getApplicableLessonStops,
-  getPausingLessonStops,
-  type LessonStopWithMoment,
-  type LessonStopPausingMode,
-} from './lesson-stops.ts'
+  findAdjacentPausePoint,
+  getReachedPausePoints,
+  getPausePointAnswerKey,
+  getApplicablePausePoints,
+  getActivePausePoints,
+  type LocatedPausePoint,
+  type PausingMode,
+} from './pause-points.ts'
 import { findNotableMoments } from './notable-moments.ts'
 
 /** An answer to a stop's question: the index of an option, or `'skip'` to see the outcome without answering. */
-export type LessonStopAnswer = number | 'skip'
+export type PausePointAnswer = number | 'skip'
 
 /** The lesson stop that is currently shown. Playback waits while `answer` is undefined. */
-export interface ShownLessonStop {
+export interface ShownPausePoint {
   readonly index: number
-  readonly stop: LessonStop
+  readonly stop: PausePoint
   readonly at: Micros
-  readonly answer?: LessonStopAnswer
+  readonly answer?: PausePointAnswer
   /** The question that the user answered at the previous lesson stop, whose outcome this stop reveals. */
-  readonly question?: ShownLessonStop
+  readonly question?: ShownPausePoint
 }
 
 /** An entry of the undo history: the runs, the playhead and the stop that was shown. */
@@ -48,9 +48,9 @@ export type UndoEntry = UndoablePlayerState & Pick<PlayerSession, 'stop'>
 /** The player's complete state. Immutable, except that the timelines of its runs are simulated lazily. */
 export interface PlayerSession extends UndoablePlayerState {
   readonly speed: number
-  readonly answers: ReadonlyMap<string, LessonStopAnswer>
-  readonly stop: ShownLessonStop | null
-  readonly narration: LessonStopPausingMode
+  readonly answers: ReadonlyMap<string, PausePointAnswer>
+  readonly stop: ShownPausePoint | null
+  readonly narration: PausingMode
   /** The id of the run shown side by side with the current one, or `null`. */
   readonly beside: string | null
   readonly loop: PlaybackLoopInterval | null
@@ -77,7 +77,7 @@ export interface PlayerOptions {
   /** All runs of a saved workspace, including `run`. Defaults to `run` alone. */
   readonly runs?: readonly RunListEntry[] | undefined
   /** Earlier answers. Their questions are not asked again. */
-  readonly answers?: ReadonlyMap<string, LessonStopAnswer> | undefined
+  readonly answers?: ReadonlyMap<string, PausePointAnswer> | undefined
   /** True if the run is a demo that someone prepared for the viewer. */
   readonly isPreparedDemo?: boolean | undefined
   readonly movedNodes?: readonly DraggedNodePosition[] | undefined
@@ -104,8 +104,8 @@ export function createPlayerSession(options: PlayerOptions): PlayerSession {
     future: [],
   }
   let session = moveForward(fresh, moment)
-  while (session.stop && isWaitingAtLessonStop(session) && session.stop.at < at) {
-    session = moveForward(dismissLessonStop(session), moment)
+  while (session.stop && isWaitingAtPausePoint(session) && session.stop.at < at) {
+    session = moveForward(dismissPausePoint(session), moment)
   }
   // Do not record the skipped stops as answered, so that they are asked if the user rewinds.
   return session === fresh ? session : { ...session, answers }
@@ -113,7 +113,7 @@ export function createPlayerSession(options: PlayerOptions): PlayerSession {
 
 const timelineOf = (session: UndoablePlayerState) => getShownRunEntry(session).run.timeline
 
-export const isWaitingAtLessonStop = ({ stop }: PlayerSession): boolean => stop !== null && stop.answer === undefined
+export const isWaitingAtPausePoint = ({ stop }: PlayerSession): boolean => stop !== null && stop.answer === undefined
 
 export const isPlayheadAtEnd = (session: PlayerSession): boolean =>
   session.exactAt >= timelineOf(session).plan.endsAt && !isEndlessRun(timelineOf(session).plan)
@@ -122,7 +122,7 @@ export const isPlayheadAtEnd = (session: PlayerSession): boolean =>
 export function setPlayhead(session: PlayerSession, moment: RunMoment, exactAt: number = moment.at): PlayerSession {
   const extended = exactAt < timelineOf(session).plan.endsAt ? session : extendEndlessRun(session, exactAt)
   const moved = markSeen({ ...extended, moment, exactAt }, session.shown, moment)
-  const beside = getComparedRunAtPlayhead(moved, moved.beside)
+  const beside = getComparedMoment(moved, moved.beside)
   return beside ? markSeen(moved, beside.index, beside.moment) : moved
 }
 
@@ -140,8 +140,8 @@ function withoutLaterStop(session: PlayerSession): PlayerSession {
   return stop && exactAt < stop.at ? { ...session, stop: null } : session
 }
 
-export function showLessonStop(session: PlayerSession, { index, stop, moment }: LessonStopWithMoment): PlayerSession {
-  const answer = session.answers.get(getLessonStopAnswerKey(stop))
+export function showPausePoint(session: PlayerSession, { index, stop, moment }: LocatedPausePoint): PlayerSession {
+  const answer = session.answers.get(getPausePointAnswerKey(stop))
   const before = session.stop
   const question = stop.ask === undefined && before?.stop.ask !== undefined ? before : undefined
   return {
@@ -166,28 +166,28 @@ function moveForward(
   exactAt?: number,
   includesCurrent = session.moment.at === 0 || session.stop !== null,
 ): PlayerSession {
-  if (isWaitingAtLessonStop(session)) return moveFromStop(session, moment, exactAt)
+  if (isWaitingAtPausePoint(session)) return moveFromStop(session, moment, exactAt)
   const timeline = timelineOf(session)
-  const pausing = getPausingLessonStops(timeline.plan, session.narration)
-  const blocking = getReachedLessonStops(timeline).find(
+  const pausing = getActivePausePoints(timeline.plan, session.narration)
+  const blocking = getReachedPausePoints(timeline).find(
     ({ stop, moment: stopMoment }) =>
       pausing.includes(stop) &&
       (includesCurrent ? !isMomentAfter(session.moment, stopMoment) : isMomentAfter(stopMoment, session.moment)) &&
       !isMomentAfter(stopMoment, moment) &&
-      !session.answers.has(getLessonStopAnswerKey(stop)),
+      !session.answers.has(getPausePointAnswerKey(stop)),
   )
-  return blocking ? showLessonStop(session, blocking) : setPlayhead(session, moment, exactAt)
+  return blocking ? showPausePoint(session, blocking) : setPlayhead(session, moment, exactAt)
 }
 
 /** Moves the playhead on from a lesson stop, unless the stop asks a question that is still unanswered. */
 function moveFromStop(session: PlayerSession, moment: RunMoment, exactAt: number | undefined): PlayerSession {
   if (session.stop?.stop.ask !== undefined || !isMomentAfter(moment, session.moment)) return session
-  const dismissed = dismissLessonStop(session)
-  return isWaitingAtLessonStop(dismissed) ? dismissed : moveForward(dismissed, moment, exactAt)
+  const dismissed = dismissPausePoint(session)
+  return isWaitingAtPausePoint(dismissed) ? dismissed : moveForward(dismissed, moment, exactAt)
 }
 
 /** Hides the current stop after a jump, and shows any unanswered stop at the new position. */
-export const updateLessonStopAfterSeek = (session: PlayerSession): PlayerSession =>
+export const updatePausePointAfterSeek = (session: PlayerSession): PlayerSession =>
   moveForward({ ...session, stop: null }, session.moment, session.exactAt, true)
 
 /** Simulates up to time `at` and returns the moment after all steps at that time. */
@@ -265,14 +265,14 @@ export function stepPlayhead(current: PlayerSession, direction: 1 | -1, filter: 
  * Moves to the next or previous lesson stop, or else to the end or start of the run. Revealing a question's answer
  * counts as one move. A run without stops pauses at interventions and leader changes instead.
  */
-export function stepToLessonStop(session: PlayerSession, direction: 1 | -1): PlayerSession {
+export function stepToPausePoint(session: PlayerSession, direction: 1 | -1): PlayerSession {
   const timeline = timelineOf(session)
   const { stop: shown } = session
   if (shown?.stop.options && shown.at === session.exactAt) {
-    if (direction === 1 && isWaitingAtLessonStop(session)) return answerLessonStopQuestion(session, 'skip')
-    if (direction === -1 && !isWaitingAtLessonStop(session)) return askAgain(session, shown)
+    if (direction === 1 && isWaitingAtPausePoint(session)) return answerPausePoint(session, 'skip')
+    if (direction === -1 && !isWaitingAtPausePoint(session)) return askAgain(session, shown)
   }
-  if (getApplicableLessonStops(timeline.plan).length === 0) {
+  if (getApplicablePausePoints(timeline.plan).length === 0) {
     const autoStops = findNotableMoments(getShownRunEntry(session).run)
     const next =
       direction === 1
@@ -281,40 +281,40 @@ export function stepToLessonStop(session: PlayerSession, direction: 1 | -1): Pla
     return seekToTime(session, next?.at ?? (direction === 1 ? timeline.plan.endsAt : 0))
   }
   const { frontier } = getShownRunEntry(session)
-  const reached = getReachedLessonStops(timeline).filter(({ moment }) => !isMomentAfter(moment, frontier))
-  const adjacent = findAdjacentLessonStop(reached, direction, session.moment, session.stop?.index)
-  if (direction === -1) return adjacent ? showLessonStop(session, adjacent) : seekToTime(session, 0)
-  const dismissed = isWaitingAtLessonStop(session) ? dismissLessonStop(session) : session
-  if (adjacent) return showLessonStop(dismissed, adjacent)
+  const reached = getReachedPausePoints(timeline).filter(({ moment }) => !isMomentAfter(moment, frontier))
+  const adjacent = findAdjacentPausePoint(reached, direction, session.moment, session.stop?.index)
+  if (direction === -1) return adjacent ? showPausePoint(session, adjacent) : seekToTime(session, 0)
+  const dismissed = isWaitingAtPausePoint(session) ? dismissPausePoint(session) : session
+  if (adjacent) return showPausePoint(dismissed, adjacent)
   const { narration } = session
   return { ...seekToTime({ ...dismissed, narration: 'each' }, timeline.plan.endsAt), narration }
 }
 
-export function answerLessonStopQuestion(session: PlayerSession, answer: LessonStopAnswer): PlayerSession {
+export function answerPausePoint(session: PlayerSession, answer: PausePointAnswer): PlayerSession {
   if (!session.stop) return session
-  const answers = new Map(session.answers).set(getLessonStopAnswerKey(session.stop.stop), answer)
+  const answers = new Map(session.answers).set(getPausePointAnswerKey(session.stop.stop), answer)
   return { ...session, answers, stop: { ...session.stop, answer } }
 }
 
 /** Dismisses the current stop, and shows the next one if it is at the same moment. */
-export function dismissLessonStop(session: PlayerSession): PlayerSession {
-  const dismissed = answerLessonStopQuestion(session, session.stop?.answer ?? 'skip')
+export function dismissPausePoint(session: PlayerSession): PlayerSession {
+  const dismissed = answerPausePoint(session, session.stop?.answer ?? 'skip')
   const stop = dismissed.stop?.stop.ask === undefined ? null : dismissed.stop
   return moveForward({ ...dismissed, stop }, dismissed.moment, dismissed.exactAt, true)
 }
 
 /** Clears the answer to the current stop, so that its question is asked again. */
-function askAgain(session: PlayerSession, { index, stop, at }: ShownLessonStop): PlayerSession {
+function askAgain(session: PlayerSession, { index, stop, at }: ShownPausePoint): PlayerSession {
   const answers = new Map(session.answers)
-  answers.delete(getLessonStopAnswerKey(stop))
+  answers.delete(getPausePointAnswerKey(stop))
   return { ...session, answers, stop: { index, stop, at } }
 }
 
 /** Prepares to play on from the end of the shown run. A recording cannot continue, so it starts again. */
 export const continueAfterRunEnd = (session: PlayerSession): PlayerSession =>
-  getShownRunEntry(session).run.plan.protocol.tape ? seekToTime(session, 0) : extendShownRunDuration(session)
+  getShownRunEntry(session).run.plan.protocol.tape ? seekToTime(session, 0) : extendShownRun(session)
 
-export function extendShownRunDuration(session: PlayerSession): PlayerSession {
+export function extendShownRun(session: PlayerSession): PlayerSession {
   const entry = getShownRunEntry(session)
   return replaceRunListEntry(session, { ...entry, run: entry.run.extend() })
 }

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'
 import { scenario as e1 } from '../../content/scenarios/e1-asynchronous-replication.ts'
 import { Run } from '../run.ts'
 import { createPlayer, type Player } from './player.ts'
-import { getMessageSlowMotionIntervals, FAULT_ANIMATION_MS, getFaultAndCaptionSlowMotion } from './slow-motion.ts'
+import { getMessageSlowMotion, FAULT_ANIMATION_MS, getEventSlowMotion } from './slow-motion.ts'
 
 const FRAME_MS = 16
 const opening = () => Run.create(applyScenarioVariant(scenario, 'opening'), protocol)
@@ -40,7 +40,7 @@ describe('slow motion', () => {
     expect(playUntil(player, 2)).toBeGreaterThanOrEqual(450)
     playUntil(player, 2000)
     expect(playUntil(player, 2002)).toBeLessThan(100)
-    const slowedMessages = getMessageSlowMotionIntervals(run.timeline).map(({ from }) => from)
+    const slowedMessages = getMessageSlowMotion(run.timeline).map(({ from }) => from)
     expect(slowedMessages.length).toBeLessThan(20)
   })
 
@@ -55,7 +55,7 @@ describe('slow motion', () => {
     const { at } = player.getState()
     for (let ms = 0; ms < 1500; ms += FRAME_MS) player.tick(FRAME_MS)
     expect(player.getState().at - at).toBeLessThan(player.run().plan.pace * 1500 * 0.26)
-    expect(getFaultAndCaptionSlowMotion(player.run().plan).length).toBeGreaterThan(0)
+    expect(getEventSlowMotion(player.run().plan).length).toBeGreaterThan(0)
   })
 
   test('holdPlayback holds the playhead until the next seek', () => {

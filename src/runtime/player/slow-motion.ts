@@ -1,8 +1,8 @@
-import { getUserScriptEdits, isUneditedRun } from '../../core/engine/user-script-edits.ts'
+import { getUserScriptEdits, isUneditedRun } from '../../core/engine/scenario/user-edits.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import type { InterventionKind } from '../../core/engine/interventions.ts'
-import type { RunPlan } from '../../core/engine/run-plan.ts'
-import { isManualDeliveryMove } from '../../core/engine/manual-delivery-moves.ts'
+import type { InterventionKind } from '../../core/engine/faults/interventions.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import { isSchedulerMove } from '../../core/engine/network/scheduler-moves.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Timeline } from '../../core/engine/timeline.ts'
 import type { TraceEventOf } from '../../core/engine/trace.ts'
@@ -38,7 +38,7 @@ const holdAt = (at: Micros, minDurationMs: number): SlowMotionInterval => ({
 })
 
 /** Returns when playback slows down for scripted faults, captions about violations, and user edits. */
-export const getFaultAndCaptionSlowMotion = memoizeWeak((plan: RunPlan): readonly SlowMotionInterval[] => {
+export const getEventSlowMotion = memoizeWeak((plan: RunPlan): readonly SlowMotionInterval[] => {
   const counts = new Map<InterventionKind, number>()
   const faults = plan.script.flatMap(({ atMs, do: kind }): readonly SlowMotionInterval[] => {
     const minDurationMs = HOLD_MS_BY_KIND[kind]
@@ -52,7 +52,7 @@ export const getFaultAndCaptionSlowMotion = memoizeWeak((plan: RunPlan): readonl
   const afterEdits = getUserScriptEdits(plan).flatMap(({ intervention, isRemoved }): readonly SlowMotionInterval[] => {
     const { durationMs, speedFactor } = AFTER_EDIT
     const from = msToMicros(intervention.atMs)
-    return isRemoved || intervention.do === 'manual' || isManualDeliveryMove(plan, intervention)
+    return isRemoved || intervention.do === 'manual' || isSchedulerMove(plan, intervention)
       ? []
       : [{ from, to: from + Math.ceil(durationMs * speedFactor * plan.pace), minDurationMs: durationMs }]
   })
@@ -71,7 +71,7 @@ const NO_INTERVALS: readonly SlowMotionInterval[] = []
  * Returns when playback slows down to show a message: the first of each type, and any that arrives as a caption
  * appears. Applies only to an unedited run with captions.
  */
-export function getMessageSlowMotionIntervals(timeline: Timeline): readonly SlowMotionInterval[] {
+export function getMessageSlowMotion(timeline: Timeline): readonly SlowMotionInterval[] {
   const { trace, plan } = timeline
   if (!isUneditedRun(plan) || !plan.scenario.beats) return NO_INTERVALS
   const cache = getMessageCache(timeline)

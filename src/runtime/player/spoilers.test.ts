@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '../../content/scenario-registry.ts'
-import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { Run } from '../run.ts'
 import { createPlayer } from './player.ts'

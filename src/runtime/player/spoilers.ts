@@ -1,9 +1,9 @@
 import { msToMicros, type Micros, type NodeId } from '../../core/engine/protocol.ts'
-import type { RunPlan } from '../../core/engine/run-plan.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { Player } from './player.ts'
 import { isMomentAfter } from './stepping.ts'
-import { getLessonStopAnswerKey, getReachedLessonStops, getPausingLessonStops } from './lesson-stops.ts'
+import { getPausePointAnswerKey, getReachedPausePoints, getActivePausePoints } from './pause-points.ts'
 
 /** Returns true if violations must be hidden, because they would give away the answer to the first question. */
 export function isOutcomeHidden(player: Player): boolean {
@@ -13,8 +13,8 @@ export function isOutcomeHidden(player: Player): boolean {
   const compared = beside && runs[beside.index]
   return [player.run(), ...(compared ? [compared.run] : [])].some(({ plan, timeline }) => {
     // Ignore questions behind the playhead: the user has either skipped them or just written them.
-    const passed = getReachedLessonStops(timeline).filter((located) => isMomentAfter(moment, located.moment))
-    return getPausingLessonStops(plan, narration).some(
+    const passed = getReachedPausePoints(timeline).filter((located) => isMomentAfter(moment, located.moment))
+    return getActivePausePoints(plan, narration).some(
       (stop) => stop.ask !== undefined && passed.every((located) => located.stop !== stop),
     )
   })
@@ -43,11 +43,11 @@ export function getSpoilerHiddenNodes(player: Player, at = player.getState().at)
 export function hasQuestionAhead(player: Player): boolean {
   const { answers, narration, moment } = player.session()
   const { plan, timeline } = player.run()
-  const passed = getReachedLessonStops(timeline).filter((located) => isMomentAfter(moment, located.moment))
-  return getPausingLessonStops(plan, narration).some(
+  const passed = getReachedPausePoints(timeline).filter((located) => isMomentAfter(moment, located.moment))
+  return getActivePausePoints(plan, narration).some(
     (stop) =>
       stop.ask !== undefined &&
-      !answers.has(getLessonStopAnswerKey(stop)) &&
+      !answers.has(getPausePointAnswerKey(stop)) &&
       passed.every((located) => located.stop !== stop),
   )
 }

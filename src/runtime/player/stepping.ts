@@ -1,7 +1,7 @@
 import { type Micros, type NodeId, msToMicros } from '../../core/engine/protocol.ts'
 import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
 import { isSignificantEvent, type TraceEvent } from '../../core/engine/trace.ts'
-import type { RunPlan } from '../../core/engine/run-plan.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
 
 /** Returns true if moment `a` comes after `b`, comparing by time and then by step. */
 export const isMomentAfter = (a: RunMoment, b: RunMoment): boolean => a.at > b.at || (a.at === b.at && a.step > b.step)
@@ -54,7 +54,7 @@ export function findPreviousEventMoment(
 
 /** A run counts as quiet after this many seconds of playback with only routine events, such as heartbeats. */
 const QUIET_SECONDS = 2
-export const getSteppingQuietPeriodUs = ({ pace }: RunPlan): Micros => msToMicros(QUIET_SECONDS * pace)
+export const getQuietPeriodUs = ({ pace }: RunPlan): Micros => msToMicros(QUIET_SECONDS * pace)
 
 /**
  * Returns the next moment after which the run is quiet: only routine events, such as heartbeats, happen for
@@ -62,7 +62,7 @@ export const getSteppingQuietPeriodUs = ({ pace }: RunPlan): Micros => msToMicro
  */
 export function findNextQuietMoment(timeline: Timeline, now: RunMoment): RunMoment | undefined {
   const { endsAt } = timeline.plan
-  const quietUs = getSteppingQuietPeriodUs(timeline.plan)
+  const quietUs = getQuietPeriodUs(timeline.plan)
   let last = findNextEventMoment(timeline, now, 'significant')
   while (last && last.at + quietUs <= endsAt) {
     const next = findNextEventMoment(timeline, last, 'significant')

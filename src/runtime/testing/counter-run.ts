@@ -1,12 +1,12 @@
-import type { Intervention } from '../../core/engine/interventions.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import { counterTestProtocol, counterTestScenario } from '../../core/engine/testing/counter-protocol.ts'
-import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { counterProtocol, counterScenario } from '../../core/engine/testing/counter-protocol.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
 import { Run } from '../run.ts'
 
-export const createCounterTestRun = (change: Partial<Scenario> = {}, protocol: Protocol = counterTestProtocol): Run =>
-  Run.create(counterTestScenario(change), protocol)
+export const createCounterTestRun = (change: Partial<Scenario> = {}, protocol: Protocol = counterProtocol): Run =>
+  Run.create(counterScenario(change), protocol)
 
 export function getTestRunFinalWorld({ plan, timeline }: Run): WorldSnapshot {
   timeline.advanceTo(plan.endsAt)

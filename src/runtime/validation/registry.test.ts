@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { createRunPlan } from '../../core/engine/run-plan.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
 import { loadProtocolById } from '../../content/protocol-registry.ts'
 import { getBatchChecksAndMetrics } from '../batch/run-outcome.ts'
-import { applySweepPoint } from '../batch/apply-sweep-point.ts'
-import { isStudyResultExpected } from './compare-with-published.ts'
-import { runPaperReproductionStudy } from './run-study.ts'
+import { applySweepPoint } from '../batch/sweep-point.ts'
+import { isStudyResultExpected } from './comparison.ts'
+import { runStudy } from './runner.ts'
 import { validationStudies } from './registry.ts'
 
 /** `STUDIES=all` (used by the soak test) runs every study in full, which takes minutes. */
@@ -27,12 +27,12 @@ describe.each([...validationStudies])('%s', (_id, study) => {
 
   test('produces a value for its first point', async () => {
     const first = { ...study, points: study.points.slice(0, 1) }
-    const comparisons = runPaperReproductionStudy(first, await loadProtocolById(study.scenario.protocol), 1)
+    const comparisons = runStudy(first, await loadProtocolById(study.scenario.protocol), 1)
     expect(comparisons.map(({ actual }) => actual)).not.toContain(null)
   })
 
   test.runIf(isFull || study.seeds === 1)('is within tolerance except for documented discrepancies', async () => {
-    const comparisons = runPaperReproductionStudy(study, await loadProtocolById(study.scenario.protocol))
+    const comparisons = runStudy(study, await loadProtocolById(study.scenario.protocol))
     const mismatches = comparisons
       .filter((comparison) => !isStudyResultExpected(comparison))
       .map(({ series, point, actual, published }) => [series.title, point.label, actual, published.value])

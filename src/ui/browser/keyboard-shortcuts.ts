@@ -1,4 +1,4 @@
-import { isFromContentEditable } from './is-from-content-editable.ts'
+import { isFromContentEditable } from './content-editable.ts'
 
 /** Returns the action for a key while `focused` has the focus, or undefined if the page has none. */
 type FindShortcut = (event: KeyboardEvent, focused: Element) => (() => void) | undefined

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { useEscapeOrClickOutside } from '../hooks/useEscapeOrClickOutside.ts'
+import { useDismiss } from '../hooks/useDismiss.ts'
 import { useReturnFocus } from '../hooks/useReturnFocus.ts'
 
 const MAX_NAME_LENGTH = 60
@@ -17,7 +17,7 @@ export function InlineRenameField({ label, name, onSubmit, onCancel }: NameField
   const form = useRef<HTMLFormElement>(null)
   const field = useRef<HTMLInputElement>(null)
   useReturnFocus()
-  useEscapeOrClickOutside(form, true, onCancel, true)
+  useDismiss(form, true, onCancel, true)
   useEffect(() => field.current?.select(), [])
   const submit = () => onSubmit(text.trim())
   return (

@@ -2,7 +2,7 @@ import { useEffect, useRef, type ReactNode } from 'react'
 import { Button } from './Button.tsx'
 import { Icon } from './Icon.tsx'
 import { IsInDrawerContext } from './TitledSection.tsx'
-import { useEscapeOrClickOutside } from '../hooks/useEscapeOrClickOutside.ts'
+import { useDismiss } from '../hooks/useDismiss.ts'
 import { useReturnFocus } from '../hooks/useReturnFocus.ts'
 
 interface DrawerPanelProps {
@@ -15,7 +15,7 @@ interface DrawerPanelProps {
 export function SideDrawer({ title, onClose, children }: DrawerPanelProps) {
   const panel = useRef<HTMLDialogElement>(null)
   useReturnFocus()
-  useEscapeOrClickOutside(panel, true, onClose, true)
+  useDismiss(panel, true, onClose, true)
   useEffect(() => panel.current?.focus(), [])
   return (
     <dialog

@@ -1,5 +1,5 @@
 import { useId, useState } from 'react'
-import { ProtocolKnobFormRow } from './knobs/ProtocolKnobs.tsx'
+import { KnobRow } from './ProtocolKnobs.tsx'
 
 const inputClass =
   'h-11 w-full min-w-0 max-w-[calc(14*var(--text-14))] rounded-cell border-[1.5px] border-border bg-bg px-3 text-14'
@@ -85,7 +85,7 @@ interface NumberRowProps {
 
 export function NumberFieldRow({ label, unit, value, min = 0, max = MAX_MS, onChange }: NumberRowProps) {
   return (
-    <ProtocolKnobFormRow
+    <KnobRow
       knob={{ kind: 'number', default: value, label, min, max, ...(unit !== undefined && { unit }) }}
       value={value}
       onChange={(next) => onChange(Number(next))}
@@ -102,7 +102,7 @@ interface RangeRowProps {
 
 export function MinMaxFieldRow({ label, unit, value, onChange }: RangeRowProps) {
   return (
-    <ProtocolKnobFormRow
+    <KnobRow
       knob={{ kind: 'range', default: value, label, unit, min: 0, max: MAX_MS }}
       value={value}
       onChange={(next) => onChange(next as readonly [number, number])}

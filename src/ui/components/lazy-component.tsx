@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState, type ComponentType, type ReactNode } from 'react'
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
-import { ErrorBoundary } from './error-boundary/ErrorBoundary.tsx'
-import { viewNames } from './error-boundary/view-names.ts'
+import { ErrorBoundary } from './ErrorBoundary.tsx'
+import { viewNames } from './view-names.ts'
 
 interface LazyProps {
   readonly fallback?: ReactNode

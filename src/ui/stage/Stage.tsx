@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react'
 import type { Player } from '../../runtime/player/player.ts'
-import { ErrorBoundary, useThrowToBoundary } from '../components/error-boundary/ErrorBoundary.tsx'
+import { ErrorBoundary, useThrowToBoundary } from '../components/ErrorBoundary.tsx'
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
 import { useUiStore } from '../state/ui-store.ts'
-import { bindStageToPlayer } from './bind-player.ts'
-import { attachStageInput } from './input/attach-input.ts'
+import { bindStageToPlayer } from './player-binding.ts'
+import { attachStageInput } from './input/stage-input.ts'
 import './stage.css'
 
 /** Shows the cluster as an SVG that fills its container. React only mounts it, and `StageRenderer` draws each frame. */
@@ -23,11 +23,11 @@ function StageSvg({ player }: { player: Player }) {
   }, [player, onError])
 
   return (
-    // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no group tag, and its default role hides its children
     <svg
       ref={svg}
       {...{ translate: 'no' }}
       className="stage"
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no group tag, and its default role hides its children
       role="group"
       aria-label="Graph of nodes, messages and links"
     />
@@ -56,10 +56,10 @@ function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown
   let isUnmounted = false
   const loadDeferredParts = async (): Promise<void> => {
     const [callout, conflictLine, faultEffects, responseCards] = await Promise.all([
-      import('./draw/prediction-result-callout.ts'),
-      import('./draw/conflict-line.ts'),
-      import('./draw/fault-animations.ts'),
-      import('./draw/response-cards.ts'),
+      import('./draw/annotations/prediction-callout.ts'),
+      import('./draw/annotations/violation-line.ts'),
+      import('./draw/animations/faults.ts'),
+      import('./draw/annotations/response-cards.ts'),
     ])
     renderer.faultEffects = new faultEffects.FaultAnimations(renderer)
     if (!isUnmounted) {
@@ -67,7 +67,7 @@ function mountStage(svg: SVGSVGElement, player: Player, onError: (error: unknown
       cleanups.push(
         attachStageInput(svg, renderer, player),
         conflictLine.attachViolationLine(renderer, player),
-        callout.attachPredictionResultCallout(renderer, player),
+        callout.attachPredictionCallout(renderer, player),
       )
     }
   }

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import type { Lecture, LecturePart } from '../../runtime/lecture/lecture-schema.ts'
-import type { LessonStopAnswer } from '../../runtime/player/session.ts'
+import type { Lecture, LecturePart } from '../../runtime/lecture/schema.ts'
+import type { PausePointAnswer } from '../../runtime/player/session.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import type { Workspace } from './workspace.ts'
 
@@ -12,7 +12,7 @@ export interface LecturePosition {
   /** Index of the current slide within the part, or `null` if there is none to return to. */
   readonly slide: number | null
   /** The quiz answers given so far, each keyed by the text and question of its pause point. */
-  readonly answers: readonly (readonly [stop: string, given: LessonStopAnswer])[]
+  readonly answers: readonly (readonly [stop: string, given: PausePointAnswer])[]
 }
 
 const NO_LECTURE: LecturePosition = { lecture: null, part: 0, slide: null, answers: [] }
@@ -39,14 +39,14 @@ export const useTextSlide = (workspace: Workspace): LecturePart['slide'] =>
 /** Sets the lecture position that takes effect when the workspace is shown. */
 export function setLecturePosition(position: LecturePosition, workspace: Workspace): void {
   positions.set(workspace.player, position)
-  if (position.lecture) enablePauseAtLessonStops(workspace)
+  if (position.lecture) enablePausePoints(workspace)
 }
 
 const heldPlayers = new WeakSet<Player>()
 
 /** Makes playback pause at the points that the lecturer marked, even outside the lecture. */
-export const enablePauseAtLessonStops = ({ player }: Workspace): void => void heldPlayers.add(player)
-export const pausesAtLessonStops = ({ player }: Workspace): boolean => heldPlayers.has(player)
+export const enablePausePoints = ({ player }: Workspace): void => void heldPlayers.add(player)
+export const stopsAtPausePoints = ({ player }: Workspace): boolean => heldPlayers.has(player)
 
 let current: Player | undefined
 

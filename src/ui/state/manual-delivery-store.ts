@@ -1,15 +1,15 @@
 import { createStore } from 'zustand/vanilla'
 import { loadStateTables } from '../../content/protocol-displays.ts'
 import type { Protocol } from '../../core/engine/protocol.ts'
-import type { StateTableDefinition } from '../../core/engine/state-table-types.ts'
+import type { StateTableDefinition } from '../../core/engine/protocol/state-tables.ts'
 import type { Player } from '../../runtime/player/player.ts'
 import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
 import {
-  assignDeliveryChoiceHotkeys,
-  buildManualDeliveryChoices,
+  assignHotkeys,
+  buildDeliveryChoices,
   type ManualDeliveryChoice,
   type ManualDeliveryChoices,
-} from '../../view-model/scene/manual-delivery-choices.ts'
+} from '../../view-model/scene/network/delivery-choices.ts'
 import { markPagePartLoading } from '../browser/page-ready-marker.ts'
 
 /** The state of manual delivery that the graph and the list share. */
@@ -52,17 +52,17 @@ const cache = new WeakMap<
 >()
 
 /** Returns the user's choices at the playhead. The same object is returned until the next simulation step. */
-export function getManualDeliveryChoices(player: Player): DeliveryChoicesWithHotkeys {
+export function getDeliveryChoices(player: Player): DeliveryChoicesWithHotkeys {
   const { plan } = player.run()
   const inputs = [player.world(), plan, getDefinition(plan.protocol), getSpoilerHiddenNodes(player).nodes] as const
   const last = cache.get(player)
   if (last?.inputs.every((input, i) => input === inputs[i])) return last.choices
-  const built = buildManualDeliveryChoices(...inputs)
-  const choices = { ...built, keys: assignDeliveryChoiceHotkeys(built, last?.choices.keys ?? new Map()) }
+  const built = buildDeliveryChoices(...inputs)
+  const choices = { ...built, keys: assignHotkeys(built, last?.choices.keys ?? new Map()) }
   cache.set(player, { inputs, choices })
   return choices
 }
 
 /** Returns a choice's advice, unless it is a hint and the hints are off. */
-export const getVisibleManualDeliveryHint = ({ advice }: ManualDeliveryChoice): ManualDeliveryChoice['advice'] =>
+export const getVisibleAdvice = ({ advice }: ManualDeliveryChoice): ManualDeliveryChoice['advice'] =>
   advice?.kind === 'recommended' && !manualDeliveryStore.getState().showsHints ? undefined : advice

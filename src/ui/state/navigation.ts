@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { lastOpenedEssayStorage } from '../browser/last-opened-essay-storage.ts'
+import { lastEssayStorage } from '../browser/last-essay.ts'
 import { isSimulatorPath, toHrefWithSiteParams } from '../browser/page-url.ts'
 import { tryParseJson, webStorageItem } from '../browser/web-storage.ts'
 
@@ -25,7 +25,7 @@ const lastScenario = webStorageItem('localStorage', 'faultline.last-scenario')
 /** Remembers the scenario to offer under "Continue". `page` includes the fragment with the learner's changes. */
 export function saveLastVisitedScenario(id: string, page: string): void {
   lastScenario.write(JSON.stringify([id, page]))
-  lastOpenedEssayStorage.write(undefined)
+  lastEssayStorage.write(undefined)
 }
 
 export function readLastVisitedScenario(): { readonly id: string; readonly page: string } | undefined {

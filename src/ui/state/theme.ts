@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { useMediaQuery } from '../hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from './inspector-actions.ts'
+import { WIDE_SCREEN_QUERY } from './actions/inspector.ts'
 import { useUiStore, type Theme } from './ui-store.ts'
 
 const themes: readonly Theme[] = ['light', 'dark', 'projector']

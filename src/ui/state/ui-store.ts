@@ -1,11 +1,11 @@
 import { create } from 'zustand'
 import { letterShortcutsOffFlag } from '../browser/letter-shortcuts-flag.ts'
 import type { NodeId } from '../../core/engine/protocol.ts'
-import type { DiagnosticLogSortOrder } from '../../core/engine/scenario-schema.ts'
+import type { LogSortOrder } from '../../core/engine/scenario/schema.ts'
 import type { Player } from '../../runtime/player/player.ts'
-import type { StageClickTarget, FaultTool } from './stage-target-and-tool-types.ts'
+import type { StageClickTarget, FaultTool } from './stage-targets.ts'
 
-export type SelectedTargetOrOp = StageClickTarget | { readonly kind: 'op'; readonly id: string }
+export type UiSelection = StageClickTarget | { readonly kind: 'op'; readonly id: string }
 
 export interface MenuAnchor {
   readonly x: number
@@ -67,7 +67,7 @@ export type InspectorTab = 'queue' | 'algorithm' | 'state' | 'evidence' | 'node'
 export type TimelineViewId = 'lanes' | 'calls' | 'messages' | 'charts'
 
 interface UiState {
-  readonly selection: SelectedTargetOrOp | null
+  readonly selection: UiSelection | null
   /** True if the selection was made to open a menu or to inject a fault. It then does not filter the pseudocode. */
   readonly isSelectionForAction: boolean
   readonly differingNodes: ReadonlySet<string>
@@ -78,7 +78,7 @@ interface UiState {
   readonly toolTargets: readonly StageClickTarget[]
   readonly drawer: DrawerId | null
   /** Whether a player shows the servers' diagnostic logs (sorted by `order`) or, if `order` is `null`, the stage. */
-  readonly logs: { readonly player: Player; readonly order: DiagnosticLogSortOrder | null } | null
+  readonly logs: { readonly player: Player; readonly order: LogSortOrder | null } | null
   readonly tab: InspectorTab
   readonly timeView: TimelineViewId
   /** Whether the history, message or chart view takes the graph's place, instead of that of the timeline's lanes. */
@@ -104,7 +104,7 @@ interface UiState {
   readonly missedGestures: number
   /** Whether single-letter shortcuts are enabled. Some voice and keyboard users need them off (WCAG 2.1.4). */
   readonly letterKeys: boolean
-  readonly select: (selection: SelectedTargetOrOp | null) => void
+  readonly select: (selection: UiSelection | null) => void
   readonly openMenu: (target: StageClickTarget, anchor: MenuAnchor, action?: string) => void
   readonly closeMenu: () => void
   readonly openDrawer: (drawer: DrawerId | null) => void

@@ -1,10 +1,10 @@
 import { createContext, use, useEffect, useReducer, useRef, useSyncExternalStore } from 'react'
 import { flushSync } from 'react-dom'
 import { useStableCallback } from '../hooks/useStableCallback.ts'
-import { subscribeToPlayerThrottled } from './throttled-subscribe.ts'
+import { subscribeThrottled } from './scheduling/throttled-subscription.ts'
 import type { Player, PlayerState } from '../../runtime/player/player.ts'
 import type { WorkspaceOpener, Workspace } from './workspace.ts'
-import { isRecordingShown } from './read-only-recording.ts'
+import { isRecordingShown } from './selectors/read-only-recording.ts'
 
 export const WorkspaceContext = createContext<Workspace | null>(null)
 
@@ -63,7 +63,7 @@ export function usePlayerSelector<View>(selector: (player: Player) => View): Vie
   useEffect(() => {
     // The player may have moved since the render: React can delay the commit of a lazily loaded view.
     poll()?.()
-    return subscribeToPlayerThrottled(player, poll, flushSync)
+    return subscribeThrottled(player, poll, flushSync)
   }, [player, poll])
 
   return view

@@ -1,17 +1,17 @@
 import type { Micros, Protocol } from '../../core/engine/protocol.ts'
-import { applyScenarioVariant } from '../../core/engine/parse-scenario.ts'
-import type { Intervention } from '../../core/engine/interventions.ts'
-import type { Scenario } from '../../core/engine/scenario-schema.ts'
-import type { RunFingerprint, RunOpenedFromLink } from '../../runtime/share-link/create-and-open-link.ts'
+import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import type { RunFingerprint, RunOpenedFromLink } from '../../runtime/link/share-link.ts'
 import type { RunSourceScenario } from '../../runtime/player/run-list.ts'
 import { createPlayer, type Player } from '../../runtime/player/player.ts'
 import { loadProtocolById, loadProtocolFor } from '../../content/protocol-registry.ts'
 import { getScenarioProtocolId, loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
-import { toShareLinkError } from '../../runtime/share-link/error.ts'
+import { toShareLinkError } from '../../runtime/link/error.ts'
 import type { Run } from '../../runtime/run.ts'
 import type { PageNotice } from './ui-store.ts'
-import { createTimeSlicedRun, simulateRunWithProgress } from './time-slicing.ts'
-import { type LongTaskContext } from './long-task.ts'
+import { createTimeSlicedRun, simulateRunWithProgress } from './scheduling/time-slicing.ts'
+import { type LongTaskContext } from './scheduling/long-task.ts'
 
 export interface Workspace {
   /** The scenario before its variant is applied. */
@@ -63,7 +63,7 @@ export interface WorkspaceOpener {
 }
 
 // Loaded lazily: not needed for the first paint unless the URL contains a share link.
-const importShareLink = () => import('../../runtime/share-link/create-and-open-link.ts')
+const importShareLink = () => import('../../runtime/link/share-link.ts')
 
 /** Loads a scenario, and starts to download its protocol in the same round trip. */
 export function loadScenarioPrefetchProtocol(id: string): Promise<Scenario> {
@@ -113,7 +113,7 @@ async function createValidatedRun(
 }
 
 /** Opens a share link, paused at the linked moment. Throws a user-readable `ShareLinkError`, without side effects. */
-export async function openShareLinkAsWorkspace(text: string, task?: LongTaskContext): Promise<Workspace> {
+export async function openLinkedWorkspace(text: string, task?: LongTaskContext): Promise<Workspace> {
   const { openShareLink, shareLinkHasCustomText, linkHasOnlySandboxText } = await importShareLink()
   const opened = await openShareLink(text, {
     ids: scenarioIds,

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { essayChapters } from './chapters.ts'
-import type { EssayFigure, FigureCaptionRule } from './figure-types.ts'
-import { loadFigureScenarioAndProtocol, compileEssay } from './compile-essay.ts'
-import { parseEssay } from './parser/parse-essay.ts'
-import { createFigureMetricReader } from './figure-metrics.ts'
-import { findCaptionRule } from './authored-caption.ts'
-import { getFigureControlCombinations } from './figure-control-values.ts'
-import type { FigureScenarioAndProtocol } from './precompute-captions.ts'
-import { FigureTestDriver } from './testing/figure-test-driver.ts'
+import { essayChapters } from './book/chapters.ts'
+import type { EssayFigure, FigureCaptionRule } from './figure/types.ts'
+import { loadFigureSource, compileEssay } from './compiler.ts'
+import { parseEssay } from './parser/essay.ts'
+import { createMetricReader } from './figure/metrics.ts'
+import { findCaptionRule } from './captions/authored.ts'
+import { getControlCombinations } from './figure/controls.ts'
+import type { FigureSource } from './captions/precomputed.ts'
+import { FigureTestDriver } from './testing/figure-driver.ts'
 
 /** These tests run each figure with every setting and with short sequences of actions. */
 
@@ -27,8 +27,8 @@ function* explore(driver: FigureTestDriver, depth: number, maxDepth: number): Ge
 }
 
 /** Yields the states to check: each setting and, for a live figure, each short action sequence. */
-function* exploreFigure(figure: EssayFigure, source: FigureScenarioAndProtocol): Generator<FigureTestDriver> {
-  const settings = getFigureControlCombinations(figure)
+function* exploreFigure(figure: EssayFigure, source: FigureSource): Generator<FigureTestDriver> {
+  const settings = getControlCombinations(figure)
   const actionCount = Object.keys(figure.acts).length
   const maxDepth =
     [4, 3].find((length) => length <= actionCount + 1 && settings.length * actionCount ** length <= MAX_SEQUENCES) ?? 2
@@ -45,7 +45,7 @@ describe.each(essayChapters)('$name', async ({ markdown }) => {
     const { figures } = await compileEssay(text, () => Promise.resolve())
     for (const figure of figures.filter(({ over }) => over !== undefined)) {
       const captions = Object.values(figure.table ?? {}).map(({ lead, rest }) => stripBold(lead + rest))
-      expect(captions).toHaveLength(getFigureControlCombinations(figure).length)
+      expect(captions).toHaveLength(getControlCombinations(figure).length)
       expect(figure.says.filter(({ say }) => !captions.some((caption) => matchesTemplate(say, caption)))).toEqual([])
     }
   })
@@ -56,8 +56,8 @@ describe.each(essayChapters)('$name', async ({ markdown }) => {
     async (figure) => {
       const usedRules = new Set<FigureCaptionRule | undefined>()
       const uncaptioned: string[] = []
-      for (const { snapshot } of exploreFigure(figure, await loadFigureScenarioAndProtocol(figure))) {
-        const rule = findCaptionRule(snapshot, createFigureMetricReader(snapshot))
+      for (const { snapshot } of exploreFigure(figure, await loadFigureSource(figure))) {
+        const rule = findCaptionRule(snapshot, createMetricReader(snapshot))
         usedRules.add(rule)
         if (!rule) uncaptioned.push(JSON.stringify([snapshot.setting, snapshot.run.plan.script, snapshot.moment.at]))
       }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import {
   checkProseNumbers,
-  expectedEssayPhraseIf,
+  phraseIf,
   formatRoundedInteger,
   spellOutNumber,
-  type ExpectedEssayPhraseBuilder,
-} from './testing/check-prose-numbers.ts'
+  type PhraseBuilder,
+} from './testing/prose-numbers.ts'
 
-const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
+const getPhrases: PhraseBuilder = async (figure) => {
   const party = await figure('party')
   const lunch = await figure('lunch')
   const account = await figure('account')
@@ -34,7 +34,7 @@ const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
     ...account().snapshot.run.plan.workload.map(({ value }) => `“${String(value)}”`),
     `A ends with ${balance('n1')} euros and B with ${balance('n2')}`,
     `takes ${sequencer?.messages} messages with a sequencer, ${lamport?.messages} with Lamport timestamps and ${isis?.messages} with ISIS`,
-    expectedEssayPhraseIf(
+    phraseIf(
       sequencer?.delays === lamport?.delays,
       `The first two need ${lamport?.delays} message delays, and ISIS needs ${isis?.delays}`,
     ),

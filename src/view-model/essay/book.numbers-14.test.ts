@@ -1,13 +1,9 @@
 import { expect, test } from 'vitest'
-import {
-  checkProseNumbers,
-  expectedEssayPhraseIf,
-  type ExpectedEssayPhraseBuilder,
-} from './testing/check-prose-numbers.ts'
+import { checkProseNumbers, phraseIf, type PhraseBuilder } from './testing/prose-numbers.ts'
 
 const CLUSTER_SIZE = 7
 
-const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
+const getPhrases: PhraseBuilder = async (figure) => {
   const spare = await figure('spare')
   const votes = await figure('votes')
   const ring = await figure('ring')
@@ -31,8 +27,8 @@ const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
     `costs ${maekawa} messages, where Ricart–Agrawala needs ${ricartAgrawala}`,
     `S1 and S5 ask at ${votes().scenarioNumber('script.0.atMs')} ms`,
     `to ${firstWithoutDeadlock} ms or later`,
-    expectedEssayPhraseIf(ring().count('electionMessages') === (n * (n + 1)) / 2, 'n(n + 1)/2 messages'),
-    expectedEssayPhraseIf(ring({ ids: 'ascending' }).count('electionMessages') === 2 * n - 1, 'makes 2n − 1'),
+    phraseIf(ring().count('electionMessages') === (n * (n + 1)) / 2, 'n(n + 1)/2 messages'),
+    phraseIf(ring({ ids: 'ascending' }).count('electionMessages') === 2 * n - 1, 'makes 2n − 1'),
     `from it takes ${bully().scenarioNumber('network.links.0.delayMs.0')} ms`,
     `wait ${timeoutMs('short')} ms`,
     `A timeout of ${timeoutMs('long')} ms`,

@@ -1,11 +1,7 @@
 import { expect, test } from 'vitest'
-import {
-  checkProseNumbers,
-  expectedEssayPhraseIf,
-  type ExpectedEssayPhraseBuilder,
-} from './testing/check-prose-numbers.ts'
+import { checkProseNumbers, phraseIf, type PhraseBuilder } from './testing/prose-numbers.ts'
 
-const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
+const getPhrases: PhraseBuilder = async (figure) => {
   const cinema = await figure('cinema')
   const stalemate = await figure('stalemate')
   const coin = await figure('coin')
@@ -23,15 +19,15 @@ const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
     `the cinema, written ${cinema().count('decidedValue')}, and the pub, written ${pub}`,
     `tolerates f crashes with ${rounds}`,
     `takes ${rounds}`,
-    expectedEssayPhraseIf(stuck.metric('decidingRound') === null, `The inputs are ${estimates.join(', ')}`),
+    phraseIf(stuck.metric('decidingRound') === null, `The inputs are ${estimates.join(', ')}`),
     `A message takes ${stuck.scenarioNumber('network.delayMs.0')} ms`,
     `some of them to ${stuck.scenarioNumber('network.links.0.delayMs.0')} ms`,
     `falls back to ${fallback}`,
     `only S3 proposes ${proposal}`,
-    expectedEssayPhraseIf(stalemate({ schedule: 'kind' }).count('decidingRound') === 2, 'decide in the second round'),
-    expectedEssayPhraseIf(isDecidedAfterLastFlip, `As soon as S1 flips ${coin().count('decidedValue')}`),
+    phraseIf(stalemate({ schedule: 'kind' }).count('decidingRound') === 2, 'decide in the second round'),
+    phraseIf(isDecidedAfterLastFlip, `As soon as S1 flips ${coin().count('decidedValue')}`),
     `match once in ${2 ** (coins().scenarioNumber('nodes') - 1)} rounds`,
-    expectedEssayPhraseIf(coins().snapshot.figure.over === 40, 'summarizes forty runs'),
+    phraseIf(coins().snapshot.figure.over === 40, 'summarizes forty runs'),
   ]
 }
 

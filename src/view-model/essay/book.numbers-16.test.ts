@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import {
   checkProseNumbers,
-  expectedEssayPhraseIf,
-  markEssayNumbersAsCited,
-  measureScenarioForTest,
-  type ExpectedEssayPhraseBuilder,
-} from './testing/check-prose-numbers.ts'
+  phraseIf,
+  markAsCited,
+  measureScenario,
+  type PhraseBuilder,
+} from './testing/prose-numbers.ts'
 
-const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
+const getPhrases: PhraseBuilder = async (figure) => {
   const coin = await figure('coin')
   const { knobs } = coin().snapshot.run.plan.scenario
   const attackerPct = Number(knobs?.['shares'])
@@ -15,15 +15,15 @@ const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
   // Rosenfeld's formula for two confirmations. The scenario Q8 compares the simulator with it.
   const successPct = Math.round(100 * (1 - (p ** 2 - q ** 2) - 2 * (p ** 2 * q - p * q ** 2)))
   return [
-    ...markEssayNumbersAsCited(
+    ...markAsCited(
       'Lamport, Shostak and Pease, The Byzantine Generals Problem',
       'require 3m + 1 generals and m + 1 rounds',
       'with OM(m − 1)',
       'still takes m + 1 rounds',
     ),
-    `need ${await measureScenarioForTest('Q2', undefined, 'messagesSent')} messages to tolerate one traitor`,
-    `${await measureScenarioForTest('Q2', 'fixed', 'messagesSent')} to tolerate two`,
-    ...markEssayNumbersAsCited(
+    `need ${await measureScenario('Q2', undefined, 'messagesSent')} messages to tolerate one traitor`,
+    `${await measureScenario('Q2', 'fixed', 'messagesSent')} to tolerate two`,
+    ...markAsCited(
       'Castro and Liskov, Practical Byzantine Fault Tolerance',
       'needs 3f + 1 replicas',
       'only 2f + 1 votes',
@@ -31,12 +31,9 @@ const getPhrases: ExpectedEssayPhraseBuilder = async (figure) => {
       'waits for f + 1 matching replies',
       'takes 3f + 1 nodes',
     ),
-    `one request takes ${await measureScenarioForTest('Q4', undefined, 'messagesSent')} messages`,
+    `one request takes ${await measureScenario('Q4', undefined, 'messagesSent')} messages`,
     `has ${attackerPct}% of the hash power`,
-    expectedEssayPhraseIf(
-      coin().scenarioNumber('knobs.confirmations') === 2,
-      `succeeds in ${successPct}% of her attempts`,
-    ),
+    phraseIf(coin().scenarioNumber('knobs.confirmations') === 2, `succeeds in ${successPct}% of her attempts`),
   ]
 }
 

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
 import {
   checkProseNumbers,
-  markEssayNumbersAsCited,
-  measureScenarioForTest,
+  markAsCited,
+  measureScenario,
   formatRoundedInteger,
   formatMsAsSeconds,
-  expectedEssayPhraseIf,
+  phraseIf,
   spellOutNumber,
   spellOutNumberCapitalized,
-  type ExpectedEssayPhraseBuilder,
-} from './testing/check-prose-numbers.ts'
-import type { FigureTestDriver } from './testing/figure-test-driver.ts'
+  type PhraseBuilder,
+} from './testing/prose-numbers.ts'
+import type { FigureTestDriver } from './testing/figure-driver.ts'
 
 /** Checks every number in the prose of chapters 7 to 12 against the simulator or a cited source. */
 
-const testChapterNumbers = (chapter: number, title: string, getPhrases: ExpectedEssayPhraseBuilder) =>
+const testChapterNumbers = (chapter: number, title: string, getPhrases: PhraseBuilder) =>
   test(`chapter ${chapter} (${title}) has correct numbers`, async () => {
     expect(await checkProseNumbers(chapter, getPhrases)).toEqual([])
   })
@@ -34,21 +34,18 @@ testChapterNumbers(7, 'Leaderless replication', async (figure) => {
     `his response after ${formatRoundedInteger(continents().count('readLatencyMs'))} ms`,
     `waits ${fresh} ms or more`,
     `${formatRoundedInteger(fresh * FIBER_KM_PER_MS)} kilometers`,
-    expectedEssayPhraseIf(
+    phraseIf(
       continents.where('later', (driver) => driver.metric('c2.told') !== 'barn', { asks: 'two' }).length === 0,
       'No matter how soon Ben reads',
     ),
     `It takes ${askingTwoMs} ms`,
     `will need ${formatMsAsSeconds(100 * askingTwoMs)} seconds`,
     `invites ${spellOutNumber(guests.count('c1.ok'))} people`,
-    expectedEssayPhraseIf(
-      guests.count('ok') === 100,
-      `Of a hundred guests, ${100 - guests.count('ackedLost')} are left`,
-    ),
-    ...markEssayNumbersAsCited('DeCandia et al., SOSP 2007', 'in 2007'),
+    phraseIf(guests.count('ok') === 100, `Of a hundred guests, ${100 - guests.count('ackedLost')} are left`),
+    ...markAsCited('DeCandia et al., SOSP 2007', 'in 2007'),
     `${spellOutNumberCapitalized(all - chairs().count('mostCount'))} chairs are gone`,
     `${spellOutNumber(all)} chairs`,
-    ...markEssayNumbersAsCited('the story', 'a barn for fifty people'),
+    ...markAsCited('the story', 'a barn for fifty people'),
   ]
 })
 
@@ -62,20 +59,15 @@ testChapterNumbers(8, 'Consistency and CAP', async (figure) => {
   const amounts = money.requests.flatMap(({ op }) => (typeof op.value === 'number' ? [op] : []))
   const paid = amounts.map(({ value }) => Number(value))
   const held = amounts.reduce((sum, { op, value }) => sum + (op === 'increment' ? Number(value) : 0), 0)
-  const [tickets, twice] = await Promise.all(
-    ['ok', 'oversold'].map((id) => measureScenarioForTest('H2', undefined, id)),
-  )
+  const [tickets, twice] = await Promise.all(['ok', 'oversold'].map((id) => measureScenario('H2', undefined, id)))
   return [
-    expectedEssayPhraseIf(
+    phraseIf(
       tooLong === patience().scenarioNumber('knobs.quorumTimeoutMs'),
       'Make the partition last as long as the timeout',
     ),
-    `it is ${await measureScenarioForTest('A13', 'fixed', 'readLatencyMs')} ms`,
-    expectedEssayPhraseIf(
-      (await measureScenarioForTest('A13', 'ana-waits', 'readLatencyMs')) === 1,
-      'has his response in a millisecond',
-    ),
-    `Ana waits for ${await measureScenarioForTest('A13', 'ana-waits', 'ackLatencyMs')}`,
+    `it is ${await measureScenario('A13', 'fixed', 'readLatencyMs')} ms`,
+    phraseIf((await measureScenario('A13', 'ana-waits', 'readLatencyMs')) === 1, 'has his response in a millisecond'),
+    `Ana waits for ${await measureScenario('A13', 'ana-waits', 'ackLatencyMs')}`,
     `clients send ${spellOutNumber(asked)} requests`,
     `${spellOutNumberCapitalized(answered)} go to the majority side`,
     `the other ${spellOutNumber(answered)} requests`,
@@ -115,7 +107,7 @@ testChapterNumbers(9, 'Transactions', async (figure) => {
     `and ${spellOutNumber(till)} in the till when she looked`,
     `it has ${spellOutNumber(safeAgain)}`,
     `Ana finds ${spellOutNumber(coins({ sees: 'moment' }).count('seenTotal'))}`,
-    ...markEssayNumbersAsCited('the release notes of PostgreSQL 9.1', 'until 2011'),
+    ...markAsCited('the release notes of PostgreSQL 9.1', 'until 2011'),
     `Ana sends ${sent}`,
     `a little later, at ${formatMsAsSeconds(decided)} s`,
     `has paid out the ${sent}`,
@@ -140,21 +132,21 @@ testChapterNumbers(10, 'Case study: VoltDB', async (figure) => {
     plug.where('pull', (driver) => driver.count('ackedLost') >= minLost, { log: 'after' }).length
   return [
     `the sixth person waits for ${(await figure('seats'))({ turns: 'single' }).count('longestWaitMs')}`,
-    ...markEssayNumbersAsCited('Harizopoulos et al., SIGMOD 2008', 'In 2008'),
+    ...markAsCited('Harizopoulos et al., SIGMOD 2008', 'In 2008'),
     `each seat after ${waitMs(baseline)} ms, and in two seconds the four complete ${baseline.count('ok')} orders`,
-    expectedEssayPhraseIf(waitMs(asked) > 10 * waitMs(baseline), 'more than ten times as long'),
+    phraseIf(waitMs(asked) > 10 * waitMs(baseline), 'more than ten times as long'),
     `complete ${asked.count('ok')} transactions, where a single server would complete ${single.count('ok')}`,
     `as long as ${spellOutNumber(asked.scenarioNumber('network.delayMs.0') / asked.scenarioNumber('knobs.callMs'))} orders`,
-    expectedEssayPhraseIf(
+    phraseIf(
       Math.round((10 * prices({ every: 1000 }).count('ok')) / baseline.count('ok')) === 6,
       'still lose nearly half',
     ),
-    ...markEssayNumbersAsCited('the first figure', 'seat 1 is Ana’s'),
+    ...markAsCited('the first figure', 'seat 1 is Ana’s'),
     `Ana gets ${rolled}`,
     `stores ${atB}`,
-    ...markEssayNumbersAsCited('VoltDB, pull request 6750', 'Since about 2020'),
+    ...markAsCited('VoltDB, pull request 6750', 'Since about 2020'),
     `${spellOutNumber(plug().count('ackedLost'))} sales are lost`,
-    expectedEssayPhraseIf(losing(2) > 0 && losing(3) === 0, 'up to two sales'),
+    phraseIf(losing(2) > 0 && losing(3) === 0, 'up to two sales'),
     `takes ${okMs('before')} ms instead of ${okMs('none')}`,
   ]
 })
@@ -187,7 +179,7 @@ testChapterNumbers(11, 'Sharding and scaling', async (figure) => {
     ).length
   const till = await figure('till')
   return [
-    ...markEssayNumbersAsCited('Beaver et al., OSDI 2010', 'In 2010'),
+    ...markAsCited('Beaver et al., OSDI 2010', 'In 2010'),
     `An order takes ${formatRoundedInteger(busy)} ms on average`,
     `${formatRoundedInteger(lines().count('besideIdlePct'))} orders out of a hundred`,
     `now take ${formatRoundedInteger(orderMs(8, 'shared'))} ms`,
@@ -195,9 +187,9 @@ testChapterNumbers(11, 'Sharding and scaling', async (figure) => {
     `predicts ${formatRoundedInteger(queueingMs(1, 0.8))} ms and ${formatRoundedInteger(queueingMs(4, 0.8))} ms`,
     `100 ms ÷ 0.1, or ${formatRoundedInteger(queueingMs(1, 0.9))} ms`,
     `1/(n + 1), which gives ${100 / (3 + 1)}% and ${(100 / (11 + 1)).toFixed(1)}%`,
-    expectedEssayPhraseIf(busier - busy > busy - baseline, 'more waiting than all the steps before it'),
-    expectedEssayPhraseIf(Math.round(Number(moved(3, 'remainder')) / 25) === 3, 'Three quarters of the keys'),
-    expectedEssayPhraseIf(staying.join() === '0,1,2', 'from 0 to 11, and divide each by 3, then by 4. Only 0, 1 and 2'),
+    phraseIf(busier - busy > busy - baseline, 'more waiting than all the steps before it'),
+    phraseIf(Math.round(Number(moved(3, 'remainder')) / 25) === 3, 'Three quarters of the keys'),
+    phraseIf(staying.join() === '0,1,2', 'from 0 to 11, and divide each by 3, then by 4. Only 0, 1 and 2'),
     `With eleven shards, it is ${moved(11, 'remainder')}%`,
     `With three shards, ${moved(3, 'ring')}% of the keys move, with eleven ${moved(11, 'ring')}%`,
     `splits the work into ${spellOutNumber(countWorkerMessages(last(), 'call', 5000))} tasks`,
@@ -205,13 +197,13 @@ testChapterNumbers(11, 'Sharding and scaling', async (figure) => {
     `At 5 s, Ben has his sum after ${sumS(5000)}. At 2 s, he has it after ${sumS(2000)}`,
     `${spellOutNumberCapitalized(countWorkerMessages(last({ patience: 2000 }), 'call'))} tasks were started`,
     `Dana waits for ${spellOutNumber(till().count('c4.longestWaitMs') / 1000)} seconds`,
-    expectedEssayPhraseIf(till({ report: 'pieces' }).count('longestWaitMs') === 250, 'more than a quarter of a second'),
-    ...markEssayNumbersAsCited(
+    phraseIf(till({ report: 'pieces' }).count('longestWaitMs') === 250, 'more than a quarter of a second'),
+    ...markAsCited(
       'the setting `reports` of the partitioned store',
       'into twenty pieces',
       'at twenty different moments',
     ),
-    ...markEssayNumbersAsCited('chapter 9', 'the thirty coins'),
+    ...markAsCited('chapter 9', 'the thirty coins'),
   ]
 })
 
@@ -227,17 +219,17 @@ testChapterNumbers(12, 'Debugging', async (figure) => {
   const weeks = operator().scenarioNumber('workload.5.atMs') / weekMin
   return [
     `waits for ${flaky().scenarioNumber('workload.1.atMs') - flaky().scenarioNumber('workload.0.atMs') - flaky().count('ackLatencyMs')} ms`,
-    expectedEssayPhraseIf(
+    phraseIf(
       flaky({ asks: 'same' }).count('staleReads') === 0,
       `${spellOutNumber(tries)} times out of ${spellOutNumber(tries)}`,
     ),
     `The test fails ${wrong(20)} times`,
-    expectedEssayPhraseIf(2 * wrong(100) === tries, 'At 100, it fails half of the time'),
-    expectedEssayPhraseIf(wrong(180) === 1, 'At 180, it fails once'),
+    phraseIf(2 * wrong(100) === tries, 'At 100, it fails half of the time'),
+    phraseIf(wrong(180) === 1, 'At 180, it fails once'),
     `At ${green}, it always passes`,
     `may take ${flaky().scenarioNumber('network.delayMs.1')} ms`,
-    `takes ${formatRoundedInteger(await measureScenarioForTest('L1', 'fixed', 'readLatencyMs'))} ms instead of ${formatRoundedInteger(flaky().count('readLatencyMs'))}`,
-    ...markEssayNumbersAsCited('Yuan et al., OSDI 2014', 'In 2014', '198 failures'),
+    `takes ${formatRoundedInteger(await measureScenario('L1', 'fixed', 'readLatencyMs'))} ms instead of ${formatRoundedInteger(flaky().count('readLatencyMs'))}`,
+    ...markAsCited('Yuan et al., OSDI 2014', 'In 2014', '198 failures'),
     `a clock skew of ${formatMsAsSeconds(lying)} s or more`,
     `Now there are ${servers}`,
     `${spellOutNumberCapitalized(weeks)} weeks go well`,
@@ -245,6 +237,6 @@ testChapterNumbers(12, 'Debugging', async (figure) => {
     `she waits ${formatRoundedInteger(operator({ care: careMin - 1 }).count('longestWaitMs'))} minutes`,
     `${spellOutNumberCapitalized(careMin)} minutes for each of ${servers} servers makes ${formatRoundedInteger(careMin * servers)} minutes a week, and a working week of forty hours has ${formatRoundedInteger(weekMin)}`,
     `By now it is ${formatRoundedInteger(weeks * (careMin * servers - weekMin))}`,
-    ...markEssayNumbersAsCited('the course', 'twelve chapters'),
+    ...markAsCited('the course', 'twelve chapters'),
   ]
 })

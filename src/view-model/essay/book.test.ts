@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { essayChapters } from './chapters.ts'
-import { extractEssayCardSummary } from './extract-summary-and-headings.ts'
-import { getNonTextInlineNodes, getEssaySectionTexts } from './essay-ast.ts'
-import { parseEssay } from './parser/parse-essay.ts'
+import { essayChapters } from './book/chapters.ts'
+import { extractEssaySummary } from './book/outline.ts'
+import { getNonTextInlineNodes, getEssaySectionTexts } from './ast.ts'
+import { parseEssay } from './parser/essay.ts'
 
 /** These tests check the structure of each chapter. `book.figures.test.ts` runs the figures. */
 
@@ -18,7 +18,7 @@ describe.each(essayChapters)('$name', async ({ number, markdown }) => {
   const { essay } = parseEssay(text)
 
   test(`takes 8 to ${getMaxMinutes(number)} minutes to read, and its cover matches the parsed essay`, () => {
-    expect(essay).toMatchObject(extractEssayCardSummary(text))
+    expect(essay).toMatchObject(extractEssaySummary(text))
     expect(essay.minutes).toBeGreaterThanOrEqual(8)
     expect(essay.minutes).toBeLessThanOrEqual(getMaxMinutes(number))
   })

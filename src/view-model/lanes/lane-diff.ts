@@ -1,17 +1,17 @@
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
-import type { LessonStop } from '../../core/engine/scenario-schema.ts'
-import { getCounterfactualPairAt } from '../narration/counterfactual/run-pair.ts'
-import { resolveLessonStopMoments } from '../../runtime/player/lesson-stops.ts'
+import type { PausePoint } from '../../core/engine/scenario/schema.ts'
+import { getRunPairAt } from '../narration/counterfactual/run-pair.ts'
+import { locatePausePoints } from '../../runtime/player/pause-points.ts'
 import type { Run } from '../../runtime/run.ts'
-import type { TimelineViolationMarker } from './violation-marks.ts'
-import { buildTimelineLanes, type TimelineLane } from './build-lanes.ts'
+import type { ViolationMarker } from './violation-marks.ts'
+import { buildTimelineLanes, type TimelineLane } from './lanes.ts'
 
 /** The timeline rows that would look different if the user had not made their last edit, such as a crash. */
-export interface CounterfactualLaneDiff {
+export interface LaneDiff {
   readonly since: Micros
   readonly to: Micros
   readonly lanes: readonly TimelineLane[]
-  readonly violations: readonly TimelineViolationMarker[]
+  readonly violations: readonly ViolationMarker[]
   /** True if the edit moved an intervention earlier. In the run without the edit, it happens at its original time. */
   readonly isMoved: boolean
   readonly endsAtQuestion: boolean
@@ -21,17 +21,13 @@ export interface CounterfactualLaneDiff {
  * Returns the lanes that differ without the last edit, up to `at`. Stops at the first unanswered question so as not to
  * reveal its answer. Returns `undefined` if there is no edit or no difference.
  */
-export function getCounterfactualLaneDiff(
-  run: Run,
-  at: Micros,
-  unanswered: readonly LessonStop[],
-): CounterfactualLaneDiff | undefined {
-  const pair = getCounterfactualPairAt(run, at)
+export function getLaneDiff(run: Run, at: Micros, unanswered: readonly PausePoint[]): LaneDiff | undefined {
+  const pair = getRunPairAt(run, at)
   if (!pair) return undefined
   const { timeline } = pair.without
   const since = msToMicros(pair.edit.intervention.atMs)
   timeline.advanceTo(at)
-  const question = resolveLessonStopMoments(unanswered, timeline)[0]?.moment
+  const question = locatePausePoints(unanswered, timeline)[0]?.moment
   const to = Math.min(at, question?.at ?? Infinity)
   if (to <= since) return undefined
   // Hide violations in both runs, or hiding them in only one would count as a difference.
@@ -43,8 +39,7 @@ export function getCounterfactualLaneDiff(
     return actualLane && getLaneSignature(actualLane, since) !== getLaneSignature(lane, since)
   })
   if (lanes.length === 0) return undefined
-  const isShown = ({ at: markAt, node }: TimelineViolationMarker) =>
-    markAt >= since && lanes.some((lane) => lane.node === node)
+  const isShown = ({ at: markAt, node }: ViolationMarker) => markAt >= since && lanes.some((lane) => lane.node === node)
   return {
     since,
     to,

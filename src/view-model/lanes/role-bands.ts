@@ -1,6 +1,6 @@
 import { groupBy } from '../../lib/lists.ts'
 import type { Micros, NodeId, Protocol } from '../../core/engine/protocol.ts'
-import { startTimesToIntervals, type RoleChange } from '../../core/engine/role-history.ts'
+import { startTimesToIntervals, type RoleChange } from '../../core/engine/run/role-history.ts'
 
 /** An interval of a server's lane with a single role. */
 export interface NodeRoleTimelineBand {
@@ -11,7 +11,7 @@ export interface NodeRoleTimelineBand {
 }
 
 /** Returns, for each node, the intervals in which it had one role or status (such as leader or paused), oldest first. */
-export function getNodeRoleTimelineBands(
+export function getRoleBands(
   changes: readonly RoleChange[],
   { leaderTitle }: Protocol,
 ): ReadonlyMap<NodeId, readonly NodeRoleTimelineBand[]> {

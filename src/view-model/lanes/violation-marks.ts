@@ -1,12 +1,12 @@
-import type { DurabilityByWrite } from '../../core/checkers/write-durability.ts'
+import type { DurabilityByWrite } from '../../core/checkers/durability/write-durability.ts'
 import type { Micros, NodeId } from '../../core/engine/protocol.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import type { WorldSnapshot } from '../../core/engine/world-snapshot-types.ts'
-import type { TranslatedVerdict } from '../narration/verdict-summary.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
+import type { ReadableVerdict } from '../narration/verdict-summary.ts'
 import type { NodeRoleTimelineBand } from './role-bands.ts'
 
 /** A violated guarantee, drawn as an octagon on the lane of the responsible node. */
-export interface TimelineViolationMarker {
+export interface ViolationMarker {
   readonly at: Micros
   readonly node: NodeId
   /** If two nodes are leader at once: the other leader, and when the overlap ends. */
@@ -14,17 +14,17 @@ export interface TimelineViolationMarker {
 }
 
 interface ViolationInput {
-  readonly violated: readonly TranslatedVerdict[]
+  readonly violated: readonly ReadableVerdict[]
   readonly trace: readonly TraceEvent[]
   readonly world: WorldSnapshot
   readonly writeStatuses: DurabilityByWrite
   readonly bands: ReadonlyMap<NodeId, readonly NodeRoleTimelineBand[]>
 }
 
-export function getTimelineViolationMarkers(input: ViolationInput): readonly TimelineViolationMarker[] {
+export function getViolationMarkers(input: ViolationInput): readonly ViolationMarker[] {
   const others = input.violated.filter(({ check }) => check !== 'acked-writes-survive')
   const all = [...others.flatMap((verdict) => getVerdictMarks(verdict, input)), ...getLostWriteMarks(input)]
-  const first = new Map<string, TimelineViolationMarker>()
+  const first = new Map<string, ViolationMarker>()
   for (const mark of all) {
     const key = `${mark.node} ${mark.at}`
     const existing = first.get(key)
@@ -34,10 +34,7 @@ export function getTimelineViolationMarkers(input: ViolationInput): readonly Tim
 }
 
 /** Places a violation's icon: on the client if an operation is involved, else on the server that caused it. */
-function getVerdictMarks(
-  { since, evidence }: TranslatedVerdict,
-  input: ViolationInput,
-): readonly TimelineViolationMarker[] {
+function getVerdictMarks({ since, evidence }: ReadableVerdict, input: ViolationInput): readonly ViolationMarker[] {
   const { operations = [], nodes = [], trace } = evidence
   const [op] = operations
   const client = input.world.operations.find((record) => record.op.id === op)?.client
@@ -54,7 +51,7 @@ function getVerdictMarks(
   return [{ at: since, node: culprit, rival: { with: other, to: Math.min(end, leadsUntil(other) ?? end) } }]
 }
 
-function getLostWriteMarks({ world, writeStatuses }: ViolationInput): readonly TimelineViolationMarker[] {
+function getLostWriteMarks({ world, writeStatuses }: ViolationInput): readonly ViolationMarker[] {
   const first = new Map<NodeId, Micros>()
   for (const { op, client } of world.operations) {
     const lostAt = writeStatuses.get(op.id)?.lostAt

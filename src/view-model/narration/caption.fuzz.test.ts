@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest'
-import { applyRandomEdits, pickNarrationTestScenario } from './counterfactual/testing/randomly-edited-runs.ts'
-import { describeAppliedEdits } from './counterfactual/testing/verify-edited-run.ts'
-import { ReplayedRunTestOracle } from './counterfactual/testing/run-oracle.ts'
-import { lintSentence } from './counterfactual/testing/verify-wording.ts'
+import { applyRandomEdits, pickTestScenario } from './counterfactual/testing/edited-runs.ts'
+import { describeAppliedEdits } from './counterfactual/testing/run-checks.ts'
+import { RunOracle } from './counterfactual/testing/run-oracle.ts'
+import { lintSentence } from './counterfactual/testing/wording-checks.ts'
 import { Run } from '../../runtime/run.ts'
 import type { Micros } from '../../core/engine/protocol.ts'
-import { spellOutSmallCount } from './counterfactual/phrases.ts'
-import { formatTime } from '../scene/format-names-and-times.ts'
+import { spellOutSmallCount } from './counterfactual/text/phrases.ts'
+import { formatTime } from '../scene/text/format.ts'
 import { getRunVerdictSummary } from './verdict-summary.ts'
 import { getStageCaption, type StageCaption } from './caption.ts'
-import { libraryScenarioTestCases, defineMultiSeedTest } from './counterfactual/testing/fuzz-helpers.ts'
+import { libraryTestCases, defineMultiSeedTest } from './counterfactual/testing/fuzz-helpers.ts'
 import { openShareLinkForTest } from './testing/sample-runs.ts'
 
 /** Returns an error if the caption's number of lost writes differs from the oracle's. */
-function checkLostCount({ text }: StageCaption, run: ReplayedRunTestOracle, at: Micros): readonly string[] {
+function checkLostCount({ text }: StageCaption, run: RunOracle, at: Micros): readonly string[] {
   const lost = run.lostAt(at).length
   const [, many] = /got an OK for (\w+) writes that are now lost\.$/.exec(text) ?? []
   const claimed = /got an OK for .*, but the write is lost\.$/.test(text) ? 'one' : many
   return claimed !== undefined && claimed !== spellOutSmallCount(lost) ? [`${lost} are lost`] : []
 }
 
-function findProblems(run: Run, oracle: ReplayedRunTestOracle, at: Micros): readonly string[] {
+function findProblems(run: Run, oracle: RunOracle, at: Micros): readonly string[] {
   const { plan, timeline } = run
   const moment = timeline.momentAt(at)
   const caption = getStageCaption(run, moment)
@@ -38,10 +38,10 @@ function findProblems(run: Run, oracle: ReplayedRunTestOracle, at: Micros): read
 }
 
 function checkSeed(seed: number): readonly string[] {
-  const edited = applyRandomEdits(pickNarrationTestScenario(libraryScenarioTestCases, seed), seed)
+  const edited = applyRandomEdits(pickTestScenario(libraryTestCases, seed), seed)
   const { run, sampleTimes } = edited
   const { plan } = run
-  const oracle = new ReplayedRunTestOracle(plan.scenario, plan.protocol)
+  const oracle = new RunOracle(plan.scenario, plan.protocol)
   for (const at of sampleTimes) {
     const [problem] = findProblems(run, oracle, at)
     if (problem === undefined) continue
@@ -71,6 +71,6 @@ defineMultiSeedTest('captions and verdicts agree with the oracle under random ed
 test.each(Object.entries(pinned))('regression %s: %s', async (link) => {
   const { run, moment } = await openShareLinkForTest(link)
   run.timeline.advanceTo(run.plan.endsAt)
-  const oracle = new ReplayedRunTestOracle(run.plan.scenario, run.plan.protocol)
+  const oracle = new RunOracle(run.plan.scenario, run.plan.protocol)
   expect(findProblems(run, oracle, moment?.at ?? run.plan.endsAt)).toEqual([])
 })

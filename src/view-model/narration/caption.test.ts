@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { Run } from '../../runtime/run.ts'
-import { simulateTestRunToEnd } from '../../runtime/testing/finish-run.ts'
-import { momentAtMs, runDefaultScenarioForTest } from './testing/sample-runs.ts'
+import { simulateTestRunToEnd } from '../../runtime/testing/finished-run.ts'
+import { momentAtMs, runDefaultScenario } from './testing/sample-runs.ts'
 import { getStageCaption, getRecentNarratedEvents } from './caption.ts'
 
 test('shows each authored caption cue until the next one', () => {
-  const { scenario, protocol } = runDefaultScenarioForTest().plan
+  const { scenario, protocol } = runDefaultScenario().plan
   const run = simulateTestRunToEnd(Run.create({ ...scenario, beats: [{ atMs: 1100, say: 'Ana writes.' }] }, protocol))
   expect(getStageCaption(run, momentAtMs(run, 1000)).text).toBe(scenario.question)
   expect(getStageCaption(run, momentAtMs(run, 9700)).text).toBe('Ana writes.')
 })
 
 describe('getStageCaption', () => {
-  const run = runDefaultScenarioForTest()
+  const run = runDefaultScenario()
   const captionAt = (ms: number) => getStageCaption(run, momentAtMs(run, ms))
 
   test('shows the scenario’s question before any event', () => {

@@ -1,21 +1,17 @@
-import { isRunUneditedUpTo } from '../../core/engine/user-script-edits.ts'
-import { isEndlessRun } from '../../core/engine/extend-run.ts'
+import { isRunUneditedUpTo } from '../../core/engine/scenario/user-edits.ts'
+import { isEndlessRun } from '../../core/engine/run/extension.ts'
 import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import { captionCueAt, getCaptionCues, getPreviousCaptionTime } from '../../runtime/player/caption-cue-pacing.ts'
+import { captionCueAt, getCaptionCues, getPreviousCaptionTime } from '../../runtime/player/caption-pacing.ts'
 import type { Run } from '../../runtime/run.ts'
-import { formatList, formatTime, getNodeName, formatViolationTime } from '../scene/format-names-and-times.ts'
-import { formatQuotedRequest } from '../scene/format-requests.ts'
-import { isCaptionWorthy, narrateSimultaneousEvents, toSentence } from '../scene/narrate-events.ts'
-import {
-  getHarmBeyondThreshold,
-  getWritesWithDurability,
-  getImpactMetricAt,
-} from './counterfactual/user-visible-run-state.ts'
-import { spellOutSmallCount, describeImpactMetric } from './counterfactual/phrases.ts'
-import { formatVerdictTitle, getViolatedProperties, type TranslatedVerdict } from './verdict-summary.ts'
-import { writeDurabilityLabels } from '../../lib/acknowledged-write-status.ts'
+import { formatList, formatTime, getNodeName, formatViolationTime } from '../scene/text/format.ts'
+import { formatQuotedRequest } from '../scene/text/requests.ts'
+import { isCaptionWorthy, narrateSimultaneousEvents, toSentence } from '../scene/text/event-sentences.ts'
+import { getHarmBeyondThreshold, getWritesWithDurability, getImpactMetricAt } from './counterfactual/visible-state.ts'
+import { spellOutSmallCount, describeImpactMetric } from './counterfactual/text/phrases.ts'
+import { formatVerdictTitle, getViolatedProperties, type ReadableVerdict } from './verdict-summary.ts'
+import { durabilityLabels } from '../../lib/durability-status.ts'
 
 /** The one-sentence caption under the stage. */
 export interface StageCaption {
@@ -78,21 +74,21 @@ export function getStageCaption(run: Run, moment: RunMoment): StageCaption {
 
 const plain = (text: string): StageCaption => ({ tone: 'plain', heading: '', text, detail: '' })
 
-const since = ({ since: at = 0 }: TranslatedVerdict) => at
+const since = ({ since: at = 0 }: ReadableVerdict) => at
 
 /** Returns the violations, newest first. */
-const getViolations = (run: Run, moment: RunMoment): readonly TranslatedVerdict[] =>
+const getViolations = (run: Run, moment: RunMoment): readonly ReadableVerdict[] =>
   getViolatedProperties(run, moment).toSorted((a, b) => since(b) - since(a))
 
 /** Returns the most severe violation. Lost acknowledged writes rank above protocol invariants. */
-function getWorstViolation(run: Run, moment: RunMoment): TranslatedVerdict | undefined {
+function getWorstViolation(run: Run, moment: RunMoment): ReadableVerdict | undefined {
   const violated = getViolatedProperties(run, moment)
   return violated.find(({ check }) => check === 'acked-writes-survive') ?? violated[0]
 }
 
 /** Builds the caption for a violation. For lost writes, names the clients and gives the cause. */
 function describeViolation(
-  violation: TranslatedVerdict,
+  violation: ReadableVerdict,
   run: Run,
   moment: RunMoment,
   authoredText?: string,
@@ -124,8 +120,8 @@ function describeLostWrites(run: Run, moment: RunMoment): string | undefined {
   if (!first) return undefined
   const clients = formatList([...new Set(lost.map(({ client }) => getNodeName(plan, client)))])
   return more.length === 0
-    ? `${clients} got an OK for ${formatQuotedRequest(first.op, plan)}, but the write is ${writeDurabilityLabels.lost}.`
-    : `${clients} got an OK for ${spellOutSmallCount(lost.length)} writes that are now ${writeDurabilityLabels.lost}.`
+    ? `${clients} got an OK for ${formatQuotedRequest(first.op, plan)}, but the write is ${durabilityLabels.lost}.`
+    : `${clients} got an OK for ${spellOutSmallCount(lost.length)} writes that are now ${durabilityLabels.lost}.`
 }
 
 /** Describes the event that caused the first lost write. Uses the protocol's note about that event, if there is one. */

@@ -1,23 +1,18 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../core/engine/interventions.ts'
-import { getUserScriptEdits } from '../../core/engine/user-script-edits.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { getUserScriptEdits } from '../../core/engine/scenario/user-edits.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
-import { describeInterventionGroup } from '../scene/intervention-labels.ts'
+import { describeInterventionGroup } from '../scene/text/intervention-labels.ts'
 import { getStageCaption } from './caption.ts'
-import { describeUserEdit } from './counterfactual/describe-user-edit.ts'
-import { getCounterfactualPairAt } from './counterfactual/run-pair.ts'
-import {
-  momentAtMs,
-  runLibraryScenarioForTest,
-  runDefaultScenarioForTest,
-  runWithInterventions,
-} from './testing/sample-runs.ts'
+import { describeUserEdit } from './counterfactual/text/user-edit.ts'
+import { getRunPairAt } from './counterfactual/run-pair.ts'
+import { momentAtMs, runLibraryScenario, runDefaultScenario, runWithInterventions } from './testing/sample-runs.ts'
 
 const crashes = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
   nodes.map((node) => ({ atMs, do: 'crash', node }))
 
 test('the verdict and the caption name all servers that crashed together', async () => {
-  const run = await runLibraryScenarioForTest('A8')
+  const run = await runLibraryScenario('A8')
   const verdict = verdictsAt(run, momentAtMs(run, 6000)).find(({ check }) => check === 'acked-writes-survive')
   expect(verdict?.why).toMatch(/its last live copies disappeared when n2, n3 and n4 crashed at 2005 ms\.$/)
   const edited = runWithInterventions(run, ...crashes(50, 'n8', 'n9'))
@@ -25,18 +20,18 @@ test('the verdict and the caption name all servers that crashed together', async
 })
 
 test('treats simultaneous crashes as one edit and omits them all in the counterfactual', async () => {
-  const authored = await runLibraryScenarioForTest('A8')
+  const authored = await runLibraryScenario('A8')
   const run = authored.edit(crashes(2005, 'n5', 'n6', 'n7'))
   expect(getUserScriptEdits(run.plan).map((edit) => describeUserEdit(edit, run.plan))).toEqual([
     'Undone: Crash S2, S3 and S4.',
     'You killed S5, S6 and S7.',
   ])
-  expect(getCounterfactualPairAt(run, run.plan.endsAt)?.without.plan.script).toEqual([])
+  expect(getRunPairAt(run, run.plan.endsAt)?.without.plan.script).toEqual([])
 })
 
 test('summarizes simultaneous link cuts with a count', () => {
   const cuts = ['n2', 'n3'].map((to) => ({ atMs: 500, do: 'cut', from: 'n1', to }) as const)
-  const run = runDefaultScenarioForTest(cuts)
+  const run = runDefaultScenario(cuts)
   expect(describeInterventionGroup(cuts, run.plan)).toMatch(/ and 1 more at the same time$/)
   expect(getStageCaption(run, momentAtMs(run, 500)).text).toMatch(
     /One more change of this kind happens at the same time\.$/,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { momentAtMs, runDefaultScenarioForTest } from './testing/sample-runs.ts'
+import { momentAtMs, runDefaultScenario } from './testing/sample-runs.ts'
 import { getRunVerdictSummary } from './verdict-summary.ts'
 
 test('lists a lost write before other violations, with its explanation and time', () => {
-  const run = runDefaultScenarioForTest()
+  const run = runDefaultScenario()
   const { violated } = getRunVerdictSummary(run, momentAtMs(run, 12_000))
   expect(violated.map(({ check }) => check).slice(0, 2)).toEqual(['acked-writes-survive', 'one-writer-at-once'])
   expect(violated[0]).toMatchObject({ since: 9_300_000, evidence: { operations: ['c1@3900'] } })
@@ -11,7 +11,7 @@ test('lists a lost write before other violations, with its explanation and time'
 })
 
 test('reports no violation that happens after the given moment', () => {
-  const run = runDefaultScenarioForTest()
+  const run = runDefaultScenario()
   const { violated, holding, undecided, vacuous } = getRunVerdictSummary(run, momentAtMs(run, 4000))
   expect(violated).toEqual([])
   // No client has read anything yet.

@@ -3,23 +3,23 @@ import type { Micros } from '../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
 import type { Run } from '../../runtime/run.ts'
-import { humanizeIdsAndTimes } from '../scene/narrate-events.ts'
+import { humanizeIdsAndTimes } from '../scene/text/event-sentences.ts'
 import { verdictsAt } from '../../runtime/verdicts.ts'
 
 /** A checker's result with readable text. `since` is when the result began to apply, if known. */
-export interface TranslatedVerdict extends Verdict {
+export interface ReadableVerdict extends Verdict {
   readonly since?: Micros
 }
 
 export interface RunVerdictSummary {
   /** Violated guarantees, most severe first. */
-  readonly violated: readonly TranslatedVerdict[]
-  readonly undecided: readonly TranslatedVerdict[]
-  readonly holding: readonly TranslatedVerdict[]
+  readonly violated: readonly ReadableVerdict[]
+  readonly undecided: readonly ReadableVerdict[]
+  readonly holding: readonly ReadableVerdict[]
   /** Vacuous verdicts: nothing has happened yet that could violate the guarantee. */
-  readonly vacuous: readonly TranslatedVerdict[]
+  readonly vacuous: readonly ReadableVerdict[]
   /** Properties that the algorithm does not guarantee, whatever their result. They are in no other group. */
-  readonly notGuaranteed: readonly TranslatedVerdict[]
+  readonly notGuaranteed: readonly ReadableVerdict[]
 }
 
 export function getRunVerdictSummary(run: Run, moment: RunMoment): RunVerdictSummary {
@@ -29,14 +29,14 @@ export function getRunVerdictSummary(run: Run, moment: RunMoment): RunVerdictSum
 /** Groups a run's verdicts by result. Memoized, because several views ask about the same moment. */
 const computeRunStatus = memoizeWeak((_input: object, run: Run, moment: RunMoment): RunVerdictSummary => {
   const { plan } = run
-  const all = verdictsAt(run, moment).map((verdict): TranslatedVerdict => ({
+  const all = verdictsAt(run, moment).map((verdict): ReadableVerdict => ({
     ...verdict,
     why: humanizeIdsAndTimes(verdict.why, plan),
     ...(verdict.at !== undefined && { since: verdict.at }),
   }))
   const verdicts = all.filter(({ isNotGuaranteed }) => !isNotGuaranteed)
   const invariants = new Set(plan.protocol.invariants.map(({ id }) => id))
-  const severityRank = ({ check }: TranslatedVerdict) =>
+  const severityRank = ({ check }: ReadableVerdict) =>
     invariants.has(check) ? 0 : check === 'acked-writes-survive' ? 1 : 2
   return {
     violated: verdicts.filter(({ holds }) => holds === false).toSorted((a, b) => severityRank(a) - severityRank(b)),
@@ -48,7 +48,7 @@ const computeRunStatus = memoizeWeak((_input: object, run: Run, moment: RunMomen
 })
 
 /** Returns the violated guarantees, and the violated properties that the algorithm does not guarantee. */
-export function getViolatedProperties(run: Run, moment: RunMoment): readonly TranslatedVerdict[] {
+export function getViolatedProperties(run: Run, moment: RunMoment): readonly ReadableVerdict[] {
   const { violated, notGuaranteed } = getRunVerdictSummary(run, moment)
   return [...violated, ...notGuaranteed.filter(({ holds }) => holds === false)]
 }

@@ -1,24 +1,24 @@
-import { getUserEditsUpTo } from '../../core/engine/user-script-edits.ts'
+import { getUserEditsUpTo } from '../../core/engine/scenario/user-edits.ts'
 import type { RunMoment } from '../../core/engine/timeline.ts'
-import { getNodeNameInSentence, formatTime } from '../scene/format-names-and-times.ts'
-import { formatQuotedRequest } from '../scene/format-requests.ts'
+import { getNodeNameInSentence, formatTime } from '../scene/text/format.ts'
+import { formatQuotedRequest } from '../scene/text/requests.ts'
 import type { Run } from '../../runtime/run.ts'
 import { getStageCaption } from './caption.ts'
-import { findEditEffect } from './counterfactual/find-edit-effect.ts'
-import { spellOutSmallCount, describeClientWrite } from './counterfactual/phrases.ts'
-import { describeCounterfactualFinding } from './counterfactual/describe-finding.ts'
-import { applyRandomEdits, pickNarrationTestScenario } from './counterfactual/testing/randomly-edited-runs.ts'
-import { describeAppliedEdits } from './counterfactual/testing/verify-edited-run.ts'
-import { getCounterfactualPairForEdit } from './counterfactual/run-pair.ts'
-import { summarizeComparedRuns } from './compare/summarize-run-outcomes.ts'
-import { writeDurabilityLabels } from '../../lib/acknowledged-write-status.ts'
-import { getOperationTableRows } from './operation-table-rows.ts'
-import { libraryScenarioTestCases, defineMultiSeedTest } from './counterfactual/testing/fuzz-helpers.ts'
+import { findEditEffect } from './counterfactual/edit-effect.ts'
+import { spellOutSmallCount, describeClientWrite } from './counterfactual/text/phrases.ts'
+import { describeFinding } from './counterfactual/text/finding.ts'
+import { applyRandomEdits, pickTestScenario } from './counterfactual/testing/edited-runs.ts'
+import { describeAppliedEdits } from './counterfactual/testing/run-checks.ts'
+import { getRunPairForEdit } from './counterfactual/run-pair.ts'
+import { summarizeComparedRuns } from './compare/outcomes.ts'
+import { durabilityLabels } from '../../lib/durability-status.ts'
+import { getOperationTableRows } from './operation-rows.ts'
+import { libraryTestCases, defineMultiSeedTest } from './counterfactual/testing/fuzz-helpers.ts'
 
 /** Scenarios without an impact metric are about acknowledged writes. */
-const cases = libraryScenarioTestCases.filter(([first]) => first?.origin.stakes === undefined)
+const cases = libraryTestCases.filter(([first]) => first?.origin.stakes === undefined)
 
-const STATUS = `(?<status>${Object.values(writeDurabilityLabels).join('|')})`
+const STATUS = `(?<status>${Object.values(durabilityLabels).join('|')})`
 /** Matches a counted status, e.g. `ten acknowledged writes are lost` or `none of Ana’s writes is lost`. */
 const COUNTED_WRITES = new RegExp(
   `(?<number>\\w+) (?:acknowledged writes?|of (?<client>[^,.]+?)’s writes|writes that) (?:is|are) (?:now )?${STATUS}`,
@@ -45,7 +45,7 @@ function findMismatches(text: string, run: Run, moment: RunMoment): readonly str
     rows.filter(
       (row) =>
         (client === undefined || client.toLowerCase().endsWith(row.client.toLowerCase())) &&
-        (status === writeDurabilityLabels.kept ? row.outcomeText === 'OK' : row.outcomeText.endsWith(status)),
+        (status === durabilityLabels.kept ? row.outcomeText === 'OK' : row.outcomeText.endsWith(status)),
     )
   const counted = [...text.matchAll(COUNTED_WRITES)].flatMap(({ 0: phrase, groups = {} }) => {
     const { number = '', client, status = '' } = groups
@@ -64,15 +64,15 @@ function findMismatches(text: string, run: Run, moment: RunMoment): readonly str
 }
 
 defineMultiSeedTest('all narration agrees on write statuses and counts', 20, (seed) => {
-  const edited = applyRandomEdits(pickNarrationTestScenario(cases, seed), seed)
+  const edited = applyRandomEdits(pickTestScenario(cases, seed), seed)
   const { run, sampleTimes } = edited
   return sampleTimes.flatMap((at) => {
     const edit = getUserEditsUpTo(run.plan, at).at(-1)
     if (!edit) return []
-    const pair = getCounterfactualPairForEdit(run, edit)!
+    const pair = getRunPairForEdit(run, edit)!
     const moment = run.timeline.momentAt(at)
     const finding = findEditEffect(pair, moment)
-    const { now, without } = describeCounterfactualFinding(finding, run.plan, at >= run.plan.endsAt)
+    const { now, without } = describeFinding(finding, run.plan, at >= run.plan.endsAt)
     const otherMoment = pair.without.timeline.momentAt(at)
     const [summary, other] = summarizeComparedRuns({ run, moment }, { run: pair.without, moment: otherMoment }) ?? []
     const check = (source: string, text = '', checkedRun = run, when = moment) =>

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../core/engine/interventions.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
 import { getFaultBands } from './fault-intervals.ts'
-import { momentAtMs, runDefaultScenarioForTest } from '../narration/testing/sample-runs.ts'
+import { momentAtMs, runDefaultScenario } from '../narration/testing/sample-runs.ts'
 
 const bandsAt = (ms: number, script?: readonly Intervention[]) => {
-  const run = runDefaultScenarioForTest(script)
+  const run = runDefaultScenario(script)
   return getFaultBands(run, momentAtMs(run, ms)).map(({ text, from, to }) => [text, from / 1000, to / 1000])
 }
 
@@ -76,7 +76,7 @@ test('keeps a partition when a single link is healed', () => {
 
 test('merges a partition with an identical one that replaces it', () => {
   const cut: Intervention = { atMs: 2000, do: 'partition', sides: [['n1'], ['n2', 'n3']] }
-  expect(bandsAt(9000, [cut, ...runDefaultScenarioForTest().plan.script])).toEqual([['S1 isolated', 2000, 8550]])
+  expect(bandsAt(9000, [cut, ...runDefaultScenario().plan.script])).toEqual([['S1 isolated', 2000, 8550]])
 })
 
 test('replaces a fault when it is set again, and ends it when it is set to zero', () => {
@@ -123,7 +123,7 @@ test('hides slowness while a server is paused, but shows a full disk', () => {
 })
 
 test('omits later faults when queried for an earlier moment', () => {
-  const run = runDefaultScenarioForTest()
+  const run = runDefaultScenario()
   expect(getFaultBands(run, momentAtMs(run, 9000))).toHaveLength(1)
   expect(getFaultBands(run, momentAtMs(run, 3000))).toEqual([])
 })

@@ -4,14 +4,14 @@ import {
   getInterventionTraits,
   type Intervention,
   type InterventionKind,
-} from '../../core/engine/interventions.ts'
-import type { RunPlan } from '../../core/engine/run-plan.ts'
+} from '../../core/engine/faults/interventions.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
 import { memoizeWeak } from '../../lib/memoize.ts'
 import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
 import { isUnscriptedCrash, type TraceEvent } from '../../core/engine/trace.ts'
-import { formatList, getNodeName } from './format-names-and-times.ts'
-import { toggleFaultLabels } from './toggle-fault-labels.ts'
-import { describeIntervention } from './intervention-labels.ts'
+import { formatList, getNodeName } from './text/format.ts'
+import { toggleFaultLabels } from './text/toggle-fault-labels.ts'
+import { describeIntervention } from './text/intervention-labels.ts'
 
 /** A labeled time span during which a fault was active. `to` is `Infinity` if it has not ended. */
 interface FaultBand {
@@ -46,7 +46,7 @@ type RunTrace = { readonly plan: RunPlan; readonly trace: readonly TraceEvent[] 
 
 /** Returns the start and end of each fault in a run's first `count` events, oldest first. Memoized. */
 export const getFaultIntervals = ({ plan, trace }: RunTrace, count: number): readonly FaultInterval[] =>
-  buildFaultIntervals(getFaultStartAndEndEvents(trace, count), plan)
+  buildFaultIntervals(getFaultBoundaryEvents(trace, count), plan)
 
 const buildFaultIntervals = memoizeWeak((events: readonly TraceEvent[], plan: RunPlan): readonly FaultInterval[] => {
   const intervals: FaultInterval[] = []
@@ -113,23 +113,22 @@ export function getDownOrPausedAtEvent(
   return found && toInactiveState(found)
 }
 
-export interface NetworkPartitionInterval extends FaultInterval {
+export interface PartitionInterval extends FaultInterval {
   readonly sides: readonly (readonly NodeId[])[]
   /** True for a single cut link, false for a partition. */
   readonly isCut: boolean
 }
 
-export const getPartitionIntervals = memoizeWeak(
-  (intervals: readonly FaultInterval[]): readonly NetworkPartitionInterval[] =>
-    intervals.flatMap((interval) =>
-      interval.sides ? [{ ...interval, sides: interval.sides, isCut: interval.kind !== 'partition' }] : [],
-    ),
+export const getPartitionIntervals = memoizeWeak((intervals: readonly FaultInterval[]): readonly PartitionInterval[] =>
+  intervals.flatMap((interval) =>
+    interval.sides ? [{ ...interval, sides: interval.sides, isCut: interval.kind !== 'partition' }] : [],
+  ),
 )
 
 /** Returns the time when the nodes separated by `partitions` reconnect, allowing for overlapping ones in `all`. */
 export function getPartitionHealTime(
-  partitions: readonly NetworkPartitionInterval[],
-  all: readonly NetworkPartitionInterval[],
+  partitions: readonly PartitionInterval[],
+  all: readonly PartitionInterval[],
   at = Math.max(...partitions.map(({ to }) => to)),
 ): Micros {
   const overlapping = all.find(
@@ -140,18 +139,15 @@ export function getPartitionHealTime(
 
 /** Returns a predicate that tests whether a partition separates two nodes that `others` also separates. */
 const separatesSamePair =
-  (others: NetworkPartitionInterval['sides']) =>
-  ({ sides }: NetworkPartitionInterval): boolean => {
+  (others: PartitionInterval['sides']) =>
+  ({ sides }: PartitionInterval): boolean => {
     const sideOf = new Map(others.flatMap((side, index) => side.map((node) => [node, index] as const)))
     const found = sides.map((side) => side.flatMap((node) => sideOf.get(node) ?? []))
     return found.filter((side) => side.length > 0).length > 1 && new Set(found.flat()).size > 1
   }
 
 /** Splits a flat list of node ids into groups of the same sizes as a partition's `sides`. */
-function resolveSides(
-  nodes: readonly NodeId[],
-  sides: readonly (readonly string[])[],
-): NetworkPartitionInterval['sides'] {
+function resolveSides(nodes: readonly NodeId[], sides: readonly (readonly string[])[]): PartitionInterval['sides'] {
   let offset = 0
   return sides.map((side) => nodes.slice(offset, (offset += side.length)))
 }
@@ -273,7 +269,7 @@ const getFaultEventCache = memoizeWeak((_trace: readonly TraceEvent[]): FaultEve
 }))
 
 /** Returns the events among the first `count` that can start or end a fault. Reuses the array if unchanged. */
-export function getFaultStartAndEndEvents(trace: readonly TraceEvent[], count: number): readonly TraceEvent[] {
+export function getFaultBoundaryEvents(trace: readonly TraceEvent[], count: number): readonly TraceEvent[] {
   const cache = getFaultEventCache(trace)
   for (; cache.scanned < Math.min(count, trace.length); cache.scanned++) {
     const event = trace[cache.scanned]

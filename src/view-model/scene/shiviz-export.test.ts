@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createRunPlan } from '../../core/engine/run-plan.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
 import { Timeline } from '../../core/engine/timeline.ts'
 import { protocol } from '../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../content/scenarios/e3-write-concern.ts'

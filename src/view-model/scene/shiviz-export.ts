@@ -1,7 +1,7 @@
 import { microsToMs } from '../../core/engine/protocol.ts'
 import type { TraceEvent } from '../../core/engine/trace.ts'
-import { getNodeName } from './format-names-and-times.ts'
-import { narrateEvent, type NarrationContext } from './narrate-events.ts'
+import { getNodeName } from './text/format.ts'
+import { narrateEvent, type NarrationContext } from './text/event-sentences.ts'
 
 /** The number of known events of each host. */
 type VectorClock = Readonly<Record<string, number>>

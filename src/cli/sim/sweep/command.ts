@@ -1,11 +1,11 @@
-import { createRunPlan } from '../../../core/engine/run-plan.ts'
+import { createRunPlan } from '../../../core/engine/plan.ts'
 import {
   getSweepParameterScale,
   getDefaultSweepValues,
   type SweepParameter,
   type SweepParameterValue,
 } from '../../../runtime/batch/sweep-parameters.ts'
-import { hasConstantNetworkDelay, withNetworkDelayJitter } from '../../../runtime/batch/network-delay-jitter.ts'
+import { hasConstantDelay, withJitter } from '../../../runtime/batch/jitter.ts'
 import { getBatchChecksAndMetrics } from '../../../runtime/batch/run-outcome.ts'
 import { DEFAULT_SWEEP_STEPS, getSweepRangeValues } from '../../../runtime/batch/sweep-values.ts'
 import { parseEnumOption, parseShardOption, type Shard } from '../../shared/arguments.ts'
@@ -60,8 +60,8 @@ export function runSweepCommand(
   flags: SweepFlags,
   { seeds = DEFAULT_SEEDS, untilMs, json }: { seeds?: number; untilMs?: number; json: boolean },
 ): ExitStatus {
-  const addsJitter = flags['vary-delays'] && hasConstantNetworkDelay(scenario)
-  const plan = createRunPlan(addsJitter ? withNetworkDelayJitter(scenario) : scenario, protocol)
+  const addsJitter = flags['vary-delays'] && hasConstantDelay(scenario)
+  const plan = createRunPlan(addsJitter ? withJitter(scenario) : scenario, protocol)
   const known = getParameters(plan)
   const { sweep: specs = [], read = [] } = flags
   if (flags.dials) {

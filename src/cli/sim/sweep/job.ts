@@ -1,7 +1,7 @@
-import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
+import { untrustedInputLimits } from '../../../core/engine/scenario/input-limits.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { createRunPlan, type RunPlan } from '../../../core/engine/run-plan.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { createRunPlan, type RunPlan } from '../../../core/engine/plan.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import {
   getSweepParameters,
   type SweepParameter,
@@ -10,14 +10,14 @@ import {
 import {
   buildSweepCellScenario,
   getSweepAxisSettings,
-  type SweepCellScenarioOrError,
+  type SweepCellResult,
   type SweepParameterSetting,
 } from '../../../runtime/batch/sweep-grid.ts'
 import { runWithSeed, type BatchRunOutcome } from '../../../runtime/batch/run-outcome.ts'
 import { parseEnumOption, type Shard } from '../../shared/arguments.ts'
 import { UsageError } from '../../shared/command.ts'
 import { formatCountWithNoun } from '../../shared/output.ts'
-import { headlessRunBudget, unlimitedRunBudget } from '../../../core/engine/run-budget.ts'
+import { headlessRunBudget, unlimitedRunBudget } from '../../../core/engine/run/budget.ts'
 
 /** Everything that determines a sweep's results, as plain data. Stored in each shard file. */
 export interface SweepJob {
@@ -32,7 +32,7 @@ export interface SweepJob {
 
 export interface SweepGridPoint {
   readonly settings: readonly SweepParameterSetting[]
-  readonly cell: SweepCellScenarioOrError
+  readonly cell: SweepCellResult
 }
 
 /** The outcomes for one combination of parameter values, by seed, up to the first run that threw. */

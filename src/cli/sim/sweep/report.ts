@@ -1,4 +1,4 @@
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
 import { getDefaultSweepValues, type SweepParameter } from '../../../runtime/batch/sweep-parameters.ts'
 import {
   getBatchChecksAndMetrics,
@@ -10,22 +10,18 @@ import {
   getPlottableMetricIds,
   getDefaultPlotMetric,
 } from '../../../runtime/batch/plottable-metrics.ts'
-import {
-  findRunAtPercentile,
-  buildMetricSample,
-  type BatchMetricOrCheckRef,
-} from '../../../runtime/batch/metric-sample.ts'
-import { summarizeSample } from '../../../runtime/batch/sample-summary-stats.ts'
+import { findRunAtPercentile, buildMetricSample, type MetricOrCheckRef } from '../../../runtime/batch/metric-sample.ts'
+import { summarizeSample } from '../../../runtime/batch/statistics.ts'
 import { countVerdicts } from '../../../runtime/batch/totals.ts'
 import {
   formatValueOrLowerBound,
   getSweepParameterName,
   getSweepParameterNotes,
-  describeSweepParameterValue,
-  formatSweepParameterValue,
+  describeSweepSetting,
+  formatSweepValue,
   formatCurrentSweepValue,
-} from '../../../view-model/narration/sweep-parameter-labels.ts'
-import { getMetricLabel } from '../../../view-model/narration/format-metrics.ts'
+} from '../../../view-model/narration/sweep-labels.ts'
+import { getMetricLabel } from '../../../view-model/narration/metrics.ts'
 import { parseEnumOption } from '../../shared/arguments.ts'
 import type { ExitStatus } from '../../shared/command.ts'
 import { printEscapedLines, printEscapedText, formatCountWithNoun, formatTableSection } from '../../shared/output.ts'
@@ -49,7 +45,7 @@ interface PointRow extends Pick<SweepGridPoint, 'settings'> {
 /** Resolves `--read` ids to metrics or checks. Throws `UsageError` for an unknown id. */
 export function parseMetricIds(ids: readonly string[], { checks, measures }: BatchChecksAndMetrics) {
   const known = [...measures, ...checks].map(({ id }) => id)
-  return ids.map((input): BatchMetricOrCheckRef => {
+  return ids.map((input): MetricOrCheckRef => {
     const id = parseEnumOption('read', input, known)
     return measures.some((column) => column.id === id) ? { measure: id } : { check: id }
   })
@@ -58,7 +54,7 @@ export function parseMetricIds(ids: readonly string[], { checks, measures }: Bat
 /** Prints the results and returns the exit status. `selected` is empty if `--read` was not given. */
 export function printSweepResults(
   sweep: CompletedSweep,
-  selected: readonly BatchMetricOrCheckRef[],
+  selected: readonly MetricOrCheckRef[],
   json: boolean,
 ): ExitStatus {
   const rows = sweep.points.map(({ settings, cell }, index): PointRow => {
@@ -89,7 +85,7 @@ function summarizeCheck(outcomes: readonly BatchRunOutcome[], check: string, col
 function buildJsonReport(
   { job, plan }: CompletedSweep,
   rows: readonly PointRow[],
-  selected: readonly BatchMetricOrCheckRef[],
+  selected: readonly MetricOrCheckRef[],
 ) {
   const columns = getBatchChecksAndMetrics(plan.protocol, plan.scenario)
   const byId = <T>(all: readonly { readonly id: string }[], summarize: (id: string) => T) =>
@@ -119,7 +115,7 @@ function buildJsonReport(
 function formatTextReport(
   { job, plan }: CompletedSweep,
   rows: readonly PointRow[],
-  selected: readonly BatchMetricOrCheckRef[],
+  selected: readonly MetricOrCheckRef[],
 ) {
   const columns = getBatchChecksAndMetrics(plan.protocol, plan.scenario)
   const { id, title, seed } = job.scenario
@@ -131,7 +127,7 @@ function formatTextReport(
   const shownIds = metrics.map(getBatchMetricId)
   const others = [...available.varying, ...available.violated].filter((other) => !shownIds.includes(other))
   const failures = rows.flatMap(({ settings, whyNot }) =>
-    whyNot === undefined ? [] : [[settings.map((item) => describeSweepParameterValue(item, plan)).join(', '), whyNot]],
+    whyNot === undefined ? [] : [[settings.map((item) => describeSweepSetting(item, plan)).join(', '), whyNot]],
   )
   const tables = metrics.flatMap((metric) => formatMetricTable(metric, rows, parameters, columns))
   return [
@@ -156,7 +152,7 @@ function formatTextReport(
 const STATISTICS = ['min', 'p5', 'median', 'p95', 'max', 'mean'] as const
 
 function formatMetricTable(
-  metric: BatchMetricOrCheckRef,
+  metric: MetricOrCheckRef,
   rows: readonly PointRow[],
   parameters: readonly SweepParameter[],
   columns: BatchChecksAndMetrics,
@@ -170,7 +166,7 @@ function formatMetricTable(
       [...parameters.map(({ id }) => id), ...headers],
       ...rows.map(({ settings, outcomes, whyNot }) => {
         const cells = whyNot === undefined ? getCells(outcomes) : []
-        return [...settings.map(formatSweepParameterValue), ...headers.map((_, i) => String(cells[i] ?? '–'))]
+        return [...settings.map(formatSweepValue), ...headers.map((_, i) => String(cells[i] ?? '–'))]
       }),
     ])
   if ('check' in metric) {

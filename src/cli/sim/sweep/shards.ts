@@ -1,8 +1,8 @@
 import * as v from 'valibot'
-import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
+import { untrustedInputLimits } from '../../../core/engine/scenario/input-limits.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { isRecord, ScenarioError } from '../../../core/engine/scenario-errors.ts'
-import { parseWithSchema, parseScenario } from '../../../core/engine/parse-scenario.ts'
+import { isRecord, ScenarioError } from '../../../core/engine/scenario/errors.ts'
+import { parseWithSchema, parseScenario } from '../../../core/engine/scenario/parser.ts'
 import {
   objectSchema,
   booleanSchema,
@@ -12,7 +12,7 @@ import {
   textSchema,
   boundedTextSchema,
   integerRangeSchema,
-} from '../../../core/engine/schema-primitives.ts'
+} from '../../../core/engine/scenario/schema-primitives.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
 import {
   VERDICT_VIOLATED,

@@ -1,4 +1,4 @@
-import type { SolutionMutant } from '../apply-mutant.ts'
+import type { SolutionMutant } from '../mutant.ts'
 
 export const mutants: readonly SolutionMutant[] = [
   {
@@ -11,12 +11,12 @@ export const mutants: readonly SolutionMutant[] = [
     name: 'tells-each-add',
     flaw: 'Sends increments, so a lost or duplicated message corrupts the count.',
     testCase: 'longCut',
-    file: 'wrong-tells-each-add.js',
+    file: 'wrong-sends-increments.js',
   },
   {
     name: 'takes-an-old-total',
     flaw: 'Overwrites a count with a stale one that arrives late.',
     testCase: 'oldNews',
-    file: 'wrong-takes-an-old-total.js',
+    file: 'wrong-stale-total.js',
   },
 ]

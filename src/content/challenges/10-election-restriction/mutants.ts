@@ -1,11 +1,11 @@
-import type { SolutionMutant } from '../apply-mutant.ts'
+import type { SolutionMutant } from '../mutant.ts'
 
 export const mutants: readonly SolutionMutant[] = [
   {
     name: 'begin',
     flaw: 'A server that is missing committed entries can become leader.',
     testCase: 'laggard',
-    file: 'wrong-elects-any-server.js',
+    file: 'wrong-no-restriction.js',
   },
   {
     name: 'crosses-out-too-much',

@@ -1,11 +1,11 @@
-import type { SolutionMutant } from '../apply-mutant.ts'
+import type { SolutionMutant } from '../mutant.ts'
 
 export const mutants: readonly SolutionMutant[] = [
   {
     name: 'begin',
     flaw: 'Keeps all state only in memory.',
     testCase: 'blackout',
-    file: 'wrong-all-in-memory.js',
+    file: 'wrong-memory-only.js',
   },
   {
     name: 'figure-8',

@@ -1,4 +1,4 @@
-import type { SolutionMutant } from '../apply-mutant.ts'
+import type { SolutionMutant } from '../mutant.ts'
 
 export const mutants: readonly SolutionMutant[] = [
   {
@@ -73,7 +73,7 @@ export const mutants: readonly SolutionMutant[] = [
     name: 'stamps-anew',
     flaw: 'A new leader rewrites the term of entries past its commit index. Followers truncate them and receive them again one by one. (This would be harmless if the entries were sent in one message, as in the solution.)',
     testCase: 'overtaken',
-    file: 'right-as-in-the-paper.js',
+    file: 'right-paper-style.js',
     changes: [
       [
         "state.role = 'leader'\n",
@@ -85,7 +85,7 @@ export const mutants: readonly SolutionMutant[] = [
     name: 'match-from-next',
     flaw: 'Sets matchIndex from nextIndex instead of from the acknowledgement.',
     testCase: 'lateConfirmation',
-    file: 'right-as-in-the-paper.js',
+    file: 'right-paper-style.js',
     changes: [['if (match <= state', 'match = Math.min(disk.log.length, state.nextIndex[from])\nif (match <= state']],
   },
 ]

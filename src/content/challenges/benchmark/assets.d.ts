@@ -1,4 +1,4 @@
-/** The type of the programs that `benchmark-programs.ts` imports as text. */
+/** The type of the programs that `programs.ts` imports as text. */
 declare module '*.js?raw' {
   const text: string
   export default text

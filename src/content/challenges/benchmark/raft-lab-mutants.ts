@@ -1,4 +1,4 @@
-import type { BenchmarkMutant } from './benchmark-mutant.ts'
+import type { BenchmarkMutant } from './mutant.ts'
 
 export const raftLabMutants: readonly BenchmarkMutant[] = [
   // The votes of S2 and S3 for S1 in term 1 are delayed. S1 and S5 start term 2, and S5 wins with S3 and S4.

@@ -1,4 +1,4 @@
-import type { BenchmarkMutant } from './benchmark-mutant.ts'
+import type { BenchmarkMutant } from './mutant.ts'
 
 export const raftPipelineMutants: readonly BenchmarkMutant[] = [
   // A partition leaves S5, the leader of term 1, with S4. S1 wins term 2 and commits Y with S2 and S3. S1 restarts in

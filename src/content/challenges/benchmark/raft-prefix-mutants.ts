@@ -1,4 +1,4 @@
-import type { BenchmarkMutant } from './benchmark-mutant.ts'
+import type { BenchmarkMutant } from './mutant.ts'
 
 export const raftPrefixMutants: readonly BenchmarkMutant[] = [
   // S1 is isolated with 8 entries of term 1, and the last 2 are uncommitted. S2 commits a no-op and Z in their place.

@@ -1,4 +1,4 @@
-import type { BenchmarkMutant } from './benchmark-mutant.ts'
+import type { BenchmarkMutant } from './mutant.ts'
 
 export const raftTickMutants: readonly BenchmarkMutant[] = [
   // S1 and S2 both pass PreVote and become candidates of term 1. S3 votes for S1, restarts and votes for S2.

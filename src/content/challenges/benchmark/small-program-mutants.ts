@@ -1,4 +1,4 @@
-import type { BenchmarkMutant } from './benchmark-mutant.ts'
+import type { BenchmarkMutant } from './mutant.ts'
 
 export const antiEntropyMutants: readonly BenchmarkMutant[] = [
   // S1 accepts X, and every server gets it. S1 restarts and stores Y at position 0.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
 import { expectViolationWithoutRule, defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
@@ -7,7 +7,7 @@ import { protocol } from './protocol.ts'
 import type { State } from './server.ts'
 
 // The faults come within 100 ms, because most runs have decided soon after that.
-const withCoins = (...coins: readonly string[]): FaultToleranceTestOptions => ({
+const withCoins = (...coins: readonly string[]): FaultTestOptions => ({
   protocol,
   checks: ['termination'],
   overrides({ pick, integer }) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { createRunPlan } from '../../../core/engine/run-plan.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { createRunPlan } from '../../../core/engine/plan.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
 import { scenario as randomized } from '../../scenarios/p3-randomized-consensus.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'

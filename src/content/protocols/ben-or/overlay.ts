@@ -1,6 +1,6 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
+import type { ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { ProtocolOverlayInput } from '../../../core/engine/world.ts'
 import type { Config, State } from './server.ts'
 import { bivalentRoundsMetric, explainUnknownValency, summarizeValency, type BivalentRoundCount } from './valency.ts'
 

@@ -1,6 +1,6 @@
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
-import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
+import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import {
   describeMessage,
   getPhaseMessages,

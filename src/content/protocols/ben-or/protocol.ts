@@ -1,9 +1,9 @@
 import type { NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import * as consensus from '../../../core/protocol-kit/consensus-invariants-and-inputs.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import * as consensus from '../../../core/protocol-kit/consensus.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { getPhaseMessages, machine, spec, type State } from './server.ts'
 import { bivalentRoundsMetric, univalenceInvariant } from './valency.ts'
@@ -21,7 +21,7 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
   const noun = context.awaits === 'propose' ? 'proposal' : 'report'
   const text = getPhaseMessages(context).map(({ value }) => value)
   const items = text.length > 0 ? [{ text: `${noun}${text.length > 1 ? 's' : ''} ${text.join(' ')}` }] : []
-  return [createCollectionRowVisual('counted', 'Messages counted in this phase', items)]
+  return [createRowVisual('counted', 'Messages counted in this phase', items)]
 }
 
 const coinFlips = counterMetric({
@@ -63,9 +63,9 @@ export const protocol = defineProtocol(spec, machine, {
     createWorkload: () => [],
   }),
   invariants: [
-    consensus.consensusAgreementInvariant,
-    consensus.consensusValidityInvariant,
-    consensus.consensusTerminationInvariant,
+    consensus.agreementInvariant,
+    consensus.validityInvariant,
+    consensus.terminationInvariant,
     univalenceInvariant,
   ],
   metrics: [...consensus.firstDecisionMetrics, bivalentRoundsMetric, coinFlips],

@@ -1,6 +1,6 @@
-import { createKeyedRng } from '../../../core/engine/keyed-rng.ts'
+import { createKeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { parseConsensusInputs } from '../../../core/protocol-kit/consensus-invariants-and-inputs.ts'
+import { parseConsensusInputs } from '../../../core/protocol-kit/consensus.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'

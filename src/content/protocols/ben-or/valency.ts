@@ -1,6 +1,6 @@
 import type { Invariant, Metric, NodeId, NodeState, RunStepReducer } from '../../../core/engine/protocol.ts'
-import type { ManualDeliveryHint, ManualDeliveryHintInput } from '../../../core/engine/state-table-types.ts'
-import type { InFlightMessage } from '../../../core/engine/world-snapshot-types.ts'
+import type { ManualDeliveryHint, ManualDeliveryHintInput } from '../../../core/engine/protocol/state-tables.ts'
+import type { InFlightMessage } from '../../../core/engine/world.ts'
 import { getPhaseIndex, getQuorumSize, isUnneeded } from './server.ts'
 import type { Bit, Config, Message, ReceivedMessage, State, Value } from './server.ts'
 

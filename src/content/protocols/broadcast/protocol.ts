@@ -1,9 +1,9 @@
 import type { NodeBootInfo, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
-import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
-import type { SystemAssumptions, RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
+import type { SystemAssumptions, WorkloadGenerator } from '../../../core/engine/protocol/system-model.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
@@ -50,7 +50,7 @@ const getWarnings = (config: Config): readonly string[] =>
     : []
 
 /** A few bursts of broadcasts, close enough to overtake each other. Some broadcasts get a reply. */
-const typicalCluster: RandomWorkloadGenerator = {
+const typicalCluster: WorkloadGenerator = {
   sizes: [3, 2, 4, 5],
   clients: 0,
   createWorkload: ({ servers }, untilMs, rng) =>
@@ -124,7 +124,7 @@ function visuals({ context: node }: NodeState<State>): readonly ProtocolVisual[]
     ...(held.length > 0
       ? [{ is: 'collection', key: 'hold-back', as: 'box', name: 'Held back', items: held } as const]
       : []),
-    createCollectionRowVisual('delivered', 'Delivered', delivered),
+    createRowVisual('delivered', 'Delivered', delivered),
   ]
 }
 

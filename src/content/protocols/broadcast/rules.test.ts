@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { stateTables } from './panels.ts'
 import { protocol, type State } from './protocol.ts'
-import { broadcastSettingCombinations } from './testing/broadcast-settings.ts'
+import { settingCombinations } from './testing/broadcast-settings.ts'
 
 /** One message delay, in ms. */
 const T = 10
@@ -47,7 +47,7 @@ describe('the cost of one broadcast', () => {
     }
   })
 
-  test.each(broadcastSettingCombinations)('%o matches the formulas on the page, and works with one node', (knobs) => {
+  test.each(settingCombinations)('%o matches the formulas on the page, and works with one node', (knobs) => {
     const { world, violated } = run({ knobs, nodes: 4 })
     const input = { servers: world.nodes, config: world.config }
     const formulas = Object.entries(stateTables.messageCost?.(input as never)?.byType ?? {})

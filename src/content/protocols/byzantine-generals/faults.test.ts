@@ -3,7 +3,7 @@ import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { createGeneralsTestScenario, traitorTestFault } from './testing/generals-scenario.ts'
+import { createGeneralsScenario, traitorTestFault } from './testing/generals-scenario.ts'
 
 const checks = ['lieutenants-agree', 'commander-obeyed', 'lieutenants-decide']
 const duringTheRounds = { untilMs: 350, endMs: 500 }
@@ -49,7 +49,7 @@ defineFaultToleranceTests('SM(m) satisfies IC1 and IC2 with m traitors among any
 
 describe('each safety rule is necessary', () => {
   test('if two of seven generals always say retreat', () => {
-    const run = createGeneralsTestScenario(
+    const run = createGeneralsScenario(
       'oral',
       7,
       2,
@@ -62,7 +62,7 @@ describe('each safety rule is necessary', () => {
   })
 
   test('if a lieutenant tries to relay an order that the commander did not sign', () => {
-    const run = createGeneralsTestScenario('signed', 3, 1, traitorTestFault('n3', 'retreat'))
+    const run = createGeneralsScenario('signed', 3, 1, traitorTestFault('n3', 'retreat'))
     expectViolationWithoutRule(clusterTestScenario(protocol, run), protocol, {
       'unforgeable-signatures': 'commander-obeyed',
     })

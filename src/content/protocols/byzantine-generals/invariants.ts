@@ -1,5 +1,5 @@
 import type { Invariant, InvariantViolation, Metric, NodeId, RunStepReducer } from '../../../core/engine/protocol.ts'
-import { getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
 import type { commander as commanderMachine, Message, Plan } from './general.ts'

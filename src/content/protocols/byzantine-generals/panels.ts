@@ -1,5 +1,5 @@
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type {
   MessageComplexity,
   StateTableGraph,
@@ -8,9 +8,9 @@ import type {
   StateTableCell,
   StateTableDefinition,
   StateTableInput,
-} from '../../../core/engine/state-table-types.ts'
+} from '../../../core/engine/protocol/state-tables.ts'
 import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { formatPath, formatSignedOrder, type Config, type Message, type On, type Path, type Plan } from './general.ts'
 import type { State } from './invariants.ts'
 import {

@@ -4,12 +4,12 @@ import type {
   ForgeableMessageSpec,
   ByzantineStep,
   ByzantineStrategy,
-} from '../../../core/engine/byzantine-types.ts'
+} from '../../../core/engine/byzantine/types.ts'
 import type { NodeBootInfo, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
-import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { SystemAssumptions, RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { SystemAssumptions, WorkloadGenerator } from '../../../core/engine/protocol/system-model.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { commander as commanderMachine, formatPath, formatSignedOrder, getSchedule, spec } from './general.ts'
 import type { Config, Message, Order, Path, Plan } from './general.ts'
 import { invariants, metrics, type State } from './invariants.ts'
@@ -158,11 +158,11 @@ function visuals({ context, byzantine }: NodeState<State>): readonly ProtocolVis
   if (byzantine || context.kind === 'commander') return []
   if (context.kind === 'signed') {
     const items = context.signedOrders.map(({ value }) => ({ text: value }))
-    return [createCollectionRowVisual('orders', 'Signed orders, V', items)]
+    return [createRowVisual('orders', 'Signed orders, V', items)]
   }
   const { value, isMissing } = context.tree
   const items = value && !isMissing ? [{ text: `got ${value}` }] : []
-  return [createCollectionRowVisual('orders', 'Order from the commander', items)]
+  return [createRowVisual('orders', 'Order from the commander', items)]
 }
 
 // Settings
@@ -186,7 +186,7 @@ function getAssumptions({ algorithm, m, roundMs }: Config, n: number): SystemAss
   return { tolerates: ['byzantine', 'crash', 'restart'], reliable: true, maxDelayMs: roundMs, maxFaulty }
 }
 
-const getTypicalCluster = (): RandomWorkloadGenerator => ({
+const getTypicalCluster = (): WorkloadGenerator => ({
   sizes: [4, 3, 5, 7],
   clients: 0,
   createWorkload: ({ servers }, _untilMs, { chance }) =>

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import type { State } from './invariants.ts'
 import { protocol } from './protocol.ts'
-import { createGeneralsTestScenario, traitorTestFault, traitorOrderTestFault } from './testing/generals-scenario.ts'
+import { createGeneralsScenario, traitorTestFault, traitorOrderTestFault } from './testing/generals-scenario.ts'
 
 /** Runs one agreement. `decisions` has one letter per lieutenant: A for attack, R for retreat and - for a traitor. */
 function agree(...fields: readonly Partial<Scenario>[]) {
@@ -32,11 +32,11 @@ describe('without traitors', () => {
     [7, 2, 156],
     [10, 3, 3609],
   ])('%i generals send (n − 1) + (n − 1)(n − 2) + … messages in OM(%i): %i', (n, m, messages) => {
-    expect(agree(createGeneralsTestScenario('oral', n, m))).toMatchObject({ messages, decisions: 'A'.repeat(n - 1) })
+    expect(agree(createGeneralsScenario('oral', n, m))).toMatchObject({ messages, decisions: 'A'.repeat(n - 1) })
   })
 
   test.each([3, 4, 7])('%i generals send (n − 1)² messages in SM(m), for any m ≥ 1', (n) => {
-    expect([1, 3].map((m) => agree(createGeneralsTestScenario('signed', n, m)).messages)).toEqual([
+    expect([1, 3].map((m) => agree(createGeneralsScenario('signed', n, m)).messages)).toEqual([
       (n - 1) ** 2,
       (n - 1) ** 2,
     ])
@@ -44,7 +44,7 @@ describe('without traitors', () => {
 
   test.each([0, 1, 2])('the lieutenants decide at the end of round m + 1, for m = %i', (m) => {
     for (const algorithm of ['oral', 'signed'] as const) {
-      const run = runTestScenario(clusterTestScenario(protocol, createGeneralsTestScenario(algorithm, 4, m)), protocol)
+      const run = runTestScenario(clusterTestScenario(protocol, createGeneralsScenario(algorithm, 4, m)), protocol)
       const decisionAt = (ms: number) => (run.node('n2', ms).state.context as State).decision
       expect([149 + 100 * m, 150 + 100 * m].map(decisionAt)).toEqual([null, 'attack'])
     }
@@ -52,7 +52,7 @@ describe('without traitors', () => {
 
   test('the commander can choose to retreat, but only before round 1', () => {
     const retreatAt = (atMs: number) =>
-      createGeneralsTestScenario('oral', 4, 1, { atMs, do: 'op', node: 'n1', op: 'orderRetreat' })
+      createGeneralsScenario('oral', 4, 1, { atMs, do: 'op', node: 'n1', op: 'orderRetreat' })
     expect([49, 51].map((atMs) => agree(retreatAt(atMs)).decisions)).toEqual(['RRR', 'AAA'])
   })
 })
@@ -64,7 +64,7 @@ describe('seven generals, of which the commander and the last lieutenant split t
     [1, 'AARRR-', 36, ['lieutenants-agree']],
     [2, 'RRRRR-', 156, []],
   ])('decide in OM(%i): %s', (m, decisions, messages, violated) => {
-    expect(agree(createGeneralsTestScenario('oral', 7, m, ...traitors))).toMatchObject({
+    expect(agree(createGeneralsScenario('oral', 7, m, ...traitors))).toMatchObject({
       decisions,
       messages,
       violated,
@@ -74,14 +74,14 @@ describe('seven generals, of which the commander and the last lieutenant split t
 
 test('an order that is missing or late counts as retreat', () => {
   const sendAt = (atMs: number) => [traitorTestFault('n3'), traitorOrderTestFault('n1:n3', 'attack', 'n2', atMs)]
-  expect([240, 241].map((atMs) => agree(createGeneralsTestScenario('oral', 3, 1, ...sendAt(atMs))).decisions)).toEqual([
+  expect([240, 241].map((atMs) => agree(createGeneralsScenario('oral', 3, 1, ...sendAt(atMs))).decisions)).toEqual([
     'A-',
     'R-',
   ])
 })
 
 test('OM(2) among four generals does not tolerate even one traitor, as n > 2k + m does not hold', () => {
-  expect(agree(createGeneralsTestScenario('oral', 4, 2, traitorTestFault('n4', 'retreat'))).violated).toEqual([
+  expect(agree(createGeneralsScenario('oral', 4, 2, traitorTestFault('n4', 'retreat'))).violated).toEqual([
     'commander-obeyed',
   ])
 })
@@ -95,7 +95,7 @@ test.each([
     expect.stringContaining('“path” must be'),
   ],
 ] as const)('a traitor cannot forge a message (%#)', (algorithm, send, reason) => {
-  expect(agree(createGeneralsTestScenario(algorithm, 4, 2, traitorTestFault('n4'), send)).lastStatus).toMatchObject({
+  expect(agree(createGeneralsScenario(algorithm, 4, 2, traitorTestFault('n4'), send)).lastStatus).toMatchObject({
     reason,
   })
 })
@@ -120,7 +120,7 @@ describe('every behaviour of the traitors', () => {
     return (traitors.includes('n1') ? ['orderAttack'] : ['orderAttack', 'orderRetreat']).flatMap((op) =>
       scripts.flatMap(
         (script) =>
-          agree(createGeneralsTestScenario(algorithm, n, m, ...script), { workload: [{ node: 'n1', op }] }).violated,
+          agree(createGeneralsScenario(algorithm, n, m, ...script), { workload: [{ node: 'n1', op }] }).violated,
       ),
     )
   }
@@ -151,6 +151,6 @@ describe('four generals with signed messages', () => {
     [2, 'AA-', []],
   ])('two traitors pass a signed order to only one lieutenant in SM(%i): %s', (m, decisions, violated) => {
     const traitors = ['n1', 'n4'].map((id) => traitorTestFault(id, 'selective'))
-    expect(agree(createGeneralsTestScenario('signed', 4, m, ...traitors))).toMatchObject({ decisions, violated })
+    expect(agree(createGeneralsScenario('signed', 4, m, ...traitors))).toMatchObject({ decisions, violated })
   })
 })

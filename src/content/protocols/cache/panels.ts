@@ -1,14 +1,18 @@
 import { microsToMs, type Micros, type NodeId, type NodeState } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type {
   MessageCardField,
   MessageComplexity,
   StateTable,
   StateTableCell,
-} from '../../../core/engine/state-table-types.ts'
-import type { StateTableDefinition, StateTableInput, StateTableRow } from '../../../core/engine/state-table-types.ts'
+} from '../../../core/engine/protocol/state-tables.ts'
+import type {
+  StateTableDefinition,
+  StateTableInput,
+  StateTableRow,
+} from '../../../core/engine/protocol/state-tables.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import type { State } from './protocol.ts'
 import { formatDuration, formatEntry, formatValue } from './spec.ts'
 import type { Config, Holder, Message, On, PendingRequest, Term } from './spec.ts'

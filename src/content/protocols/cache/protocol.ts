@@ -7,14 +7,14 @@ import type {
   Metric,
 } from '../../../core/engine/protocol.ts'
 import type { Micros, NodeBootInfo, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { WorkloadGenerator } from '../../../core/engine/protocol/system-model.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { database, lookAsideCache, webServer } from './look-aside.ts'
 import { callbackServer, leaseServer, ttlServer } from './server.ts'
@@ -253,7 +253,7 @@ function view({ context, leaf, up }: Node): NodeRoleDisplay {
 
 const byKey = (a: { readonly key: string }, b: { readonly key: string }): number => (a.key < b.key ? -1 : 1)
 
-const createQueue = (key: string, name: string, items: readonly CollectionVisualItem[]): ProtocolVisual => ({
+const createQueue = (key: string, name: string, items: readonly CollectionItem[]): ProtocolVisual => ({
   is: 'collection',
   key,
   as: 'queue',
@@ -266,13 +266,13 @@ function visuals({ context }: Node): readonly ProtocolVisual[] {
   if (context.role === 'cache' || context.role === 'lookAsideCache') {
     const items = context.copies.toSorted(byKey).map((copy) => ({ at: copy.key, text: formatValue(copy.value) }))
     const text = context.role === 'cache' && context.mode === 'ttl' ? 'TTL' : 'lease'
-    return [createCollectionRowVisual('data', 'Data', items), { is: 'countdown', key: 'term', timer: 'expiry', text }]
+    return [createRowVisual('data', 'Data', items), { is: 'countdown', key: 'term', timer: 'expiry', text }]
   }
   const stored = context.disk.data
     .toSorted(byKey)
     .map(({ id, key, value }) => ({ at: key, text: formatValue(value), op: id }))
   return [
-    createCollectionRowVisual('data', 'Data', stored),
+    createRowVisual('data', 'Data', stored),
     getQueue(context),
     { is: 'countdown', key: 'recovery', timer: 'recovery', text: 'recovery' },
   ]
@@ -289,7 +289,7 @@ function getQueue(origin: Origin['context']): ProtocolVisual {
 
 /** Returns reads and writes of two keys. Each client mostly uses one cache or web server. */
 const createWorkload =
-  (firstEntry: number): RandomWorkloadGenerator['createWorkload'] =>
+  (firstEntry: number): WorkloadGenerator['createWorkload'] =>
   ({ servers, clients }, untilMs, rng) => {
     const entries = servers.length > firstEntry ? servers.slice(firstEntry) : servers
     return Array.from({ length: clients.length > 0 ? 40 : 0 }, (_, i) => {

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
-import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { State } from './nodes.ts'
 
@@ -9,7 +9,7 @@ import type { State } from './nodes.ts'
  * Fault test options, with short timeouts so that several failures fit in one run, and no random message loss. `endMs`
  * leaves time after the last fault for clients and a slow master to work off their backlogs.
  */
-const options: FaultToleranceTestOptions = {
+const options: FaultTestOptions = {
   protocol,
   overrides: ({ pick }) => ({
     nodes: pick('nodes', [3, 4, 5]),

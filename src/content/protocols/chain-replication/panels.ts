@@ -1,9 +1,9 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
-import type { StateTable, StateTableCell } from '../../../core/engine/state-table-types.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
+import type { StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
+import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
 import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import {
   formatUpdate,
   formatUpdates,

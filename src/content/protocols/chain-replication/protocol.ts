@@ -3,12 +3,12 @@ import {
   chunkedListSlice,
   emptyChunkedList,
   type ChunkedList,
-} from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
 import type { HandledNodeEvent, Invariant, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { formatUpdate, master, server, spec, type Disk, type State, type Update } from './nodes.ts'
 
 // Invariants
@@ -146,10 +146,10 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
     return [{ is: 'group', key: 'chain', as: 'chain', nodeIds: membership.chain, description }]
   }
   const items = hist.map((update) => toItem(update, update.index <= ackedIndex))
-  return [createCollectionRowVisual('log', 'Log', items)]
+  return [createRowVisual('log', 'Log', items)]
 }
 
-const toItem = (update: Update, isStored: boolean): CollectionVisualItem => ({
+const toItem = (update: Update, isStored: boolean): CollectionItem => ({
   at: update.index,
   text: formatUpdate(update),
   state: isStored ? 'confirmed' : 'open',

@@ -1,8 +1,8 @@
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
-import type { StateTable, StateTableDefinition } from '../../../core/engine/state-table-types.ts'
-import type { StateTableInput, StateTableRow } from '../../../core/engine/state-table-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
+import type { StateTable, StateTableDefinition } from '../../../core/engine/protocol/state-tables.ts'
+import type { StateTableInput, StateTableRow } from '../../../core/engine/protocol/state-tables.ts'
 import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import type { Config, GlobalSnapshot, Message, On, State } from './protocol.ts'
 
 /** Follows the Marker-Sending Rule and the Marker-Receiving Rule in §3.2 of the paper. */

@@ -1,9 +1,9 @@
 import type { HandledNodeEvent, Invariant, Metric, NodeId } from '../../../core/engine/protocol.ts'
 import type { NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
@@ -466,14 +466,14 @@ const view = ({ context, leaf }: NodeState<State>): NodeRoleDisplay => ({
 /** Shows the bank's latest local snapshot. */
 function visuals({ context: { disk } }: NodeState<State>): readonly ProtocolVisual[] {
   const snapshot = disk.localSnapshots.at(-1)
-  const items: CollectionVisualItem[] = []
+  const items: CollectionItem[] = []
   if (snapshot) {
     const { recordedBalance: balance, channelState: inFlight } = snapshot
     items.push({ at: 'balance', text: `${balance}`, description: `The bank recorded a balance of ${balance}.` })
     const description = `Payments totaling ${inFlight} were in flight to this bank when the snapshot was taken.`
     if (inFlight) items.push({ at: 'in flight', text: `+ ${inFlight}`, description })
   }
-  return [createCollectionRowVisual('counted', 'Snapshot', items)]
+  return [createRowVisual('counted', 'Snapshot', items)]
 }
 
 /**

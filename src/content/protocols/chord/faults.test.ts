@@ -1,10 +1,10 @@
 import { expect } from 'vitest'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { getLiveSuccessor, protocol, type State } from './protocol.ts'
 
 /** The links have no random loss, because one lost reply makes a peer suspect a healthy peer for a while. */
-const options: FaultToleranceTestOptions = {
+const options: FaultTestOptions = {
   protocol,
   overrides: ({ pick }) => ({
     nodes: pick('nodes', [5, 9, 16]),

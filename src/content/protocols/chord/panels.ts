@@ -1,7 +1,7 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
-import type { MessageCardField, StateTable, StateTableCell } from '../../../core/engine/state-table-types.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
+import type { MessageCardField, StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
+import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
 import { formatPeer, getFingerStart, getId, getOwnId } from './identifier-ring.ts'
 import { getLiveSuccessor, isForClient, isUnsuspected, type Message, type State } from './protocol.ts'
 

@@ -8,12 +8,12 @@ import type {
   NodeRoleDisplay,
   NodeState,
 } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import { labelClientMessage, type ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
-import { getDefaultClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
+import { getClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
 import type { DefaultClientHooks, DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol, serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol, serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/definition.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 import { buildFingerTable, clockwiseDistance, formatPeer, getFingerStart } from './identifier-ring.ts'
@@ -568,7 +568,7 @@ const metrics = [serverOnlyMetric(meanHops), serverOnlyMetric(maxKnownPeers)]
 
 const view = (node: NodeState<State>): NodeRoleDisplay =>
   isClient(node)
-    ? getDefaultClientRoleDisplay(node)
+    ? getClientRoleDisplay(node)
     : {
         kind: 'other',
         label: hasLostAllSuccessors(node.context) ? 'stuck' : `ID ${getOwnId(node.context)}`,
@@ -589,7 +589,7 @@ function visuals(node: NodeState<State>): readonly ProtocolVisual[] {
     const description = `${self}’s routing table includes ${id}, at a clockwise distance of ${distance}.`
     return { at: `+${distance}`, text: id, description }
   })
-  return [createCollectionRowVisual('knows', 'Routing table', items)]
+  return [createRowVisual('knows', 'Routing table', items)]
 }
 
 const isClient = (node: NodeState): boolean => node.role === 'client'

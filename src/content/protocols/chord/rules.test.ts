@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { findViolatedChecks, clusterTestScenario } from '../testing/scenario-builders.ts'

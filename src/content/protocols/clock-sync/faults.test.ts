@@ -1,9 +1,9 @@
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** Clocks that start wrong and drift. The last one is far off. */
-const getOptions = (algorithm: string): FaultToleranceTestOptions => ({
+const getOptions = (algorithm: string): FaultTestOptions => ({
   protocol,
   overrides({ pick, integer }) {
     const size = pick('size', [2, 3, 4, 5])

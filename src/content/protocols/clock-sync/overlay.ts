@@ -1,7 +1,7 @@
-import { readMonotonicClock, readWallClock, restoreNodeClock } from '../../../core/engine/node-clock.ts'
+import { readMonotonicClock, readWallClock, restoreNodeClock } from '../../../core/engine/nodes/clock.ts'
 import type { Micros, NodeState } from '../../../core/engine/protocol.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { ProtocolOverlayInput } from '../../../core/engine/world.ts'
 import type { State } from './protocol.ts'
 import { formatMs, formatSignedMs, getCurrentOffset, getErrorBound, type Config } from './spec.ts'
 
@@ -59,7 +59,7 @@ export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] 
   const range = extent <= 0.3 * decade ? 0.3 * decade : decade
   const toFraction = (us: Micros) => 0.5 + us / range / 2
   const toTrack = (key: string, name: string, { error, claim }: Omit<ClockPosition, 'id'>): ProtocolVisual => {
-    const bar: readonly CollectionVisualItem[] = claim
+    const bar: readonly CollectionItem[] = claim
       ? [{ text: 'claimed bound', span: [toFraction(claim[0]), toFraction(claim[1])], state: 'confirmed' }]
       : []
     const span = [toFraction(error) - MARK_WIDTH / 2, toFraction(error) + MARK_WIDTH / 2] as const

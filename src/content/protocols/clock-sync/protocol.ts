@@ -1,11 +1,11 @@
-import { monotonicToWallTime, readMonotonicClock, readWallClock } from '../../../core/engine/node-clock.ts'
+import { monotonicToWallTime, readMonotonicClock, readWallClock } from '../../../core/engine/nodes/clock.ts'
 import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
 import type { HandledNodeEvent, Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { NodeBootInfo, NodeRoleDisplay } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { coordinator, findAgreeingRange, member } from './berkeley.ts'
@@ -262,7 +262,7 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
   const by = formatSignedMs(correction.byUs)
   const bound = estimate ? ` ± ${formatMs(estimate.bound)}` : ''
   const description = `The node’s latest correction of its clock was ${by}${bound} ms.`
-  return [createCollectionRowVisual('correction', 'Correction', [{ at: 0, text: `${by} ms`, description }])]
+  return [createRowVisual('correction', 'Correction', [{ at: 0, text: `${by} ms`, description }])]
 }
 
 /** Physical clock synchronization: Cristian 1989, NTP (RFC 5905) and the Berkeley algorithm (Gusella & Zatti 1989). */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runTestScenario, type TestRun } from '../../../core/engine/testing/test-run.ts'
 import { ClockSkewOverTime } from '../../../view-model/scene/spacetime/clock-skew-history.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'

@@ -1,5 +1,5 @@
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
-import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
+import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
 import { formatMachineList, getLastOutage, listCopysets, type Placement, type State } from './protocol.ts'
 
 /** Follows §2 and §4 of the Copysets paper, with N machines, R replicas and the scatter width S. */

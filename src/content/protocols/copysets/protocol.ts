@@ -1,13 +1,13 @@
 import type { Metric, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import {
   hashRngKeyPrefix,
   randomFromKeyPrefix,
   sampleUniform,
   scaleToIntegerRange,
-} from '../../../core/engine/random.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+} from '../../../core/engine/primitives/random.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { defineSpec, type ConfigOf, type EventOf } from '../../../core/protocol-kit/spec.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
@@ -289,10 +289,10 @@ function view({ context }: NodeState<State>): NodeRoleDisplay {
 }
 
 const visuals = ({ context: { disk } }: NodeState<State>): readonly ProtocolVisual[] => [
-  createCollectionRowVisual('outages', 'Recent outages', disk?.outages.map(outageItem) ?? []),
+  createRowVisual('outages', 'Recent outages', disk?.outages.map(outageItem) ?? []),
 ]
 
-function outageItem({ nth, dead, lost }: Outage): CollectionVisualItem {
+function outageItem({ nth, dead, lost }: Outage): CollectionItem {
   if (!lost)
     return { at: nth, text: 'intact', description: `Failed machines: ${dead}. Every chunk still has a replica.` }
   const description = `Machines ${formatMachineList(lost)} failed together and held all replicas of some chunks.`

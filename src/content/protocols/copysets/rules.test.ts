@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'

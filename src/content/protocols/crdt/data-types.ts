@@ -88,13 +88,13 @@ const sumOf = (counter: GCounter): number => Object.values(counter).reduce((sum,
 export const pnCounterValue = ({ plus, minus }: PnCounter): number => sumOf(plus) - sumOf(minus)
 
 /** Returns one replica's increments minus its decrements: what it may spend alone (Balegas et al. 2015). */
-export const getReplicaNetIncrements = ({ plus, minus }: PnCounter, entry: string): number =>
+export const getNetIncrements = ({ plus, minus }: PnCounter, entry: string): number =>
   (plus[entry]?.sum ?? 0) - (minus[entry]?.sum ?? 0)
 
 export const countPnCounterEntries = ({ plus, minus }: PnCounter): number =>
   Object.keys(plus).length + Object.keys(minus).length
 
-export const getPnCounterReplicaIds = ({ plus, minus }: PnCounter): readonly string[] =>
+export const getReplicaIds = ({ plus, minus }: PnCounter): readonly string[] =>
   [...new Set([...Object.keys(plus), ...Object.keys(minus)])].toSorted()
 
 export const listPnCounterOps = ({ plus, minus }: PnCounter): readonly Increment[] => [
@@ -149,7 +149,7 @@ export function orSetRemoveDelta(set: OrSet, matches: (element: Value) => boolea
   return { adds: {}, removed: Object.fromEntries(matched.map(([dot, added]) => [dot, { ...added, at }])) }
 }
 
-export const orSetRemoveWithoutTombstones = (set: OrSet, removal: OrSet): OrSet => ({
+export const removeWithoutTombstones = (set: OrSet, removal: OrSet): OrSet => ({
   ...set,
   adds: omitDots(set.adds, removal.removed),
 })
@@ -160,7 +160,7 @@ function pruneOrSetTombstones(set: OrSet, cutoff: Micros): OrSet {
   return remaining.length === Object.keys(set.removed).length ? set : { ...set, removed: Object.fromEntries(remaining) }
 }
 
-export const isSameOrSetElement = (a: Value, b: Value): boolean => JSON.stringify(a) === JSON.stringify(b)
+export const isSameElement = (a: Value, b: Value): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /** Returns the distinct elements, sorted so that all replicas list them in the same order. */
 export function getOrSetElements({ adds }: OrSet): readonly Value[] {

@@ -1,5 +1,5 @@
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
-import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { protocol } from './protocol.ts'
 

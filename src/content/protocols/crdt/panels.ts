@@ -1,21 +1,21 @@
 import type { Message as AnyMessage } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type {
   MessageCardField,
   StateTable,
   StateTableCell,
   StateTableDefinition,
   StateTableInput,
-} from '../../../core/engine/state-table-types.ts'
+} from '../../../core/engine/protocol/state-tables.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
-import { getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
 import {
   emptyOrSet,
   emptyPnCounter,
   formatValue,
   getDeletedTags,
   getOrSetElements,
-  getPnCounterReplicaIds,
+  getReplicaIds,
   pnCounterValue,
   readMultiValueRegister,
   readValues,
@@ -154,7 +154,7 @@ const getKeys = (servers: Servers, ...kinds: readonly (keyof Payload)[]): readon
 
 function getCounterTable(servers: Servers, key: string): StateTable {
   const counters = servers.map(({ context }) => context.disk.state.counters[key] ?? emptyPnCounter)
-  const used = [...new Set(counters.flatMap(getPnCounterReplicaIds))]
+  const used = [...new Set(counters.flatMap(getReplicaIds))]
   // With the `own-entry` rule off, all replicas update the entry `all` and have none of their own.
   const entries = used.includes('all') ? used : [...new Set([...servers.map(({ id }) => id), ...used])]
   const isVector = entries.length <= MAX_VECTOR_ENTRIES

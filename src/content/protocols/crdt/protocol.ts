@@ -1,12 +1,8 @@
 import type { NodeRoleDisplay, NodeState, Value } from '../../../core/engine/protocol.ts'
-import {
-  createCollectionRowVisual,
-  type ProtocolVisual,
-  type CollectionVisualItem,
-} from '../../../core/engine/protocol-visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol/visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { formatValue, formatValues, getPnCounterReplicaIds, toReplicaEntries } from './data-types.ts'
+import { formatValue, formatValues, getReplicaIds, toReplicaEntries } from './data-types.ts'
 import type { LwwRegister, OrSet, PnCounter } from './data-types.ts'
 import { invariants, metrics } from './invariants.ts'
 import { machine, spec, type State } from './replica.ts'
@@ -25,20 +21,18 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
   const { counters, sets, registers, siblings } = context.disk.state
   return [
     ...Object.entries(counters).map(([key, counter]) =>
-      createCollectionRowVisual(`counter ${key}`, `Counter ${key}`, counterItems(key, counter)),
+      createRowVisual(`counter ${key}`, `Counter ${key}`, counterItems(key, counter)),
     ),
-    ...Object.entries(sets).map(([key, set]) =>
-      createCollectionRowVisual(`set ${key}`, `Set ${key}`, setItems(key, set)),
-    ),
-    createCollectionRowVisual('registers', 'Registers', Object.entries(registers).map(registerItem)),
+    ...Object.entries(sets).map(([key, set]) => createRowVisual(`set ${key}`, `Set ${key}`, setItems(key, set))),
+    createRowVisual('registers', 'Registers', Object.entries(registers).map(registerItem)),
     ...Object.entries(siblings).map(([key, { adds }]) =>
-      createCollectionRowVisual(`register ${key}`, `Register ${key}`, setItems(key, { adds, removed: {} })),
+      createRowVisual(`register ${key}`, `Register ${key}`, setItems(key, { adds, removed: {} })),
     ),
   ]
 }
 
-const counterItems = (key: string, counter: PnCounter): readonly CollectionVisualItem[] =>
-  getPnCounterReplicaIds(counter).map((entry): CollectionVisualItem => {
+const counterItems = (key: string, counter: PnCounter): readonly CollectionItem[] =>
+  getReplicaIds(counter).map((entry): CollectionItem => {
     const [up, down] = [counter.plus[entry]?.sum ?? 0, counter.minus[entry]?.sum ?? 0]
     return {
       at: entry,
@@ -48,8 +42,8 @@ const counterItems = (key: string, counter: PnCounter): readonly CollectionVisua
   })
 
 /** Returns a display item for each element of a set. A removed and re-added element is shown as present. */
-function setItems(key: string, { adds, removed }: OrSet): readonly CollectionVisualItem[] {
-  const items = new Map<string, CollectionVisualItem>()
+function setItems(key: string, { adds, removed }: OrSet): readonly CollectionItem[] {
+  const items = new Map<string, CollectionItem>()
   for (const { element, op } of Object.values(removed)) {
     const text = formatElement(element)
     items.set(text, { at: text, text, state: 'out', description: `${text} was removed from ${key}.`, op })
@@ -63,7 +57,7 @@ function setItems(key: string, { adds, removed }: OrSet): readonly CollectionVis
 
 const formatElement = (element: Value): string => (element === '' ? '""' : formatValue(element))
 
-const registerItem = ([key, { value, op }]: readonly [string, LwwRegister]): CollectionVisualItem => ({
+const registerItem = ([key, { value, op }]: readonly [string, LwwRegister]): CollectionItem => ({
   at: key,
   text: formatValue(value),
   description: `${key} = ${formatValue(value)}.`,

@@ -1,6 +1,6 @@
 import { microsToMs, msToMicros } from '../../../core/engine/protocol.ts'
 import type { MessageLabel, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { sampleUniform } from '../../../core/engine/random.ts'
+import { sampleUniform } from '../../../core/engine/primitives/random.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { defineSpec, message, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
@@ -24,9 +24,7 @@ interface Gossip {
 /** Labels a gossip message with its first counter entry or value, and how many more it carries. */
 function labelGossip({ state }: Gossip): MessageLabel {
   const entries = Object.entries(state.counters).flatMap(([key, counter]) =>
-    crdt
-      .getPnCounterReplicaIds(counter)
-      .map((entry) => `${key}.${entry} = ${crdt.getReplicaNetIncrements(counter, entry)}`),
+    crdt.getReplicaIds(counter).map((entry) => `${key}.${entry} = ${crdt.getNetIncrements(counter, entry)}`),
   )
   const withoutCounters = { ...state, counters: {} }
   const [first = 'no updates', ...more] = [...entries, ...crdt.formatValues(withoutCounters)]
@@ -296,7 +294,7 @@ class Replica extends ProtocolNode<typeof spec> {
     const { limit } = this.config
     if (limit === 'none') return Infinity
     const counter = this.getCounter(request)
-    return limit === 'local' ? crdt.pnCounterValue(counter) : crdt.getReplicaNetIncrements(counter, this.ownEntry)
+    return limit === 'local' ? crdt.pnCounterValue(counter) : crdt.getNetIncrements(counter, this.ownEntry)
   }
 
   private addToOwnEntry(request: Request, side: PnCounterUpdate['side']) {
@@ -337,14 +335,14 @@ class Replica extends ProtocolNode<typeof spec> {
 
   remove(request: Request) {
     const [key, element, set] = [getKey(request), getValue(request), this.getSet(request)]
-    const removal = crdt.orSetRemoveDelta(set, (other) => crdt.isSameOrSetElement(other, element), this.wallTime)
+    const removal = crdt.orSetRemoveDelta(set, (other) => crdt.isSameElement(other, element), this.wallTime)
     if (Object.keys(removal.removed).length === 0) {
       this.finishUpdate(request, 'ok')
       this.note('cannotRemove', { element: String(element), key, client: request.from })
     } else if (this.rule('tombstones')) {
       this.update(request, { sets: { [key]: removal } })
     } else {
-      const sets = { ...this.disk.state.sets, [key]: crdt.orSetRemoveWithoutTombstones(set, removal) }
+      const sets = { ...this.disk.state.sets, [key]: crdt.removeWithoutTombstones(set, removal) }
       this.disk = { ...this.disk, state: { ...this.disk.state, sets } }
       this.update(request, {})
     }

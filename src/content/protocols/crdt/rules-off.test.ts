@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { crashAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { getViolatedCheckIds } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { isolateReplicasTestFault, crdtTestClientOp, crdtTestScenario } from './testing/scenarios.ts'
+import { isolateReplicasAt, crdtTestClientOp, crdtTestScenario } from './testing/scenarios.ts'
 
 const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(crdtTestScenario(overrides), protocol)
 
@@ -33,7 +33,7 @@ const duplicateGossip: Intervention = { atMs: 105, do: 'duplicate', from: 'n1', 
 const crashAndWipe = (node: string): Intervention[] => [crashAt(1000, node), { atMs: 1000, do: 'wipe', node }]
 
 test('`own-entry`: a shared counter entry keeps only the maximum and loses increments', () => {
-  const script = [isolateReplicasTestFault(50), { atMs: 2000, do: 'heal' } as const]
+  const script = [isolateReplicasAt(50), { atMs: 2000, do: 'heal' } as const]
   const violated = ['nothing-is-forgotten', 'acked-writes-survive']
   expectRuleEffect('own-entry', { script, workload }, 15, { violated, ackedLost: 2, counts: [5, 5] })
   expectViolationWithoutRule(crdtTestScenario({ script, workload }), protocol, { 'own-entry': 'nothing-is-forgotten' })

@@ -1,23 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { crashAt, crashAndRestart, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import {
-  crdtTestScenario,
-  isolateReplicasTestFault,
-  crdtTestClientOp,
-  runCrdtTestScenario,
-} from './testing/scenarios.ts'
+import { crdtTestScenario, isolateReplicasAt, crdtTestClientOp, runCrdtTestScenario } from './testing/scenarios.ts'
 
 const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(crdtTestScenario(overrides), protocol)
 
 const increments = [1, 2, 3].map((n) => crdtTestClientOp(100 + n, n, 'increment', 5))
 const oneIncrement = [crdtTestClientOp(100, 1, 'increment', 5)]
-const isolateUntil = (atMs: number, healMs: number) => [
-  isolateReplicasTestFault(atMs),
-  { atMs: healMs, do: 'heal' } as const,
-]
+const isolateUntil = (atMs: number, healMs: number) => [isolateReplicasAt(atMs), { atMs: healMs, do: 'heal' } as const]
 
 describe('counters', () => {
   test('replies without coordination, and all replicas converge to the total', () => {

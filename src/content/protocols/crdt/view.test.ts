@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { protocol } from './protocol.ts'
-import { isolateReplicasTestFault, crdtTestClientOp, runCrdtTestScenario } from './testing/scenarios.ts'
+import { isolateReplicasAt, crdtTestClientOp, runCrdtTestScenario } from './testing/scenarios.ts'
 
 test('labels a replica with its current values', () => {
   const run = runCrdtTestScenario({
-    script: [isolateReplicasTestFault(1000)],
+    script: [isolateReplicasAt(1000)],
     workload: [
       crdtTestClientOp(100, 1, 'increment', 5),
       crdtTestClientOp(200, 2, 'add', 'tea'),
@@ -36,7 +36,7 @@ test('shows counters by entry, sets by element and registers by key', () => {
 
 test('labels messages with their content', () => {
   const run = runCrdtTestScenario({
-    script: [isolateReplicasTestFault(1000), { atMs: 3000, do: 'heal' }],
+    script: [isolateReplicasAt(1000), { atMs: 3000, do: 'heal' }],
     workload: [
       crdtTestClientOp(100, 1, 'increment', 5),
       crdtTestClientOp(2000, 1, 'increment', 1),

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests, type FaultTestRun } from '../testing/fault-tolerance-suite.ts'
-import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { protocol } from './protocol.ts'
 import type { State } from './member.ts'

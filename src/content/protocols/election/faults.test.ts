@@ -4,11 +4,7 @@ import { crashAt } from '../testing/intervention-builders.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import {
-  createElectionTestScenario,
-  electCommandsAt,
-  suspectCoordinatorCommandsAt,
-} from './testing/election-scenario.ts'
+import { createElectionScenario, electCommandsAt, suspectCoordinatorAt } from './testing/election-scenario.ts'
 
 defineFaultToleranceTests('Chang–Roberts elects the highest id, however messages are delayed', {
   protocol,
@@ -36,7 +32,7 @@ defineFaultToleranceTests('the bully algorithm elects the highest live id despit
 
 describe('each safety rule is necessary', () => {
   test('on a ring whose nodes all start', () => {
-    const run = createElectionTestScenario(4, {}, electCommandsAt(0, 'n1', 'n2', 'n3', 'n4'))
+    const run = createElectionScenario(4, {}, electCommandsAt(0, 'n1', 'n2', 'n3', 'n4'))
     expectViolationWithoutRule(clusterTestScenario(protocol, run), protocol, {
       'unique-ids': 'one-leader',
       'discard-smaller-ids': 'highest-id-leads',
@@ -44,8 +40,8 @@ describe('each safety rule is necessary', () => {
   })
 
   test('if a node answers and then crashes', () => {
-    const script = [crashAt(0, 'n3'), ...suspectCoordinatorCommandsAt(0, 'n1'), crashAt(15, 'n2')]
-    const run = createElectionTestScenario(3, { algorithm: 'bully' }, script)
+    const script = [crashAt(0, 'n3'), ...suspectCoordinatorAt(0, 'n1'), crashAt(15, 'n2')]
+    const run = createElectionScenario(3, { algorithm: 'bully' }, script)
     expectViolationWithoutRule(clusterTestScenario(protocol, run), protocol, {
       'coordinator-timeout': 'election-terminates',
     })

@@ -1,16 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { permutations } from '../../../testing/permutations.ts'
 import { crashAndRestart, crashAt } from '../testing/intervention-builders.ts'
-import { runScenarioWithChecks } from '../testing/run-scenario-with-checks.ts'
+import { runScenarioWithChecks } from '../testing/checked-run.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol, type State } from './protocol.ts'
-import {
-  createElectionTestScenario,
-  electCommandsAt,
-  suspectCoordinatorCommandsAt,
-} from './testing/election-scenario.ts'
+import { createElectionScenario, electCommandsAt, suspectCoordinatorAt } from './testing/election-scenario.ts'
 
 const T = 10
 const SIZES = [2, 3, 4, 5, 6, 9]
@@ -34,7 +30,7 @@ function run(...overrides: readonly Partial<Scenario>[]) {
 
 describe('Chang–Roberts', () => {
   const startAll = (n: number, knobs: NonNullable<Scenario['knobs']>) =>
-    createElectionTestScenario(n, knobs, electCommandsAt(0, ...getNodes(n)))
+    createElectionScenario(n, knobs, electCommandsAt(0, ...getNodes(n)))
 
   test.each(SIZES)('if all %i nodes start, ELECTION is sent 2n − 1 to n(n + 1)/2 times', (n) => {
     expect(run(startAll(n, { order: 'ascending' })).sent).toEqual({ election: 2 * n - 1, elected: n })
@@ -53,9 +49,7 @@ describe('Chang–Roberts', () => {
   })
 
   test.each(SIZES)('one initiator among %i nodes needs 2n to 3n − 1 messages and as many delays', (n) => {
-    const [best, worst] = [`n${n}`, 'n1'].map((node) =>
-      run(createElectionTestScenario(n, {}, electCommandsAt(0, node))),
-    )
+    const [best, worst] = [`n${n}`, 'n1'].map((node) => run(createElectionScenario(n, {}, electCommandsAt(0, node))))
     expect(best).toMatchObject({ total: 2 * n, durationMs: 2 * n * T, violated: [] })
     expect(worst).toMatchObject({ total: 3 * n - 1, durationMs: (3 * n - 1) * T, violated: [] })
   })
@@ -66,15 +60,15 @@ describe('Chang–Roberts', () => {
       ['ascending', one] as const,
       ['descending', one] as const,
     ])) {
-      const { sent, total, durationMs } = run(createElectionTestScenario(n, { order }, script))
-      const skipping = run(createElectionTestScenario(n, { order, skipCrashed: true }, script))
+      const { sent, total, durationMs } = run(createElectionScenario(n, { order }, script))
+      const skipping = run(createElectionScenario(n, { order, skipCrashed: true }, script))
       expect([skipping.sent, skipping.durationMs]).toEqual([{ ...sent, ack: total }, durationMs])
     }
   })
 
   test('a second election costs as much as the first', () => {
     const script = [0, 300].flatMap((atMs) => electCommandsAt(atMs, 'n1'))
-    expect(run(createElectionTestScenario(4, { ids: '3, 32, 0, 6' }, script))).toMatchObject({
+    expect(run(createElectionScenario(4, { ids: '3, 32, 0, 6' }, script))).toMatchObject({
       total: 18,
       elected: [32, 32, 32, 32],
     })
@@ -91,8 +85,8 @@ describe('Chang–Roberts', () => {
 
   test('a crashed node stops the election unless it is skipped, and rejoins after a restart', () => {
     const script = [crashAt(0, 'n4'), ...electCommandsAt(1, 'n1')]
-    expect(run(createElectionTestScenario(4, {}, script)).violated).toEqual(['election-terminates'])
-    const skipping = createElectionTestScenario(4, { skipCrashed: true }, script)
+    expect(run(createElectionScenario(4, {}, script)).violated).toEqual(['election-terminates'])
+    const skipping = createElectionScenario(4, { skipCrashed: true }, script)
     expect(run(skipping)).toMatchObject({ elected: [3, 3, 3, null], violated: [] })
     const later = [...script, { atMs: 300, do: 'restart', node: 'n4' } as const, ...electCommandsAt(320, 'n4')]
     expect(run(skipping, { script: later })).toMatchObject({ elected: [4, 4, 4, 4], violated: [] })
@@ -101,7 +95,7 @@ describe('Chang–Roberts', () => {
   test.each([5, 45])('if the highest node crashes at %i ms, its id circulates unless it is discarded', (atMs) => {
     const crash = (discardSuspected: boolean) =>
       run(
-        createElectionTestScenario(
+        createElectionScenario(
           4,
           { skipCrashed: true, discardSuspected },
           electCommandsAt(0, 'n4'),
@@ -139,11 +133,11 @@ describe('bully', () => {
     const nodes = byRank(n, order)
     const detectAt = (index: number) =>
       run(
-        createElectionTestScenario(
+        createElectionScenario(
           n,
           { ...bully, order },
           crashAt(0, nodes.at(-1) ?? ''),
-          suspectCoordinatorCommandsAt(0, nodes.at(index) ?? ''),
+          suspectCoordinatorAt(0, nodes.at(index) ?? ''),
         ),
       )
     const [best, worst] = [detectAt(-2), detectAt(0)]
@@ -159,27 +153,25 @@ describe('bully', () => {
 
   test.each(sizesAndOrders)('if all %i nodes run, with %s ids, each starts one election', (n, order) => {
     const pairs = (n * (n - 1)) / 2
-    const { sent } = run(
-      createElectionTestScenario(n, { ...bully, order }, electCommandsAt(0, byRank(n, order)[0] ?? '')),
-    )
+    const { sent } = run(createElectionScenario(n, { ...bully, order }, electCommandsAt(0, byRank(n, order)[0] ?? '')))
     expect(sent).toEqual({ election: pairs, answer: pairs, coordinator: n - 1 })
   })
 
   test('the counts do not depend on the order of arrival', () => {
     for (let seed = 1; seed <= 5; seed++) {
-      const election = createElectionTestScenario(6, bully, crashAt(0, 'n6'), suspectCoordinatorCommandsAt(0, 'n1'))
+      const election = createElectionScenario(6, bully, crashAt(0, 'n6'), suspectCoordinatorAt(0, 'n1'))
       const { sent } = run(election, { seed, network: { delayMs: [7, 10] } })
       expect(sent).toEqual({ election: 14, answer: 10, coordinator: 4 })
     }
   })
 
   test('a timeout below the round trip elects a second coordinator', () => {
-    const { violated } = run(createElectionTestScenario(3, { ...bully, answerTimeoutMs: 19 }, electCommandsAt(0, 'n1')))
+    const { violated } = run(createElectionScenario(3, { ...bully, answerTimeoutMs: 19 }, electCommandsAt(0, 'n1')))
     expect(violated).toContain('one-coordinator')
   })
 
   test.each(['answerTimeoutMs', 'coordinatorTimeoutMs'])('the election ends even if %s is far too short', (knob) => {
-    const { total, elected } = run(createElectionTestScenario(8, { ...bully, [knob]: 1 }, electCommandsAt(0, 'n1')))
+    const { total, elected } = run(createElectionScenario(8, { ...bully, [knob]: 1 }, electCommandsAt(0, 'n1')))
     expect(total).toBeLessThan(2000)
     expect(elected).not.toContain(null)
   })
@@ -187,10 +179,10 @@ describe('bully', () => {
   test('a restarted node with the highest id takes over', () => {
     const script = [
       crashAt(0, 'n4'),
-      ...suspectCoordinatorCommandsAt(0, 'n3'),
+      ...suspectCoordinatorAt(0, 'n3'),
       { atMs: 100, do: 'restart', node: 'n4' } as const,
     ]
-    expect(run(createElectionTestScenario(4, bully, script))).toMatchObject({
+    expect(run(createElectionScenario(4, bully, script))).toMatchObject({
       sent: { coordinator: 5 },
       elected: [4, 4, 4, 4],
       violated: [],
@@ -198,28 +190,28 @@ describe('bully', () => {
   })
 
   test('announcements that cross after a restart leave the nodes divided, until heartbeats repair it', () => {
-    const script = [...crashAndRestart(0, 'n3', 50), ...suspectCoordinatorCommandsAt(55, 'n2')]
-    expect(run(createElectionTestScenario(3, bully, script))).toMatchObject({
+    const script = [...crashAndRestart(0, 'n3', 50), ...suspectCoordinatorAt(55, 'n2')]
+    expect(run(createElectionScenario(3, bully, script))).toMatchObject({
       elected: [2, 3, 3],
       violated: ['same-coordinator'],
       undecided: ['highest-id-coordinates'],
     })
-    expect(run(createElectionTestScenario(3, { ...bully, detection: 'heartbeat' }, script))).toMatchObject({
+    expect(run(createElectionScenario(3, { ...bully, detection: 'heartbeat' }, script))).toMatchObject({
       elected: [3, 3, 3],
       violated: [],
     })
   })
 
   test('the restart of a low node does not excuse two higher coordinators', () => {
-    const script = [...crashAndRestart(0, 'n1', 5), ...suspectCoordinatorCommandsAt(6, 'n2')]
-    expect(run(createElectionTestScenario(3, bully, script)).violated).toContain('one-coordinator')
+    const script = [...crashAndRestart(0, 'n1', 5), ...suspectCoordinatorAt(6, 'n2')]
+    expect(run(createElectionScenario(3, bully, script)).violated).toContain('one-coordinator')
   })
 
   test('an election that starts just after another one needs no coordinator timeout', () => {
-    const first = [crashAt(0, 'n5'), ...suspectCoordinatorCommandsAt(0, 'n4')]
+    const first = [crashAt(0, 'n5'), ...suspectCoordinatorAt(0, 'n4')]
     const again = (...script: Scenario['script']) =>
-      run(createElectionTestScenario(5, bully, first, script), { rulesOff: ['coordinator-timeout'] })
-    expect(again(crashAt(11, 'n4'), ...suspectCoordinatorCommandsAt(11, 'n1'))).toMatchObject({
+      run(createElectionScenario(5, bully, first, script), { rulesOff: ['coordinator-timeout'] })
+    expect(again(crashAt(11, 'n4'), ...suspectCoordinatorAt(11, 'n1'))).toMatchObject({
       durationMs: 4 * T,
       violated: [],
     })
@@ -228,7 +220,7 @@ describe('bully', () => {
 
   test('with heartbeats, the nodes detect a crash by themselves', () => {
     const { elected, violated } = run(
-      createElectionTestScenario(4, { ...bully, detection: 'heartbeat' }, crashAt(300, 'n4')),
+      createElectionScenario(4, { ...bully, detection: 'heartbeat' }, crashAt(300, 'n4')),
     )
     expect([elected, violated]).toEqual([[3, 3, 3, null], []])
   })
@@ -236,12 +228,12 @@ describe('bully', () => {
 
 test('a command that does not apply is explained', () => {
   const notes = (knobs: NonNullable<Scenario['knobs']>, ...script: Scenario['script']) =>
-    runTestScenario(clusterTestScenario(protocol, createElectionTestScenario(3, knobs, script)), protocol).notes(
+    runTestScenario(clusterTestScenario(protocol, createElectionScenario(3, knobs, script)), protocol).notes(
       'alreadyElecting',
       'isCoordinator',
     )
   expect(notes({}, ...electCommandsAt(0, 'n1', 'n1'))).toEqual(['alreadyElecting n1@0'])
-  expect(notes({ algorithm: 'bully' }, ...suspectCoordinatorCommandsAt(0, 'n3', 'n1', 'n1'))).toEqual([
+  expect(notes({ algorithm: 'bully' }, ...suspectCoordinatorAt(0, 'n3', 'n1', 'n1'))).toEqual([
     'isCoordinator n3@0',
     'alreadyElecting n1@0',
   ])

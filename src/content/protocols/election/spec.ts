@@ -1,6 +1,6 @@
-import { createKeyedRng } from '../../../core/engine/keyed-rng.ts'
+import { createKeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import type { Micros, NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
 import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 

@@ -1,6 +1,6 @@
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
-import type { StateTable, StateTableCell } from '../../../core/engine/state-table-types.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
+import type { StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
+import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
 import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
 import { formatNames, type Config, type HotRumor, type Message, type On, type State } from './protocol.ts'
 

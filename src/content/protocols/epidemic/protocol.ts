@@ -1,9 +1,9 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros, NodeBootInfo, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { sampleUniform, scaleToIntegerRange } from '../../../core/engine/random.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import { sampleUniform, scaleToIntegerRange } from '../../../core/engine/primitives/random.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 
@@ -359,13 +359,13 @@ function view({ context: { disk, hot } }: NodeState<State>): NodeRoleDisplay {
 }
 
 function visuals({ context: { disk, hot } }: NodeState<State>): readonly ProtocolVisual[] {
-  const toItem = (name: string): CollectionVisualItem => {
+  const toItem = (name: string): CollectionItem => {
     const isHot = hot.some((rumor) => rumor.name === name)
     const status = isHot ? 'and is spreading it (infective)' : 'but no longer spreads it (removed)'
     const description = `This site knows the rumor ${name} ${status}.`
     return { at: name, text: name, ...(isHot && { state: 'open' }), description }
   }
-  return [createCollectionRowVisual('known', 'Known rumors', disk.known.map(toItem))]
+  return [createRowVisual('known', 'Known rumors', disk.known.map(toItem))]
 }
 
 /**

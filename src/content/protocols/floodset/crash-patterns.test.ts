@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import { runToEnd } from './testing/run-to-end.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import { runToEnd } from './testing/harness.ts'
 
 const NODES = ['n1', 'n2', 'n3', 'n4']
 

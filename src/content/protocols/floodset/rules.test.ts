@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import { clusterTestScenario, findViolatedChecks } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { runToEnd } from './testing/run-to-end.ts'
+import { runToEnd } from './testing/harness.ts'
 
 test.each([
   [4, 2, 36],

@@ -1,9 +1,9 @@
 import { expect } from 'vitest'
-import type { NodeSnapshot } from '../../../core/engine/world-snapshot-types.ts'
+import type { NodeSnapshot } from '../../../core/engine/world.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
-import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { getLease, getMembershipView, protocol } from './protocol.ts'
 import type { State } from './server.ts'
 
@@ -12,7 +12,7 @@ const fastKnobs = { beatMs: 60, timeoutMs: 200, leaseMs: 400, workMs: 40 }
 const stableNetwork: RandomScenarioOverrides = { network: { delayMs: [1, 20] }, endMs: 6000 }
 const regressionSeeds = { 701143: 'n1 had been slow and was still processing old messages' }
 
-const monitorOptions = (overrides: RandomScenarioOverrides = {}): FaultToleranceTestOptions => ({
+const monitorOptions = (overrides: RandomScenarioOverrides = {}): FaultTestOptions => ({
   protocol,
   overrides: ({ pick }) => ({
     nodes: pick('nodes', [3, 4, 5]),

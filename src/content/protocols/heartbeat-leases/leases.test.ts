@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import type { TestRun } from '../../../core/engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { findViolatedChecks, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { crashAt, crashAndRestart, cutLinkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { runHeartbeatTestScenario, monitorWorkerTestScenario } from './testing/scenarios.ts'
+import { runHeartbeatScenario, monitorScenario } from './testing/scenarios.ts'
 
 // n1 is the monitor, n2 has task 1, n3 task 2, and n4 is spare. Heartbeat: 100 ms, timeout: 350 ms, lease: 1,060 ms.
 
@@ -18,11 +18,11 @@ const pause: Intervention[] = [
 ]
 const noMargin = { clockMarginPct: 0 }
 
-const runCluster = (overrides: Partial<Scenario> = {}) => runHeartbeatTestScenario(monitorWorkerTestScenario, overrides)
+const runCluster = (overrides: Partial<Scenario> = {}) => runHeartbeatScenario(monitorScenario, overrides)
 const measure = (overrides: Partial<Scenario>) =>
-  runScenarioHeadless(clusterTestScenario(protocol, monitorWorkerTestScenario, overrides), protocol).measures
+  runScenarioHeadless(clusterTestScenario(protocol, monitorScenario, overrides), protocol).measures
 const getViolations = (script: readonly Intervention[], ...rulesOff: readonly string[]) =>
-  findViolatedChecks(clusterTestScenario(protocol, monitorWorkerTestScenario, { script }), protocol, ...rulesOff)
+  findViolatedChecks(clusterTestScenario(protocol, monitorScenario, { script }), protocol, ...rulesOff)
 
 /** Returns the tasks that a worker believes it holds. */
 const heldTasks = (run: TestRun, id: string, ms?: number): readonly number[] =>

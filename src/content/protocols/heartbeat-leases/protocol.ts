@@ -8,11 +8,11 @@ import type {
   NodeRoleDisplay,
   NodeState,
 } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { crashDetectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+import { detectionTimeMetric, falseSuspicionMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import { getPhiWindowIfReady, member, monitor, worker, type Owners, type State, type Work } from './server.ts'
 import { spec, type Assignment, type Config } from './spec.ts'
@@ -202,7 +202,7 @@ const getLongestIdle = ({ since, longest }: IdleStats, at: Micros): Micros =>
 const metrics = [
   views,
   falseSuspicionMetric('falseSuspicions', 'False suspicions', 'suspicions', getNewlyDropped),
-  crashDetectionTimeMetric('crashDetectedMs', 'Crash detection time', getNewlyDropped),
+  detectionTimeMetric('crashDetectedMs', 'Crash detection time', getNewlyDropped),
   probeMsgs,
   ownersAtOnce,
   ownerlessMs,
@@ -255,21 +255,21 @@ function visuals({ up, context }: NodeState<State>): readonly ProtocolVisual[] {
     text: String(pieces),
     description: `Units of work that this node has completed on task ${task}: ${pieces}, most recently under assignment number ${term}.`,
   }))
-  const reached = Object.entries(peers).flatMap(([id, { via }]): CollectionVisualItem[] => {
+  const reached = Object.entries(peers).flatMap(([id, { via }]): CollectionItem[] => {
     const description = `No heartbeats are arriving from ${id}, but ${via} was able to reach it.`
     return via === null ? [] : [{ at: id, text: via, state: 'open', description }]
   })
   return [
     up !== 'down' && context.kind === 'member'
-      ? createCollectionRowVisual('members', 'Membership view', getMemberItems(context))
-      : createCollectionRowVisual('tasks', 'Tasks', getTaskItems(context)),
-    createCollectionRowVisual('owners', 'Owners', owners),
-    createCollectionRowVisual('work', 'Work done', workDone),
-    createCollectionRowVisual('reached', 'Reached via', reached),
+      ? createRowVisual('members', 'Membership view', getMemberItems(context))
+      : createRowVisual('tasks', 'Tasks', getTaskItems(context)),
+    createRowVisual('owners', 'Owners', owners),
+    createRowVisual('work', 'Work done', workDone),
+    createRowVisual('reached', 'Reached via', reached),
   ]
 }
 
-const getTaskItems = (state: State): readonly CollectionVisualItem[] =>
+const getTaskItems = (state: State): readonly CollectionItem[] =>
   getAssignments(state).map(({ task, term }) => ({
     at: Number(task),
     text: `task ${task}`,
@@ -277,7 +277,7 @@ const getTaskItems = (state: State): readonly CollectionVisualItem[] =>
   }))
 
 /** Returns a display item for each live member. Columns are fixed, so a dead member leaves a gap. */
-const getMemberItems = (state: State): readonly CollectionVisualItem[] =>
+const getMemberItems = (state: State): readonly CollectionItem[] =>
   getMembershipView(state).map((id) => {
     const { status = 'trusted', via = null } = state.peers[id] ?? {}
     if (status === 'probed')

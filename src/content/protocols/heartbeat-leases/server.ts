@@ -1,5 +1,5 @@
 import { microsToMs, msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { hashId, sampleUniform } from '../../../core/engine/random.ts'
+import { hashId, sampleUniform } from '../../../core/engine/primitives/random.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { formatMs, spec, type Assignment, type Config, type On } from './spec.ts'

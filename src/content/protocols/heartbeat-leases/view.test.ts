@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { TestRun } from '../../../core/engine/testing/test-run.ts'
 import { crashAt, cutLinkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { runHeartbeatTestScenario as runCluster, monitorWorkerTestScenario } from './testing/scenarios.ts'
+import { runHeartbeatScenario as runCluster, monitorScenario } from './testing/scenarios.ts'
 
 test("a member's view omits dropped peers and marks probed ones as in doubt", () => {
   const script = [cutLinkAt(1050, 'n1', 'n3')]
@@ -16,7 +16,7 @@ test("a member's view omits dropped peers and marks probed ones as in doubt", ()
 })
 
 test('the monitor shows dropped workers and task owners; a worker shows its tasks', () => {
-  const run = runCluster(monitorWorkerTestScenario, { script: [crashAt(1051, 'n2')] })
+  const run = runCluster(monitorScenario, { script: [crashAt(1051, 'n2')] })
   expect(run.view('n1')).toEqual({ kind: 'other', label: '3 workers', timer: 'silence', badge: '1 suspected' })
   expect(run.items('n1', 'owners')).toEqual(['task 1: n4', 'task 2: n3'])
   expect(run.view('n4', 1000)).toEqual({ kind: 'other', label: 'no task', timer: 'lease' })
@@ -29,7 +29,7 @@ test('the monitor shows dropped workers and task owners; a worker shows its task
 })
 
 test('nodes show conflicting owners for a task that has two', () => {
-  const run = runCluster(monitorWorkerTestScenario, { script: [cutLinkAt(1051, 'n1', 'n2')], rulesOff: ['leases'] })
+  const run = runCluster(monitorScenario, { script: [cutLinkAt(1051, 'n1', 'n2')], rulesOff: ['leases'] })
   const ownerOfFirst = (id: string) => run.items(id, 'owners')[0]
   expect(['n1', 'n2', 'n4'].map(ownerOfFirst)).toEqual(['task 1: n4', 'task 1: n2', 'task 1: n4'])
 })
@@ -55,6 +55,6 @@ test('labels every message type', () => {
     'request for n3',
     'response',
   ])
-  const monitored = runCluster(monitorWorkerTestScenario, { script: [crashAt(1051, 'n2')] })
+  const monitored = runCluster(monitorScenario, { script: [crashAt(1051, 'n2')] })
   expect(getPacketLabels(monitored)).toEqual(['heartbeat', 'lease T1', 'lease T2', 'new task', 'no task'])
 })

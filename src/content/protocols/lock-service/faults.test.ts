@@ -1,9 +1,9 @@
 import { expect } from 'vitest'
 import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
-import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 const FAULTS_UNTIL_MS = 3000
@@ -44,7 +44,7 @@ const overrides = ({ pick, seed }: KeyedRng): RandomScenarioOverrides => ({
   }),
 })
 
-const options: FaultToleranceTestOptions = { protocol, overrides }
+const options: FaultTestOptions = { protocol, overrides }
 
 defineFaultToleranceTests('tokens are unique and order the writes, and no update is lost', options)
 

@@ -1,9 +1,9 @@
 import type { Invariant, InvariantViolation, Metric, NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
 import type { NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol, serverOnlyInvariant } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol, serverOnlyInvariant } from '../../../core/protocol-kit/definition.ts'
 import { pausedTimeMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
 import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'
@@ -150,7 +150,7 @@ const visuals = ({ context: { disk } }: NodeState<ServerState>): readonly Protoc
     as: 'queue',
     name: 'Queue',
     items: Object.entries(disk.locks).flatMap(([key, { waiters }]) =>
-      waiters.map(({ client, id }, i): CollectionVisualItem => ({
+      waiters.map(({ client, id }, i): CollectionItem => ({
         text: client,
         description: `${client} is number ${i + 1} in the queue for ${key}.`,
         op: id,
@@ -158,7 +158,7 @@ const visuals = ({ context: { disk } }: NodeState<ServerState>): readonly Protoc
     ),
   },
   { is: 'countdown', key: 'lease', timer: 'lease', text: findNextToExpire(disk.locks)?.holder ? 'lease' : 'reserved' },
-  createCollectionRowVisual(
+  createRowVisual(
     'files',
     'File contents',
     Object.values(disk.files)
@@ -172,7 +172,7 @@ const findNextToExpire = (locks: Locks): Lock | undefined =>
     .filter((lock) => getDeadline(lock) !== null)
     .toSorted((a, b) => (getDeadline(a) ?? 0) - (getDeadline(b) ?? 0))[0]
 
-const toFileItem = ({ op, value, token }: FileEntry, i: number): CollectionVisualItem => ({
+const toFileItem = ({ op, value, token }: FileEntry, i: number): CollectionItem => ({
   at: i + 1,
   text: `${formatFlatValue(value)}, token ${token}`,
   description: `${formatFlatValue(value)}, written with token ${token}.`,

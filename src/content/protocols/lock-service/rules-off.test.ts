@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { getViolatedCheckIds } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { lockServiceTestScenario, fileEditTestOp } from './testing/harness.ts'
+import { lockScenario, fileEditTestOp } from './testing/harness.ts'
 
 // Each scenario loses no write with its safety rule on, and loses one with the rule off.
 
-const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(lockServiceTestScenario(overrides), protocol)
+const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(lockScenario(overrides), protocol)
 
 function checkRun(overrides: Partial<Scenario>, ...rulesOff: string[]) {
   const { verdicts, measures } = runChecks({ workload, ...overrides, rulesOff })

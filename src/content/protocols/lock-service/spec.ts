@@ -1,5 +1,5 @@
 import type { Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { hashId } from '../../../core/engine/random.ts'
+import { hashId } from '../../../core/engine/primitives/random.ts'
 import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
 import { defineSpec, message, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'

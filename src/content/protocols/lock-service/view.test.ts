@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { lockServiceTestScenario, fileEditTestOp, runLockServiceTestScenario } from './testing/harness.ts'
+import { lockScenario, fileEditTestOp, runLockScenario } from './testing/harness.ts'
 
-const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(lockServiceTestScenario(overrides), protocol)
+const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(lockScenario(overrides), protocol)
 
 const workload = [
   fileEditTestOp(100, 1, 'a'),
@@ -14,7 +14,7 @@ const workload = [
 ]
 
 test('server and client labels follow the phases of an edit', () => {
-  const run = runLockServiceTestScenario({ knobs: { workMs: 300 }, workload })
+  const run = runLockScenario({ knobs: { workMs: 300 }, workload })
   const labels = (id: string) => [105, 115, 125, 145, 443, 450, 600].map((ms) => run.view(id, ms).label)
   expect(labels('c1')).toEqual([
     'waiting for lock',
@@ -32,7 +32,7 @@ test('server and client labels follow the phases of an edit', () => {
 })
 
 test("the countdown distinguishes a held lease from a waiter's reservation", () => {
-  const run = runLockServiceTestScenario({ knobs: { workMs: 300 }, workload, script: [crashAt(430, 'c2')] })
+  const run = runLockScenario({ knobs: { workMs: 300 }, workload, script: [crashAt(430, 'c2')] })
   const labels = [300, 500].map((ms) => {
     const texts = protocol.visuals!(run.node('n1', ms).state).flatMap((visual) =>
       visual.is === 'countdown' ? visual.text : [],
@@ -46,7 +46,7 @@ test("the countdown distinguishes a held lease from a waiter's reservation", () 
 })
 
 test('labels every message type', () => {
-  const run = runLockServiceTestScenario({ workload })
+  const run = runLockScenario({ workload })
   const packetLabels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
   expect([...packetLabels].toSorted()).toEqual([
     'acquire file',

@@ -1,7 +1,7 @@
 import type { NodeBootInfo, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { WorkloadGenerator } from '../../../core/engine/protocol/system-model.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { detector, edgeChasing, reportingSite, timeouts, waitDie, woundWait, type State } from './deadlock-handling.ts'
 import { invariants, metrics } from './invariants.ts'
@@ -59,13 +59,13 @@ function visuals({ context: { lockTable } }: NodeState<State>): readonly Protoco
         description: `${request.txn} waits for ${blockers.join(', ')} to get the ${request.mode} lock on ${request.key}.`,
       }
     })
-  return [createCollectionRowVisual('locks', 'Lock table', [...held, ...waiting])]
+  return [createRowVisual('locks', 'Lock table', [...held, ...waiting])]
 }
 
 const getTransactions = (node: NodeState) => (node.context as Partial<State>).transactions ?? []
 
 /** A few transactions on four keys. They start close together, so that they conflict. */
-const createWorkload: RandomWorkloadGenerator['createWorkload'] = ({ servers }, untilMs, rng) =>
+const createWorkload: WorkloadGenerator['createWorkload'] = ({ servers }, untilMs, rng) =>
   Array.from({ length: 6 }, (_, i) => {
     const { pick, integer, chance } = rng.scope(i)
     const steps = Array.from(

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { createRunPlan } from '../../../core/engine/run-plan.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { createRunPlan } from '../../../core/engine/plan.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
-import { runScenarioWithChecks } from '../testing/run-scenario-with-checks.ts'
+import { runScenarioWithChecks } from '../testing/checked-run.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 

@@ -1,5 +1,5 @@
 import { msToMicros, type Micros, type NodeBootInfo, type NodeId } from '../../../core/engine/protocol.ts'
-import { sampleUniform } from '../../../core/engine/random.ts'
+import { sampleUniform } from '../../../core/engine/primitives/random.ts'
 import { ProtocolNode, setup } from '../../../core/protocol-kit/node.ts'
 import { getBlockers, getTxnNumber, withGrantedLock, withoutLocks, withQueuedRequest } from './lock-table.ts'
 import type { AttemptName, LockRequest, LockTable, LockTableEntry } from './lock-table.ts'

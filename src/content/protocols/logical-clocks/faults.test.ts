@@ -1,15 +1,15 @@
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { protocol } from './protocol.ts'
 
-const clocks: FaultToleranceTestOptions = {
+const clocks: FaultTestOptions = {
   protocol,
   overrides: () => ({ knobs: { clock: 'both', checkpointing: 'off' } }),
   checks: ['clock-condition', 'strong-clock-condition'],
 }
 
 /** Adds crashes to the random faults, because only a restart starts a recovery. */
-const recovery = (checkpointing: string): FaultToleranceTestOptions => ({
+const recovery = (checkpointing: string): FaultTestOptions => ({
   protocol,
   overrides: ({ integer }) => ({
     knobs: { checkpointing },

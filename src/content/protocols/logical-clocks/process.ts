@@ -2,8 +2,8 @@ import { microsToMs, msToMicros, type NodeBootInfo, type NodeId } from '../../..
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import type { ClusterMember } from '../../../core/protocol-kit/quorum.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
-import { DIAGRAM_CHECKPOINT_SYMBOL, EXAMPLE_SPACE_TIME_DIAGRAM, parseSpaceTimeDiagram } from './parse-diagram.ts'
-import { getAlphabeticEventName, getUnusedEventNameIndex, type PlannedDiagramSend } from './parse-diagram.ts'
+import { CHECKPOINT_SYMBOL, EXAMPLE_DIAGRAM, parseSpaceTimeDiagram } from './diagram.ts'
+import { getAlphabeticEventName, getUnusedNameIndex, type PlannedDiagramSend } from './diagram.ts'
 
 interface Timestamp {
   readonly lamport: number
@@ -40,7 +40,7 @@ export const spec = defineSpec({
       kind: 'text',
       default: '',
       isFixed: true,
-      example: EXAMPLE_SPACE_TIME_DIAGRAM,
+      example: EXAMPLE_DIAGRAM,
       label: 'Events and messages',
       help: 'List each process’s events in order, with “;” between processes. “b>d” is a message from event b to event d, and “*” is a checkpoint.',
     },
@@ -186,7 +186,7 @@ function readDiagram({ self, members, config }: NodeBootInfo<Config>) {
   const { events } = parseSpaceTimeDiagram(config.diagram, members)
   return {
     events: events.filter(({ node }) => node === self),
-    firstFreeEvent: getUnusedEventNameIndex(events),
+    firstFreeEvent: getUnusedNameIndex(events),
     firstFreeMessage: events.flatMap(({ sends }) => sends).length,
   }
 }
@@ -457,7 +457,7 @@ class Process extends ProtocolNode<typeof spec> {
     const next = this.findNextPlannedEvent()
     if (!next) return
     this.plannedUntilMs = next.atMs
-    if (next.name === DIAGRAM_CHECKPOINT_SYMBOL) this.takeCheckpoint()
+    if (next.name === CHECKPOINT_SYMBOL) this.takeCheckpoint()
     else this.executeEvent(next.name, next.sends)
   }
 

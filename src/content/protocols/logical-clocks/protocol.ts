@@ -1,13 +1,13 @@
 import type { EngineEffect, HandledNodeEvent, Invariant, InvariantViolation } from '../../../core/engine/protocol.ts'
 import type { Metric, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { happenedBefore, recordCausalEvent } from '../../../core/protocol-kit/happened-before.ts'
 import type { CausalEvent, LatestEventByNode } from '../../../core/protocol-kit/happened-before.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { DEFAULT_TOLERATED_FAULTS, DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { parseSpaceTimeDiagram } from './parse-diagram.ts'
+import { parseSpaceTimeDiagram } from './diagram.ts'
 import {
   CHECKPOINT_NOTES,
   EVENT_NOTES,
@@ -309,15 +309,9 @@ function view({ context }: NodeState<State>): NodeRoleDisplay {
 /** Shows the vector clock, or else the latest checkpoint. */
 function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
   if (showsTimestamps(context) && usesVectorClock(context))
-    return [createCollectionRowVisual('vector', 'Vector clock', [{ at: 'V', text: formatVector(context.disk.vector) }])]
+    return [createRowVisual('vector', 'Vector clock', [{ at: 'V', text: formatVector(context.disk.vector) }])]
   const { number } = getLatestCheckpoint(context.disk)
-  return [
-    createCollectionRowVisual(
-      'checkpoint',
-      'Latest checkpoint',
-      number > 0 ? [{ at: 'latest', text: `C${number}` }] : [],
-    ),
-  ]
+  return [createRowVisual('checkpoint', 'Latest checkpoint', number > 0 ? [{ at: 'latest', text: `C${number}` }] : [])]
 }
 
 /**

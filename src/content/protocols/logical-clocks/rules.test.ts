@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { createRunPlan } from '../../../core/engine/run-plan.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { createRunPlan } from '../../../core/engine/plan.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
-import { EXAMPLE_SPACE_TIME_DIAGRAM } from './parse-diagram.ts'
+import { EXAMPLE_DIAGRAM } from './diagram.ts'
 import type { State } from './process.ts'
 import { protocol } from './protocol.ts'
 
@@ -20,7 +20,7 @@ function run(knobs: Scenario['knobs'], fields: Partial<Scenario> = {}) {
 }
 
 describe('clocks', () => {
-  const diagram = EXAMPLE_SPACE_TIME_DIAGRAM
+  const diagram = EXAMPLE_DIAGRAM
 
   test('every event increments, and a receive takes the maximum first', () => {
     expect(run({ diagram })).toMatchObject({

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { sampleExponential } from '../../../core/engine/random.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { sampleExponential } from '../../../core/engine/primitives/random.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { HOURS_PER_YEAR } from './rack.ts'
 import { protocol } from './protocol.ts'
-import { fiveRackYearTestScenario, MS_PER_MODEL_YEAR } from './testing/scenarios.ts'
+import { fiveRackScenario, MS_PER_MODEL_YEAR } from './testing/scenarios.ts'
 
 // In theory, a machine with failure rate λ and repair time T is down for a fraction λT/(1 + λT) of the time.
 
@@ -17,7 +17,7 @@ const unavailability = (afrPct: number, ttrHours: number): number => {
 }
 
 const measure = (overrides: Partial<Scenario>) =>
-  runScenarioHeadless(clusterTestScenario(protocol, fiveRackYearTestScenario, overrides), protocol).measures
+  runScenarioHeadless(clusterTestScenario(protocol, fiveRackScenario, overrides), protocol).measures
 
 /** Runs 100 services for `years` years with ten seeds. Returns a getter for the mean of each metric. */
 function runAndAverage(years: number, knobs: Scenario['knobs']): (id: string) => number {

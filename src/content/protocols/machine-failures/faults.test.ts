@@ -1,9 +1,9 @@
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
-import { frequentRackFailureOverrides } from './testing/scenarios.ts'
+import { frequentFailures } from './testing/scenarios.ts'
 
-const options: FaultToleranceTestOptions = { protocol, overrides: frequentRackFailureOverrides }
+const options: FaultTestOptions = { protocol, overrides: frequentFailures }
 
 defineFaultToleranceTests('every failed machine is repaired, and a down service uses its working spare', {
   ...options,

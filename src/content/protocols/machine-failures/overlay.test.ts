@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { Run } from '../../../runtime/run.ts'
 import { scenario } from '../../scenarios/a6-availability-mttf-and-mttr.ts'
 import { createRandomFaultScenario } from '../testing/random-faults.ts'
 import { protocol, serviceDowntimeMetric } from './protocol.ts'
-import { frequentRackFailureOverrides } from './testing/scenarios.ts'
+import { frequentFailures } from './testing/scenarios.ts'
 import { isServiceUp, getServices, type State } from './rack.ts'
 import { summarizeAvailability, type AvailabilitySummary } from './overlay.ts'
 
@@ -48,7 +48,7 @@ describe('availability summary of 100 servers over a year', () => {
 
   test('bars cover exactly the times when a rack has a service down, under random faults', () => {
     for (let seed = 0; seed < 20; seed++) {
-      const faulty = createRandomFaultScenario(protocol, seed, frequentRackFailureOverrides)
+      const faulty = createRandomFaultScenario(protocol, seed, frequentFailures)
       const { timeline, plan } = Run.create(faulty, protocol)
       timeline.advanceTo(plan.endsAt)
       const { bars } = summaryAt(Infinity, faulty)

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { ProtocolVisual, CollectionVisualItem } from '../../../core/engine/protocol-visuals.ts'
-import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
+import type { ProtocolVisual, CollectionItem } from '../../../core/engine/protocol/visuals.ts'
+import type { ProtocolOverlayInput } from '../../../core/engine/world.ts'
 import { listDowntimes, serviceDowntimeMetric } from './protocol.ts'
 import { getServices, MICROS_PER_MODEL_HOUR, type State } from './rack.ts'
 
@@ -73,7 +73,7 @@ export function overlay(input: ProtocolOverlayInput): readonly ProtocolVisual[] 
         { text: 'up', span: [0, progress], state: 'confirmed' },
         ...bars
           .filter(({ rack }) => rack === id)
-          .map(({ from, to }): CollectionVisualItem => ({ text: 'outage', span: [from, to], state: 'out' })),
+          .map(({ from, to }): CollectionItem => ({ text: 'outage', span: [from, to], state: 'out' })),
       ],
     })),
     ...budgets.map(budgetVisual),

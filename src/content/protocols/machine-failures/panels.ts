@@ -1,6 +1,6 @@
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
+import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { countFailedMachines, formatDuration, getOutages, getServices, isServiceUp, type State } from './rack.ts'
 
 /** The failure and repair model of Gray 1985, for services with one active machine and optional spares. */

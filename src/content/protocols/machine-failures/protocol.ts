@@ -3,12 +3,12 @@ import {
   chunkedListSlice,
   emptyChunkedList,
   type ChunkedList,
-} from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import {
   formatDuration,
   HOURS_PER_YEAR,
@@ -269,10 +269,10 @@ function view({ context }: NodeState<State>): NodeRoleDisplay {
 }
 
 const visuals = ({ context }: NodeState<State>): readonly ProtocolVisual[] => [
-  createCollectionRowVisual('outages', 'Recent outages', getOutages(context).map(outageItem)),
+  createRowVisual('outages', 'Recent outages', getOutages(context).map(outageItem)),
 ]
 
-function outageItem({ nth, service, from, until }: Outage): CollectionVisualItem {
+function outageItem({ nth, service, from, until }: Outage): CollectionItem {
   const day = `day ${microsToModelDays(from)}`
   if (until === null)
     return { at: nth, text: 'down', state: 'open', description: `Service ${service + 1} has been down since ${day}.` }

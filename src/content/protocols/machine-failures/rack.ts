@@ -1,5 +1,5 @@
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import { pickRandom, sampleExponential, sampleUniform } from '../../../core/engine/random.ts'
+import { pickRandom, sampleExponential, sampleUniform } from '../../../core/engine/primitives/random.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { defineSpec, type EventOf } from '../../../core/protocol-kit/spec.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { MS_PER_MODEL_YEAR, fiveRackYearTestScenario } from './testing/scenarios.ts'
+import { MS_PER_MODEL_YEAR, fiveRackScenario } from './testing/scenarios.ts'
 
 test('without `spares-are-watched`, undetected spare failures increase downtime', () => {
-  const scenario = clusterTestScenario(protocol, fiveRackYearTestScenario, {
+  const scenario = clusterTestScenario(protocol, fiveRackScenario, {
     knobs: { afrPct: 20, ttrHours: 24 },
     endMs: 5 * MS_PER_MODEL_YEAR,
   })

@@ -3,7 +3,7 @@ import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { formatDuration, modelHoursToMicros, modelSecondsToMicros } from './rack.ts'
 import { protocol } from './protocol.ts'
-import { fiveRackYearTestScenario } from './testing/scenarios.ts'
+import { fiveRackScenario } from './testing/scenarios.ts'
 
 test.each([
   [modelHoursToMicros(336), '14d'],
@@ -16,7 +16,7 @@ test.each([
 
 test('a rack shows how many services are up and how long each outage lasted', () => {
   const overrides = { nodes: 1, knobs: { machines: 1, ttrHours: 336, services: 100 } }
-  const run = runTestScenario(clusterTestScenario(protocol, fiveRackYearTestScenario, overrides), protocol)
+  const run = runTestScenario(clusterTestScenario(protocol, fiveRackScenario, overrides), protocol)
   const [failedMs, repairedMs] = run.events('note').map(({ at }) => at / 1000)
   const viewAt = (ms = NaN) => {
     const { label, badge } = run.view('n1', ms)

@@ -1,12 +1,12 @@
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type {
   MessageComplexity,
   MessageCardField,
   StateTable,
   StateTableDefinition,
   StateTableInput,
-} from '../../../core/engine/state-table-types.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+} from '../../../core/engine/protocol/state-tables.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { listTasks, type CoordinatorState, type TaskRecord } from './coordinator.ts'
 import { TASK_STYLES, type State } from './protocol.ts'
 import { formatTask, formatWordCounts, getInputSplits, type Config, type Message } from './spec.ts'

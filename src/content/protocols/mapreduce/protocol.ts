@@ -10,14 +10,10 @@ import type {
   NodeRoleDisplay,
   NodeState,
 } from '../../../core/engine/protocol.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import {
-  createCollectionRowVisual,
-  type CollectionVisualItem,
-  type ProtocolVisual,
-} from '../../../core/engine/protocol-visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual, type CollectionItem, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { coordinatorMachine, listTasks, type CoordinatorState } from './coordinator.ts'
@@ -384,28 +380,28 @@ function view({ context, leaf }: Node): NodeRoleDisplay {
 
 export const TASK_STYLES = { idle: 'plain', 'in progress': 'open', completed: 'confirmed' } as const
 
-const toItems = (pairs: Pairs, state: 'plain' | 'open' | 'confirmed'): readonly CollectionVisualItem[] =>
+const toItems = (pairs: Pairs, state: 'plain' | 'open' | 'confirmed'): readonly CollectionItem[] =>
   pairs.map((pair, at) => ({ at, text: formatWordCounts([pair]), state }))
 
 /** Shows the coordinator's tasks, the store's output, and a worker's reduce input or else its map output. */
 function visuals({ context }: Node): readonly ProtocolVisual[] {
   if (context.role === 'store') {
     const output = context.disk?.writes.flatMap(({ pairs }) => pairs) ?? []
-    return [createCollectionRowVisual('output', 'Output', toItems(output, 'confirmed'))]
+    return [createRowVisual('output', 'Output', toItems(output, 'confirmed'))]
   }
   if (context.role === 'coordinator') {
     const items = listTasks(context).map((task, at) => {
       const text = formatTask(task)
       return { at, text, state: TASK_STYLES[task.state], description: `${text}: ${task.state}.` }
     })
-    return [createCollectionRowVisual('tasks', 'Tasks', items)]
+    return [createRowVisual('tasks', 'Tasks', items)]
   }
   if (context.reduce) {
     const input = context.reduce.inputs.flatMap(({ pairs }) => pairs)
-    return [createCollectionRowVisual('reduceInput', 'Reduce input', toItems(input, 'open'))]
+    return [createRowVisual('reduceInput', 'Reduce input', toItems(input, 'open'))]
   }
   const output = context.outputs.flatMap(({ partitions }) => partitions.flat())
-  return [createCollectionRowVisual('mapOutput', 'Map output', toItems(output, 'plain'))]
+  return [createRowVisual('mapOutput', 'Map output', toItems(output, 'plain'))]
 }
 
 /** A word count with MapReduce (Dean & Ghemawat, "MapReduce: Simplified Data Processing on Large Clusters", 2004). */

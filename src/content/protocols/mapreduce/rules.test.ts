@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { createScenarioRunners } from '../testing/scenario-runners.ts'
 import { crashAt } from '../testing/intervention-builders.ts'

@@ -1,4 +1,4 @@
-import { chunkedListPush, emptyChunkedList, type ChunkedList } from '../../../core/engine/chunked-list.ts'
+import { chunkedListPush, emptyChunkedList, type ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
 import { microsToMs, msToMicros, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'

@@ -1,13 +1,13 @@
 import { expect } from 'vitest'
-import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { ClientState } from './client.ts'
 import type { ServerState } from './server.ts'
 
 /** Two clients send messages and charge requests over a lossy network. */
-const options: FaultToleranceTestOptions = {
+const options: FaultTestOptions = {
   protocol,
   checks: 'all',
   overrides: ({ pick }) => ({

@@ -1,14 +1,14 @@
-import { chunkedListAt, chunkedListLast, chunkedListPush } from '../../../core/engine/chunked-list.ts'
-import { chunkedListSlice, emptyChunkedList, type ChunkedList } from '../../../core/engine/chunked-list.ts'
+import { chunkedListAt, chunkedListLast, chunkedListPush } from '../../../core/engine/primitives/chunked-list.ts'
+import { chunkedListSlice, emptyChunkedList, type ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Config, HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
 import type { Micros, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { defineProtocol, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
-import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica-accessors.ts'
+import { defineProtocol, serverOnlyMetric } from '../../../core/protocol-kit/definition.ts'
+import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica.ts'
 import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
 import { countWithNoun, formatFlatValue } from '../../../lib/format-text.ts'
 import { client as clientMachine, type ClientState } from './client.ts'
@@ -303,13 +303,13 @@ function visuals({ context }: NodeState<ServerState>): readonly ProtocolVisual[]
   const waiting = [
     ...Object.values(disk.streams)
       .flatMap((stream) => stream.buffered)
-      .map(({ id, from, value }): CollectionVisualItem => ({
+      .map(({ id, from, value }): CollectionItem => ({
         text: formatFlatValue(value),
         state: 'open',
         description: `${formatFlatValue(value)} from ${from} is buffered until the earlier messages arrive.`,
         op: id,
       })),
-    ...pendingCharges.map(({ message: { id, account, amount } }): CollectionVisualItem => ({
+    ...pendingCharges.map(({ message: { id, account, amount } }): CollectionItem => ({
       text: `−${amount}`,
       state: 'open',
       description: `The idempotency key is stored, but ${amount} has not been charged to ${account} yet.`,
@@ -322,7 +322,7 @@ function visuals({ context }: NodeState<ServerState>): readonly ProtocolVisual[]
     description: `A total of ${total} has been charged to ${account}.`,
   }))
   const count = { at: 'charges', text: String(liveCount), description: `Charges counted in memory: ${liveCount}.` }
-  const keyItems = keys.map(({ key, balance }): CollectionVisualItem => ({
+  const keyItems = keys.map(({ key, balance }): CollectionItem => ({
     at: key,
     text: String(balance),
     state: disk.keys.some((record) => record.key === key) ? 'plain' : 'open',
@@ -330,22 +330,22 @@ function visuals({ context }: NodeState<ServerState>): readonly ProtocolVisual[]
     op: key,
   }))
   return [
-    createCollectionRowVisual('effects', 'Messages and charges', getEffectItems(disk)),
+    createRowVisual('effects', 'Messages and charges', getEffectItems(disk)),
     { is: 'collection', key: 'waiting', as: 'box', name: 'Pending', items: waiting },
-    createCollectionRowVisual('charged', 'Total charged', totals),
-    createCollectionRowVisual('live', 'In-memory count', liveCount === null ? [] : [count]),
-    createCollectionRowVisual('keys', 'Idempotency keys', keyItems),
+    createRowVisual('charged', 'Total charged', totals),
+    createRowVisual('live', 'In-memory count', liveCount === null ? [] : [count]),
+    createRowVisual('keys', 'Idempotency keys', keyItems),
   ]
 }
 
 /** Returns display items for a server's messages and charges. A single numbered stream also shows its gaps. */
-function getEffectItems(disk: ServerState['disk']): readonly CollectionVisualItem[] {
+function getEffectItems(disk: ServerState['disk']): readonly CollectionItem[] {
   const effects = chunkedListSlice(disk.effects)
   if (!isSingleNumberedStream(disk)) return effects.map((effect, i) => toEffectItem(effect, i + 1))
   const missing = Object.values(disk.streams).flatMap((stream) => stream.missing)
   return [
     ...effects.map((effect) => toEffectItem(effect, effect.n ?? 0)),
-    ...missing.map((n): CollectionVisualItem => ({
+    ...missing.map((n): CollectionItem => ({
       at: n,
       text: String(n),
       state: 'empty',
@@ -354,7 +354,7 @@ function getEffectItems(disk: ServerState['disk']): readonly CollectionVisualIte
   ].toSorted((a, b) => Number(a.at) - Number(b.at))
 }
 
-const toEffectItem = (effect: Effect, at: number): CollectionVisualItem => ({
+const toEffectItem = (effect: Effect, at: number): CollectionItem => ({
   at,
   text: `${effect.kind === 'charge' ? '−' : ''}${formatFlatValue(effect.value)}`,
   description: describeEffect(effect),

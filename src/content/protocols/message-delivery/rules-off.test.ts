@@ -1,14 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { findViolatedChecks } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import {
-  TEST_CHARGE_OP,
-  THREE_TEST_SEND_OPS,
-  dropNthMessageTestFault,
-  deliveryTestScenario,
-} from './testing/harness.ts'
+import { TEST_CHARGE_OP, THREE_TEST_SEND_OPS, dropNthMessage, deliveryTestScenario } from './testing/harness.ts'
 
 // Each scenario passes with its safety rule on and violates a guarantee with the rule off.
 
@@ -18,7 +13,7 @@ const getViolations = (overrides: Partial<Scenario>, ...rulesOff: string[]) =>
 const retriedCharge = { knobs: { clientRetries: 1 }, workload: [TEST_CHARGE_OP] }
 
 test('without `numbers`, a lost message goes undetected', () => {
-  const scenario = { workload: THREE_TEST_SEND_OPS, script: [dropNthMessageTestFault(2)] }
+  const scenario = { workload: THREE_TEST_SEND_OPS, script: [dropNthMessage(2)] }
   expect(getViolations(scenario)).toEqual([])
   expect(getViolations(scenario, 'numbers')).toEqual(['no-silent-gaps'])
   const buffering = { ...scenario, knobs: { early: 'wait' } }
@@ -27,13 +22,13 @@ test('without `numbers`, a lost message goes undetected', () => {
 })
 
 test('without `keys`, a charge whose response was lost is applied twice', () => {
-  const scenario = { ...retriedCharge, script: [dropNthMessageTestFault(1, true)] }
+  const scenario = { ...retriedCharge, script: [dropNthMessage(1, true)] }
   expect(getViolations(scenario)).toEqual([])
   expect(getViolations(scenario, 'keys')).toEqual(['no-duplicate-effects'])
 })
 
 test('without `key-with-charge`, a crash keeps the charge but loses its key', () => {
-  const scenario = { ...retriedCharge, script: [dropNthMessageTestFault(1, true), ...crashAndRestart(500, 'n1', 700)] }
+  const scenario = { ...retriedCharge, script: [dropNthMessage(1, true), ...crashAndRestart(500, 'n1', 700)] }
   expect(getViolations(scenario)).toEqual([])
   expect(getViolations(scenario, 'key-with-charge')).toEqual(['no-duplicate-effects'])
 })

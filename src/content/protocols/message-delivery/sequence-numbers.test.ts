@@ -1,16 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import {
-  THREE_TEST_SEND_OPS,
-  dropNthMessageTestFault,
-  deliveryTestScenario,
-  runDeliveryTestScenario,
-} from './testing/harness.ts'
+import { THREE_TEST_SEND_OPS, dropNthMessage, deliveryTestScenario, runDeliveryScenario } from './testing/harness.ts'
 
 const plain = { rulesOff: ['numbers'], workload: THREE_TEST_SEND_OPS }
 const numbered = { workload: THREE_TEST_SEND_OPS }
@@ -18,21 +13,21 @@ const acknowledged = { knobs: { acks: true, early: 'wait' } as const, workload: 
 
 describe('without sequence numbers', () => {
   test('the receiver does not detect a lost message', () => {
-    const run = runDeliveryTestScenario({ ...plain, script: [dropNthMessageTestFault(2)] })
+    const run = runDeliveryScenario({ ...plain, script: [dropNthMessage(2)] })
     expect(run.effects()).toEqual(['m1', 'm3'])
     expect(run.arrivals('n1')).toEqual(['data@10', 'data@50'])
     expect(run.notes('gapSeen', 'heldBack', 'resent')).toEqual([])
   })
 
   test("the sender's outcome is unknown whether or not the message is lost", () => {
-    for (const script of [[], [dropNthMessageTestFault(2)]])
-      expect(runDeliveryTestScenario({ ...plain, script }).outcomes()).toEqual(['unknown@0', 'unknown@0', 'unknown@0'])
+    for (const script of [[], [dropNthMessage(2)]])
+      expect(runDeliveryScenario({ ...plain, script }).outcomes()).toEqual(['unknown@0', 'unknown@0', 'unknown@0'])
   })
 })
 
 describe('with sequence numbers', () => {
   test('a gap is detected only when a later message arrives', () => {
-    const run = runDeliveryTestScenario({ ...numbered, script: [dropNthMessageTestFault(2)] })
+    const run = runDeliveryScenario({ ...numbered, script: [dropNthMessage(2)] })
     expect(run.effects()).toEqual(['m1', 'm3'])
     expect(run.notes('gapSeen')).toEqual(['gapSeen n1@50'])
     expect([
@@ -42,21 +37,21 @@ describe('with sequence numbers', () => {
   })
 
   test('the loss of the last message is never detected', () => {
-    const run = runDeliveryTestScenario({ ...numbered, script: [dropNthMessageTestFault(3)] })
+    const run = runDeliveryScenario({ ...numbered, script: [dropNthMessage(3)] })
     expect(run.effects()).toEqual(['m1', 'm2'])
     expect(run.notes('gapSeen')).toEqual([])
   })
 
   test('a late message fills the gap', () => {
     const script: Intervention[] = [{ atMs: 0, do: 'hold', from: 'c1', to: 'n1', nth: 2, forMs: 100 }]
-    const run = runDeliveryTestScenario({ ...numbered, script })
+    const run = runDeliveryScenario({ ...numbered, script })
     expect(run.effects()).toEqual(['m1', 'm3', 'm2'])
     expect(run.notes('gapSeen', 'gapFilled')).toEqual(['gapSeen n1@50', 'gapFilled n1@130'])
     expect(run.server('n1').disk.streams['c1']).toEqual({ highest: 3, missing: [], buffered: [] })
   })
 
   test('a duplicate is delivered once', () => {
-    const run = runDeliveryTestScenario({
+    const run = runDeliveryScenario({
       ...numbered,
       script: [{ atMs: 0, do: 'duplicate', from: 'c1', to: 'n1', nth: 2 }],
     })
@@ -69,7 +64,7 @@ describe('with sequence numbers', () => {
       ...THREE_TEST_SEND_OPS,
       ...[1, 2].map((n) => ({ atMs: 40 + 5 * n, client: 'c2', op: 'send', value: `b${n}` })),
     ]
-    const run = runDeliveryTestScenario({ clients: 2, workload, script: [dropNthMessageTestFault(2)] })
+    const run = runDeliveryScenario({ clients: 2, workload, script: [dropNthMessage(2)] })
     expect(run.effects()).toEqual(['m1', 'm3', 'b1', 'b2'])
     expect(run.notes('gapSeen')).toHaveLength(1)
   })
@@ -77,7 +72,7 @@ describe('with sequence numbers', () => {
 
 describe('with acknowledgements', () => {
   test('a lost message is resent after 100 ms, and its successor is buffered until then', () => {
-    const run = runDeliveryTestScenario({ ...acknowledged, script: [dropNthMessageTestFault(2)] })
+    const run = runDeliveryScenario({ ...acknowledged, script: [dropNthMessage(2)] })
     expect([run.effects(129), run.effects(130)]).toEqual([['m1'], ['m1', 'm2', 'm3']])
     expect(run.notes('heldBack', 'resent', 'gapFilled')).toEqual([
       'heldBack n1@50',
@@ -88,46 +83,41 @@ describe('with acknowledgements', () => {
 
   test('one loss among three messages costs four sends and three acknowledgements', () => {
     const measure = (overrides: Partial<Scenario>) =>
-      runScenarioHeadless(deliveryTestScenario({ ...overrides, script: [dropNthMessageTestFault(2)] }), protocol)
-        .measures
+      runScenarioHeadless(deliveryTestScenario({ ...overrides, script: [dropNthMessage(2)] }), protocol).measures
     expect(measure(acknowledged)).toMatchObject({ delivered: 3, messages: 7, lastDeliveredAtMs: 130 })
     expect(measure(plain)).toMatchObject({ delivered: 2, messages: 3, lastDeliveredAtMs: 50 })
   })
 
   test('the sender learns each outcome when the acknowledgement arrives', () => {
-    const run = runDeliveryTestScenario({ ...acknowledged, script: [dropNthMessageTestFault(2)] })
+    const run = runDeliveryScenario({ ...acknowledged, script: [dropNthMessage(2)] })
     expect(run.outcomes()).toEqual(['unknown@0 +ok@20', 'unknown@0 +ok@120', 'unknown@0 +ok@20'])
   })
 
   test('a lost last message is retransmitted', () => {
-    expect(runDeliveryTestScenario({ ...acknowledged, script: [dropNthMessageTestFault(3)] }).effects()).toEqual([
-      'm1',
-      'm2',
-      'm3',
-    ])
+    expect(runDeliveryScenario({ ...acknowledged, script: [dropNthMessage(3)] }).effects()).toEqual(['m1', 'm2', 'm3'])
   })
 
   test('a lost acknowledgement causes a duplicate that is not delivered', () => {
-    const run = runDeliveryTestScenario({ ...acknowledged, script: [dropNthMessageTestFault(1, true)] })
+    const run = runDeliveryScenario({ ...acknowledged, script: [dropNthMessage(1, true)] })
     expect(run.effects()).toEqual(['m1', 'm2', 'm3'])
     expect(run.notes('repetition')).toEqual(['repetition n1@110'])
   })
 
   test('acknowledged and buffered messages survive a crash of either node', () => {
     const script: Intervention[] = [
-      dropNthMessageTestFault(2),
+      dropNthMessage(2),
       ...crashAndRestart(70, 'n1', 75),
       ...crashAndRestart(80, 'c1', 90),
     ]
-    expect(runDeliveryTestScenario({ ...acknowledged, script }).effects()).toEqual(['m1', 'm2', 'm3'])
+    expect(runDeliveryScenario({ ...acknowledged, script }).effects()).toEqual(['m1', 'm2', 'm3'])
   })
 
   test('with bounded loss, all messages are delivered exactly once and in order', () => {
     const lost = fc.array(fc.tuple(fc.integer({ min: 1, max: 8 }), fc.boolean()), { maxLength: 10 })
     fc.assert(
       fc.property(lost, (losses) => {
-        const script = losses.map(([nth, fromServer]) => dropNthMessageTestFault(nth, fromServer))
-        expect(runDeliveryTestScenario({ ...acknowledged, script, endMs: 3000 }).effects()).toEqual(['m1', 'm2', 'm3'])
+        const script = losses.map(([nth, fromServer]) => dropNthMessage(nth, fromServer))
+        expect(runDeliveryScenario({ ...acknowledged, script, endMs: 3000 }).effects()).toEqual(['m1', 'm2', 'm3'])
       }),
       { numRuns: 60 },
     )
@@ -139,7 +129,7 @@ describe('with acknowledgements', () => {
       const seeds = Array.from({ length: 400 }, (_, i) => i + 1)
       const complete = seeds.filter((seed) => {
         const network = { clientDelayMs: [10, 10] as [number, number], lossPct }
-        const run = runDeliveryTestScenario({ ...acknowledged, network, seed, endMs: 530 })
+        const run = runDeliveryScenario({ ...acknowledged, network, seed, endMs: 530 })
         return run.effects().length === 3
       })
       return complete.length / seeds.length

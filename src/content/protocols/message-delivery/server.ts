@@ -3,7 +3,7 @@ import {
   chunkedListSlice,
   emptyChunkedList,
   type ChunkedList,
-} from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
 import { msToMicros, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { formatFlatValue, joinWithAnd } from '../../../lib/format-text.ts'

@@ -1,5 +1,5 @@
 import type { Value } from '../../../core/engine/protocol.ts'
-import { hashId } from '../../../core/engine/random.ts'
+import { hashId } from '../../../core/engine/primitives/random.ts'
 import { labelClientMessage, type ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 import { formatFlatValue, joinWithAnd } from '../../../lib/format-text.ts'

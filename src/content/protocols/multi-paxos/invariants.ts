@@ -3,8 +3,8 @@ import {
   chunkedListLast,
   chunkedListSlice,
   emptyChunkedList,
-} from '../../../core/engine/chunked-list.ts'
-import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
+import type { ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
 import {
   microsToMs,
   type EngineEffect,
@@ -16,7 +16,7 @@ import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { NO_OP, formatValue, getFromTxnMap, setInTxnMap, setSparseListItem, sumAmounts } from './log.ts'
 import type { TxnKey, TxnMap } from './log.ts'
 import { isLeader, type Server } from './server.ts'

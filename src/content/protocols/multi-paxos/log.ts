@@ -3,8 +3,8 @@ import {
   chunkedListPush,
   chunkedListReplace,
   emptyChunkedList,
-} from '../../../core/engine/chunked-list.ts'
-import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
+import type { ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
 import type { NodeId, Value } from '../../../core/engine/protocol.ts'
 import { sum } from '../../../lib/lists.ts'
 

@@ -1,10 +1,10 @@
-import { emptyChunkedList } from '../../../core/engine/chunked-list.ts'
+import { emptyChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
 import type { NodeBootInfo, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica-accessors.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { WorkloadGenerator } from '../../../core/engine/protocol/system-model.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { invariants, metrics } from './invariants.ts'
@@ -46,16 +46,16 @@ function visuals({ context }: Node): readonly ProtocolVisual[] {
     const description = `Group G${group}, which stores ${Object.keys(shard.balances).join(' and ')}`
     const accounts = Object.entries(shard.balances).map(([at, balance]) => ({ at, text: String(balance) }))
     return [
-      createCollectionRowVisual('accounts', 'Accounts', accounts),
+      createRowVisual('accounts', 'Accounts', accounts),
       { is: 'group', key: `group ${group}`, as: 'shard', nodeIds: members, description },
     ]
   }
   const slots = listSlots(Math.max(1, log.length - MAX_SHOWN_SLOTS + 1), log.length)
   const items = slots.map((slot) => toLogItem(slot, getEntry(log, slot)))
-  return [createCollectionRowVisual('log', 'Log', items)]
+  return [createRowVisual('log', 'Log', items)]
 }
 
-function toLogItem(slot: number, entry: Entry | null): CollectionVisualItem {
+function toLogItem(slot: number, entry: Entry | null): CollectionItem {
   if (!entry) return { at: slot, text: '', state: 'empty', description: `Slot ${slot}: empty.` }
   const { ballot, value, status } = entry
   const text = formatValue(value)
@@ -79,7 +79,7 @@ const replicaAccessors = createLogReplicaAccessors<State, Entry | null>({
 })
 
 const createWorkload =
-  ({ algorithm, groups }: Config): RandomWorkloadGenerator['createWorkload'] =>
+  ({ algorithm, groups }: Config): WorkloadGenerator['createWorkload'] =>
   ({ clients }, untilMs, rng) =>
     Array.from({ length: clients.length === 0 ? 0 : algorithm === 'multi-paxos' ? 24 : 8 }, (_, i) => {
       const { chance, integer, pick } = rng.scope(i)

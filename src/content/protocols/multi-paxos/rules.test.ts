@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
-import { getLeaderlessTime, getLeadershipIntervals, getRoleChangeReducer } from '../../../core/engine/role-history.ts'
-import { getTermIntervals } from '../../../core/engine/role-history.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
+import {
+  getLeaderlessTime,
+  getLeadershipIntervals,
+  getRoleChangeReducer,
+} from '../../../core/engine/run/role-history.ts'
+import { getTermIntervals } from '../../../core/engine/run/role-history.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runTestScenario, type TestRun } from '../../../core/engine/testing/test-run.ts'
 import { crashAt, fireTimerAt, restartAt } from '../testing/intervention-builders.ts'
 import { clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { emptyChunkedList, toChunkedList } from '../../../core/engine/chunked-list.ts'
+import { emptyChunkedList, toChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Micros, NodeBootInfo, NodeId, NodeState, NoteSignificance, Value } from '../../../core/engine/protocol.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   addDotToCausalHistory,
-  causalHistoryContainsDot,
+  containsDot,
   emptyCausalHistory,
   formatCausalHistory,
   isVersionVectorAtMost,
@@ -19,9 +19,7 @@ const historyOf = (items: readonly CausalDot[]): DottedVersionVector =>
 
 /** Expands a history into the plain set of writes that it represents. */
 const listDots = (history: DottedVersionVector): readonly string[] =>
-  ['A', 'B'].flatMap((by) =>
-    [1, 2, 3, 4, 5, 6].filter((n) => causalHistoryContainsDot(history, { by, n })).map((n) => `${by}${n}`),
-  )
+  ['A', 'B'].flatMap((by) => [1, 2, 3, 4, 5, 6].filter((n) => containsDot(history, { by, n })).map((n) => `${by}${n}`))
 const setOf = (items: readonly CausalDot[]): readonly string[] =>
   [...new Set(items.map(({ by, n }) => `${by}${n}`))].toSorted()
 
@@ -48,7 +46,7 @@ describe('causal history', () => {
 
 test('converting to a plain version vector includes writes that were never seen', () => {
   const second = historyOf([{ by: 'A', n: 2 }])
-  expect(causalHistoryContainsDot(second, { by: 'A', n: 1 })).toBe(false)
+  expect(containsDot(second, { by: 'A', n: 1 })).toBe(false)
   expect(toVersionVector(second)).toEqual({ A: 2 })
   expect(formatCausalHistory(second)).toBe('{} + A:2')
   expect(formatCausalHistory(historyOf(['B', 'A'].map((by) => ({ by, n: 1 }))))).toBe('{A:1, B:1}')

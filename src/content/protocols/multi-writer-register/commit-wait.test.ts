@@ -1,19 +1,18 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { multiWriterTestScenario, runRegisterTestScenario, testRegisterWriteOp } from './testing/scenarios.ts'
+import { registerScenario, runRegisterScenario, testRegisterWriteOp } from './testing/scenarios.ts'
 
-const measure = (overrides: Partial<Scenario>) =>
-  runScenarioHeadless(multiWriterTestScenario(overrides), protocol).measures
+const measure = (overrides: Partial<Scenario>) => runScenarioHeadless(registerScenario(overrides), protocol).measures
 const oneWrite = [testRegisterWriteOp(1000, 'n1', 'red')]
 
 describe('commit wait (Corbett et al. 2012, Spanner, §4.1.2)', () => {
   test('stores a write immediately and acknowledges it after the wait', () => {
     const overrides = { knobs: { waitOutMs: 300 }, workload: oneWrite }
-    expect(runRegisterTestScenario(overrides).versions('n1', 1050)).toHaveLength(1)
+    expect(runRegisterScenario(overrides).versions('n1', 1050)).toHaveLength(1)
     expect(measure(overrides)['ackLatencyMs']).toBeGreaterThanOrEqual(300)
   })
 

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { defineFaultToleranceTests, type FaultTestRun } from '../testing/fault-tolerance-suite.ts'

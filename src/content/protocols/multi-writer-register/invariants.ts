@@ -3,13 +3,7 @@ import type { DefaultClientState } from '../../../core/protocol-kit/default-clie
 import { conditionalInvariant } from '../../../core/protocol-kit/conditional-invariant.ts'
 import { DEFAULT_KEY, usesLogicalClock } from './spec.ts'
 import type { ClientMemory, Config, Disk, Message, PendingWrite } from './spec.ts'
-import {
-  compareTimestamps,
-  formatTimestamp,
-  formatValue,
-  formatVersionClock,
-  getHighestVersionTimestamp,
-} from './versions.ts'
+import { compareTimestamps, formatTimestamp, formatValue, formatVersionClock, getHighestTimestamp } from './versions.ts'
 import { getWriteCausalHistory, isSameVersion, toVersionVector, versionDescendsFrom } from './versions.ts'
 import type { Timestamp, Version } from './versions.ts'
 
@@ -229,7 +223,7 @@ const lostByMs = pairMetric(
   'ms',
   (pairs) => {
     const gaps = pairs.filter(isLost).flatMap(({ last, versionsByServer }) => {
-      const winner = getHighestVersionTimestamp(versionsByServer.flat())
+      const winner = getHighestTimestamp(versionsByServer.flat())
       return winner?.kind === 'clock' && last.stamp.kind === 'clock' ? [winner.time - last.stamp.time] : []
     })
     return gaps.length === 0 ? null : Math.max(...gaps)

@@ -1,10 +1,10 @@
 import { msToMicros } from '../../../core/engine/protocol.ts'
 import type { Micros, NodeId, NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { sampleUniform } from '../../../core/engine/random.ts'
-import { getDefaultClientRoleDisplay, type DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import { sampleUniform } from '../../../core/engine/primitives/random.ts'
+import { getClientRoleDisplay, type DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { isSameList } from '../../../lib/lists.ts'
@@ -22,9 +22,9 @@ import {
   formatValue,
   formatVersion,
   formatVersionClock,
-  getHighestVersionTimestamp,
+  getHighestTimestamp,
   getWriteCausalHistory,
-  logicalCounterTimestamp,
+  counterTimestamp,
   maxTimestamp,
   mergeCausalHistories,
   mergeVersion,
@@ -50,7 +50,7 @@ const formatVersions = (versions: readonly Version[]): string => versions.map(fo
 
 /** Returns what a client has seen after reading `versions`: their highest timestamp and causal history. */
 const toCausalContext = (versions: readonly Version[]): CausalContext => ({
-  stamp: getHighestVersionTimestamp(versions),
+  stamp: getHighestTimestamp(versions),
   history: versions
     .filter(({ stamp }) => stamp.kind === 'vector')
     .reduce((history, version) => mergeCausalHistories(history, getWriteCausalHistory(version)), emptyCausalHistory),
@@ -164,13 +164,13 @@ class Server extends ProtocolNode<typeof spec> {
       case 'hybrid':
         return this.readClock(floor)
       case 'lamport':
-        return logicalCounterTimestamp((maxTimestamp(this.disk.lastTimestamp, floor)?.time ?? 0) + 1)
+        return counterTimestamp((maxTimestamp(this.disk.lastTimestamp, floor)?.time ?? 0) + 1)
       case 'client clock':
       case 'client counter':
         // A request that was sent before the `order` setting changed has no client timestamp.
         return request.stamp ?? this.readClock(floor)
       case 'sequencer':
-        return peerTimestamp ?? logicalCounterTimestamp(this.disk.sequence + 1)
+        return peerTimestamp ?? counterTimestamp(this.disk.sequence + 1)
       case 'version vector':
         return { kind: 'vector', time: this.countOwnWrites(request.key) + 1, count: 0 }
     }
@@ -377,13 +377,13 @@ class Server extends ProtocolNode<typeof spec> {
   issueSequenceNumber({ from, message: { id } }: On<'ask'>) {
     if (!this.isSequencer()) return
     this.disk = { ...this.disk, sequence: this.disk.sequence + 1 }
-    const stamp = logicalCounterTimestamp(this.disk.sequence)
+    const stamp = counterTimestamp(this.disk.sequence)
     this.send(from, { type: 'tell', id, answer: 'fine', stamp })
     this.note('numbers', { from, stamp: formatTimestamp(stamp) }, 'routine')
   }
 
   replyWithTimestamp({ from, message: { id, key } }: On<'ask'>) {
-    const stamp = this.config.after === 'servers' ? getHighestVersionTimestamp(this.getVersions(key)) : null
+    const stamp = this.config.after === 'servers' ? getHighestTimestamp(this.getVersions(key)) : null
     this.send(from, { type: 'tell', id, answer: 'fine', stamp })
   }
 
@@ -463,7 +463,7 @@ const machine = setup(spec, Server).createMachine({
 function getClientTimestamp({ lastTimestamp }: ClientMemory, wall: Micros, { order, rules }: Config) {
   const last = rules['stamps-rise'] ? lastTimestamp : null
   if (order === 'client clock') return nextMonotonicTimestamp(wall, last)
-  return order === 'client counter' ? logicalCounterTimestamp((last?.time ?? 0) + 1) : undefined
+  return order === 'client counter' ? counterTimestamp((last?.time ?? 0) + 1) : undefined
 }
 
 const clientHooks: DefaultClientHooks<ClientMemory, Response, Config> = {
@@ -501,7 +501,7 @@ const view = ({ context: { disk, commitWaits } }: NodeState<State>): NodeRoleDis
 function visuals(server: NodeState<State>): readonly ProtocolVisual[] {
   const keys = sortedEntries(server)
   return [
-    createCollectionRowVisual('store', 'Store', keys.map(keyItem)),
+    createRowVisual('store', 'Store', keys.map(keyItem)),
     ...keys.filter(([, versions]) => versions.length > 1).map(siblingsRow),
   ]
 }
@@ -512,7 +512,7 @@ const sortedEntries = ({ context }: NodeState<State>): readonly StoreEntry[] =>
   Object.entries(context.disk.store).toSorted(([a], [b]) => (a < b ? -1 : 1))
 
 /** Returns the display item for a key. Concurrent values are shown side by side: `tea | milk`. */
-function keyItem([key, versions]: StoreEntry): CollectionVisualItem {
+function keyItem([key, versions]: StoreEntry): CollectionItem {
   const [only, second] = versions
   return {
     at: key,
@@ -531,7 +531,7 @@ const describeVersion = (key: string, version: Version): string =>
 function siblingsRow([key, versions]: StoreEntry): ProtocolVisual {
   const names = versions.map(({ value }) => formatValue(value))
   const areNamesUnique = new Set(names).size === names.length && !names.includes('')
-  return createCollectionRowVisual(
+  return createRowVisual(
     `versions of ${key}`,
     `Versions of ${key}`,
     versions.map((version, i) => ({
@@ -560,7 +560,7 @@ export const protocol = defineProtocol(spec, machine, {
   wallClockOps: ['write'],
   clientClockFaults: ({ order }) => (order === 'client clock' ? ['skew', 'drift'] : []),
   client: clientHooks,
-  clientView: getDefaultClientRoleDisplay,
+  clientView: getClientRoleDisplay,
   operations: [
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
     { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { runRegisterTestScenario, testRegisterReadOp, testRegisterWriteOp } from './testing/scenarios.ts'
+import { runRegisterScenario, testRegisterReadOp, testRegisterWriteOp } from './testing/scenarios.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 
 test('acknowledges a write locally and replicates it asynchronously', () => {
-  const run = runRegisterTestScenario({ workload: [testRegisterWriteOp(100, 'n1', 'red')] })
+  const run = runRegisterScenario({ workload: [testRegisterWriteOp(100, 'n1', 'red')] })
   expect(run.outcomes()).toEqual(['ok@4'])
   expect([run.versions('n2', 111), run.versions('n2', 112)]).toEqual([[], ['red 102 ms']])
 })
 
 test('repairs a lost `replicate` message with the next sync', () => {
-  const run = runRegisterTestScenario({
+  const run = runRegisterScenario({
     workload: [testRegisterWriteOp(100, 'n1', 'red')],
     script: [{ atMs: 90, do: 'drop', from: 'n1', to: 'n2', type: 'replicate' }],
   })
@@ -17,7 +17,7 @@ test('repairs a lost `replicate` message with the next sync', () => {
 })
 
 test('a restarted server keeps its stored versions and catches up', () => {
-  const run = runRegisterTestScenario({
+  const run = runRegisterScenario({
     workload: [testRegisterWriteOp(100, 'n1', 'red'), testRegisterWriteOp(600, 'n1', 'blue')],
     script: crashAndRestart(500, 'n2', 900),
   })
@@ -26,7 +26,7 @@ test('a restarted server keeps its stored versions and catches up', () => {
 })
 
 test('a server with a full disk crashes without acknowledging the write', () => {
-  const run = runRegisterTestScenario({
+  const run = runRegisterScenario({
     workload: [testRegisterWriteOp(100, 'n1', 'red'), testRegisterWriteOp(1500, 'n1', 'blue')],
     script: [
       { atMs: 50, do: 'diskFull', node: 'n1', on: true },
@@ -40,7 +40,7 @@ test('a server with a full disk crashes without acknowledging the write', () => 
 })
 
 test('does not assign a new timestamp to a retried write that is already stored', () => {
-  const run = runRegisterTestScenario({
+  const run = runRegisterScenario({
     workload: [testRegisterWriteOp(100, 'n1', 'red')],
     knobs: { clientTimeoutMs: 50, clientRetries: 3 },
     script: [{ atMs: 90, do: 'drop', from: 'n1', to: 'c1' }],
@@ -50,7 +50,7 @@ test('does not assign a new timestamp to a retried write that is already stored'
 })
 
 test('reads null before a write and the value after it, and stores keys separately', () => {
-  const run = runRegisterTestScenario({
+  const run = runRegisterScenario({
     workload: [
       testRegisterReadOp(10, 'n1'),
       testRegisterWriteOp(100, 'n1', 'red'),

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { findViolatedChecks } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { multiWriterTestScenario, testRegisterWriteOp } from './testing/scenarios.ts'
+import { registerScenario, testRegisterWriteOp } from './testing/scenarios.ts'
 
 /** Asserts that the scenario passes, but fails the `violated` checks without `rule`. Returns its lost writes. */
 function expectViolations(rule: string, scenario: Scenario, violated: readonly string[]) {
@@ -16,7 +16,7 @@ function expectViolations(rule: string, scenario: Scenario, violated: readonly s
 }
 
 test('`newest-wins`: a delayed old write overwrites a newer one', () => {
-  const scenario = multiWriterTestScenario({
+  const scenario = registerScenario({
     knobs: { syncEveryMs: 10_000 },
     workload: [testRegisterWriteOp(100, 'n1', 'old'), testRegisterWriteOp(500, 'n1', 'new')],
     script: [{ atMs: 50, do: 'hold', from: 'n1', to: 'n2', type: 'replicate', forMs: 1000 }],
@@ -27,7 +27,7 @@ test('`newest-wins`: a delayed old write overwrites a newer one', () => {
 })
 
 test('`stamps-rise`: a server drops the next write after its clock is set back', () => {
-  const scenario = multiWriterTestScenario({
+  const scenario = registerScenario({
     workload: [testRegisterWriteOp(1000, 'n1', 'old'), testRegisterWriteOp(2000, 'n1', 'new')],
     script: [{ atMs: 1500, do: 'skew', node: 'n1', offsetMs: -1500 }],
   })
@@ -37,7 +37,7 @@ test('`stamps-rise`: a server drops the next write after its clock is set back',
 })
 
 test('`stamps-rise`: a client that reuses counter value 1 loses its second write', () => {
-  const scenario = multiWriterTestScenario({
+  const scenario = registerScenario({
     knobs: { order: 'client counter', ties: 'keep' },
     workload: [testRegisterWriteOp(1000, 'n1', 'old'), testRegisterWriteOp(2000, 'n1', 'new')],
   })
@@ -47,7 +47,7 @@ test('`stamps-rise`: a client that reuses counter value 1 loses its second write
 })
 
 test('`learn-from-messages`: a Lamport clock that ignores messages loses a later write', () => {
-  const scenario = multiWriterTestScenario({
+  const scenario = registerScenario({
     knobs: { order: 'lamport', ties: 'keep' },
     workload: [testRegisterWriteOp(1000, 'n1', 'old'), testRegisterWriteOp(2000, 'n2', 'new')],
   })
@@ -57,7 +57,7 @@ test('`learn-from-messages`: a Lamport clock that ignores messages loses a later
 })
 
 test('`dots`: one of two concurrent writes through the same server is dropped', () => {
-  const scenario = multiWriterTestScenario({
+  const scenario = registerScenario({
     knobs: { order: 'version vector', after: 'client' },
     workload: [testRegisterWriteOp(1000, 'n1', 'Ana’s'), testRegisterWriteOp(2000, 'n1', 'Ben’s', { client: 'c2' })],
   })

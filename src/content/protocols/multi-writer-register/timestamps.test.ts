@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import {
   compareTimestamps,
   formatTimestamp,
-  logicalCounterTimestamp,
+  counterTimestamp,
   nextMonotonicTimestamp,
   wallClockTimestamp,
   type Timestamp,
@@ -31,6 +31,6 @@ test('monotonic timestamps strictly increase and never fall behind the clock', (
 
 test('formats clock and counter timestamps', () => {
   const second = nextMonotonicTimestamp(5_002_000, wallClockTimestamp(5_002_000))
-  const timestamps = [wallClockTimestamp(12_345), wallClockTimestamp(5_002_000), second, logicalCounterTimestamp(3)]
+  const timestamps = [wallClockTimestamp(12_345), wallClockTimestamp(5_002_000), second, counterTimestamp(3)]
   expect(timestamps.map(formatTimestamp)).toEqual(['12 ms', '5.002 s', '5.002 s +1', '#3'])
 })

@@ -31,7 +31,7 @@ export function nextMonotonicTimestamp(wall: Micros, last: Timestamp | null): Ti
   return { ...stamp, time: last.time, count: last.count + 1 }
 }
 
-export const logicalCounterTimestamp = (time: number): Timestamp => ({ kind: 'counter', time, count: 0 })
+export const counterTimestamp = (time: number): Timestamp => ({ kind: 'counter', time, count: 0 })
 
 /** Formats a timestamp: `12 ms`, `5.002 s`, `5.002 s +1` (second write in that millisecond) or `#3` (counter). */
 export function formatTimestamp({ kind, time, count }: Timestamp): string {
@@ -64,11 +64,11 @@ export const emptyCausalHistory: DottedVersionVector = { vector: {}, dots: [] }
 
 const isSameDot = (a: CausalDot, b: CausalDot): boolean => a.by === b.by && a.n === b.n
 
-export const causalHistoryContainsDot = ({ vector, dots }: DottedVersionVector, dot: CausalDot): boolean =>
+export const containsDot = ({ vector, dots }: DottedVersionVector, dot: CausalDot): boolean =>
   dot.n <= (vector[dot.by] ?? 0) || dots.some((other) => isSameDot(other, dot))
 
 export function addDotToCausalHistory(history: DottedVersionVector, dot: CausalDot): DottedVersionVector {
-  if (causalHistoryContainsDot(history, dot)) return history
+  if (containsDot(history, dot)) return history
   if (dot.n !== (history.vector[dot.by] ?? 0) + 1) return { ...history, dots: [...history.dots, dot] }
   const grown = { ...history, vector: { ...history.vector, [dot.by]: dot.n } }
   const next = history.dots.find((other) => other.by === dot.by && other.n === dot.n + 1)
@@ -121,15 +121,14 @@ export const getVersionDot = ({ by, stamp }: Version): CausalDot => ({ by, n: st
 export const getWriteCausalHistory = (version: Version): DottedVersionVector =>
   addDotToCausalHistory(version.seen, getVersionDot(version))
 
-export const getHighestVersionTimestamp = (versions: readonly Version[]): Timestamp | null =>
+export const getHighestTimestamp = (versions: readonly Version[]): Timestamp | null =>
   versions.reduce<Timestamp | null>((highest, { stamp }) => maxTimestamp(highest, stamp), null)
 
 export const isSameVersion = (a: Version, b: Version): boolean =>
   a.op === b.op && a.by === b.by && compareTimestamps(a.stamp, b.stamp) === 0
 
 /** Returns true if the writer of `a` had seen `b`. */
-export const versionDescendsFrom = (a: Version, b: Version): boolean =>
-  causalHistoryContainsDot(a.seen, getVersionDot(b))
+export const versionDescendsFrom = (a: Version, b: Version): boolean => containsDot(a.seen, getVersionDot(b))
 
 export const formatValue = (value: Value): string =>
   Array.isArray(value) ? value.map(formatValue).join(', ') : String(value ?? 'nothing')

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
-import { getCollectionVisuals } from '../../../core/engine/testing/format-collection-items.ts'
+import { getCollectionVisuals } from '../../../core/engine/testing/collection-items.ts'
 import { protocol } from './protocol.ts'
-import { runRegisterTestScenario, testRegisterWriteOp } from './testing/scenarios.ts'
+import { runRegisterScenario, testRegisterWriteOp } from './testing/scenarios.ts'
 
 const skewedNodes = [{ id: 'n1', clock: { offsetMs: 5000 } }, { id: 'n2' }]
-const clocks = runRegisterTestScenario({
+const clocks = runRegisterScenario({
   nodes: skewedNodes,
   workload: [testRegisterWriteOp(100, 'n1', 'red'), testRegisterWriteOp(100, 'n2', 'green', { key: 'y' })],
 })
-const vectors = runRegisterTestScenario({
+const vectors = runRegisterScenario({
   knobs: { order: 'version vector', after: 'client' },
   script: [{ atMs: 0, do: 'cut', from: 'n1', to: 'n2' }],
   endMs: 1000,
   workload: [testRegisterWriteOp(100, 'n1', 'tea'), testRegisterWriteOp(150, 'n2', 'milk')],
 })
-const healed = runRegisterTestScenario({
+const healed = runRegisterScenario({
   ...vectors.timeline.plan.scenario,
   knobs: { order: 'version vector', after: 'client' },
   script: [],

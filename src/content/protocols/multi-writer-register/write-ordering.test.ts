@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import type { Config } from './spec.ts'
-import { runRegisterTestScenario, testRegisterReadOp, testRegisterWriteOp } from './testing/scenarios.ts'
+import { runRegisterScenario, testRegisterReadOp, testRegisterWriteOp } from './testing/scenarios.ts'
 
 // Tests of each ordering method. Two writes are 2 s apart, and the clock of n1 is 5 s fast.
 
 const skewedNodes = [{ id: 'n1', clock: { offsetMs: 5000 } }, { id: 'n2' }]
 const workload = [testRegisterWriteOp(100, 'n1', 'first'), testRegisterWriteOp(2100, 'n2', 'second', { client: 'c1' })]
 const finalVersions = (knobs: Partial<Config>, overrides: Partial<Scenario> = {}) =>
-  runRegisterTestScenario({ nodes: skewedNodes, workload, ...overrides, knobs }).versions('n2')
+  runRegisterScenario({ nodes: skewedNodes, workload, ...overrides, knobs }).versions('n2')
 
 test('server clock: acknowledges but drops a later write with a lower timestamp', () => {
-  const run = runRegisterTestScenario({ nodes: skewedNodes, workload })
+  const run = runRegisterScenario({ nodes: skewedNodes, workload })
   expect(run.versions('n1')).toEqual(['first 5.102 s'])
   expect(run.versions('n2')).toEqual(['first 5.102 s'])
   expect(run.outcomes()).toEqual(['ok@4', 'ok@4'])
@@ -19,7 +19,7 @@ test('server clock: acknowledges but drops a later write with a lower timestamp'
 })
 
 test('server clock: stores the later write until the delayed earlier write replaces it', () => {
-  const run = runRegisterTestScenario({
+  const run = runRegisterScenario({
     nodes: skewedNodes,
     workload,
     knobs: { syncEveryMs: 10_000 },
@@ -85,7 +85,7 @@ describe('version vectors', () => {
   const concurrentWrites = [testRegisterWriteOp(100, 'n1', 'tea'), testRegisterWriteOp(150, 'n2', 'milk')]
 
   test('keeps writes from both sides of a partition until a client reads and overwrites both', () => {
-    const run = runRegisterTestScenario({
+    const run = runRegisterScenario({
       knobs: settings,
       script: partitioned,
       workload: [...concurrentWrites, testRegisterReadOp(2000, 'n1'), testRegisterWriteOp(2100, 'n1', 'both')],
@@ -101,12 +101,12 @@ describe('version vectors', () => {
       testRegisterWriteOp(100, 'n1', 'tea'),
       testRegisterWriteOp(150, 'n1', 'milk', { client: 'c2' }),
     ]
-    const run = runRegisterTestScenario({ knobs: settings, workload: viaOneServer })
+    const run = runRegisterScenario({ knobs: settings, workload: viaOneServer })
     expect(run.versions('n2')).toEqual(['tea {n1:1}', 'milk {} + n1:2'])
   })
 
   test("a write replaces the client's previous write but not unseen siblings", () => {
-    const run = runRegisterTestScenario({
+    const run = runRegisterScenario({
       knobs: settings,
       workload: [...concurrentWrites, testRegisterWriteOp(300, 'n1', 'green tea')],
     })
@@ -114,7 +114,7 @@ describe('version vectors', () => {
   })
 
   test('a client merges the contexts of reads from different servers', () => {
-    const run = runRegisterTestScenario({
+    const run = runRegisterScenario({
       knobs: settings,
       script: partitioned,
       workload: [
@@ -128,7 +128,7 @@ describe('version vectors', () => {
   })
 
   test("a write without a context replaces nothing, not even the client's previous write", () => {
-    const run = runRegisterTestScenario({
+    const run = runRegisterScenario({
       knobs: { order: 'version vector', after: 'nothing' },
       workload: [...concurrentWrites, testRegisterWriteOp(300, 'n1', 'green tea')],
     })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'

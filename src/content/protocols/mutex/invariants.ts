@@ -5,7 +5,7 @@ import { happenedBefore, recordCausalEvent } from '../../../core/protocol-kit/ha
 import type { CausalEvent, LatestEventByNode } from '../../../core/protocol-kit/happened-before.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { omit } from '../../../lib/omit.ts'
 import type { centralProcess, coordinator } from './central.ts'
 import type { lamport } from './lamport.ts'

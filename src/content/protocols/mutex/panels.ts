@@ -1,12 +1,12 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type {
   MessageComplexity,
   StateTable,
   StateTableCell,
   StateTableGraph,
-} from '../../../core/engine/state-table-types.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
+} from '../../../core/engine/protocol/state-tables.ts'
+import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
 import { defineMessageCards, getServerRows, type TableColumn } from '../../../core/protocol-kit/panels.ts'
 import { groupBy } from '../../../lib/lists.ts'
 import {

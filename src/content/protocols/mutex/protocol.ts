@@ -1,8 +1,8 @@
 import type { NodeBootInfo, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
-import type { RandomWorkloadGenerator } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
+import type { WorkloadGenerator } from '../../../core/engine/protocol/system-model.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { centralProcess, coordinator } from './central.ts'
 import { getPermissionsNeeded, getPhase, invariants, metrics, type State } from './invariants.ts'
@@ -47,7 +47,7 @@ function view(state: NodeState<State>): NodeRoleDisplay {
 function visuals({ context: node }: NodeState<State>): readonly ProtocolVisual[] {
   if (node.kind === 'token-ring' || node.kind === 'resource') {
     const items = node.kind === 'resource' || node.token === null ? [] : [{ text: formatToken(node.token), at: 1 }]
-    return [createCollectionRowVisual('token', 'Token', items)]
+    return [createRowVisual('token', 'Token', items)]
   }
   const waiting =
     node.kind === 'coordinator'
@@ -56,13 +56,13 @@ function visuals({ context: node }: NodeState<State>): readonly ProtocolVisual[]
         ? []
         : node.queue.map((request) => request.node)
   const items = waiting.map((id, i) => ({ text: id, at: i + 1, description: `${id} is number ${i + 1} in the queue.` }))
-  return [createCollectionRowVisual('queue', node.kind === 'ricart-agrawala' ? 'Deferred' : 'Queue', items)]
+  return [createRowVisual('queue', node.kind === 'ricart-agrawala' ? 'Deferred' : 'Queue', items)]
 }
 
 const BURSTS = 3
 
 /** Generated runs have bursts of requests, so that requests compete and timestamps tie, and a few application messages. */
-const getTypicalCluster = ({ algorithm }: Config): RandomWorkloadGenerator => ({
+const getTypicalCluster = ({ algorithm }: Config): WorkloadGenerator => ({
   sizes: algorithm === 'maekawa' ? [7, 2, 3, 4, 5, 9] : [3, 2, 4, 5],
   clients: 0,
   createWorkload: ({ servers }, untilMs, rng) =>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import { resolveInitialConfig } from '../../../core/engine/plan.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'

@@ -7,7 +7,7 @@ import {
   emptyChunkedList,
   toChunkedList,
   type ChunkedList,
-} from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
 
 /** A transaction that gives one coin to `to`. A coin can be spent only once, and only by its first owner, `from`. */

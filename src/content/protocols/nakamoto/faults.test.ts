@@ -3,7 +3,7 @@ import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { createScriptedMiningScenario, mineBlocksInTurn, startMinerAttackAt } from './testing/mining-runs.ts'
+import { createMiningScenario, mineBlocksInTurn, startMinerAttackAt } from './testing/mining-runs.ts'
 
 // The last 50 block intervals have no new faults or payments, so every payment is accepted with near certainty.
 defineFaultToleranceTests('honest miners keep valid chains and accept payments despite a minority of attackers', {
@@ -23,14 +23,14 @@ defineFaultToleranceTests('chains stay valid under partitions, lost messages and
 
 describe('each safety rule is necessary', () => {
   test('if an attacker mines an invalid block', () => {
-    const run = createScriptedMiningScenario({}, startMinerAttackAt(0, 'invalid-blocks'), mineBlocksInTurn(50, 'AB'))
+    const run = createMiningScenario({}, startMinerAttackAt(0, 'invalid-blocks'), mineBlocksInTurn(50, 'AB'))
     expectViolationWithoutRule(clusterTestScenario(protocol, run), protocol, {
       'validate-blocks': 'no-coin-spent-twice',
     })
   })
 
   test('if two miners find a block at almost the same time', () => {
-    const run = createScriptedMiningScenario({}, mineBlocksInTurn(50, 'AA'), mineBlocksInTurn(55, 'B'))
+    const run = createMiningScenario({}, mineBlocksInTurn(50, 'AA'), mineBlocksInTurn(55, 'B'))
     expectViolationWithoutRule(clusterTestScenario(protocol, run), protocol, { 'longest-chain': 'forks-resolve' })
   })
 })

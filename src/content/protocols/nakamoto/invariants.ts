@@ -1,4 +1,4 @@
-import { chunkedListAt, emptyChunkedList } from '../../../core/engine/chunked-list.ts'
+import { chunkedListAt, emptyChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
 import {
   microsToMs,
   type Invariant,
@@ -8,7 +8,7 @@ import {
   type NodeState,
 } from '../../../core/engine/protocol.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { diffBlockChains, GENESIS_BLOCK_TREE, getChainTip, setValueForCoin } from './block-tree.ts'
 import type { BlockTree, ValuesByCoin } from './block-tree.ts'
 import type { Message, State } from './miner.ts'

@@ -4,9 +4,9 @@ import {
   chunkedListSlice,
   chunkedListTruncate,
   emptyChunkedList,
-} from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
 import type { NodeBootInfo, NodeId } from '../../../core/engine/protocol.ts'
-import { sampleExponential } from '../../../core/engine/random.ts'
+import { sampleExponential } from '../../../core/engine/primitives/random.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import type { ClusterMember } from '../../../core/protocol-kit/quorum.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'

@@ -1,11 +1,11 @@
-import { chunkedListAt, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import { chunkedListAt, chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { CollectionItemStatus } from '../../../core/engine/protocol-visuals.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
-import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
-import type { StateTableGraph, StateTableGraphVertex } from '../../../core/engine/state-table-types.ts'
+import type { CollectionItemStatus } from '../../../core/engine/protocol/visuals.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
+import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
+import type { StateTableGraph, StateTableGraphVertex } from '../../../core/engine/protocol/state-tables.ts'
 import { defineMessageCards } from '../../../core/protocol-kit/panels.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import {
   countConfirmations,
   findBlockById,

@@ -1,9 +1,9 @@
-import type { ByzantineCapabilities, ForgedMessageFields } from '../../../core/engine/byzantine-types.ts'
-import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import type { ByzantineCapabilities, ForgedMessageFields } from '../../../core/engine/byzantine/types.ts'
+import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
 import type { NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import type { InvalidKnobReason } from '../../../core/engine/protocol-settings.ts'
-import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { sum } from '../../../lib/lists.ts'
 import { findBlockById, getChainTip } from './block-tree.ts'
 import { invariants, metrics } from './invariants.ts'
@@ -13,7 +13,7 @@ import type { Config, Message, State } from './miner.ts'
 // Hash power
 
 /** Returns the largest f for which every group of f miners has less than half of the hash power. */
-export function countToleratedFaultyMiners(text: string, miners: number): number {
+export function countToleratedMiners(text: string, miners: number): number {
   const descending = getHashPowerPercentages(text, miners).toSorted((a, b) => b - a)
   return descending.findIndex((_, i) => sum(descending.slice(0, i + 1)) > 49.999)
 }
@@ -117,7 +117,7 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
     ...published.map(({ id }) => ({ text: id })),
     ...withheld.slice(-SHOWN_BLOCKS).map(({ id }) => ({ text: id, state: 'open' as const })),
   ]
-  return [createCollectionRowVisual('chain', 'latest blocks', items)]
+  return [createRowVisual('chain', 'latest blocks', items)]
 }
 
 /**
@@ -161,7 +161,7 @@ export const protocol = defineProtocol(spec, machine, {
   },
   assumes: ({ shares, blockIntervalMs }, servers) => ({
     tolerates: ['byzantine', 'crash', 'restart', 'skew', 'duplicate'],
-    maxFaulty: countToleratedFaultyMiners(shares, servers),
+    maxFaulty: countToleratedMiners(shares, servers),
     hashPowerPct: getHashPowerPercentages(shares, servers),
     maxDelayMs: blockIntervalMs,
   }),

@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest'
-import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart, healAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { getViolatedCheckIds, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { getHashPowerPercentages, type State } from './miner.ts'
 import { stateTables } from './panels.ts'
-import { countToleratedFaultyMiners, protocol, validateHashPower } from './protocol.ts'
+import { countToleratedMiners, protocol, validateHashPower } from './protocol.ts'
 import {
-  createScriptedMiningScenario,
+  createMiningScenario,
   mineBlocksInTurn,
   payCoinAt,
   publishBranchAt,
   startMinerAttackAt,
 } from './testing/mining-runs.ts'
 
-function run(...fields: Parameters<typeof createScriptedMiningScenario>) {
-  const result = runScenarioHeadless(clusterTestScenario(protocol, createScriptedMiningScenario(...fields)), protocol)
+function run(...fields: Parameters<typeof createMiningScenario>) {
+  const result = runScenarioHeadless(clusterTestScenario(protocol, createMiningScenario(...fields)), protocol)
   const miners = result.world.nodes.map(({ state }) => state as NodeState<State>)
   const chains = miners.map(({ context }) =>
     chunkedListSlice(context.disk.chain, 1)
@@ -130,8 +130,8 @@ test('a Byzantine miner can send only blocks that exist', () => {
 
 test('the miners that are not listed split the remaining hash power', () => {
   expect(getHashPowerPercentages('40%', 4)).toEqual([40, 20, 20, 20])
-  expect([3, 4, 5].map((miners) => countToleratedFaultyMiners('', miners))).toEqual([1, 1, 2])
-  expect(['40', '60'].map((shares) => countToleratedFaultyMiners(shares, 4))).toEqual([1, 0])
+  expect([3, 4, 5].map((miners) => countToleratedMiners('', miners))).toEqual([1, 1, 2])
+  expect(['40', '60'].map((shares) => countToleratedMiners(shares, 4))).toEqual([1, 0])
   const isValid = (shares: string) => !validateHashPower({ shares }, ['n1', 'n2'])
   expect(['', '30', '30, 70', 'x', '-1', '101', '30 30', '1 1 1'].filter(isValid)).toEqual(['', '30', '30, 70'])
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
+import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
 import { voltSeatBookingTestOp, runVoltTestScenario } from './testing/harness.ts'
 

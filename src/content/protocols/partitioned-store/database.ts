@@ -1,5 +1,5 @@
 import type { Config, Micros, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { hashId, sampleUniform, scaleToIntegerRange } from '../../../core/engine/random.ts'
+import { hashId, sampleUniform, scaleToIntegerRange } from '../../../core/engine/primitives/random.ts'
 
 // Membership and the placement of partitions
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAt, partitionNetworkAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'

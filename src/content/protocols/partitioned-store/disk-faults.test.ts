@@ -1,9 +1,9 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { isServing, type State } from './host.ts'
 
@@ -16,7 +16,7 @@ const powerOutage = (atMs: number, servers: readonly string[]): readonly Interve
 ]
 
 /** Random faults with two power outages: one during the faults and one after they have healed. */
-const options: FaultToleranceTestOptions = {
+const options: FaultTestOptions = {
   protocol,
   checks: ['acked-writes-survive'],
   overrides({ seed }) {

@@ -1,9 +1,9 @@
 import type { NodeState } from '../../../core/engine/protocol.ts'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
-import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { getWaivedChecks } from './testing/waived-checks.ts'
 import { isServing, type State } from './host.ts'
@@ -11,7 +11,7 @@ import { isServing, type State } from './host.ts'
 const FAULTS_UNTIL_MS = 3000
 
 /** Three clients call procedures on two to five hosts. A paused host may have been removed, so it is told to rejoin. */
-const options: FaultToleranceTestOptions = {
+const options: FaultTestOptions = {
   protocol,
   getWaivedChecks,
   overrides({ seed }) {

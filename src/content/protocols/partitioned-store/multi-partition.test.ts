@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
 import { runVoltTestScenario } from './testing/harness.ts'
 

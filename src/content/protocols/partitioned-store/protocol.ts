@@ -1,7 +1,7 @@
 import type { NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { getPartitionForKey, getRows, type Catalog, type Row } from './database.ts'
 import { getLeaderState, getLedPartitions, isPartitionLeader, type QueuedCall } from './execution.ts'
@@ -44,7 +44,7 @@ function getLeaderStatus(node: NodeState<State>): string {
 }
 
 const visuals = (node: NodeState<State>): readonly ProtocolVisual[] => [
-  createCollectionRowVisual(
+  createRowVisual(
     'log',
     'Rows',
     getStoredRows(node).map(({ row: { number, value, op }, isCommitted }) => ({
@@ -73,7 +73,7 @@ const getWaitingMultiPartitionCalls = ({ multiPartitionCalls }: State): readonly
 
 type QueueEntry = Pick<QueuedCall, 'call' | 'endsAt' | 'isBlocked'>
 
-const queueItem = ({ call: { id, procedure, key, value }, endsAt, isBlocked }: QueueEntry): CollectionVisualItem => ({
+const queueItem = ({ call: { id, procedure, key, value }, endsAt, isBlocked }: QueueEntry): CollectionItem => ({
   text: value === null ? procedure : String(value),
   state: endsAt === null && !isBlocked ? 'plain' : 'open',
   description: `${isBlocked ? 'Blocked' : endsAt === null ? 'Queued' : 'Running'}: ${procedure} ${key}`.trimEnd(),

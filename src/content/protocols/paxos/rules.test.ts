@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { findViolatedChecks, clusterTestScenario } from '../testing/scenario-builders.ts'
 import { crashAt, crashAndRestart, cutLinkAt } from '../testing/intervention-builders.ts'

@@ -1,12 +1,12 @@
 import { describe, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { scenario as withoutCommitPhase } from '../../scenarios/q6-pbft-commit-phase.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { makeByzantineAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { sendByzantineMessageAt, createPbftTestScenario, lyingNewPrimaryScenario } from './testing/pbft-runs.ts'
+import { sendByzantineMessageAt, createPbftScenario, lyingNewPrimaryScenario } from './testing/pbft-runs.ts'
 
 // Most runs have a traitor from the start, and it is often the first or second primary.
 defineFaultToleranceTests('PBFT stays safe with f faulty replicas, and completes all requests once the faults end', {
@@ -35,7 +35,7 @@ const expectViolation = (run: Partial<Scenario>, checkByRule: Readonly<Record<st
 
 describe('each safety rule is necessary', () => {
   test('if the primary equivocates', () =>
-    expectViolation(createPbftTestScenario('A', makeByzantineAt(0, 'n1', 'equivocate')), {
+    expectViolation(createPbftScenario('A', makeByzantineAt(0, 'n1', 'equivocate')), {
       'large-quorums': 'agreement',
     }))
 
@@ -45,13 +45,13 @@ describe('each safety rule is necessary', () => {
   test('if the new primary lies', () => expectViolation(lyingNewPrimaryScenario, { 'check-new-view': 'agreement' }))
 
   test('if a replica replies falsely', () =>
-    expectViolation(createPbftTestScenario('A', makeByzantineAt(0, 'n2', 'replyFalsely')), {
+    expectViolation(createPbftScenario('A', makeByzantineAt(0, 'n2', 'replyFalsely')), {
       'matching-replies': 'correct-results',
     }))
 
   test('if the primary invents a request', () => {
     const forgery = sendByzantineMessageAt(1, 'n1', 'prePrepare', { view: 0, seq: 1, request: 'X' }, 'n2 n3 n4')
-    expectViolation(createPbftTestScenario('A', makeByzantineAt(0, 'n1'), forgery), {
+    expectViolation(createPbftScenario('A', makeByzantineAt(0, 'n1'), forgery), {
       'unforgeable-signatures': 'validity',
     })
   })

@@ -4,10 +4,10 @@ import {
   chunkedListReplace,
   emptyChunkedList,
   type ChunkedList,
-} from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, Invariant, Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { omit } from '../../../lib/omit.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { isNullRequest, isSameRequest, type Message, type Reply, type Request } from './spec.ts'

@@ -1,8 +1,8 @@
 import type { NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { getDefaultClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import { getClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { byzantine } from './byzantine.ts'
 import { client } from './client.ts'
@@ -32,7 +32,7 @@ function getPhase({ prepared, committed }: Slot, view: number) {
 const STATE_BY_PHASE = { 'pre-prepared': 'open', prepared: 'plain', committed: 'plain', executed: 'confirmed' } as const
 
 /** Describes a slot by its request and vote counts. A slot that has only votes has no request to show. */
-export function describeSlot({ service }: State, slot: Slot): CollectionVisualItem | undefined {
+export function describeSlot({ service }: State, slot: Slot): CollectionItem | undefined {
   const { seq, accepted, committed } = slot
   const isExecuted = seq <= service.seq && committed !== null
   const proposal = isExecuted && accepted?.request !== committed.request ? committed : accepted
@@ -56,7 +56,7 @@ export const hasVisibleLog = (node: NodeState): boolean => node.byzantine === un
 function visuals(node: NodeState<State>): readonly ProtocolVisual[] {
   const slots = hasVisibleLog(node) ? node.context.log : []
   const items = slots.flatMap((slot) => describeSlot(node.context, slot) ?? [])
-  return [createCollectionRowVisual('slots', 'Log', items)]
+  return [createRowVisual('slots', 'Log', items)]
 }
 
 /**
@@ -106,7 +106,7 @@ export const protocol = defineProtocol(spec, machine, {
   view: viewReplica,
   visuals,
   client,
-  clientView: getDefaultClientRoleDisplay,
+  clientView: getClientRoleDisplay,
   clientsPickServer: () => true,
   replicates: false,
 })

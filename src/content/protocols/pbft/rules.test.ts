@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runTestScenario, type TestRun } from '../../../core/engine/testing/test-run.ts'
 import { scenario as equivocation } from '../../scenarios/q5-pbft-equivocating-primary.ts'
 import {
@@ -13,7 +13,7 @@ import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
 import { computePrePrepares, type State } from './replica.ts'
 import { formatProposals, getQuorumSize, INITIAL_CHECKPOINT, type Config, type ViewChange } from './spec.ts'
-import { sendByzantineMessageAt, createPbftTestScenario, lyingNewPrimaryScenario } from './testing/pbft-runs.ts'
+import { sendByzantineMessageAt, createPbftScenario, lyingNewPrimaryScenario } from './testing/pbft-runs.ts'
 
 const run = (...fields: readonly Partial<Scenario>[]) =>
   runTestScenario(clusterTestScenario(protocol, ...fields), protocol)
@@ -39,13 +39,13 @@ describe('normal case', () => {
     [7, 92],
     [10, 191],
   ])('%i replicas send 2n² − n + 1 = %i messages, in five message delays', (n, total) => {
-    const result = run(createPbftTestScenario('A'), { nodes: n })
+    const result = run(createPbftScenario('A'), { nodes: n })
     const counts = { request: 1, prePrepare: n - 1, prepare: (n - 1) * (n - 1), commit: n * (n - 1), reply: n }
     expect([countSends(result), result.events('send').length, result.outcomes()]).toEqual([counts, total, ['ok@50']])
   })
 
   test('the commit phase costs n(n − 1) messages and one message delay', () => {
-    const result = run(createPbftTestScenario('A'), { rulesOff: ['commit-phase'] })
+    const result = run(createPbftScenario('A'), { rulesOff: ['commit-phase'] })
     expect([result.events('send').length, result.outcomes()]).toEqual([29 - 12, ['ok@40']])
   })
 
@@ -56,7 +56,7 @@ describe('normal case', () => {
   })
 
   test.each([1, 2, 3])('%i replicas work without faults', (nodes) => {
-    expect(run(createPbftTestScenario('ABCDE'), { nodes }).responses()).toEqual([1, 2, 3, 4, 5])
+    expect(run(createPbftScenario('ABCDE'), { nodes }).responses()).toEqual([1, 2, 3, 4, 5])
   })
 
   test('a PREPARE from the primary, or for another view, number or request, does not count', () => {
@@ -65,7 +65,7 @@ describe('normal case', () => {
       sendByzantineMessageAt(35, 'n3', 'prepare', { ...slot, ...change, replica: 'n3' }, 'n2'),
     )
     const result = run(
-      createPbftTestScenario(
+      createPbftScenario(
         'A',
         makeByzantineAt(0, 'n1'),
         makeByzantineAt(0, 'n3'),
@@ -80,7 +80,7 @@ describe('normal case', () => {
 
 describe('checkpoints', () => {
   test('every fourth request takes n(n − 1) more messages and moves the water marks', () => {
-    const result = run(createPbftTestScenario('ABCDEFGHI'))
+    const result = run(createPbftScenario('ABCDEFGHI'))
     const { stable, log } = getReplica(result, 'n3')
     expect([stable.seq, log.map(({ seq }) => seq)]).toEqual([8, [9]])
     expect([countSends(result)['checkpoint'], result.events('send').length]).toEqual([2 * 12, 9 * 29 + 2 * 12])
@@ -90,19 +90,19 @@ describe('checkpoints', () => {
     const proposals = [8, 9].map((seq) =>
       sendByzantineMessageAt(11, 'n1', 'prePrepare', { view: 0, seq, request: 'A' }, 'n2'),
     )
-    const result = run(createPbftTestScenario('A', makeByzantineAt(0, 'n1'), ...proposals))
+    const result = run(createPbftScenario('A', makeByzantineAt(0, 'n1'), ...proposals))
     expect(getReplica(result, 'n2', 25).log.map(({ seq }) => seq)).toEqual([8])
   })
 
   test('a restarted replica gets the stable state, and then the later requests', () => {
-    const result = run(createPbftTestScenario('ABCDE', ...crashAndRestart(0, 'n4', 500)))
+    const result = run(createPbftScenario('ABCDE', ...crashAndRestart(0, 'n4', 500)))
     expect(getExecutions(result, 'n4')).toEqual(['5 E'])
     expect(getReplica(result, 'n4').service).toEqual(getReplica(result, 'n1').service)
   })
 
   test('a replica rejects a state that does not match the digest', () => {
     const lie = sendByzantineMessageAt(400, 'n2', 'state', { state: 'altered' }, 'n4')
-    expect(run(createPbftTestScenario('ABCD', makeByzantineAt(0, 'n2', 'honest'), lie)).notes('rejectsState')).toEqual([
+    expect(run(createPbftScenario('ABCD', makeByzantineAt(0, 'n2', 'honest'), lie)).notes('rejectsState')).toEqual([
       'rejectsState n4@410',
     ])
   })
@@ -134,7 +134,7 @@ describe('view change', () => {
 
   test('the timeout doubles after each view change that fails', () => {
     const crashes = ['n1', 'n2', 'n3'].map((node) => crashAt(0, node))
-    const result = run(createPbftTestScenario('A', ...crashes), { nodes: 10, knobs: { statusMs: 5000 }, endMs: 600 })
+    const result = run(createPbftScenario('A', ...crashes), { nodes: 10, knobs: { statusMs: 5000 }, endMs: 600 })
     expect(result.notes('suspects', 'abandonsViewChange', 'entersView').filter((note) => note.includes('n5'))).toEqual([
       'suspects n5@190',
       'abandonsViewChange n5@300',
@@ -150,7 +150,7 @@ describe('view change', () => {
   })
 
   test('lost messages are resent without a view change', () => {
-    const result = run(createPbftTestScenario('A', partitionNetworkAt(25, 'n1 n2 c1 c2', 'n3 n4'), healAt(45)), {
+    const result = run(createPbftScenario('A', partitionNetworkAt(25, 'n1 n2 c1 c2', 'n3 n4'), healAt(45)), {
       knobs: { viewTimeoutMs: 500 },
     })
     expect([result.responses(), countSends(result)['viewChange']]).toEqual([[1], undefined])
@@ -160,7 +160,7 @@ describe('view change', () => {
 describe('a Byzantine replica', () => {
   const send = (type: string, parts: Readonly<Record<string, string | number>>) =>
     run(
-      createPbftTestScenario(
+      createPbftScenario(
         'AB',
         makeByzantineAt(0, 'n2', 'honest'),
         sendByzantineMessageAt(200, 'n2', type, parts, 'n3'),

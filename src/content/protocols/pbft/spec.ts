@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { hashId } from '../../../core/engine/random.ts'
+import { hashId } from '../../../core/engine/primitives/random.ts'
 import {
   defineSpec,
   message,

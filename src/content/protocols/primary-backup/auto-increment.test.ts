@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { workloadWriteOp, workloadReadOp } from '../testing/scenario-builders.ts'
 import { crashAndRestart, partitionNetworkAt, crashAt, healAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 import { runPrimaryBackupTest, promoteToPrimaryAt, type PrimaryBackupTestRun } from './testing/harness.ts'
-import { autoFailoverTestSettings } from './testing/random-failovers.ts'
+import { autoFailoverSettings } from './testing/random-failovers.ts'
 
 /** Tests of row ids. As with MySQL's AUTO_INCREMENT, a primary continues from its highest local id. */
 
@@ -93,11 +93,11 @@ test('shows rows by id in the log, and flags a client whose row has changed', ()
 })
 
 /** Fault test options in which both clients insert rows continuously. */
-const inserts: FaultToleranceTestOptions = {
+const inserts: FaultTestOptions = {
   protocol,
   checks: ['ids-name-one-row'],
   overrides: (rng) => ({
-    ...autoFailoverTestSettings(rng),
+    ...autoFailoverSettings(rng),
     workload: ['c1', 'c2'].map((client) => ({
       every: 60,
       untilMs: 3500,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import { workloadWriteOp } from '../testing/scenario-builders.ts'
 import {
   isolateOneOfThreeAt,

@@ -1,11 +1,11 @@
 import { expect } from 'vitest'
-import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { Entry } from './replicated-log.ts'
 import type { State } from './server.ts'
-import { autoFailoverTestSettings, randomFailoverTestSettings } from './testing/random-failovers.ts'
+import { autoFailoverSettings, randomFailoverSettings } from './testing/random-failovers.ts'
 
 /** Returns the positions at which logs have different entries of the same epoch, which implies two primaries. */
 function findConflicts(logs: readonly (readonly Entry[])[]): string[] {
@@ -21,7 +21,7 @@ function findConflicts(logs: readonly (readonly Entry[])[]): string[] {
 
 defineFaultToleranceTests('keeps one primary per epoch and matching logs without duplicate writes', {
   protocol,
-  overrides: randomFailoverTestSettings,
+  overrides: randomFailoverSettings,
   assertRun({ world }) {
     const servers = world.nodes.filter(({ client }) => !client)
     const logs = servers.map(({ state }) => chunkedListSlice((state.context as State).disk.log))
@@ -33,9 +33,9 @@ defineFaultToleranceTests('keeps one primary per epoch and matching logs without
   },
 })
 
-const options: FaultToleranceTestOptions = {
+const options: FaultTestOptions = {
   protocol,
-  overrides: autoFailoverTestSettings,
+  overrides: autoFailoverSettings,
   checks: ['acked-writes-survive'],
 }
 

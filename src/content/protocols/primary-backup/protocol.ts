@@ -1,15 +1,15 @@
-import { chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import { chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
 import { microsToMs, type Metric, type Micros, type NodeId, type NodeState } from '../../../core/engine/protocol.ts'
 import type { NodeRoleDisplay, ReplicaChange, ReplicaEntry, Value } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionItemStatus, CollectionVisualItem } from '../../../core/engine/protocol-visuals.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItemStatus, CollectionItem } from '../../../core/engine/protocol/visuals.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { getDefaultClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
+import { getClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
 import type { DefaultClientState, DefaultClientHooks } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { electionSafetyInvariant } from '../../../core/protocol-kit/election-safety.ts'
-import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica-accessors.ts'
+import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica.ts'
 import { majorityOf } from '../../../core/protocol-kit/quorum.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'
 import { sum } from '../../../lib/lists.ts'
@@ -41,10 +41,10 @@ const client: DefaultClientHooks<ClientState | undefined, ClientResponseMessage>
 
 function clientView(node: NodeState): NodeRoleDisplay {
   const { memory } = node.context as DefaultClientState & { readonly memory?: ClientState }
-  if (!memory) return getDefaultClientRoleDisplay(node)
+  if (!memory) return getClientRoleDisplay(node)
   const { id, value } = memory.lastRow
   const isBadgeError = JSON.stringify(value) !== JSON.stringify(memory.rows[id])
-  return { ...getDefaultClientRoleDisplay(node), badge: `${id} ${String(value ?? '–')}`, isBadgeError }
+  return { ...getClientRoleDisplay(node), badge: `${id} ${String(value ?? '–')}`, isBadgeError }
 }
 
 // Invariants and metrics
@@ -151,7 +151,7 @@ function view({ leaf, context: { disk, votes, members } }: NodeState<State>): No
 function visuals({ context: { disk, commitIndex } }: NodeState<State>): readonly ProtocolVisual[] {
   const log = chunkedListSlice(disk.log)
   const stateOf = (i: number): CollectionItemStatus => (i < commitIndex ? 'confirmed' : 'open')
-  const latest = new Map<string, CollectionVisualItem>()
+  const latest = new Map<string, CollectionItem>()
   log.forEach(({ epoch, write }, i) => {
     if (!write) return
     const [text, state] = [formatFlatValue(write.value), stateOf(i)]
@@ -161,9 +161,9 @@ function visuals({ context: { disk, commitIndex } }: NodeState<State>): readonly
   const logItems = log.map((entry, i) => logItem(entry, i + 1, stateOf(i)))
   const undone = disk.rollback.map((entry, i) => logItem(entry, i + 1, 'out'))
   return [
-    createCollectionRowVisual('log', 'Log', logItems),
+    createRowVisual('log', 'Log', logItems),
     { is: 'collection', key: 'rollback', as: 'box', name: 'Rollback file', items: undone },
-    createCollectionRowVisual('store', 'Store', [...latest.values()]),
+    createRowVisual('store', 'Store', [...latest.values()]),
     ...(disk.snapshot ? [snapshotBox(disk.snapshot)] : []),
   ]
 }
@@ -181,7 +181,7 @@ const describeState = (state: CollectionItemStatus): string => {
   return state === 'confirmed' ? 'committed' : 'stored, not known to be committed'
 }
 
-function logItem({ epoch, write }: Entry, at: number, state: CollectionItemStatus): CollectionVisualItem {
+function logItem({ epoch, write }: Entry, at: number, state: CollectionItemStatus): CollectionItem {
   const summary = write ? `${write.key} = ${formatFlatValue(write.value)} (term ${epoch})` : `start of term ${epoch}`
   return {
     at,

@@ -4,8 +4,8 @@ import {
   chunkedListPush,
   chunkedListSlice,
   chunkedListTruncate,
-} from '../../../core/engine/chunked-list.ts'
-import type { ChunkedList } from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
+import type { ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
 import type { Value } from '../../../core/engine/protocol.ts'
 
 interface Write {

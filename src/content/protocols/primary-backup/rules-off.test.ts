@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { getViolatedCheckIds, clusterTestScenario, workloadWriteOp } from '../testing/scenario-builders.ts'

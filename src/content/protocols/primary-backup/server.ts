@@ -3,7 +3,7 @@ import {
   chunkedListPush,
   chunkedListSlice,
   emptyChunkedList,
-} from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
 import { microsToMs, msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers, highestReachedByMajority, majorityOf } from '../../../core/protocol-kit/quorum.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getCollectionVisuals } from '../../../core/engine/testing/format-collection-items.ts'
+import { getCollectionVisuals } from '../../../core/engine/testing/collection-items.ts'
 import { workloadWriteOp, workloadReadOp } from '../testing/scenario-builders.ts'
 import { partitionNetworkAt, healAt, isolateOneOfThreeAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { WorkloadOpSpec } from '../../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'

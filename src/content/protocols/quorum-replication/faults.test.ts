@@ -1,9 +1,9 @@
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** Returns fault test options with random R and W such that R + W > N. */
-const createOptions = (knobs: Readonly<Record<string, unknown>> = {}): FaultToleranceTestOptions => ({
+const createOptions = (knobs: Readonly<Record<string, unknown>> = {}): FaultTestOptions => ({
   protocol,
   // Without anti-entropy, a replica that missed the last write while it was down stays behind.
   getWaivedChecks: () => ['replicas-converge'],
@@ -40,7 +40,7 @@ const createOptions = (knobs: Readonly<Record<string, unknown>> = {}): FaultTole
 defineFaultToleranceTests('the invariants hold under all tolerated faults for any overlapping R and W', createOptions())
 
 /** Settings for an atomic register: versions from a quorum, and write-back (Attiya, Bar-Noy & Dolev 1995). */
-const atomic: FaultToleranceTestOptions = {
+const atomic: FaultTestOptions = {
   ...createOptions({ repair: 'before-answer', versionsFrom: 'quorum' }),
   checks: 'all',
 }

@@ -3,11 +3,11 @@ import {
   chunkedListSlice,
   emptyChunkedList,
   type ChunkedList,
-} from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
 import type { Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { hashId } from '../../../core/engine/random.ts'
+import { hashId } from '../../../core/engine/primitives/random.ts'
 import { pausedTimeMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
 import { omit } from '../../../lib/omit.ts'
 import type { CompletedOp, State, Task } from './coordinator.ts'

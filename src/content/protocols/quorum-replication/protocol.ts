@@ -1,6 +1,6 @@
 import type { Config, NodeId, NodeRoleDisplay, NodeState, ReplicaEntry, Value } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
 import { setup } from '../../../core/protocol-kit/node.ts'
 import { omit } from '../../../lib/omit.ts'
@@ -234,7 +234,7 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
     const description = `${key} = ${text}, version ${version.number}.`
     return { at: key, text, version: `v${version.number}`, description, op }
   })
-  return [createCollectionRowVisual('store', 'Store', items)]
+  return [createRowVisual('store', 'Store', items)]
 }
 
 const getReplicaEntries = ({ context }: NodeState<State>): readonly ReplicaEntry[] =>

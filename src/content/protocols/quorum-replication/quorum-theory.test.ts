@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createRunPlan } from '../../../core/engine/run-plan.ts'
+import { createRunPlan } from '../../../core/engine/plan.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'

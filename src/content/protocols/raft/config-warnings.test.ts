@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createRunPlan } from '../../../core/engine/run-plan.ts'
+import { createRunPlan } from '../../../core/engine/plan.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'

@@ -1,8 +1,8 @@
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
-const options: FaultToleranceTestOptions = {
+const options: FaultTestOptions = {
   protocol,
   checks: 'all',
   overrides: ({ pick }) => ({

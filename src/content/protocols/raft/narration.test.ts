@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { narrateEvent } from '../../../view-model/scene/narrate-events.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
 import { Run } from '../../../runtime/run.ts'
 import { crashAt, restartAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'

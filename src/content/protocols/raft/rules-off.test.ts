@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { findViolatedChecks, workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { crashAndRestart, partitionNetworkAt, crashAt, healAt, cutLinkAt } from '../testing/intervention-builders.ts'

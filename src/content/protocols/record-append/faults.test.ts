@@ -1,9 +1,9 @@
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** Fault test options with one writer that retries, and one reader that reads from two replicas. */
-const options: FaultToleranceTestOptions = {
+const options: FaultTestOptions = {
   protocol,
   overrides: ({ pick }) => ({
     nodes: pick('nodes', [2, 3, 5]),

@@ -1,12 +1,12 @@
 import type { HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
 import type { NodeId, NodeRoleDisplay, NodeState, Value } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { getDefaultClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
+import { getClientRoleDisplay } from '../../../core/protocol-kit/default-client.ts'
 import type { DefaultClientHooks, DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
-import { defineProtocol, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
+import { defineProtocol, serverOnlyMetric } from '../../../core/protocol-kit/definition.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
@@ -376,10 +376,10 @@ const metrics = [
 // Views
 
 const visuals = ({ context: { disk } }: NodeState<State>): readonly ProtocolVisual[] => [
-  createCollectionRowVisual(
+  createRowVisual(
     'log',
     'File',
-    disk.file.map((entry, i): CollectionVisualItem => {
+    disk.file.map((entry, i): CollectionItem => {
       const at = i + 1
       if (entry === null)
         return { at, text: '–', state: 'empty', description: `No record has arrived for offset ${at}.` }
@@ -391,9 +391,9 @@ const visuals = ({ context: { disk } }: NodeState<State>): readonly ProtocolVisu
 
 function clientView(node: NodeState): NodeRoleDisplay {
   const summary = (node.context as DefaultClientState).memory as ReadSummary | null
-  if (summary === null) return getDefaultClientRoleDisplay(node)
+  if (summary === null) return getClientRoleDisplay(node)
   return {
-    ...getDefaultClientRoleDisplay(node),
+    ...getClientRoleDisplay(node),
     badge: `count: ${summary.recordCount}`,
     isBadgeError: summary.invalidCount > 0,
   }

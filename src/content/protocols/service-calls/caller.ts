@@ -1,5 +1,5 @@
 import { microsToMs, msToMicros, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
-import { pickRandom, sampleUniform } from '../../../core/engine/random.ts'
+import { pickRandom, sampleUniform } from '../../../core/engine/primitives/random.ts'
 import { ProtocolNode } from '../../../core/protocol-kit/node.ts'
 import { loadDisk, type On, type Service, type spec } from './spec.ts'
 

@@ -1,9 +1,9 @@
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 
 /** A shop, payment servers and a ledger. Services time out and retry long before clients do. */
-const options: FaultToleranceTestOptions = {
+const options: FaultTestOptions = {
   protocol,
   overrides: ({ pick }) => ({
     nodes: pick('nodes', [3, 4, 5]),

@@ -1,12 +1,12 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type {
   MessageCardField,
   StateTable,
   StateTableDefinition,
   StateTableInput,
-} from '../../../core/engine/state-table-types.ts'
-import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+} from '../../../core/engine/protocol/state-tables.ts'
+import { getNotesEmittedInStep, getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { formatList, getCallees } from './caller.ts'
 import { getQueuedRequests, type State } from './server.ts'
 import type { Message } from './spec.ts'

@@ -1,13 +1,9 @@
-import { chunkedListLast, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import { chunkedListLast, chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, NodeId, NodeRoleDisplay, NodeState, Value } from '../../../core/engine/protocol.ts'
-import {
-  createCollectionRowVisual,
-  type ProtocolVisual,
-  type CollectionVisualItem,
-} from '../../../core/engine/protocol-visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
-import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica-accessors.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '../../../core/engine/protocol/visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+import { createLogReplicaAccessors } from '../../../core/protocol-kit/log-replica.ts'
 import type { Request, Result } from './caller.ts'
 import { getQueuedRequests, getUnmigratedCustomers, machine, type State } from './server.ts'
 import { diskSchema, formatRequest, spec, type Payment } from './spec.ts'
@@ -154,14 +150,14 @@ function visuals({ context }: Node): readonly ProtocolVisual[] {
   const queue = getQueuedRequests(context).map(toRequestItem)
   if (current) queue.unshift({ ...toRequestItem(current), state: 'open' })
   const stored = entries.map(([key, value]) => `${key}: ${String(value)}`)
-  const payments = chunkedListSlice(disk.payments).map(({ id, account, amount }, i): CollectionVisualItem => {
+  const payments = chunkedListSlice(disk.payments).map(({ id, account, amount }, i): CollectionItem => {
     return { at: i + 1, text: `−${amount}`, description: `${amount} was charged to ${account}.`, op: id }
   })
   return [
     { is: 'collection', key: 'line', as: 'queue', name: 'Queue', items: queue },
     ...(hasCustomers ? [createBox('customers', 'Customers', customers)] : []),
     ...(stored.length > 0 ? [createBox('kept', 'Stored values', stored)] : []),
-    createCollectionRowVisual('payments', 'Payments', payments),
+    createRowVisual('payments', 'Payments', payments),
     { is: 'countdown', key: 'work', timer: 'work', text: 'work' },
     { is: 'countdown', key: 'move', timer: 'move', text: 'migration' },
     { is: 'countdown', key: 'forget', timer: 'forget', text: 'TTL' },
@@ -176,7 +172,7 @@ function createBox(key: string, name: string, texts: readonly string[]): Protoco
   return { is: 'collection', key, as: 'box', name, items: texts.map((text) => ({ text })) }
 }
 
-const toRequestItem = ({ id, key, from }: Request): CollectionVisualItem => ({
+const toRequestItem = ({ id, key, from }: Request): CollectionItem => ({
   text: key,
   description: key === '' ? `Request from ${from}` : `Request from ${from} for ${key}`,
   op: id,

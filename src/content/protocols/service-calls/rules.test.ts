@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runTestScenario } from '../../../core/engine/testing/test-run.ts'
 import { crashAndRestart, crashAt } from '../testing/intervention-builders.ts'
 import { clusterTestScenario } from '../testing/scenario-builders.ts'

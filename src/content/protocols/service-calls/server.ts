@@ -1,6 +1,6 @@
-import { chunkedListPush, chunkedListSlice } from '../../../core/engine/chunked-list.ts'
+import { chunkedListPush, chunkedListSlice } from '../../../core/engine/primitives/chunked-list.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { sampleExponential } from '../../../core/engine/random.ts'
+import { sampleExponential } from '../../../core/engine/primitives/random.ts'
 import { setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { Caller, isUnsent, NOT_FOUND, type Request } from './caller.ts'
 import { spec, type On, type Service } from './spec.ts'

@@ -1,8 +1,8 @@
 import * as v from 'valibot'
-import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
-import { emptyChunkedList, type ChunkedList } from '../../../core/engine/chunked-list.ts'
+import { untrustedInputLimits } from '../../../core/engine/scenario/input-limits.ts'
+import { emptyChunkedList, type ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
 import type { MessageLabel, NodeBootInfo, NodeId, Value } from '../../../core/engine/protocol.ts'
-import { shortListSchema, boundedListSchema } from '../../../core/engine/schema-primitives.ts'
+import { shortListSchema, boundedListSchema } from '../../../core/engine/scenario/schema-primitives.ts'
 import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 

@@ -1,10 +1,10 @@
 import { expect } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
 import { defineFaultToleranceTests } from '../testing/fault-tolerance-suite.ts'
-import type { FaultToleranceTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
+import type { FaultTestOptions, FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { schemeIds } from './placement.ts'
 import { countRows } from './spec.ts'
@@ -30,7 +30,7 @@ const randomMapChanges = ({ pick }: KeyedRng) =>
   }).flat()
 
 /** Three clients read and write while shards join and leave. */
-const options: FaultToleranceTestOptions = {
+const options: FaultTestOptions = {
   protocol,
   checks: ['linearizable', 'acked-writes-survive'],
   overrides: (rng) => ({

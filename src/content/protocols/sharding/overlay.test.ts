@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
 import { Run } from '../../../runtime/run.ts'
 import { scenario } from '../../scenarios/k3-consistent-hashing.ts'
 import { buildRingDiagram, type Arc, type RingDiagram, type MoveKind } from './overlay.ts'

@@ -1,7 +1,7 @@
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { ProtocolVisual, CollectionItemStatus } from '../../../core/engine/protocol-visuals.ts'
-import type { ProtocolOverlayInput } from '../../../core/engine/world-snapshot-types.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { ProtocolVisual, CollectionItemStatus } from '../../../core/engine/protocol/visuals.ts'
+import type { ProtocolOverlayInput } from '../../../core/engine/world.ts'
 import type { Disk, State } from './nodes.ts'
 import {
   getKeySpacePosition,
@@ -53,7 +53,7 @@ export function overlay({ servers, nameOf }: ProtocolOverlayInput): readonly Pro
     },
     ring('now', `outer: ${describePlacement(map)}`, after, true),
     ring('before', `inner: ${describePlacement(previous)}`, before),
-    createCollectionRowVisual('parts', 'Keys', counts),
+    createRowVisual('parts', 'Keys', counts),
   ]
 }
 

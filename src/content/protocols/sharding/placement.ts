@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { hashId } from '../../../core/engine/random.ts'
-import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
+import { hashId } from '../../../core/engine/primitives/random.ts'
+import { partitionPoint } from '../../../lib/lists.ts'
 
 export const schemeIds = ['modulo', 'ring', 'ranges', 'directory'] as const
 export type SchemeId = (typeof schemeIds)[number]
@@ -186,7 +186,7 @@ export const getShardForKey = (map: ShardMap, key: string): NodeId | undefined =
 
 /** Returns the entry whose range contains `point`. A `modulo` map has no entries. */
 export const getRangeAt = ({ entries }: ShardMap, point: number): KeyRange | undefined =>
-  entries[binarySearchPartitionPoint(entries, ({ until }) => until < point)] ?? entries[0]
+  entries[partitionPoint(entries, ({ until }) => until < point)] ?? entries[0]
 
 const getOwnerAt = (map: ShardMap, point: number): NodeId | undefined =>
   getRangeAt(map, point)?.shard ?? map.shards[point % map.shards.length]

@@ -1,7 +1,7 @@
 import type { NodeId, NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import { invariants, metrics } from './invariants.ts'
 import { controllerMachine, shardMachine, type Disk, type State } from './nodes.ts'
@@ -30,28 +30,24 @@ const INITIAL_KEY_PATTERN = /^k\d+$/
 
 /** Shows a sample of the server's keys, and how many of its keys came from each shard in the last change. */
 const visuals = ({ context: server }: NodeState<State>): readonly ProtocolVisual[] => [
-  createCollectionRowVisual('keys', 'Keys', keyItems(server.disk)),
-  createCollectionRowVisual(
-    'origins',
-    'Keys by previous owner',
-    server.kind === 'controller' ? [] : originItems(server),
-  ),
+  createRowVisual('keys', 'Keys', keyItems(server.disk)),
+  createRowVisual('origins', 'Keys by previous owner', server.kind === 'controller' ? [] : originItems(server)),
 ]
 
-function keyItems({ rows, outgoing }: Disk): readonly CollectionVisualItem[] {
+function keyItems({ rows, outgoing }: Disk): readonly CollectionItem[] {
   const groups = [rows, ...Object.values(outgoing)]
   const numbered = Array.from({ length: MAX_SHOWN_KEYS }, (_, i) => [i + 1, `k${i + 1}`] as const)
   const custom = [
     ...new Set(groups.flatMap((group) => Object.keys(group).filter((key) => !INITIAL_KEY_PATTERN.test(key)))),
   ]
   const all = [...numbered, ...custom.slice(0, MAX_SHOWN_KEYS).map((key) => [key, key] as const)]
-  return all.flatMap(([at, key]): readonly CollectionVisualItem[] => {
+  return all.flatMap(([at, key]): readonly CollectionItem[] => {
     const row = groups.find((group) => group[key])?.[key]
     return row ? [keyItem(at, key, row, rows[key] !== undefined)] : []
   })
 }
 
-const keyItem = (at: number | string, key: string, { value, op }: Row, isServed: boolean): CollectionVisualItem => ({
+const keyItem = (at: number | string, key: string, { value, op }: Row, isServed: boolean): CollectionItem => ({
   at,
   text: key,
   state: isServed ? 'plain' : 'open',
@@ -61,7 +57,7 @@ const keyItem = (at: number | string, key: string, { value, op }: Row, isServed:
   ...(op !== undefined && { op }),
 })
 
-function originItems({ self, disk: { previous, rows } }: State): readonly CollectionVisualItem[] {
+function originItems({ self, disk: { previous, rows } }: State): readonly CollectionItem[] {
   const counts: Record<string, number> = {}
   for (const key of Object.keys(rows)) {
     const from = (previous && getShardForKey(previous, key)) ?? self

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import { getCollectionVisuals } from '../../../core/engine/testing/format-collection-items.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import { getCollectionVisuals } from '../../../core/engine/testing/collection-items.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart, restartAt } from '../testing/intervention-builders.ts'
 import { workloadReadOp, workloadWriteOp } from '../testing/scenario-builders.ts'
 import { protocol } from './protocol.ts'
-import { shardMapChangeAt, runShardingTestScenario, shardingTestScenario } from './testing/harness.ts'
+import { shardMapChangeAt, runShardingScenario, shardingTestScenario } from './testing/harness.ts'
 
 const ranges = { placement: 'ranges', keys: 12 } as const
 const read = (atMs: number, key: string, to: string) => workloadReadOp(atMs, { key, to })
@@ -15,7 +15,7 @@ const lostMove: Intervention = { atMs: 105, do: 'drop', from: 'n2', to: 'n5', ty
 
 describe('when a shard joins', () => {
   test('old owners hand over its keys and delete them after the acknowledgement', () => {
-    const run = runShardingTestScenario({ knobs: ranges, script: [join] })
+    const run = runShardingScenario({ knobs: ranges, script: [join] })
     expect(run.keyCounts(100)).toEqual([4, 4, 4, 0])
     expect(run.notes('joins', 'adopts', 'awaitsPart', 'takes', 'settled')).toEqual([
       'joins n1@101',
@@ -32,14 +32,14 @@ describe('when a shard joins', () => {
   })
 
   test('a key created by a client is shown with the initial keys', () => {
-    const run = runShardingTestScenario({ knobs: ranges, workload: [write(1, 'lamps', 'n2', 7)] })
+    const run = runShardingScenario({ knobs: ranges, workload: [write(1, 'lamps', 'n2', 7)] })
     const shown = ['n2', 'n3', 'n4'].flatMap((id) => getCollectionVisuals(protocol, run.node(id).state)[0]?.items ?? [])
     const initial = Array.from({ length: 12 }, (_, i) => `k${i + 1}`)
     expect(shown.map(({ text }) => text).toSorted()).toEqual([...initial, 'lamps'].toSorted())
   })
 
   test('a value migrates with its key, and other servers redirect to the new owner', () => {
-    const run = runShardingTestScenario({
+    const run = runShardingScenario({
       knobs: ranges,
       workload: [write(1, 'k1', 'n2', 7), read(300, 'k1', 'n2'), read(400, 'k1', 'n1')],
       script: [join],
@@ -49,7 +49,7 @@ describe('when a shard joins', () => {
   })
 
   test('a request to the new owner waits until the key has arrived', () => {
-    const run = runShardingTestScenario({
+    const run = runShardingScenario({
       knobs: { ...ranges, resendMs: 500 },
       workload: [write(1, 'k1', 'n2', 7), read(130, 'k1', 'n5')],
       script: [join, lostMove],
@@ -61,7 +61,7 @@ describe('when a shard joins', () => {
   test('the migration resumes after a crash of the controller, sender or receiver', () => {
     for (const node of ['n1', 'n2', 'n5']) {
       for (const atMs of [105, 115, 125, 135]) {
-        const run = runShardingTestScenario({ knobs: ranges, script: [join, ...crashAndRestart(atMs, node, 1000)] })
+        const run = runShardingScenario({ knobs: ranges, script: [join, ...crashAndRestart(atMs, node, 1000)] })
         expect([node, atMs, run.keyCounts(), run.server('n1').disk.unsettled]).toEqual([node, atMs, [2, 4, 4, 2], []])
       }
     }
@@ -69,12 +69,12 @@ describe('when a shard joins', () => {
 })
 
 test('moves between old shards are narrated separately', () => {
-  const run = runShardingTestScenario({ knobs: { placement: 'modulo', keys: 100 }, script: [join] })
+  const run = runShardingScenario({ knobs: { placement: 'modulo', keys: 100 }, script: [join] })
   expect([run.notes('trades').length, run.notes('takes').length]).toEqual([6, 3])
 })
 
 test('a leaving shard hands all its keys to the remaining shards', () => {
-  const run = runShardingTestScenario({
+  const run = runShardingScenario({
     knobs: { placement: 'directory', keys: 200 },
     script: [shardMapChangeAt(101, 'leave', 'n3')],
   })
@@ -83,7 +83,7 @@ test('a leaving shard hands all its keys to the remaining shards', () => {
 })
 
 test('rejects concurrent changes, invalid changes and removal of the last shard', () => {
-  const run = runShardingTestScenario({
+  const run = runShardingScenario({
     knobs: { ...ranges, shards: 2 },
     script: [
       shardMapChangeAt(101, 'join', 'n4'),
@@ -101,7 +101,7 @@ test('rejects concurrent changes, invalid changes and removal of the last shard'
 })
 
 test('a new placement takes effect only on `remap`', () => {
-  const run = runShardingTestScenario({
+  const run = runShardingScenario({
     knobs: { placement: 'modulo', keys: 100 },
     script: [{ atMs: 51, do: 'set', knob: 'placement', value: 'ring' }, shardMapChangeAt(101, 'remap')],
   })
@@ -111,7 +111,7 @@ test('a new placement takes effect only on `remap`', () => {
 })
 
 test('a shard that crashes on a full disk finishes the migration after a restart', () => {
-  const run = runShardingTestScenario({
+  const run = runShardingScenario({
     knobs: ranges,
     script: [
       join,

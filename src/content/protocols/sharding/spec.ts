@@ -1,4 +1,4 @@
-import { untrustedInputLimits } from '../../../core/engine/input-limits.ts'
+import { untrustedInputLimits } from '../../../core/engine/scenario/input-limits.ts'
 import type { Value } from '../../../core/engine/protocol.ts'
 import { defineSpec, message } from '../../../core/protocol-kit/spec.ts'
 import type { ConfigOf, EventOf, MessageOf } from '../../../core/protocol-kit/spec.ts'

@@ -1,5 +1,5 @@
 import { msToMicros, type MessageLabel, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { sampleUniform, sampleUniformPerId } from '../../../core/engine/random.ts'
+import { sampleUniform, sampleUniformPerId } from '../../../core/engine/primitives/random.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers, indexOfMember, type ClusterMember } from '../../../core/protocol-kit/quorum.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'

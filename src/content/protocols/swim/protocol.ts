@@ -1,8 +1,8 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { Invariant, Metric, Micros, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { falseSuspicionMetric } from '../../../core/protocol-kit/failure-detection-metrics.ts'
 import { indexOfMember } from '../../../core/protocol-kit/quorum.ts'
 import { sum } from '../../../lib/lists.ts'
@@ -182,12 +182,12 @@ const view = ({ context }: NodeState<State>): NodeRoleDisplay => ({
 })
 
 function visuals({ context: { changedEntries } }: NodeState<State>): readonly ProtocolVisual[] {
-  const items = Object.entries(changedEntries).flatMap(([id, { is }]): CollectionVisualItem[] => {
+  const items = Object.entries(changedEntries).flatMap(([id, { is }]): CollectionItem[] => {
     if (is === 'alive') return []
     const claim = is === 'suspect' ? `suspects that ${id} has failed` : `has marked ${id} as dead`
     return [{ at: id, text: id, state: is === 'suspect' ? 'uncertain' : 'out', description: `This node ${claim}.` }]
   })
-  return [createCollectionRowVisual('dead', 'Suspected or dead', items)]
+  return [createRowVisual('dead', 'Suspected or dead', items)]
 }
 
 /** Das, Gupta & Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol", 2002. */

@@ -1,25 +1,25 @@
 import { describe, expect, test } from 'vitest'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runTestScenario, type TestRun } from '../../../core/engine/testing/test-run.ts'
-import type { WorldSnapshot } from '../../../core/engine/world-snapshot-types.ts'
-import { encodeLinkFormatA } from '../../../runtime/share-link/run-link.ts'
-import { FaultSearchTrialRunner, SIM_STEPS_PER_CPU_SECOND } from '../../../runtime/fault-search/trial-runner.ts'
-import { violatesCheck } from '../../../runtime/fault-search/violation-attribution.ts'
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
+import { encodeLinkFormatA } from '../../../runtime/link/run-link.ts'
+import { TrialRunner, SIM_STEPS_PER_CPU_SECOND } from '../../../runtime/fault-search/trial-runner.ts'
+import { violatesCheck } from '../../../runtime/fault-search/attribution.ts'
 import { shrinkScenario } from '../../../runtime/fault-search/shrink.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import type { WaivedChecksGetter } from './waived-checks.ts'
-import { runScenarioWithChecks } from './run-scenario-with-checks.ts'
+import { runScenarioWithChecks } from './checked-run.ts'
 import { createRandomFaultScenario, type RandomScenarioOverrides } from './random-faults.ts'
-import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
-import { unlimitedRunBudget } from '../../../core/engine/run-budget.ts'
+import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
+import { unlimitedRunBudget } from '../../../core/engine/run/budget.ts'
 
 /** The number of random seeds to test. Set `SEEDS` and `FIRST_SEED` in the environment to run others. */
 const SEEDS = Number(process.env['SEEDS'] ?? 30)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
 const MAX_FAILURES = 3
 
-export interface FaultToleranceTestOptions {
+export interface FaultTestOptions {
   readonly protocol: Protocol
   /** Returns overrides for the default random scenario (see `random-faults.ts`). */
   readonly overrides?: (rng: KeyedRng) => RandomScenarioOverrides
@@ -39,7 +39,7 @@ export interface FaultTestRun {
   readonly replay: () => TestRun
 }
 
-interface FaultToleranceOptions extends FaultToleranceTestOptions {
+interface FaultToleranceOptions extends FaultTestOptions {
   /** The fraction of the default number of seeds to run. Defaults to 1. */
   readonly seedFraction?: number
   /** Seeds that once exposed a bug, each with a description. These always run. */
@@ -100,7 +100,7 @@ export function defineFaultToleranceTests(
 }
 
 function runSeed(
-  { protocol, overrides, checks = [], allowUndecided, getWaivedChecks }: FaultToleranceTestOptions,
+  { protocol, overrides, checks = [], allowUndecided, getWaivedChecks }: FaultTestOptions,
   seed: number,
 ) {
   const scenario = createRandomFaultScenario(protocol, seed, overrides)
@@ -141,7 +141,7 @@ export function shrinkFaultScenario(
   check: string,
   getWaivedChecks?: WaivedChecksGetter,
 ): Scenario {
-  const runner = new FaultSearchTrialRunner(protocol)
+  const runner = new TrialRunner(protocol)
   const reproduces = (candidate: Scenario) =>
     runner.stepsUsed < 10 * SIM_STEPS_PER_CPU_SECOND &&
     violatesCheck(runner, candidate, check) === true &&

@@ -1,12 +1,12 @@
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { createKeyedRng, type KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import { createKeyedRng, type KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import {
   restrictFaultsToSystemModel,
   restrictNetworkToSystemModel,
   getRandomByzantineStrategies,
-} from '../../../core/engine/random-faults.ts'
-import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
-import type { NetworkSpec, WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
+} from '../../../core/engine/faults/random-faults.ts'
+import { resolveInitialConfig } from '../../../core/engine/plan.ts'
+import type { NetworkSpec, WorkloadOpSpec, Scenario } from '../../../core/engine/scenario/schema.ts'
 import { createRandomFaultScript } from '../../../core/engine/testing/random-fault-script.ts'
 import { clusterTestScenario } from './scenario-builders.ts'
 

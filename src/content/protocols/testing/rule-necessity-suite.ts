@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { clusterTestScenario } from './scenario-builders.ts'
-import { runScenarioWithChecks } from './run-scenario-with-checks.ts'
+import { runScenarioWithChecks } from './checked-run.ts'
 import { createRandomFaultScenario } from './random-faults.ts'
-import type { FaultToleranceTestOptions } from './fault-tolerance-suite.ts'
+import type { FaultTestOptions } from './fault-tolerance-suite.ts'
 
 /** A seed that causes a violation, the check that must detect it, and any scenario overrides. */
 interface ViolationCase extends Partial<Scenario> {
@@ -19,7 +19,7 @@ const MAX_SEEDS_SEARCHED = 500
  * faults, and must fail once a safety rule is off or a setting is changed. A failing test suggests a better seed.
  */
 export function defineRuleNecessityTests(
-  { protocol, overrides }: FaultToleranceTestOptions,
+  { protocol, overrides }: FaultTestOptions,
   cases: Readonly<Record<string, ViolationCase>>,
 ): void {
   describe('random faults cause a violation without', () => {

@@ -1,7 +1,7 @@
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import { resolveInitialConfig } from '../../../core/engine/run-plan.ts'
-import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario-schema.ts'
+import { resolveInitialConfig } from '../../../core/engine/plan.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../core/engine/scenario/schema.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 
 /**

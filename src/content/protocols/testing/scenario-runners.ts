@@ -1,6 +1,6 @@
-import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
+import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
 import type { Protocol } from '../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { getCostOfFix, runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { getViolatedCheckIds } from './scenario-builders.ts'
 

@@ -1,5 +1,9 @@
 import { microsToMs, msToMicros, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
-import { matchesRowPredicate, parseRowPredicate, type RowPredicate } from '../../../core/engine/row-predicate.ts'
+import {
+  matchesRowPredicate,
+  parseRowPredicate,
+  type RowPredicate,
+} from '../../../core/engine/protocol/row-predicate.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import {
   advance,

@@ -1,5 +1,5 @@
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import { isolationLevels, type IsolationLevel } from './spec.ts'
 import { randomTxnTestSettings } from './testing/random-transactions.ts'
@@ -13,7 +13,7 @@ const checkIds: Readonly<Record<IsolationLevel, string>> = {
   serializable: 'serializable',
 }
 
-const optionsFor = (level: IsolationLevel): FaultToleranceTestOptions => ({
+const optionsFor = (level: IsolationLevel): FaultTestOptions => ({
   protocol,
   checks: [checkIds[level]],
   overrides: (rng) => randomTxnTestSettings(rng, level),

@@ -1,16 +1,16 @@
 import { expect } from 'vitest'
 import { testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
-import { readThirdPartyTestData } from '../../../testing/test-data.ts'
+import { readTestData } from '../../../testing/test-data.ts'
 import type { IsolationLevel, MicroOp } from './spec.ts'
 import { runIsolationScenario, type IsolationTestRun } from './testing/harness.ts'
 import {
-  getHermitageWrittenRowFilter,
+  getWrittenRowFilter,
   buildHermitageSchedule,
-  parseHermitageExpectedRows,
+  parseExpectedRows,
   HERMITAGE_STEP_MS,
 } from './testing/hermitage-schedules.ts'
 import type { HermitageSqlTestCase, ScheduledSqlStatement } from './testing/hermitage-schedules.ts'
-import { getSqlAnomalyTestCases } from './testing/sql-anomaly-test-cases.ts'
+import { getAnomalyCases } from './testing/sql-anomalies.ts'
 
 /** Each level must allow the same anomalies, and block and abort at the same statements, as the database it models. */
 
@@ -25,7 +25,7 @@ const levelMappings: readonly (readonly [IsolationLevel, db: string, dbLevel: st
 for (const [level, db, dbLevel, count] of levelMappings) {
   const loadHermitage = () => {
     const all: readonly (HermitageSqlTestCase & { db: string; level: string; sentence: string })[] = JSON.parse(
-      readThirdPartyTestData('isolation/hermitage.json'),
+      readTestData('isolation/hermitage.json'),
     )
     const cases = all.filter((testCase) => testCase.db === db && testCase.level === dbLevel)
     expect(cases, `schedules for ${db} ${dbLevel} in hermitage.json`).toHaveLength(count)
@@ -34,7 +34,7 @@ for (const [level, db, dbLevel, count] of levelMappings) {
 
   testOwnAndThirdPartyCases(
     `${level} behaves like ${db} ${dbLevel}`,
-    getSqlAnomalyTestCases(level),
+    getAnomalyCases(level),
     loadHermitage,
     (testCase) => {
       const { workload, sent } = buildHermitageSchedule(testCase)
@@ -48,9 +48,9 @@ for (const [level, db, dbLevel, count] of levelMappings) {
       expect(stepsWithNote('waits').length > 0).toBe(testCase.blocks)
       expect(stepsWithNote('abortsChanged', 'abortsPivot', 'abortsDeadlock')).toEqual(stepsWith(/ERROR/))
       expect(stepsWith(/ERROR/).length > 0).toBe(testCase.aborts)
-      const isCovered = getHermitageWrittenRowFilter(testCase)
+      const isCovered = getWrittenRowFilter(testCase)
       for (const statement of sent) {
-        const expected = parseHermitageExpectedRows(statement.note)
+        const expected = parseExpectedRows(statement.note)
         if (!expected) continue
         const actual = getReadRows(run, statement).filter(([key]) => isCovered(key))
         expect(actual, `the statement at ${statement.atMs} ms`).toEqual(expected)

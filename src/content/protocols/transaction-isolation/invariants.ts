@@ -1,5 +1,5 @@
 import { microsToMs, type Invariant, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/define-protocol.ts'
+import { serverOnlyInvariant, serverOnlyMetric } from '../../../core/protocol-kit/definition.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import type { ClientState } from './client.ts'
 import type { State } from './database.ts'

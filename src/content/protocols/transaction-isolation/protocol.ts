@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 import type { NodeRoleDisplay, NodeState, ReplicaEntry } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type { CollectionVisualItem, ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { createNodeKind } from '../../../core/protocol-kit/node-kind.ts'
 import { session, type ClientState } from './client.ts'
 import { database, getLatestCommittedVersion, isActive } from './database.ts'
@@ -23,13 +23,10 @@ function view({ context }: NodeState<State>): NodeRoleDisplay {
 function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
   const rows = Object.entries(context.versions).toSorted(([a], [b]) => (a < b ? -1 : 1))
   const txns = [...context.finished.map(finishedTxnItem), ...context.txns.filter(isActive).map(activeTxnItem)]
-  return [
-    createCollectionRowVisual('rows', 'Rows', rows.map(rowItem)),
-    createCollectionRowVisual('transactions', 'Transactions', txns),
-  ]
+  return [createRowVisual('rows', 'Rows', rows.map(rowItem)), createRowVisual('transactions', 'Transactions', txns)]
 }
 
-function rowItem([key, row]: readonly [string, State['versions'][string]]): CollectionVisualItem {
+function rowItem([key, row]: readonly [string, State['versions'][string]]): CollectionItem {
   const text = formatRowValue(getLatestCommittedVersion(row)?.value ?? null)
   const open = row.findLast((version) => version.committedAt === null)
   if (!open) return { at: key, text, state: 'confirmed', description: `${key} is ${text}.` }
@@ -38,12 +35,12 @@ function rowItem([key, row]: readonly [string, State['versions'][string]]): Coll
   return { at: key, text: `${text}→${next}?`, state: 'open', description, op: open.op }
 }
 
-function finishedTxnItem({ number, op, committed }: FinishedTxn): CollectionVisualItem {
+function finishedTxnItem({ number, op, committed }: FinishedTxn): CollectionItem {
   const text = committed ? 'committed' : 'rolled back'
   return { at: `T${number}`, text, state: committed ? 'confirmed' : 'out', description: `T${number}: ${text}.`, op }
 }
 
-function activeTxnItem({ number, op, client, waiting, locks, doomed }: Transaction): CollectionVisualItem {
+function activeTxnItem({ number, op, client, waiting, locks, doomed }: Transaction): CollectionItem {
   const key = waiting?.remainingKeys[0]
   const text = key !== undefined ? `waiting for ${key}` : doomed ? 'must abort' : 'open'
   const lockText = locks.length === 0 ? '' : ` Locks held: ${locks.join(', ')}.`

@@ -1,5 +1,5 @@
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
-import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
+import type { StateTable, StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
 import { describeKnowledge, getMessageName, getMissingMessages } from './protocol.ts'
 import type { Config, Message, MessageEvent, State } from './protocol.ts'
 

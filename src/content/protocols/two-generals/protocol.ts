@@ -7,10 +7,10 @@ import type {
   NodeState,
   RunStepReducer,
 } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual, type ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual, type ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
-import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 
 /** Message 1 is ATTACK, and message i + 1 is ACK i. `sentAt` identifies messages that are left from an earlier night. */
@@ -309,7 +309,7 @@ const view = ({ leaf }: NodeState<State>): NodeRoleDisplay => ({
 })
 
 const visuals = ({ context: { due, received } }: NodeState<State>): readonly ProtocolVisual[] => [
-  createCollectionRowVisual(
+  createRowVisual(
     'received',
     'Messages received',
     due.filter((number) => number <= received).map((number) => ({ text: getMessageName(number) })),

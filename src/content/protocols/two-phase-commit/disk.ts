@@ -5,7 +5,7 @@ import {
   chunkedListTruncate,
   emptyChunkedList,
   type ChunkedList,
-} from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { PreDecision } from './spec.ts'
 

@@ -1,8 +1,8 @@
 import { expect } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { defineRuleNecessityTests } from '../testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { protocol } from './protocol.ts'
 import type { State } from './two-phase.ts'
 
@@ -10,7 +10,7 @@ const FAULTS_UNTIL_MS = 4000
 const BANKS = ['n2', 'n3', 'n4', 'n5']
 
 /** Three clients transfer money between four banks. */
-const options: FaultToleranceTestOptions = {
+const options: FaultTestOptions = {
   protocol,
   overrides: () => ({
     nodes: 1 + BANKS.length,

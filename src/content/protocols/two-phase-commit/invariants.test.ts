@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAt } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { bankTransferScenario, createDropTxnDecisionFault } from './testing/transfer-scenario.ts'
+import { bankTransferScenario, dropDecisionTo } from './testing/transfer-scenario.ts'
 
 /** Timeline: both banks vote yes at 112 ms, the coordinator commits at 122 ms, and the banks learn of it at 132 ms. */
 const checkInvariants = (script: readonly Intervention[], rulesOff: readonly string[] = []) => {
@@ -17,7 +17,7 @@ test('both invariants are undecided while a crashed bank has yet to apply a comm
 })
 
 test('if both banks abort a committed transfer, atomicity holds but durability does not', () => {
-  const script = [createDropTxnDecisionFault('n2'), createDropTxnDecisionFault('n3'), crashAt(200, 'n1')]
+  const script = [dropDecisionTo('n2'), dropDecisionTo('n3'), crashAt(200, 'n1')]
   expect(checkInvariants(script, ['yes-is-binding'])).toEqual([true, false])
   // A crashed bank that voted yes could still commit, so atomicity is undecided.
   const crash = crashAt(125, 'n2')

@@ -5,10 +5,10 @@ import {
   chunkedListSlice,
   emptyChunkedList,
   type ChunkedList,
-} from '../../../core/engine/chunked-list.ts'
+} from '../../../core/engine/primitives/chunked-list.ts'
 import { microsToMs, type Invariant, type Metric, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
-import { getMessagesSentInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { sum } from '../../../lib/lists.ts'
 import { omit } from '../../../lib/omit.ts'
 import { findAddedRecords, findRecord } from './disk.ts'

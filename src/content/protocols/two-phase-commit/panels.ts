@@ -1,14 +1,14 @@
 import { microsToMs } from '../../../core/engine/protocol.ts'
-import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/pseudocode-types.ts'
+import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type {
   MessageCardField,
   MessageComplexity,
   StateTable,
   StateTableCell,
-} from '../../../core/engine/state-table-types.ts'
-import type { StateTableDefinition, StateTableInput } from '../../../core/engine/state-table-types.ts'
+} from '../../../core/engine/protocol/state-tables.ts'
+import type { StateTableDefinition, StateTableInput } from '../../../core/engine/protocol/state-tables.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
-import { getNotesEmittedInStep } from '../../../core/protocol-kit/read-step-effects.ts'
+import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { findRecord, getRecentRecords, getTxnsInCurrentBlock, MAX_SHOWN_TXNS } from './disk.ts'
 import { formatChange, type Config, type Message, type On } from './spec.ts'
 import type { ThreePhaseCoordinatorState } from './three-phase.ts'

@@ -1,13 +1,9 @@
-import { chunkedListLast } from '../../../core/engine/chunked-list.ts'
+import { chunkedListLast } from '../../../core/engine/primitives/chunked-list.ts'
 import type { NodeBootInfo, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
-import { createCollectionRowVisual } from '../../../core/engine/protocol-visuals.ts'
-import type {
-  CollectionItemStatus,
-  CollectionVisualItem,
-  ProtocolVisual,
-} from '../../../core/engine/protocol-visuals.ts'
-import type { SystemAssumptions } from '../../../core/engine/system-model.ts'
-import { defineProtocol } from '../../../core/protocol-kit/define-protocol.ts'
+import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { CollectionItemStatus, CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import type { SystemAssumptions } from '../../../core/engine/protocol/system-model.ts'
+import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
 import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { findRecord, getRecentRecords, getTxnsInCurrentBlock, MAX_SHOWN_TXNS, type Disk } from './disk.ts'
@@ -58,17 +54,17 @@ function viewThreePhaseParticipant(path: string, { prepared, outcomes, balance }
 /** Draws a server's transactions and, for a bank, its balance and its countdown while it awaits a decision. */
 function visuals({ context: server, leaf }: NodeState<State>): readonly ProtocolVisual[] {
   if (server.kind === 'coordinator')
-    return [createCollectionRowVisual('transactions', 'Transactions', getCoordinatorItems(server))]
+    return [createRowVisual('transactions', 'Transactions', getCoordinatorItems(server))]
   const hasCountdown = server.disk.prepared && (leaf.path === 'inDoubt' || leaf.path === 'booting')
   return [
-    createCollectionRowVisual('transactions', 'Transactions', getParticipantItems(server)),
+    createRowVisual('transactions', 'Transactions', getParticipantItems(server)),
     ...getAccountVisuals(server),
     ...(hasCountdown ? [IN_DOUBT_COUNTDOWN] : []),
   ]
 }
 
 /** Returns an item for each recent transaction that the coordinator knows. After a crash, it knows only committed ones. */
-function getCoordinatorItems({ disk, voting }: StateOf<Coordinator>): readonly CollectionVisualItem[] {
+function getCoordinatorItems({ disk, voting }: StateOf<Coordinator>): readonly CollectionItem[] {
   const known = [
     ...getRecentRecords(disk.commits).map(({ txn }) => txn),
     ...getTxnsInCurrentBlock(disk.lastTxn),
@@ -84,7 +80,7 @@ function getCoordinatorItems({ disk, voting }: StateOf<Coordinator>): readonly C
 }
 
 /** Returns one item per recent transaction at this bank: finished, or prepared and in doubt. */
-function getParticipantItems({ disk: { outcomes, prepared } }: State): readonly CollectionVisualItem[] {
+function getParticipantItems({ disk: { outcomes, prepared } }: State): readonly CollectionItem[] {
   const ended = getRecentRecords(outcomes).map(({ txn, change, committed }) =>
     toLegItem(txn, change, committed ? 'confirmed' : 'out'),
   )
@@ -92,10 +88,10 @@ function getParticipantItems({ disk: { outcomes, prepared } }: State): readonly 
   return [...ended, ...open].toSorted((a, b) => Number(a.at) - Number(b.at))
 }
 
-const toLegItem = (txn: number, change: number, state: CollectionItemStatus): CollectionVisualItem =>
+const toLegItem = (txn: number, change: number, state: CollectionItemStatus): CollectionItem =>
   toTxnItem(txn, formatChange(change), state, `Transaction ${txn}, ${formatChange(change)}`)
 
-function toTxnItem(at: number, text: string, state: CollectionItemStatus, subject: string): CollectionVisualItem {
+function toTxnItem(at: number, text: string, state: CollectionItemStatus, subject: string): CollectionItem {
   const outcome = state === 'confirmed' ? 'committed' : state === 'out' ? 'aborted' : 'undecided'
   return { at, text, state, description: `${subject}: ${outcome}.` }
 }
@@ -114,9 +110,7 @@ function getAccountVisuals({ disk: { balance, prepared } }: State): readonly Pro
   const lockStatus = prepared ? `locked by transaction ${prepared.txn}` : 'not locked'
   const state = prepared ? 'uncertain' : 'plain'
   return [
-    createCollectionRowVisual('account', 'Accounts', [
-      { at: 'balance', text, state, description: `${text}, ${lockStatus}.` },
-    ]),
+    createRowVisual('account', 'Accounts', [{ at: 'balance', text, state, description: `${text}, ${lockStatus}.` }]),
   ]
 }
 

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
-import { bankTransferScenario, createDropTxnDecisionFault } from './testing/transfer-scenario.ts'
+import { bankTransferScenario, dropDecisionTo } from './testing/transfer-scenario.ts'
 
 test.each([
-  ['yes-is-binding', [createDropTxnDecisionFault('n3'), ...crashAndRestart(200, 'n1', 9000)]],
+  ['yes-is-binding', [dropDecisionTo('n3'), ...crashAndRestart(200, 'n1', 9000)]],
   // The coordinator has lost the commit when n3 asks for the outcome.
-  ['verdict-is-durable', [createDropTxnDecisionFault('n3'), ...crashAndRestart(200, 'n1', 3000)]],
+  ['verdict-is-durable', [dropDecisionTo('n3'), ...crashAndRestart(200, 'n1', 3000)]],
   // n3 forgets its yes vote and skips the committed transfer.
   ['vote-is-durable', crashAndRestart(115, 'n3', 125)],
 ])('violates atomicity only with `%s` off', (rule, script) => {

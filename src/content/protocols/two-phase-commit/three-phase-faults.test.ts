@@ -1,5 +1,5 @@
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { KeyedRng } from '../../../core/engine/keyed-rng.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { KeyedRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import { defineFaultToleranceTests, type FaultTestRun } from '../testing/fault-tolerance-suite.ts'
 import type { RandomScenarioOverrides } from '../testing/random-faults.ts'
 import { protocol } from './protocol.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { crashAndRestart, crashAt, healAt, partitionNetworkAt, restartAt } from '../testing/intervention-builders.ts'
 import { expectViolationWithoutRule } from '../testing/rule-necessity-suite.ts'
 import { findViolatedChecks } from '../testing/scenario-builders.ts'
@@ -9,11 +9,11 @@ import {
   createThreePhaseScenario,
   getTestBankIds,
 } from './testing/three-phase-scenario.ts'
-import { bankTransferScenario, runTwoPhaseTransferTest } from './testing/transfer-scenario.ts'
+import { bankTransferScenario, runTransfer } from './testing/transfer-scenario.ts'
 
 /** Returns each bank's state at a time, such as `committed aborted uncertain`. A crashed bank is `down`. */
 function getBankStates(fields: Partial<Scenario>, ms?: number): string {
-  const run = runTwoPhaseTransferTest(fields)
+  const run = runTransfer(fields)
   return getTestBankIds(Number(fields.nodes) - 1)
     .map((id) => (run.node(id, ms).state.up === 'down' ? 'down' : run.view(id, ms).label))
     .join(' ')
@@ -23,7 +23,7 @@ test.each([2, 3, 4, 7])(
   'with %i participants, it takes 2N more messages and 2T more than two-phase commit',
   (banks) => {
     const costs = ['two-phase', 'three-phase'].map((algorithm) => {
-      const run = runTwoPhaseTransferTest(createThreePhaseScenario(banks, [], { algorithm }))
+      const run = runTransfer(createThreePhaseScenario(banks, [], { algorithm }))
       const { request: _, response: __, ...counts } = Object.fromEntries(run.worldAt(2000).sentByType)
       return [counts, run.notes('obeysCommit')[0]]
     })
@@ -73,9 +73,7 @@ describe('the termination protocol', () => {
   })
 
   test('runs on the lowest running participant', () => {
-    const run = runTwoPhaseTransferTest(
-      createThreePhaseScenario(4, [crashCoordinatorMidBroadcast(125), crashAt(130, 'n2')]),
-    )
+    const run = runTransfer(createThreePhaseScenario(4, [crashCoordinatorMidBroadcast(125), crashAt(130, 'n2')]))
     expect(run.notes('takesOver')).toEqual(['takesOver n3@512'])
   })
 
@@ -84,7 +82,7 @@ describe('the termination protocol', () => {
     [['n3'], 'ok'],
   ])('a restarted coordinator whose PRE-COMMIT reached %j reports the participants’ decision', (reaching, outcome) => {
     const script = [crashCoordinatorMidBroadcast(125, ...reaching), restartAt(150, 'n1')]
-    expect(runTwoPhaseTransferTest(createThreePhaseScenario(2, script)).outcomes()).toEqual([outcome])
+    expect(runTransfer(createThreePhaseScenario(2, script)).outcomes()).toEqual([outcome])
   })
 })
 

@@ -1,4 +1,4 @@
-import { chunkedListAt } from '../../../core/engine/chunked-list.ts'
+import { chunkedListAt } from '../../../core/engine/primitives/chunked-list.ts'
 import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
 import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'

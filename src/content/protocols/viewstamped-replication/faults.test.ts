@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { defineFaultToleranceTests, type FaultToleranceTestOptions } from '../testing/fault-tolerance-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '../testing/fault-tolerance-suite.ts'
 import { crashAndRestart } from '../testing/intervention-builders.ts'
 import { protocol } from './protocol.ts'
 
@@ -7,7 +7,7 @@ import { protocol } from './protocol.ts'
 const knobs = { commitIntervalMs: 60, viewChangeTimeoutMs: 130, clientTimeoutMs: 120 }
 const LAST_WRITE = { do: 'op', client: 'c1', op: 'write', key: 'last', value: 1 } as const
 
-const options: FaultToleranceTestOptions = {
+const options: FaultTestOptions = {
   protocol,
   checks: ['linearizable', 'acked-writes-survive', 'replicas-return-to-normal'],
   overrides: ({ pick }) => ({

@@ -107,7 +107,7 @@ export const levelsForbiddingAnomaly: Readonly<Record<AnomalyType, readonly Isol
 /** Builds the optional `at` field of an anomaly: `{ at }`, or `{}` if `at` is infinite. */
 export const optionalAnomalyTime = (at: number): { readonly at?: number } => (at < Infinity ? { at } : {})
 
-export function sortAnomaliesBySeverity(anomalies: readonly IsolationAnomaly[]): readonly IsolationAnomaly[] {
+export function sortBySeverity(anomalies: readonly IsolationAnomaly[]): readonly IsolationAnomaly[] {
   const ranks = new Map(Object.keys(levelsForbiddingAnomaly).map((type, rank) => [type, rank]))
   const rank = ({ type }: IsolationAnomaly): number => ranks.get(type) ?? 0
   const at = (anomaly: IsolationAnomaly): number => anomaly.at ?? Number.MAX_VALUE
@@ -121,7 +121,7 @@ export const groupAnomaliesByType = (
 ]
 
 /** Returns the isolation levels that the anomalies violate directly, without the stronger ones. */
-export function getViolatedIsolationLevels(anomalies: readonly IsolationAnomaly[]): readonly IsolationLevel[] {
+export function getViolatedLevels(anomalies: readonly IsolationAnomaly[]): readonly IsolationLevel[] {
   return anomalies.flatMap(({ type, cycleType, levels = levelsForbiddingAnomaly[type] }) => [
     ...levels,
     ...(cycleType === undefined ? [] : levelsForbiddingAnomaly[cycleType]),

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Value } from '../../engine/protocol.ts'
-import type { HistoryCall, OperationHistory } from '../history.ts'
-import { satisfiesIsolationLevel, checkIsolation } from './check-isolation.ts'
+import type { HistoryCall, OperationHistory } from '../history/history.ts'
+import { satisfiesIsolationLevel, checkIsolation } from './check.ts'
 import { hasSerialOrder } from './testing/brute-force.ts'
 import { generateTxnHistory, type RandomTxnPlan, type ReadResultCorruption } from './testing/random-histories.ts'
 

@@ -1,8 +1,8 @@
 import { expect } from 'vitest'
 import { testOwnAndThirdPartyCases } from '../../../testing/third-party-cases.ts'
-import { readThirdPartyTestData } from '../../../testing/test-data.ts'
-import type { OperationHistory } from '../history.ts'
-import { satisfiesIsolationLevel, checkIsolation } from './check-isolation.ts'
+import { readTestData } from '../../../testing/test-data.ts'
+import type { OperationHistory } from '../history/history.ts'
+import { satisfiesIsolationLevel, checkIsolation } from './check.ts'
 import { isolationLevels, type IsolationLevel } from './levels.ts'
 import { parseElleNotation, txnsInOneSession, type TestTxnSpec } from './testing/elle-notation.ts'
 
@@ -65,7 +65,7 @@ interface Expectation {
 }
 
 function loadElle(): readonly Expectation[] {
-  const cases: readonly Case[] = JSON.parse(readThirdPartyTestData('isolation/elle-cases.json')).cases
+  const cases: readonly Case[] = JSON.parse(readTestData('isolation/elle-cases.json')).cases
   expect(cases, 'cases in elle-cases.json').toHaveLength(23)
   return cases.map((testCase) => {
     // Some cases name an anomaly and no level.

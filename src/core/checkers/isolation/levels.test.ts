@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { cycleAnomalyFamilies, levelsForbiddingAnomaly, type AnomalyType } from './anomalies.ts'
-import { isIsolationLevelRuledOut, impliesIsolationLevel, isolationLevels, getWeakestRuledOutLevels } from './levels.ts'
+import { isLevelRuledOut, impliesIsolationLevel, isolationLevels, getWeakestRuledOutLevels } from './levels.ts'
 
 /** Returns true if every level that forbids `anomaly` also forbids `other`. */
 const isForbiddenWith = (anomaly: AnomalyType, other: AnomalyType): boolean =>
-  levelsForbiddingAnomaly[anomaly].every((level) => isIsolationLevelRuledOut(level, levelsForbiddingAnomaly[other]))
+  levelsForbiddingAnomaly[anomaly].every((level) => isLevelRuledOut(level, levelsForbiddingAnomaly[other]))
 
 describe('isolation level hierarchy', () => {
   it('strict serializability is the strongest level and read uncommitted the weakest', () => {
@@ -29,8 +29,8 @@ describe('isolation level hierarchy', () => {
   })
 
   it('ruling out a level also rules out the stronger levels', () => {
-    expect(isIsolationLevelRuledOut('strict-serializable', ['read-committed'])).toBe(true)
-    expect(isIsolationLevelRuledOut('read-uncommitted', ['read-committed'])).toBe(false)
+    expect(isLevelRuledOut('strict-serializable', ['read-committed'])).toBe(true)
+    expect(isLevelRuledOut('read-uncommitted', ['read-committed'])).toBe(false)
     expect(getWeakestRuledOutLevels(['serializable', 'repeatable-read', 'read-atomic', 'repeatable-read'])).toEqual([
       'read-atomic',
       'repeatable-read',
@@ -42,12 +42,12 @@ describe('isolation level hierarchy', () => {
       (name) => !isForbiddenWith(name, `${name}-item`),
     )
     expect(mismatches).toEqual([])
-    expect(isIsolationLevelRuledOut('repeatable-read', levelsForbiddingAnomaly.G2)).toBe(false)
+    expect(isLevelRuledOut('repeatable-read', levelsForbiddingAnomaly.G2)).toBe(false)
   })
 
   it('strict serializability forbids every anomaly; time-based cycles rule out fewer levels', () => {
     const all = Object.values(levelsForbiddingAnomaly)
-    expect(all.filter((levels) => !isIsolationLevelRuledOut('strict-serializable', levels))).toEqual([])
+    expect(all.filter((levels) => !isLevelRuledOut('strict-serializable', levels))).toEqual([])
     const mismatches = cycleAnomalyFamilies
       .flat()
       .filter(

@@ -37,7 +37,7 @@ export const isolationLevels = Object.keys(weakerLevels) as readonly IsolationLe
 export const impliesIsolationLevel = (level: IsolationLevel, other: IsolationLevel): boolean =>
   level === other || weakerLevels[level].some((lower) => impliesIsolationLevel(lower, other))
 
-export const isIsolationLevelRuledOut = (level: IsolationLevel, ruledOut: readonly IsolationLevel[]): boolean =>
+export const isLevelRuledOut = (level: IsolationLevel, ruledOut: readonly IsolationLevel[]): boolean =>
   ruledOut.some((weaker) => impliesIsolationLevel(level, weaker))
 
 export const getWeakestRuledOutLevels = (ruledOut: readonly IsolationLevel[]): readonly IsolationLevel[] =>
@@ -48,4 +48,4 @@ export const getWeakestRuledOutLevels = (ruledOut: readonly IsolationLevel[]): r
 
 /** Returns the isolation levels that are not in `ruledOut` but are stronger than a level in it. */
 export const getIndirectlyRuledOutLevels = (ruledOut: readonly IsolationLevel[]): readonly IsolationLevel[] =>
-  isolationLevels.filter((level) => !ruledOut.includes(level) && isIsolationLevelRuledOut(level, ruledOut))
+  isolationLevels.filter((level) => !ruledOut.includes(level) && isLevelRuledOut(level, ruledOut))

@@ -1,11 +1,11 @@
 import type { Value } from '../../engine/protocol.ts'
 import { optionalAnomalyTime, type IsolationAnomaly } from './anomalies.ts'
-import { getListReadOutput, type ObservedListElement } from './list-version-order.ts'
-import { getTxnEndTimeOrZero } from './possibly-committed-writes.ts'
-import type { InternallyInconsistentRead } from './observed-reads.ts'
+import { getListReadOutput, type ObservedListElement } from './versions/list-order.ts'
+import { getTxnEndTimeOrZero } from './versions/unaborted-writes.ts'
+import type { InconsistentRead } from './versions/observed-reads.ts'
 import { toComparableValueKey } from './transactions.ts'
-import type { TxnHistoryIndex } from './txn-history-index.ts'
-import { describePredicateRead, formatTxnValue } from './strings.ts'
+import type { TxnHistoryIndex } from './versions/history-index.ts'
+import { describePredicateRead, formatTxnValue } from './text.ts'
 
 /** Finds the anomalies that a single read shows. Each value is reported once, with its earliest read. */
 export function findReadAnomalies(analysis: TxnHistoryIndex): readonly IsolationAnomaly[] {
@@ -18,7 +18,7 @@ export function findReadAnomalies(analysis: TxnHistoryIndex): readonly Isolation
   ]
 }
 
-function toAnomaly(inconsistent: InternallyInconsistentRead): IsolationAnomaly {
+function toAnomaly(inconsistent: InconsistentRead): IsolationAnomaly {
   const { type, txn, key, output, select, expected, followsOwnWrite } = inconsistent
   const read = select
     ? `${txn.id} ${describePredicateRead(select.predicate, select.rows)}`

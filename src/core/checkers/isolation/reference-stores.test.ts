@@ -1,12 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { satisfiesIsolationLevel, checkIsolation } from './check-isolation.ts'
-import type { RowPredicate } from '../../engine/row-predicate.ts'
-import {
-  runTxnsOnReferenceStore,
-  testStoreIsolationLevels,
-  type ReferenceStoreWorkload,
-} from './testing/reference-stores.ts'
+import { satisfiesIsolationLevel, checkIsolation } from './check.ts'
+import type { RowPredicate } from '../../engine/protocol/row-predicate.ts'
+import { runOnReferenceStore, storeLevels, type ReferenceStoreWorkload } from './testing/reference-stores.ts'
 
 const rowRequest = fc.record({ isRead: fc.boolean(), key: fc.constantFrom('x', 'y', 'z') })
 const selectRequest = fc.record({
@@ -33,14 +29,14 @@ const workloads = {
   'predicate reads': workload('rw-register', fc.oneof(rowRequest, selectRequest)),
 }
 const cases = Object.entries(workloads).flatMap(([name, samples]) =>
-  testStoreIsolationLevels.map((level) => [name, level, samples] as const),
+  storeLevels.map((level) => [name, level, samples] as const),
 )
 
 describe('checkIsolation on reference stores', () => {
   it.each(cases)('%s: accepts a %s store at its own level', (_, level, samples) => {
     fc.assert(
       fc.property(samples, (sample) => {
-        expect(satisfiesIsolationLevel(checkIsolation(runTxnsOnReferenceStore(sample, level)), level)).toBe(true)
+        expect(satisfiesIsolationLevel(checkIsolation(runOnReferenceStore(sample, level)), level)).toBe(true)
       }),
       { numRuns: 300 },
     )
@@ -51,7 +47,7 @@ describe('checkIsolation on reference stores', () => {
     ['strong-snapshot-isolation', 'serializable', 'G2'],
   ] as const)('with predicate reads: detects that a %s store violates %s', (actual, claimed, type) => {
     const samples = fc.sample(workloads['predicate reads'], { numRuns: 200, seed: 1 })
-    const results = samples.map((sample) => checkIsolation(runTxnsOnReferenceStore(sample, actual)))
+    const results = samples.map((sample) => checkIsolation(runOnReferenceStore(sample, actual)))
     expect(results.filter((isolation) => !satisfiesIsolationLevel(isolation, claimed)).length).toBeGreaterThan(10)
     expect(results.flatMap(({ anomalies }) => anomalies.map((anomaly) => anomaly.type))).toContain(type)
   })
@@ -64,7 +60,7 @@ describe('checkIsolation on reference stores', () => {
   ] as const)('detects that a %s store violates %s', (actual, claimed) => {
     const samples = fc.sample(workload('list-append'), { numRuns: 200, seed: 1 })
     const caught = samples.filter(
-      (sample) => !satisfiesIsolationLevel(checkIsolation(runTxnsOnReferenceStore(sample, actual)), claimed),
+      (sample) => !satisfiesIsolationLevel(checkIsolation(runOnReferenceStore(sample, actual)), claimed),
     )
     expect(caught.length).toBeGreaterThan(10)
   })

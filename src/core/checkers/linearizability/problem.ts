@@ -5,7 +5,7 @@ import {
   type HistoryCall,
   type HistoryInitialValue,
   type HistoryModelName,
-} from '../history.ts'
+} from '../history/history.ts'
 
 /** The input of one linearizability check: the calls on one key, or on all keys of a multi-register. */
 export interface LinearizabilityProblem {
@@ -18,7 +18,7 @@ export interface LinearizabilityProblem {
 }
 
 /** The result of checking a prefix of the history. Calls are identified by their index in the problem. */
-export type PrefixLinearizabilityResult =
+export type PrefixResult =
   | { readonly holds: true; readonly getOrder: () => readonly number[] }
   | {
       readonly holds: false
@@ -33,9 +33,9 @@ export type PrefixLinearizabilityResult =
   | { readonly holds: null; readonly getOrder?: () => readonly number[] }
 
 /** Checks the history up to and including position `until`. Calls that complete later count as pending. */
-export type PrefixLinearizabilityChecker = (until: number) => PrefixLinearizabilityResult
+export type PrefixChecker = (until: number) => PrefixResult
 
-export function createLinearizabilityProblem(
+export function createProblem(
   model: HistoryModelName,
   initial: HistoryInitialValue,
   history: readonly HistoryCall[],
@@ -59,7 +59,7 @@ function findKeysWithNullWrites(calls: readonly HistoryCall[]): ReadonlySet<stri
 const isRelevant = ({ outcome, kind }: HistoryCall): boolean =>
   outcome !== 'failed' && (outcome === 'ok' || kind !== 'read')
 
-export function whyLinearizabilityUncheckable({ model, initial, calls }: LinearizabilityProblem): string | null {
+export function whyUncheckable({ model, initial, calls }: LinearizabilityProblem): string | null {
   if (model === 'list-append' || model === 'rw-register')
     return `${model} histories are checked for isolation, not for linearizability.`
   if (!isLinearizabilityModel(model))

@@ -1,7 +1,7 @@
-import { binarySearchPartitionPoint, groupBy } from '../../../lib/lists.ts'
-import type { HistoryCall } from '../history.ts'
+import { partitionPoint, groupBy } from '../../../lib/lists.ts'
+import type { HistoryCall } from '../history/history.ts'
 import { valueAsList } from './problem.ts'
-import type { PrefixLinearizabilityResult, PrefixLinearizabilityChecker, LinearizabilityProblem } from './problem.ts'
+import type { PrefixResult, PrefixChecker, LinearizabilityProblem } from './problem.ts'
 
 type Interval = readonly [from: number, to: number]
 
@@ -28,12 +28,12 @@ const NEVER: Interval = [Infinity, Infinity]
  * always shows in one element, in the order of two elements, or in a dequeue that found the queue empty (Henzinger,
  * Sezgin & Vafeiadis, CONCUR 2013).
  */
-export function createQueueHistoryChecker(problem: LinearizabilityProblem): PrefixLinearizabilityChecker | null {
+export function createQueueChecker(problem: LinearizabilityProblem): PrefixChecker | null {
   const { model, initial, calls } = problem
   const initialItems = initial === 'any' ? [] : valueAsList(initial.value).map((value) => JSON.stringify(value))
   const enqueued = calls.flatMap(({ kind, input }) => (kind === 'enqueue' ? [JSON.stringify(input)] : []))
   if (new Set([...initialItems, ...enqueued]).size < initialItems.length + enqueued.length) return null
-  return (until): PrefixLinearizabilityResult => {
+  return (until): PrefixResult => {
     const started = calls.filter(({ start }) => start <= until)
     const spans = getSpans(started, until)
     const elements = matchElements(started, spans, initialItems)
@@ -134,9 +134,7 @@ function linearize(
   }
   const positions = [...new Set(points.map(({ at }) => at))].sort((a, b) => a - b)
   const epochs = groupBy(elements, ({ enqueueSpan: [from], dequeueSpan: [since] }) =>
-    since === Infinity
-      ? positions.length
-      : binarySearchPartitionPoint(positions, (moment) => moment < Math.max(from, since)),
+    since === Infinity ? positions.length : partitionPoint(positions, (moment) => moment < Math.max(from, since)),
   )
   let sequence = 0
   for (const [epoch, members] of epochs) {

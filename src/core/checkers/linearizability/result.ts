@@ -1,5 +1,5 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
-import type { HistoryInitialValue, HistoryModelName, HistoryCall } from '../history.ts'
+import type { HistoryInitialValue, HistoryModelName, HistoryCall } from '../history/history.ts'
 import type { LinearizabilityProblem } from './problem.ts'
 
 /** The result of a linearizability check. `why` explains it in one sentence. `check --json` prints these keys. */
@@ -32,52 +32,44 @@ export interface LinearizabilityViolation {
   /** The longest valid order of the key's calls before the violation, without the offending call. */
   readonly order: readonly string[]
   /** The positions at which the offending call was tried, each with the reason why it cannot go there. */
-  readonly places: readonly RejectedLinearizationPoint[]
+  readonly places: readonly RejectedPoint[]
   /** Another data type under which the history is valid. Set only if the data type was guessed. */
   readonly holdsAs?: HistoryModelName
 }
 
 /** A violation whose explanation is computed on demand, because that can take much longer than the verdict. */
-export interface LazilyExplainedViolation extends Pick<
-  LinearizabilityViolation,
-  'holds' | 'key' | 'culprit' | 'holdsAs'
-> {
+export interface LazyViolation extends Pick<LinearizabilityViolation, 'holds' | 'key' | 'culprit' | 'holdsAs'> {
   /** Returns the sentence that becomes `why`. */
   readonly describe: () => string
   readonly findEvidence: () => Pick<LinearizabilityViolation, 'part' | 'order' | 'places'>
 }
 
-export type LinearizabilityVerdict = Linearizable | LazilyExplainedViolation | Inconclusive
+export type LinearizabilityVerdict = Linearizable | LazyViolation | Inconclusive
 
 type Explained = { readonly why: string }
 
-export const isLazilyExplainedViolation = (
-  verdict: Explained | LazilyExplainedViolation,
-): verdict is LazilyExplainedViolation => 'describe' in verdict
+export const isLazyViolation = (verdict: Explained | LazyViolation): verdict is LazyViolation => 'describe' in verdict
 
 /** Returns the `why` of a verdict, which is usually much cheaper than the whole explanation. */
-export const getVerdictSummary = (verdict: Explained | LazilyExplainedViolation): string =>
-  isLazilyExplainedViolation(verdict) ? verdict.describe() : verdict.why
+export const getVerdictSummary = (verdict: Explained | LazyViolation): string =>
+  isLazyViolation(verdict) ? verdict.describe() : verdict.why
 
 /** Computes the explanation of a violation. Returns any other verdict unchanged. */
 export function withVerdictExplanation<Result extends Explained>(
-  verdict: Result | LazilyExplainedViolation,
+  verdict: Result | LazyViolation,
 ): Result | LinearizabilityViolation {
-  if (!isLazilyExplainedViolation(verdict)) return verdict
+  if (!isLazyViolation(verdict)) return verdict
   const { holds, key, culprit, holdsAs, describe, findEvidence } = verdict
   return { holds, why: describe(), key, culprit, ...findEvidence(), ...(holdsAs && { holdsAs }) }
 }
 
 /** Adds a sentence to the description of a violation. */
-export const appendToViolationMessage = (
-  violation: LazilyExplainedViolation,
-  sentence: string,
-): LazilyExplainedViolation => ({
+export const appendToViolationMessage = (violation: LazyViolation, sentence: string): LazyViolation => ({
   ...violation,
   describe: () => `${violation.describe()} ${sentence}`,
 })
 
-export interface RejectedLinearizationPoint {
+export interface RejectedPoint {
   /** The checker tried to place the violating call after the call with this id. Null means before all calls. */
   readonly after: string | null
   readonly why: string
@@ -99,5 +91,5 @@ export interface NonLinearizableContext {
   readonly culprit: HistoryCall
   /** Slow on first use, so an explanation calls this only if it needs the result. */
   readonly getCounterexample: () => readonly HistoryCall[]
-  readonly getPositions: () => readonly RejectedLinearizationPoint[]
+  readonly getPositions: () => readonly RejectedPoint[]
 }

@@ -1,22 +1,22 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
 import { groupBy } from '../../../lib/lists.ts'
-import { groupCallsByKey, type HistoryCall, type OperationHistory, type HistoryModelName } from '../history.ts'
+import { groupCallsByKey, type HistoryCall, type OperationHistory, type HistoryModelName } from '../history/history.ts'
 import { valueAsNumber } from '../linearizability/problem.ts'
-import { toJsonWithEdn } from '../edn-value-encoding.ts'
+import { toJsonWithEdn } from '../history/edn-literals.ts'
 import {
   describeHistoryCall,
   formatDifferingValues,
   abbreviateValue,
   describeCompletionTime,
   describeInvocationTime,
-} from '../describe-history-calls.ts'
+} from '../history/call-text.ts'
 import { checkEventualCounter } from './counter.ts'
-import type { MaelstromWorkloadVerdict, MaelstromCheckResult } from './result.ts'
+import type { WorkloadVerdict, MaelstromCheckResult } from './result.ts'
 import { checkEventualSet } from './set.ts'
 
 interface Workload {
   readonly rule: string
-  readonly check: (calls: readonly HistoryCall[], initial: number) => MaelstromWorkloadVerdict
+  readonly check: (calls: readonly HistoryCall[], initial: number) => WorkloadVerdict
 }
 
 const eventualSet: Workload = {
@@ -55,7 +55,7 @@ export function checkMaelstromWorkload({ model, initial, calls }: OperationHisto
 }
 
 /** Checks that every echo request got its own payload back. As in Maelstrom, a timeout is an error too. */
-function checkEcho(calls: readonly HistoryCall[]): MaelstromWorkloadVerdict {
+function checkEcho(calls: readonly HistoryCall[]): WorkloadVerdict {
   const wrong = calls.filter(
     ({ outcome, input, output }) => outcome !== 'ok' || toJsonWithEdn(input) !== toJsonWithEdn(output),
   )
@@ -76,7 +76,7 @@ function checkEcho(calls: readonly HistoryCall[]): MaelstromWorkloadVerdict {
   }
 }
 
-function checkUniqueIds(calls: readonly HistoryCall[]): MaelstromWorkloadVerdict {
+function checkUniqueIds(calls: readonly HistoryCall[]): WorkloadVerdict {
   const generated = calls.filter(({ outcome }) => outcome === 'ok')
   if (generated.length === 0) return { holds: null, why: 'No request returned an ID.', operations: [] }
   const duplicates = [...groupBy(generated, ({ output }) => toJsonWithEdn(output)).values()].filter(

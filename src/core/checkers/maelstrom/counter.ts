@@ -1,8 +1,8 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
-import type { HistoryCall } from '../history.ts'
+import type { HistoryCall } from '../history/history.ts'
 import { isReadCall, valueAsNumber } from '../linearizability/problem.ts'
-import { describeCallResponse } from '../describe-history-calls.ts'
-import type { MaelstromWorkloadVerdict } from './result.ts'
+import { describeCallResponse } from '../history/call-text.ts'
+import type { WorkloadVerdict } from './result.ts'
 
 /** A range of integers with inclusive bounds. */
 type Range = readonly [from: number, to: number]
@@ -11,13 +11,13 @@ type Range = readonly [from: number, to: number]
 const MAX_RANGES = 20_000
 
 /** Checks Maelstrom's `g-counter` and `pn-counter` workloads: every final read must be a possible sum of the adds. */
-export function checkEventualCounter(calls: readonly HistoryCall[], initial: number): MaelstromWorkloadVerdict {
+export function checkEventualCounter(calls: readonly HistoryCall[], initial: number): WorkloadVerdict {
   const adds = calls.filter((call) => !isReadCall(call))
   const isMarked = calls.some(({ isFinal }) => isFinal)
   const reads = (isMarked ? calls.filter(({ isFinal }) => isFinal) : inferFinalCounterReads(calls)).filter(
     (call) => isReadCall(call) && call.outcome === 'ok',
   )
-  const undecided = (why: string): MaelstromWorkloadVerdict => ({ holds: null, why, operations: [] })
+  const undecided = (why: string): WorkloadVerdict => ({ holds: null, why, operations: [] })
   if (reads.length === 0)
     return undecided(
       'No final read succeeded. The rule needs a read that is marked :final? or starts after the last add.',

@@ -8,4 +8,4 @@ export interface MaelstromCheckResult {
   readonly operations: readonly string[]
 }
 
-export type MaelstromWorkloadVerdict = Omit<MaelstromCheckResult, 'rule'>
+export type WorkloadVerdict = Omit<MaelstromCheckResult, 'rule'>

@@ -1,15 +1,15 @@
 import { countWithNoun } from '../../../lib/format-text.ts'
 import type { Value } from '../../engine/protocol.ts'
-import type { HistoryCall } from '../history.ts'
+import type { HistoryCall } from '../history/history.ts'
 import { valueAsList, isReadCall } from '../linearizability/problem.ts'
-import { toJsonWithEdn } from '../edn-value-encoding.ts'
+import { toJsonWithEdn } from '../history/edn-literals.ts'
 import {
   describeHistoryCall,
   abbreviateValue,
   describeCompletionTime,
   describeInvocationTime,
-} from '../describe-history-calls.ts'
-import type { MaelstromWorkloadVerdict } from './result.ts'
+} from '../history/call-text.ts'
+import type { WorkloadVerdict } from './result.ts'
 
 interface Element {
   readonly add: HistoryCall
@@ -24,7 +24,7 @@ interface Element {
  * Checks that an eventually consistent set loses no element: the last read must contain every element known to exist
  * before that read started. This is Jepsen's `set-full`, which Maelstrom uses for broadcast and g-set.
  */
-export function checkEventualSet(calls: readonly HistoryCall[]): MaelstromWorkloadVerdict {
+export function checkEventualSet(calls: readonly HistoryCall[]): WorkloadVerdict {
   const { elements, unexpected } = trackElements(calls)
   const startOf = (call: HistoryCall | undefined): number => call?.start ?? -Infinity
   const missed = elements.filter(({ known, absent }) => known && known.end < startOf(absent))

@@ -1,5 +1,5 @@
 import type { ReplicaEntry, RunStepReducer, Micros, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
-import { getReplicaEntriesUnlessDown, type StoredWritesDiffFn } from './stored-writes-step-diff.ts'
+import { getEntriesUnlessDown, type StoredWritesDiffFn } from './stored-writes-diff.ts'
 
 export interface DuplicateExecutionState {
   readonly found?: { readonly node: NodeId; readonly op: string; readonly at: Micros; readonly trace: number }
@@ -31,7 +31,7 @@ export function createDuplicateEffectsReducer(
       if (!diff) return state
       const effects = isCached
         ? cached.effects
-        : new Set(getReplicaEntriesUnlessDown(protocol, before).filter(isCommitted).map(effectOf))
+        : new Set(getEntriesUnlessDown(protocol, before).filter(isCommitted).map(effectOf))
       if (!isCached) cache.set(after.id, { node: after, effects })
       for (const copy of diff.removed) if (isCommitted(copy)) effects.delete(effectOf(copy))
       for (const copy of diff.added) {

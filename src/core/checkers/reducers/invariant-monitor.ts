@@ -1,5 +1,5 @@
 import type { InvariantViolation, RunStepReducer, Invariant, Micros } from '../../engine/protocol.ts'
-import { appliesWithSettings } from '../../engine/protocol-settings.ts'
+import { appliesWithSettings } from '../../engine/protocol/settings.ts'
 
 interface DetectedViolation extends InvariantViolation {
   readonly at: Micros

@@ -1,8 +1,8 @@
-import { emptyChunkedList, chunkedListPush, type ChunkedList } from '../../engine/chunked-list.ts'
+import { emptyChunkedList, chunkedListPush, type ChunkedList } from '../../engine/primitives/chunked-list.ts'
 import type { ReplicaEntry, RunStepReducer, Micros, NodeId, Protocol } from '../../engine/protocol.ts'
 import { isSameList } from '../../../lib/lists.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { getOpIdUnlessRolledBack } from './stored-writes-step-diff.ts'
+import { getOpIdUnlessRolledBack } from './stored-writes-diff.ts'
 
 /** A server's log from time `at` on, as operation ids in log order: all entries, and those it considers committed. */
 export interface ServerLogAtTime {

@@ -1,5 +1,5 @@
 import type { ReplicaEntry, RunStepReducer, Protocol } from '../../engine/protocol.ts'
-import type { StoredWritesDiffFn } from './stored-writes-step-diff.ts'
+import type { StoredWritesDiffFn } from './stored-writes-diff.ts'
 
 export interface InstalledVersionsByKey {
   /** The version of each key at the start of the run. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { checkLinearizability } from '../linearizability/check-linearizability.ts'
+import { checkLinearizability } from '../linearizability/check.ts'
 import {
   anaCalls,
   benCalls,
@@ -8,7 +8,7 @@ import {
   asIndeterminateCall,
   buildTestHistory,
   adaptCheckToTestCalls,
-  createHistoryTestClient,
+  createTestClient,
 } from '../testing/history-builder.ts'
 import { checkSequentialConsistency } from './check.ts'
 
@@ -173,7 +173,7 @@ describe('checkSequentialConsistency', () => {
       why: 'The list model has no write operation.',
     })
     const many = buildTestHistory(
-      Array.from({ length: 8 }, (_, i) => createHistoryTestClient(`p${i}`).cas('x', [(7 * i) % 8, (7 * i + 1) % 8])),
+      Array.from({ length: 8 }, (_, i) => createTestClient(`p${i}`).cas('x', [(7 * i) % 8, (7 * i + 1) % 8])),
       { model: 'cas-register', initial: { value: 0 } },
     )
     expect(checkSequentialConsistency(many, 5)).toMatchObject({

@@ -1,19 +1,14 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import {
-  describeReadCall,
-  describeHistoryCall,
-  formatHistoryClientName,
-  abbreviateValue,
-} from '../describe-history-calls.ts'
-import type { HistoryCall, OperationHistory } from '../history.ts'
-import type { ConsistencyViolation, ConsistencyResult } from '../consistency-result.ts'
-import { checkLinearizability } from '../linearizability/check-linearizability.ts'
+import { describeReadCall, describeHistoryCall, formatCallClient, abbreviateValue } from '../history/call-text.ts'
+import type { HistoryCall, OperationHistory } from '../history/history.ts'
+import type { ConsistencyViolation, ConsistencyResult } from '../history/result.ts'
+import { checkLinearizability } from '../linearizability/check.ts'
 import type { LinearizabilityResult } from '../linearizability/result.ts'
-import { inferPrecedenceFromReads } from './infer-precedence.ts'
-import type { SequentialOrderConstraint } from './precedence-graph.ts'
-import { hasSequentialOrder } from './sequential-order-search.ts'
-import { buildSeqConsistencyProblem, splitHistoryForSeqCheck } from './prepare-history.ts'
-import type { SeqConsistencyCall, SeqConsistencyKeyHistory } from './prepare-history.ts'
+import { inferPrecedence } from './precedence-inference.ts'
+import type { Precedence } from './precedence-graph.ts'
+import { hasSequentialOrder } from './search.ts'
+import { buildSequentialProblem, splitByKey } from './problem.ts'
+import type { SequentialCall, KeyHistory } from './problem.ts'
 
 const LIMIT = 200_000
 
@@ -33,7 +28,7 @@ export function checkSequentialConsistency(
   linearizable: Pick<LinearizabilityResult, 'holds'> = checkLinearizability(history, { limit }),
 ): ConsistencyResult {
   if (linearizable.holds) return CONSISTENT
-  const objects = splitHistoryForSeqCheck(history)
+  const objects = splitByKey(history)
   if (typeof objects === 'string') return { holds: null, why: objects }
   const result = checkResponses(objects, () => true, limit)
   if (result === 'order') return CONSISTENT
@@ -47,18 +42,18 @@ export function checkSequentialConsistency(
 
 /** Why a history is not sequentially consistent: an unwritten value, an ordering cycle, or a failed search. */
 type Evidence =
-  | { readonly garbageRead: SeqConsistencyCall }
-  | { readonly cycle: readonly SequentialOrderConstraint[]; readonly premises: readonly SequentialOrderConstraint[] }
+  | { readonly garbageRead: SequentialCall }
+  | { readonly cycle: readonly Precedence[]; readonly premises: readonly Precedence[] }
   | 'no order'
 
 /** Checks sequential consistency, ignoring the responses of the calls for which `isChecked` is false. */
 function checkResponses(
-  objects: readonly SeqConsistencyKeyHistory[],
+  objects: readonly KeyHistory[],
   isChecked: (call: HistoryCall) => boolean,
   limit: number,
 ): 'order' | 'unknown' | Evidence {
-  const problem = buildSeqConsistencyProblem(objects, isChecked)
-  const { precedence, garbageRead } = inferPrecedenceFromReads(problem)
+  const problem = buildSequentialProblem(objects, isChecked)
+  const { precedence, garbageRead } = inferPrecedence(problem)
   if (garbageRead) return { garbageRead }
   if (precedence.hasCycle) {
     const cycle = precedence.getCycle()
@@ -75,11 +70,7 @@ const isViolation = (result: ReturnType<typeof checkResponses>): result is Evide
  * Finds by bisection the first response that breaks sequential consistency. Later calls stay in as pending, because
  * without real-time order a read may observe a write that was invoked after it.
  */
-function findFirstViolation(
-  objects: readonly SeqConsistencyKeyHistory[],
-  last: Evidence,
-  limit: number,
-): ConsistencyViolation {
+function findFirstViolation(objects: readonly KeyHistory[], last: Evidence, limit: number): ConsistencyViolation {
   const completed = objects
     .flatMap(({ calls }) => calls.filter(({ outcome }) => outcome === 'ok'))
     .sort((a, b) => a.end - b.end)
@@ -138,7 +129,7 @@ const MAX_NAMED_CALLS = 4
 
 /** Shrinks a counterexample by removing each call that the violation does not need. */
 function shrinkCalls(
-  objects: readonly SeqConsistencyKeyHistory[],
+  objects: readonly KeyHistory[],
   calls: readonly HistoryCall[],
   limit: number,
 ): readonly HistoryCall[] {
@@ -152,13 +143,13 @@ function shrinkCalls(
 function formatCall(call: HistoryCall): string {
   // This wording is fixed by a golden file.
   if (call.kind === 'cas')
-    return `${formatHistoryClientName(call)}’s cas of ${abbreviateValue(call.input)}${call.key === '' ? '' : ` to ${call.key}`}`
+    return `${formatCallClient(call)}’s cas of ${abbreviateValue(call.input)}${call.key === '' ? '' : ` to ${call.key}`}`
   if (call.kind !== 'read') return describeHistoryCall(call)
-  return `${formatHistoryClientName(call)}’s read of ${call.key === '' ? '' : `${call.key} = `}${abbreviateValue(call.output)}`
+  return `${formatCallClient(call)}’s read of ${call.key === '' ? '' : `${call.key} = `}${abbreviateValue(call.output)}`
 }
 
 /** Describes a cycle: `c1's read of y = nothing must precede c2's write of 1 to y, which must precede …`. */
-function describeCycle(cycle: readonly SequentialOrderConstraint[]): string {
+function describeCycle(cycle: readonly Precedence[]): string {
   const onCycle = new Set(cycle.flatMap(({ from, to }) => [from, to]))
   const first = cycle[0]?.from
   const hops = cycle.flatMap(({ from, to, witness }, i) => {

@@ -1,30 +1,30 @@
-import type { SeqConsistencyCall, SeqConsistencyProblem } from './prepare-history.ts'
+import type { SequentialCall, SequentialProblem } from './problem.ts'
 
 /** An ordering constraint: `from` precedes `to` in every sequentially consistent order. */
-export interface SequentialOrderConstraint {
-  readonly from: SeqConsistencyCall
-  readonly to: SeqConsistencyCall
+export interface Precedence {
+  readonly from: SequentialCall
+  readonly to: SequentialCall
   /** The read that proves the constraint, if it is neither `from` nor `to`. */
-  readonly witness?: SeqConsistencyCall
+  readonly witness?: SequentialCall
   /** The two calls whose known order implies this constraint. */
-  readonly premise?: readonly [earlier: SeqConsistencyCall, later: SeqConsistencyCall]
+  readonly premise?: readonly [earlier: SequentialCall, later: SequentialCall]
 }
 
 /**
  * The constraints on any sequentially consistent order: program order plus added edges. Each step has a vector clock
  * that counts the steps of each process that must precede it.
  */
-export class SequentialOrderGraph {
+export class PrecedenceGraph {
   readonly clocks: readonly Int32Array[]
-  readonly #processes: SeqConsistencyProblem['processes']
-  readonly #steps: SeqConsistencyProblem['steps']
-  readonly #incoming: SequentialOrderConstraint[][]
-  readonly #outgoing: SequentialOrderConstraint[][]
-  readonly #edgeIndexes = new Map<SequentialOrderConstraint, number>()
+  readonly #processes: SequentialProblem['processes']
+  readonly #steps: SequentialProblem['steps']
+  readonly #incoming: Precedence[][]
+  readonly #outgoing: Precedence[][]
+  readonly #edgeIndexes = new Map<Precedence, number>()
   /** Set once a cycle is detected: a call on the cycle, and the number of edges in the graph at that time. */
-  #cycle: { readonly step: SeqConsistencyCall; readonly edgeCount: number } | undefined
+  #cycle: { readonly step: SequentialCall; readonly edgeCount: number } | undefined
 
-  constructor({ processes, steps }: SeqConsistencyProblem) {
+  constructor({ processes, steps }: SequentialProblem) {
     this.#processes = processes
     this.#steps = steps
     this.#incoming = steps.map(() => [])
@@ -37,7 +37,7 @@ export class SequentialOrderGraph {
   }
 
   /** Adds a constraint. Returns false if it was already implied. */
-  add(edge: SequentialOrderConstraint): boolean {
+  add(edge: Precedence): boolean {
     const { from, to } = edge
     const clock = this.clocks[to.id] as Int32Array
     if ((clock[from.process] as number) > from.index) return false
@@ -59,7 +59,7 @@ export class SequentialOrderGraph {
     return changed
   }
 
-  #merge(from: SeqConsistencyCall, to: SeqConsistencyCall): boolean {
+  #merge(from: SequentialCall, to: SequentialCall): boolean {
     const earlier = this.clocks[from.id] as Int32Array
     const clock = this.clocks[to.id] as Int32Array
     let changed = (clock[from.process] as number) <= from.index
@@ -78,12 +78,12 @@ export class SequentialOrderGraph {
   }
 
   /** Returns the fewest added edges that form the detected cycle. Program order links consecutive edges. */
-  getCycle(): readonly SequentialOrderConstraint[] {
+  getCycle(): readonly Precedence[] {
     const { step, edgeCount } = this.#cycle ?? {}
     return step === undefined ? [] : this.#findPath(step, step, edgeCount ?? 0)
   }
 
-  withPremises(edges: readonly SequentialOrderConstraint[]): readonly SequentialOrderConstraint[] {
+  withPremises(edges: readonly Precedence[]): readonly Precedence[] {
     const found = new Set(edges)
     for (const edge of found) {
       if (edge.premise === undefined) continue
@@ -94,12 +94,10 @@ export class SequentialOrderGraph {
   }
 
   /** Returns the shortest path from `from` to `to` that uses only program order and the first `count` edges. */
-  #findPath(from: SeqConsistencyCall, to: SeqConsistencyCall, count: number): readonly SequentialOrderConstraint[] {
+  #findPath(from: SequentialCall, to: SequentialCall, count: number): readonly Precedence[] {
     if (from !== to && from.process === to.process && from.index < to.index) return []
     const reached = this.#processes.map(() => Infinity)
-    const queue: { readonly at: SeqConsistencyCall; readonly edges: readonly SequentialOrderConstraint[] }[] = [
-      { at: from, edges: [] },
-    ]
+    const queue: { readonly at: SequentialCall; readonly edges: readonly Precedence[] }[] = [{ at: from, edges: [] }]
     for (const { at, edges } of queue) {
       const sequence = this.#processes[at.process] ?? []
       const end = Math.min(reached[at.process] as number, sequence.length)

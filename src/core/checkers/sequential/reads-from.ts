@@ -1,28 +1,28 @@
 import type { Value } from '../../engine/protocol.ts'
-import type { HistoryCall } from '../history.ts'
+import type { HistoryCall } from '../history/history.ts'
 import { isReadCall } from '../linearizability/problem.ts'
-import { getWrittenValue } from '../session-guarantees/per-key-history.ts'
-import { toComparablePrimitive } from '../session-guarantees/collection-reads.ts'
-import { getValuesReturnedByRead } from './prepare-history.ts'
-import type { SeqConsistencyCall, SeqConsistencyKeyHistory, SeqConsistencyProblem } from './prepare-history.ts'
+import { getWrittenValue } from '../sessions/per-key-history.ts'
+import { toComparablePrimitive } from '../sessions/collection-reads.ts'
+import { getReturnedValues } from './problem.ts'
+import type { SequentialCall, KeyHistory, SequentialProblem } from './problem.ts'
 
 /** Which write each read of one key observed, as far as unique values reveal it. */
 export interface ReadsFromRelation {
-  readonly object: SeqConsistencyKeyHistory
-  readonly reads: readonly SeqConsistencyCall[]
+  readonly object: KeyHistory
+  readonly reads: readonly SequentialCall[]
   /** The writes that certainly took effect, by process and in program order. */
-  readonly writes: readonly (readonly SeqConsistencyCall[])[]
+  readonly writes: readonly (readonly SequentialCall[])[]
   /** Returns the write of a value, if the value was written exactly once and is not the initial value. */
-  readonly writerOf: (value: Value) => SeqConsistencyCall | undefined
+  readonly writerOf: (value: Value) => SequentialCall | undefined
   readonly isInitialOnly: (value: Value) => boolean
-  readonly garbageRead: SeqConsistencyCall | undefined
+  readonly garbageRead: SequentialCall | undefined
 }
 
 /** Matches each read of a key to its write. Null if that is impossible, as with compare-and-set or locks. */
 export function buildReadsFrom(
-  object: SeqConsistencyKeyHistory,
+  object: KeyHistory,
   objectId: number,
-  { processes, steps }: SeqConsistencyProblem,
+  { processes, steps }: SequentialProblem,
 ): ReadsFromRelation | null {
   const { kind, initial, valuesRead, writers } = object
   if (valuesRead === null || initial === 'any') return null
@@ -37,14 +37,14 @@ export function buildReadsFrom(
   const informative = new Set(object.reads)
   const reads = objectSteps.filter(({ call }) => informative.has(call))
   const seen = new Set<Value>()
-  let garbageRead: SeqConsistencyCall | undefined
+  let garbageRead: SequentialCall | undefined
   for (const { read, value } of newlyReadValues(object, reads)) {
     seen.add(toComparablePrimitive(value))
     if (!writers.has(toComparablePrimitive(value)) && !isInitial(value)) garbageRead ??= read
   }
   const writerOf = (value: Value): HistoryCall | undefined =>
     isInitial(value) ? undefined : (writers.get(toComparablePrimitive(value)) ?? undefined)
-  const tookEffect = ({ call, isCompleted }: SeqConsistencyCall): boolean =>
+  const tookEffect = ({ call, isCompleted }: SequentialCall): boolean =>
     isCompleted || (seen.has(toComparablePrimitive(getWrittenValue(call))) && writerOf(getWrittenValue(call)) === call)
   return {
     object,
@@ -59,10 +59,10 @@ export function buildReadsFrom(
 }
 
 /** Yields the values of each read, skipping the prefix that earlier reads already returned. */
-function* newlyReadValues({ kind, collectionReads }: SeqConsistencyKeyHistory, reads: readonly SeqConsistencyCall[]) {
+function* newlyReadValues({ kind, collectionReads }: KeyHistory, reads: readonly SequentialCall[]) {
   let known = 0
   for (const read of reads) {
-    const values = getValuesReturnedByRead(kind, read.call)
+    const values = getReturnedValues(kind, read.call)
     const prefixLength = collectionReads.prefixLength(read.call)
     for (const value of values.slice(Math.min(known, prefixLength))) yield { read, value }
     known = Math.max(known, prefixLength)

@@ -8,13 +8,13 @@ import type {
   Protocol,
   Value,
 } from '../../engine/protocol.ts'
-import type { ProtocolOperationSpec } from '../../engine/protocol-operations.ts'
-import type { OpSemantics } from '../../engine/op-semantics.ts'
+import type { ProtocolOperationSpec } from '../../engine/protocol/operations.ts'
+import type { OpSemantics } from '../../engine/protocol/op-semantics.ts'
 import { msToMicros } from '../../engine/protocol.ts'
-import type { StatechartLeaf } from '../../engine/compile-statechart.ts'
-import type { OperationRecord } from '../../engine/world-snapshot-types.ts'
+import type { StatechartLeaf } from '../../engine/statechart/compiler.ts'
+import type { OperationRecord } from '../../engine/world.ts'
 import { findingToVerdict, type CheckerInput } from '../checker.ts'
-import { createCheckersAndMetrics, type CheckersAndMetrics } from '../checkers-and-metrics.ts'
+import { createCheckersAndMetrics, type CheckersAndMetrics } from '../registry.ts'
 import { createCheckerReducers, type CheckerReducers } from '../checker-reducers.ts'
 import type { Verdict } from '../verdict.ts'
 

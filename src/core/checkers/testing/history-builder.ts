@@ -1,10 +1,10 @@
 import { msToMicros, type Value } from '../../engine/protocol.ts'
-import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history.ts'
+import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history/history.ts'
 
 export type TestCallSpec = Pick<HistoryCall, 'process' | 'kind' | 'key' | 'input' | 'output' | 'outcome'>
 
-/** Returns builders for one client's calls: `createHistoryTestClient('ana').writes('x', 1)`. */
-export function createHistoryTestClient(process: string) {
+/** Returns builders for one client's calls: `createTestClient('ana').writes('x', 1)`. */
+export function createTestClient(process: string) {
   const createSpec = (kind: HistoryCall['kind'], key: string, input: Value, output: Value = null) =>
     ({ process, kind, key, input, output, outcome: 'ok' }) as const
   return {
@@ -16,10 +16,10 @@ export function createHistoryTestClient(process: string) {
   }
 }
 
-export const anaCalls = createHistoryTestClient('ana')
-export const benCalls = createHistoryTestClient('ben')
-export const chiCalls = createHistoryTestClient('chi')
-export const deeCalls = createHistoryTestClient('dee')
+export const anaCalls = createTestClient('ana')
+export const benCalls = createTestClient('ben')
+export const chiCalls = createTestClient('chi')
+export const deeCalls = createTestClient('dee')
 
 export const asIndeterminateCall = (spec: TestCallSpec): TestCallSpec => ({ ...spec, outcome: 'unknown' })
 export const asFailedCall = (spec: TestCallSpec): TestCallSpec => ({ ...spec, outcome: 'failed' })

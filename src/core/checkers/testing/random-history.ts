@@ -1,5 +1,5 @@
 import type { Value } from '../../engine/protocol.ts'
-import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history.ts'
+import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history/history.ts'
 import { buildTestCall } from './history-builder.ts'
 
 export type RandomCallTemplate = Pick<HistoryCall, 'kind' | 'key' | 'input' | 'output'>

@@ -15,10 +15,10 @@ export const getDescendantStates = (state: XStateNodeDef): XStateNodeDef[] =>
   Object.values(state.states).flatMap((child) => [child, ...getDescendantStates(child)])
 
 /** Returns the descendants that are entered by default when `state` is entered, outermost first. */
-export function getInitialDescendantStates(state: XStateNodeDef): XStateNodeDef[] {
+export function getInitialDescendants(state: XStateNodeDef): XStateNodeDef[] {
   if (state.type !== 'compound') return []
   const child = state.initial.target[0]
-  return child ? [child, ...getInitialDescendantStates(child)] : []
+  return child ? [child, ...getInitialDescendants(child)] : []
 }
 
 /** Returns a leaf state's transitions for an event type, in priority order. Without `type`, the eventless ones. */
@@ -31,7 +31,7 @@ export const getCandidateTransitions = (leaf: XStateNodeDef, type?: string): XSt
  * Computes SCXML's exit and entry sets (https://www.w3.org/TR/scxml/#AlgorithmforSCXMLInterpretation) as XState does,
  * for machines without parallel states. Also returns the resulting leaf state, `to`.
  */
-export function getTransitionExitsAndEntries(
+export function getExitsAndEntries(
   leaf: XStateNodeDef,
   { source, target: targets, reenter }: XStateTransitionDef,
 ): { exited: readonly XStateNodeDef[]; entered: readonly XStateNodeDef[]; to: XStateNodeDef } {
@@ -39,7 +39,7 @@ export function getTransitionExitsAndEntries(
   if (!target) return { exited: [], entered: [], to: leaf }
   const domain = getTransitionDomain(source, target, reenter)
   const isInside = (node: XStateNodeDef) => node !== domain && (!domain || getAncestors(node).includes(domain))
-  const initialStates = getInitialDescendantStates(target)
+  const initialStates = getInitialDescendants(target)
   return {
     exited: getAncestors(leaf).filter(isInside),
     entered: [...getAncestors(target).filter(isInside).toReversed(), ...initialStates],

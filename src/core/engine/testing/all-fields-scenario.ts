@@ -1,8 +1,8 @@
-import type { Scenario } from '../scenario-schema.ts'
-import { counterTestScenario } from './counter-protocol.ts'
+import type { Scenario } from '../scenario/schema.ts'
+import { counterScenario } from './counter-protocol.ts'
 
 export const allFieldsTestScenario = (overrides: Partial<Scenario> = {}): Scenario => ({
-  ...counterTestScenario(),
+  ...counterScenario(),
   id: 'full',
   sources: [{ title: 'A paper', author: 'Somebody', year: 1978, url: 'https://example.org/paper' }],
   card: { minutes: 5, needs: ['E1'], terms: ['quorum'], topics: ['raft'] },

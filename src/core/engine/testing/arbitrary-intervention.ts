@@ -1,7 +1,12 @@
-import { interventionKinds, isOnOffNodeFaultKind, type Intervention, type InterventionKind } from '../interventions.ts'
+import {
+  interventionKinds,
+  isOnOffNodeFaultKind,
+  type Intervention,
+  type InterventionKind,
+} from '../faults/interventions.ts'
 
 /**
- * Builds an intervention for `busyCounterTestScenario` from a list of numbers, which fast-check can generate and shrink.
+ * Builds an intervention for `busyCounterScenario` from a list of numbers, which fast-check can generate and shrink.
  * The result may refer to n4, so the script must add that node.
  */
 export function buildFuzzIntervention(numbers: readonly number[], kinds = interventionKinds): Intervention {

@@ -1,8 +1,8 @@
-import { buildXStateMachine, type StatechartAction } from '../statechart/build-xstate-machine.ts'
+import { buildXStateMachine, type StatechartAction } from '../statechart/xstate-machine.ts'
 
 // A Raft-like statechart with no-op actions, for measuring the overhead of stepping alone.
 
-export interface BenchmarkStatechartContext {
+export interface BenchmarkContext {
   readonly term: number
   readonly votedFor: string | null
   readonly votes: number
@@ -35,34 +35,34 @@ interface Send {
 }
 
 interface Decision {
-  readonly patch?: Partial<BenchmarkStatechartContext>
+  readonly patch?: Partial<BenchmarkContext>
   readonly effects?: readonly Send[]
 }
 
 const NO_CHANGE: Decision = {}
-const onStart = (_context: BenchmarkStatechartContext, _event: BenchmarkEvent) => NO_CHANGE
-const onElectionTimeout = (_context: BenchmarkStatechartContext, _event: BenchmarkEvent) => NO_CHANGE
-const onHeartbeatTimeout = (_context: BenchmarkStatechartContext, _event: BenchmarkEvent) => NO_CHANGE
-const onPreVote = (_context: BenchmarkStatechartContext, _event: BenchmarkEvent) => NO_CHANGE
-const onRequestVote = (_context: BenchmarkStatechartContext, _event: BenchmarkEvent) => NO_CHANGE
-const onVote = (_context: BenchmarkStatechartContext, _event: BenchmarkEvent) => NO_CHANGE
-const onAppendEntries = (_context: BenchmarkStatechartContext, _event: BenchmarkEvent) => NO_CHANGE
-const onAppendReply = (_context: BenchmarkStatechartContext, _event: BenchmarkEvent) => NO_CHANGE
-const onOp = (_context: BenchmarkStatechartContext, _event: BenchmarkEvent) => NO_CHANGE
+const onStart = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
+const onElectionTimeout = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
+const onHeartbeatTimeout = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
+const onPreVote = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
+const onRequestVote = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
+const onVote = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
+const onAppendEntries = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
+const onAppendReply = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
+const onOp = (_context: BenchmarkContext, _event: BenchmarkEvent) => NO_CHANGE
 
-const hasQuorum = (context: BenchmarkStatechartContext, event: BenchmarkEvent) => event.votes > context.votes
-const isNewer = (context: BenchmarkStatechartContext, event: BenchmarkEvent) => event.term > context.term
-const isStale = (context: BenchmarkStatechartContext, event: BenchmarkEvent) => event.term < context.term
+const hasQuorum = (context: BenchmarkContext, event: BenchmarkEvent) => event.votes > context.votes
+const isNewer = (context: BenchmarkContext, event: BenchmarkEvent) => event.term > context.term
+const isStale = (context: BenchmarkContext, event: BenchmarkEvent) => event.term < context.term
 
 const toAction =
-  (rule: (context: BenchmarkStatechartContext, event: BenchmarkEvent) => Decision): StatechartAction =>
+  (rule: (context: BenchmarkContext, event: BenchmarkEvent) => Decision): StatechartAction =>
   (context, event, api) => {
-    const { patch, effects } = rule(context as BenchmarkStatechartContext, event as BenchmarkEvent)
+    const { patch, effects } = rule(context as BenchmarkContext, event as BenchmarkEvent)
     if (effects) api.emit(effects)
     return patch ? { ...context, ...patch } : context
   }
 
-export const initialBenchmarkContext: BenchmarkStatechartContext = {
+export const initialBenchmarkContext: BenchmarkContext = {
   term: 0,
   votedFor: null,
   votes: 0,
@@ -130,16 +130,16 @@ export const benchmarkStatechart = buildXStateMachine(
   { hasQuorum, isNewer, isStale } as never,
 )
 
-export interface BenchmarkStatechartState {
+export interface BenchmarkState {
   readonly value: 'booting' | 'follower' | 'preCandidate' | 'candidate' | 'leader'
-  readonly context: BenchmarkStatechartContext
+  readonly context: BenchmarkContext
 }
 
 /** The next state and the effects, like the result of XState's `transition()`. */
-type StepResult = readonly [BenchmarkStatechartState, readonly Send[]]
+type StepResult = readonly [BenchmarkState, readonly Send[]]
 
 /** Steps a hand-written equivalent of `benchmarkStatechart`, as a baseline. */
-export function stepHandwrittenStatechart(state: BenchmarkStatechartState, event: BenchmarkEvent): StepResult {
+export function stepHandwritten(state: BenchmarkState, event: BenchmarkEvent): StepResult {
   const { value, context } = state
   switch (value) {
     case 'booting':
@@ -196,11 +196,7 @@ export function stepHandwrittenStatechart(state: BenchmarkStatechartState, event
   return [state, []]
 }
 
-function transitionTo(
-  value: BenchmarkStatechartState['value'],
-  context: BenchmarkStatechartContext,
-  decision: Decision,
-): StepResult {
+function transitionTo(value: BenchmarkState['value'], context: BenchmarkContext, decision: Decision): StepResult {
   const { patch, effects = [] } = decision
   return [{ value, context: patch ? { ...context, ...patch } : context }, effects]
 }

@@ -1,9 +1,9 @@
-import type { Scenario } from '../scenario-schema.ts'
-import { counterTestScenario } from './counter-protocol.ts'
+import type { Scenario } from '../scenario/schema.ts'
+import { counterScenario } from './counter-protocol.ts'
 
 /** Returns a counter scenario on an unreliable network, with enough steps for the run to have a checkpoint. */
-export const busyCounterTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
-  counterTestScenario({
+export const busyCounterScenario = (overrides: Partial<Scenario> = {}): Scenario =>
+  counterScenario({
     knobs: { beatMs: [2, 5] },
     nodes: [{ id: 'n1' }, { id: 'n2', clock: { offsetMs: 40, driftPpm: 20_000 } }, { id: 'n3' }],
     clients: 2,

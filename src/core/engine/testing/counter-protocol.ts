@@ -10,8 +10,8 @@ import type {
   NodeStartEvent,
   TimerExpiredEvent,
 } from '../protocol.ts'
-import type { Scenario } from '../scenario-schema.ts'
-import { buildXStateMachine, type StatechartAction } from '../statechart/build-xstate-machine.ts'
+import type { Scenario } from '../scenario/schema.ts'
+import { buildXStateMachine, type StatechartAction } from '../statechart/xstate-machine.ts'
 
 /**
  * A minimal protocol for engine tests that uses every engine effect. The first server persists a counter, increments it
@@ -150,7 +150,7 @@ const client = buildXStateMachine(
 
 const getCount = (node: NodeState): number => (node.context as Partial<ServerContext>).disk?.count ?? 0
 
-export const counterTestProtocol: Protocol = {
+export const counterProtocol: Protocol = {
   id: 'counter',
   version: 2,
   title: 'A counter with copies',
@@ -209,7 +209,7 @@ export const counterTestProtocol: Protocol = {
 }
 
 /** Returns a scenario with three servers and one client that increments the counter every 100 ms. */
-export const counterTestScenario = (overrides: Partial<Scenario> = {}): Scenario => ({
+export const counterScenario = (overrides: Partial<Scenario> = {}): Scenario => ({
   v: 1,
   id: 'T1',
   title: 'Counting',

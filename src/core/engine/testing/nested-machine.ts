@@ -1,4 +1,4 @@
-import { buildXStateMachine } from '../statechart/build-xstate-machine.ts'
+import { buildXStateMachine } from '../statechart/xstate-machine.ts'
 
 const withEntryExit = (name: string, state: object) => ({ entry: `enter ${name}`, exit: `leave ${name}`, ...state })
 const stateNames = ['deep', 'idle', 'busy', 'low', 'high', 'calm', 'tight', 'done']

@@ -1,14 +1,9 @@
 import type { Protocol } from '../protocol.ts'
-import { createKeyedRng, type KeyedRng } from '../keyed-rng.ts'
-import {
-  buildRandomFault,
-  getFaultPeerCandidates,
-  type FaultTimeAndTarget,
-  type FaultTargets,
-} from '../random-faults.ts'
-import { getInterventionTraits, type Intervention } from '../interventions.ts'
+import { createKeyedRng, type KeyedRng } from '../primitives/keyed-rng.ts'
+import { buildRandomFault, getFaultPeers, type FaultTimeAndTarget, type FaultTargets } from '../faults/random-faults.ts'
+import { getInterventionTraits, type Intervention } from '../faults/interventions.ts'
 
-export interface RandomFaultScriptOptions extends FaultTargets {
+export interface FaultScriptOptions extends FaultTargets {
   readonly seed: number
   readonly kinds: Protocol['tolerates']
   /** The time before which all faults start, and by which they are repaired. */
@@ -19,7 +14,7 @@ export interface RandomFaultScriptOptions extends FaultTargets {
 const MAX_DURATION_MS = 1500
 
 /** Returns a seeded script of random faults. All nodes and links have recovered by `untilMs`. */
-export function createRandomFaultScript(options: RandomFaultScriptOptions): Intervention[] {
+export function createRandomFaultScript(options: FaultScriptOptions): Intervention[] {
   const isAlone = options.servers.length + options.clients.length === 1
   const kinds = options.kinds.filter((kind) => !isAlone || getInterventionTraits(kind).target === 'node')
   const faults = Array.from({ length: kinds.length > 0 ? options.faultCount : 0 }, (_, i) => {
@@ -29,11 +24,11 @@ export function createRandomFaultScript(options: RandomFaultScriptOptions): Inte
   return faults.flat().toSorted((a, b) => a.atMs - b.atMs)
 }
 
-function drawPlacement(options: RandomFaultScriptOptions, rng: KeyedRng): FaultTimeAndTarget {
+function drawPlacement(options: FaultScriptOptions, rng: KeyedRng): FaultTimeAndTarget {
   const { servers, clients, untilMs } = options
   const atMs = rng.integer('at', 0, untilMs - 2)
   const from = rng.pick('from', [...servers, ...clients])
-  const peers = getFaultPeerCandidates(from, options)
+  const peers = getFaultPeers(from, options)
   return {
     atMs,
     recoverAtMs: rng.integer('end', atMs + 1, Math.min(atMs + MAX_DURATION_MS, untilMs)),

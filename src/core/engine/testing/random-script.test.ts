@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { Protocol } from '../protocol.ts'
 import { Simulation } from '../simulation.ts'
-import { counterTestProtocol } from './counter-protocol.ts'
+import { counterProtocol } from './counter-protocol.ts'
 import { createRandomFaultScript } from './random-fault-script.ts'
 import { createCounterTestPlan } from './test-run.ts'
 
 const kinds: Protocol['tolerates'] = [
-  ...counterTestProtocol.tolerates,
+  ...counterProtocol.tolerates,
   ...(['wipe', 'slow', 'skew', 'drift', 'partition', 'cut', 'slowLink', 'lossy', 'bandwidth'] as const),
   ...(['duplicate', 'hold', 'timeout', 'diskFull', 'noFsync'] as const),
 ]

@@ -1,7 +1,7 @@
-import { ScenarioError } from '../scenario-errors.ts'
+import { ScenarioError } from '../scenario/errors.ts'
 
 /** Returns the message of the `ScenarioError` that `parse` throws, or `accepted`. */
-export function getThrownScenarioErrorText(parse: () => unknown): string {
+export function getScenarioErrorText(parse: () => unknown): string {
   try {
     parse()
   } catch (error) {

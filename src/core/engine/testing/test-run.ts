@@ -1,20 +1,15 @@
 import type { NodeRoleDisplay, RunStepReducer, Protocol } from '../protocol.ts'
-import type { Intervention } from '../interventions.ts'
-import { createRunPlan } from '../run-plan.ts'
-import type { Scenario } from '../scenario-schema.ts'
+import type { Intervention } from '../faults/interventions.ts'
+import { createRunPlan } from '../plan.ts'
+import type { Scenario } from '../scenario/schema.ts'
 import { Simulation } from '../simulation.ts'
 import { Timeline } from '../timeline.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../trace.ts'
-import type { NodeSnapshot, WorldSnapshot } from '../world-snapshot-types.ts'
-import { counterTestProtocol, counterTestScenario } from './counter-protocol.ts'
-import { formatCollectionItems } from './format-collection-items.ts'
-import {
-  getScriptedNodeContext,
-  scriptedTestProtocol,
-  scriptedTestScenario,
-  type ScriptedNodeEvent,
-} from './scripted-test-protocol.ts'
-import { unlimitedRunBudget } from '../run-budget.ts'
+import type { NodeSnapshot, WorldSnapshot } from '../world.ts'
+import { counterProtocol, counterScenario } from './counter-protocol.ts'
+import { formatCollectionItems } from './collection-items.ts'
+import { getScriptedContext, scriptedProtocol, scriptedScenario, type ScriptedNodeEvent } from './scripted-protocol.ts'
+import { unlimitedRunBudget } from '../run/budget.ts'
 
 /** A run simulated to its end, with helpers for assertions. */
 export class TestRun<ServerState = unknown> {
@@ -59,7 +54,7 @@ export class TestRun<ServerState = unknown> {
 
   /** Returns the context of a scripted node. Its `seen` lists the events that it has handled since its last boot. */
   context(id: string, ms?: number) {
-    return getScriptedNodeContext(this.node(id, ms).state)
+    return getScriptedContext(this.node(id, ms).state)
   }
 
   seen(id: string): readonly ScriptedNodeEvent[] {
@@ -126,7 +121,7 @@ export class TestRun<ServerState = unknown> {
 }
 
 /** Returns the first difference between two lists, or undefined if they are equal. Faster than `toEqual`. */
-export function findFirstListDifference(a: readonly unknown[], b: readonly unknown[]): unknown {
+export function findFirstDifference(a: readonly unknown[], b: readonly unknown[]): unknown {
   const length = Math.max(a.length, b.length)
   for (let i = 0; i < length; i++) {
     if (JSON.stringify(a[i]) !== JSON.stringify(b[i])) return { index: i, a: a[i], b: b[i] }
@@ -137,15 +132,15 @@ export function findFirstListDifference(a: readonly unknown[], b: readonly unkno
 export const runTestScenario = (scenario: Scenario, protocol: Protocol): TestRun =>
   new TestRun(new Timeline(createRunPlan(scenario, protocol, undefined, unlimitedRunBudget), []))
 
-export const runCounterTestScenario = (overrides: Partial<Scenario>, protocol = counterTestProtocol): TestRun =>
-  runTestScenario(counterTestScenario(overrides), protocol)
+export const runCounterScenario = (overrides: Partial<Scenario>, protocol = counterProtocol): TestRun =>
+  runTestScenario(counterScenario(overrides), protocol)
 
-export const createCounterTestPlan = (overrides: Partial<Scenario> = {}, protocol = counterTestProtocol) =>
-  createRunPlan(counterTestScenario(overrides), protocol)
+export const createCounterTestPlan = (overrides: Partial<Scenario> = {}, protocol = counterProtocol) =>
+  createRunPlan(counterScenario(overrides), protocol)
 
 /** Runs the scripted protocol with a script, which need not be sorted by time. */
-export const runScriptedTestProtocol = (script: readonly Intervention[], overrides: Partial<Scenario> = {}): TestRun =>
+export const runScripted = (script: readonly Intervention[], overrides: Partial<Scenario> = {}): TestRun =>
   runTestScenario(
-    scriptedTestScenario({ script: script.toSorted((a, b) => a.atMs - b.atMs), ...overrides }),
-    scriptedTestProtocol,
+    scriptedScenario({ script: script.toSorted((a, b) => a.atMs - b.atMs), ...overrides }),
+    scriptedProtocol,
   )

@@ -1,11 +1,11 @@
 import type { Protocol } from '../protocol.ts'
-import { scriptedTestProtocol } from './scripted-test-protocol.ts'
+import { scriptedProtocol } from './scripted-protocol.ts'
 
 const onlyRing = { algorithm: ['ring'] }
 
 /** The scripted protocol without clients. Its `ring` algorithm has a text knob, a rule and an operation of its own. */
-export const twoAlgorithmTestProtocol: Protocol = {
-  ...scriptedTestProtocol,
+export const twoAlgorithmProtocol: Protocol = {
+  ...scriptedProtocol,
   knobs: {
     algorithm: { kind: 'choice', default: 'mesh', choices: ['mesh', 'ring'], label: 'Algorithm', isFixed: true },
     ids: { kind: 'text', default: '', label: 'Ids', isFixed: true, only: onlyRing },

@@ -1,6 +1,6 @@
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { compileStatechart, type StatechartSnapshot } from '../../engine/compile-statechart.ts'
-import type { StatechartEvent } from '../../engine/statechart/build-xstate-machine.ts'
+import { compileStatechart, type StatechartSnapshot } from '../../engine/statechart/compiler.ts'
+import type { StatechartEvent } from '../../engine/statechart/xstate-machine.ts'
 import { getDescendantStates } from '../../engine/statechart/traversal.ts'
 import { setup, type Machine } from '../node.ts'
 

@@ -2,8 +2,8 @@ import { useState } from 'react'
 import { Select, Checkbox } from '../../../ui/components/Select.tsx'
 import { TitledSection } from '../../../ui/components/TitledSection.tsx'
 import { useWorkspace } from '../../../ui/state/usePlayer.ts'
-import { CopyableTextBox } from '../ShareLinkBox.tsx'
-import { shareLinkDeployment } from '../share-url.ts'
+import { CopyableTextBox } from '../link/ShareLinkBox.tsx'
+import { shareLinkDeployment } from '../link/share-url.ts'
 import { buildEmbedSnippet } from './snippet.ts'
 
 const themes = [

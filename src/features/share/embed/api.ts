@@ -1,7 +1,7 @@
 import * as v from 'valibot'
-import { untrustedInputLimits, assertValueWithinLimits } from '../../../core/engine/input-limits.ts'
-import { isRecord, ScenarioError, formatValueForError } from '../../../core/engine/scenario-errors.ts'
-import { parseWithSchema } from '../../../core/engine/parse-scenario.ts'
+import { untrustedInputLimits, assertWithinLimits } from '../../../core/engine/scenario/input-limits.ts'
+import { isRecord, ScenarioError, formatValueForError } from '../../../core/engine/scenario/errors.ts'
+import { parseWithSchema } from '../../../core/engine/scenario/parser.ts'
 import type { PlayerStatus } from '../../../runtime/player/player.ts'
 
 /**
@@ -43,7 +43,7 @@ export type EmbedCommand = v.InferOutput<typeof commandSchema>
 
 /** Round-trips `data` through JSON, because a posted message may contain cycles and other non-JSON values. */
 function toJsonValue(data: unknown): unknown {
-  assertValueWithinLimits(data, '', untrustedInputLimits.linkChars)
+  assertWithinLimits(data, '', untrustedInputLimits.linkChars)
   try {
     return JSON.parse(JSON.stringify(data))
   } catch {

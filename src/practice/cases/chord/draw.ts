@@ -1,10 +1,10 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT } from '../../figure/figure.ts'
 import type { CircleShape, Figure, FigureLayoutMode, FigurePoint, FigureShape, LineShape } from '../../figure/figure.ts'
-import { createTargetStyler, drawFigureLabel, drawRuledTable } from '../../figure/draw-labels-and-tables.ts'
+import { createTargetStyler, drawFigureLabel, drawRuledTable } from '../../figure/elements.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
 import { CHORD_KEY_HEIGHT_PT, layOutChordRing, type ChordRingGeometry } from './geometry.ts'
-import { findSelectedChordNodeOrLookup, type ParsedChordCase } from './notation.ts'
-import { getChordFingerTable, getChordRingSize, type ChordCase, type ChordSolution } from './ring-model-and-solver.ts'
+import { findChordSelection, type ParsedChordCase } from './notation.ts'
+import { getChordFingerTable, getChordRingSize, type ChordCase, type ChordSolution } from './ring.ts'
 
 const MAX_TICKS = 64
 const ROW_HEIGHT_PT = 13
@@ -133,7 +133,7 @@ export function drawChordCase(
 ) {
   const { layout, view } = display
   const isEditable = layout !== 'print'
-  const selected = findSelectedChordNodeOrLookup(ring, isEditable ? view['selected'] : undefined)
+  const selected = findChordSelection(ring, isEditable ? view['selected'] : undefined)
   const positions = new Map(ring.nodeOrder.map((node, index) => [node, index]))
   const getStyle = createTargetStyler(layout, view['selected'])
   const paths = (solution?.fields.lookups ?? []).filter((_, i) => !selected.lookup || i === selected.index)

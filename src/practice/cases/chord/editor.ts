@@ -2,19 +2,9 @@ import type { FigureGesture, FigureLayoutMode } from '../../figure/figure.ts'
 import type { WorksheetControl, WorksheetEdit, WorksheetEditor } from '../case-kind.ts'
 import { editNotationLines, splitNotationLines } from '../notation.ts'
 import { layOutChordRing } from './geometry.ts'
-import {
-  findSelectedChordNodeOrLookup,
-  groupChordNotationLines,
-  MAX_CHORD_BITS,
-  serializeChordLookup,
-} from './notation.ts'
+import { findChordSelection, groupChordLines, MAX_CHORD_BITS, serializeChordLookup } from './notation.ts'
 import type { ParsedChordCase } from './notation.ts'
-import {
-  findChordSuccessor,
-  getChordRingSize,
-  type ChordCaseLookup,
-  type ChordSolution,
-} from './ring-model-and-solver.ts'
+import { findChordSuccessor, getChordRingSize, type ChordCaseLookup, type ChordSolution } from './ring.ts'
 import { toChordScenario } from './scenario.ts'
 
 const MAX_RUN_NODES = 64
@@ -22,7 +12,7 @@ const MAX_RUN_LOOKUPS = 50
 /** The longest setting or caption of a scenario. */
 const MAX_RUN_TEXT_LENGTH = 300
 
-const getSettings = (text: string) => groupChordNotationLines(splitNotationLines(text).lines)
+const getSettings = (text: string) => groupChordLines(splitNotationLines(text).lines)
 
 function replaceLookup(text: string, index: number, lookup?: ChordCaseLookup): string {
   const number = getSettings(text).lookup[index]?.line.number ?? 0
@@ -73,7 +63,7 @@ function applyGesture(
   const { getIdAt } = layOutChordRing(ring, layout)
   if (gesture.target === 'ring')
     return gesture.type === 'tap' ? addNode(text, ring, gesture.at && getIdAt(gesture.at)) : {}
-  const { index, node, lookup } = findSelectedChordNodeOrLookup(ring, gesture.target)
+  const { index, node, lookup } = findChordSelection(ring, gesture.target)
   const current = node ?? lookup?.key
   if (current === undefined) return {}
   const view = { selected: gesture.target }
@@ -117,7 +107,7 @@ export const caseEditor: WorksheetEditor<ParsedChordCase, ChordSolution> = {
     'Drag a node or a key around the ring, or use the arrow keys',
   ],
   getControls(ring, view) {
-    const { lookup } = findSelectedChordNodeOrLookup(ring, view['selected'])
+    const { lookup } = findChordSelection(ring, view['selected'])
     const maxId = ring.lookups.reduce((max, { key }) => Math.max(max, key), ring.nodes.at(-1) ?? 0)
     const bits = Array.from({ length: MAX_CHORD_BITS }, (_, i) => i + 1).filter((n) => getChordRingSize(n) > maxId)
     return [
@@ -129,7 +119,7 @@ export const caseEditor: WorksheetEditor<ParsedChordCase, ChordSolution> = {
   },
   applyAction(text, ring, action, { layout, view }) {
     if (action.type !== 'control') return applyGesture(text, ring, action, layout)
-    const { index, node: from = ring.nodes[0] ?? 0, lookup } = findSelectedChordNodeOrLookup(ring, view['selected'])
+    const { index, node: from = ring.nodes[0] ?? 0, lookup } = findChordSelection(ring, view['selected'])
     if (action.id === 'add-node') return addNode(text, ring)
     if (action.id === 'add-lookup') {
       const added = serializeChordLookup({ key: findMiddleOfLargestGap(ring), from })
@@ -143,7 +133,7 @@ export const caseEditor: WorksheetEditor<ParsedChordCase, ChordSolution> = {
   },
   toScenario(ring, _solution, view) {
     if (ring.lookups.length === 0) return 'There is no lookup to run. Add one first.'
-    const { lookup } = findSelectedChordNodeOrLookup(ring, view['selected'])
+    const { lookup } = findChordSelection(ring, view['selected'])
     const lookups = lookup ? [lookup] : ring.lookups
     const tooLarge = 'This case has too many nodes or lookups for a run.'
     if (ring.nodes.length > MAX_RUN_NODES || lookups.length > MAX_RUN_LOOKUPS) return tooLarge

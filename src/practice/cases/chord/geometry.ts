@@ -1,7 +1,7 @@
-import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
+import { partitionPoint } from '../../../lib/lists.ts'
 import type { FigureLayoutMode, FigurePoint } from '../../figure/figure.ts'
-import { measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
-import { getChordRingSize, type ChordCase } from './ring-model-and-solver.ts'
+import { measureWidestLabelPt } from '../../figure/elements.ts'
+import { getChordRingSize, type ChordCase } from './ring.ts'
 
 /** Positions on the ring are in turns, clockwise from the top. */
 
@@ -23,7 +23,7 @@ function spreadOnRing(turns: readonly number[], gap: number): number[] {
 function interpolate(x: number, xs: readonly number[], xPeriod: number, ys: readonly number[], yPeriod: number) {
   const [firstX = 0, firstY = 0] = [xs[0], ys[0]]
   const wrapped = x - Math.floor((x - firstX) / xPeriod) * xPeriod
-  const i = Math.max(0, binarySearchPartitionPoint(xs, (other) => other <= wrapped) - 1)
+  const i = Math.max(0, partitionPoint(xs, (other) => other <= wrapped) - 1)
   const [x0 = 0, x1 = firstX + xPeriod, y0 = 0, y1 = firstY + yPeriod] = [xs[i], xs[i + 1], ys[i], ys[i + 1]]
   return y0 + ((wrapped - x0) / (x1 - x0)) * (y1 - y0)
 }

@@ -1,8 +1,8 @@
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetCaseKind } from '../case-kind.ts'
 import { drawChordCase } from './draw.ts'
-import { findSelectedChordNodeOrLookup, parseChordCase, serializeChordCase, type ParsedChordCase } from './notation.ts'
-import { explainChordHop, getChordFingerTable, getChordRingSize, solveChordCase } from './ring-model-and-solver.ts'
-import type { ChordCase, ChordSolution } from './ring-model-and-solver.ts'
+import { findChordSelection, parseChordCase, serializeChordCase, type ParsedChordCase } from './notation.ts'
+import { explainChordHop, getChordFingerTable, getChordRingSize, solveChordCase } from './ring.ts'
+import type { ChordCase, ChordSolution } from './ring.ts'
 
 function explainLookup(ring: ChordCase, lookup: ChordSolution['fields']['lookups'][number]): WorksheetAnswerSection {
   const { key, from, owner, path } = lookup
@@ -51,7 +51,7 @@ export const caseKind: WorksheetCaseKind<ParsedChordCase, ChordSolution> = {
   solve: solveChordCase,
   draw: drawChordCase,
   explain(ring, { fields }, view) {
-    const selected = findSelectedChordNodeOrLookup(ring, view['selected'])
+    const selected = findChordSelection(ring, view['selected'])
     const lookups = fields.lookups.map((lookup) => explainLookup(ring, lookup))
     return [
       ...(selected.node === undefined ? [] : [explainNode(ring, selected.node)]),

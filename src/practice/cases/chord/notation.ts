@@ -1,6 +1,6 @@
 import { NotationError, parseIntegerInRange, type NotationLine, type NotationSource } from '../notation.ts'
-import { groupLinesByKeyword, readSingleValueSetting } from '../parse-setting-lines.ts'
-import { getChordRingSize, type ChordCase, type ChordCaseLookup } from './ring-model-and-solver.ts'
+import { groupLinesByKeyword, readSingleValueSetting } from '../settings.ts'
+import { getChordRingSize, type ChordCase, type ChordCaseLookup } from './ring.ts'
 
 export const MAX_CHORD_BITS = 32
 
@@ -9,11 +9,11 @@ export interface ParsedChordCase extends ChordCase {
   readonly nodeOrder: readonly number[]
 }
 
-export const groupChordNotationLines = (lines: readonly NotationLine[]) =>
+export const groupChordLines = (lines: readonly NotationLine[]) =>
   groupLinesByKeyword(lines, ['bits', 'nodes', 'lookup'], 'nodes 1 4 9')
 
 export function parseChordCase({ kindLine, lines }: NotationSource): ParsedChordCase {
-  const settings = groupChordNotationLines(lines)
+  const settings = groupChordLines(lines)
   const setting = readSingleValueSetting(settings.bits, 'bits')
   if (!setting)
     throw new NotationError(
@@ -56,7 +56,7 @@ export const serializeChordCase = ({ bits, nodes, lookups }: ChordCase): string 
   ['chord', `bits ${bits}`, `nodes ${nodes.join(' ')}`, ...lookups.map(serializeChordLookup), ''].join('\n')
 
 /** Returns the node or the lookup that a target id names: `node 0` or `key 0`. */
-export function findSelectedChordNodeOrLookup({ nodeOrder, lookups }: ParsedChordCase, target = '') {
+export function findChordSelection({ nodeOrder, lookups }: ParsedChordCase, target = '') {
   const [type, position] = target.split(' ')
   const index = Number(position)
   return {

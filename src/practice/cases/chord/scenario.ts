@@ -1,6 +1,6 @@
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
-import { explainChordHop, findChordPath, getChordRingSize, type ChordCase } from './ring-model-and-solver.ts'
+import { explainChordHop, findChordPath, getChordRingSize, type ChordCase } from './ring.ts'
 
 const HOP_MS = 100
 const NEVER_MS = 3_600_000

@@ -5,14 +5,9 @@ import {
   drawRuledTable,
   measureWidestLabelPt,
   type FigureLabelStyle,
-} from '../../figure/draw-labels-and-tables.ts'
+} from '../../figure/elements.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
-import {
-  averageBerkeleyClocks,
-  getNtpTimestampNames,
-  isMeasuredInSeconds,
-  computeClockOffsetAndDelay,
-} from './solve.ts'
+import { averageBerkeleyClocks, getNtpTimestampNames, isMeasuredInSeconds, computeOffsetAndDelay } from './solve.ts'
 import type { ClockSyncCase, ClockSyncSolution } from './solve.ts'
 import { formatExactTime, formatSignedTime, formatTimeInSameNotation } from './exact-time.ts'
 
@@ -104,7 +99,7 @@ export function drawClockSyncCase(
     parts.push(exchange.shapes)
     width = Math.max(width, exchange.width + (isBeside && layout === 'wide' ? ANSWERS_WIDTH_PT : 0))
     if (solution) {
-      const { delay, offset, bounds } = computeClockOffsetAndDelay(times, minDelay)
+      const { delay, offset, bounds } = computeOffsetAndDelay(times, minDelay)
       const lines = [
         `delay ${formatExactTime(delay)}${unit}${exchanges.length > 1 && solution.fields.best === i + 1 ? ' (least)' : ''}`,
         `offset ${formatSignedTime(offset)}${unit}`,

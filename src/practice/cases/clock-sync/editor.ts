@@ -1,16 +1,16 @@
 import type { WorksheetEdit, WorksheetEditor } from '../case-kind.ts'
 import { editNotationLines, splitNotationLines } from '../notation.ts'
-import { validateWorksheetEdit } from '../history-and-schedule-helpers.ts'
+import { validateWorksheetEdit } from '../verdicts.ts'
 import type { ClockSyncCase, ClockSyncSolution } from './solve.ts'
-import { incrementLastTimeDigit } from './exact-time.ts'
+import { incrementLastDigit } from './exact-time.ts'
 import {
   findSelectedClockTime,
-  groupClockSyncNotationLines,
+  groupClockSyncLines,
   parseClockSyncCase,
-  serializeClockSyncExchange,
+  serializeExchange,
   serializeBerkeleyReadings,
 } from './notation.ts'
-import { explainUnrunnableClockSync, toBerkeleyScenario, toClockSyncExchangeScenario } from './scenario.ts'
+import { explainUnrunnableClockSync, toBerkeleyScenario, toExchangeScenario } from './scenario.ts'
 
 const DRAG_PT_PER_STEP = 3
 
@@ -22,7 +22,7 @@ function setLine(
   content: string,
   selected: string,
 ): WorksheetEdit {
-  const number = groupClockSyncNotationLines(splitNotationLines(text).lines)[keyword][index]?.line.number
+  const number = groupClockSyncLines(splitNotationLines(text).lines)[keyword][index]?.line.number
   const edited =
     number === undefined
       ? editNotationLines(text, new Map(), [content])
@@ -33,11 +33,11 @@ function setLine(
 function stepTime(text: string, parsed: ClockSyncCase, target: string, steps: number): WorksheetEdit {
   const { index, position, times, reading } = findSelectedClockTime(parsed, target)
   if (times) {
-    const stepped = times.with(position, incrementLastTimeDigit(times[position] ?? '0', steps))
-    return setLine(text, 'exchange', index, serializeClockSyncExchange(stepped), target)
+    const stepped = times.with(position, incrementLastDigit(times[position] ?? '0', steps))
+    return setLine(text, 'exchange', index, serializeExchange(stepped), target)
   }
   if (!reading) return {}
-  const readings = parsed.readings.with(index, { ...reading, time: incrementLastTimeDigit(reading.time, steps) })
+  const readings = parsed.readings.with(index, { ...reading, time: incrementLastDigit(reading.time, steps) })
   return setLine(text, 'berkeley', 0, serializeBerkeleyReadings(readings), target)
 }
 
@@ -94,7 +94,7 @@ export const caseEditor: WorksheetEditor<ClockSyncCase, ClockSyncSolution> = {
       if (action.id !== 'add-exchange')
         return stepTime(text, parsed, view['selected'] ?? '', action.id === 'increase' ? 1 : -1)
       const times = parsed.exchanges.at(-1) ?? ['1000', '1540', '1550', '1090']
-      return setLine(text, 'exchange', length, serializeClockSyncExchange(times), `time ${length} 0`)
+      return setLine(text, 'exchange', length, serializeExchange(times), `time ${length} 0`)
     }
     const { target } = action
     if (action.type === 'tap') return { view: { selected: target } }
@@ -113,7 +113,7 @@ export const caseEditor: WorksheetEditor<ClockSyncCase, ClockSyncSolution> = {
     const exchange = reading ? undefined : (times ?? parsed.exchanges[(fields.best ?? 0) - 1])
     return (
       explainUnrunnableClockSync(parsed, exchange) ??
-      (exchange ? toClockSyncExchangeScenario(parsed, exchange) : toBerkeleyScenario(parsed))
+      (exchange ? toExchangeScenario(parsed, exchange) : toBerkeleyScenario(parsed))
     )
   },
 }

@@ -7,9 +7,9 @@ const SCALE_DIGITS = 40
 const TIME = /^([+-]?)(?:(\d+):(\d\d)(?::(\d\d)(?:\.(\d+))?)?|(?=\.?\d)(\d*)(?:\.(\d*))?)$/
 
 /** Returns 10^−`decimals` time units as an exact (fixed-point) time. */
-export const getExactTimeResolution = (decimals: number): bigint => 10n ** BigInt(SCALE_DIGITS - decimals)
+export const getResolution = (decimals: number): bigint => 10n ** BigInt(SCALE_DIGITS - decimals)
 
-const ONE = getExactTimeResolution(0)
+const ONE = getResolution(0)
 
 /** Returns the item if it is a time, and throws otherwise. */
 export function validateClockTimeText(line: NotationLine, item: string): string {
@@ -45,7 +45,7 @@ export const absExactTime = (time: bigint): bigint => (time < 0n ? -time : time)
 
 /** Rounds to `decimals` places, and a half away from zero. The result has no trailing zeros. */
 function toDecimalText(time: bigint, decimals: number): string {
-  const unit = getExactTimeResolution(decimals)
+  const unit = getResolution(decimals)
   const rounded = (absExactTime(time) + unit / 2n) / unit
   const digits = String(rounded).padStart(decimals + 1, '0')
   const text = `${digits.slice(0, -decimals)}.${digits.slice(-decimals)}`.replace(/\.?0*$/, '')
@@ -71,9 +71,9 @@ export function formatTimeInSameNotation(model: string, time: bigint, decimals =
 }
 
 /** Adds `steps` units of the last digit. */
-export function incrementLastTimeDigit(time: string, steps: number): string {
+export function incrementLastDigit(time: string, steps: number): string {
   const decimals = time.split('.')[1]?.length ?? 0
-  const unit = time.split(':').length === 2 ? 60n * ONE : getExactTimeResolution(decimals)
+  const unit = time.split(':').length === 2 ? 60n * ONE : getResolution(decimals)
   const [whole = '', fraction = ''] = formatTimeInSameNotation(time, toExactTime(time) + BigInt(steps) * unit).split(
     '.',
   )

@@ -1,5 +1,5 @@
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
-import { averageBerkeleyClocks, isMeasuredInSeconds, computeClockOffsetAndDelay } from './solve.ts'
+import { averageBerkeleyClocks, isMeasuredInSeconds, computeOffsetAndDelay } from './solve.ts'
 import type { ClockSyncCase, ClockSyncSolution } from './solve.ts'
 import {
   formatExactTime as format,
@@ -16,7 +16,7 @@ const formatLike = (model: string, time: bigint): string => formatTimeInSameNota
 
 /** Explains the delay, the offset, the error and the new time, in that order. `unit` follows each duration. */
 export function explainClockSyncExchange(times: readonly string[], minDelay: string, unit: string): WorksheetAnswer[] {
-  const { t1, t2, t3, t4, delay, offset, error, bounds, setTo } = computeClockOffsetAndDelay(times, minDelay)
+  const { t1, t2, t3, t4, delay, offset, error, bounds, setTo } = computeOffsetAndDelay(times, minDelay)
   const isCristian = times.length === 3
   const minimum = toExactTime(minDelay)
   const direction = offset === 0n ? 'agree with' : offset > 0n ? 'be behind' : 'be ahead of'

@@ -1,11 +1,11 @@
 import { NOTATION_NAME_PATTERN, NotationError, type NotationLine, type NotationSource } from '../notation.ts'
-import { groupLinesByKeyword, readSingleValueSetting, type NotationSetting } from '../parse-setting-lines.ts'
-import { computeClockOffsetAndDelay, type ClockSyncCase } from './solve.ts'
+import { groupLinesByKeyword, readSingleValueSetting, type NotationSetting } from '../settings.ts'
+import { computeOffsetAndDelay, type ClockSyncCase } from './solve.ts'
 import { formatExactTime, validateClockTimeText, toExactTime } from './exact-time.ts'
 
 const READING = new RegExp(`^(${NOTATION_NAME_PATTERN})=(.*)$`, 'su')
 
-export const groupClockSyncNotationLines = (lines: readonly NotationLine[]) =>
+export const groupClockSyncLines = (lines: readonly NotationLine[]) =>
   groupLinesByKeyword(lines, ['exchange', 'min-delay', 'berkeley', 'tolerance'], 'exchange 1000 1540 1550 1090')
 
 function readDuration(settings: readonly NotationSetting[], keyword: string): string | null {
@@ -25,7 +25,7 @@ function readExchange({ line, items }: NotationSetting, minDelay: string): strin
       "Write 'exchange t1 t2 t3 t4' or 'exchange t1 ts t4'.",
     )
   const times = items.map((item) => validateClockTimeText(line, item))
-  const { t2, t3, delay, error } = computeClockOffsetAndDelay(times, minDelay)
+  const { t2, t3, delay, error } = computeOffsetAndDelay(times, minDelay)
   const order =
     'Give the times in the order of the events: request sent, request received, response sent, response received.'
   if (t3 < t2)
@@ -66,7 +66,7 @@ function readReadings([setting, second]: readonly NotationSetting[]): ClockSyncC
 }
 
 export function parseClockSyncCase({ kindLine, lines }: NotationSource): ClockSyncCase {
-  const settings = groupClockSyncNotationLines(lines)
+  const settings = groupClockSyncLines(lines)
   const minDelay = readDuration(settings['min-delay'], 'min-delay') ?? '0'
   const tolerance = readDuration(settings.tolerance, 'tolerance')
   const exchanges = settings.exchange.map((setting) => readExchange(setting, minDelay))
@@ -76,7 +76,7 @@ export function parseClockSyncCase({ kindLine, lines }: NotationSource): ClockSy
   throw new NotationError(kindLine.number, 'missing', 'The case has no exchange and no clock readings.', remedy)
 }
 
-export const serializeClockSyncExchange = (times: readonly string[]): string => `exchange ${times.join(' ')}`
+export const serializeExchange = (times: readonly string[]): string => `exchange ${times.join(' ')}`
 
 export const serializeBerkeleyReadings = (readings: ClockSyncCase['readings']): string =>
   readings.length > 0 ? `berkeley ${readings.map(({ name, time }) => `${name}=${time}`).join(' ')}` : ''
@@ -84,7 +84,7 @@ export const serializeBerkeleyReadings = (readings: ClockSyncCase['readings']): 
 export const serializeClockSyncCase = ({ exchanges, minDelay, readings, tolerance }: ClockSyncCase): string =>
   [
     'clock-sync',
-    ...exchanges.map(serializeClockSyncExchange),
+    ...exchanges.map(serializeExchange),
     minDelay === '0' ? '' : `min-delay ${minDelay}`,
     serializeBerkeleyReadings(readings),
     tolerance === null ? '' : `tolerance ${tolerance}`,

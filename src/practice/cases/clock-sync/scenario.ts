@@ -1,11 +1,11 @@
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
-import { averageBerkeleyClocks, isMeasuredInSeconds, computeClockOffsetAndDelay, type ClockSyncCase } from './solve.ts'
-import { getExactTimeResolution, absExactTime, toExactTime, exactTimeToNumber } from './exact-time.ts'
+import { averageBerkeleyClocks, isMeasuredInSeconds, computeOffsetAndDelay, type ClockSyncCase } from './solve.ts'
+import { getResolution, absExactTime, toExactTime, exactTimeToNumber } from './exact-time.ts'
 
 /** A run counts whole microseconds. It reads a case's times as milliseconds, unless they are written as `h:mm`. */
 
-const MICROSECOND = getExactTimeResolution(3)
+const MICROSECOND = getResolution(3)
 const MAX_READING_MS = 100_000_000_000
 const MAX_DURATION_MS = 60_000
 const MAX_TOLERANCE_MS = 86_400_000
@@ -28,7 +28,7 @@ export function explainUnrunnableClockSync(
       .every((time) => time % MICROSECOND === 0n && exactTimeToNumber(time) <= maxMs)
   const precision = 'A run reads the times as milliseconds, with at most three decimals.'
   if (exchange) {
-    const { t1, t2, t3, t4, delay } = computeClockOffsetAndDelay(exchange, parsed.minDelay)
+    const { t1, t2, t3, t4, delay } = computeOffsetAndDelay(exchange, parsed.minDelay)
     const durations = [delay, t3 - t2, toExactTime(parsed.minDelay)]
     if (!doFit([t1, t2, t3, t4], MAX_READING_MS)) return `${precision} These times are too large or too precise.`
     return doFit(durations, MAX_DURATION_MS)
@@ -46,10 +46,10 @@ export function explainUnrunnableClockSync(
 }
 
 /** Returns a run of the exchange. The four timestamps do not fix the one-way delays, so it makes them equal. */
-export function toClockSyncExchangeScenario(parsed: ClockSyncCase, times: readonly string[]): Scenario {
+export function toExchangeScenario(parsed: ClockSyncCase, times: readonly string[]): Scenario {
   const toMs = (time: bigint) => exactTimeToNumber(time * getScale(parsed))
   const format = (time: bigint) => String(toMs(time)).replace('-', '−')
-  const { t1, t2, t3, t4, delay, offset, error } = computeClockOffsetAndDelay(times, parsed.minDelay)
+  const { t1, t2, t3, t4, delay, offset, error } = computeOffsetAndDelay(times, parsed.minDelay)
   const step = MICROSECOND / getScale(parsed)
   const there = (delay / 2n / step) * step
   const [thereMs, backMs, totalMs] = [toMs(there), toMs(delay - there), toMs(t4 - t1)]

@@ -27,7 +27,7 @@ export const getNtpTimestampNames = (times: readonly string[]): readonly string[
 export const isMeasuredInSeconds = ({ exchanges, readings }: ClockSyncCase): boolean =>
   [...exchanges.flat(), ...readings.map(({ time }) => time)].some((time) => time.includes(':'))
 
-export function computeClockOffsetAndDelay(times: readonly string[], minDelay: string) {
+export function computeOffsetAndDelay(times: readonly string[], minDelay: string) {
   const [t1 = 0n, t2 = 0n, t3 = 0n, t4 = 0n] = [times[0], times[1], times.at(-2), times.at(-1)].map((time = '0') =>
     toExactTime(time),
   )
@@ -60,7 +60,7 @@ function solveBerkeley(parsed: ClockSyncCase) {
 }
 
 export function solveClockSyncCase(parsed: ClockSyncCase): ClockSyncSolution {
-  const measured = parsed.exchanges.map((times) => computeClockOffsetAndDelay(times, parsed.minDelay))
+  const measured = parsed.exchanges.map((times) => computeOffsetAndDelay(times, parsed.minDelay))
   const best = measured.reduce((first, { delay }, i) => (delay < (measured[first]?.delay ?? delay) ? i : first), 0)
   return {
     fields: {

@@ -7,13 +7,8 @@ import {
   type RectShape,
 } from '../../figure/figure.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
-import {
-  drawVerdictLines,
-  maxWithLowerBound,
-  numberRepeatedLabels,
-  VERDICT_LINE_HEIGHT_PT,
-} from '../history-and-schedule-helpers.ts'
-import { HISTORY_BAR_THICKNESS_PT, layOutHistory, type HistoryLayout } from './layout.ts'
+import { drawVerdictLines, maxWithLowerBound, numberRepeatedLabels, VERDICT_LINE_HEIGHT_PT } from '../verdicts.ts'
+import { BAR_THICKNESS_PT, layOutHistory, type HistoryLayout } from './layout.ts'
 import { formatHistoryCall, formatHistoryTime, type HistoryCase } from './notation.ts'
 import type { HistorySolution } from './solve.ts'
 
@@ -64,7 +59,7 @@ export function drawHistoryGridLine(layout: HistoryLayout, along: number, from: 
 }
 
 /** Draws a guide from the time axis to the farthest bar that starts or ends at each time. */
-export function drawHistoryTimeGridLines(layout: HistoryLayout): FigureShape[] {
+export function drawTimeGrid(layout: HistoryLayout): FigureShape[] {
   if (layout.bars.length > MAX_GUIDED_OPERATIONS) return []
   return layout.ticks.flatMap(({ along }) => {
     const touching = layout.bars.filter(({ from, to }) => from === along || to === along)
@@ -90,7 +85,7 @@ export function drawHistoryOperations(
     const style = tone && { tone, isBold: true }
     const isPending = history.operations[index]?.end === Infinity
     const mark: FigureShape = history.isTimed
-      ? { ...toHistoryRect(layout, bar, HISTORY_BAR_THICKNESS_PT, 3), ...(isPending && { isDashed: true }) }
+      ? { ...toHistoryRect(layout, bar, BAR_THICKNESS_PT, 3), ...(isPending && { isDashed: true }) }
       : { type: 'circle', center: toPoint(bar.from, bar.across), radius: 5 }
     return [
       { ...mark, ...style },
@@ -212,7 +207,7 @@ export function drawHistoryCase(
     width: maxWithLowerBound([layout.width, ...notes.map((note) => estimateTextWidthPt(note) + 8)], 170),
     height: verdictsTop + verdicts.length * VERDICT_LINE_HEIGHT_PT + 2,
     shapes: [
-      ...drawHistoryTimeGridLines(layout),
+      ...drawTimeGrid(layout),
       ...drawHistoryOperations(history, layout, getTone),
       ...notes.map((text, i): FigureShape => {
         const y = layout.height + (i + 0.5) * VERDICT_LINE_HEIGHT_PT

@@ -8,12 +8,12 @@ import type {
   WorksheetViewState,
 } from '../case-kind.ts'
 import { editNotationLines } from '../notation.ts'
-import { maxWithLowerBound, validateWorksheetEdit } from '../history-and-schedule-helpers.ts'
+import { maxWithLowerBound, validateWorksheetEdit } from '../verdicts.ts'
 import { getHistoryBarIds } from './draw.ts'
 import { layOutHistory, type HistoryLayout } from './layout.ts'
 import {
   formatHistoryRows,
-  getInitialHistoryValue,
+  getInitialValue,
   parseHistory,
   type HistoryCase,
   type HistoryOperation,
@@ -70,7 +70,7 @@ function addOperation(history: HistoryCase, client: number, action: 'read' | 'wr
   const row = getRow(history, client)
   const key = (row.at(-1) ?? history.operations[0])?.key ?? 'x'
   const written = history.operations.findLast((other) => other.key === key && other.action === 'write')?.value
-  const value = action === 'write' ? getUnusedValue(history) : (written ?? getInitialHistoryValue(history, key))
+  const value = action === 'write' ? getUnusedValue(history) : (written ?? getInitialValue(history, key))
   const operation = { client, action, key, value, start: 0, end: 0 }
   if (!history.isTimed) return place(history, undefined, operation, Math.ceil(time ?? row.length))
   const step = getTimeStep(history)
@@ -114,7 +114,7 @@ function applyControl(history: HistoryCase, id: string, value: string | undefine
   )
     return undefined
   return replace(history, selected, {
-    expected: selected.expected ?? getInitialHistoryValue(history, selected.key),
+    expected: selected.expected ?? getInitialValue(history, selected.key),
     [id]: value,
   })
 }
@@ -226,7 +226,7 @@ function getControls(history: HistoryCase, view: WorksheetViewState): readonly W
   const toOptions = (values: readonly string[]) => [...new Set(values)].map((one) => ({ value: one, label: one }))
   const keys = history.operations.map((operation) => operation.key)
   const values = [
-    getInitialHistoryValue(history, key),
+    getInitialValue(history, key),
     ...history.operations.map((operation) => operation.value),
     getUnusedValue(history),
   ]

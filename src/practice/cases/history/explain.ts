@@ -1,25 +1,20 @@
-import type {
-  WorksheetAnswer,
-  WorksheetAnswerSection,
-  WorksheetViewState,
-  TruncatedListWithTotal,
-} from '../case-kind.ts'
+import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState, TruncatedList } from '../case-kind.ts'
 import type { OrderSearchResult } from '../order-search.ts'
-import { toVerdictAnswer } from '../history-and-schedule-helpers.ts'
+import { toVerdictAnswer } from '../verdicts.ts'
 import { getHistoryBarIds } from './draw.ts'
 import { formatHistoryCall, type HistoryCase } from './notation.ts'
-import { proveNoLegalOrder, type HistoryOrderRules } from './prove-no-legal-order.ts'
+import { proveNoLegalOrder, type HistoryOrderRules } from './impossibility-proof.ts'
 import {
-  MAX_SEARCHED_HISTORY_OPERATIONS,
+  MAX_SEARCHED_OPERATIONS,
   precedesInProgramOrder,
   replaceNilWithInitialValues,
   sortHistoryByEnd,
   type PerClientOrderResult,
   type HistorySolution,
-  type NilFreeHistoryOperation,
+  type NilFreeOperation,
 } from './solve.ts'
 
-type Operations = readonly NilFreeHistoryOperation[]
+type Operations = readonly NilFreeOperation[]
 
 const formatOrder = (operations: Operations, order: readonly number[] = []): string =>
   order.map((index) => operations[index]?.name).join(', ')
@@ -58,7 +53,7 @@ export function explainSequentialConsistency(history: HistoryCase, { evidence }:
     : explainNoOrder(operations, { readers: operations }, found)
 }
 
-function explainOrders(noun: string, orders: TruncatedListWithTotal<readonly string[]> | null): WorksheetAnswer[] {
+function explainOrders(noun: string, orders: TruncatedList<readonly string[]> | null): WorksheetAnswer[] {
   if (!orders)
     return [{ statement: `The ${noun}s were not counted`, verdict: 'undecided', reason: 'The search gave up.' }]
   const { count, list } = orders
@@ -125,9 +120,8 @@ function explainOperation(history: HistoryCase, index: number): WorksheetAnswerS
   const operations = index < 0 ? [] : replaceNilWithInitialValues(history)
   const selected = operations[index]
   if (!selected) return []
-  const precedes = (a: NilFreeHistoryOperation, b: NilFreeHistoryOperation) =>
-    precedesInProgramOrder(a, b) || a.end < b.start
-  const list = (statement: string, test: (other: NilFreeHistoryOperation) => boolean): WorksheetAnswer => {
+  const precedes = (a: NilFreeOperation, b: NilFreeOperation) => precedesInProgramOrder(a, b) || a.end < b.start
+  const list = (statement: string, test: (other: NilFreeOperation) => boolean): WorksheetAnswer => {
     const names = operations.filter((other) => other !== selected && test(other)).map(({ name }) => name)
     return { statement: `${statement}: ${names.join(', ') || 'none'}` }
   }
@@ -148,8 +142,8 @@ export function explainHistoryCase(
   view: WorksheetViewState,
 ): readonly WorksheetAnswerSection[] {
   const { fields } = solution
-  if (fields.operations.length > MAX_SEARCHED_HISTORY_OPERATIONS) {
-    const reason = `The search gave up, because the history has more than ${MAX_SEARCHED_HISTORY_OPERATIONS} operations.`
+  if (fields.operations.length > MAX_SEARCHED_OPERATIONS) {
+    const reason = `The search gave up, because the history has more than ${MAX_SEARCHED_OPERATIONS} operations.`
     return [{ title: 'Consistency', answers: [{ statement: 'Undecided', verdict: 'undecided', reason }] }]
   }
   const linearizability: WorksheetAnswer[] = history.isTimed

@@ -1,4 +1,4 @@
-import { binarySearchPartitionPoint, groupBy } from '../../../lib/lists.ts'
+import { partitionPoint, groupBy } from '../../../lib/lists.ts'
 import {
   estimateTextWidthPt,
   PAGE_WIDTH_PT,
@@ -7,15 +7,15 @@ import {
   type FigurePoint,
   type TextShape,
 } from '../../figure/figure.ts'
-import { measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
-import { formatHistoryCall, getHistoryOperationNames, type HistoryCase } from './notation.ts'
+import { measureWidestLabelPt } from '../../figure/elements.ts'
+import { formatHistoryCall, getOperationNames, type HistoryCase } from './notation.ts'
 
 /**
  * The geometry of a history. `along` is the coordinate in the direction of time and `across` is the other one, so that
  * the same code draws time to the right and, on a phone, downwards.
  */
 
-export const HISTORY_BAR_THICKNESS_PT = 16
+export const BAR_THICKNESS_PT = 16
 const LINE_PT = 12
 /** The space between the ends of the time axis and the first and last time. */
 const AXIS_MARGIN_PT = 16
@@ -49,7 +49,7 @@ function interpolate(from: readonly number[], to: readonly number[], value: numb
     1,
     Math.min(
       from.length - 1,
-      binarySearchPartitionPoint(from, (knot) => knot < value),
+      partitionPoint(from, (knot) => knot < value),
     ),
   )
   const [[a = 0, b = 1], [c = 0, d = 1]] = [from.slice(i - 1, i + 1), to.slice(i - 1, i + 1)]
@@ -80,7 +80,7 @@ const toText = (text: string, at: FigurePoint, anchor: TextShape['anchor'] = 'mi
 export function layOutHistory(history: HistoryCase, layout: FigureLayoutMode): HistoryLayout {
   const { clients, operations, isTimed } = history
   const isVertical = layout === 'narrow'
-  const names = getHistoryOperationNames(history)
+  const names = getOperationNames(history)
   const byClient = groupBy(operations.entries(), ([, { client }]) => client)
   const rowItems = clients.map((_, client) =>
     (byClient.get(client) ?? []).map(([index, operation], position) => ({
@@ -140,9 +140,9 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayoutMode): H
     for (const [client, items] of spans.entries()) {
       const across = left + 15
       let labelEnd = 0
-      addRow(client, across, [across - HISTORY_BAR_THICKNESS_PT / 2, 11], 'start')
+      addRow(client, across, [across - BAR_THICKNESS_PT / 2, 11], 'start')
       for (const { from, to, call, name } of items) {
-        const [x, y] = [across + HISTORY_BAR_THICKNESS_PT / 2 + 3, Math.max((from + to - LINE_PT) / 2, labelEnd)]
+        const [x, y] = [across + BAR_THICKNESS_PT / 2 + 3, Math.max((from + to - LINE_PT) / 2, labelEnd)]
         labelEnd = y + 2 * LINE_PT
         bars.push({
           from,
@@ -173,16 +173,16 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayoutMode): H
         width,
       )
     const [above, below] = [stack('call'), stack('name')]
-    const across = top + above.height + HISTORY_BAR_THICKNESS_PT / 2 + 1
+    const across = top + above.height + BAR_THICKNESS_PT / 2 + 1
     addRow(client, across, [axisStart - 8, across], 'end')
     for (const [i, { from, to }] of items.entries()) {
       const toLabel = ({ placed }: typeof above, side: number) => {
         const { x, line, text } = placed[i] as (typeof placed)[number]
-        return toText(text, [x, across + side * (HISTORY_BAR_THICKNESS_PT / 2 + 1 + (line + 0.5) * LINE_PT)])
+        return toText(text, [x, across + side * (BAR_THICKNESS_PT / 2 + 1 + (line + 0.5) * LINE_PT)])
       }
       bars.push({ from, to, across, call: toLabel(above, -1), name: toLabel(below, 1) })
     }
-    top = across + HISTORY_BAR_THICKNESS_PT / 2 + 1 + below.height + 8
+    top = across + BAR_THICKNESS_PT / 2 + 1 + below.height + 8
   }
   const stacked = stackLabels(
     shownTimes.map((time) => ({ along: toAlong(time), text: String(time) })),

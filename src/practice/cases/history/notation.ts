@@ -198,7 +198,7 @@ export function serializeHistoryCase(history: HistoryCase): string {
   return ['history', ...initial, ...formatHistoryRows(history), ''].join('\n')
 }
 
-export function getHistoryOperationNames({ clients, operations }: HistoryCase): string[] {
+export function getOperationNames({ clients, operations }: HistoryCase): string[] {
   let position = 0
   return operations.map(({ client, customName }, i) => {
     position = operations[i - 1]?.client === client ? position + 1 : 1
@@ -206,5 +206,5 @@ export function getHistoryOperationNames({ clients, operations }: HistoryCase): 
   })
 }
 
-export const getInitialHistoryValue = ({ initial }: HistoryCase, key: string): string =>
+export const getInitialValue = ({ initial }: HistoryCase, key: string): string =>
   (initial.find(([other]) => other === key) ?? initial.find(([other]) => other === ''))?.[1] ?? '0'

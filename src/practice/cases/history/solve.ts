@@ -1,4 +1,4 @@
-import type { WorksheetSolution, TruncatedListWithTotal } from '../case-kind.ts'
+import type { WorksheetSolution, TruncatedList } from '../case-kind.ts'
 import {
   createOrderSearchBudget,
   searchValidOrders,
@@ -7,16 +7,10 @@ import {
   type OrderSearchProblem,
   type OrderSearchBudget,
 } from '../order-search.ts'
-import {
-  getHistoryOperationNames,
-  getInitialHistoryValue,
-  NIL_VALUE,
-  type HistoryCase,
-  type HistoryOperation,
-} from './notation.ts'
+import { getOperationNames, getInitialValue, NIL_VALUE, type HistoryCase, type HistoryOperation } from './notation.ts'
 
 const ALWAYS_DECIDED_OPERATIONS = 12
-export const MAX_SEARCHED_HISTORY_OPERATIONS = 300
+export const MAX_SEARCHED_OPERATIONS = 300
 
 interface HistoryFields {
   readonly operations: readonly string[]
@@ -24,8 +18,8 @@ interface HistoryFields {
   readonly sequential: boolean | null
   readonly causal: boolean | null
   readonly pram: boolean | null
-  readonly linearizations: TruncatedListWithTotal<readonly string[]> | null
-  readonly sequentialOrders: TruncatedListWithTotal<readonly string[]> | null
+  readonly linearizations: TruncatedList<readonly string[]> | null
+  readonly sequentialOrders: TruncatedList<readonly string[]> | null
   readonly culprit: string | null
 }
 
@@ -48,7 +42,7 @@ interface HistoryEvidence {
 export type HistorySolution = WorksheetSolution<HistoryFields, HistoryEvidence>
 
 /** An operation with `nil` replaced by the initial value. */
-export interface NilFreeHistoryOperation extends HistoryOperation {
+export interface NilFreeOperation extends HistoryOperation {
   readonly index: number
   readonly name: string
   readonly initial: string
@@ -57,13 +51,13 @@ export interface NilFreeHistoryOperation extends HistoryOperation {
   readonly stores: string | undefined
 }
 
-type Operations = readonly NilFreeHistoryOperation[]
+type Operations = readonly NilFreeOperation[]
 
 export function replaceNilWithInitialValues(history: HistoryCase): Operations {
-  const names = getHistoryOperationNames(history)
+  const names = getOperationNames(history)
   return history.operations.map((operation, index) => {
     const { action, key } = operation
-    const initial = getInitialHistoryValue(history, key)
+    const initial = getInitialValue(history, key)
     const resolve = (text = NIL_VALUE) => (text === NIL_VALUE ? initial : text)
     const [value, expected] = [resolve(operation.value), resolve(operation.expected)]
     const needs = action === 'read' ? value : action === 'cas' ? expected : undefined
@@ -74,14 +68,14 @@ export function replaceNilWithInitialValues(history: HistoryCase): Operations {
 
 const toIndexes = (operations: Operations): number[] => operations.map(({ index }) => index)
 
-export const precedesInProgramOrder = (a: NilFreeHistoryOperation, b: NilFreeHistoryOperation): boolean =>
+export const precedesInProgramOrder = (a: NilFreeOperation, b: NilFreeOperation): boolean =>
   a.client === b.client && a.index < b.index
 
 export const sortHistoryByEnd = (operations: Operations): Operations =>
   operations.toSorted((a, b) => (a.end === b.end ? 0 : a.end - b.end))
 
 /** Returns the other operations that store the value that `reader` needs. */
-export const findReadsFromCandidates = (operations: Operations, reader: NilFreeHistoryOperation): Operations =>
+export const findReadsFromCandidates = (operations: Operations, reader: NilFreeOperation): Operations =>
   operations.filter(
     (other) =>
       other !== reader && other.key === reader.key && other.stores !== undefined && other.stores === reader.needs,
@@ -180,7 +174,7 @@ function searchCausalViews(operations: Operations, problem: OrderSearchProblem, 
 }
 
 /** Finds the legal total orders: the linearizations with `keepsRealTime`, otherwise the sequential orders. */
-export function findLegalHistoryOrders(history: HistoryCase, keepsRealTime: boolean) {
+export function findLegalOrders(history: HistoryCase, keepsRealTime: boolean) {
   const operations = replaceNilWithInitialValues(history)
   const problem = createLegalOrderProblem(operations, keepsRealTime)
   const budget = createOrderSearchBudget(operations.length <= ALWAYS_DECIDED_OPERATIONS)
@@ -191,15 +185,15 @@ export function findLegalHistoryOrders(history: HistoryCase, keepsRealTime: bool
 }
 
 export function solveHistory(history: HistoryCase): HistorySolution {
-  const names = getHistoryOperationNames(history)
+  const names = getOperationNames(history)
   const undecided = { linearizable: null, sequential: null, causal: null, pram: null }
-  if (names.length > MAX_SEARCHED_HISTORY_OPERATIONS) {
+  if (names.length > MAX_SEARCHED_OPERATIONS) {
     const fields = { operations: names, ...undecided, linearizations: null, sequentialOrders: null, culprit: null }
     return { fields, evidence: {}, hasGivenUp: true }
   }
   const createBudget = () => createOrderSearchBudget(names.length <= ALWAYS_DECIDED_OPERATIONS)
-  const timed = history.isTimed ? findLegalHistoryOrders(history, true) : undefined
-  const { operations, problem, first, orders } = findLegalHistoryOrders(history, false)
+  const timed = history.isTimed ? findLegalOrders(history, true) : undefined
+  const { operations, problem, first, orders } = findLegalOrders(history, false)
   const linearizable = timed?.first ? timed.first.count > 0 : null
   const culprit = timed && linearizable === false ? findCulprit(operations, timed.problem, createBudget()) : undefined
   const sequentialOrder = first ?? (linearizable ? timed?.first : undefined)

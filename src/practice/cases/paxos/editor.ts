@@ -5,18 +5,18 @@ import type {
   WorksheetEditor,
   WorksheetViewState,
 } from '../case-kind.ts'
-import { explainUnsupportedServers } from '../explain-unsupported-servers.ts'
+import { explainUnsupportedServers } from '../servers.ts'
 import { NotationError, editNotationLines, splitNotationLines } from '../notation.ts'
-import { applyPaxosSteps, compareProposalNumbers, normalizeProposalNumber } from './acceptor-model.ts'
-import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptor-model.ts'
+import { applyPaxosSteps, compareProposalNumbers, normalizeProposalNumber } from './acceptors.ts'
+import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptors.ts'
 import {
   parsePaxosCase,
   serializePaxosAcceptor,
   serializePaxosRequest,
-  parsePaxosNotationLine,
+  parsePaxosLine,
   splitPaxosWords,
 } from './notation.ts'
-import { createPaxosProposalScenario } from './scenario.ts'
+import { toProposalScenario } from './scenario.ts'
 import { getProposedValuesByQuorum, type PaxosSolution } from './solve.ts'
 
 const DEFAULT_VALUE = 'red'
@@ -62,7 +62,7 @@ function setAcceptors(text: string, changed: readonly PaxosAcceptor[]): Workshee
   const replaced = new Map<number, string>()
   const appended = changed.flatMap((acceptor) => {
     const row = lines.find((line) => {
-      const statement = parsePaxosNotationLine(line)
+      const statement = parsePaxosLine(line)
       return statement.type === 'row' && statement.name === acceptor.name
     })
     if (row) replaced.set(row.number, serializePaxosAcceptor(acceptor))
@@ -85,7 +85,7 @@ function removeAcceptor(text: string, { steps }: PaxosCase, name: string): Works
       .map((step) => [step.line, serializePaxosRequest({ ...step, to: without(step.to) })]),
   )
   for (const line of splitNotationLines(text).lines) {
-    const statement = parsePaxosNotationLine(line)
+    const statement = parsePaxosLine(line)
     if (statement.type === 'row' && statement.name === name) replaced.set(line.number, '')
     const names =
       statement.type === 'setting' && statement.keyword === 'acceptors' ? splitPaxosWords(statement.rest) : []
@@ -288,6 +288,6 @@ export const caseEditor: WorksheetEditor<PaxosCase, PaxosSolution> = {
     const value = question.value ?? chosen[1] ?? ''
     if ([value, chosen[1] ?? ''].some(({ length }) => length > MAX_RUN_VALUE_LENGTH))
       return `In a run, a value has at most ${MAX_RUN_VALUE_LENGTH} characters.`
-    return createPaxosProposalScenario(final, chosen[0].split(' '), question.n, value)
+    return toProposalScenario(final, chosen[0].split(' '), question.n, value)
   },
 }

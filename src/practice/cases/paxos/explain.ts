@@ -6,8 +6,8 @@ import {
   findAcceptorWithHighestProposal,
   formatNumberedProposal,
   wouldAcceptorPromise,
-} from './acceptor-model.ts'
-import type { PaxosAcceptor, PaxosCase, PaxosRequest, PaxosStepResult } from './acceptor-model.ts'
+} from './acceptors.ts'
+import type { PaxosAcceptor, PaxosCase, PaxosRequest, PaxosStepResult } from './acceptors.ts'
 import type { PaxosSolution } from './solve.ts'
 
 const listAcceptors = (acceptors: readonly PaxosAcceptor[]): string => joinWithAnd(acceptors.map(({ name }) => name))

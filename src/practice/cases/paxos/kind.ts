@@ -1,5 +1,5 @@
 import type { WorksheetCaseKind } from '../case-kind.ts'
-import type { PaxosCase } from './acceptor-model.ts'
+import type { PaxosCase } from './acceptors.ts'
 import { drawPaxosCase } from './draw.ts'
 import { explainPaxosCase } from './explain.ts'
 import { parsePaxosCase, serializePaxosCase } from './notation.ts'

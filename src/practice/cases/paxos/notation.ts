@@ -1,4 +1,4 @@
-import { getMajoritySize } from '../majority-size-and-subsets.ts'
+import { getMajoritySize } from '../quorums.ts'
 import { NOTATION_NAME_PATTERN, NotationError, parseNotationLine } from '../notation.ts'
 import type { NotationLine, NotationSource } from '../notation.ts'
 import {
@@ -7,8 +7,8 @@ import {
   formatNumberedProposal,
   normalizeProposalNumber,
   wouldAcceptorPromise,
-} from './acceptor-model.ts'
-import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptor-model.ts'
+} from './acceptors.ts'
+import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptors.ts'
 
 const NAME = new RegExp(`^${NOTATION_NAME_PATTERN}$`, 'u')
 const EXAMPLES = {
@@ -19,7 +19,7 @@ const EXAMPLES = {
   propose: 'propose 7 green',
 }
 
-export const parsePaxosNotationLine = (line: NotationLine) =>
+export const parsePaxosLine = (line: NotationLine) =>
   parseNotationLine(line, ['acceptors', 'prepare', 'accept', 'propose'])
 
 export const splitPaxosWords = (text: string): string[] => text.split(/[\s,;:=()[\]{}⟨⟩]/).filter((word) => word !== '')
@@ -73,7 +73,7 @@ export function parsePaxosCase({ kindLine, lines }: NotationSource): PaxosCase {
   const values = new Map<string, string>()
   const requests: PaxosRequest[] = []
   for (const line of lines) {
-    const statement = parsePaxosNotationLine(line)
+    const statement = parsePaxosLine(line)
     if (statement.type === 'other') failSyntax(line, 'This line is not an acceptor, a step or a question.', 'row')
     if (statement.type === 'row') {
       const { name, rest } = statement

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createSequentialRng } from '../../../core/engine/keyed-rng.ts'
+import { createSequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import { NotationError, splitNotationLines } from '../notation.ts'
 import { caseKind } from './kind.ts'
 

@@ -1,14 +1,14 @@
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { serverIndexToNodeId } from '../explain-unsupported-servers.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { serverIndexToNodeId } from '../servers.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
-import { findAcceptorWithHighestProposal, formatNumberedProposal } from './acceptor-model.ts'
-import type { PaxosAcceptor, ProposalNumber } from './acceptor-model.ts'
+import { findAcceptorWithHighestProposal, formatNumberedProposal } from './acceptors.ts'
+import type { PaxosAcceptor, ProposalNumber } from './acceptors.ts'
 
 /**
  * Runs one proposal from the acceptors' state. The first member of the quorum is the proposer, and its Prepare reaches
  * only the other members. All of them must be able to promise, and all numbers must keep their order as decimals.
  */
-export function createPaxosProposalScenario(
+export function toProposalScenario(
   acceptors: readonly PaxosAcceptor[],
   quorum: readonly string[],
   n: ProposalNumber,

@@ -1,7 +1,7 @@
 import type { WorksheetSolution } from '../case-kind.ts'
-import { getMajoritySize, iterateSubsets } from '../majority-size-and-subsets.ts'
-import { applyPaxosSteps, compareProposalNumbers, wouldAcceptorPromise } from './acceptor-model.ts'
-import type { PaxosAcceptor, PaxosCase, PaxosOutcome, PaxosRequest } from './acceptor-model.ts'
+import { getMajoritySize, iterateSubsets } from '../quorums.ts'
+import { applyPaxosSteps, compareProposalNumbers, wouldAcceptorPromise } from './acceptors.ts'
+import type { PaxosAcceptor, PaxosCase, PaxosOutcome, PaxosRequest } from './acceptors.ts'
 
 /** The limit for all questions together. It is enough for one question about 21 acceptors. */
 const MAX_QUORUMS = 400_000

@@ -1,7 +1,7 @@
 import type { CircleShape, Figure, FigureLayoutMode, FigureShape, FigureTone } from '../../figure/figure.ts'
-import { drawFigureLabel } from '../../figure/draw-labels-and-tables.ts'
+import { drawFigureLabel } from '../../figure/elements.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
-import { formatQuorumSizes, quorumSettingNames, type QuorumCase, type QuorumSolution } from './notation-and-solver.ts'
+import { formatQuorumSizes, quorumSettingNames, type QuorumCase, type QuorumSolution } from './model.ts'
 
 const SIZES = {
   print: { pitch: 27, columns: 16 },

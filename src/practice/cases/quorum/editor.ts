@@ -1,7 +1,7 @@
 import type { WorksheetEditor } from '../case-kind.ts'
 import { editNotationLines, splitNotationLines } from '../notation.ts'
-import { MAX_QUORUM_REPLICAS, quorumSettingNames, parseQuorumSizesLine } from './notation-and-solver.ts'
-import type { QuorumCase, QuorumSolution } from './notation-and-solver.ts'
+import { MAX_QUORUM_REPLICAS, quorumSettingNames, parseQuorumSizesLine } from './model.ts'
+import type { QuorumCase, QuorumSolution } from './model.ts'
 import { toQuorumScenario } from './scenario.ts'
 
 /** The largest R and W of the `quorum` protocol. */

@@ -1,6 +1,6 @@
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
-import { formatQuorumSizes, formatReplicaRange, type QuorumCase } from './notation-and-solver.ts'
+import { formatQuorumSizes, formatReplicaRange, type QuorumCase } from './model.ts'
 
 /** The state of the write before the last read. Unless it is complete, an earlier read has returned its value. */
 export type QuorumWriteState = 'complete' | 'in-progress' | 'written-back'
@@ -10,7 +10,7 @@ export const countMinUpdatedReplicas = ({ w }: QuorumCase, state: QuorumWriteSta
   state === 'in-progress' ? 1 : w
 
 /** Returns the settings with which clients contact the replicas directly, without a coordinator. */
-export const getClientCoordinatedQuorumKnobs = ({ r, w }: QuorumCase) => ({
+export const getDirectQuorumKnobs = ({ r, w }: QuorumCase) => ({
   readQuorum: r,
   writeQuorum: w,
   coordination: 'client',
@@ -32,7 +32,7 @@ export function toQuorumScenario(quorums: QuorumCase, state: QuorumWriteState = 
   return createPracticeScenario({
     title: `Quorums: ${formatQuorumSizes(quorums)}`,
     protocol: 'quorum',
-    knobs: { ...getClientCoordinatedQuorumKnobs(quorums), repair: state === 'written-back' ? 'before-answer' : 'none' },
+    knobs: { ...getDirectQuorumKnobs(quorums), repair: state === 'written-back' ? 'before-answer' : 'none' },
     nodes: n,
     clients: 2,
     network: { clientDelayMs: [10, 10] },

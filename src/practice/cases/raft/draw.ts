@@ -1,9 +1,9 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
 import type { Figure, FigureLayoutMode, FigureShape, RectShape } from '../../figure/figure.ts'
 import { drawParagraphs, type PracticeFigureNote } from '../../figure/paragraphs.ts'
-import { createTargetStyler, measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
+import { createTargetStyler, measureWidestLabelPt } from '../../figure/elements.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
-import { hasLogPrefix, MISSING_RAFT_ENTRY } from './compare-and-validate-logs.ts'
+import { hasLogPrefix, MISSING_RAFT_ENTRY } from './logs.ts'
 import type { RaftCase, RaftCaseServer } from './notation.ts'
 import type { RaftSolution } from './solve.ts'
 
@@ -97,7 +97,7 @@ export function drawRaftLogGrid(
 }
 
 /** Writes a note to the right of each server's log, or lists the notes from `top` down if they do not fit there. */
-export function drawRaftLogAnnotations(
+export function drawLogNotes(
   { servers }: RaftCase,
   grid: RaftLogGrid,
   notes: readonly PracticeFigureNote[],
@@ -119,7 +119,7 @@ export function drawRaftLogAnnotations(
 }
 
 /** Finds the server, and the index of the entry if there is one, that a target's id names. */
-export function findSelectedRaftServerOrEntry({ servers }: RaftCase, target = '') {
+export function findRaftSelection({ servers }: RaftCase, target = '') {
   const [part, name, index] = target.split(' ')
   const server = servers.find((candidate) => candidate.name === name)
   if (!server || Number(index) > server.log.length) return undefined
@@ -199,7 +199,7 @@ export function drawRaftCase(
       ...(!canWin && { tone: 'muted' }),
     }
   })
-  const notes = drawRaftLogAnnotations(parsed, grid, votes, gridRight + 10, footer.bottom)
+  const notes = drawLogNotes(parsed, grid, votes, gridRight + 10, footer.bottom)
   if (safe?.length) {
     const x = grid.getX(safe.length)
     shapes.push({

@@ -1,16 +1,16 @@
 import type { WorksheetAction, WorksheetEdit, WorksheetEditor, WorksheetViewState } from '../case-kind.ts'
-import { explainUnsupportedServers } from '../explain-unsupported-servers.ts'
+import { explainUnsupportedServers } from '../servers.ts'
 import { NotationError, editNotationLines, splitListItems, splitNotationLines } from '../notation.ts'
-import { findSelectedRaftServerOrEntry } from './draw.ts'
-import { findMostUpToDateLog, getLastLogTerm, hasLogPrefix, type RaftLogTerms } from './compare-and-validate-logs.ts'
+import { findRaftSelection } from './draw.ts'
+import { findMostUpToDateLog, getLastLogTerm, hasLogPrefix, type RaftLogTerms } from './logs.ts'
 import {
   parseRaftCase,
-  serializeRaftServerLog,
+  serializeServerLog,
   parseRaftNotationLine,
   type RaftCase,
   type RaftCaseServer,
 } from './notation.ts'
-import { createRaftElectionScenario, createRaftOverwriteScenario } from './scenarios.ts'
+import { toElectionScenario, toOverwriteScenario } from './scenarios.ts'
 import { getElectableServers, type RaftSolution } from './solve.ts'
 
 /** Replaces a server, or removes it if `changed` is absent. Keeps the `down` and `term` lines consistent with that. */
@@ -20,7 +20,7 @@ function editServer(text: string, parsed: RaftCase, server: RaftCaseServer, chan
   for (const line of splitNotationLines(text).lines) {
     const statement = parseRaftNotationLine(line)
     if (statement.type === 'row' && statement.name === server.name && changed?.log !== server.log)
-      replaced.set(line.number, changed ? serializeRaftServerLog(changed) : '')
+      replaced.set(line.number, changed ? serializeServerLog(changed) : '')
     if (statement.type !== 'setting') continue
     if (statement.keyword === 'term' && highest > (parsed.term ?? 0)) replaced.set(line.number, `term ${highest}`)
     const names = splitListItems(statement.rest)
@@ -52,7 +52,7 @@ function applyRaftAction(
 ): WorksheetEdit {
   if (action.type === 'control' && action.id === 'add-server') return addServer(text, parsed)
   const target = action.type === 'control' ? view['selected'] : action.target
-  const { server, index } = findSelectedRaftServerOrEntry(parsed, target) ?? {}
+  const { server, index } = findRaftSelection(parsed, target) ?? {}
   if (!server || target === undefined) return {}
   const { name, log } = server
   const select = (selected: string) => ({ view: { ...view, selected } })
@@ -74,7 +74,7 @@ function applyRaftAction(
     case 'nudge':
       return changeTerm(-action.dy)
     case 'drag': {
-      const follower = findSelectedRaftServerOrEntry(parsed, action.over)?.server
+      const follower = findRaftSelection(parsed, action.over)?.server
       if (!follower || follower === server || index === undefined)
         return { message: 'Drop the entry on another server’s log to replicate it.' }
       const prefix = log.slice(0, index)
@@ -121,7 +121,7 @@ export const caseEditor: WorksheetEditor<RaftCase, RaftSolution> = {
     'Select a server to see its votes, or to make it the candidate of the run.',
   ],
   getControls(parsed, view) {
-    const { server, index } = findSelectedRaftServerOrEntry(parsed, view['selected']) ?? {}
+    const { server, index } = findRaftSelection(parsed, view['selected']) ?? {}
     const controls = [{ id: 'add-server', label: 'Add server' }]
     if (index !== undefined)
       controls.push({ id: 'lower-term', label: 'Lower term' }, { id: 'raise-term', label: 'Raise term' })
@@ -138,12 +138,11 @@ export const caseEditor: WorksheetEditor<RaftCase, RaftSolution> = {
     // The logs may be reachable only with terms that left no entries.
     const term = parsed.term ?? (history?.isPossible ? history.execution.at(-1)?.term : undefined)
     const start = term === undefined ? parsed : { servers, term }
-    const selected = findSelectedRaftServerOrEntry(parsed, view['selected'])?.server
-    if (!selected && overwrite && !servers.some(({ isDown }) => isDown))
-      return createRaftOverwriteScenario(start, overwrite)
+    const selected = findRaftSelection(parsed, view['selected'])?.server
+    if (!selected && overwrite && !servers.some(({ isDown }) => isDown)) return toOverwriteScenario(start, overwrite)
     const candidate = selected ?? getElectableServers(parsed)[0] ?? servers.find(({ isDown }) => !isDown)
     if (!candidate || candidate.isDown)
       return 'A server that is down cannot start an election. Select a server that is up.'
-    return createRaftElectionScenario(start, candidate)
+    return toElectionScenario(start, candidate)
   },
 }

@@ -1,8 +1,8 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { groupBy } from '../../../lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
-import { getMajoritySize } from '../majority-size-and-subsets.ts'
-import { findSelectedRaftServerOrEntry } from './draw.ts'
+import { getMajoritySize } from '../quorums.ts'
+import { findRaftSelection } from './draw.ts'
 import {
   compareLogRecency,
   formatRaftLogTerms,
@@ -10,10 +10,10 @@ import {
   hasLogPrefix,
   isValidRaftLog,
   MISSING_RAFT_ENTRY,
-} from './compare-and-validate-logs.ts'
-import type { RaftLogDefect, RaftLogTerms } from './compare-and-validate-logs.ts'
+} from './logs.ts'
+import type { RaftLogDefect, RaftLogTerms } from './logs.ts'
 import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './notation.ts'
-import { getRaftVotersForCandidate, type RaftEntryOverwrite, type RaftSolution } from './solve.ts'
+import { getVoters, type RaftEntryOverwrite, type RaftSolution } from './solve.ts'
 import type { RaftExecutionTerm } from './state-space.ts'
 
 const listServers = (servers: readonly RaftCaseServer[]): string => joinWithAnd(servers.map(({ name }) => name))
@@ -29,7 +29,7 @@ const describeLog = (log: RaftLogTerms): string =>
 export const describeLastLogEntry = (prefix: RaftLogTerms): string =>
   `the term ${getLastLogTerm(prefix)} entry at index ${prefix.length}`
 
-export function explainRaftElectability(parsed: RaftCase, candidate: RaftCaseServer): WorksheetAnswer {
+export function explainElectability(parsed: RaftCase, candidate: RaftCaseServer): WorksheetAnswer {
   const { name, log, isDown } = candidate
   if (isDown)
     return {
@@ -38,7 +38,7 @@ export function explainRaftElectability(parsed: RaftCase, candidate: RaftCaseSer
       reason: `${name} is down, so it neither starts an election nor votes.`,
     }
   const majority = getMajoritySize(parsed.servers.length)
-  const voters = getRaftVotersForCandidate(parsed, candidate)
+  const voters = getVoters(parsed, candidate)
   const refusers = parsed.servers.filter((server) => !server.isDown && !voters.includes(server))
   const higher = refusers.filter((server) => getLastLogTerm(server.log) > getLastLogTerm(log))
   const longer = refusers.filter((server) => !higher.includes(server))
@@ -81,7 +81,7 @@ const describeCopies = (parsed: RaftCase, { copies }: RaftExecutionTerm): string
     ),
   )
 
-export function explainRaftEntryOverwrite(parsed: RaftCase, { prefix, elections }: RaftEntryOverwrite): string {
+export function explainOverwrite(parsed: RaftCase, { prefix, elections }: RaftEntryOverwrite): string {
   const holders = getHolders(parsed, prefix)
   const steps = elections.map((election, position) => {
     const win = `${position === 0 ? 'Suppose that' : 'Then'} ${describeWin(parsed, election)}`
@@ -98,7 +98,7 @@ export function explainRaftEntryOverwrite(parsed: RaftCase, { prefix, elections 
   ].join(' ')
 }
 
-export function explainSafeRaftLogPrefix(parsed: RaftCase, safe: RaftLogTerms): string {
+export function explainSafePrefix(parsed: RaftCase, safe: RaftLogTerms): string {
   if (safe.length === 0) return 'No entry is in the log of every possible future leader.'
   const holders = getHolders(parsed, safe)
   const entry = describeLastLogEntry(safe)
@@ -224,7 +224,7 @@ function explainEntries(
       ? {
           statement: safe.length === 0 ? 'No entry is safe' : `Entries up to index ${safe.length} are safe`,
           verdict: safe.length === 0 ? 'no' : 'yes',
-          reason: explainSafeRaftLogPrefix(parsed, safe),
+          reason: explainSafePrefix(parsed, safe),
         }
       : {
           statement: 'It is undecided which entries are safe',
@@ -236,9 +236,7 @@ function explainEntries(
           {
             statement: `Index ${overwrite.prefix.length} can still be overwritten`,
             verdict: 'no',
-            reason: [explainRaftEntryOverwrite(parsed, overwrite), ...explainOtherVersions(parsed, overwrite)].join(
-              ' ',
-            ),
+            reason: [explainOverwrite(parsed, overwrite), ...explainOtherVersions(parsed, overwrite)].join(' '),
           } as const,
         ]
       : []),
@@ -250,9 +248,9 @@ function explainSelection(
   { fields: { safe } }: RaftSolution,
   view: WorksheetViewState,
 ): WorksheetAnswerSection[] {
-  const { server, index } = findSelectedRaftServerOrEntry(parsed, view['selected']) ?? {}
+  const { server, index } = findRaftSelection(parsed, view['selected']) ?? {}
   if (!server) return []
-  if (index === undefined) return [{ title: server.name, answers: [explainRaftElectability(parsed, server)] }]
+  if (index === undefined) return [{ title: server.name, answers: [explainElectability(parsed, server)] }]
   if (!safe) return []
   const prefix = server.log.slice(0, index)
   const isSafe = hasLogPrefix(safe, prefix)
@@ -275,7 +273,7 @@ export function explainRaftCase(
   return [
     ...explainSelection(parsed, solution, view),
     logs,
-    { title: 'Next election', answers: parsed.servers.map((server) => explainRaftElectability(parsed, server)) },
+    { title: 'Next election', answers: parsed.servers.map((server) => explainElectability(parsed, server)) },
     { title: 'Safe entries', answers: explainEntries(parsed, onMajority, solution) },
   ]
 }

@@ -6,7 +6,7 @@ import {
   type NotationLine,
   type NotationSource,
 } from '../notation.ts'
-import { formatRaftLogTerms, MISSING_RAFT_ENTRY, type RaftLogTerms } from './compare-and-validate-logs.ts'
+import { formatRaftLogTerms, MISSING_RAFT_ENTRY, type RaftLogTerms } from './logs.ts'
 
 export interface RaftCaseServer {
   readonly name: string
@@ -93,14 +93,14 @@ export function parseRaftCase({ kindLine, lines }: NotationSource): RaftCase {
   return { servers, term: limit.term }
 }
 
-export const serializeRaftServerLog = ({ name, log }: RaftCaseServer): string =>
+export const serializeServerLog = ({ name, log }: RaftCaseServer): string =>
   `${name}: ${formatRaftLogTerms(log)}`.trim()
 
 export function serializeRaftCase({ servers, term }: RaftCase): string {
   const down = servers.flatMap(({ name, isDown }) => (isDown ? [name] : []))
   return [
     'raft',
-    ...servers.map(serializeRaftServerLog),
+    ...servers.map(serializeServerLog),
     ...(down.length > 0 ? [`down ${down.join(' ')}`] : []),
     ...(term === undefined ? [] : [`term ${term}`]),
     '',

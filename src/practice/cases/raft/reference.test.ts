@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
-import { createSequentialRng, type SequentialRng } from '../../../core/engine/keyed-rng.ts'
+import { createSequentialRng, type SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import { solveRaftCase } from './solve.ts'
 import type { RaftExecutionTerm } from './state-space.ts'
 import {
-  bruteForceSafeRaftLogPrefix,
+  bruteForceSafePrefix,
   canWinRaftElection,
   grantsRaftVote,
   listReachableLogStates,
   receiveLeaderEntries,
   toSortedLogsKey,
   type RaftLogsByServer,
-} from './testing/brute-force-raft.ts'
+} from './testing/brute-force.ts'
 
 const seeds = Array.from({ length: Number(process.env['SEEDS'] ?? 60) }, (_, seed) => seed)
 const isThorough = seeds.length >= 1000
@@ -121,7 +121,7 @@ it('agrees with the definitions of all other fields', () => {
             onMajority: prefixes.find(
               (prefix) => 2 * logs.filter((log) => prefix.every((term, at) => log[at] === term)).length > count,
             ),
-            safe: bruteForceSafeRaftLogPrefix(logs, count <= 3 && isThorough ? 2 : 0),
+            safe: bruteForceSafePrefix(logs, count <= 3 && isThorough ? 2 : 0),
           }),
     })
     if (!overwrite) continue

@@ -1,12 +1,12 @@
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { getMajoritySize } from '../majority-size-and-subsets.ts'
-import { serverIndexToNodeId } from '../explain-unsupported-servers.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { getMajoritySize } from '../quorums.ts'
+import { serverIndexToNodeId } from '../servers.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
 import { describeLastLogEntry } from './explain.ts'
-import { getCommonPrefixLength } from './compare-and-validate-logs.ts'
+import { getCommonPrefixLength } from './logs.ts'
 import { getHighestEntryTerm, type RaftCase, type RaftCaseServer } from './notation.ts'
-import { getRaftVotersForCandidate, type RaftEntryOverwrite } from './solve.ts'
+import { getVoters, type RaftEntryOverwrite } from './solve.ts'
 
 const START_MS = 5
 const DELAY_MS = 10
@@ -40,10 +40,10 @@ const startElection = (atMs: number, server: number): Intervention => ({
 /** The time for the votes, and for the leader to step back through its whole log and replicate it. */
 const getTermDurationMs = (logLength: number): number => (logLength + 3) * ROUND_TRIP_MS
 
-export function createRaftElectionScenario(parsed: RaftCase, candidate: RaftCaseServer): Scenario {
+export function toElectionScenario(parsed: RaftCase, candidate: RaftCaseServer): Scenario {
   const { servers } = parsed
   const { name, log } = candidate
-  const [votes, majority] = [getRaftVotersForCandidate(parsed, candidate).length, getMajoritySize(servers.length)]
+  const [votes, majority] = [getVoters(parsed, candidate).length, getMajoritySize(servers.length)]
   const result =
     votes >= majority
       ? 'It becomes the leader, appends a no-op entry and replicates its log.'
@@ -76,7 +76,7 @@ export function createRaftElectionScenario(parsed: RaftCase, candidate: RaftCase
  * Plays the elections of an overwrite. Before the last one, each leader appends no no-op and sends one entry per
  * message, and its link to a follower is cut when the follower has the planned prefix.
  */
-export function createRaftOverwriteScenario(parsed: RaftCase, { prefix, elections }: RaftEntryOverwrite): Scenario {
+export function toOverwriteScenario(parsed: RaftCase, { prefix, elections }: RaftEntryOverwrite): Scenario {
   const base = createLogScenario(parsed)
   const entry = describeLastLogEntry(prefix)
   const script: Intervention[] = []

@@ -1,16 +1,10 @@
 import { groupBy } from '../../../lib/lists.ts'
 import type { WorksheetSolution } from '../case-kind.ts'
-import { getMajoritySize } from '../majority-size-and-subsets.ts'
-import { findExecutionForRaftLogs, type RaftExecutionSearchResult } from './find-execution.ts'
-import { findOverwritingElections, findSafeRaftLogPrefix } from './find-safe-prefix.ts'
-import {
-  compareLogRecency,
-  findRaftLogDefect,
-  findSharedLogPrefix,
-  hasLogPrefix,
-  isValidRaftLog,
-} from './compare-and-validate-logs.ts'
-import type { RaftLogDefect, RaftLogTerms } from './compare-and-validate-logs.ts'
+import { getMajoritySize } from '../quorums.ts'
+import { findExecution, type ExecutionSearchResult } from './execution-search.ts'
+import { findOverwritingElections, findSafePrefix } from './safe-prefix.ts'
+import { compareLogRecency, findRaftLogDefect, findSharedLogPrefix, hasLogPrefix, isValidRaftLog } from './logs.ts'
+import type { RaftLogDefect, RaftLogTerms } from './logs.ts'
 import { getRaftTermLimit, type RaftCase, type RaftCaseServer } from './notation.ts'
 import type { RaftExecutionTerm } from './state-space.ts'
 
@@ -33,30 +27,23 @@ export interface RaftEntryOverwrite {
 
 interface RaftEvidence {
   readonly defect?: RaftLogDefect | undefined
-  readonly history?: RaftExecutionSearchResult | undefined
+  readonly history?: ExecutionSearchResult | undefined
   readonly overwrite?: RaftEntryOverwrite | undefined
 }
 
 export type RaftSolution = WorksheetSolution<RaftFields, RaftEvidence>
 
 /** Returns the servers that would vote for a candidate in a new term, including the candidate. */
-export const getRaftVotersForCandidate = (
-  { servers }: RaftCase,
-  candidate: RaftCaseServer,
-): readonly RaftCaseServer[] =>
+export const getVoters = ({ servers }: RaftCase, candidate: RaftCaseServer): readonly RaftCaseServer[] =>
   servers.filter(({ log, isDown }) => !isDown && compareLogRecency(candidate.log, log) >= 0)
 
 export const getElectableServers = (parsed: RaftCase): readonly RaftCaseServer[] =>
   parsed.servers.filter(
-    (server) =>
-      !server.isDown && getRaftVotersForCandidate(parsed, server).length >= getMajoritySize(parsed.servers.length),
+    (server) => !server.isDown && getVoters(parsed, server).length >= getMajoritySize(parsed.servers.length),
   )
 
 /** Finds how the first entry after the safe prefix can be lost. Of several such entries, uses the most common. */
-export function findFirstRaftEntryOverwrite(
-  logs: readonly RaftLogTerms[],
-  safe: RaftLogTerms,
-): RaftEntryOverwrite | undefined {
+export function findFirstOverwrite(logs: readonly RaftLogTerms[], safe: RaftLogTerms): RaftEntryOverwrite | undefined {
   const longer = logs.filter((log) => log.length > safe.length && hasLogPrefix(log, safe))
   const [holders] = [...groupBy(longer, (log) => log[safe.length]).values()].toSorted((a, b) => b.length - a.length)
   const prefix = holders?.[0]?.slice(0, safe.length + 1)
@@ -75,9 +62,9 @@ export function solveRaftCase(parsed: RaftCase): RaftSolution {
     const fields = { majority, validLog, possible: false, violation: defect.rule, ...absent }
     return { fields, evidence: { defect }, hasGivenUp: false }
   }
-  const history = defect ? undefined : findExecutionForRaftLogs(logs, getRaftTermLimit(parsed))
+  const history = defect ? undefined : findExecution(logs, getRaftTermLimit(parsed))
   const possible = defect ? false : (history?.isPossible ?? null)
-  const safe = findSafeRaftLogPrefix(logs) ?? null
+  const safe = findSafePrefix(logs) ?? null
   const toNames = (list: readonly RaftCaseServer[]) => list.map(({ name }) => name)
   const running = servers.filter(({ isDown }) => !isDown)
   return {
@@ -86,14 +73,12 @@ export function solveRaftCase(parsed: RaftCase): RaftSolution {
       validLog,
       possible,
       violation: possible === false ? 'no-history' : null,
-      voters: Object.fromEntries(
-        running.map((server) => [server.name, toNames(getRaftVotersForCandidate(parsed, server))]),
-      ),
+      voters: Object.fromEntries(running.map((server) => [server.name, toNames(getVoters(parsed, server))])),
       electable: toNames(getElectableServers(parsed)),
       onMajority: findSharedLogPrefix(logs, majority),
       safe,
     },
-    evidence: { defect, history, overwrite: safe ? findFirstRaftEntryOverwrite(logs, safe) : undefined },
+    evidence: { defect, history, overwrite: safe ? findFirstOverwrite(logs, safe) : undefined },
     hasGivenUp: possible === null || safe === null,
   }
 }

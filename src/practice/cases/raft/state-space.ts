@@ -3,8 +3,8 @@
  * term, a leader is elected, appends entries, and sends each follower a prefix of its log. Given the leaders and their
  * voters, the followers are independent. So a state holds, for each server, the set of logs that it may have.
  */
-import { getMajoritySize, iterateSubsets } from '../majority-size-and-subsets.ts'
-import type { RaftLogTerms } from './compare-and-validate-logs.ts'
+import { getMajoritySize, iterateSubsets } from '../quorums.ts'
+import type { RaftLogTerms } from './logs.ts'
 
 /** A log with one character per entry. */
 export type RaftLogAsString = string

@@ -9,24 +9,19 @@ import {
   type FigureClickTarget,
   type FigureTone,
 } from '../../figure/figure.ts'
-import { measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
+import { measureWidestLabelPt } from '../../figure/elements.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
-import {
-  drawVerdictLines,
-  maxWithLowerBound,
-  numberRepeatedLabels,
-  VERDICT_LINE_HEIGHT_PT,
-} from '../history-and-schedule-helpers.ts'
+import { drawVerdictLines, maxWithLowerBound, numberRepeatedLabels, VERDICT_LINE_HEIGHT_PT } from '../verdicts.ts'
 import {
   formatScheduleOperation,
-  formatScheduleOperationWithValue,
+  formatOperationWithValue,
   formatTxnName,
   getScheduleTxns,
   type TxnScheduleCase,
   type TxnScheduleOperation,
 } from './notation.ts'
 import type { TxnScheduleAnalysis, TxnScheduleSolution } from './solve.ts'
-import { areOperationsInConflict } from './steps-and-conflicts.ts'
+import { areOperationsInConflict } from './conflicts.ts'
 
 /** The width of the precedence graph and the verdicts. */
 const ANSWERS_WIDTH_PT = 226
@@ -39,7 +34,7 @@ export const getScheduleOperationIds = (operations: readonly TxnScheduleOperatio
 export function layOutTxnSchedule(
   operations: readonly TxnScheduleOperation[],
   layout: FigureLayoutMode,
-  labels: readonly string[] = operations.map(formatScheduleOperationWithValue),
+  labels: readonly string[] = operations.map(formatOperationWithValue),
 ) {
   const txns = getScheduleTxns(operations)
   const boxWidth = Math.max(36, measureWidestLabelPt(labels, 10) + 10)

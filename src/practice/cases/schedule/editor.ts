@@ -9,17 +9,17 @@ import type {
   WorksheetViewState,
 } from '../case-kind.ts'
 import { editNotationLines } from '../notation.ts'
-import { maxWithLowerBound, validateWorksheetEdit } from '../history-and-schedule-helpers.ts'
+import { maxWithLowerBound, validateWorksheetEdit } from '../verdicts.ts'
 import { getScheduleOperationIds, layOutTxnSchedule } from './draw.ts'
 import {
-  formatScheduleOperationWithValue,
+  formatOperationWithValue,
   formatScheduleTimestamps,
   getScheduleTxns,
   parseTxnSchedule,
   type TxnScheduleCase,
   type TxnScheduleOperation,
 } from './notation.ts'
-import { explainUnrunnableSchedule, scheduleToIsolationScenario, scheduleToLockingScenario } from './scenario.ts'
+import { explainUnrunnableSchedule, toIsolationScenario, toLockingScenario } from './scenario.ts'
 import type { TxnScheduleSolution } from './solve.ts'
 
 type Operations = readonly TxnScheduleOperation[]
@@ -102,7 +102,7 @@ function applyGesture(operations: Operations, gesture: FigureGesture, display: W
 }
 
 function formatLines({ operations, timestamps }: TxnScheduleCase): Map<number, string> {
-  const formatAll = (group: Operations) => group.map(formatScheduleOperationWithValue).join(' ')
+  const formatAll = (group: Operations) => group.map(formatOperationWithValue).join(' ')
   return new Map([
     ...[...groupBy(operations, ({ line }) => line)].map(([line, group]) => [line, formatAll(group)] as const),
     ...[...groupBy(timestamps, ({ line }) => line)].map(
@@ -191,7 +191,7 @@ export const caseEditor: WorksheetEditor<TxnScheduleCase, TxnScheduleSolution> =
     const mode = getRunMode(view)
     return (
       explainUnrunnableSchedule(operations) ??
-      (mode === 'locking' ? scheduleToLockingScenario(operations) : scheduleToIsolationScenario(operations, mode))
+      (mode === 'locking' ? toLockingScenario(operations) : toIsolationScenario(operations, mode))
     )
   },
 }

@@ -6,7 +6,7 @@ import type {
   LockWait,
 } from './two-phase-locking.ts'
 import { formatScheduleOperation, formatTxnName } from './notation.ts'
-import { describeScheduleConflict, describeScheduleStep, formatTxnPath } from './describe-operations.ts'
+import { describeScheduleConflict, describeScheduleStep, formatTxnPath } from './descriptions.ts'
 import type { TxnScheduleAnalysis } from './solve.ts'
 
 const VARIANT_NAMES: Readonly<Record<TwoPhaseLockingVariant, string>> = {

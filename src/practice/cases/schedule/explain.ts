@@ -1,9 +1,9 @@
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
-import { toVerdictAnswer } from '../history-and-schedule-helpers.ts'
+import { toVerdictAnswer } from '../verdicts.ts'
 import { getScheduleOperationIds } from './draw.ts'
 import { explainTwoPhaseLocking } from './explain-locking.ts'
 import { formatScheduleOperation, formatTxnName, type TxnScheduleCase } from './notation.ts'
-import { describeScheduleConflict, describeScheduleStep, formatTxnOrder, formatTxnPath } from './describe-operations.ts'
+import { describeScheduleConflict, describeScheduleStep, formatTxnOrder, formatTxnPath } from './descriptions.ts'
 import { SCHEDULE_SOLVER_LIMITS, type TxnScheduleAnalysis, type TxnScheduleSolution } from './solve.ts'
 import {
   areOperationsInConflict,
@@ -12,7 +12,7 @@ import {
   hasImplicitTxnCommits,
   withoutAbortedTxns,
   type TxnScheduleStep,
-} from './steps-and-conflicts.ts'
+} from './conflicts.ts'
 
 const describeSource = (write: TxnScheduleStep | undefined): string =>
   write ? describeScheduleStep(write) : 'the initial value'

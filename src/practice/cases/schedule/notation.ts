@@ -33,7 +33,7 @@ export const formatScheduleOperation = ({ action, txn, item }: TxnScheduleOperat
   item === '' ? `${action}${txn}` : `${action}${txn}(${item})`
 
 /** Formats an operation with its value, if it has one: `w1(x,5)`. */
-export const formatScheduleOperationWithValue = (operation: TxnScheduleOperation): string =>
+export const formatOperationWithValue = (operation: TxnScheduleOperation): string =>
   formatScheduleOperation(operation.value ? { ...operation, item: `${operation.item},${operation.value}` } : operation)
 
 export const getScheduleTxns = (operations: readonly TxnScheduleOperation[]): number[] =>
@@ -131,7 +131,7 @@ export const formatScheduleTimestamps = (timestamps: TxnScheduleCase['timestamps
 export const serializeTxnSchedule = ({ operations, timestamps }: TxnScheduleCase): string =>
   [
     'schedule',
-    operations.map(formatScheduleOperationWithValue).join(' '),
+    operations.map(formatOperationWithValue).join(' '),
     ...(timestamps.length > 0 ? [formatScheduleTimestamps(timestamps)] : []),
     '',
   ].join('\n')

@@ -1,6 +1,6 @@
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { formatScheduleOperation, formatTxnName, getScheduleTxns, type TxnScheduleOperation } from './notation.ts'
-import { getCommitOrAbortByTxn, toTxnScheduleSteps, type TxnScheduleSteps } from './steps-and-conflicts.ts'
+import { getCommitOrAbortByTxn, toTxnScheduleSteps, type TxnScheduleSteps } from './conflicts.ts'
 
 const SCHEDULE_STEP_MS = 200
 /** The limit of the locking protocol's schedule setting. */
@@ -53,7 +53,7 @@ const describeAddedCommits = (operations: readonly TxnScheduleOperation[], steps
   steps.length > toTxnScheduleSteps(operations).length ? ' Active transactions try to commit at the end.' : ''
 
 /** Submits the schedule to one site, which uses two-phase locking and holds all locks until a transaction ends. */
-export function scheduleToLockingScenario(operations: readonly TxnScheduleOperation[]): Scenario {
+export function toLockingScenario(operations: readonly TxnScheduleOperation[]): Scenario {
   const steps = toCompleteSteps(operations)
   const caption = `The operations arrive in the order of your schedule, but one that cannot get its lock has to wait. All locks are held until commit or abort, and nothing resolves a deadlock.${describeAddedCommits(operations, steps)}`
   return {
@@ -67,13 +67,13 @@ export function scheduleToLockingScenario(operations: readonly TxnScheduleOperat
 }
 
 /** Returns the time at which the database runs the operation with this index, if no operation waits. */
-export const getScheduleOperationTimeMs = (index: number): number => (index + 1) * SCHEDULE_STEP_MS + 40
+export const getOperationTimeMs = (index: number): number => (index + 1) * SCHEDULE_STEP_MS + 40
 
 /**
  * Submits the schedule to a database, with one client for each transaction. A write without a numeric value writes its
  * position, and an item that is not in `initial` starts at 0.
  */
-export function scheduleToIsolationScenario(
+export function toIsolationScenario(
   operations: readonly TxnScheduleOperation[],
   level: string,
   initial: Readonly<Record<string, number>> = {},

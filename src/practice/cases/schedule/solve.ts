@@ -1,5 +1,5 @@
 import { groupBy } from '../../../lib/lists.ts'
-import type { WorksheetSolution, TruncatedListWithTotal } from '../case-kind.ts'
+import type { WorksheetSolution, TruncatedList } from '../case-kind.ts'
 import { createOrderSearchBudget, searchValidOrders, toBitMask } from '../order-search.ts'
 import { placeTwoPhaseLocks, runLockManager, type TwoPhaseLockingVariant } from './two-phase-locking.ts'
 import { formatTxnName, getScheduleTxns, type TxnScheduleCase } from './notation.ts'
@@ -14,7 +14,7 @@ import {
   type TxnScheduleConflict,
   type TxnScheduleStep,
   type TxnScheduleSteps,
-} from './steps-and-conflicts.ts'
+} from './conflicts.ts'
 
 const ALWAYS_DECIDED_TXNS = 6
 export const SCHEDULE_SOLVER_LIMITS = { operations: 300, txns: 40 }
@@ -28,7 +28,7 @@ interface ScheduleFields {
   readonly transactions: readonly string[]
   readonly edges: readonly (readonly string[])[] | null
   readonly conflictSerializable: boolean | null
-  readonly serialOrders: TruncatedListWithTotal<readonly string[]> | null
+  readonly serialOrders: TruncatedList<readonly string[]> | null
   readonly viewSerializable: boolean | null
   readonly recoverable: boolean | null
   readonly cascadeless: boolean | null

@@ -9,7 +9,7 @@ import {
   type TxnScheduleConflict,
   type TxnScheduleStep,
   type TxnScheduleSteps,
-} from './steps-and-conflicts.ts'
+} from './conflicts.ts'
 
 export type TwoPhaseLockingVariant = 'basic' | 'strict' | 'rigorous'
 

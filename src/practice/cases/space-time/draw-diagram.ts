@@ -7,14 +7,8 @@ import type {
   FigureClickTarget,
   FigureTone,
 } from '../../figure/figure.ts'
-import {
-  getSpaceTimeEventGraph,
-  isMarkerMessage,
-  type DiagramEvent,
-  type DiagramMessage,
-  type SpaceTimeCase,
-} from './diagram-model.ts'
-import { routeArrow, type CenteredBox, type DiagramEventOutline } from './overlap-and-arrow-routing.ts'
+import { getEventGraph, isMarkerMessage, type DiagramEvent, type DiagramMessage, type SpaceTimeCase } from './model.ts'
+import { routeArrow, type CenteredBox, type DiagramEventOutline } from './geometry.ts'
 import { LABEL_HEIGHT_PT, PROCESS_NAME_SIZE_PT, type SpaceTimeGrid } from './grid.ts'
 import { createLabelPlacer, type DiagramLabel } from './label-placer.ts'
 
@@ -86,7 +80,7 @@ export function drawSpaceTimeDiagram(
   layout: FigureLayoutMode,
   { styleEvent, styleMessage, cuts = [], eventBox, belowMessages = [], belowEvents = [] }: DiagramMarks,
 ): Figure {
-  const { rows, events, messages } = getSpaceTimeEventGraph(diagram)
+  const { rows, events, messages } = getEventGraph(diagram)
   const isPrint = layout === 'print'
   const placer = createLabelPlacer(grid)
 

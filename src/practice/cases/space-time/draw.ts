@@ -1,13 +1,8 @@
-import { hashId } from '../../../core/engine/random.ts'
+import { hashId } from '../../../core/engine/primitives/random.ts'
 import type { Figure, FigureShape, FigureTone } from '../../figure/figure.ts'
 import type { WorksheetDisplayOptions, WorksheetViewState } from '../case-kind.ts'
-import {
-  formatDiagramMessage,
-  formatVectorTimestamp,
-  countCutEventsPerProcess,
-  getSpaceTimeEventGraph,
-} from './diagram-model.ts'
-import type { DiagramEvent, SpaceTimeCase } from './diagram-model.ts'
+import { formatDiagramMessage, formatVectorTimestamp, countCutEventsPerProcess, getEventGraph } from './model.ts'
+import type { DiagramEvent, SpaceTimeCase } from './model.ts'
 import {
   drawSpaceTimeDiagram,
   getProcessLineBox,
@@ -16,16 +11,16 @@ import {
   toRectShape,
 } from './draw-diagram.ts'
 import type { DiagramCutLine } from './draw-diagram.ts'
-import { growBox, routeArrow, type DiagramEventOutline } from './overlap-and-arrow-routing.ts'
+import { growBox, routeArrow, type DiagramEventOutline } from './geometry.ts'
 import { createSpaceTimeGrid, getDiagramCutColumns, type SpaceTimeGrid } from './grid.ts'
 import { serializeSpaceTimeCase } from './serialize.ts'
-import { getDiagramSelection, getDiagramEventShapeId, getDiagramMessageShapeId } from './selection.ts'
-import { findOrphanAndInTransitMessages, type SpaceTimeSolution } from './solve.ts'
+import { getDiagramSelection, getEventShapeId, getMessageShapeId } from './selection.ts'
+import { findCrossingMessages, type SpaceTimeSolution } from './solve.ts'
 
 const RELATIONS = ['past', 'future', 'concurrent'] as const
 
 /** Returns the columns of a cut's handles. The view remembers where the user left them between two events. */
-export function getDiagramCutHandleColumns(
+export function getCutHandleColumns(
   diagram: SpaceTimeCase,
   grid: SpaceTimeGrid,
   view: WorksheetViewState,
@@ -95,7 +90,7 @@ function drawCutHandles(
   view: WorksheetViewState,
   cuts: readonly DiagramCutLine[],
 ) {
-  const { rows } = getSpaceTimeEventGraph(diagram)
+  const { rows } = getEventGraph(diagram)
   return cuts.flatMap(({ columns, tone, name }, cut) =>
     columns.flatMap((column, process): FigureShape[] => {
       const center = grid.place(column, process)
@@ -156,14 +151,14 @@ export function drawSpaceTimeCase(
     RELATIONS.slice(0, 2).find((tone) => [from, to].every((end) => end && (end === selected || toneOf(end) === tone)))
 
   const cuts = diagram.cuts.map((_, i): DiagramCutLine => ({
-    columns: getDiagramCutHandleColumns(diagram, grid, screenView, i),
+    columns: getCutHandleColumns(diagram, grid, screenView, i),
     tone: fields && (fields.cuts[i]?.consistent ? 'right' : 'wrong'),
     name: diagram.cuts.length > 1 ? `C${i + 1}` : undefined,
   }))
   const answerLine = isEditable && cuts.length === 0 && fields && getSnapshotOrRecoveryLine(diagram, grid, fields)
-  const crossings = fields?.cuts.map(({ counts }) => findOrphanAndInTransitMessages(diagram, counts)) ?? []
+  const crossings = fields?.cuts.map(({ counts }) => findCrossingMessages(diagram, counts)) ?? []
 
-  const segments = getSpaceTimeEventGraph(diagram).events.flatMap((event): FigureShape[] => {
+  const segments = getEventGraph(diagram).events.flatMap((event): FigureShape[] => {
     const { previous } = event
     const tone = previous && getLinkTone(previous, event)
     if (!previous || !tone) return []
@@ -188,7 +183,7 @@ export function drawSpaceTimeCase(
         isBold: event === compared || steps.has(event),
         note: fields && view['clock'] !== 'none' ? { text, ...(tone && { tone }) } : undefined,
         target: {
-          id: getDiagramEventShapeId(event),
+          id: getEventShapeId(event),
           label: `Event ${name} on ${processName}`,
           isPressed: event === selected,
           isDraggable: true,
@@ -208,7 +203,7 @@ export function drawSpaceTimeCase(
         tone,
         isBold: isPressed || isOnPath || (isOrphan && !selected),
         note: crossing ? { text: crossing, tone: crossingTone } : undefined,
-        target: { id: getDiagramMessageShapeId(message), label: `Message ${formatDiagramMessage(message)}`, isPressed },
+        target: { id: getMessageShapeId(message), label: `Message ${formatDiagramMessage(message)}`, isPressed },
       }
     },
   })

@@ -1,5 +1,5 @@
 import type { WorksheetControl, WorksheetEditor, WorksheetViewState } from '../case-kind.ts'
-import { formatEventPath, type SpaceTimeCase } from './diagram-model.ts'
+import { formatEventPath, type SpaceTimeCase } from './model.ts'
 import { applySpaceTimeAction } from './gestures.ts'
 import { toSpaceTimeScenario } from './scenario.ts'
 import { getDiagramSelection } from './selection.ts'

@@ -1,11 +1,11 @@
 import { editNotationLines } from '../notation.ts'
 import {
-  getSpaceTimeEventGraph,
+  getEventGraph,
   type DiagramEvent,
   type SpaceTimeCase,
   type ParsedDiagramEvent,
   type ParsedDiagramProcess,
-} from './diagram-model.ts'
+} from './model.ts'
 import { serializeSpaceTimeLines } from './serialize.ts'
 
 /**
@@ -26,7 +26,7 @@ export interface ProcessLinePosition {
 
 export const createDiagramDraft = (diagram: SpaceTimeCase): DiagramDraft => ({
   diagram,
-  columns: new Map(getSpaceTimeEventGraph(diagram).events.map(({ name, column }) => [name, column])),
+  columns: new Map(getEventGraph(diagram).events.map(({ name, column }) => [name, column])),
 })
 
 export const getInsertionLineNumber = (statements: readonly { readonly line: number }[]): number =>
@@ -87,7 +87,7 @@ export function moveDiagramEvent(
   column: number,
 ): DiagramDraft {
   const { name, gap, inline, process, index, previous } = event
-  const next = getSpaceTimeEventGraph(diagram).rows[process]?.[index + 1]?.column ?? Infinity
+  const next = getEventGraph(diagram).rows[process]?.[index + 1]?.column ?? Infinity
   if (column > (previous?.column ?? -Infinity) && column <= next)
     return { diagram, columns: new Map(columns).set(name, Math.min(column, next - 1)) }
   const draft = { diagram: takeOutEvent(diagram, event), columns }
@@ -98,7 +98,7 @@ export function moveDiagramEvent(
 export function removeDiagramEvent(diagram: SpaceTimeCase, name: string): SpaceTimeCase {
   const receives = diagram.messages.filter(({ from, isInline }) => isInline && from === name).map(({ to }) => to)
   const rest = receives.reduce(removeDiagramEvent, diagram)
-  const event = getSpaceTimeEventGraph(rest).byName.get(name)
+  const event = getEventGraph(rest).byName.get(name)
   if (!event) return rest
   return {
     ...takeOutEvent(rest, event),
@@ -136,7 +136,7 @@ export function addDiagramProcess(diagram: SpaceTimeCase): SpaceTimeCase {
 function writeColumns({ diagram, columns: wanted }: DiagramDraft): SpaceTimeCase {
   const columns = new Map<DiagramEvent | undefined, number>()
   const gaps = new Map<string, number>()
-  for (const event of getSpaceTimeEventGraph(diagram).causalOrder) {
+  for (const event of getEventGraph(diagram).causalOrder) {
     const next = (columns.get(event.previous) ?? 0) + 1
     const least = Math.max(next, (columns.get(event.incoming?.send) ?? 0) + 1)
     const column = Math.max(least, Math.round(wanted.get(event.name) ?? 0))

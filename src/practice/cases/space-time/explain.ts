@@ -6,15 +6,15 @@ import {
   formatDiagramMessage,
   formatEventPath,
   formatVectorTimestamp,
-  getSpaceTimeEventGraph,
-  getDiagramSettingPerProcess,
+  getEventGraph,
+  getSettingPerProcess,
   getTransferAmount,
   isEventInsideCut,
   isMarkerMessage,
-} from './diagram-model.ts'
-import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './diagram-model.ts'
+} from './model.ts'
+import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './model.ts'
 import { getDiagramSelection } from './selection.ts'
-import { countAllCuts, findOrphanAndInTransitMessages, findOutOfOrderReceiver, sumMoneyTransfers } from './solve.ts'
+import { countAllCuts, findCrossingMessages, findOutOfOrderReceiver, sumMoneyTransfers } from './solve.ts'
 import type { SpaceTimeAnswers, SpaceTimeSolution } from './solve.ts'
 
 const MAX_LISTED_NAMES = 40
@@ -35,12 +35,11 @@ function formatCalculation(diagram: SpaceTimeCase, fields: SpaceTimeAnswers, eve
     isVector ? formatVectorTimestamp(fields.vector[name]) : `${fields.lamport[name]}`
   const unit = (value: number) =>
     formatVectorTimestamp(fields.processes.map((_, p) => (p === event.process ? value : 0)))
-  const start = () => (isVector ? unit(0) : `${getDiagramSettingPerProcess(diagram, 'start')[event.process]}`)
+  const start = () => (isVector ? unit(0) : `${getSettingPerProcess(diagram, 'start')[event.process]}`)
   const own = event.previous ? timeOf(event.previous) : start()
   const sent = event.incoming && timeOf(event.incoming.send)
   const step =
-    advancesLogicalClock(diagram, event) &&
-    (isVector ? unit(1) : getDiagramSettingPerProcess(diagram, 'step')[event.process])
+    advancesLogicalClock(diagram, event) && (isVector ? unit(1) : getSettingPerProcess(diagram, 'step')[event.process])
   const formula = `${sent ? `max(${own}, ${sent})` : own}${step ? ` + ${step}` : ''}`
   return { own, sent, result: timeOf(event), text: sent || step ? `${formula} = ${timeOf(event)}` : own }
 }
@@ -104,7 +103,7 @@ const describeFrontier = (diagram: SpaceTimeCase, counts: readonly number[]): st
 
 /** Says why a cut is consistent or not, and which messages are in transit. */
 export function explainCutConsistency(diagram: SpaceTimeCase, counts: readonly number[]): string {
-  const { orphans, inTransit } = findOrphanAndInTransitMessages(diagram, counts)
+  const { orphans, inTransit } = findCrossingMessages(diagram, counts)
   const reasons = orphans.map(
     (orphan) =>
       `The cut contains the receive ${orphan.receive?.name} but not its send ${orphan.send.name}, so ${formatDiagramMessage(orphan)} is an orphan message.`,
@@ -137,7 +136,7 @@ function explainRecovery(diagram: SpaceTimeCase, { fields, evidence }: SpaceTime
   if (!fields.recovery) return []
   const { latest, line } = fields.recovery
   const steps = evidence.rollbacks.flatMap(({ receive, count }) => {
-    const event = getSpaceTimeEventGraph(diagram).byName.get(receive)
+    const event = getEventGraph(diagram).byName.get(receive)
     if (!event?.incoming) return []
     return `${formatDiagramMessage(event.incoming)} is an orphan, so ${event.processName} rolls back to its checkpoint ${describePosition(diagram, event.process, count)}.`
   })
@@ -149,19 +148,15 @@ function explainRecovery(diagram: SpaceTimeCase, { fields, evidence }: SpaceTime
     },
     {
       statement: `Recovery line: ${describeFrontier(diagram, line.counts)}`,
-      reason: `${joinReasons(steps) || 'No process rolls back beyond its latest checkpoint.'} In transit on the recovery line: ${listMessages(findOrphanAndInTransitMessages(diagram, line.counts).inTransit)}.`,
+      reason: `${joinReasons(steps) || 'No process rolls back beyond its latest checkpoint.'} In transit on the recovery line: ${listMessages(findCrossingMessages(diagram, line.counts).inTransit)}.`,
     },
   ]
   return [{ title: 'Checkpoints', answers }]
 }
 
 /** Says why a snapshot records a message between two processes as channel state, or why it does not. */
-export function explainSnapshotChannelState(
-  diagram: SpaceTimeCase,
-  counts: readonly number[],
-  receive: DiagramEvent,
-): string {
-  const row = getSpaceTimeEventGraph(diagram).rows[receive.process] ?? []
+export function explainChannelState(diagram: SpaceTimeCase, counts: readonly number[], receive: DiagramEvent): string {
+  const row = getEventGraph(diagram).rows[receive.process] ?? []
   const sender = receive.incoming?.send.processName
   const subject = `${receive.processName} receives ${receive.incoming && formatDiagramMessage(receive.incoming)}`
   const marker = row.find(
@@ -177,8 +172,8 @@ export function explainSnapshotChannelState(
 function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceTimeAnswers): WorksheetAnswerSection[] {
   if (!snapshot) return []
   const { counts, channels, balances, total } = snapshot
-  const { rows, byName } = getSpaceTimeEventGraph(diagram)
-  const initial = getDiagramSettingPerProcess(diagram, 'balance')
+  const { rows, byName } = getEventGraph(diagram)
+  const initial = getSettingPerProcess(diagram, 'balance')
   const answers = rows.map((row, p): WorksheetAnswer => {
     const [name = '', count = 0] = [processes[p], counts[p]]
     const { received, sent } = sumMoneyTransfers(row.slice(0, count))
@@ -203,7 +198,7 @@ function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceT
   for (const { channel, receives, messages } of recorded)
     answers.push({
       statement: `The channel from ${channel.replace('->', ' to ')} holds ${listMessages(messages)}`,
-      reason: joinReasons(receives.map((receive) => explainSnapshotChannelState(diagram, counts, receive))),
+      reason: joinReasons(receives.map((receive) => explainChannelState(diagram, counts, receive))),
     })
   if (recorded.length < Object.keys(channels).length)
     answers.push({
@@ -222,7 +217,7 @@ function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceT
 }
 
 function explainEvents(diagram: SpaceTimeCase, fields: SpaceTimeAnswers): WorksheetAnswerSection[] {
-  const { events } = getSpaceTimeEventGraph(diagram)
+  const { events } = getEventGraph(diagram)
   if (events.length === 0) return []
   const order = {
     statement: `Lamport order: ${listNames(fields.lamportOrder)}`,
@@ -261,7 +256,7 @@ const DELIVERY_ORDERS = [
 ] as const
 
 function explainDelivery(diagram: SpaceTimeCase, { delivery }: SpaceTimeAnswers): WorksheetAnswerSection {
-  const { byName } = getSpaceTimeEventGraph(diagram)
+  const { byName } = getEventGraph(diagram)
   const answers = DELIVERY_ORDERS.map(([order, title, holds]): WorksheetAnswer => {
     const violations = delivery.violations[order]
     const reasons = violations.slice(0, MAX_LISTED_REASONS).flatMap((pair) => {

@@ -4,12 +4,12 @@ import { NotationError } from '../notation.ts'
 import {
   countCutEventsPerProcess,
   getCutFrontier,
-  getSpaceTimeEventGraph,
+  getEventGraph,
   LOGICAL_CLOCK_TICK_RULES,
   type DiagramEvent,
   type SpaceTimeCase,
-} from './diagram-model.ts'
-import { getDiagramCutHandleColumns, hashSpaceTimeCase } from './draw.ts'
+} from './model.ts'
+import { getCutHandleColumns, hashSpaceTimeCase } from './draw.ts'
 import {
   addDiagramMessage,
   addDiagramProcess,
@@ -33,14 +33,12 @@ const NO_SELECTION = { selected: '', compared: '' }
 function createEditContext(text: string, diagram: SpaceTimeCase, display: WorksheetDisplayOptions) {
   const view = { ...display.view, cycle: '' } as WorksheetDisplayOptions['view']
   const grid = createSpaceTimeGrid(diagram, display.layout, { isEditable: true })
-  const graph = getSpaceTimeEventGraph(diagram)
+  const graph = getEventGraph(diagram)
   const draft = createDiagramDraft(diagram)
 
   function refuse(error: NotationError, { diagram: refused, columns }: DiagramDraft): WorksheetEdit {
     if (!(error instanceof CausalCycleError)) return { view, message: `${error.message} ${error.remedy}` }
-    const cells = error.cycle.map(
-      (name) => `${columns.get(name)},${getSpaceTimeEventGraph(refused).byName.get(name)?.process}`,
-    )
+    const cells = error.cycle.map((name) => `${columns.get(name)},${getEventGraph(refused).byName.get(name)?.process}`)
     const last = error.cycle.length - 1
     const names = error.cycle.map((name, i) =>
       graph.byName.has(name) ? name : i === last ? 'the send' : 'the receive',
@@ -123,7 +121,7 @@ function applyCutGesture(context: EditContext, gesture: FigureGesture, index: nu
   const getNudgedColumn = (by: number) => (row[by > 0 ? count : count - 1]?.column ?? by * Infinity) + by / 2
   const column = gesture.type === 'drag' ? locate(gesture.to).column : getNudgedColumn(gesture.dx || gesture.dy)
   const moved = counts.with(process, row.filter((event) => event.column < column).length)
-  const handles = getDiagramCutHandleColumns(diagram, grid, view, index).with(process, Math.floor(column) + 0.5)
+  const handles = getCutHandleColumns(diagram, grid, view, index).with(process, Math.floor(column) + 0.5)
   const events = moved[process] === count ? cut.events : getCutFrontier(diagram.processes, moved)
   const cuts = diagram.cuts.with(index, { ...cut, events })
   return replace({ ...diagram, cuts }, { ...NO_SELECTION, [`handles ${index}`]: handles.join(' ') })

@@ -1,7 +1,7 @@
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '../../figure/figure.ts'
 import type { FigureLayoutMode, FigurePoint } from '../../figure/figure.ts'
-import { measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
-import { formatVectorTimestamp, getSpaceTimeEventGraph, isEventInsideCut, type SpaceTimeCase } from './diagram-model.ts'
+import { measureWidestLabelPt } from '../../figure/elements.ts'
+import { formatVectorTimestamp, getEventGraph, isEventInsideCut, type SpaceTimeCase } from './model.ts'
 
 export const PROCESS_NAME_SIZE_PT = 10
 export const LABEL_HEIGHT_PT = 11
@@ -29,7 +29,7 @@ export function createSpaceTimeGrid(
   layout: FigureLayoutMode,
   { isEditable = false, boxWidth = 0 },
 ): SpaceTimeGrid {
-  const { rows, events } = getSpaceTimeEventGraph(diagram)
+  const { rows, events } = getEventGraph(diagram)
   const used = events.reduce((last, { column }) => Math.max(last, column), 0)
   const gaps = rows.length - 1
   const nameWidth = measureWidestLabelPt(
@@ -90,7 +90,7 @@ export function getDiagramCutColumns(
   counts: readonly number[],
   preferred: readonly number[] = [],
 ): number[] {
-  const ranges = getSpaceTimeEventGraph(diagram).rows.map((row) => ({
+  const ranges = getEventGraph(diagram).rows.map((row) => ({
     min: (row.findLast((event) => isEventInsideCut(counts, event))?.column ?? 0) + 0.5,
     max: (row.find((event) => !isEventInsideCut(counts, event))?.column ?? Math.round(grid.endColumn - 0.3)) - 0.5,
   }))

@@ -1,5 +1,5 @@
 import type { WorksheetCaseKind } from '../case-kind.ts'
-import type { SpaceTimeCase } from './diagram-model.ts'
+import type { SpaceTimeCase } from './model.ts'
 import { drawSpaceTimeCase } from './draw.ts'
 import { explainSpaceTimeCase } from './explain.ts'
 import { parseSpaceTimeCase } from './parse.ts'

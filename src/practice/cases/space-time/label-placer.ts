@@ -1,11 +1,5 @@
 import { estimateTextWidthPt, type FigurePoint, type TextShape } from '../../figure/figure.ts'
-import {
-  doBoxesOverlap,
-  doesLineCrossBox,
-  growBox,
-  type ArrowRoute,
-  type CenteredBox,
-} from './overlap-and-arrow-routing.ts'
+import { doBoxesOverlap, doesLineCrossBox, growBox, type ArrowRoute, type CenteredBox } from './geometry.ts'
 import { LABEL_HEIGHT_PT, type SpaceTimeGrid } from './grid.ts'
 
 export type DiagramLabel = Pick<TextShape, 'text' | 'tone' | 'isBold'>

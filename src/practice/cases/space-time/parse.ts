@@ -1,4 +1,4 @@
-import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
+import { partitionPoint } from '../../../lib/lists.ts'
 import {
   NOTATION_NAME_PATTERN,
   NotationError,
@@ -8,20 +8,14 @@ import {
   stripListBrackets,
 } from '../notation.ts'
 import type { NotationLine, NotationSource } from '../notation.ts'
-import {
-  findCausalPath,
-  formatEventPath,
-  getCutFrontier,
-  getSpaceTimeEventGraph,
-  LOGICAL_CLOCK_TICK_RULES,
-} from './diagram-model.ts'
+import { findCausalPath, formatEventPath, getCutFrontier, getEventGraph, LOGICAL_CLOCK_TICK_RULES } from './model.ts'
 import type {
   SpaceTimeCase,
   ParsedDiagramCut,
   ParsedDiagramEvent,
   ParsedDiagramMessage,
   ParsedDiagramProcess,
-} from './diagram-model.ts'
+} from './model.ts'
 
 /** The size of the answer grows with the square of these numbers. */
 const MAX_EVENTS = 5000
@@ -159,12 +153,12 @@ function checkNames({ processes, messages, cuts, settings }: SpaceTimeCase): voi
 }
 
 const hasCycle = (diagram: SpaceTimeCase): boolean =>
-  getSpaceTimeEventGraph(diagram).causalOrder.length < getSpaceTimeEventGraph(diagram).events.length
+  getEventGraph(diagram).causalOrder.length < getEventGraph(diagram).events.length
 
 /** Throws a `NotationError` if the diagram refers to a missing name, or is not a possible execution. */
 export function validateSpaceTimeCase(diagram: SpaceTimeCase): void {
   checkNames(diagram)
-  const { byName } = getSpaceTimeEventGraph(diagram)
+  const { byName } = getEventGraph(diagram)
   const senders = new Map<string, string>()
   const routes = new Set<string>()
   for (const { from, to, line } of diagram.messages) {
@@ -182,7 +176,7 @@ export function validateSpaceTimeCase(diagram: SpaceTimeCase): void {
   }
   if (!hasCycle(diagram)) return
   const upTo = (count: number) => ({ ...diagram, messages: diagram.messages.slice(0, count) })
-  const index = binarySearchPartitionPoint([...diagram.messages.keys()], (i) => !hasCycle(upTo(i + 1)))
+  const index = partitionPoint([...diagram.messages.keys()], (i) => !hasCycle(upTo(i + 1)))
   throw new CausalCycleError(upTo(index), diagram.messages[index] as ParsedDiagramMessage)
 }
 

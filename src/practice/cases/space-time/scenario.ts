@@ -1,14 +1,14 @@
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import type { WorksheetViewState } from '../case-kind.ts'
 import {
   countCutEventsPerProcess,
   getCutFrontier,
-  getSpaceTimeEventGraph,
-  getDiagramSettingPerProcess,
+  getEventGraph,
+  getSettingPerProcess,
   getTransferAmount,
   isMarkerMessage,
-} from './diagram-model.ts'
-import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './diagram-model.ts'
+} from './model.ts'
+import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './model.ts'
 import { sumMoneyTransfers, type SpaceTimeSolution } from './solve.ts'
 
 const COLUMN_MS = 100
@@ -37,7 +37,7 @@ export const getDiagramEventTimeMs = ({ column, process }: DiagramEvent): number
 
 /** Returns the parts of a scenario that make each message arrive at its receive event's time. */
 export function scheduleDiagramMessages(diagram: SpaceTimeCase, getType: (message: DiagramMessage) => string) {
-  const { events, messages } = getSpaceTimeEventGraph(diagram)
+  const { events, messages } = getEventGraph(diagram)
   const delayMs = 40
   const script = messages.flatMap((message) => {
     const { send, receive } = message
@@ -62,8 +62,8 @@ export function scheduleDiagramMessages(diagram: SpaceTimeCase, getType: (messag
 
 /** Returns true if the `money` protocol produces exactly these events: transfers, and one complete snapshot. */
 function isCompleteSnapshot(diagram: SpaceTimeCase, { fields: { snapshot, delivery } }: SpaceTimeSolution): boolean {
-  const { rows } = getSpaceTimeEventGraph(diagram)
-  const balances = getDiagramSettingPerProcess(diagram, 'balance')
+  const { rows } = getEventGraph(diagram)
+  const balances = getSettingPerProcess(diagram, 'balance')
   const [balance = 0] = balances
   if (!snapshot || !delivery.fifo || balance > 1e6 || balances.some((other) => other !== balance)) return false
   const recordings = rows.map((row, process) => row[snapshot.counts[process] ?? 0])
@@ -84,7 +84,7 @@ function isCompleteSnapshot(diagram: SpaceTimeCase, { fields: { snapshot, delive
 
 /** Returns a run of the `money` protocol. The diagram must consist of transfers and one complete snapshot. */
 export function toSnapshotScenario(diagram: SpaceTimeCase): Scenario {
-  const workload = getSpaceTimeEventGraph(diagram).events.flatMap((event) => {
+  const workload = getEventGraph(diagram).events.flatMap((event) => {
     const [message] = event.outgoing
     if (event.incoming || !message?.receive) return []
     const request = { atMs: getDiagramEventTimeMs(event) - 1, to: getProcessNodeId(event) }
@@ -104,7 +104,7 @@ export function toSnapshotScenario(diagram: SpaceTimeCase): Scenario {
     title: 'Chandy–Lamport snapshot',
     question: 'Which balances and which messages does the snapshot record?',
     protocol: 'money',
-    knobs: { startsWith: getDiagramSettingPerProcess(diagram, 'balance')[0], clientTimeoutMs: 60_000 },
+    knobs: { startsWith: getSettingPerProcess(diagram, 'balance')[0], clientTimeoutMs: 60_000 },
     clients: 2,
     workload: workload.toSorted((a, b) => a.atMs - b.atMs),
     beats: [
@@ -121,7 +121,7 @@ export function toLogicalClocksScenario(
   diagram: SpaceTimeCase,
   { title, clock, caption, conclusion }: { title: string; clock: string; caption: string; conclusion?: string },
 ): Scenario {
-  const { rows, events, causalOrder, messages } = getSpaceTimeEventGraph(diagram)
+  const { rows, events, causalOrder, messages } = getEventGraph(diagram)
   const keepsNames = events.every(({ name }) => RUN_NAME.test(name))
   const names = new Map(events.map(({ name }, i) => [name, keepsNames ? name : `e${i + 1}`]))
   const lanes = diagram.processes.map((process) =>
@@ -184,7 +184,7 @@ export function toSpaceTimeScenario(
   solution: SpaceTimeSolution,
   view: WorksheetViewState,
 ): Scenario | string {
-  const { events, messages } = getSpaceTimeEventGraph(diagram)
+  const { events, messages } = getEventGraph(diagram)
   const names = diagram.processes.map(({ name }) => name.toLowerCase())
   if (events.length > MAX_RUN_EVENTS || names.length > MAX_RUN_PROCESSES)
     return `A run can start from at most ${MAX_RUN_EVENTS} events on ${MAX_RUN_PROCESSES} processes.`
@@ -197,7 +197,7 @@ export function toSpaceTimeScenario(
   if (clock !== 'none' && diagram.ticks?.rule === 'sends')
     return 'In the simulator, local events always tick. Choose another rule, or no clocks.'
   const isDefault = (keyword: 'start' | 'step', value: number) =>
-    getDiagramSettingPerProcess(diagram, keyword).every((n) => n === value)
+    getSettingPerProcess(diagram, keyword).every((n) => n === value)
   if (clock === 'lamport' && !(isDefault('start', 0) && isDefault('step', 1)))
     return 'In the simulator, Lamport clocks start at 0 and advance by 1. Remove the start and step lines.'
   const caption = 'The processes execute the events of your diagram.'

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../lib/lists.ts'
-import { countCutEventsPerProcess, type SpaceTimeCase, type ParsedDiagramProcess } from './diagram-model.ts'
+import { countCutEventsPerProcess, type SpaceTimeCase, type ParsedDiagramProcess } from './model.ts'
 
 function printProcess({ name, events, checkpoints }: ParsedDiagramProcess): string {
   const checkpointAt = (count: number) => (checkpoints.includes(count) ? ' |' : '')

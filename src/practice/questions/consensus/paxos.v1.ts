@@ -1,17 +1,17 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { iterateSubsets } from '../../cases/majority-size-and-subsets.ts'
+import { iterateSubsets } from '../../cases/quorums.ts'
 import {
   toAcceptorTableRow,
   applyPaxosSteps,
   findAcceptorWithHighestProposal,
   type PaxosAcceptor,
   type PaxosRequest,
-} from '../../cases/paxos/acceptor-model.ts'
+} from '../../cases/paxos/acceptors.ts'
 import { drawBoxTable } from '../../cases/paxos/draw.ts'
 import { explainProposedValue } from '../../cases/paxos/explain.ts'
 import { serializePaxosCase } from '../../cases/paxos/notation.ts'
-import { createPaxosProposalScenario } from '../../cases/paxos/scenario.ts'
-import { getSingleValueAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
+import { toProposalScenario } from '../../cases/paxos/scenario.ts'
+import { getSingleValueAnswer, gradeAllOrNothing } from '../answers.ts'
 import type { QuestionType } from '../question-type.ts'
 import { drawChoiceButtons } from './choice-buttons.ts'
 
@@ -121,5 +121,5 @@ export const questionType: QuestionType<PaxosRound> = {
   applyGesture: (_given, answer, gesture) => (gesture.type === 'tap' ? { [FIELD]: gesture.target } : answer),
   toCaseText: ({ acceptors, n, value }) =>
     serializePaxosCase({ acceptors, steps: [], questions: [{ phase: 'propose', n, value, to: [], line: 0 }] }),
-  toScenario: ({ acceptors, quorum, n, value }) => createPaxosProposalScenario(acceptors, quorum, n, value),
+  toScenario: ({ acceptors, quorum, n, value }) => toProposalScenario(acceptors, quorum, n, value),
 }

@@ -1,14 +1,14 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { drawRaftLogGrid, drawRaftLogAnnotations, layOutRaftLogGrid } from '../../cases/raft/draw.ts'
-import { explainRaftElectability } from '../../cases/raft/explain.ts'
-import { compareLogRecency, getLastLogTerm, type RaftLogTerms } from '../../cases/raft/compare-and-validate-logs.ts'
+import { drawRaftLogGrid, drawLogNotes, layOutRaftLogGrid } from '../../cases/raft/draw.ts'
+import { explainElectability } from '../../cases/raft/explain.ts'
+import { compareLogRecency, getLastLogTerm, type RaftLogTerms } from '../../cases/raft/logs.ts'
 import { serializeRaftCase, type RaftCase, type RaftCaseServer } from '../../cases/raft/notation.ts'
-import { createRaftElectionScenario } from '../../cases/raft/scenarios.ts'
-import { getElectableServers, getRaftVotersForCandidate } from '../../cases/raft/solve.ts'
+import { toElectionScenario } from '../../cases/raft/scenarios.ts'
+import { getElectableServers, getVoters } from '../../cases/raft/solve.ts'
 import type { FigureShape } from '../../figure/figure.ts'
-import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing, isSameAnswer } from '../read-and-grade-answers.ts'
+import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing, isSameAnswer } from '../answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
-import { generateReachableRaftLogs, RAFT_QUESTION_INTRO, logsToRaftCase } from './random-raft-logs.ts'
+import { generateReachableLogs, RAFT_QUESTION_INTRO, logsToRaftCase } from './random-raft-logs.ts'
 
 const FIELD = 'electable'
 
@@ -62,7 +62,7 @@ export const questionType: QuestionType<RaftCase> = {
     },
   },
   generate(random, trap) {
-    const logs = generateReachableRaftLogs(random)
+    const logs = generateReachableLogs(random)
     const given = logsToRaftCase(logs)
     if (!given || new Set(logs.map(getLastLogTerm)).size < 3 || getElectableServers(given).length === 5)
       return undefined
@@ -91,7 +91,7 @@ export const questionType: QuestionType<RaftCase> = {
   grade(given, answer) {
     const misjudged = getMisjudgedServers(given, answer)
     const reasons = (misjudged.length > 0 ? misjudged : [getWeakestWinner(given)]).map((server) => {
-      const { statement, reason } = explainRaftElectability(given, server)
+      const { statement, reason } = explainElectability(given, server)
       return `${statement}. ${reason}`
     })
     const winners = joinWithAnd(getElectableServers(given).map(({ name }) => name))
@@ -125,12 +125,12 @@ export const questionType: QuestionType<RaftCase> = {
     })
     const electable = getElectableServers(given)
     const verdicts = (isChecked ? given.servers : []).map((server) => {
-      const text = `${electable.includes(server) ? 'wins' : 'loses'}; votes: ${getRaftVotersForCandidate(given, server)
+      const text = `${electable.includes(server) ? 'wins' : 'loses'}; votes: ${getVoters(given, server)
         .map(({ name }) => name)
         .join(' ')}`
       return { text, isBold: misjudged.includes(server), tone: misjudged.includes(server) ? 'wrong' : 'right' } as const
     })
-    const notes = drawRaftLogAnnotations(given, grid, verdicts, right + 8, grid.bottom + 8)
+    const notes = drawLogNotes(given, grid, verdicts, right + 8, grid.bottom + 8)
     const logs = drawRaftLogGrid(
       given,
       grid,
@@ -146,5 +146,5 @@ export const questionType: QuestionType<RaftCase> = {
   applyGesture: createAnswerToggleHandler(FIELD),
   toCaseText: serializeRaftCase,
   toScenario: (given, answer) =>
-    createRaftElectionScenario(given, getMisjudgedServers(given, answer)[0] ?? getWeakestWinner(given)),
+    toElectionScenario(given, getMisjudgedServers(given, answer)[0] ?? getWeakestWinner(given)),
 }

@@ -1,6 +1,6 @@
 import { drawRaftLogGrid, layOutRaftLogGrid, type RaftLogGrid } from '../../cases/raft/draw.ts'
-import { explainRaftEntryOverwrite, explainSafeRaftLogPrefix } from '../../cases/raft/explain.ts'
-import { findSafeRaftLogPrefix } from '../../cases/raft/find-safe-prefix.ts'
+import { explainOverwrite, explainSafePrefix } from '../../cases/raft/explain.ts'
+import { findSafePrefix } from '../../cases/raft/safe-prefix.ts'
 import {
   compareLogRecency,
   findMostUpToDateLog,
@@ -8,20 +8,15 @@ import {
   getLastLogTerm,
   hasLogPrefix,
   type RaftLogTerms,
-} from '../../cases/raft/compare-and-validate-logs.ts'
+} from '../../cases/raft/logs.ts'
 import { serializeRaftCase, type RaftCase } from '../../cases/raft/notation.ts'
-import { createRaftElectionScenario, createRaftOverwriteScenario } from '../../cases/raft/scenarios.ts'
-import { findFirstRaftEntryOverwrite, getElectableServers } from '../../cases/raft/solve.ts'
+import { toElectionScenario, toOverwriteScenario } from '../../cases/raft/scenarios.ts'
+import { findFirstOverwrite, getElectableServers } from '../../cases/raft/solve.ts'
 import { estimateTextWidthPt, type FigureShape, type RectShape } from '../../figure/figure.ts'
-import { getSingleValueAnswer, gradeAllOrNothing, parseAnswerNumbers } from '../read-and-grade-answers.ts'
-import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
+import { getSingleValueAnswer, gradeAllOrNothing, parseAnswerNumbers } from '../answers.ts'
+import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
-import {
-  generateReachableRaftLogs,
-  RAFT_QUESTION_INTRO,
-  createSingleTermRaftLog,
-  logsToRaftCase,
-} from './random-raft-logs.ts'
+import { generateReachableLogs, RAFT_QUESTION_INTRO, createSingleTermLog, logsToRaftCase } from './random-raft-logs.ts'
 
 const FIELD = 'index'
 const HANDLE = 'line'
@@ -31,7 +26,7 @@ const toAnswer = (index: number): QuestionAnswer => ({ [FIELD]: String(index) })
 const countShared = (given: RaftCase, count: number): number => findSharedLogPrefix(getLogs(given), count).length
 
 /** The search never gives up on five logs of this length. */
-const getSafePrefix = (given: RaftCase): RaftLogTerms => findSafeRaftLogPrefix(getLogs(given)) ?? []
+const getSafePrefix = (given: RaftCase): RaftLogTerms => findSafePrefix(getLogs(given)) ?? []
 
 function countSharedByElectable(given: RaftCase): number {
   const logs = getElectableServers(given).map(({ log }) => log)
@@ -48,8 +43,8 @@ function readIndex(answer: QuestionAnswer): number | undefined {
  * the leader of one branch cuts back the logs of the other.
  */
 function generateTwoElectionLogs(random: SequentialRng): RaftLogTerms[] {
-  const extend = (log: RaftLogTerms, term: number) => [...log, ...createSingleTermRaftLog(term, random.integer(1, 2))]
-  const start = createSingleTermRaftLog(1, random.integer(1, 4))
+  const extend = (log: RaftLogTerms, term: number) => [...log, ...createSingleTermLog(term, random.integer(1, 2))]
+  const start = createSingleTermLog(1, random.integer(1, 4))
   const trunk = extend(start, 2)
   const [shortTerm = 4, longTerm = 5] = random.shuffle([4, 5])
   const [short, long, rival] = [extend(trunk, shortTerm), extend(extend(trunk, 2), longTerm), extend(start, 3)]
@@ -121,7 +116,7 @@ export const questionType: QuestionType<RaftCase> = {
     },
   },
   generate(random, trap) {
-    const logs = trap === 'two-elections' ? generateTwoElectionLogs(random) : generateReachableRaftLogs(random)
+    const logs = trap === 'two-elections' ? generateTwoElectionLogs(random) : generateReachableLogs(random)
     const given = logsToRaftCase(logs)
     if (!given || new Set(logs.map(getLastLogTerm)).size < 3) return undefined
     const [onMajority, afterOneElection] = [countShared(given, 3), countSharedByElectable(given)]
@@ -142,12 +137,10 @@ export const questionType: QuestionType<RaftCase> = {
   getKey: (given) => toAnswer(getSafePrefix(given).length),
   grade(given, answer) {
     const safe = getSafePrefix(given)
-    const overwrite = findFirstRaftEntryOverwrite(getLogs(given), safe)
+    const overwrite = findFirstOverwrite(getLogs(given), safe)
     const feedback = gradeAllOrNothing(questionType, given, answer, DIAGNOSES, [
-      `The entries up to index ${safe.length} are safe. ${explainSafeRaftLogPrefix(given, safe)}`,
-      ...(overwrite
-        ? [`Index ${overwrite.prefix.length} is not safe. ${explainRaftEntryOverwrite(given, overwrite)}`]
-        : []),
+      `The entries up to index ${safe.length} are safe. ${explainSafePrefix(given, safe)}`,
+      ...(overwrite ? [`Index ${overwrite.prefix.length} is not safe. ${explainOverwrite(given, overwrite)}`] : []),
     ])
     // Where two elections are needed, counting copies and looking one election ahead can give the same answer.
     if (feedback.misconceptions[0] !== 'on-a-majority' || readIndex(answer) !== countSharedByElectable(given))
@@ -211,13 +204,13 @@ export const questionType: QuestionType<RaftCase> = {
   toCaseText: serializeRaftCase,
   toScenario(given, answer) {
     const safe = getSafePrefix(given)
-    const overwrite = findFirstRaftEntryOverwrite(getLogs(given), safe)
+    const overwrite = findFirstOverwrite(getLogs(given), safe)
     const index = readIndex(answer) ?? safe.length
-    if (overwrite && index >= safe.length) return createRaftOverwriteScenario(given, overwrite)
+    if (overwrite && index >= safe.length) return toOverwriteScenario(given, overwrite)
     // No run can show that an entry is safe. This one shows that the best log without it loses, or that the worst log has it.
     const lacking = given.servers.filter(({ log }) => !hasLogPrefix(log, safe.slice(0, index + 1)))
     const byRecency = given.servers.toSorted((a, b) => compareLogRecency(a.log, b.log))
     const candidate = byRecency.findLast((server) => lacking.includes(server)) ?? byRecency[0]
-    return createRaftElectionScenario(given, candidate as (typeof byRecency)[number])
+    return toElectionScenario(given, candidate as (typeof byRecency)[number])
   },
 }

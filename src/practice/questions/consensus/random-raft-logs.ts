@@ -1,6 +1,6 @@
-import { compareLogRecency, hasLogPrefix, type RaftLogTerms } from '../../cases/raft/compare-and-validate-logs.ts'
+import { compareLogRecency, hasLogPrefix, type RaftLogTerms } from '../../cases/raft/logs.ts'
 import type { RaftCase } from '../../cases/raft/notation.ts'
-import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
+import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
 
 const SERVERS = [0, 1, 2, 3, 4]
 const MAX_LOG_LENGTH = 7
@@ -13,18 +13,18 @@ export const logsToRaftCase = (logs: readonly RaftLogTerms[]): RaftCase | undefi
     ? { servers: logs.map((log, at) => ({ name: `S${at + 1}`, log })) }
     : undefined
 
-export const createSingleTermRaftLog = (term: number, count: number): RaftLogTerms =>
+export const createSingleTermLog = (term: number, count: number): RaftLogTerms =>
   Array.from({ length: count }, () => term)
 
 /** Simulates terms in which each leader reaches only some followers. Links depend on the order of the RNG calls. */
-export function generateReachableRaftLogs(random: SequentialRng): RaftLogTerms[] {
-  const start = createSingleTermRaftLog(1, random.integer(1, 3))
+export function generateReachableLogs(random: SequentialRng): RaftLogTerms[] {
+  const start = createSingleTermLog(1, random.integer(1, 3))
   const logs = SERVERS.map(() => start)
   const lastTerm = random.integer(3, 5)
   for (let term = random.integer(1, 2); term <= lastTerm; term++) {
     const winners = logs.filter((log) => logs.filter((other) => compareLogRecency(log, other) >= 0).length >= 3)
     const leader = random.pick(SERVERS.filter((server) => winners.includes(logs[server] ?? [])))
-    const log = [...(logs[leader] ?? []), ...createSingleTermRaftLog(term, random.pick([1, 1, 2, 2, 3]))]
+    const log = [...(logs[leader] ?? []), ...createSingleTermLog(term, random.pick([1, 1, 2, 2, 3]))]
     logs[leader] = log
     for (const follower of SERVERS) {
       if (!random.chance(0.35)) continue

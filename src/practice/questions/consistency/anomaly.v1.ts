@@ -1,7 +1,7 @@
 import { drawScheduleColumns, layOutTxnSchedule } from '../../cases/schedule/draw.ts'
 import { formatTxnName, serializeTxnSchedule, type TxnScheduleOperation } from '../../cases/schedule/notation.ts'
-import { getScheduleOperationTimeMs, scheduleToIsolationScenario } from '../../cases/schedule/scenario.ts'
-import { formatTxnOrder } from '../../cases/schedule/describe-operations.ts'
+import { getOperationTimeMs, toIsolationScenario } from '../../cases/schedule/scenario.ts'
+import { formatTxnOrder } from '../../cases/schedule/descriptions.ts'
 import {
   findReadsFrom,
   findScheduleConflicts,
@@ -10,9 +10,9 @@ import {
   toTxnScheduleSteps,
   withoutAbortedTxns,
   type TxnScheduleStep,
-} from '../../cases/schedule/steps-and-conflicts.ts'
-import { getListAnswer, getSingleValueAnswer, isSameAnswer, toggleAnswerOption } from '../read-and-grade-answers.ts'
-import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
+} from '../../cases/schedule/conflicts.ts'
+import { getListAnswer, getSingleValueAnswer, isSameAnswer, toggleAnswerOption } from '../answers.ts'
+import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 
 /** Two transactions. Every read and write has a value, and a read returns the latest write that is not rolled back. */
@@ -308,14 +308,14 @@ export const questionType: QuestionType<AnomalyQuestion> = {
     const { anomaly, last, reason } = getFinding(question)
     const level = anomaly === 'dirty-read' ? 'read uncommitted' : 'read committed'
     return {
-      ...scheduleToIsolationScenario(question.operations, level, question.initial),
+      ...toIsolationScenario(question.operations, level, question.initial),
       title: `${ANOMALY_LABELS[anomaly]} at the isolation level ${level}`,
       beats: [
         {
           atMs: 0,
           say: 'Ana runs T1 and Ben runs T2, step by step as in the question. Watch the values that they read.',
         },
-        { atMs: getScheduleOperationTimeMs(last.time), say: reason },
+        { atMs: getOperationTimeMs(last.time), say: reason },
       ],
     }
   },

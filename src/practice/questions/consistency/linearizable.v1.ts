@@ -2,28 +2,24 @@ import { isSameList } from '../../../lib/lists.ts'
 import { explainLinearizability } from '../../cases/history/explain.ts'
 import { serializeHistoryCase, type HistoryCase } from '../../cases/history/notation.ts'
 import { solveHistory } from '../../cases/history/solve.ts'
-import { getSingleValueAnswer } from '../read-and-grade-answers.ts'
+import { getSingleValueAnswer } from '../answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import {
   drawLinearizationPoints,
   getAnsweredLinearization,
-  getAnsweredLinearizationPoints,
+  getAnsweredPoints,
   moveLinearizationPoint,
-} from './draggable-linearization-points.ts'
+} from './linearization-points.ts'
 import {
   findTrivialLinearization,
-  findMisorderedHistoryOps,
+  findMisorderedOps,
   generateQuestionHistory,
-  createHistoryOrderAnswerField,
-  listLegalHistoryOrders,
+  createOrderField,
+  listLegalOrders,
   REGISTER_QUESTION_INTRO,
-  sortHistoryOpNamesByRank,
+  sortNamesByRank,
 } from './register-history.ts'
-import {
-  assignLinearizationPoints,
-  historyToSingleServerScenario,
-  historyToStaleReplicasScenario,
-} from './register-scenario.ts'
+import { assignLinearizationPoints, toSingleServerScenario, toStaleReplicasScenario } from './register-scenario.ts'
 
 /** A printed key lists every linearization. */
 const MAX_LINEARIZATIONS = 4
@@ -36,19 +32,17 @@ const toAnswer = (order: readonly string[] | undefined): QuestionAnswer =>
 const countStaleReads = (history: HistoryCase): number =>
   history.operations.filter((read) => {
     const operations = history.operations.filter((other) => other === read || other.action === 'write')
-    return read.action === 'read' && listLegalHistoryOrders({ ...history, operations }, true).length === 0
+    return read.action === 'read' && listLegalOrders({ ...history, operations }, true).length === 0
   }).length
 
 function hasTrap(history: HistoryCase, trap: string): boolean {
   if (findTrivialLinearization(history)) return false
-  const orders = listLegalHistoryOrders(history, true)
+  const orders = listLegalOrders(history, true)
   if (trap === 'stale-read' || trap === 'reads-disagree')
     return orders.length === 0 && countStaleReads(history) === (trap === 'stale-read' ? 1 : 0)
   if (orders.length === 0 || orders.length > MAX_LINEARIZATIONS) return false
-  if (findMisorderedHistoryOps(history, getAnsweredLinearization(history, {}), true).length === 0) return false
-  const [first = '', second = ''] = sortHistoryOpNamesByRank(history, ({ action, start }) =>
-    action === 'write' ? start : 99,
-  )
+  if (findMisorderedOps(history, getAnsweredLinearization(history, {}), true).length === 0) return false
+  const [first = '', second = ''] = sortNamesByRank(history, ({ action, start }) => (action === 'write' ? start : 99))
   const areWritesSwapped = orders.every((order) => order.indexOf(second) < order.indexOf(first))
   if (areWritesSwapped) return trap === 'writes-swapped'
   const { operations } = history
@@ -79,14 +73,14 @@ function diagnose(
   const isByTime = (side: 'start' | 'end') =>
     isSameList(
       order,
-      sortHistoryOpNamesByRank(history, (operation) => operation[side]),
+      sortNamesByRank(history, (operation) => operation[side]),
     )
   return verdict === 'no' || (verdict === 'yes' && (isByTime('start') || isByTime('end')))
     ? 'call-or-return-order'
     : undefined
 }
 
-const getKey = (history: HistoryCase): QuestionAnswer => toAnswer(listLegalHistoryOrders(history, true)[0])
+const getKey = (history: HistoryCase): QuestionAnswer => toAnswer(listLegalOrders(history, true)[0])
 
 export const questionType: QuestionType<HistoryCase> = {
   traps: ['writes-swapped', 'early-write', 'late-write', 'stale-read', 'reads-disagree'],
@@ -100,7 +94,7 @@ export const questionType: QuestionType<HistoryCase> = {
       answer: (history) =>
         countStaleReads(history) > 0
           ? NOT_LINEARIZABLE
-          : toAnswer(listLegalHistoryOrders(history, true)[0] ?? getAnsweredLinearization(history, {})),
+          : toAnswer(listLegalOrders(history, true)[0] ?? getAnsweredLinearization(history, {})),
     },
     'allows-stale-read': {
       title: 'Lets a read return a value that was already overwritten',
@@ -128,17 +122,17 @@ export const questionType: QuestionType<HistoryCase> = {
         { value: 'no', label: 'Not linearizable' },
       ],
     },
-    createHistoryOrderAnswerField(history),
+    createOrderField(history),
   ],
   getKey,
-  getOtherKeys: (history) => listLegalHistoryOrders(history, true).slice(1).map(toAnswer),
+  getOtherKeys: (history) => listLegalOrders(history, true).slice(1).map(toAnswer),
   findMissingPart: (_, answer) =>
     getSingleValueAnswer(answer, 'verdict') === '' ? 'Choose whether the history is linearizable.' : undefined,
   grade(history, answer) {
     const solution = solveHistory(history)
     const isLinearizable = solution.fields.linearizable === true
     const [verdict, order] = [getSingleValueAnswer(answer, 'verdict'), getAnsweredLinearization(history, answer)]
-    const errors = verdict === 'yes' ? findMisorderedHistoryOps(history, order, true) : []
+    const errors = verdict === 'yes' ? findMisorderedOps(history, order, true) : []
     if (verdict === 'yes' && errors.length === 0) {
       const note = `In the order ${order.join(', ')}, every operation takes effect between its call and its return, and every read returns the latest value.`
       return { score: 1, misconceptions: [], notes: [note] }
@@ -155,11 +149,10 @@ export const questionType: QuestionType<HistoryCase> = {
   applyGesture: moveLinearizationPoint,
   toCaseText: serializeHistoryCase,
   toScenario(history, answer) {
-    const own =
-      getSingleValueAnswer(answer, 'verdict') === 'yes' ? getAnsweredLinearizationPoints(history, answer) : undefined
-    const isValid = findMisorderedHistoryOps(history, getAnsweredLinearization(history, answer), true).length === 0
-    if (own) return historyToSingleServerScenario(history, own, isValid)
-    const points = assignLinearizationPoints(history, listLegalHistoryOrders(history, true)[0] ?? [])
-    return points ? historyToSingleServerScenario(history, points, true) : historyToStaleReplicasScenario(history)
+    const own = getSingleValueAnswer(answer, 'verdict') === 'yes' ? getAnsweredPoints(history, answer) : undefined
+    const isValid = findMisorderedOps(history, getAnsweredLinearization(history, answer), true).length === 0
+    if (own) return toSingleServerScenario(history, own, isValid)
+    const points = assignLinearizationPoints(history, listLegalOrders(history, true)[0] ?? [])
+    return points ? toSingleServerScenario(history, points, true) : toStaleReplicasScenario(history)
   },
 }

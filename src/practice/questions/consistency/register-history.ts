@@ -1,12 +1,7 @@
-import {
-  getHistoryOperationNames,
-  NIL_VALUE,
-  type HistoryCase,
-  type HistoryOperation,
-} from '../../cases/history/notation.ts'
-import { findLegalHistoryOrders } from '../../cases/history/solve.ts'
+import { getOperationNames, NIL_VALUE, type HistoryCase, type HistoryOperation } from '../../cases/history/notation.ts'
+import { findLegalOrders } from '../../cases/history/solve.ts'
 import type { FigureShape } from '../../figure/figure.ts'
-import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
+import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import type { AnswerField } from '../question-type.ts'
 
 /** Histories of one register, for the questions about linearizability and sequential consistency. */
@@ -40,21 +35,21 @@ export function generateQuestionHistory(random: SequentialRng): HistoryCase | un
 }
 
 /** Returns the linearizations, or the sequential orders, as lists of names. */
-export const listLegalHistoryOrders = (history: HistoryCase, keepsRealTime: boolean): readonly (readonly string[])[] =>
-  findLegalHistoryOrders(history, keepsRealTime).orders?.list ?? []
+export const listLegalOrders = (history: HistoryCase, keepsRealTime: boolean): readonly (readonly string[])[] =>
+  findLegalOrders(history, keepsRealTime).orders?.list ?? []
 
-export const sortHistoryOpNamesByRank = (
+export const sortNamesByRank = (
   history: HistoryCase,
   getRank: (operation: HistoryOperation, index: number) => number,
 ): string[] =>
-  getHistoryOperationNames(history)
+  getOperationNames(history)
     .map((name, index) => ({ name, rank: getRank(history.operations[index] as HistoryOperation, index) }))
     .toSorted((a, b) => a.rank - b.rank)
     .map(({ name }) => name)
 
 /** Returns the named operations with their indexes, or `undefined` unless the order names every operation once. */
 export function findHistoryOpsByName(history: HistoryCase, order: readonly string[]) {
-  const names = getHistoryOperationNames(history)
+  const names = getOperationNames(history)
   if (order.length !== names.length || !names.every((name) => order.includes(name))) return undefined
   return order.map((name) => {
     const index = names.indexOf(name)
@@ -63,7 +58,7 @@ export function findHistoryOpsByName(history: HistoryCase, order: readonly strin
 }
 
 /** Lists the operations that make an order invalid. */
-export function findMisorderedHistoryOps(
+export function findMisorderedOps(
   history: HistoryCase,
   order: readonly string[],
   keepsRealTime: boolean,
@@ -90,18 +85,18 @@ export function findMisorderedHistoryOps(
 /** Returns the order of the calls or of the returns, if it is a linearization. */
 export const findTrivialLinearization = (history: HistoryCase): readonly string[] | undefined =>
   (['start', 'end'] as const)
-    .map((side) => sortHistoryOpNamesByRank(history, (operation) => operation[side]))
-    .find((order) => findMisorderedHistoryOps(history, order, true).length === 0)
+    .map((side) => sortNamesByRank(history, (operation) => operation[side]))
+    .find((order) => findMisorderedOps(history, order, true).length === 0)
 
-export const createHistoryOrderAnswerField = (history: HistoryCase): AnswerField => ({
+export const createOrderField = (history: HistoryCase): AnswerField => ({
   id: 'order',
   label: 'Order of the operations, if there is one',
   type: 'sequence',
   isInFigure: true,
-  options: getHistoryOperationNames(history).map((name) => ({ value: name, label: name })),
+  options: getOperationNames(history).map((name) => ({ value: name, label: name })),
 })
 
-export const LEGAL_ORDER_CAPTION_HEIGHT_PT = 30
+export const ORDER_CAPTION_HEIGHT_PT = 30
 
 export const drawLegalOrderCaption = (order: readonly string[], top: number): FigureShape[] =>
   ['A valid order:', order.join(', ')].map((text, i) => ({

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { spreadLinearizationPoints } from '../../cases/history/draw.ts'
 import { NIL_VALUE, type HistoryCase, type HistoryOperation } from '../../cases/history/notation.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
@@ -62,11 +62,7 @@ function toRegisterScenario(
 }
 
 /** Runs the operations on one server, each at its point. The reads return whatever the register then holds. */
-export const historyToSingleServerScenario = (
-  history: HistoryCase,
-  points: readonly number[],
-  isValid: boolean,
-): Scenario =>
+export const toSingleServerScenario = (history: HistoryCase, points: readonly number[], isValid: boolean): Scenario =>
   toRegisterScenario(
     history,
     isValid ? 'One server produces this history' : 'Your order on one server',
@@ -78,7 +74,7 @@ export const historyToSingleServerScenario = (
   )
 
 /** Produces exactly the history on three replicas that never receive each other's writes in time. */
-export const historyToStaleReplicasScenario = (history: HistoryCase): Scenario =>
+export const toStaleReplicasScenario = (history: HistoryCase): Scenario =>
   toRegisterScenario(
     history,
     'Stale replicas produce this history',

@@ -1,36 +1,27 @@
 import {
   drawHistoryOperations,
   drawOrderNumberBadge,
-  drawHistoryTimeGridLines,
+  drawTimeGrid,
   toHistoryClickTarget,
 } from '../../cases/history/draw.ts'
 import { explainLinearizability, explainSequentialConsistency } from '../../cases/history/explain.ts'
 import { layOutHistory } from '../../cases/history/layout.ts'
-import {
-  getHistoryOperationNames,
-  NIL_VALUE,
-  serializeHistoryCase,
-  type HistoryCase,
-} from '../../cases/history/notation.ts'
+import { getOperationNames, NIL_VALUE, serializeHistoryCase, type HistoryCase } from '../../cases/history/notation.ts'
 import { solveHistory } from '../../cases/history/solve.ts'
-import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../read-and-grade-answers.ts'
+import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 import {
   drawLegalOrderCaption,
   findTrivialLinearization,
-  findMisorderedHistoryOps,
+  findMisorderedOps,
   generateQuestionHistory,
-  createHistoryOrderAnswerField,
-  listLegalHistoryOrders,
+  createOrderField,
+  listLegalOrders,
   REGISTER_QUESTION_INTRO,
-  sortHistoryOpNamesByRank,
-  LEGAL_ORDER_CAPTION_HEIGHT_PT,
+  sortNamesByRank,
+  ORDER_CAPTION_HEIGHT_PT,
 } from './register-history.ts'
-import {
-  assignLinearizationPoints,
-  historyToSingleServerScenario,
-  historyToStaleReplicasScenario,
-} from './register-scenario.ts'
+import { assignLinearizationPoints, toSingleServerScenario, toStaleReplicasScenario } from './register-scenario.ts'
 
 /** A printed key lists every valid order. */
 const MAX_ORDERS = 4
@@ -38,9 +29,9 @@ const MAX_ORDERS = 4
 type Level = 'linearizable' | 'sequential' | 'neither'
 
 function classify(history: HistoryCase): { level: Level; orders: readonly (readonly string[])[] } {
-  const orders = listLegalHistoryOrders(history, false)
+  const orders = listLegalOrders(history, false)
   if (orders.length === 0) return { level: 'neither', orders }
-  const linearizations = listLegalHistoryOrders(history, true)
+  const linearizations = listLegalOrders(history, true)
   return linearizations.length > 0 ? { level: 'linearizable', orders: linearizations } : { level: 'sequential', orders }
 }
 
@@ -94,7 +85,7 @@ const CONFUSIONS = [
 function answerWithConfusion(history: HistoryCase, { is, takenFor }: (typeof CONFUSIONS)[number]): QuestionAnswer {
   const { level, orders } = classify(history)
   if (level !== is) return getKey(history)
-  const byValue = sortHistoryOpNamesByRank(
+  const byValue = sortNamesByRank(
     history,
     ({ action, value }) => 2 * (Number(value) || 0) + (action === 'read' ? 1 : 0),
   )
@@ -103,9 +94,7 @@ function answerWithConfusion(history: HistoryCase, { is, takenFor }: (typeof CON
 
 function findAnswerErrors(history: HistoryCase, answer: QuestionAnswer) {
   const level = getSingleValueAnswer(answer, 'level')
-  return level === 'neither'
-    ? []
-    : findMisorderedHistoryOps(history, getListAnswer(answer, 'order'), level === 'linearizable')
+  return level === 'neither' ? [] : findMisorderedOps(history, getListAnswer(answer, 'order'), level === 'linearizable')
 }
 
 export const questionType: QuestionType<HistoryCase> = {
@@ -139,7 +128,7 @@ export const questionType: QuestionType<HistoryCase> = {
         { value: 'neither', label: 'Neither' },
       ],
     },
-    createHistoryOrderAnswerField(history),
+    createOrderField(history),
   ],
   getKey,
   getOtherKeys(history) {
@@ -203,17 +192,12 @@ export const questionType: QuestionType<HistoryCase> = {
     const hint = validOrder && !isRight ? drawLegalOrderCaption(validOrder, layout.height) : []
     return {
       width: layout.width,
-      height: layout.height + (hint.length > 0 ? LEGAL_ORDER_CAPTION_HEIGHT_PT : 0),
-      shapes: [
-        ...drawHistoryTimeGridLines(layout),
-        ...drawHistoryOperations(history, layout, getTone),
-        ...ranks,
-        ...hint,
-      ],
+      height: layout.height + (hint.length > 0 ? ORDER_CAPTION_HEIGHT_PT : 0),
+      shapes: [...drawTimeGrid(layout), ...drawHistoryOperations(history, layout, getTone), ...ranks, ...hint],
     }
   },
   applyGesture: (history, answer, { type, target }) =>
-    type === 'tap' && getHistoryOperationNames(history).includes(target)
+    type === 'tap' && getOperationNames(history).includes(target)
       ? toggleAnswerOption(answer, 'order', target)
       : answer,
   toCaseText: serializeHistoryCase,
@@ -222,8 +206,8 @@ export const questionType: QuestionType<HistoryCase> = {
       getSingleValueAnswer(answer, 'level') === 'linearizable'
         ? assignLinearizationPoints(history, getListAnswer(answer, 'order'))
         : undefined
-    if (own) return historyToSingleServerScenario(history, own, findAnswerErrors(history, answer).length === 0)
-    const points = assignLinearizationPoints(history, listLegalHistoryOrders(history, true)[0] ?? [])
-    return points ? historyToSingleServerScenario(history, points, true) : historyToStaleReplicasScenario(history)
+    if (own) return toSingleServerScenario(history, own, findAnswerErrors(history, answer).length === 0)
+    const points = assignLinearizationPoints(history, listLegalOrders(history, true)[0] ?? [])
+    return points ? toSingleServerScenario(history, points, true) : toStaleReplicasScenario(history)
   },
 }

@@ -1,8 +1,8 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { Figure, FigurePoint, FigureShape } from '../../figure/figure.ts'
-import { drawFigureLabel } from '../../figure/draw-labels-and-tables.ts'
-import { addNumberInputsToFigure, gradeEachField, toNumberAnswer } from '../number-fields.ts'
+import { drawFigureLabel } from '../../figure/elements.ts'
+import { addNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
 import type { AnswerField, Misconception, QuestionType } from '../question-type.ts'
 
 interface Election {
@@ -228,7 +228,7 @@ export const questionType: QuestionType<Election> = {
     return gradeEachField(questionType, given, answer, diagnoses, explainCounts(given))
   },
   draw: (given, answer, { layout, isChecked }) =>
-    addNumberInputsToFigure(
+    addNumberInputs(
       drawNodes(given),
       getFields(given),
       layout,

@@ -1,8 +1,8 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { Figure, FigureLayoutMode, FigureShape } from '../../figure/figure.ts'
-import { drawFigureLabel, measureWidestLabelPt } from '../../figure/draw-labels-and-tables.ts'
-import { addNumberInputsToFigure, gradeEachField, toNumberAnswer } from '../number-fields.ts'
+import { drawFigureLabel, measureWidestLabelPt } from '../../figure/elements.ts'
+import { addNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
 import type { AnswerField, Misconception, QuestionType } from '../question-type.ts'
 
 const algorithms = {
@@ -258,7 +258,7 @@ export const questionType: QuestionType<Contention> = {
     return gradeEachField(questionType, given, answer, diagnoses, explainCounts(given))
   },
   draw: (given, answer, { layout, isChecked }) =>
-    addNumberInputsToFigure(
+    addNumberInputs(
       drawTimeline(given, layout),
       getFields(given),
       layout,

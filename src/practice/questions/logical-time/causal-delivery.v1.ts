@@ -1,18 +1,18 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { formatVectorTimestamp, type DiagramEvent } from '../../cases/space-time/diagram-model.ts'
+import { formatVectorTimestamp, type DiagramEvent } from '../../cases/space-time/model.ts'
 import { drawSpaceTimeDiagram } from '../../cases/space-time/draw-diagram.ts'
 import { createSpaceTimeGrid } from '../../cases/space-time/grid.ts'
 import { getDiagramEventTimeMs, getProcessNodeId, scheduleDiagramMessages } from '../../cases/space-time/scenario.ts'
-import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
-import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
+import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing } from '../answers.ts'
+import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
-import { readDiagramQuestion, type DiagramQuestion } from './diagram-question-helpers.ts'
+import { readDiagramQuestion, type DiagramQuestion } from './diagram-question.ts'
 import {
   EMPTY_DIAGRAM_SKETCH,
   extendDiagramSketch,
   serializeDiagramSketch,
   type DiagramSketch,
-} from './random-diagram-builder.ts'
+} from './random-diagram.ts'
 
 /** P1 and P2 broadcast, and each receives the other's messages in order. Only P3 needs its hold-back queue. */
 const RECEIVER = 2

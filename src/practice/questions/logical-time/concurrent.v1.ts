@@ -1,13 +1,13 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { formatEventPath, type DiagramEvent } from '../../cases/space-time/diagram-model.ts'
+import { formatEventPath, type DiagramEvent } from '../../cases/space-time/model.ts'
 import { drawSpaceTimeDiagram } from '../../cases/space-time/draw-diagram.ts'
 import { createSpaceTimeGrid } from '../../cases/space-time/grid.ts'
 import { toLogicalClocksScenario } from '../../cases/space-time/scenario.ts'
 import { findCausalPathEitherWay } from '../../cases/space-time/selection.ts'
-import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
+import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing } from '../answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
-import { getAnswerOptionTone, readDiagramQuestion, type DiagramQuestion } from './diagram-question-helpers.ts'
-import { generateMessageDiagram } from './random-diagram-builder.ts'
+import { getAnswerOptionTone, readDiagramQuestion, type DiagramQuestion } from './diagram-question.ts'
+import { generateMessageDiagram } from './random-diagram.ts'
 
 interface ConcurrencyQuestion extends DiagramQuestion {
   readonly event: string

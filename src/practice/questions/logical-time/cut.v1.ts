@@ -1,19 +1,19 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
-import { getCutFrontier, isEventInsideCut } from '../../cases/space-time/diagram-model.ts'
+import { getCutFrontier, isEventInsideCut } from '../../cases/space-time/model.ts'
 import { explainCutConsistency } from '../../cases/space-time/explain.ts'
 import { createSpaceTimeGrid, getDiagramCutColumns } from '../../cases/space-time/grid.ts'
 import { toLogicalClocksScenario } from '../../cases/space-time/scenario.ts'
-import { findOrphanAndInTransitMessages } from '../../cases/space-time/solve.ts'
-import { createAnswerToggleHandler, gradeAllOrNothing } from '../read-and-grade-answers.ts'
+import { findCrossingMessages } from '../../cases/space-time/solve.ts'
+import { createAnswerToggleHandler, gradeAllOrNothing } from '../answers.ts'
 import type { QuestionType } from '../question-type.ts'
 import {
   createMessageSetField,
   drawMessageSetQuestion,
   readDiagramQuestion,
   toMessageSetAnswer,
-} from './diagram-question-helpers.ts'
-import type { DiagramQuestion } from './diagram-question-helpers.ts'
-import { generateMessageDiagram } from './random-diagram-builder.ts'
+} from './diagram-question.ts'
+import type { DiagramQuestion } from './diagram-question.ts'
+import { generateMessageDiagram } from './random-diagram.ts'
 
 /** The index of a trap is its number of orphan messages. */
 const TRAPS = ['in-transit', 'one-orphan', 'two-orphans']
@@ -29,7 +29,7 @@ const DIAGNOSES = {
 function readCut(given: DiagramQuestion) {
   const question = readDiagramQuestion(given)
   const counts = question.fields.cuts[0]?.counts ?? []
-  return { ...question, counts, ...findOrphanAndInTransitMessages(question.diagram, counts) }
+  return { ...question, counts, ...findCrossingMessages(question.diagram, counts) }
 }
 
 export const questionType: QuestionType<DiagramQuestion> = {
@@ -50,7 +50,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
     const { diagram, rows, events } = readDiagramQuestion({ text })
     for (let attempt = 0; attempt < CUTS_PER_DIAGRAM; attempt++) {
       const counts = rows.map(({ length }) => random.integer(1, length))
-      const { orphans, inTransit } = findOrphanAndInTransitMessages(diagram, counts)
+      const { orphans, inTransit } = findCrossingMessages(diagram, counts)
       const inside = events.filter((event) => isEventInsideCut(counts, event))
       const isSlanted = events.some(
         (event) => !inside.includes(event) && inside.some(({ column }) => column > event.column),

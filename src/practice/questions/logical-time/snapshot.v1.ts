@@ -4,29 +4,29 @@ import {
   isEventInsideCut,
   isMarkerMessage,
   type DiagramEvent,
-} from '../../cases/space-time/diagram-model.ts'
+} from '../../cases/space-time/model.ts'
 import { getSnapshotOrRecoveryLine } from '../../cases/space-time/draw.ts'
-import { explainSnapshotChannelState } from '../../cases/space-time/explain.ts'
+import { explainChannelState } from '../../cases/space-time/explain.ts'
 import { createSpaceTimeGrid } from '../../cases/space-time/grid.ts'
 import { getDiagramEventTimeMs, toSnapshotScenario } from '../../cases/space-time/scenario.ts'
-import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
-import type { SequentialRng } from '../../../core/engine/keyed-rng.ts'
+import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing } from '../answers.ts'
+import type { SequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
 import type { QuestionType } from '../question-type.ts'
 import {
   createMessageSetField,
   drawMessageSetQuestion,
   readDiagramQuestion,
   toMessageSetAnswer,
-} from './diagram-question-helpers.ts'
-import type { DiagramQuestion } from './diagram-question-helpers.ts'
+} from './diagram-question.ts'
+import type { DiagramQuestion } from './diagram-question.ts'
 import {
   extendDiagramSketch,
   getOtherProcesses,
   serializeDiagramSketch,
   sketchRandomMessage,
   DIAGRAM_SKETCH_PROCESSES,
-} from './random-diagram-builder.ts'
-import type { DiagramSketch, DiagramSketchEvent } from './random-diagram-builder.ts'
+} from './random-diagram.ts'
+import type { DiagramSketch, DiagramSketchEvent } from './random-diagram.ts'
 
 const TRAPS = ['one-recorded', 'two-recorded']
 const LAST_COLUMN = 10
@@ -124,7 +124,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
     const reasons = transfers.flatMap((message) => {
       const { receive } = message
       const needsReason = receive && (recorded.includes(message) || chosen.includes(receive.name))
-      return needsReason ? explainSnapshotChannelState(diagram, counts, receive) : []
+      return needsReason ? explainChannelState(diagram, counts, receive) : []
     })
     const balances = Object.entries(fields.snapshot?.balances ?? {}).map(([name, balance]) => `${balance} at ${name}`)
     const total = `The recorded balances are ${joinWithAnd(balances)}. With ${recorded.map(getTransferAmount).join(' + ')} in the channels, the total is ${fields.snapshot?.total}.`

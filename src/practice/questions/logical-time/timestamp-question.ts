@@ -1,14 +1,14 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
 import { isSameList } from '../../../lib/lists.ts'
-import { formatVectorTimestamp, type DiagramEvent } from '../../cases/space-time/diagram-model.ts'
+import { formatVectorTimestamp, type DiagramEvent } from '../../cases/space-time/model.ts'
 import { drawSpaceTimeDiagram, toRectShape } from '../../cases/space-time/draw-diagram.ts'
 import { createSpaceTimeGrid } from '../../cases/space-time/grid.ts'
 import { toLogicalClocksScenario } from '../../cases/space-time/scenario.ts'
 import type { FigurePoint, FigureShape } from '../../figure/figure.ts'
-import { getSingleValueAnswer, parseAnswerNumbers } from '../read-and-grade-answers.ts'
+import { getSingleValueAnswer, parseAnswerNumbers } from '../answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
-import { readDiagramQuestion, type DiagramQuestion } from './diagram-question-helpers.ts'
-import { generateMessageDiagram } from './random-diagram-builder.ts'
+import { readDiagramQuestion, type DiagramQuestion } from './diagram-question.ts'
+import { generateMessageDiagram } from './random-diagram.ts'
 
 /** A Lamport timestamp is a list of one number, so that both kinds of clock share their rules. */
 type Timestamp = readonly number[]

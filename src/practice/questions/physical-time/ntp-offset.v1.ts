@@ -2,8 +2,8 @@ import { solveClockSyncCase, type ClockSyncCase } from '../../cases/clock-sync/s
 import { drawClockSyncExchange } from '../../cases/clock-sync/draw.ts'
 import { explainClockSyncExchange } from '../../cases/clock-sync/explain.ts'
 import { serializeClockSyncCase } from '../../cases/clock-sync/notation.ts'
-import { toClockSyncExchangeScenario } from '../../cases/clock-sync/scenario.ts'
-import { addNumberInputsToFigure, gradeEachField, toNumberAnswer } from '../number-fields.ts'
+import { toExchangeScenario } from '../../cases/clock-sync/scenario.ts'
+import { addNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
 import type { AnswerField, Misconception, QuestionType } from '../question-type.ts'
 
 type Exchange = Readonly<Record<'t1' | 't2' | 't3' | 't4' | 'minDelay', number>>
@@ -92,7 +92,7 @@ export const questionType: QuestionType<Exchange> = {
     return gradeEachField(questionType, given, answer, diagnoses, explanation)
   },
   draw: (given, answer, { layout, isChecked }) =>
-    addNumberInputsToFigure(
+    addNumberInputs(
       drawClockSyncExchange(getTimes(given), 0),
       fields,
       layout,
@@ -100,5 +100,5 @@ export const questionType: QuestionType<Exchange> = {
       isChecked ? questionType.getKey(given) : undefined,
     ),
   toCaseText: (given) => serializeClockSyncCase(toCase(given)),
-  toScenario: (given) => toClockSyncExchangeScenario(toCase(given), getTimes(given)),
+  toScenario: (given) => toExchangeScenario(toCase(given), getTimes(given)),
 }

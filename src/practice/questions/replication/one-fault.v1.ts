@@ -1,9 +1,9 @@
 import { capitalize, joinWithAnd } from '../../../lib/format-text.ts'
-import { getClientCoordinatedQuorumKnobs } from '../../cases/quorum/scenario.ts'
+import { getDirectQuorumKnobs } from '../../cases/quorum/scenario.ts'
 import { createPracticeScenario } from '../../cases/practice-scenario.ts'
 import type { FigureLayoutMode, FigureShape } from '../../figure/figure.ts'
-import { drawFigureLabel } from '../../figure/draw-labels-and-tables.ts'
-import { getSingleValueAnswer } from '../read-and-grade-answers.ts'
+import { drawFigureLabel } from '../../figure/elements.ts'
+import { getSingleValueAnswer } from '../answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 
 /** The one-way delays in ms between each replica and the two clients. */
@@ -211,7 +211,7 @@ export const questionType: QuestionType<Race> = {
     return createPracticeScenario({
       title: 'Quorums with one lost message',
       protocol: 'quorum',
-      knobs: getClientCoordinatedQuorumKnobs(QUORUMS),
+      knobs: getDirectQuorumKnobs(QUORUMS),
       nodes: QUORUMS.n,
       clients: 2,
       network: { links },

@@ -4,12 +4,12 @@ import {
   formatReplicaCount,
   serializeQuorumCase,
   solveQuorumCase,
-} from '../../cases/quorum/notation-and-solver.ts'
-import type { QuorumCase } from '../../cases/quorum/notation-and-solver.ts'
+} from '../../cases/quorum/model.ts'
+import type { QuorumCase } from '../../cases/quorum/model.ts'
 import { countMinUpdatedReplicas, toQuorumScenario, type QuorumWriteState } from '../../cases/quorum/scenario.ts'
-import { drawFigureLabel } from '../../figure/draw-labels-and-tables.ts'
-import { getSingleValueAnswer } from '../read-and-grade-answers.ts'
-import { addNumberInputsToFigure, gradeEachField } from '../number-fields.ts'
+import { drawFigureLabel } from '../../figure/elements.ts'
+import { getSingleValueAnswer } from '../answers.ts'
+import { addNumberInputs, gradeEachField } from '../number-fields.ts'
 import type { AnswerField, QuestionAnswer, QuestionType } from '../question-type.ts'
 
 interface QuorumRead extends QuorumCase {
@@ -150,7 +150,7 @@ export const questionType: QuestionType<QuorumRead> = {
       chosen > 0 && chosen !== holders
         ? [drawFigureLabel([figure.width / 2, VERDICT_HEIGHT_PT / 2], verdict, { tone: 'wrong', isBold: true })]
         : []
-    return addNumberInputsToFigure(
+    return addNumberInputs(
       { ...figure, shapes: [...figure.shapes, ...marks] },
       [smallestRField],
       layout,

@@ -7,10 +7,10 @@ import {
   findChordPath,
   findChordSuccessor,
   getChordFingers,
-} from '../../cases/chord/ring-model-and-solver.ts'
-import type { ChordCase, ChordCaseLookup, ChordCaseRing } from '../../cases/chord/ring-model-and-solver.ts'
+} from '../../cases/chord/ring.ts'
+import type { ChordCase, ChordCaseLookup, ChordCaseRing } from '../../cases/chord/ring.ts'
 import { toChordScenario } from '../../cases/chord/scenario.ts'
-import { getListAnswer, gradeAllOrNothing } from '../read-and-grade-answers.ts'
+import { getListAnswer, gradeAllOrNothing } from '../answers.ts'
 import type { QuestionAnswer, QuestionType } from '../question-type.ts'
 
 type Lookup = ChordCaseRing & ChordCaseLookup

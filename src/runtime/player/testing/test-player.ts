@@ -1,11 +1,11 @@
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { counterTestProtocol, counterTestScenario } from '../../../core/engine/testing/counter-protocol.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { counterProtocol, counterScenario } from '../../../core/engine/testing/counter-protocol.ts'
 import { Run } from '../../run.ts'
 import { createPlayer, type Player } from '../player.ts'
 
 /** Creates a real-time run. Heartbeats are at 50, 100, … ms, and a client adds at 5, 105, … ms. */
 export const createTestRun = (change: Partial<Scenario> = {}): Run =>
-  Run.create(counterTestScenario({ pace: 1000, ...change }), counterTestProtocol)
+  Run.create(counterScenario({ pace: 1000, ...change }), counterProtocol)
 export const createTestPlayer = (change: Partial<Scenario> = {}): Player =>
   createPlayer({ run: createTestRun(change), at: 0 })
 

@@ -1,5 +1,5 @@
-import type { MixedDelayDistribution } from '../../../core/engine/delay-distribution.ts'
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import type { DelayMixture } from '../../../core/engine/network/delay-distribution.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 import { studyScenarioDefaults } from './setups/scenario-defaults.ts'
 
 const paper = {
@@ -20,7 +20,7 @@ const quantilesOnSide = (sign: 1 | -1) =>
     MEAN_MS + (sign * DEVIATION_MS * (i + 1)) / 4,
   ])
 
-const normal: MixedDelayDistribution = [
+const normal: DelayMixture = [
   { is: 'measured', quantiles: [...quantilesOnSide(-1).toReversed(), [50, MEAN_MS], ...quantilesOnSide(1)] },
 ]
 
@@ -31,7 +31,7 @@ const point = (threshold: number, value: number, tolerance: number): StudySweepP
   published: { mistakes: { value, tolerance } },
 })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Phi accrual failure detector: the meaning of φ',
   claim:
     'If the detector suspects a node at φ = 1, the suspicion turns out to be false about 10% of the time, because the heartbeat was only late. At φ = 2 the rate is about 1%, and at φ = 3 about 0.1%.',

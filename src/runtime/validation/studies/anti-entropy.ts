@@ -1,11 +1,11 @@
 import {
   createEpidemicScenario,
-  demersSyncCyclesAssumption,
+  syncCyclesAssumption,
   demersPaper,
   demersDataSourceNote,
   demersTableColumns,
-} from './setups/demers-epidemics.ts'
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+} from './setups/demers.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 
 /** Builds the data point for n = `sites`. `cycles` is the expected time to reach them all, log₂ n + ln n. */
 const point = (sites: number, cycles: number): StudySweepPoint => ({
@@ -15,7 +15,7 @@ const point = (sites: number, cycles: number): StudySweepPoint => ({
   published: { last: { value: cycles, tolerance: 2 } },
 })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Anti-entropy: time to reach every site',
   claim:
     'If every site that has an update pushes it to another site in each cycle, all n sites have it after log₂ n + ln n cycles, plus or minus a constant.',
@@ -23,7 +23,7 @@ export const study: PaperReproductionStudy = {
   provenance: `${demersDataSourceNote} The paper takes the formula from Pittel.`,
   isDerived: true,
   assumptions: [
-    demersSyncCyclesAssumption,
+    syncCyclesAssumption,
     'Sites that have not received the update have nothing to send, so we do not simulate their messages.',
     'The reference values come from the paper’s formula. We omit its constant, because the paper does not specify it.',
   ],

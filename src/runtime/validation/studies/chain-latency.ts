@@ -1,4 +1,4 @@
-import type { PaperReproductionStudy } from '../study-types.ts'
+import type { ValidationStudy } from '../study.ts'
 import { studyScenarioDefaults } from './setups/scenario-defaults.ts'
 
 const source = {
@@ -11,7 +11,7 @@ const source = {
 /** Models a server's processing time per request as a `slow` fault. */
 const processingDelay = (node: string, delayMs: number) => ({ atMs: 0, do: 'slow', node, delayMs })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Chain replication: latency with three servers',
   claim:
     'An update passes through every server in turn, but a query goes only to the tail. With 1 ms per message, an update takes 94 ms and a query takes 7 ms.',

@@ -1,5 +1,5 @@
 import { chordPaper } from './setups/chord.ts'
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 import { studyScenarioDefaults } from './setups/scenario-defaults.ts'
 
 /** A key that hashes to position 0, which n1 owns in a ring of any size. */
@@ -22,7 +22,7 @@ const point = (peers: number, value: number): StudySweepPoint => ({
   published: { path: { value, tolerance: 0.5 } },
 })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Chord: lookup path length',
   claim:
     'With N peers, a lookup visits about ½ log₂ N peers. It follows one finger table entry for each 1 in the binary representation of the distance to the key.',

@@ -1,14 +1,9 @@
-import {
-  copysetsAssumptions,
-  createCopysetsOutageScenario,
-  copysetsPaper,
-  copysetsDataLossSeries,
-} from './setups/copysets.ts'
-import type { PaperReproductionStudy } from '../study-types.ts'
+import { copysetsAssumptions, createOutageScenario, copysetsPaper, dataLossSeries } from './setups/copysets.ts'
+import type { ValidationStudy } from '../study.ts'
 
 const nineMachines = { machines: 9, failPct: 33.3, scatterWidth: 4 }
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Copysets: data loss with random replication',
   claim:
     'If three of nine machines fail, random replication loses data in 64% of cases, and copysets with the same scatter width in 7%. If 1% of 5,000 machines fail, random replication loses data in 22.8% of cases with Facebook’s scatter width of 10, and in 99.99% if replicas can be placed anywhere.',
@@ -17,13 +12,13 @@ export const study: PaperReproductionStudy = {
   assumptions: copysetsAssumptions,
   tolerance:
     'Three standard errors of a proportion estimated from 20,000 outages, plus the maximum rounding error of the published value.',
-  scenario: createCopysetsOutageScenario('copysets-random'),
+  scenario: createOutageScenario('copysets-random'),
   axis: { title: 'Machines and replica placement' },
   seeds: 20,
   series: {
-    ...copysetsDataLossSeries,
+    ...dataLossSeries,
     exact: {
-      ...copysetsDataLossSeries.loss,
+      ...dataLossSeries.loss,
       title: 'Data loss in the same outages, compared with the exact probability',
       isDerived: true,
     },

@@ -1,10 +1,5 @@
-import {
-  copysetsAssumptions,
-  createCopysetsOutageScenario,
-  copysetsPaper,
-  copysetsDataLossSeries,
-} from './setups/copysets.ts'
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import { copysetsAssumptions, createOutageScenario, copysetsPaper, dataLossSeries } from './setups/copysets.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 
 const point = (scatterWidth: number, value: number, tolerance: number): StudySweepPoint => ({
   label: String(scatterWidth),
@@ -13,7 +8,7 @@ const point = (scatterWidth: number, value: number, tolerance: number): StudySwe
   published: { loss: { value, tolerance } },
 })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Copysets: scatter width and the probability of data loss',
   claim:
     'A power outage kills 1% of 5,000 machines. With Copyset Replication, the probability of data loss is 0.15% at a scatter width of 2 and grows roughly in proportion to the width.',
@@ -23,10 +18,10 @@ export const study: PaperReproductionStudy = {
   assumptions: copysetsAssumptions,
   tolerance:
     'Three standard errors of a proportion over 20,000 outages, plus 0.3 percentage points for values read from the figure.',
-  scenario: createCopysetsOutageScenario('copysets-width'),
+  scenario: createOutageScenario('copysets-width'),
   axis: { title: 'Scatter width', unit: 'machines' },
   seeds: 20,
-  series: copysetsDataLossSeries,
+  series: dataLossSeries,
   points: [
     point(2, 0.15, 0.09),
     point(10, 0.78, 0.19),

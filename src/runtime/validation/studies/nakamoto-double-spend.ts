@@ -1,4 +1,4 @@
-import type { PaperReproductionStudy, PublishedValue, StudySweepPoint } from '../study-types.ts'
+import type { ValidationStudy, PublishedValue, StudySweepPoint } from '../study.ts'
 import { studyScenarioDefaults } from './setups/scenario-defaults.ts'
 
 const BITCOIN_PAPER = {
@@ -39,7 +39,7 @@ const toPoint = ([sharePct, z, exact, nakamoto, extra]: Case, x: number): StudyS
 
 const successRate = { unit: '', measure: 'reversedPayments', statistic: 'mean' } as const
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Bitcoin: the probability of a double spend',
   claim:
     'An attacker with a minority share q of the hash power catches up with a probability that falls exponentially with the number of confirmations, z.',

@@ -1,4 +1,4 @@
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 import { studyScenarioDefaults } from './setups/scenario-defaults.ts'
 
 const generalsPaper = {
@@ -16,7 +16,7 @@ const point = (m: number, lastRound: number, total: number): StudySweepPoint => 
   published: { lastRound: { value: lastRound, tolerance: 0 }, total: { value: total, tolerance: 0 } },
 })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Byzantine generals: messages of OM(m)',
   claim:
     'Among n generals, OM(m) sends up to (n − 1)(n − 2)…(n − m − 1) messages, so its cost grows exponentially with the number of traitors that it tolerates.',

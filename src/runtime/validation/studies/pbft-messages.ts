@@ -1,4 +1,4 @@
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 import { studyScenarioDefaults } from './setups/scenario-defaults.ts'
 
 const pbftPaper = {
@@ -14,7 +14,7 @@ const point = (replicas: number, value: number): StudySweepPoint => ({
   published: { total: { value, tolerance: 0 } },
 })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'PBFT: messages per request',
   claim:
     'A request passes through the pre-prepare, prepare and commit phases, and every replica replies. With n replicas, that takes 2n² − n + 1 messages.',

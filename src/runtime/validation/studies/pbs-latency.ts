@@ -1,4 +1,4 @@
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 import {
   pbsLinkedInDiskNetwork,
   pbsPaper,
@@ -6,7 +6,7 @@ import {
   pbsScenario,
   pbsWriteWorkload,
   pbsYammerNetwork,
-} from './setups/pbs-paper-and-networks.ts'
+} from './setups/pbs.ts'
 
 const WRITES = 100
 /** The time between writes. Long enough that a write almost never queues behind the previous one. */
@@ -19,7 +19,7 @@ const point = (x: number, network: object, writeQuorum: number, value: number, t
   published: { tail: { value, tolerance } },
 })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Quorum size and tail write latency',
   claim:
     'With the message delays measured at Yammer, one write in a thousand takes longer than 11 ms if writes wait for one of three replicas, and longer than 1.9 s if they wait for all three.',

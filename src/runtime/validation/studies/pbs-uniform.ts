@@ -1,5 +1,5 @@
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
-import { pbsAssumptions, pbsConsistentReadsSeries, pbsPaper, pbsScenario } from './setups/pbs-paper-and-networks.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
+import { pbsAssumptions, consistentReadsSeries, pbsPaper, pbsScenario } from './setups/pbs.ts'
 
 const point = (min: number, max: number, value: number, tolerance: number): StudySweepPoint => ({
   label: `${min}–${max}`,
@@ -12,7 +12,7 @@ const point = (min: number, max: number, value: number, tolerance: number): Stud
   published: { consistent: { value, tolerance } },
 })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Stale reads occur only if message delays vary',
   claim:
     'With three replicas and R = W = 1, a read right after a write cannot miss that write as long as the slowest message takes less than three times as long as the fastest. The more the delays vary, the more reads are stale.',
@@ -25,6 +25,6 @@ export const study: PaperReproductionStudy = {
   scenario: pbsScenario,
   axis: { title: 'Message delay', unit: 'ms' },
   seeds: 30,
-  series: { consistent: pbsConsistentReadsSeries },
+  series: { consistent: consistentReadsSeries },
   points: [point(5, 15, 100, 0), point(5, 20, 99.8, 0.25), point(5, 50, 94.9, 1.2), point(1, 100, 88.6, 1.7)],
 }

@@ -1,4 +1,4 @@
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 import { studyScenarioDefaults } from './setups/scenario-defaults.ts'
 
 const source = {
@@ -24,7 +24,7 @@ function worstCase(r: number, w: number): StudySweepPoint {
   }
 }
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Quorums overlap if R + W > N',
   claim:
     'If the read and write quorum sizes add up to more than the number of replicas, at least one replica is in both quorums, so the read sees the write. Otherwise the read can miss the write.',

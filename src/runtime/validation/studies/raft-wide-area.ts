@@ -1,17 +1,12 @@
-import type { PaperReproductionStudy } from '../study-types.ts'
-import {
-  raftDissertation,
-  fiveServerRaftScenario,
-  RAFT_STUDY_LAST_HEARTBEAT_MS,
-  buildRaftStudyElectionScript,
-} from './setups/raft.ts'
+import type { ValidationStudy } from '../study.ts'
+import { raftDissertation, fiveServerRaftScenario, LAST_HEARTBEAT_MS, buildElectionScript } from './setups/raft.ts'
 
 const crashScript = (...nodes: readonly string[]) => [
-  ...buildRaftStudyElectionScript(300, 600),
-  ...nodes.map((node) => ({ atMs: RAFT_STUDY_LAST_HEARTBEAT_MS + 0.001, do: 'crash', node })),
+  ...buildElectionScript(300, 600),
+  ...nodes.map((node) => ({ atMs: LAST_HEARTBEAT_MS + 0.001, do: 'crash', node })),
 ]
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Raft: elections in a wide-area network',
   claim:
     'With message delays of 30 to 40 ms and timeouts of 300 to 600 ms, five Raft servers elect a leader in about 475 ms on average if one server has failed, and in about 650 ms if two have failed.',

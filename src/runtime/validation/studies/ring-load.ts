@@ -1,5 +1,5 @@
 import { chordPaper } from './setups/chord.ts'
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 import { studyScenarioDefaults } from './setups/scenario-defaults.ts'
 
 type Cell = readonly [value: number, tolerance: number]
@@ -14,7 +14,7 @@ const point = (tokens: number, p1: Cell, p99: Cell): StudySweepPoint => ({
   },
 })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Consistent hashing: virtual nodes balance the load',
   claim:
     'With one ring position per node, 1% of the nodes have at least 4.8 times the mean load, and 1% have no load. With 20 positions per node, these percentiles are 1.6 and 0.5 times the mean.',

@@ -1,20 +1,20 @@
 import {
   createEpidemicScenario,
-  demersSyncCyclesAssumption,
+  syncCyclesAssumption,
   demersPaper,
   toDemersStudyPoint,
   demersStudyDefaults,
-} from './setups/demers-epidemics.ts'
-import type { PaperReproductionStudy } from '../study-types.ts'
+} from './setups/demers.ts'
+import type { ValidationStudy } from '../study.ts'
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Rumor mongering: pull',
   claim:
     'If each of 1,000 sites pulls rumors from another site, far fewer sites miss a rumor than with push: 3% with k = 1, and almost none with k = 2.',
   source: { ...demersPaper, where: '§1.4, Table 3' },
   ...demersStudyDefaults,
   assumptions: [
-    demersSyncCyclesAssumption,
+    syncCyclesAssumption,
     'A site’s counter stays unchanged during any cycle in which it receives no requests. Traffic is measured in updates sent and excludes requests.',
     'A run lasts 36 cycles. With k = 3, the paper’s result implies that one site fails to receive the rumor every 250 runs. Twelve runs are too few to measure such a low rate, so we allow one such site in total.',
   ],

@@ -1,4 +1,4 @@
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 import { studyScenarioDefaults } from './setups/scenario-defaults.ts'
 
 const SELFISH_MINING_PAPER = {
@@ -37,7 +37,7 @@ const cases = [
   [40, 0.5],
 ] as const
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Selfish mining: the threshold',
   claim:
     'A miner with a share α of the hash power gets more than α of the chain by withholding blocks if α > (1 − γ)/(3 − 2γ). The threshold is 1/3 if honest miners never take its block in a tie (γ = 0), and 1/4 for γ = 1/2.',

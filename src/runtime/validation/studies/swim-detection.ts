@@ -1,5 +1,5 @@
 import { createSwimStudyScenario, swimPaper, SWIM_PERIOD_MS } from './setups/swim.ts'
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 
 const point = (x: number, members: number, inStep: boolean): StudySweepPoint => ({
   label: `${members}, ${inStep ? 'synchronized' : 'staggered'}`,
@@ -8,7 +8,7 @@ const point = (x: number, members: number, inStep: boolean): StudySweepPoint => 
   published: { first: { value: inStep ? 1.582 : 2, tolerance: 0.25 } },
 })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'SWIM: failure detection time',
   claim:
     'On average, some member detects a crash after e / (e − 1) ≈ 1.58 protocol periods, regardless of group size. The formula assumes that all members start their periods at the same time.',

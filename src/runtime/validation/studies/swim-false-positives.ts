@@ -1,5 +1,5 @@
 import { createSwimStudyScenario, swimPaper, SWIM_PERIOD_MS } from './setups/swim.ts'
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 
 /** The expected time to detect a crash, in periods. */
 const DETECTION_PERIODS = Math.E / (Math.E - 1)
@@ -14,7 +14,7 @@ const withHelpers = (helpers: number, pct: number, tolerancePerPeriod: number): 
   },
 })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'SWIM: false positive rate',
   claim:
     'If a message is delivered with probability q and k other members probe indirectly, a live member is falsely suspected with probability (1 − q²)(1 − q⁴)ᵏ × e / (e − 1).',

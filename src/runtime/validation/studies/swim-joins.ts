@@ -1,7 +1,7 @@
 import { createSwimStudyScenario, swimPaper } from './setups/swim.ts'
-import type { PaperReproductionStudy } from '../study-types.ts'
+import type { ValidationStudy } from '../study.ts'
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'SWIM: joining under message loss',
   claim:
     '17 members join one after another while 10% of all messages are lost. The group size stabilizes at 12 members with the suspicion mechanism and at 4 without it.',

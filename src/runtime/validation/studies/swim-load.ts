@@ -1,5 +1,5 @@
 import { createSwimStudyScenario, swimPaper } from './setups/swim.ts'
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 
 const point = (members: number): StudySweepPoint => ({
   label: String(members),
@@ -8,7 +8,7 @@ const point = (members: number): StudySweepPoint => ({
   published: { load: { value: 2, tolerance: 0.15 } },
 })
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'SWIM: message load per member',
   claim:
     'A member receives about two messages per period, regardless of group size: on average one probe, plus the ack for its own probe.',

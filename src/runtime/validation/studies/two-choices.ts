@@ -1,4 +1,4 @@
-import type { PaperReproductionStudy, StudySweepPoint } from '../study-types.ts'
+import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 import { studyScenarioDefaults } from './setups/scenario-defaults.ts'
 
 const paper = {
@@ -45,7 +45,7 @@ function toPoint({ servers, load, duration, queueLength, tolerancePct }: Case, i
   }
 }
 
-export const study: PaperReproductionStudy = {
+export const study: ValidationStudy = {
   title: 'Load balancing: the power of two choices',
   claim:
     'Mitzenmacher’s two-choice rule keeps queues short even near full load. At 90% utilization, the response time is about three times the service time. With a single random choice, it would be ten times the service time.',

@@ -1,9 +1,9 @@
-import type { CachedSvgElement } from './cached-svg-element.ts'
+import type { CachedSvgElement } from './svg/cached-element.ts'
 
 type ElementKind = 'server' | 'client' | 'link' | 'message' | 'waitingMessage' | 'region'
 
 /** Returns the accessible name of a stage element, including what pressing it does. Essay figures have no menus. */
-export function getStageElementAriaLabel({ node }: CachedSvgElement, kind: ElementKind, name: string): string {
+export function getAriaLabel({ node }: CachedSvgElement, kind: ElementKind, name: string): string {
   const figure = node.closest('svg')?.dataset['figure']
   if (kind === 'waitingMessage') return figure === undefined ? `${name}; open menu` : name
   if (figure === undefined) {

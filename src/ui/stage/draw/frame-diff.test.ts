@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { buildStageFrame, diffStageFrames, type StageFrame } from './frame-diff.ts'
-import { advanceTestRunToMs } from '../testing/advance-run.ts'
+import { advanceTestRunToMs } from '../testing/run.ts'
 import { loadLibraryRunForTest } from '../../../view-model/narration/testing/sample-runs.ts'
 
 const run = await loadLibraryRunForTest('E3')

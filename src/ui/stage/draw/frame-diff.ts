@@ -1,13 +1,13 @@
-import type { DraggedNodePosition } from '../../../core/engine/dragged-node-position.ts'
+import type { DraggedNodePosition } from '../../../core/engine/scenario/node-position.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { ProtocolVisual } from '../../../core/engine/protocol-visuals.ts'
+import type { ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { getMessageLabel } from '../../../view-model/scene/protocol-view-cache.ts'
-import { getMedianInterServerDelay } from '../../../view-model/scene/median-network-delay.ts'
-import { getLostLeaderCrownAt, type LostLeaderCrown } from '../../../view-model/scene/lost-leader-crown.ts'
-import type { StageSceneInput } from '../../../view-model/scene/build-stage-scene.ts'
-import { getWorldWithoutHiddenNodes } from '../../../view-model/scene/scenario-hidden-nodes.ts'
+import { getMedianServerDelay } from '../../../view-model/scene/network/median-delay.ts'
+import { getLostLeaderCrownAt, type LostLeaderCrown } from '../../../view-model/scene/nodes/lost-crown.ts'
+import type { StageSceneInput } from '../../../view-model/scene/stage-scene.ts'
+import { withoutHiddenNodes } from '../../../view-model/scene/hidden-nodes.ts'
 
 export interface StageFrame extends Omit<StageSceneInput, 'focus' | 'layout' | 'positions' | 'motion'> {
   readonly crown?: LostLeaderCrown | undefined
@@ -19,7 +19,7 @@ export interface StageFrame extends Omit<StageSceneInput, 'focus' | 'layout' | '
 /** Collects the run's state for drawing one frame. `at` is the playback time, at or after `moment`. */
 export function buildStageFrame({ timeline, plan }: Pick<Run, 'timeline' | 'plan'>, moment: RunMoment, at: Micros) {
   return {
-    world: getWorldWithoutHiddenNodes(timeline.worldAt(moment), plan),
+    world: withoutHiddenNodes(timeline.worldAt(moment), plan),
     at,
     plan,
     trace: timeline.trace,
@@ -64,6 +64,6 @@ export function diffStageFrames(
     deliveries,
     callers,
     elapsedUs,
-    isTooFast: elapsedUs * MIN_MESSAGE_FLIGHT_FRAMES > (getMedianInterServerDelay(plan) || Infinity),
+    isTooFast: elapsedUs * MIN_MESSAGE_FLIGHT_FRAMES > (getMedianServerDelay(plan) || Infinity),
   }
 }

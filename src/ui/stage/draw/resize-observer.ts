@@ -1,5 +1,5 @@
 import { LABEL_FONT_PX, type StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
-import { clearTextWidthCache } from './text-measure.ts'
+import { clearTextWidthCache } from './svg/text-width.ts'
 
 function measureStage(svg: SVGSVGElement): StageViewport | undefined {
   const { width, height } = svg.getBoundingClientRect()

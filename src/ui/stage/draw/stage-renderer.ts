@@ -1,19 +1,19 @@
-import type { DraggedNodePosition } from '../../../core/engine/dragged-node-position.ts'
-import { getProtocolOverlayKind } from '../../../view-model/scene/protocol-overlay-layout.ts'
+import type { DraggedNodePosition } from '../../../core/engine/scenario/node-position.ts'
+import { getProtocolOverlayKind } from '../../../view-model/scene/protocol-overlay.ts'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { MessageId } from '../../../core/engine/trace.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import type { StageLayout } from '../../../view-model/scene/layout/stage-layout.ts'
-import { messageIdToKey } from '../../../view-model/scene/packet-model.ts'
+import { messageIdToKey } from '../../../view-model/scene/network/packet-model.ts'
 import {
   placePacketLabels,
   placePacketOrderNumbers,
   placeUndeliveredMarkers,
-} from '../../../view-model/scene/packet-labels.ts'
+} from '../../../view-model/scene/network/packet-labels.ts'
 import { circularOccupiedArea, type OccupiedStageArea } from '../../../view-model/scene/layout/occupied-areas.ts'
-import { getRingArrowAreas } from '../../../view-model/scene/layout/node-captions.ts'
-import { getStageAreasUnderControls } from '../../../view-model/scene/layout/node-extents.ts'
-import { getTextSlotRect } from '../../../view-model/scene/layout/reserve-space-around-nodes.ts'
+import { getRingArrowAreas } from '../../../view-model/scene/layout/annotations/node-captions.ts'
+import { getControlAreas } from '../../../view-model/scene/layout/nodes/extents.ts'
+import { getTextSlotRect } from '../../../view-model/scene/layout/nodes/reserved-space.ts'
 import type { StageViewport, StageElementSizes } from '../../../view-model/scene/layout/stage-sizes.ts'
 import {
   buildStageScene,
@@ -21,27 +21,27 @@ import {
   type StageScene,
   type SceneNode,
   type ScenePacket,
-} from '../../../view-model/scene/build-stage-scene.ts'
-import { getNodesWithHiddenState } from '../../../view-model/scene/scenario-hidden-nodes.ts'
-import { NodeLayoutController } from './node-layout-controller.ts'
-import { CachedSvgElement } from './cached-svg-element.ts'
-import { PartitionSvgLayer, addHatchPatterns } from './partition-layer.ts'
-import { StageContextMenuButton } from '../input/ellipsis-menu-button.ts'
-import { NetworkLinksSvgLayer } from './link-layer.ts'
-import type { FaultAnimations } from './fault-animations.ts'
-import { LostMessageMarkerLayer } from './lost-message-marker-layer.ts'
-import { textWidth } from './text-measure.ts'
-import { SingleAnimationRunner, type AnimationFrameClock } from './animator.ts'
+} from '../../../view-model/scene/stage-scene.ts'
+import { getNodesWithHiddenState } from '../../../view-model/scene/hidden-nodes.ts'
+import { NodeLayoutController } from './layout-controller.ts'
+import { CachedSvgElement } from './svg/cached-element.ts'
+import { PartitionLayer, addHatchPatterns } from './network/partition-layer.ts'
+import { StageMenuButton } from '../input/menu-button.ts'
+import { LinkLayer } from './network/link-layer.ts'
+import type { FaultAnimations } from './animations/faults.ts'
+import { LostMessageLayer } from './network/lost-message-layer.ts'
+import { textWidth } from './svg/text-width.ts'
+import { Animator, type AnimationFrameClock } from './animations/animator.ts'
 import { MIN_MESSAGE_FLIGHT_FRAMES, diffStageFrames, type StageFrameDiff, type StageFrame } from './frame-diff.ts'
-import { NodeLayer } from './node-layer.ts'
-import { PacketLayer } from './packet-layer.ts'
-import type { WaitingMessageLayer } from './waiting-message-layer.ts'
-import { WriteReceiptLayer } from './acknowledged-write-card-layer.ts'
-import { RegionLabelLayer } from './region-label-layer.ts'
-import { ProtocolOverlayLayer } from './protocol-overlay-layer.ts'
-import { RequestCountLabelLayer } from './request-count-label-layer.ts'
-import { ChainOrShardLineLayer } from './chain-or-shard-line-layer.ts'
-import { StageTargetHighlighter } from '../input/hover-and-selection.ts'
+import { NodeLayer } from './nodes/node-layer.ts'
+import { PacketLayer } from './network/packet-layer.ts'
+import type { WaitingMessageLayer } from './network/waiting-message-layer.ts'
+import { WriteReceiptLayer } from './annotations/write-receipts.ts'
+import { RegionLabelLayer } from './annotations/region-label-layer.ts'
+import { ProtocolOverlayLayer } from './annotations/overlay-layer.ts'
+import { RequestCountLayer } from './network/request-count-layer.ts'
+import { NodeGroupLayer } from './annotations/node-group-layer.ts'
+import { StageTargetHighlighter } from '../input/highlighter.ts'
 
 /** An extra drawing step. Draws outside the `occupied` areas and returns the areas that it covers. */
 type DrawHook = (
@@ -56,7 +56,7 @@ const MAX_FLING_SPEED = 0.7
 
 /** Renders the SVG stage: creates its layers from bottom to top and draws each frame on them. */
 export class StageRenderer {
-  readonly links: NetworkLinksSvgLayer
+  readonly links: LinkLayer
   readonly highlighter: StageTargetHighlighter
   readonly layoutController: NodeLayoutController
   /** The line that the user is drawing across links. */
@@ -73,7 +73,7 @@ export class StageRenderer {
   readonly conflictLayer: CachedSvgElement<'g'>
   readonly receiptLayer: CachedSvgElement<'g'>
   readonly calloutLayer: CachedSvgElement<'g'>
-  readonly createAnimator: () => SingleAnimationRunner
+  readonly createAnimator: () => Animator
   /** The zoom factor `k`, and the offset in pixels from the layout's origin to the SVG element's. */
   view = { x: 0, y: 0, k: 1 }
   private readonly svg: SVGSVGElement
@@ -84,13 +84,13 @@ export class StageRenderer {
   private previewedMovedNodes: readonly DraggedNodePosition[] | undefined
   private readonly nodes: NodeLayer
   private readonly packets: PacketLayer
-  private readonly undelivered: LostMessageMarkerLayer
-  private readonly requestCounter: RequestCountLabelLayer
-  private readonly nodeGroups: ChainOrShardLineLayer
+  private readonly undelivered: LostMessageLayer
+  private readonly requestCounter: RequestCountLayer
+  private readonly nodeGroups: NodeGroupLayer
   private readonly protocolOverlay: ProtocolOverlayLayer
   private readonly receipts: WriteReceiptLayer
   private readonly regions: RegionLabelLayer
-  private readonly partition: PartitionSvgLayer
+  private readonly partition: PartitionLayer
   private readonly isMotionReduced: () => boolean
   private frame: StageFrame | undefined
   /** Simulated time between the last two frames during playback. */
@@ -106,12 +106,12 @@ export class StageRenderer {
     this.isMotionReduced = isMotionReduced
     svg.append(this.content.node)
     const layer = (name: string) => this.content.add('g', name)
-    this.createAnimator = () => new SingleAnimationRunner(isMotionReduced, clock)
+    this.createAnimator = () => new Animator(isMotionReduced, clock)
     const sides = layer('sides')
-    this.nodeGroups = new ChainOrShardLineLayer(layer('node-groups'))
+    this.nodeGroups = new NodeGroupLayer(layer('node-groups'))
     this.linkLayer = layer('wires')
     const cracks = layer('cracks')
-    this.links = new NetworkLinksSvgLayer(this.linkLayer, layer('link-icons'))
+    this.links = new LinkLayer(this.linkLayer, layer('link-icons'))
     this.conflictLayer = layer('conflicts')
     this.regions = new RegionLabelLayer(layer('regions'))
     this.protocolOverlay = new ProtocolOverlayLayer(layer('protocol-overlay'))
@@ -121,11 +121,11 @@ export class StageRenderer {
     this.nodes = new NodeLayer(layer('nodes'), nodeLabels, this.createAnimator)
     this.crownLayer = layer('crowns')
     const labels = layer('partition-labels')
-    this.partition = new PartitionSvgLayer({ sides, cracks, labels }, addHatchPatterns(svg), this.createAnimator())
+    this.partition = new PartitionLayer({ sides, cracks, labels }, addHatchPatterns(svg), this.createAnimator())
     this.receiptLayer = layer('receipts')
     this.receipts = new WriteReceiptLayer(this.receiptLayer, this.createAnimator)
-    this.undelivered = new LostMessageMarkerLayer(layer('lost-markers'))
-    this.requestCounter = new RequestCountLabelLayer(layer('request-counts'))
+    this.undelivered = new LostMessageLayer(layer('lost-markers'))
+    this.requestCounter = new RequestCountLayer(layer('request-counts'))
     this.calloutLayer = layer('callouts')
     const overlay = layer('overlay')
     this.stroke = overlay.add('polyline', 'stroke').show(false)
@@ -136,7 +136,7 @@ export class StageRenderer {
       () => this.frame && this.draw(this.frame),
     )
     const { nodes, packets, links, regions, layoutController } = this
-    const menuButton = new StageContextMenuButton(overlay)
+    const menuButton = new StageMenuButton(overlay)
     this.highlighter = new StageTargetHighlighter({ nodes, packets, links, regions }, menuButton, layoutController)
     this.partition.onCrackComplete = () => this.paint()
     // When a focused message disappears, move the focus to its receiver.
@@ -254,7 +254,7 @@ export class StageRenderer {
     })
     const { partitionLabel, partitionLabelSlot } = scene
     const reserved = [
-      ...getStageAreasUnderControls(layout.box),
+      ...getControlAreas(layout.box),
       ...layout.regionLabels.map(({ rect }) => rect),
       ...(partitionLabelSlot && partitionLabel ? [getTextSlotRect(partitionLabelSlot, sizes)] : []),
       ...scene.groups.flatMap(({ dots }) => dots.map((dot) => circularOccupiedArea(dot, 6 * sizes.unit))),

@@ -1,16 +1,16 @@
 import type { Player, UntimedIntervention } from '../../../runtime/player/player.ts'
 import { distanceToRect, distance, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import { applyUserInterventions } from '../../state/intervene.ts'
-import type { StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
+import { applyUserInterventions } from '../../state/actions/interventions.ts'
+import type { StageClickTarget } from '../../state/stage-targets.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
-import { getElementStageTarget } from './element-target-map.ts'
-import type { StageGestureHandlers } from './fault-gesture-handlers.ts'
-import { findDroppableMessage } from './intervention-builders.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import type { WorldSnapshot } from '../../../core/engine/world-snapshot-types.ts'
-import { getFirstVisitMenuActions } from './actions/first-visit-menu-actions.ts'
-import { drawnLineToInterventions, type DrawnPartitionStroke } from './stroke-to-partition.ts'
+import { getElementStageTarget } from './element-targets.ts'
+import type { StageGestureHandlers } from './fault-gestures.ts'
+import { findDroppableMessage } from './interventions.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
+import { getFirstVisitActions } from './actions/first-visit-actions.ts'
+import { drawnLineToInterventions, type DrawnPartitionStroke } from './partition-stroke.ts'
 
 /** A press within this distance of a message hits the message, not the link under it. */
 const MESSAGE_REACH_PX = 24
@@ -91,7 +91,7 @@ function introStrokeToInterventions(
     const inside = servers.filter((id) => circled.includes(id))
     // A circle around several servers separates them from the remaining server, or else from the client.
     const id = inside.length > 1 ? ids.find((other) => !circled.includes(other)) : (inside[0] ?? circled[0])
-    const actions = id === undefined ? [] : getFirstVisitMenuActions({ kind: 'node', id }, world, plan)
+    const actions = id === undefined ? [] : getFirstVisitActions({ kind: 'node', id }, world, plan)
     return actions.flatMap((action) => (action.id === 'isolate' ? action.intervention : []))
   }
   return links.some(({ a, b }) => isAlong(points, positions.get(a), positions.get(b)))

@@ -1,6 +1,6 @@
 import { useUiStore } from '../../state/ui-store.ts'
-import type { StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
-import { getElementStageTarget } from './element-target-map.ts'
+import type { StageClickTarget } from '../../state/stage-targets.ts'
+import { getElementStageTarget } from './element-targets.ts'
 
 type NodeTarget = Extract<StageClickTarget, { kind: 'node' }>
 

@@ -1,13 +1,13 @@
 import type { StageRenderer } from '../draw/stage-renderer.ts'
-import type { StageGestureHandlers } from './fault-gesture-handlers.ts'
+import type { StageGestureHandlers } from './fault-gestures.ts'
 import { getElementCenter } from './pointer.ts'
-import { getElementStageTarget } from './element-target-map.ts'
+import { getElementStageTarget } from './element-targets.ts'
 
 /**
  * Handles keys on the stage, which is a single tab stop from outside. Inside, Tab moves between nodes, messages and
  * links, and Up and Down move within a group. Left and Right are left to the player. Returns a cleanup function.
  */
-export function attachStageKeyboardInput(
+export function attachKeyboardInput(
   svg: SVGSVGElement,
   renderer: StageRenderer,
   handlers: StageGestureHandlers,

@@ -1,11 +1,11 @@
 import { intersectSegments, type Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
+import type { StageClickTarget } from '../../state/stage-targets.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
-import type { StageGestureHandlers } from './fault-gesture-handlers.ts'
-import type { DrawnPartitionStroke } from './stroke-to-partition.ts'
-import type { NetworkLinkRenderer } from '../draw/link-layer.ts'
-import { LongPressCrackAnimation } from '../draw/long-press-crack-animation.ts'
-import { findEnclosingStageTarget } from './element-target-map.ts'
+import type { StageGestureHandlers } from './fault-gestures.ts'
+import type { DrawnPartitionStroke } from './partition-stroke.ts'
+import type { LinkRenderer } from '../draw/network/link-layer.ts'
+import { LongPressAnimation } from '../draw/animations/long-press.ts'
+import { findEnclosingStageTarget } from './element-targets.ts'
 
 const LONG_PRESS_MS = 500
 /** Holding a server this long crashes or restarts it. Releasing earlier cancels. */
@@ -27,7 +27,7 @@ interface Press {
   velocity: Point
 }
 
-export function attachStagePointerInput(
+export function attachPointerInput(
   svg: SVGSVGElement,
   renderer: StageRenderer,
   handlers: StageGestureHandlers,
@@ -36,7 +36,7 @@ export function attachStagePointerInput(
   const on = <K extends keyof SVGElementEventMap>(type: K, listener: (event: SVGElementEventMap[K]) => void): void =>
     svg.addEventListener(type, listener, { signal: controller.signal })
   let press: Press | undefined
-  const pressEffect = new LongPressCrackAnimation(renderer.calloutLayer, renderer.createAnimator())
+  const pressEffect = new LongPressAnimation(renderer.calloutLayer, renderer.createAnimator())
   let longPressTimer = 0
   let hoverTimer = 0
 
@@ -178,7 +178,7 @@ export function getElementCenter(element: Element): Point {
 
 /** A line drawn across the stage, and the links that it crosses. */
 class Stroke {
-  private readonly crossed = new Set<NetworkLinkRenderer>()
+  private readonly crossed = new Set<LinkRenderer>()
   private readonly points: Point[]
   private readonly renderer: StageRenderer
   private readonly origin: Point

@@ -1,5 +1,5 @@
 import { useState, useLayoutEffect, useRef, type KeyboardEvent, type ReactNode } from 'react'
-import { useEscapeOrClickOutside } from '../../hooks/useEscapeOrClickOutside.ts'
+import { useDismiss } from '../../hooks/useDismiss.ts'
 import { useReturnFocus } from '../../hooks/useReturnFocus.ts'
 import type { MenuAnchor } from '../../state/ui-store.ts'
 import type { FormValues, FormFieldSpec } from '../input/actions/menu-action.ts'
@@ -104,7 +104,7 @@ interface MenuPopoverProps {
 /** Positions the menu at the pointer, within the viewport, and focuses it. On phones, CSS moves it to the bottom. */
 function MenuPopover({ anchor, title, onClose, children }: MenuPopoverProps) {
   const ref = useRef<HTMLDialogElement>(null)
-  useEscapeOrClickOutside(ref, true, onClose)
+  useDismiss(ref, true, onClose)
   useLayoutEffect(() => {
     const dialog = ref.current
     if (!dialog) return

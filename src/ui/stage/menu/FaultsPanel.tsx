@@ -1,13 +1,13 @@
 import { useState } from 'react'
-import { getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
-import { applyUserInterventions } from '../../state/intervene.ts'
+import { getNodeName } from '../../../view-model/scene/text/format.ts'
+import { applyUserInterventions } from '../../state/actions/interventions.ts'
 import { Button } from '../../components/Button.tsx'
 import { SideDrawer } from '../../components/SideDrawer.tsx'
 import { TitledSection } from '../../components/TitledSection.tsx'
 import { CheckboxGroup } from '../../components/CheckboxGroup.tsx'
 import { MenuActionForm } from './MenuActionForm.tsx'
-import { getTargetActionsForPanel } from '../input/get-menu-actions.ts'
-import type { StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
+import { getPanelActions } from '../input/actions/target-actions.ts'
+import type { StageClickTarget } from '../../state/stage-targets.ts'
 import {
   buildInterventionFromForm,
   type InterventionMenuAction,
@@ -129,7 +129,7 @@ function NodeSelect({ label, nodes, value, onChange }: NodeSelectProps) {
 function ActionList({ target }: { target: StageClickTarget }) {
   const player = usePlayer()
   const [formAction, setFormAction] = useState<InterventionMenuAction | null>(null)
-  const actions = usePlayerSelector(() => getTargetActionsForPanel(target, player))
+  const actions = usePlayerSelector(() => getPanelActions(target, player))
   const perform = (action: InterventionMenuAction, values: FormValues) => {
     setFormAction(null)
     applyUserInterventions(player, buildInterventionFromForm(action, values))

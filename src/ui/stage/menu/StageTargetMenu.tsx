@@ -1,20 +1,16 @@
 import { useEffect, useState } from 'react'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import {
-  getNodeName,
-  getProtocolIdentifierLabel,
-  joinWithCommas,
-} from '../../../view-model/scene/format-names-and-times.ts'
-import { applyUserInterventions } from '../../state/intervene.ts'
-import { getFirstVisitMenuActions } from '../input/actions/first-visit-menu-actions.ts'
-import { getStageTargetMenuActions } from '../input/get-menu-actions.ts'
-import type { StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { getNodeName, getIdLabel, joinWithCommas } from '../../../view-model/scene/text/format.ts'
+import { applyUserInterventions } from '../../state/actions/interventions.ts'
+import { getFirstVisitActions } from '../input/actions/first-visit-actions.ts'
+import { getMenuActions } from '../input/actions/target-actions.ts'
+import type { StageClickTarget } from '../../state/stage-targets.ts'
 import { buildInterventionFromForm, type FormValues } from '../input/actions/menu-action.ts'
 import { useUiStore, type StageMenuState } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '../../state/usePlayer.ts'
 import { ContextMenu } from './ContextMenu.tsx'
-import { messageWaitReasonLabels } from '../../../view-model/scene/packet-model.ts'
-import { findDroppableMessage } from '../input/intervention-builders.ts'
+import { messageWaitReasonLabels } from '../../../view-model/scene/network/packet-model.ts'
+import { findDroppableMessage } from '../input/interventions.ts'
 
 /** How long playback waits for the user to choose an action that is possible only for a moment. */
 const TRANSIENT_HOLD_MS = 5000
@@ -30,7 +26,7 @@ function OpenMenu({ target, anchor, action: initialEntryId }: StageMenuState) {
   const { plan } = player.run()
   const isIntro = useUiStore((ui) => ui.onboardingStep === 'stage')
   const actions = usePlayerSelector(() =>
-    (isIntro ? getFirstVisitMenuActions : getStageTargetMenuActions)(target, player.world(), plan),
+    (isIntro ? getFirstVisitActions : getMenuActions)(target, player.world(), plan),
   )
   // An entry that came and went during playback would move the others away from the pointer.
   const [wasTransientOffered] = useState(() => actions.some(({ isTransient }) => isTransient))
@@ -64,6 +60,6 @@ function getMenuTitle(target: StageClickTarget, plan: RunPlan): string {
     case 'region':
       return target.name
     case 'message':
-      return `${getProtocolIdentifierLabel(plan.protocol, 'messages', target.messageId.type)}, ${name(target.messageId.from)} → ${name(target.messageId.to)}`
+      return `${getIdLabel(plan.protocol, 'messages', target.messageId.type)}, ${name(target.messageId.from)} → ${name(target.messageId.to)}`
   }
 }

@@ -1,6 +1,6 @@
 import type { Player } from '../../../runtime/player/player.ts'
-import { applyUserInterventions } from '../../state/intervene.ts'
-import { useIsDeliveryManual } from '../../state/useIsDeliveryManual.ts'
+import { applyUserInterventions } from '../../state/actions/interventions.ts'
+import { useIsDeliveryManual } from '../../state/selectors/delivery-mode.ts'
 import { usePlayer } from '../../state/usePlayer.ts'
 
 export function toggleManualDelivery(player: Player): void {

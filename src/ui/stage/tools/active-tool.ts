@@ -1,7 +1,7 @@
 import type { Player } from '../../../runtime/player/player.ts'
-import { applyUserInterventions } from '../../state/intervene.ts'
+import { applyUserInterventions } from '../../state/actions/interventions.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
-import type { StageClickTarget, FaultTool } from '../../state/stage-target-and-tool-types.ts'
+import type { StageClickTarget, FaultTool } from '../../state/stage-targets.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import {
   interventionForTool,

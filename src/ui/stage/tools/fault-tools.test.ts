@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createPlayer } from '../../../runtime/player/player.ts'
-import type { InFlightMessage } from '../../../core/engine/world-snapshot-types.ts'
-import { buildDropIntervention } from '../input/intervention-builders.ts'
+import type { InFlightMessage } from '../../../core/engine/world.ts'
+import { buildDropIntervention } from '../input/interventions.ts'
 import {
   interventionForTool,
   canApplyFaultTool,
@@ -9,8 +9,8 @@ import {
   resolveFaultToolTarget,
   pauseWithMessageInFlight,
 } from './fault-tools.ts'
-import type { FaultTool, StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
-import { advanceTestRunToMs } from '../testing/advance-run.ts'
+import type { FaultTool, StageClickTarget } from '../../state/stage-targets.ts'
+import { advanceTestRunToMs } from '../testing/run.ts'
 import { loadLibraryRunForTest } from '../../../view-model/narration/testing/sample-runs.ts'
 
 const run = await loadLibraryRunForTest('E3')

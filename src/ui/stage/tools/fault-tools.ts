@@ -1,17 +1,17 @@
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
 import type { Timeline } from '../../../core/engine/timeline.ts'
-import type { WorldSnapshot } from '../../../core/engine/world-snapshot-types.ts'
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
 import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
-import type { StageClickTarget, FaultTool } from '../../state/stage-target-and-tool-types.ts'
+import type { StageClickTarget, FaultTool } from '../../state/stage-targets.ts'
 import {
   getDroppableMessages,
   buildDropIntervention,
   findDroppableMessage,
   buildRegionIsolationToggle,
   buildLinkCutOrHeal,
-} from '../input/intervention-builders.ts'
-import { runOrRetryAsLongTask } from '../../state/time-slicing.ts'
+} from '../input/interventions.ts'
+import { runOrRetryAsLongTask } from '../../state/scheduling/time-slicing.ts'
 
 export const faultTools: readonly FaultTool[] = ['drop', 'cut', 'kill', 'skew']
 

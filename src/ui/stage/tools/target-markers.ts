@@ -1,8 +1,8 @@
 import type { Player } from '../../../runtime/player/player.ts'
-import type { StageClickTarget } from '../../state/stage-target-and-tool-types.ts'
-import { CachedSvgElement } from '../draw/cached-svg-element.ts'
+import type { StageClickTarget } from '../../state/stage-targets.ts'
+import { CachedSvgElement } from '../draw/svg/cached-element.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
-import { getElementStageTarget } from '../input/element-target-map.ts'
+import { getElementStageTarget } from '../input/element-targets.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { canApplyFaultTool } from './fault-tools.ts'
 
@@ -11,7 +11,7 @@ const BADGE_OVERHANG_PX = 8
 const MAX_NUMBERED = 9
 
 /** Outlines and numbers everything that the selected fault tool can act on. Returns a cleanup function. */
-export function highlightFaultToolTargets(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
+export function highlightToolTargets(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
   let numbers: readonly CachedSvgElement<'g'>[] = []
   let marked: readonly SVGElement[] = []
 

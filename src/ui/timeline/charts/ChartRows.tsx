@@ -1,10 +1,14 @@
 import { memo } from 'react'
 import type { Micros } from '../../../core/engine/protocol.ts'
-import { isLeaderlessInterval, type LeadershipInterval, type TermInterval } from '../../../core/engine/role-history.ts'
-import type { TimeBinChartColumn, LatencyMedianAndMax } from '../../../view-model/scene/charts/chart-columns.ts'
+import {
+  isLeaderlessInterval,
+  type LeadershipInterval,
+  type TermInterval,
+} from '../../../core/engine/run/role-history.ts'
+import type { TimeBinChartColumn, LatencyStats } from '../../../view-model/scene/charts/columns.ts'
 import { getCallLatency, type CompletedCall } from '../../../view-model/scene/charts/time-bins.ts'
-import { formatDuration } from '../../../view-model/scene/format-duration.ts'
-import { textWidth } from '../../stage/draw/text-measure.ts'
+import { formatDuration } from '../../../view-model/scene/text/durations.ts'
+import { textWidth } from '../../stage/draw/svg/text-width.ts'
 
 interface ColumnsProps {
   readonly columns: readonly TimeBinChartColumn[]
@@ -65,7 +69,7 @@ export const MessageRateChartRow = memo(function MessageRateChartRow(
 interface LatencyRowProps {
   readonly calls: readonly CompletedCall[]
   /** Latency per time bin, set when there are too many calls to draw a dot for each. */
-  readonly spreads: readonly LatencyMedianAndMax[] | undefined
+  readonly spreads: readonly LatencyStats[] | undefined
   readonly plot: PlotArea
   readonly yOf: (latency: Micros) => number
 }

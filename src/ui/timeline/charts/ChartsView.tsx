@@ -10,30 +10,30 @@ import {
 } from '../../../view-model/scene/charts/time-bins.ts'
 import {
   getSuccessfulCallsBetween,
-  getTimeBinChartColumns,
+  getChartColumns,
   getLatencyStatsPerBin,
-} from '../../../view-model/scene/charts/chart-columns.ts'
-import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
-import { getMedianInterServerDelay } from '../../../view-model/scene/median-network-delay.ts'
+} from '../../../view-model/scene/charts/columns.ts'
+import { formatTime } from '../../../view-model/scene/text/format.ts'
+import { getMedianServerDelay } from '../../../view-model/scene/network/median-delay.ts'
 import type { Point } from '../../../view-model/scene/layout/geometry.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
-import { useIsLargeTextMode } from '../../state/useIsLargeTextMode.ts'
+import { useIsLargeTextMode } from '../../state/selectors/layout.ts'
 import { usePlayer, usePlayerState, usePlayerSelector } from '../../state/usePlayer.ts'
-import { selectAndSeekToOperation } from '../../state/inspector-actions.ts'
+import { seekToOperation } from '../../state/actions/inspector.ts'
 import {
   assignFaultLabelRows,
   getFaultHeaderHeight,
-  LARGE_TIME_PANE_SIZES,
+  LARGE_PANE_SIZES,
   fitRowSpacingToHeight,
-  DEFAULT_TIME_PANE_SIZES,
+  DEFAULT_PANE_SIZES,
   type TimePaneRowSizes,
 } from '../pane/time-axis.ts'
 import { FaultBands } from '../pane/FaultBands.tsx'
 import { ZoomableTimePane } from '../pane/ZoomableTimePane.tsx'
-import { useTimeAxisZoom } from '../pane/useTimeAxisZoom.ts'
+import { useAxisZoom } from '../pane/useAxisZoom.ts'
 import { LatencyDotButtons } from './LatencyDotButtons.tsx'
-import { ChartsScreenReaderTable } from './ChartsScreenReaderTable.tsx'
+import { ChartsTable } from './ChartsTable.tsx'
 import {
   getVisibleChartIds,
   getChartValuesAt,
@@ -52,10 +52,10 @@ import {
 } from './ChartRows.tsx'
 import './charts.css'
 import type { Micros } from '../../../core/engine/protocol.ts'
-import { formatDuration } from '../../../view-model/scene/format-duration.ts'
-import { getLeadershipIntervals, getRoleChanges, getTermIntervals } from '../../../core/engine/role-history.ts'
+import { formatDuration } from '../../../view-model/scene/text/durations.ts'
+import { getLeadershipIntervals, getRoleChanges, getTermIntervals } from '../../../core/engine/run/role-history.ts'
 import { getFaultBands } from '../../../view-model/scene/fault-intervals.ts'
-import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 
 const chartTitles = {
@@ -68,10 +68,10 @@ const chartTitles = {
 
 const TALL_PANE_PX = 260
 
-const defaultSizes: TimePaneRowSizes = { ...DEFAULT_TIME_PANE_SIZES, labelWidth: 236, spacingRange: [22, 52] }
-const largeSizes: TimePaneRowSizes = { ...LARGE_TIME_PANE_SIZES, labelWidth: 330, spacingRange: [24, 64] }
+const defaultSizes: TimePaneRowSizes = { ...DEFAULT_PANE_SIZES, labelWidth: 236, spacingRange: [22, 52] }
+const largeSizes: TimePaneRowSizes = { ...LARGE_PANE_SIZES, labelWidth: 330, spacingRange: [24, 64] }
 /** Sizes for phones, where each label is stacked above its value. */
-const narrowSizes: TimePaneRowSizes = { ...DEFAULT_TIME_PANE_SIZES, labelWidth: 130, spacingRange: [56, 56] }
+const narrowSizes: TimePaneRowSizes = { ...DEFAULT_PANE_SIZES, labelWidth: 130, spacingRange: [56, 56] }
 const NARROW_QUERY = '(max-width: 699px)'
 
 const CHART_GAP_PX = 6
@@ -86,9 +86,9 @@ export function ChartsView() {
   const isLarge = useIsLargeTextMode()
   const isNarrow = useMediaQuery(NARROW_QUERY)
   const sizes = isLarge ? largeSizes : isNarrow ? narrowSizes : defaultSizes
-  const time = useTimeAxisZoom([0, plan.endsAt], sizes.labelWidth)
+  const time = useAxisZoom([0, plan.endsAt], sizes.labelWidth)
   const { view, zoom, visibleWidth, width, scale, left, right, repeatLabelX, isMeasured, reveal } = time
-  const medianDelay = getMedianInterServerDelay(plan)
+  const medianDelay = getMedianServerDelay(plan)
   const binUs = getBinWidth(plan.endsAt / zoom, getBinCount(visibleWidth), medianDelay)
   const series = useChartSeries(binUs, left / scale, right / scale)
   const { player, version, now, frontierAt, bins, leadership, faults, selectedOpId, selectedCall } = series
@@ -113,7 +113,7 @@ export function ChartsView() {
 
   const [isHovering, setHovering] = useState(false)
   const onPick = useStableCallback(({ op, calledAt, at }: CompletedCall) =>
-    selectAndSeekToOperation(player, { op, calledAt, returnedAt: at }),
+    seekToOperation(player, { op, calledAt, returnedAt: at }),
   )
   const hitTest = ({ x, y }: Point, radius: number): CompletedCall | undefined =>
     getSuccessfulCallsBetween(bins, (x - radius) / scale, (x + radius) / scale)
@@ -173,7 +173,7 @@ export function ChartsView() {
           {...{ player, bins, selectedOpId, scale, onPick, reveal }}
         />
       </ZoomableTimePane>
-      <ChartsScreenReaderTable {...{ player, bins, hasLeaders }} version={deferredVersion} />
+      <ChartsTable {...{ player, bins, hasLeaders }} version={deferredVersion} />
     </div>
   )
 }
@@ -359,7 +359,7 @@ function useChartSeries(width: Micros, from: Micros, to: Micros) {
   const { eventCount } = bins
   const fullBins = Math.floor(at / width)
   const visible = useMemo(() => {
-    const columns = getTimeBinChartColumns(bins, from, to, frontier.at)
+    const columns = getChartColumns(bins, from, to, frontier.at)
     const calls = getSuccessfulCallsBetween(bins, from, to)
     const isCrowded = calls.length > columns.length * MAX_DOTS_PER_BIN
     return { columns, calls, spreads: isCrowded ? getLatencyStatsPerBin(bins, calls) : undefined }

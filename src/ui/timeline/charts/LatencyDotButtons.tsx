@@ -7,9 +7,9 @@ import {
   type CompletedCall,
   type TimeBinnedRunStats,
 } from '../../../view-model/scene/charts/time-bins.ts'
-import { getNodeName, formatTime } from '../../../view-model/scene/format-names-and-times.ts'
-import { formatRequest } from '../../../view-model/scene/format-requests.ts'
-import { formatDuration } from '../../../view-model/scene/format-duration.ts'
+import { getNodeName, formatTime } from '../../../view-model/scene/text/format.ts'
+import { formatRequest } from '../../../view-model/scene/text/requests.ts'
+import { formatDuration } from '../../../view-model/scene/text/durations.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
 
 interface ResponseListProps {

@@ -1,13 +1,13 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import { getLeaderlessTime, type LeadershipInterval } from '../../../core/engine/role-history.ts'
-import { getAvailabilityUpTo, getChartColumnAtPlayhead } from '../../../view-model/scene/charts/chart-columns.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { getLeaderlessTime, type LeadershipInterval } from '../../../core/engine/run/role-history.ts'
+import { getAvailabilityUpTo, getColumnAtPlayhead } from '../../../view-model/scene/charts/columns.ts'
 import {
   countCallsEndedBy,
   getCallLatency,
   type TimeBinnedRunStats,
 } from '../../../view-model/scene/charts/time-bins.ts'
-import { formatDuration } from '../../../view-model/scene/format-duration.ts'
+import { formatDuration } from '../../../view-model/scene/text/durations.ts'
 
 const chartIds = ['answered', 'latency', 'available', 'leaderless', 'messages'] as const
 export type TimeSeriesChartId = (typeof chartIds)[number]
@@ -30,7 +30,7 @@ export function getChartValuesAt(
   now: Micros,
   frontierAt: Micros,
 ): Readonly<Record<TimeSeriesChartId, ChartPlayheadReadout>> {
-  const column = getChartColumnAtPlayhead(bins, now, frontierAt)
+  const column = getColumnAtPlayhead(bins, now, frontierAt)
   const lastCall = bins.succeeded[countCallsEndedBy(bins.succeeded, now) - 1]
   const available = getAvailabilityUpTo(bins, now)
   return {

@@ -1,6 +1,6 @@
 import { microsToMs, type Micros } from '../../../core/engine/protocol.ts'
-import type { GanttChartSpec } from '../../../view-model/essay/figure-types.ts'
-import { formatNumber } from '../../../view-model/narration/format-metrics.ts'
+import type { GanttChartSpec } from '../../../view-model/essay/figure/types.ts'
+import { formatNumber } from '../../../view-model/narration/metrics.ts'
 
 interface TimeUnit {
   readonly ms: number
@@ -15,7 +15,7 @@ export function pickTimeUnit(us: Micros, { units = [] }: GanttChartSpec): TimeUn
 }
 
 /** Formats a duration as `400 ms` or `2.05 s`, or in the figure's own units, such as `4,021 min`. */
-export function formatGanttChartDuration(
+export function formatGanttDuration(
   us: Micros,
   spec: GanttChartSpec,
   { ms, name }: TimeUnit = pickTimeUnit(us, spec),

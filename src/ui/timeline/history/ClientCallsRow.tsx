@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import type { HistoryCall } from '../../../core/checkers/history.ts'
+import type { HistoryCall } from '../../../core/checkers/history/history.ts'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { Icon } from '../../components/Icon.tsx'
 import {
@@ -8,12 +8,8 @@ import {
   type LateResponseLookup,
   getCallEndTime,
   getCallStartTime,
-} from './history-layout.ts'
-import {
-  getCallRoleInCounterexample,
-  type LinearizationPoint,
-  type CallRoleInCounterexample,
-} from './linearization-points.ts'
+} from './layout.ts'
+import { getCounterexampleRole, type LinearizationPoint, type CounterexampleRole } from './linearization-points.ts'
 import { formatTimeSpan } from '../pane/FaultBands.tsx'
 
 interface CallRowProps {
@@ -41,7 +37,7 @@ export function ClientCallsRow({ clientName, top, layout: { bars, clusters }, x,
         <span key={cluster.x} className="call-cluster" style={{ left: cluster.x, top, width: cluster.width }} />
       ))}
       {bars.map(({ bar: { call }, ...position }) => {
-        const role = getCallRoleInCounterexample(call.id, result)
+        const role = getCounterexampleRole(call.id, result)
         const isInViolation = violating.includes(call.id)
         const isPending = pending.includes(call.id)
         const text = formatCall(call)
@@ -151,7 +147,7 @@ export function getCallAriaLabel(
     readonly clientName: string
     readonly text: string
     readonly formatAt: (at: number) => string
-    readonly role: CallRoleInCounterexample
+    readonly role: CounterexampleRole
     readonly isInViolation: boolean
     readonly isPending: boolean
     readonly lateResponse: string | undefined

@@ -1,18 +1,18 @@
 import { useEffect, useMemo, type CSSProperties } from 'react'
-import type { HistoryCall, OperationHistory } from '../../../core/checkers/history.ts'
+import type { HistoryCall, OperationHistory } from '../../../core/checkers/history/history.ts'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
-import { useIsLargeTextMode } from '../../state/useIsLargeTextMode.ts'
+import { useIsLargeTextMode } from '../../state/selectors/layout.ts'
 import {
   assignFaultLabelRows,
   getFaultHeaderHeight,
-  LARGE_TIME_PANE_SIZES,
-  DEFAULT_TIME_PANE_SIZES,
+  LARGE_PANE_SIZES,
+  DEFAULT_PANE_SIZES,
   type TimeAxisRange,
 } from '../pane/time-axis.ts'
 import { FaultBands } from '../pane/FaultBands.tsx'
 import { ZoomableTimePane } from '../pane/ZoomableTimePane.tsx'
-import { useTimeAxisZoom } from '../pane/useTimeAxisZoom.ts'
+import { useAxisZoom } from '../pane/useAxisZoom.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
 import { ClientCallsRow } from './ClientCallsRow.tsx'
 import {
@@ -22,9 +22,9 @@ import {
   buildHistoryRows,
   getCallStartTime,
   type LateResponseLookup,
-} from './history-layout.ts'
+} from './layout.ts'
 import { getLinearizationPoints } from './linearization-points.ts'
-import { formatHistoryOp } from '../../../view-model/scene/format-requests.ts'
+import { formatHistoryOp } from '../../../view-model/scene/text/requests.ts'
 import './calls.css'
 
 interface HistoryChartProps {
@@ -53,8 +53,8 @@ interface HistoryChartProps {
 
 const getSizes = (isLarge: boolean) =>
   isLarge
-    ? { ...LARGE_TIME_PANE_SIZES, rowHeight: 52, callWidth: 130 }
-    : { ...DEFAULT_TIME_PANE_SIZES, rowHeight: 44, callWidth: 84 }
+    ? { ...LARGE_PANE_SIZES, rowHeight: 52, callWidth: 130 }
+    : { ...DEFAULT_PANE_SIZES, rowHeight: 44, callWidth: 84 }
 
 const identity = (process: string) => process
 const NONE: readonly string[] = []
@@ -72,7 +72,7 @@ export function OperationHistoryChart(props: HistoryChartProps) {
   const extent = useMemo(() => axis ?? getHistoryTimeRange(history), [axis, history])
   const points = useMemo(() => getLinearizationPoints(history, result, extent[1]), [history, result, extent])
 
-  const time = useTimeAxisZoom(extent, sizes.labelWidth, (width) =>
+  const time = useAxisZoom(extent, sizes.labelWidth, (width) =>
     props.fitToWidth ? 1 : getLegibleHistoryZoom(rows, extent, width, sizes.callWidth),
   )
   const { origin, scale, width, view, isMeasured } = time

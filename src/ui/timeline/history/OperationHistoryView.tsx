@@ -1,15 +1,15 @@
 import { useCallback, useMemo } from 'react'
-import { getClientSessionId } from '../../../core/checkers/describe-history-calls.ts'
-import { requestsToHistoryCalls } from '../../../core/checkers/run-to-history.ts'
-import type { HistoryCall } from '../../../core/checkers/history.ts'
+import { getClientSessionId } from '../../../core/checkers/history/call-text.ts'
+import { requestsToHistoryCalls } from '../../../core/checkers/history/run-history.ts'
+import type { HistoryCall } from '../../../core/checkers/history/history.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { getNodeName, formatTime } from '../../../view-model/scene/format-names-and-times.ts'
-import { formatLateResponse, formatOperationRecord } from '../../../view-model/scene/format-requests.ts'
+import { getNodeName, formatTime } from '../../../view-model/scene/text/format.ts'
+import { formatLateResponse, formatOperationRecord } from '../../../view-model/scene/text/requests.ts'
 import { linearizationAt } from '../../../runtime/verdicts.ts'
-import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
-import { selectAndSeekToOperation } from '../../state/inspector-actions.ts'
+import { seekToOperation } from '../../state/actions/inspector.ts'
 import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
 import { getFaultBands } from '../../../view-model/scene/fault-intervals.ts'
 import { OperationHistoryChart } from './OperationHistoryChart.tsx'
@@ -48,7 +48,7 @@ export function OperationHistoryView({ fitToWidth }: { fitToWidth: boolean }) {
   const selected = useUiStore(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
   const onSelect = ({ id }: HistoryCall) => {
     const record = getOperations(player).find(({ op }) => op.id === id)
-    if (record) selectAndSeekToOperation(player, record)
+    if (record) seekToOperation(player, record)
   }
   return (
     <OperationHistoryChart

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
-import { getCallEndTime, getCallStartTime } from './history-layout.ts'
-import { getLinearizationPoints, getCallRoleInCounterexample } from './linearization-points.ts'
+import { getCallEndTime, getCallStartTime } from './layout.ts'
+import { getLinearizationPoints, getCounterexampleRole } from './linearization-points.ts'
 import { createTestWriteCall as write, createTestRegisterHistory as history } from './testing/call-builders.ts'
 
 const linearizable = (order: readonly string[]): LinearizabilityResult => ({ holds: true, why: '', order })
@@ -50,6 +50,6 @@ test('an undecided result has no points; a violation has points for its longest 
   }
   expect(getLinearizationPoints(history(calls), { holds: null, why: '' }, 9).size).toBe(0)
   expect([...getLinearizationPoints(history(calls), refuted, 9).keys()]).toEqual(['a', 'b'])
-  expect(calls.map(({ id }) => getCallRoleInCounterexample(id, refuted))).toEqual(['aside', 'part', 'culprit'])
-  expect(getCallRoleInCounterexample('a', linearizable(['a']))).toBe('plain')
+  expect(calls.map(({ id }) => getCounterexampleRole(id, refuted))).toEqual(['aside', 'part', 'culprit'])
+  expect(getCounterexampleRole('a', linearizable(['a']))).toBe('plain')
 })

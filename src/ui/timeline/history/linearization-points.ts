@@ -1,7 +1,7 @@
 import { groupBy } from '../../../lib/lists.ts'
-import type { HistoryCall, OperationHistory } from '../../../core/checkers/history.ts'
+import type { HistoryCall, OperationHistory } from '../../../core/checkers/history/history.ts'
 import type { LinearizabilityResult } from '../../../core/checkers/linearizability/result.ts'
-import { getCallEndTime, getCallStartTime } from './history-layout.ts'
+import { getCallEndTime, getCallStartTime } from './layout.ts'
 
 /** The instant at which a call appears to take effect, and its 1-based position among calls on its key. */
 export interface LinearizationPoint {
@@ -13,12 +13,9 @@ export interface LinearizationPoint {
  * A call's part in a linearizability violation. `culprit` fits no valid order. `part` is in the minimal counterexample,
  * and `aside` is not. `plain` means that there is no violation.
  */
-export type CallRoleInCounterexample = 'culprit' | 'part' | 'aside' | 'plain'
+export type CounterexampleRole = 'culprit' | 'part' | 'aside' | 'plain'
 
-export function getCallRoleInCounterexample(
-  id: string,
-  result: LinearizabilityResult | undefined,
-): CallRoleInCounterexample {
+export function getCounterexampleRole(id: string, result: LinearizabilityResult | undefined): CounterexampleRole {
   if (result?.holds !== false) return 'plain'
   if (id === result.culprit) return 'culprit'
   return result.part.includes(id) ? 'part' : 'aside'

@@ -1,9 +1,9 @@
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
 import { ViolationIcon } from '../../components/Icon.tsx'
-import type { CounterfactualLaneDiff } from '../../../view-model/lanes/lane-diff.ts'
-import { ClientResponseTickMarks, NodeRoleBandsView } from './NodeTimelineRow.tsx'
-import type { TimelineLane } from '../../../view-model/lanes/build-lanes.ts'
-import type { LaneAnnotationProps } from './lane-layout.ts'
+import type { LaneDiff } from '../../../view-model/lanes/lane-diff.ts'
+import { ResponseTicks, NodeRoleBandsView } from './NodeTimelineRow.tsx'
+import type { TimelineLane } from '../../../view-model/lanes/lanes.ts'
+import type { LaneAnnotationProps } from './layout.ts'
 
 const roleNames = {
   holder: 'holder',
@@ -14,7 +14,7 @@ const roleNames = {
 }
 
 interface CounterfactualLanesProps extends LaneAnnotationProps {
-  readonly diff: CounterfactualLaneDiff
+  readonly diff: LaneDiff
 }
 
 const MAX_OFFSET_PX = 12
@@ -43,7 +43,7 @@ export function CounterfactualLanes({ plan, diff, rowOf, x, layout, sizes, width
                 variant="counterfactual"
                 {...{ y, height: bandHeight }}
               />
-              <ClientResponseTickMarks
+              <ResponseTicks
                 calls={lane.calls}
                 {...{ x, y }}
                 halfHeight={sizes.tickHalfHeight * 0.6}

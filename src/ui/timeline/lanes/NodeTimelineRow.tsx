@@ -1,7 +1,7 @@
 import { memo } from 'react'
-import type { TimelineLane } from '../../../view-model/lanes/build-lanes.ts'
-import { buildResponseTicksPath, buildCallDurationsPath } from './lane-svg-paths.ts'
-import type { LaneSizes } from './lane-layout.ts'
+import type { TimelineLane } from '../../../view-model/lanes/lanes.ts'
+import { buildResponseTicksPath, buildCallDurationsPath } from './svg-paths.ts'
+import type { LaneSizes } from './layout.ts'
 
 interface LaneBandsProps {
   readonly lane: TimelineLane
@@ -18,7 +18,7 @@ export const NodeTimelineRow = memo(function NodeTimelineRow({ lane, x, y, sizes
     <>
       <path className="lane-client" d={`M0 ${y}H${x(Infinity)}`} />
       <path className="lane-waits" d={buildCallDurationsPath(calls, x, y)} />
-      <ClientResponseTickMarks {...{ calls, x, y }} halfHeight={sizes.tickHalfHeight} />
+      <ResponseTicks {...{ calls, x, y }} halfHeight={sizes.tickHalfHeight} />
     </>
   )
 })
@@ -63,7 +63,7 @@ interface ResponseTicksProps extends LanePosition {
 }
 
 /** Draws a tick for each response to a client. Ticks for lost writes and violations are drawn on top. */
-export const ClientResponseTickMarks = ({ calls, x, y, halfHeight, className = '' }: ResponseTicksProps) =>
+export const ResponseTicks = ({ calls, x, y, halfHeight, className = '' }: ResponseTicksProps) =>
   (['none', 'ok', 'bad'] as const).map((status) => {
     const matching = calls.filter((call) => call.status === status)
     return (

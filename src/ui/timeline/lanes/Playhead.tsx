@@ -1,8 +1,8 @@
 import { useRef } from 'react'
-import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { getRunProgressFraction, usePlayheadEffect } from '../usePlayheadEffect.ts'
-import type { LaneLayout } from './lane-layout.ts'
-import type { TimelineLane } from '../../../view-model/lanes/build-lanes.ts'
+import type { LaneLayout } from './layout.ts'
+import type { TimelineLane } from '../../../view-model/lanes/lanes.ts'
 
 /** Draws the playhead across all lanes, and dims the interval between it and the furthest time played. */
 export function Playhead({ top, bottom }: Pick<LaneLayout, 'top' | 'bottom'>) {

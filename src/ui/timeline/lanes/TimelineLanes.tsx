@@ -1,7 +1,7 @@
 import { useMemo, useRef, useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { scaleLinear } from 'd3-scale'
-import { useIsLargeTextMode } from '../../state/useIsLargeTextMode.ts'
+import { useIsLargeTextMode } from '../../state/selectors/layout.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayerState, usePlayer } from '../../state/usePlayer.ts'
@@ -9,25 +9,25 @@ import type { RunMoment } from '../../../core/engine/timeline.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import { getSpoilerHiddenNodes, isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { useElementSize } from '../pane/useTimeAxisZoom.ts'
-import { subscribeToPlayerThrottled } from '../../state/throttled-subscribe.ts'
-import { useCounterfactualLaneDiff } from '../counterfactual/useCounterfactual.ts'
-import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { useElementSize } from '../pane/useAxisZoom.ts'
+import { subscribeThrottled } from '../../state/scheduling/throttled-subscription.ts'
+import { useCounterfactualLaneDiff } from '../useCounterfactual.ts'
+import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
 import type { PlaybackLoopInterval } from '../../../runtime/player/session.ts'
-import { getApplicableLessonStops } from '../../../runtime/player/lesson-stops.ts'
-import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
-import { getSynchronousRoundIntervals } from '../../../view-model/scene/synchronous-round-intervals.ts'
+import { getApplicablePausePoints } from '../../../runtime/player/pause-points.ts'
+import { formatTime } from '../../../view-model/scene/text/format.ts'
+import { getSynchronousRounds } from '../../../view-model/scene/synchronous-rounds.ts'
 import { getAxisTickInterval, getAxisTicks } from '../pane/time-axis.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
-import { mergeLanesToFit } from './merge-lanes-to-fit.ts'
+import { mergeLanesToFit } from './merged-lanes.ts'
 import { CounterfactualLanes } from './CounterfactualLanes.tsx'
 import { NodeTimelineRow } from './NodeTimelineRow.tsx'
-import { FaultAndViolationMarkers } from './FaultAndViolationMarkers.tsx'
+import { LaneMarkers } from './LaneMarkers.tsx'
 import { Playhead, UnplayedTimelineMask } from './Playhead.tsx'
-import { LARGE_LANE_SIZES, getMaxLanes, getLaneLayout, COMPACT_LANE_SIZES, DEFAULT_LANE_SIZES } from './lane-layout.ts'
-import { buildTimelineLanes, type TimelineLanesModel } from '../../../view-model/lanes/build-lanes.ts'
+import { LARGE_LANE_SIZES, getMaxLanes, getLaneLayout, COMPACT_LANE_SIZES, DEFAULT_LANE_SIZES } from './layout.ts'
+import { buildTimelineLanes, type TimelineLanesModel } from '../../../view-model/lanes/lanes.ts'
 import './lanes.css'
 
 const COMPACT_QUERY = '(max-width: 999px)'
@@ -45,7 +45,7 @@ export function TimelineLanes() {
   const isCompact = useMediaQuery(COMPACT_QUERY)
   const sizes = isCompact ? COMPACT_LANE_SIZES : isLarge ? LARGE_LANE_SIZES : DEFAULT_LANE_SIZES
   const { plan } = run
-  const rounds = getSynchronousRoundIntervals(plan).filter(({ from }) => from < plan.endsAt)
+  const rounds = getSynchronousRounds(plan).filter(({ from }) => from < plan.endsAt)
   const lanes = mergeLanesToFit(model.lanes, getMaxLanes(sizes, height))
   const rowOf = (node: string | undefined) => lanes.findIndex(({ nodes }) => nodes.some((id) => id === node))
   const layout = getLaneLayout(sizes, lanes.length, height)
@@ -99,7 +99,7 @@ export function TimelineLanes() {
             <UnplayedTimelineMask lanes={lanes} yOf={layout.yOf} bandHeight={sizes.bandHeight} />
           </div>
           {diff && <CounterfactualLanes {...{ plan, diff, x, rowOf, layout, sizes, width, height }} />}
-          <FaultAndViolationMarkers {...{ plan, model, rowOf, x, layout, sizes, width, height }} />
+          <LaneMarkers {...{ plan, model, rowOf, x, layout, sizes, width, height }} />
           {rounds.map(({ from, to, label }, index) => (
             <div
               key={from}
@@ -143,7 +143,7 @@ function useLanes(): LanesSnapshot {
       return () => setSnapshot(last.current)
     }
     update()()
-    return subscribeToPlayerThrottled(player, update, flushSync)
+    return subscribeThrottled(player, update, flushSync)
   }, [player])
   return snapshot
 }
@@ -194,7 +194,7 @@ function TimeAxisRow({ plan, loop, x, width, tickGap, y }: AxisRowProps) {
   })
   return (
     <>
-      {getApplicableLessonStops(plan).map(
+      {getApplicablePausePoints(plan).map(
         ({ when, say }) =>
           typeof when === 'number' && (
             <span key={say} className="lanes-stop" style={{ left: x(msToMicros(when)), top: y + 2 }} />

@@ -1,4 +1,4 @@
-import type { InterventionKind } from '../../../core/engine/interventions.ts'
+import type { InterventionKind } from '../../../core/engine/faults/interventions.ts'
 import type { IconName } from '../../components/Icon.tsx'
 
 export const interventionIcons: Readonly<Record<InterventionKind, IconName>> = {

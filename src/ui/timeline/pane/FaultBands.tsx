@@ -1,4 +1,4 @@
-import type { FaultBand } from '../../../core/checkers/history.ts'
+import type { FaultBand } from '../../../core/checkers/history/history.ts'
 
 /** Formats an interval as `1.00 s to 2.50 s`, or as `from 1.00 s on` if it has no end. */
 export const formatTimeSpan = (from: number, to: number, formatAt: (at: number) => string): string =>

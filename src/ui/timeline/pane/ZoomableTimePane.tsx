@@ -1,10 +1,10 @@
 import { useEffect, useRef, type CSSProperties, type ReactNode } from 'react'
 import { Button } from '../../components/Button.tsx'
-import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { getAxisTickInterval, getAxisTicks, type TimePaneSizes } from './time-axis.ts'
-import { useZoomAndScrubGestures, type HitTestHandlers } from './useZoomAndScrubGestures.ts'
-import type { TimeAxisZoomState } from './useTimeAxisZoom.ts'
+import { usePaneGestures, type HitTestHandlers } from './usePaneGestures.ts'
+import type { TimeAxisZoomState } from './useAxisZoom.ts'
 import './pane.css'
 
 interface TimePaneProps<Item> {
@@ -31,7 +31,7 @@ export function ZoomableTimePane<Item>(props: TimePaneProps<Item>) {
   useEffect(() => {
     if (selectedAt !== undefined && isMeasured) reveal(selectedAt)
   }, [selectedAt, isMeasured, reveal])
-  const { isScrubbing, ...pointerHandlers } = useZoomAndScrubGestures(time, props.picking)
+  const { isScrubbing, ...pointerHandlers } = usePaneGestures(time, props.picking)
   return (
     <div
       className="chart"

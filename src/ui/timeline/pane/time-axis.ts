@@ -1,4 +1,4 @@
-import type { FaultBand } from '../../../core/checkers/history.ts'
+import type { FaultBand } from '../../../core/checkers/history/history.ts'
 
 /** The start and end of a time axis, in the data's own time unit. */
 
@@ -13,14 +13,14 @@ export interface TimePaneSizes {
   readonly fontSize: number
 }
 
-export const DEFAULT_TIME_PANE_SIZES: TimePaneSizes = {
+export const DEFAULT_PANE_SIZES: TimePaneSizes = {
   labelWidth: 88,
   axisHeight: 22,
   bandHeight: 20,
   charWidth: 7.5,
   fontSize: 13,
 }
-export const LARGE_TIME_PANE_SIZES: TimePaneSizes = {
+export const LARGE_PANE_SIZES: TimePaneSizes = {
   labelWidth: 100,
   axisHeight: 30,
   bandHeight: 28,

@@ -12,7 +12,7 @@ import {
 } from 'react'
 import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { formatTime, getNodeName } from '../../../view-model/scene/format-names-and-times.ts'
+import { formatTime, getNodeName } from '../../../view-model/scene/text/format.ts'
 import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import type { CausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
 import {
@@ -21,25 +21,25 @@ import {
   type SpaceTimeCoordinates,
 } from '../../../view-model/scene/spacetime/coordinates.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '../../state/inspector-actions.ts'
+import { WIDE_SCREEN_QUERY } from '../../state/actions/inspector.ts'
 import { useStableCallback } from '../../hooks/useStableCallback.ts'
-import { useIsLargeTextMode } from '../../state/useIsLargeTextMode.ts'
-import { formatTimeOffset } from '../../../view-model/scene/format-duration.ts'
+import { useIsLargeTextMode } from '../../state/selectors/layout.ts'
+import { formatTimeOffset } from '../../../view-model/scene/text/durations.ts'
 import { useUiStore } from '../../state/ui-store.ts'
 import { usePlayerSelector } from '../../state/usePlayer.ts'
 import { lazyComponent } from '../../components/lazy-component.tsx'
 import { Button } from '../../components/Button.tsx'
 import { navigate } from '../../state/navigation.ts'
-import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { fitRowSpacingToHeight } from '../pane/time-axis.ts'
 import { ZoomableTimePane } from '../pane/ZoomableTimePane.tsx'
-import { useTimeAxisZoom } from '../pane/useTimeAxisZoom.ts'
-import { AtRiskWritesCache } from '../../state/at-risk-writes.ts'
-import { subscribeToPlayerThrottled } from '../../state/throttled-subscribe.ts'
-import { createSpaceTimePaintInput } from './paint-input.ts'
-import { SpaceTimeCanvasPainter } from './paint-diagram.ts'
-import { useDiagramPalette } from './palette.ts'
-import { AccessibleEventButtons } from './AccessibleEventButtons.tsx'
+import { useAxisZoom } from '../pane/useAxisZoom.ts'
+import { AtRiskWritesCache } from '../../state/selectors/at-risk-writes.ts'
+import { subscribeThrottled } from '../../state/scheduling/throttled-subscription.ts'
+import { createPaintInput } from './paint/input.ts'
+import { SpaceTimePainter } from './paint/painter.ts'
+import { useDiagramPalette } from './paint/palette.ts'
+import { EventButtons } from './EventButtons.tsx'
 import {
   LARGE_SPACE_TIME_SIZES,
   getLegibleSpaceTimeZoom,
@@ -48,9 +48,9 @@ import {
   DEFAULT_SPACE_TIME_SIZES,
   withFullSizeLanes,
   withMainSpaceTimeSizes,
-} from './diagram-sizes.ts'
+} from './sizes.ts'
 
-const SpaceTimeCutOverlay = lazyComponent(() => import('./SpaceTimeCutOverlay.tsx'), 'SpaceTimeCutOverlay')
+const CutOverlay = lazyComponent(() => import('./CutOverlay.tsx'), 'CutOverlay')
 
 /** A main picture scrolls only a little at a time, because it is empty to the right of the playhead. */
 const MAIN_PICTURE_REVEAL_FRACTION = 0.8
@@ -89,7 +89,7 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
   // A run that is over usually ends with an idle cluster, so show all of it.
   const [isOverview] = useState(player.getState().status === 'ended')
   const span = usePlayerSelector(() => isMain && getMainSpaceTimeDuration(plan, getFurthestPlayedMoment(player).at))
-  const time = useTimeAxisZoom(
+  const time = useAxisZoom(
     [0, plan.endsAt],
     sizes.labelWidth,
     (width) => {
@@ -161,12 +161,8 @@ export function SpaceTimeChart(props: SpaceTimeChartProps) {
           height={height - sizes.axisHeight}
           fontSize={sizes.fontSize}
         />
-        <AccessibleEventButtons
-          {...{ player, model, cone, coords, reveal }}
-          version={deferredVersion}
-          onSelect={onPick}
-        />
-        {hasCut && <SpaceTimeCutOverlay {...{ model, coords }} status={cutStatus} />}
+        <EventButtons {...{ player, model, cone, coords, reveal }} version={deferredVersion} onSelect={onPick} />
+        {hasCut && <CutOverlay {...{ model, coords }} status={cutStatus} />}
       </ZoomableTimePane>
     </>
   )
@@ -251,16 +247,15 @@ const PAINT_INTERVAL_MS = 45
 const SpaceTimeCanvas = memo(function SpaceTimeCanvas(props: CanvasLayerProps) {
   const { player, model, cone, coords, height, fontSize } = props
   const canvas = useRef<HTMLCanvasElement>(null)
-  const painter = useRef<SpaceTimeCanvasPainter>(null)
+  const painter = useRef<SpaceTimePainter>(null)
   const paintedAt = useRef(0)
   const [atRisk] = useState(() => new AtRiskWritesCache(player, getFurthestPlayedMoment))
   const palette = useDiagramPalette()
-  const getInput = () =>
-    palette && createSpaceTimePaintInput(player, atRisk, { model, coords, palette, fontSize, cone })
+  const getInput = () => palette && createPaintInput(player, atRisk, { model, coords, palette, fontSize, cone })
   useLayoutEffect(() => {
     const input = getInput()
     if (!canvas.current || !input || coords.right <= coords.left) return
-    painter.current ??= new SpaceTimeCanvasPainter(canvas.current)
+    painter.current ??= new SpaceTimePainter(canvas.current)
     painter.current.repaint(input, height)
   })
   const onFrame = useStableCallback(() => {
@@ -273,7 +268,7 @@ const SpaceTimeCanvas = memo(function SpaceTimeCanvas(props: CanvasLayerProps) {
     if (input) painter.current?.update(input)
   })
   useEffect(() => player.onFrame(onFrame), [player, onFrame])
-  useEffect(() => subscribeToPlayerThrottled(player, () => atRisk.refresh()), [player, atRisk])
+  useEffect(() => subscribeThrottled(player, () => atRisk.refresh()), [player, atRisk])
   const { left, right } = coords
   return <canvas ref={canvas} aria-hidden="true" style={{ left, width: right - left, height }} />
 })

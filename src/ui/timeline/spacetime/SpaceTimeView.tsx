@@ -1,29 +1,23 @@
 import { useEffect, useReducer, useState } from 'react'
-import { narrateEvent } from '../../../view-model/scene/narrate-events.ts'
-import {
-  getSpaceTimeDiagramModel,
-  type SpaceTimeDiagramModel,
-} from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
+import { getSpaceTimeDiagram, type SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
 import { getCausalCone } from '../../../view-model/scene/spacetime/causal-cone.ts'
-import { describeConcurrentEvents } from '../../../view-model/scene/spacetime/describe-concurrent-events.ts'
-import {
-  describeCausalOrder,
-  findNamedSpaceTimeEvent,
-} from '../../../view-model/scene/spacetime/named-textbook-events.ts'
+import { describeConcurrentEvents } from '../../../view-model/scene/spacetime/concurrent-events.ts'
+import { describeCausalOrder, findNamedEvent } from '../../../view-model/scene/spacetime/named-events.ts'
 import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
-import { useUiStore, type SelectedTargetOrOp } from '../../state/ui-store.ts'
+import { useUiStore, type UiSelection } from '../../state/ui-store.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import type { Player } from '../../../runtime/player/player.ts'
-import { getEventNode } from '../../../view-model/scene/spacetime/event-node-and-marker-lookup.ts'
-import { getFurthestPlayedMoment } from '../furthest-played-moment.ts'
+import { getEventNode } from '../../../view-model/scene/spacetime/drawn-events.ts'
+import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import { SpaceTimeChart } from './SpaceTimeChart.tsx'
 import './spacetime.css'
 
 /** The event that the user clicked in the space-time diagram, and the message, operation or node it selected. */
 interface PickedEvent {
   readonly id: number
-  readonly selection: SelectedTargetOrOp | null
+  readonly selection: UiSelection | null
   /** The event that was selected before this one. */
   readonly previous: number | undefined
 }
@@ -33,7 +27,7 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
   const { version } = usePlayerState()
   const { timeline, plan } = player.run()
   const frontier = getFurthestPlayedMoment(player)
-  const model = getSpaceTimeDiagramModel(timeline, frontier)
+  const model = getSpaceTimeDiagram(timeline, frontier)
   const [loadedChunks, loadNextChunk] = useReducer((count: number) => count + 1, 0)
   const { step } = model
   useEffect(() => {
@@ -49,15 +43,15 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
   const selected = eventId !== undefined && eventId < model.order.size ? eventId : undefined
   const cone = selected === undefined ? undefined : getCausalCone(model, selected)
   const onSelect = (id: number | undefined) => {
-    const event = timeline.trace[findNamedSpaceTimeEvent(model, id)?.id ?? id ?? -1]
+    const event = timeline.trace[findNamedEvent(model, id)?.id ?? id ?? -1]
     setPicked(event && { id: event.id, selection: goToEvent(player, model, event), previous: selected })
     if (!event) useUiStore.getState().select(null)
   }
 
   const [named, other] = [selected, selected === picked?.id ? picked?.previous : undefined].map((id) =>
-    findNamedSpaceTimeEvent(model, id),
+    findNamedEvent(model, id),
   )
-  const pointed = findNamedSpaceTimeEvent(model, hovered)?.id ?? hovered
+  const pointed = findNamedEvent(model, hovered)?.id ?? hovered
   const described = timeline.trace[pointed ?? selected ?? -1]
   const isSelected = cone !== undefined && described?.id === cone.id
   const canCompare = isSelected && named && !hasQuestionAhead(player)
@@ -90,7 +84,7 @@ export function SpaceTimeView({ fitToWidth }: { fitToWidth: boolean }) {
   )
 }
 
-function getEventSelection(event: TraceEvent, { plan }: SpaceTimeDiagramModel): SelectedTargetOrOp | null {
+function getEventSelection(event: TraceEvent, { plan }: SpaceTimeDiagramModel): UiSelection | null {
   switch (event.kind) {
     case 'send':
     case 'deliver':
@@ -107,7 +101,7 @@ function getEventSelection(event: TraceEvent, { plan }: SpaceTimeDiagramModel): 
   }
 }
 
-function goToEvent(player: Player, model: SpaceTimeDiagramModel, event: TraceEvent): SelectedTargetOrOp | null {
+function goToEvent(player: Player, model: SpaceTimeDiagramModel, event: TraceEvent): UiSelection | null {
   const selection = getEventSelection(event, model)
   useUiStore.getState().select(selection)
   player.pause()
@@ -116,7 +110,7 @@ function goToEvent(player: Player, model: SpaceTimeDiagramModel, event: TraceEve
 }
 
 /** Returns the first event of a selection: a message's send or an operation's call. Nodes have none. */
-function findSelectedEvent(selection: SelectedTargetOrOp | null, model: SpaceTimeDiagramModel): number | undefined {
+function findSelectedEvent(selection: UiSelection | null, model: SpaceTimeDiagramModel): number | undefined {
   if (selection?.kind === 'message') return model.arrows.findByMessageId(selection.messageId)?.id
   if (selection?.kind !== 'op') return undefined
   return model.trace.find((event) => event.kind === 'call' && event.op.id === selection.id)?.id

@@ -4,13 +4,13 @@ import {
   isMomentAfter,
   findNextEventMoment,
   findPreviousEventMoment,
-  getSteppingQuietPeriodUs,
+  getQuietPeriodUs,
   findNextQuietMoment,
 } from '../../../runtime/player/stepping.ts'
 import type { Player } from '../../../runtime/player/player.ts'
 import type { Run } from '../../../runtime/run.ts'
 import { verdictsAt } from '../../../runtime/verdicts.ts'
-import { runOrRetryAsLongTask } from '../../state/time-slicing.ts'
+import { runOrRetryAsLongTask } from '../../state/scheduling/time-slicing.ts'
 
 /** Returns the next moment at which another guarantee is violated, if any. Simulates the run to its end. */
 export function findNextViolation(run: Run, now: RunMoment): RunMoment | undefined {
@@ -24,7 +24,7 @@ export function findNextIdleOrViolation(run: Run, now: RunMoment): RunMoment | u
   const { timeline, plan } = run
   const quiet = findNextQuietMoment(timeline, now)
   if (!quiet) return findNextViolation(run, now)
-  return findViolationsBetween(run, now, timeline.momentAt(quiet.at + getSteppingQuietPeriodUs(plan)))[0] ?? quiet
+  return findViolationsBetween(run, now, timeline.momentAt(quiet.at + getQuietPeriodUs(plan)))[0] ?? quiet
 }
 
 /** Steps to the next or previous event that is not routine (like a heartbeat), or to a violation on the way. */

@@ -1,9 +1,9 @@
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
-import { BigPlayButtonView } from './BigPlayButtonView.tsx'
+import { PlayButtonView } from './PlayButtonView.tsx'
 
 export function BigPlayButton() {
   const player = usePlayer()
   const { status, at } = usePlayerState()
   if (status !== 'paused' || at > 0) return null
-  return <BigPlayButtonView onClick={() => player.play()} />
+  return <PlayButtonView onClick={() => player.play()} />
 }

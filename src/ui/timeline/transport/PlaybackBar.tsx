@@ -1,19 +1,19 @@
 import { useRef, type ComponentProps, type ReactNode } from 'react'
-import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
+import { formatTime } from '../../../view-model/scene/text/format.ts'
 import { Button } from '../../components/Button.tsx'
 import { Icon } from '../../components/Icon.tsx'
 import { lazyComponent } from '../../components/lazy-component.tsx'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { useUiStore } from '../../state/ui-store.ts'
-import { openInspector } from '../../state/inspector-actions.ts'
-import { useExerciseKind } from '../../state/useExerciseKind.ts'
-import { useIsPanelBelowStage } from '../../state/useIsLargeTextMode.ts'
+import { openInspector } from '../../state/actions/inspector.ts'
+import { useExerciseKind } from '../../state/selectors/useExerciseKind.ts'
+import { useIsPanelBelowStage } from '../../state/selectors/layout.ts'
 import { usePlayer, usePlayerState, useWorkspace } from '../../state/usePlayer.ts'
 import { stepToSignificantEvent } from '../stepping/next-violation.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { TimelineViewSwitch } from '../views/TimelineViewSwitch.tsx'
 import { Scrubber } from './Scrubber.tsx'
-import { PlaybackOptionsPopover } from './PlaybackOptionsPopover.tsx'
+import { PlaybackOptions } from './PlaybackOptions.tsx'
 import './transport.css'
 
 const InlineTimelineView = lazyComponent(() => import('../views/TimelineViewContainers.tsx'), 'InlineTimelineView')
@@ -54,7 +54,7 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
             <Icon name={isPlaying ? 'pause' : 'play'} size={28} />
           </button>
           <StepButton direction={1} variant="bare" />
-          <PlaybackOptionsPopover>{children}</PlaybackOptionsPopover>
+          <PlaybackOptions>{children}</PlaybackOptions>
         </div>
         <CurrentTime />
         <TimelineViewSwitch />
@@ -74,10 +74,10 @@ export function MobilePlaybackControls({ children }: { children: ReactNode }) {
       <StepButton direction={-1} />
       <StepButton direction={1} />
       {/* The key closes the popover when the view changes, so that it does not cover the new view. */}
-      <PlaybackOptionsPopover key={view}>
+      <PlaybackOptions key={view}>
         <TimelineViewSwitch />
         {children}
-      </PlaybackOptionsPopover>
+      </PlaybackOptions>
       {isExercise && (
         <Button variant="outline" className="ms-auto text-14" onClick={() => openInspector('script')}>
           Setup

@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef, type KeyboardEvent, type PointerEvent } from 'react'
-import { formatTime } from '../../../view-model/scene/format-names-and-times.ts'
+import { formatTime } from '../../../view-model/scene/text/format.ts'
 import { lazyComponent } from '../../components/lazy-component.tsx'
-import { subscribeToPlayerThrottled } from '../../state/throttled-subscribe.ts'
+import { subscribeThrottled } from '../../state/scheduling/throttled-subscription.ts'
 import { usePlayer, usePlayerState } from '../../state/usePlayer.ts'
 
 const TimelineLanes = lazyComponent(() => import('../lanes/TimelineLanes.tsx'), 'TimelineLanes')
@@ -29,7 +29,7 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
       slider.setAttribute('aria-valuetext', formatTime(at, plan))
     }
     update()
-    return subscribeToPlayerThrottled(player, update)
+    return subscribeThrottled(player, update)
   }, [player])
 
   const pressX = useRef(0)

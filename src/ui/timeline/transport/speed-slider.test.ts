@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { speedToSlider, SPEED_SLIDER_MAX, sliderToSpeed, formatSpeed } from './PlaybackOptionsPopover.tsx'
+import { speedToSlider, SPEED_SLIDER_MAX, sliderToSpeed, formatSpeed } from './PlaybackOptions.tsx'
 
 test('the speed slider ranges from 0.001× to 100×, with 1× at position 60', () => {
   expect([sliderToSpeed(0), sliderToSpeed(60), sliderToSpeed(SPEED_SLIDER_MAX)]).toEqual([0.001, 1, 100])

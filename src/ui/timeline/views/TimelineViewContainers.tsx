@@ -3,9 +3,9 @@ import { createPortal } from 'react-dom'
 import { Button } from '../../components/Button.tsx'
 import { Icon } from '../../components/Icon.tsx'
 import { lazyComponent } from '../../components/lazy-component.tsx'
-import { useEscapeOrClickOutside } from '../../hooks/useEscapeOrClickOutside.ts'
+import { useDismiss } from '../../hooks/useDismiss.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '../../state/inspector-actions.ts'
+import { WIDE_SCREEN_QUERY } from '../../state/actions/inspector.ts'
 import { useUiStore, type TimelineViewId } from '../../state/ui-store.ts'
 import { timelineViewNames, TimelineViewSwitch } from './TimelineViewSwitch.tsx'
 import './views.css'
@@ -50,7 +50,7 @@ export function ExpandedTimelineView({ view, isMain = false }: { view: PaneView;
     const { selection, select } = useUiStore.getState()
     return view === 'messages' && selection ? select(null) : close()
   }
-  useEscapeOrClickOutside(containerRef, true, onEscape, true)
+  useDismiss(containerRef, true, onEscape, true)
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   const portal = isWide && !isMain && document.querySelector('.page-stage')
   useLayoutEffect(() => {

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { interventionStartsFault } from '../../../core/checkers/learner-scenario-edits.ts'
-import { createRunPlan } from '../../../core/engine/run-plan.ts'
+import { interventionStartsFault } from '../../../core/checkers/learner-edits.ts'
+import { createRunPlan } from '../../../core/engine/plan.ts'
 import { Simulation } from '../../../core/engine/simulation.ts'
-import { toScenarioProgramFields } from '../../../core/engine/user-program-types-and-errors.ts'
-import { buildMutantSource, type SolutionMutant } from '../../../content/challenges/apply-mutant.ts'
+import { toProgramFields } from '../../../core/engine/program/user-program.ts'
+import { buildMutantSource, type SolutionMutant } from '../../../content/challenges/mutant.ts'
 import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
 import { codingChallenges } from '../../../content/challenges/registry.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { gradeChallengeScenario, runGradingTestCases } from '../../../runtime/challenge-grading/grade.ts'
-import type { GradedRun } from '../../../runtime/challenge-grading/grade.ts'
+import { gradeChallengeScenario, runGradingTestCases } from '../../../runtime/program-tests/grade.ts'
+import type { GradedRun } from '../../../runtime/program-tests/grade.ts'
 import { buildMinimalFailureReport, type ProgramFailureReport } from './failure-report.ts'
 
 const sources = import.meta.glob<string>('../../../content/challenges/*/*.js', {
@@ -51,7 +51,7 @@ describe.each(programs.filter(({ name }) => process.env['LADDER'] === 'all' || n
   'the counterexample of $name',
   ({ name, challenge, text, testCase }) => {
     test('has its cause and no step without effect', async () => {
-      const protocol = await loadProtocolFor(toScenarioProgramFields(text))
+      const protocol = await loadProtocolFor(toProgramFields(text))
       const runWithSeed = (seed: number) =>
         runGradingTestCases(challenge, protocol, seed, [testCase, challenge.finalCase])
       const first = runWithSeed(1)

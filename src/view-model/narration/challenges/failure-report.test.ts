@@ -1,20 +1,16 @@
 import { expect, test } from 'vitest'
-import { toScenarioProgramFields } from '../../../core/engine/user-program-types-and-errors.ts'
+import { toProgramFields } from '../../../core/engine/program/user-program.ts'
 import { codingChallenges } from '../../../content/challenges/registry.ts'
-import type { CodingChallenge, ChallengeFaultPatternId } from '../../../content/challenges/challenge.ts'
+import type { CodingChallenge, FaultPatternId } from '../../../content/challenges/challenge.ts'
 import { loadProtocolFor } from '../../../content/protocol-registry.ts'
-import { buildChallengeScenario } from '../../../runtime/challenge-grading/base-scenario.ts'
-import { gradeChallengeScenario, runGradingTestCases } from '../../../runtime/challenge-grading/grade.ts'
+import { buildChallengeScenario } from '../../../runtime/program-tests/base-scenario.ts'
+import { gradeChallengeScenario, runGradingTestCases } from '../../../runtime/program-tests/grade.ts'
 import { buildMinimalFailureReport } from './failure-report.ts'
 
 const getChallenge = (id: string) => codingChallenges.find((challenge) => challenge.id === id) as CodingChallenge
 
-async function getFailureSteps(
-  id: string,
-  text: string,
-  testCase: ChallengeFaultPatternId,
-): Promise<readonly string[]> {
-  const [challenge, protocol] = [getChallenge(id), await loadProtocolFor(toScenarioProgramFields(text))]
+async function getFailureSteps(id: string, text: string, testCase: FaultPatternId): Promise<readonly string[]> {
+  const [challenge, protocol] = [getChallenge(id), await loadProtocolFor(toProgramFields(text))]
   const graded = runGradingTestCases(challenge, protocol, 2, [testCase, challenge.finalCase])
   const failure = buildMinimalFailureReport(challenge, protocol, graded)
   expect(failure).toBeDefined()
@@ -49,7 +45,7 @@ test('reports no reordering if the failure occurs in any message order', async (
 
 test('describes a replayed message as a delayed duplicate, and omits the lines without effect', async () => {
   const text = counter('Object.values(disk.of).reduce((a, b) => a + b, 0)')
-  const [challenge, protocol] = [getChallenge('visitors'), await loadProtocolFor(toScenarioProgramFields(text))]
+  const [challenge, protocol] = [getChallenge('visitors'), await loadProtocolFor(toProgramFields(text))]
   const script = [
     { atMs: 5, do: 'heal' },
     { atMs: 10, do: 'op', client: 'c2', to: 'n1', op: 'add', value: 1 },

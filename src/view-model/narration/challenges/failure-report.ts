@@ -1,31 +1,31 @@
-import { quoteValue } from '../../../core/checkers/response-checkers.ts'
-import { interventionStartsFault } from '../../../core/checkers/learner-scenario-edits.ts'
+import { quoteValue } from '../../../core/checkers/guarantees/responses.ts'
+import { interventionStartsFault } from '../../../core/checkers/learner-edits.ts'
 import type { Verdict } from '../../../core/checkers/verdict.ts'
 import { msToMicros, type Micros, type NodeState, type Protocol } from '../../../core/engine/protocol.ts'
-import { NO_PROGRAM_ERRORS_CHECK_ID } from '../../../core/engine/user-program-types-and-errors.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import type { OperationRecord } from '../../../core/engine/world-snapshot-types.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import type { Intervention, InterventionOf } from '../../../core/engine/interventions.ts'
+import { NO_PROGRAM_ERRORS_CHECK_ID } from '../../../core/engine/program/user-program.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import type { OperationRecord } from '../../../core/engine/world.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import type { Intervention, InterventionOf } from '../../../core/engine/faults/interventions.ts'
 import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
-import { getNodeName, formatList, formatTime } from '../../scene/format-names-and-times.ts'
-import { humanizeIdsAndTimes } from '../../scene/narrate-events.ts'
-import { describeIntervention } from '../../scene/intervention-labels.ts'
-import { formatRequest } from '../../scene/format-requests.ts'
-import { hasRandomLoss } from '../../../runtime/fault-search/random-to-scripted-loss.ts'
-import { findFailureCauses, findLeaderElectionSteps } from '../../../runtime/challenge-grading/causes/find-causes.ts'
+import { getNodeName, formatList, formatTime } from '../../scene/text/format.ts'
+import { humanizeIdsAndTimes } from '../../scene/text/event-sentences.ts'
+import { describeIntervention } from '../../scene/text/intervention-labels.ts'
+import { formatRequest } from '../../scene/text/requests.ts'
+import { hasRandomLoss } from '../../../runtime/fault-search/scripted-faults.ts'
+import { findFailureCauses, findLeaderElectionSteps } from '../../../runtime/program-tests/failure-causes.ts'
 import {
-  findRespondingServerStep,
+  findRespondingStep,
   getServerIds,
   getStudentProgramState,
   recordServerSteps,
   type RunWithServerSteps,
   type RecordedServerStep,
-} from '../../../runtime/challenge-grading/causes/record-server-steps.ts'
-import type { GradedRun } from '../../../runtime/challenge-grading/grade.ts'
-import { shrinkFailingRun } from '../../../runtime/challenge-grading/shrink.ts'
+} from '../../../runtime/program-tests/server-steps.ts'
+import type { GradedRun } from '../../../runtime/program-tests/grade.ts'
+import { shrinkFailingRun } from '../../../runtime/program-tests/shrink.ts'
 import { plural } from '../../../lib/format-text.ts'
-import { describeProgramFailureCause, describeLateOrDuplicateMessage } from './describe-causes.ts'
+import { describeFailureCause, describeAnomalousDelivery } from './causes.ts'
 
 export interface ProgramFailureReport {
   /** One-sentence summary, e.g. `Your program lost Ben’s write of 4.` */
@@ -55,10 +55,10 @@ export const buildMinimalFailureReport = (
   protocol: Protocol,
   graded: GradedRun,
 ): ProgramFailureReport | undefined =>
-  buildProgramFailureReport(protocol, shrinkFailingRun(challenge, protocol, graded), challenge)
+  buildFailureReport(protocol, shrinkFailingRun(challenge, protocol, graded), challenge)
 
 /** Reports a failing run as it is. With `challenge`, also reruns it to find the causes of the violation. */
-export function buildProgramFailureReport(
+export function buildFailureReport(
   protocol: Protocol,
   { violation, verdicts, scenario, steps: stepCount, isMinimal = false }: GradedRun,
   challenge?: CodingChallenge,
@@ -79,7 +79,7 @@ export function buildProgramFailureReport(
     ...getScriptSteps(run),
     ...operations.flatMap((record) => getRequestSteps(record, run, violation)),
 
-    ...causes.map((cause) => toTracedStep(cause.step, 'cause', describeProgramFailureCause(cause, causes, run))),
+    ...causes.map((cause) => toTracedStep(cause.step, 'cause', describeFailureCause(cause, causes, run))),
     ...elections.map((step) => getElectionStep(step, run, violation)),
   ]
     .filter(({ at }) => at <= end)
@@ -119,7 +119,7 @@ function getScriptSteps(run: RunWithServerSteps): readonly TracedStep[] {
     const id = applied?.at === at ? applied.id : -1
     const replayed = trace.find((event) => event.kind === 'deliver' && trace[event.send]?.cause === id)
     if (intervention.do === 'replay' && replayed?.kind === 'deliver') {
-      const arrival = describeLateOrDuplicateMessage(replayed, intervention.lostOnly ? 'late' : 'replayed', run)
+      const arrival = describeAnomalousDelivery(replayed, intervention.lostOnly ? 'late' : 'replayed', run)
       return [
         {
           at,
@@ -192,7 +192,7 @@ function getRequestSteps(
     op.op === 'read' || plan.protocol.operations.some((spec) => spec.op === op.op && spec.changes === false)
   const hasValue = isRead || (value !== undefined && value !== null)
   const response = hasValue ? `${client} receives ${quoteValue(value)}` : `${client} gets an OK`
-  const responder = findRespondingServerStep(run, record)?.event.node ?? to
+  const responder = findRespondingStep(run, record)?.event.node ?? to
   const ok = responder === to ? response : `${response} from ${getNodeName(plan, responder)}`
   const failure = outcome === 'failed' ? `${client}’s request is rejected` : `${client} gets no response and gives up`
   const summary = outcome === 'ok' ? ok : failure

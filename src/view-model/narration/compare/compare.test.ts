@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import { createRunPlan, type RunPlan } from '../../../core/engine/run-plan.ts'
-import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import { createRunPlan, type RunPlan } from '../../../core/engine/plan.ts'
+import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
 import { Timeline } from '../../../core/engine/timeline.ts'
 import { protocol } from '../../../content/protocols/primary-backup/protocol.ts'
 import { scenario } from '../../../content/scenarios/e3-write-concern.ts'
-import { diffNodeStatesAcrossRuns, type ComparedRun } from './node-differences.ts'
+import { diffNodeStates, type ComparedRun } from './node-differences.ts'
 import { getTraceDivergenceAt, type PlayedTracePrefix } from './trace-divergence.ts'
 import { diffRunSetups } from './setup-differences.ts'
 
@@ -95,13 +95,13 @@ describe('getTraceDivergenceAt', () => {
   })
 })
 
-describe('diffNodeStatesAcrossRuns', () => {
+describe('diffNodeStates', () => {
   test('reports nothing before the runs diverge', () => {
-    expect(diffNodeStatesAcrossRuns(sideAt(broken, 1999), sideAt(fork, 1999))).toEqual([])
+    expect(diffNodeStates(sideAt(broken, 1999), sideAt(fork, 1999))).toEqual([])
   })
 
   test('reports a crashed node as down and its entries as no longer committed', () => {
-    expect(diffNodeStatesAcrossRuns(sideAt(broken, 2000), sideAt(fork, 2000))).toEqual([
+    expect(diffNodeStates(sideAt(broken, 2000), sideAt(fork, 2000))).toEqual([
       {
         node: 'n2',
         name: 'S2',
@@ -116,18 +116,18 @@ describe('diffNodeStatesAcrossRuns', () => {
 
   test('reports clock skew and data that only one run has', () => {
     const skewed = planWith({ atMs: 3000, do: 'skew', node: 'n3', offsetMs: 5000 })
-    expect(diffNodeStatesAcrossRuns(sideAt(broken, 3000), sideAt(skewed, 3000))).toEqual([
+    expect(diffNodeStates(sideAt(broken, 3000), sideAt(skewed, 3000))).toEqual([
       { node: 'n3', name: 'S3', differences: [{ label: 'Clock', a: 'no offset', b: '+5 s' }] },
     ])
     const noWorkload = createRunPlan({ ...base, workload: [] }, protocol)
-    const [first] = diffNodeStatesAcrossRuns(sideAt(broken, 2000), sideAt(noWorkload, 2000))
+    const [first] = diffNodeStates(sideAt(broken, 2000), sideAt(noWorkload, 2000))
     expect(first).toMatchObject({ name: 'S1' })
     expect(first?.differences).toContainEqual({ label: 'Store: x', a: '1, confirmed', b: '–' })
   })
 
   test('reports a node that exists in only one run', () => {
     const larger = planWith({ atMs: 1000, do: 'add', node: 'n4' })
-    const differences = diffNodeStatesAcrossRuns(sideAt(broken, 1500), sideAt(larger, 1500))
+    const differences = diffNodeStates(sideAt(broken, 1500), sideAt(larger, 1500))
     expect(differences.find(({ node }) => node === 'n4')).toMatchObject({
       name: 'N4',
       differences: expect.arrayContaining([expect.objectContaining({ label: 'State', a: 'not present' })]),

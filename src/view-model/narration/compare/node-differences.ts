@@ -1,13 +1,13 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { formatCollectionItemAndVersion } from '../../../core/engine/protocol-visuals.ts'
+import { formatVersionedItem } from '../../../core/engine/protocol/visuals.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
-import type { NodeSnapshot } from '../../../core/engine/world-snapshot-types.ts'
+import type { NodeSnapshot } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { getNodeName } from '../../scene/format-names-and-times.ts'
+import { getNodeName } from '../../scene/text/format.ts'
 import { getNodeRoleDisplay, getCachedNodeCollections } from '../../scene/protocol-view-cache.ts'
-import { formatNodeStatus } from '../../scene/node-model.ts'
-import { formatTimeOffset } from '../../scene/format-duration.ts'
-import { describeStoredItem } from '../../scene/stored-item-cells.ts'
+import { formatNodeStatus } from '../../scene/nodes/node-model.ts'
+import { formatTimeOffset } from '../../scene/text/durations.ts'
+import { describeStoredItem } from '../../scene/nodes/stored-items.ts'
 
 export interface RunComparisonRow {
   readonly label: string
@@ -15,7 +15,7 @@ export interface RunComparisonRow {
   readonly b: string
 }
 
-export interface NodeDiffBetweenRuns {
+export interface NodeDiff {
   readonly node: NodeId
   readonly name: string
   readonly differences: readonly RunComparisonRow[]
@@ -26,7 +26,7 @@ export interface ComparedRun {
   readonly moment: RunMoment
 }
 
-export function diffNodeStatesAcrossRuns(a: ComparedRun, b: ComparedRun): readonly NodeDiffBetweenRuns[] {
+export function diffNodeStates(a: ComparedRun, b: ComparedRun): readonly NodeDiff[] {
   const [idsA, idsB] = [getNodeIds(a), getNodeIds(b)]
   return [...new Set([...idsA, ...idsB])].flatMap((node) => {
     const differences = diffProperties(getNodeProperties(a, node), getNodeProperties(b, node))
@@ -53,7 +53,7 @@ function getNodeProperties({ run: { plan, timeline }, moment }: ComparedRun, nod
   const itemEntries = getCachedNodeCollections(plan.protocol, view.state).flatMap(({ name, items }) =>
     items.map((item, i): [string, string] => [
       `${name}: ${getNodeName(plan, String(item.at ?? i + 1))}`,
-      describeStoredItem(formatCollectionItemAndVersion(item), item.state),
+      describeStoredItem(formatVersionedItem(item), item.state),
     ]),
   )
   return new Map([

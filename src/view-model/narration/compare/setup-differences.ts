@@ -1,24 +1,24 @@
-import { subtractInterventions, hasSameJsonText } from '../../../core/engine/user-script-edits.ts'
+import { subtractInterventions, hasSameJsonText } from '../../../core/engine/scenario/user-edits.ts'
 import { msToMicros } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
 import type { RunListEntry } from '../../../runtime/player/run-list.ts'
-import { formatTime } from '../../scene/format-names-and-times.ts'
+import { formatTime } from '../../scene/text/format.ts'
 import {
   describeIntervention,
   describeInterventionGroup,
   getKnobName,
   formatKnobValue,
   formatKnobValueWithUnit,
-} from '../../scene/intervention-labels.ts'
+} from '../../scene/text/intervention-labels.ts'
 import type { RunComparisonRow } from './node-differences.ts'
-import { appliesWithSettings, type SettingDependent } from '../../../core/engine/protocol-settings.ts'
+import { appliesWithSettings, type SettingDependent } from '../../../core/engine/protocol/settings.ts'
 
 /** Returns the differences in the inputs of two runs: scenario, protocol, knobs, rules, seed and script. */
 export function diffRunSetups(a: RunPlan, b: RunPlan): readonly RunComparisonRow[] {
   return [
     { label: 'Scenario', a: a.scenario.title, b: b.scenario.title },
     { label: 'Protocol', a: a.protocol.title, b: b.protocol.title },
-    ...(a.protocol === b.protocol ? [...getKnobValuesOfBothRuns(a, b), ...pairRuleStates(a, b)] : []),
+    ...(a.protocol === b.protocol ? [...compareKnobValues(a, b), ...pairRuleStates(a, b)] : []),
     { label: 'Seed', a: String(a.seed), b: String(b.seed) },
     ...diffScripts(a, b),
   ].filter((row) => row.a !== row.b)
@@ -28,7 +28,7 @@ const appliesInEither = (setting: SettingDependent, a: RunPlan, b: RunPlan): boo
   appliesWithSettings(setting, a.config) || appliesWithSettings(setting, b.config)
 
 /** Returns each protocol setting with its value in both runs, even where the values are equal. */
-export const getKnobValuesOfBothRuns = (a: RunPlan, b: RunPlan): readonly RunComparisonRow[] =>
+export const compareKnobValues = (a: RunPlan, b: RunPlan): readonly RunComparisonRow[] =>
   Object.entries(a.protocol.knobs)
     .filter(([, knob]) => appliesInEither(knob, a, b))
     .map(([id, knob]) => {

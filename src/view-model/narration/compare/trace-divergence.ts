@@ -1,13 +1,13 @@
 import type { Micros } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
-import { formatTime } from '../../scene/format-names-and-times.ts'
-import { isCaptionWorthy, narrateEvent } from '../../scene/narrate-events.ts'
+import { formatTime } from '../../scene/text/format.ts'
+import { isCaptionWorthy, narrateEvent } from '../../scene/text/event-sentences.ts'
 import type { RunListEntry } from '../../../runtime/player/run-list.ts'
 import { findFirstDifferingEvent, countStepsBeforeDivergence } from '../../../runtime/player/divergence.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { diffNodeStatesAcrossRuns } from './node-differences.ts'
+import { diffNodeStates } from './node-differences.ts'
 
 /** The events of a run that playback has shown so far. */
 export interface PlayedTracePrefix {
@@ -122,7 +122,7 @@ function findFirstDifferentStep(a: Run, b: Run, last: number): number | undefine
   getBisections(a).set(b, range)
   const probe = (step: number): void => {
     const [sideA, sideB] = [a, b].map((run) => ({ run, moment: run.timeline.momentOfStep(step) }))
-    if (sideA && sideB && diffNodeStatesAcrossRuns(sideA, sideB).length > 0) range.firstDifferent = step
+    if (sideA && sideB && diffNodeStates(sideA, sideB).length > 0) range.firstDifferent = step
     else range.lastEqual = step
   }
   if (range.firstDifferent === undefined && range.lastEqual < 0) probe(0)

@@ -10,7 +10,7 @@ export const isNodeLocalEvent = (event: TraceEvent): event is Exclude<TraceEvent
 export type RunDivergenceCheck = (at: Micros) => boolean
 
 /** Returns a test for whether two runs differ by a given time. Both must already be simulated up to that time. */
-export function createRunDivergenceCheck(
+export function createDivergenceCheck(
   a: Timeline,
   b: Timeline,
   since: Micros,

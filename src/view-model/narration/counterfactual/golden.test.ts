@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { describeIntervention } from '../../scene/intervention-labels.ts'
-import { describeLastEditEffect, findLastEditEffect } from './find-edit-effect.ts'
-import { isEditEffectStillTrue, refreshEditEffectCounts } from './revalidate-finding.ts'
+import { describeIntervention } from '../../scene/text/intervention-labels.ts'
+import { describeLastEditEffect, findLastEditEffect } from './edit-effect.ts'
+import { isEditEffectStillTrue, refreshEditEffectCounts } from './revalidation.ts'
 import { goldenTestUserEdits } from './testing/sample-edits.ts'
-import { narrationRegressionCases } from './testing/regression-cases.ts'
+import { regressionCases } from './testing/regression-cases.ts'
 import { loadLibraryRunForTest, runWithInterventions } from '../testing/sample-runs.ts'
 
 const authoredRuns = new Map<string, Run>()
@@ -40,7 +40,7 @@ test('the final effect of each sample edit matches the golden file', async () =>
 
 test('the narration of the regression cases matches the golden file', async () => {
   const lines: string[] = []
-  for (const [heading, entries] of Object.entries(narrationRegressionCases)) {
+  for (const [heading, entries] of Object.entries(regressionCases)) {
     lines.push('', `${heading}:`)
     for (const [name, edits, ...seconds] of entries) {
       const run = await runWithEdits(name, edits)

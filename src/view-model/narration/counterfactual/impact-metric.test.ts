@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import { Run } from '../../../runtime/run.ts'
-import { describeLastEditEffect } from './find-edit-effect.ts'
+import { describeLastEditEffect } from './edit-effect.ts'
 import { runWithInterventions, openShareLinkForTest } from '../testing/sample-runs.ts'
 
 /** Opens a share link, adds an intervention and returns the description of its effect at each time. */

@@ -1,19 +1,16 @@
-import { getEditInterventions, type UserScriptEdit } from '../../../core/engine/user-script-edits.ts'
+import { getEditInterventions, type UserScriptEdit } from '../../../core/engine/scenario/user-edits.ts'
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import { getInterventionTraits, type Intervention } from '../../../core/engine/interventions.ts'
+import { getInterventionTraits, type Intervention } from '../../../core/engine/faults/interventions.ts'
 import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
-import type { WorldSnapshot } from '../../../core/engine/world-snapshot-types.ts'
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
 import type { Run } from '../../../runtime/run.ts'
-import type { UserVisibleRunState } from './user-visible-run-state.ts'
-import type { CounterfactualClaim, EditNoEffectReason } from './claim-types.ts'
+import type { VisibleState } from './visible-state.ts'
+import type { CounterfactualClaim, NoEffectReason } from './claims.ts'
 import { isNodeLocalEvent } from './divergence.ts'
 import { omit } from '../../../lib/omit.ts'
 
 /** Explains a user edit that did nothing: not applied (yet), already in effect, or skewing a clock that is not read. */
-export function getNoOpEditClaim(
-  { world, run }: UserVisibleRunState,
-  edit: UserScriptEdit,
-): CounterfactualClaim | undefined {
+export function getNoOpEditClaim({ world, run }: VisibleState, edit: UserScriptEdit): CounterfactualClaim | undefined {
   if (edit.isRemoved) return undefined
   const states = getEditInterventions(edit).map((intervention) => world.script[run.plan.script.indexOf(intervention)])
   const [state] = states
@@ -52,14 +49,14 @@ const reasonByAwaitedEvent = {
   timer: 'noTimer',
   anything: 'nothingToDo',
   start: 'notCrashed',
-} as const satisfies Partial<Record<TraceEvent['kind'] | 'anything', EditNoEffectReason['is']>>
+} as const satisfies Partial<Record<TraceEvent['kind'] | 'anything', NoEffectReason['is']>>
 
 /** Returns why an applied edit has not affected any node yet, if there is an obvious reason. */
-export function findEditNoEffectReason(
-  state: UserVisibleRunState,
-  without: UserVisibleRunState,
+export function findNoEffectReason(
+  state: VisibleState,
+  without: VisibleState,
   edit: UserScriptEdit,
-): EditNoEffectReason | undefined {
+): NoEffectReason | undefined {
   const { intervention, isRemoved } = edit
   if (isRemoved) return undefined
   const { target, lasting } = getInterventionTraits(intervention.do)
@@ -89,12 +86,12 @@ export function findEditNoEffectReason(
   return isQuiet && link ? { is: 'quiet', node: link[0], to: link[1] } : undefined
 }
 
-const eventsSinceEdit = ({ run: { timeline }, moment, editAt }: UserVisibleRunState): readonly TraceEvent[] =>
+const eventsSinceEdit = ({ run: { timeline }, moment, editAt }: VisibleState): readonly TraceEvent[] =>
   timeline.trace.slice(timeline.traceCount(timeline.momentAt(editAt - 1)), timeline.traceCount(moment))
 
 /** For a dropped message, returns a claim about when the next message of the same type arrived. */
 export function findResentMessageClaim(
-  state: UserVisibleRunState,
+  state: VisibleState,
   { intervention }: UserScriptEdit,
 ): CounterfactualClaim | undefined {
   if (intervention.do !== 'drop') return undefined

@@ -1,9 +1,13 @@
-import { getUserEditsUpTo, getEditInterventions, type UserScriptEdit } from '../../../core/engine/user-script-edits.ts'
+import {
+  getUserEditsUpTo,
+  getEditInterventions,
+  type UserScriptEdit,
+} from '../../../core/engine/scenario/user-edits.ts'
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
-import { ignoreScenarioError } from '../../../core/engine/scenario-errors.ts'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import { ignoreScenarioError } from '../../../core/engine/scenario/errors.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import type { Run } from '../../../runtime/run.ts'
-import { createRunDivergenceCheck, type RunDivergenceCheck } from './divergence.ts'
+import { createDivergenceCheck, type RunDivergenceCheck } from './divergence.ts'
 
 /** A run and its counterfactual: the same run without one user edit. */
 export interface CounterfactualRunPair {
@@ -19,16 +23,16 @@ export interface CounterfactualRunPair {
 const cache = new WeakMap<Run, Map<UserScriptEdit, CounterfactualRunPair | undefined>>()
 
 /** Pairs a run with the same run without the user's last edit up to `at`. `undefined` if there is no edit. */
-export function getCounterfactualPairAt(run: Run, at: Micros): CounterfactualRunPair | undefined {
+export function getRunPairAt(run: Run, at: Micros): CounterfactualRunPair | undefined {
   const edit = getUserEditsUpTo(run.plan, at).at(-1)
-  return edit && getCounterfactualPairForEdit(run, edit)
+  return edit && getRunPairForEdit(run, edit)
 }
 
 /**
  * Pairs a run with the same run without `edit`. Later edits stay in both runs. Returns `undefined` if there is no such
  * run, for example because the edit removed a fault of a server that is now gone. Cached.
  */
-export function getCounterfactualPairForEdit(run: Run, edit: UserScriptEdit): CounterfactualRunPair | undefined {
+export function getRunPairForEdit(run: Run, edit: UserScriptEdit): CounterfactualRunPair | undefined {
   const pairs = cache.get(run) ?? new Map<UserScriptEdit, CounterfactualRunPair | undefined>()
   cache.set(run, pairs)
   if (!pairs.has(edit))
@@ -49,7 +53,7 @@ function createRunPair(run: Run, edit: UserScriptEdit): CounterfactualRunPair {
   const getTargets = (part: Intervention) => (part.do === 'op' ? [part.node, part.client] : Object.values(part))
   const touched = new Set(interventions.flatMap((part) => getTargets(part).flatMap(collectStrings)))
   const createCheck = (ignored: ReadonlySet<string>) =>
-    createRunDivergenceCheck(run.timeline, without.timeline, msToMicros(intervention.atMs), ignored)
+    createDivergenceCheck(run.timeline, without.timeline, msToMicros(intervention.atMs), ignored)
   return { run, without, edit, anyNodeDiverged: createCheck(new Set()), otherNodesDiverged: createCheck(touched) }
 }
 

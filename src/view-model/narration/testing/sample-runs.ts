@@ -1,17 +1,17 @@
 import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
 import { loadProtocolById, loadProtocolFor } from '../../../content/protocol-registry.ts'
-import type { Intervention } from '../../../core/engine/interventions.ts'
-import { applyScenarioVariant } from '../../../core/engine/parse-scenario.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
 import type { RunMoment } from '../../../core/engine/timeline.ts'
 import { Run } from '../../../runtime/run.ts'
-import { openShareLink } from '../../../runtime/share-link/create-and-open-link.ts'
-import { simulateTestRunToEnd } from '../../../runtime/testing/finish-run.ts'
+import { openShareLink } from '../../../runtime/link/share-link.ts'
+import { simulateTestRunToEnd } from '../../../runtime/testing/finished-run.ts'
 
 const scenario = await loadScenario('E3')
 const protocol = await loadProtocolById(scenario.protocol)
 
 /** Simulates the default scenario without its captions. The write x = 2 is acknowledged at 4.3 s, then lost. */
-export function runDefaultScenarioForTest(script?: readonly Intervention[]): Run {
+export function runDefaultScenario(script?: readonly Intervention[]): Run {
   const { beats: _, ...opening } = applyScenarioVariant(scenario, 'opening')
   return simulateTestRunToEnd(Run.create(script ? { ...opening, script: [...script] } : opening, protocol))
 }
@@ -25,7 +25,7 @@ export async function loadLibraryRunForTest(id: string, variant?: string): Promi
   return Run.create(applied, await loadProtocolById(loaded.protocol))
 }
 
-export const runLibraryScenarioForTest = async (id: string, variant?: string): Promise<Run> =>
+export const runLibraryScenario = async (id: string, variant?: string): Promise<Run> =>
   simulateTestRunToEnd(await loadLibraryRunForTest(id, variant))
 
 /** Appends interventions to a run's script and simulates the edited run to its end. */

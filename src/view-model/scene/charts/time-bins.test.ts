@@ -7,8 +7,8 @@ import {
   stubMessageLossEvent,
   stubClientReturnEvent,
   binStubEventsByTime,
-} from './testing/trace-event-stubs.ts'
-import { runLibraryScenarioForTest } from '../../narration/testing/sample-runs.ts'
+} from '../testing/trace-event-stubs.ts'
+import { runLibraryScenario } from '../../narration/testing/sample-runs.ts'
 
 const binIndexes = (bins: TimeBinnedRunStats) => Array.from({ length: bins.lastBin + 1 }, (_, bin) => bin)
 
@@ -71,7 +71,7 @@ test('counts a call that is still open at the end of the run in the last bin', (
 })
 
 test.each(['E1', 'E3', 'F3'])('%s: counts every call and message exactly once at any bin width', async (id) => {
-  const { timeline, plan } = await runLibraryScenarioForTest(id)
+  const { timeline, plan } = await runLibraryScenario(id)
   const countKind = (kind: string) => timeline.trace.filter((event) => event.kind === kind).length
   const returnCount = timeline.trace.filter((event) => event.kind === 'return' && !event.late).length
   const callCount = timeline.trace.filter((event) => event.kind === 'call' && !event.operator).length
@@ -88,7 +88,7 @@ test.each(['E1', 'E3', 'F3'])('%s: counts every call and message exactly once at
 })
 
 test('gives the same counts incrementally, after a rewind, and in one pass', async () => {
-  const { timeline } = await runLibraryScenarioForTest('E3')
+  const { timeline } = await runLibraryScenario('E3')
   const stateAt = (at: number) => {
     const { eventCount, total, completed, open } = getTimeBinnedRunStats(timeline, timeline.momentAt(at), 100_000)
     return { eventCount, total: { ...total }, ended: completed.length, open: [...open.keys()] }

@@ -1,9 +1,9 @@
-import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
+import { partitionPoint } from '../../../lib/lists.ts'
 import type { Micros, NodeId, Op, OpOutcome } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import { messageLossReasons, type MessageLossReason, type TraceEvent } from '../../../core/engine/trace.ts'
-import { wasResponseAwaited } from '../../../core/engine/world-snapshot-types.ts'
+import { wasResponseAwaited } from '../../../core/engine/world.ts'
 
 export interface ClientCall {
   readonly op: Op
@@ -144,7 +144,7 @@ export const getCallLatency = ({ calledAt, at }: CompletedCall): Micros => at - 
 
 /** Returns the number of calls that ended at or before `until`. `calls` must be sorted by end time. */
 export const countCallsEndedBy = (calls: readonly CompletedCall[], until: Micros): number =>
-  binarySearchPartitionPoint(calls, ({ at }) => at <= until)
+  partitionPoint(calls, ({ at }) => at <= until)
 
 /** Cache of bins per timeline and bin width. Widths are round numbers, so there are few. */
 const binsByWidth = memoizeWeak((_timeline: Timeline) => new Map<Micros, TimeBinnedRunStats>())

@@ -1,16 +1,16 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { areNodesLinked } from '../link-model.ts'
-import { fitNodesToStage } from './fit-to-stage.ts'
-import { computeForcePositions, type NodeIndexPair } from './compute-force-directed-positions.ts'
+import { areNodesLinked } from '../network/link-model.ts'
+import { fitNodesToStage } from './nodes/scaling.ts'
+import { computeForcePositions, type NodeIndexPair } from './force-positions.ts'
 import { clamp, minPairDistance, type Point, type Rect } from './geometry.ts'
-import type { NodeLayoutInput } from './partition-side-columns.ts'
-import { placeRegionLabels } from './region-labels.ts'
-import { usesRingLayout } from './ring-layout-threshold.ts'
-import { getClientNameSlots } from './ring-placement.ts'
+import type { NodeLayoutInput } from './partition/columns.ts'
+import { placeRegionLabels } from './annotations/region-labels.ts'
+import { usesRingLayout } from './ring/threshold.ts'
+import { getClientNameSlots } from './ring/placement.ts'
 import { layOutSmallCluster, toPlacedNodes, type StageLayout } from './stage-layout.ts'
-import { getMaxNodeRadius, getRingLayoutElementSizes, type StageViewport } from './stage-sizes.ts'
+import { getMaxNodeRadius, getRingSizes, type StageViewport } from './stage-sizes.ts'
 
 /** The result of the force simulation for a run's initial servers. It does not depend on the stage's size. */
 const getServerPoints = memoizeWeak((nodes: RunPlan['nodes'], plan: RunPlan): ReadonlyMap<NodeId, Point> => {
@@ -67,7 +67,7 @@ export function layOutSparseTopology(
     ]),
   )
   const sizes = {
-    ...getRingLayoutElementSizes(radius, box),
+    ...getRingSizes(radius, box),
     client: Math.min(radius * 0.9, row * 0.3),
     abbreviatesNames: true,
   }

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { stubLayoutNodes } from '../testing/world-builders.ts'
 import { distance } from './geometry.ts'
 import { layOutSmallCluster, type StageLayout } from './stage-layout.ts'
-import type { NodeLayoutInput } from './partition-side-columns.ts'
+import type { NodeLayoutInput } from './partition/columns.ts'
 
 const laptop = { width: 956, height: 540, scale: 1 }
 const projector = { width: 1280, height: 430, scale: 1.6 }

@@ -1,27 +1,27 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { DrawnPartitionLine } from '../../../core/engine/interventions.ts'
-import { layOutDrawnPartition } from './hand-drawn-partition.ts'
-import type { PartitionZigzagLine } from './partition-crack-path.ts'
-import { getClientNameRect } from './node-extents.ts'
+import type { DrawnPartitionLine } from '../../../core/engine/faults/interventions.ts'
+import { layOutDrawnPartition } from './partition/drawn-line.ts'
+import type { PartitionZigzagLine } from './partition/zigzag.ts'
+import { getClientNameRect } from './nodes/extents.ts'
 import { distance, rectsOverlap, rectAround, type Point } from './geometry.ts'
-import { placeNodesInColumns, type NodePositionsAndSizes } from './place-nodes.ts'
-import { splitStageIntoColumns, type NodeLayoutInput } from './partition-side-columns.ts'
-import { placeRegionLabels, type RegionLabel } from './region-labels.ts'
-import type { RingLayoutNodeSlot } from './ring-placement.ts'
+import { placeNodesInColumns, type NodePlacement } from './nodes/placement.ts'
+import { splitStageIntoColumns, type NodeLayoutInput } from './partition/columns.ts'
+import { placeRegionLabels, type RegionLabel } from './annotations/region-labels.ts'
+import type { RingLayoutNodeSlot } from './ring/placement.ts'
 import {
   clipStoredItemsAtPartition,
   reserveSpaceAroundNodes,
-  type ReservedSpaceAroundNode,
+  type ReservedSpace,
   type PlacedNode,
-} from './reserve-space-around-nodes.ts'
+} from './nodes/reserved-space.ts'
 import { getMaxNodeRadius, type StageViewport } from './stage-sizes.ts'
-import { buildPartitionShapes, type PartitionSideArea } from './network-partition-shapes.ts'
+import { buildPartitionShapes, type PartitionSideArea } from './partition/shapes.ts'
 
 export interface StageLayout {
   readonly box: StageViewport
-  readonly sizes: NodePositionsAndSizes['sizes']
+  readonly sizes: NodePlacement['sizes']
   readonly positions: ReadonlyMap<NodeId, Point>
-  readonly slots: ReadonlyMap<NodeId, ReservedSpaceAroundNode>
+  readonly slots: ReadonlyMap<NodeId, ReservedSpace>
   readonly regionLabels: readonly RegionLabel[]
   readonly areas: readonly PartitionSideArea[]
   readonly cracks: readonly PartitionZigzagLine[]
@@ -43,7 +43,7 @@ export function layOutSmallCluster(
   box: StageViewport,
 ): StageLayout {
   const columns = splitStageIntoColumns(nodes, plannedSides, box)
-  const placeWith = (radius: number): NodePositionsAndSizes => placeNodesInColumns(nodes, columns, box, radius)
+  const placeWith = (radius: number): NodePlacement => placeNodesInColumns(nodes, columns, box, radius)
   const largest = getMaxNodeRadius(box, nodes.filter(({ client }) => !client).length)
   const spacedRadius =
     findLargestRadius((radius) => hasSpaceForMessages(placeWith(radius), nodes), MIN_RADIUS, largest) ?? MIN_RADIUS
@@ -96,16 +96,13 @@ function findLargestRadius(fits: (radius: number) => boolean, min: number, max: 
 const getHalfSize = ({ client }: PlacedNode, sizes: StageLayout['sizes']): number =>
   client ? sizes.client : sizes.radius
 
-function hasSpaceForMessages({ sizes, positions }: NodePositionsAndSizes, nodes: readonly NodeLayoutInput[]): boolean {
+function hasSpaceForMessages({ sizes, positions }: NodePlacement, nodes: readonly NodeLayoutInput[]): boolean {
   return toPlacedNodes(nodes, positions).every((a, i, all) =>
     all.slice(i + 1).every((b) => distance(a, b) > (getHalfSize(a, sizes) + getHalfSize(b, sizes)) * 1.3),
   )
 }
 
-function hasSpaceForClientNames(
-  { sizes, positions }: NodePositionsAndSizes,
-  nodes: readonly NodeLayoutInput[],
-): boolean {
+function hasSpaceForClientNames({ sizes, positions }: NodePlacement, nodes: readonly NodeLayoutInput[]): boolean {
   const bodyOf = (node: PlacedNode) => rectAround(node, getHalfSize(node, sizes), getHalfSize(node, sizes))
   return toPlacedNodes(nodes, positions).every(
     (a, _, all) => !a.client || all.every((b) => a === b || !rectsOverlap(getClientNameRect(a, sizes), bodyOf(b))),
@@ -114,13 +111,13 @@ function hasSpaceForClientNames(
 
 /** Returns true if each server has space for its stored items and text, and each client for text or a card. */
 function hasSpaceForLabels(
-  { sizes, positions }: NodePositionsAndSizes,
+  { sizes, positions }: NodePlacement,
   nodes: readonly NodeLayoutInput[],
   box: StageViewport,
 ): boolean {
   const slots = reserveSpaceAroundNodes(toPlacedNodes(nodes, positions), box, sizes)
   return nodes.every(({ id, client }) => {
-    const { text, cells, receipt } = slots.get(id) as ReservedSpaceAroundNode
+    const { text, cells, receipt } = slots.get(id) as ReservedSpace
     return client ? text.lines > 0 || receipt !== undefined : text.lines > 0 && cells.width > 0
   })
 }

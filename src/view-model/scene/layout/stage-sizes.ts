@@ -104,7 +104,7 @@ export function getStageElementSizes(radius: number, { width, scale }: StageView
 }
 
 /** Returns the element sizes for a large cluster drawn as a ring. Icons shrink less than nodes, to stay legible. */
-export function getRingLayoutElementSizes(radius: number, box: StageViewport): StageElementSizes {
+export function getRingSizes(radius: number, box: StageViewport): StageElementSizes {
   const unit = Math.max(radius / UNIT_RADIUS, MIN_UNIT * box.scale)
   return { ...getStageElementSizes(unit * UNIT_RADIUS, box), radius, client: radius * 0.9, crowded: true }
 }

@@ -3,14 +3,14 @@ import { SpaceTimeDiagramModel, getEventMarkersAroundTime } from './diagram-mode
 import { CausalCone } from './causal-cone.ts'
 import { findEventAtPoint, getLaneY, type SpaceTimeCoordinates } from './coordinates.ts'
 import { getPartitionHealTime } from '../fault-intervals.ts'
-import { describeConcurrentEvents } from './describe-concurrent-events.ts'
-import { buildTestSpaceTimeDiagram, buildTestRaftDiagram } from './testing/diagram-fixtures.ts'
+import { describeConcurrentEvents } from './concurrent-events.ts'
+import { buildTestDiagram, buildTestRaftDiagram } from '../testing/diagram-fixtures.ts'
 import { parseNodeGroups } from '../testing/world-builders.ts'
-import { runDefaultScenarioForTest } from '../../narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '../../narration/testing/sample-runs.ts'
 import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
 
-const timeline = runDefaultScenarioForTest().timeline
-const diagram = buildTestSpaceTimeDiagram(timeline)
+const timeline = runDefaultScenario().timeline
+const diagram = buildTestDiagram(timeline)
 const { trace } = diagram
 const idOf = (matches: (event: (typeof trace)[number]) => boolean): number => trace.find(matches)!.id
 /** The send event of Ana's x = 2 to S1. */

@@ -2,7 +2,7 @@ import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
 import type { MessageArrow } from './message-arrows.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 import { getCausalFuture, getCausalPast } from './happens-before.ts'
-import { getEventNode } from './event-node-and-marker-lookup.ts'
+import { getEventNode } from './drawn-events.ts'
 
 export type CausalRelation = 'itself' | 'before' | 'after' | 'concurrent'
 

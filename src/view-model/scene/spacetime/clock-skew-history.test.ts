@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { buildTestRaftDiagram } from './testing/diagram-fixtures.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { buildTestRaftDiagram } from '../testing/diagram-fixtures.ts'
 import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
 
 const ms = 1000

@@ -5,9 +5,9 @@ import {
   withClockDrift,
   withClockOffset,
   type NodeClock,
-} from '../../../core/engine/node-clock.ts'
+} from '../../../core/engine/nodes/clock.ts'
 import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 
 /** A node's clock settings from time `at` onward. */

@@ -1,20 +1,15 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
 import { plural } from '../../../lib/format-text.ts'
-import { formatList } from '../format-names-and-times.ts'
+import { formatList } from '../text/format.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
-import {
-  findNamedSpaceTimeEvent,
-  getNamedSpaceTimeEvents,
-  getSentMessageName,
-  type NamedSpaceTimeEvent,
-} from './named-textbook-events.ts'
+import { findNamedEvent, getNamedEvents, getSentMessageName, type NamedEvent } from './named-events.ts'
 
 /** A cut of the space-time diagram: the number of named events that it contains on each lane. */
 export type SpaceTimeCut = Readonly<Record<NodeId, number>>
 
 /** Returns the cut just after the events with these names. It contains all events of a lane that has none of them. */
 export function getCutAfterEvents(diagram: SpaceTimeDiagramModel, names: readonly string[]): SpaceTimeCut {
-  const { byLane } = getNamedSpaceTimeEvents(diagram)
+  const { byLane } = getNamedEvents(diagram)
   return Object.fromEntries(
     diagram.lanes.map((node) => {
       const lane = byLane.get(node) ?? []
@@ -35,13 +30,12 @@ export function findMessagesCrossingCut(
   diagram: SpaceTimeDiagramModel,
   cut: SpaceTimeCut,
 ): readonly MessageCrossingCut[] {
-  const isInside = (event: NamedSpaceTimeEvent | undefined) =>
-    event !== undefined && event.index < (cut[event.node] ?? 0)
+  const isInside = (event: NamedEvent | undefined) => event !== undefined && event.index < (cut[event.node] ?? 0)
   return diagram.arrows.between(0, Infinity).flatMap(({ id, end }): MessageCrossingCut[] => {
-    const send = findNamedSpaceTimeEvent(diagram, id)
+    const send = findNamedEvent(diagram, id)
     // A marker is not part of the computation, even if it is sent in the same step as an event.
     if (!send || id < send.id) return []
-    const receive = end?.outcome === 'arrived' ? findNamedSpaceTimeEvent(diagram, end.id) : undefined
+    const receive = end?.outcome === 'arrived' ? findNamedEvent(diagram, end.id) : undefined
     if (isInside(send) === isInside(receive)) return []
     const message = getSentMessageName(diagram, id)
     if (isInside(send)) return [{ id, kind: end && !receive ? 'lost' : 'inTransit', text: message }]

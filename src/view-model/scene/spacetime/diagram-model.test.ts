@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { SpaceTimeDiagramModel, getSpaceTimeDiagramModel } from './diagram-model.ts'
-import { buildTestSpaceTimeDiagram, buildTestRaftDiagram } from './testing/diagram-fixtures.ts'
-import { runDefaultScenarioForTest } from '../../narration/testing/sample-runs.ts'
+import { SpaceTimeDiagramModel, getSpaceTimeDiagram } from './diagram-model.ts'
+import { buildTestDiagram, buildTestRaftDiagram } from '../testing/diagram-fixtures.ts'
+import { runDefaultScenario } from '../../narration/testing/sample-runs.ts'
 import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
 
 test('builds the same model incrementally as in one pass', () => {
-  const timeline = runDefaultScenarioForTest().timeline
-  const full = buildTestSpaceTimeDiagram(timeline)
+  const timeline = runDefaultScenario().timeline
+  const full = buildTestDiagram(timeline)
   const incremental = new SpaceTimeDiagramModel(timeline)
   for (let step = 0; step < timeline.frontier.step; step += 7) incremental.advance(timeline.momentOfStep(step))
   incremental.advance(timeline.frontier)
@@ -16,7 +16,7 @@ test('builds the same model incrementally as in one pass', () => {
 })
 
 test('contains no events after the given moment, even if they are already simulated', () => {
-  const timeline = runDefaultScenarioForTest().timeline
+  const timeline = runDefaultScenario().timeline
   const diagram = new SpaceTimeDiagramModel(timeline)
   diagram.advance(timeline.momentAt(4_000_000))
   expect(diagram.order.size).toBe(timeline.traceCount(timeline.momentAt(4_000_000)))
@@ -26,11 +26,11 @@ test('contains no events after the given moment, even if they are already simula
 })
 
 test('rebuilds the model when the moment moves backward', () => {
-  const timeline = runDefaultScenarioForTest().timeline
+  const timeline = runDefaultScenario().timeline
   const [early, late] = [timeline.momentAt(3_000_000), timeline.momentAt(6_000_000)]
-  const first = getSpaceTimeDiagramModel(timeline, late)
-  expect(getSpaceTimeDiagramModel(timeline, late)).toBe(first)
-  expect(getSpaceTimeDiagramModel(timeline, early)).not.toBe(first)
+  const first = getSpaceTimeDiagram(timeline, late)
+  expect(getSpaceTimeDiagram(timeline, late)).toBe(first)
+  expect(getSpaceTimeDiagram(timeline, early)).not.toBe(first)
 })
 
 test('adds a lane for a node added at run time', () => {

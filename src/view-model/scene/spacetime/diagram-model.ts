@@ -1,14 +1,14 @@
-import { binarySearchPartitionPoint, groupBy } from '../../../lib/lists.ts'
+import { partitionPoint, groupBy } from '../../../lib/lists.ts'
 import type { NodeId, Micros } from '../../../core/engine/protocol.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import { getRoleChanges, type RoleChange } from '../../../core/engine/role-history.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { getRoleChanges, type RoleChange } from '../../../core/engine/run/role-history.ts'
 import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { MessageArrowIndex } from './message-arrows.ts'
 import { ClockSkewOverTime } from './clock-skew-history.ts'
 import { HappensBeforeRelation } from './happens-before.ts'
-import { hasSpaceTimeMarker, getEventNode } from './event-node-and-marker-lookup.ts'
-import { getFaultIntervals, getPartitionIntervals, type NetworkPartitionInterval } from '../fault-intervals.ts'
+import { hasSpaceTimeMarker, getEventNode } from './drawn-events.ts'
+import { getFaultIntervals, getPartitionIntervals, type PartitionInterval } from '../fault-intervals.ts'
 
 /** An event that is drawn as a symbol on a node's row (its lane) of the space-time diagram. */
 export interface SpaceTimeEventMarker {
@@ -52,7 +52,7 @@ export class SpaceTimeDiagramModel {
   }
 
   /** The intervals of partitions and cut links. The same array until a fault starts or ends. */
-  get partitions(): readonly NetworkPartitionInterval[] {
+  get partitions(): readonly PartitionInterval[] {
     return getPartitionIntervals(getFaultIntervals(this.timeline, this.order.size))
   }
 
@@ -92,14 +92,14 @@ export class SpaceTimeDiagramModel {
   }
 
   private firstMarkIndex(at: number): number {
-    return binarySearchPartitionPoint(this.marks, ({ event }) => event.at < at)
+    return partitionPoint(this.marks, ({ event }) => event.at < at)
   }
 }
 
 const diagrams = new WeakMap<Timeline, SpaceTimeDiagramModel>()
 
 /** Returns the cached diagram of a run, advanced toward `moment`. Starts over if `moment` has moved backward. */
-export function getSpaceTimeDiagramModel(timeline: Timeline, moment: RunMoment): SpaceTimeDiagramModel {
+export function getSpaceTimeDiagram(timeline: Timeline, moment: RunMoment): SpaceTimeDiagramModel {
   const cached = diagrams.get(timeline)
   const diagram = cached && cached.step <= moment.step ? cached : new SpaceTimeDiagramModel(timeline)
   diagrams.set(timeline, diagram)
@@ -107,10 +107,8 @@ export function getSpaceTimeDiagramModel(timeline: Timeline, moment: RunMoment):
   return diagram
 }
 
-export const getSpaceTimeEventMarkers = (
-  diagram: SpaceTimeDiagramModel,
-  node: string,
-): readonly SpaceTimeEventMarker[] => diagram.marksBetween(0, Infinity).filter((mark) => mark.node === node)
+export const getEventMarkers = (diagram: SpaceTimeDiagramModel, node: string): readonly SpaceTimeEventMarker[] =>
+  diagram.marksBetween(0, Infinity).filter((mark) => mark.node === node)
 
 /** Returns the event in `marks` that is closest in time to `at`, or `undefined` if there are none. */
 export const findNearestEventMarker = (

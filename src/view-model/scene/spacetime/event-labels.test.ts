@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { runLibraryScenarioForTest } from '../../narration/testing/sample-runs.ts'
-import { getProtocolNoteLabel, getSpaceTimeEventLabel, isRoutineTimer } from './event-labels.ts'
+import { runLibraryScenario } from '../../narration/testing/sample-runs.ts'
+import { getProtocolNoteLabel, getEventLabel, isRoutineTimer } from './event-labels.ts'
 
-const { timeline } = await runLibraryScenarioForTest('F2')
+const { timeline } = await runLibraryScenario('F2')
 
 test('labels elections and votes, but not heartbeat timers', () => {
-  const labels = timeline.trace.map((event) => getSpaceTimeEventLabel(event, timeline))
+  const labels = timeline.trace.map((event) => getEventLabel(event, timeline))
   expect(labels).toEqual(expect.arrayContaining(['election timeout', 'S2 votes for S1 in term 1']))
   const lastTimer = timeline.trace.findLast(({ kind }) => kind === 'timer')
   expect(lastTimer && isRoutineTimer(lastTimer, timeline)).toBe(true)
@@ -16,5 +16,5 @@ test('a protocol with lane labels labels only those notes, with names for ids', 
   const vote = timeline.trace.find((event) => event.kind === 'note' && event.note === 'voteGranted')
   const protocol = { ...timeline.plan.protocol, laneLabels: { voteGranted: '{node} votes' } }
   const source = { plan: { ...timeline.plan, protocol }, trace: timeline.trace }
-  expect(vote && [getProtocolNoteLabel(vote, source), getSpaceTimeEventLabel(vote, source)]).toEqual(['S2 votes', ''])
+  expect(vote && [getProtocolNoteLabel(vote, source), getEventLabel(vote, source)]).toEqual(['S2 votes', ''])
 })

@@ -1,8 +1,8 @@
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
 import { isSignificantEvent, type TraceEvent } from '../../../core/engine/trace.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { fillProtocolNoteTemplate, humanizeIdsAndTimes, narrateEvent } from '../narrate-events.ts'
-import { getStatechartEventLabel } from '../format-names-and-times.ts'
+import { fillNoteTemplate, humanizeIdsAndTimes, narrateEvent } from '../text/event-sentences.ts'
+import { getStatechartEventLabel } from '../text/format.ts'
 import { getMessageLabel } from '../protocol-view-cache.ts'
 
 interface TraceSource {
@@ -33,11 +33,11 @@ const getNoteLabel = memoizeWeak((note: TraceEvent, source: TraceSource): string
 /** Returns the protocol's own label for a note, from `laneLabels`. Empty for any other event. */
 export const getProtocolNoteLabel = memoizeWeak((event: TraceEvent, { plan }: TraceSource): string => {
   if (event.kind !== 'note') return ''
-  return humanizeIdsAndTimes(fillProtocolNoteTemplate(plan.protocol.laneLabels?.[event.note] ?? '', event), plan)
+  return humanizeIdsAndTimes(fillNoteTemplate(plan.protocol.laneLabels?.[event.note] ?? '', event), plan)
 })
 
 /** Returns a few words for an event's symbol. Empty if an arrow or the lane's own label already names the event. */
-export function getSpaceTimeEventLabel(event: TraceEvent, source: TraceSource): string {
+export function getEventLabel(event: TraceEvent, source: TraceSource): string {
   // A protocol with `laneLabels` has chosen which of its notes get a label.
   if (event.kind === 'note') return source.plan.protocol.laneLabels ? '' : getNoteLabel(event, source)
   if (event.kind !== 'timer' || isRoutineTimer(event, source) || source.plan.scenario.stage?.diagram) return ''

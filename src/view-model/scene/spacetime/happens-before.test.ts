@@ -7,7 +7,7 @@ import { Run } from '../../../runtime/run.ts'
 import { scenario as e3 } from '../../../content/scenarios/e3-write-concern.ts'
 import { scenario as f1 } from '../../../content/scenarios/f1-raft-leader-election.ts'
 import { getCausalFuture, HappensBeforeRelation, getCausalPast } from './happens-before.ts'
-import { getEventNode } from './event-node-and-marker-lookup.ts'
+import { getEventNode } from './drawn-events.ts'
 
 /** Computes each event's past by brute force: the transitive closure of same-node, cause and send-to-loss edges. */
 function closure({ plan }: Run, trace: readonly TraceEvent[]): readonly ReadonlySet<number>[] {

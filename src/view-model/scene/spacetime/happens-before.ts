@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../core/engine/protocol.ts'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
-import { isSameMessageId } from '../packet-model.ts'
-import { getEventNode, isSendFromReplayFault } from './event-node-and-marker-lookup.ts'
+import { isSameMessageId } from '../network/packet-model.ts'
+import { getEventNode, isSendFromReplayFault } from './drawn-events.ts'
 
 /**
  * The happens-before relation (Lamport, CACM 21(7), 1978). An event follows the previous event on its node, and its

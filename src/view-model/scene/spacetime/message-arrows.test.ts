@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
 import type { TraceEvent } from '../../../core/engine/trace.ts'
 import { getCausalPast, HappensBeforeRelation } from './happens-before.ts'
 import { getMessageArrowPath, MessageArrowIndex, type MessageArrow } from './message-arrows.ts'
-import { buildTestSpaceTimeDiagram, buildTestRaftDiagram } from './testing/diagram-fixtures.ts'
-import { runDefaultScenarioForTest } from '../../narration/testing/sample-runs.ts'
+import { buildTestDiagram, buildTestRaftDiagram } from '../testing/diagram-fixtures.ts'
+import { runDefaultScenario } from '../../narration/testing/sample-runs.ts'
 import { protocol as raft } from '../../../content/protocols/raft/protocol.ts'
 
 const elect: Intervention = { atMs: 20, do: 'timeout', node: 'n1', timer: 'election' }
@@ -62,7 +62,7 @@ describe('getMessageArrowPath', () => {
 })
 
 test('finds all messages in flight during a time range', () => {
-  const { arrows } = buildTestSpaceTimeDiagram(runDefaultScenarioForTest().timeline)
+  const { arrows } = buildTestDiagram(runDefaultScenario().timeline)
   const all = arrows.between(0, Infinity)
   expect(all.length).toBeGreaterThan(100)
   for (let ms = 0; ms < 12_000; ms += 130) {

@@ -1,10 +1,10 @@
-import { binarySearchPartitionPoint } from '../../../lib/lists.ts'
+import { partitionPoint } from '../../../lib/lists.ts'
 import type { Message, Micros } from '../../../core/engine/protocol.ts'
-import type { InterventionOf } from '../../../core/engine/interventions.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
-import { isSameMessageId } from '../packet-model.ts'
+import type { InterventionOf } from '../../../core/engine/faults/interventions.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { isSameMessageId } from '../network/packet-model.ts'
 import type { MessageId, MessageLossReason, TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
-import { isSendFromReplayFault } from './event-node-and-marker-lookup.ts'
+import { isSendFromReplayFault } from './drawn-events.ts'
 
 export interface MessageArrow {
   /** Trace id of the send event. */
@@ -103,8 +103,8 @@ export class MessageArrowIndex {
 
   /** Returns the messages that are in flight at any time between `from` and `to`. */
   between(from: Micros, to: Micros): readonly MessageArrow[] {
-    const firstRecent = binarySearchPartitionPoint(this.tracedAt, (at) => at < from - this.maxDuration)
-    const firstLater = binarySearchPartitionPoint(this.tracedAt, (at) => at <= to)
+    const firstRecent = partitionPoint(this.tracedAt, (at) => at < from - this.maxDuration)
+    const firstLater = partitionPoint(this.tracedAt, (at) => at <= to)
     return [
       ...this.all.slice(Math.min(firstRecent, this.oldestOpen()), firstLater),
       ...this.replayed.flatMap((i) => (i >= firstLater && this.all[i]) || []),

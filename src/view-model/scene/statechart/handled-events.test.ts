@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { loadProtocolById } from '../../../content/protocol-registry.ts'
 import { clusterTestScenario } from '../../../content/protocols/testing/scenario-builders.ts'
 import { scenarioIds } from '../../../content/scenario-registry.ts'
-import type { Scenario } from '../../../core/engine/scenario-schema.ts'
-import { getTransitionExitsAndEntries } from '../../../core/engine/statechart/traversal.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { getExitsAndEntries } from '../../../core/engine/statechart/traversal.ts'
 import type { TraceEventOf } from '../../../core/engine/trace.ts'
-import { buildStatechartModel, formatTransitionTrigger, findStatechartTransition } from './statechart-model.ts'
+import { buildStatechartModel, formatTransitionTrigger, findStatechartTransition } from './model.ts'
 import { Run } from '../../../runtime/run.ts'
 import { getRecentStatechartEvents } from './handled-events.ts'
 import { loadLibraryRunForTest } from '../../narration/testing/sample-runs.ts'
@@ -110,8 +110,6 @@ test.each(scenarioIds)("%s: the reported transitions end in the node's actual st
     // A transition without a target stays in the current state, even if a parent state defines it.
     const edges = getRecentStatechartEvents(timeline, moment, event.node).change?.edges
     const last = edges?.findLast(({ target }) => target !== undefined)
-    expect(last && getTransitionExitsAndEntries(last.source, last).to.id, `${event.node} at ${event.at}`).toBe(
-      nodeState.leaf.id,
-    )
+    expect(last && getExitsAndEntries(last.source, last).to.id, `${event.node} at ${event.at}`).toBe(nodeState.leaf.id)
   }
 })

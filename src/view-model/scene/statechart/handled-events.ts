@@ -1,22 +1,22 @@
 import type { NodeMachine, NodeId } from '../../../core/engine/protocol.ts'
 import { memoizeWeak } from '../../../lib/memoize.ts'
-import { compileStatechart } from '../../../core/engine/compile-statechart.ts'
-import type { DispatchedEvent } from '../../../core/engine/simulation-state.ts'
+import { compileStatechart } from '../../../core/engine/statechart/compiler.ts'
+import type { DispatchedEvent } from '../../../core/engine/run/simulation-state.ts'
 import type { XStateTransitionDef } from '../../../core/engine/statechart/traversal.ts'
 import type { Timeline, RunMoment } from '../../../core/engine/timeline.ts'
 import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
 
 interface RecentEvents {
   /** The last event that the node handled since it last started. */
-  readonly last: HandledStatechartEvent | undefined
+  readonly last: HandledEvent | undefined
   /** The last event that changed or re-entered a state. */
-  readonly change: HandledStatechartEvent | undefined
+  readonly change: HandledEvent | undefined
 }
 
 /** Returns the events that explain a node's state at `moment`: the last one handled, and the last state change. */
 export function getRecentStatechartEvents(timeline: Timeline, moment: RunMoment, node: NodeId): RecentEvents {
   const { trace } = timeline
-  let last: HandledStatechartEvent | undefined
+  let last: HandledEvent | undefined
   for (let id = timeline.traceCount(moment) - 1; id >= 0; id--) {
     const event = trace[id]
     if (!event || event.kind === 'script' || event.node !== node) continue
@@ -49,7 +49,7 @@ interface GuardResult {
 }
 
 /** The transitions and guards that a state machine went through for one event. */
-export interface HandledStatechartEvent {
+export interface HandledEvent {
   readonly event: MachineEvent
   /** The event type as the machine names it. */
   readonly type: string
@@ -73,7 +73,7 @@ const getTracingStepper = memoizeWeak((machine: NodeMachine) => {
 })
 
 /** Replays the run up to an event, to find the transitions that the event triggered. */
-const replayEvent = memoizeWeak((event: MachineEvent, timeline: Timeline): HandledStatechartEvent => {
+const replayEvent = memoizeWeak((event: MachineEvent, timeline: Timeline): HandledEvent => {
   const type = getEventType(event)
   let handled: DispatchedEvent | undefined
   const replay = timeline.replayFrom(event.step - 1, (dispatched) => {

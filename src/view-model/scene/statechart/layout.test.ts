@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { loadProtocolById, protocolIds } from '../../../content/protocol-registry.ts'
 import { nestedTestStatechart } from '../../../core/engine/testing/nested-machine.ts'
-import { getTransitionArrowLabelLines, getTransitionLabel, wrapWords } from './transition-arrows.ts'
-import { buildStatechartModel } from './statechart-model.ts'
+import { getArrowLabelLines, getTransitionLabel, wrapWords } from './transition-arrows.ts'
+import { buildStatechartModel } from './model.ts'
 import type { StatechartBox } from './geometry.ts'
 import { layOutStatechart, statechartPixelSizes } from './layout.ts'
 
@@ -86,7 +86,7 @@ describe.each(machines)('%s', (_name, machine, protocol) => {
     for (const { arrow, label, points } of arrows) {
       expect(points.length).toBeGreaterThan(1)
       for (const lines of [
-        getTransitionArrowLabelLines(arrow, maxChars),
+        getArrowLabelLines(arrow, maxChars),
         ...arrow.transitions.map((transition) => wrapWords(getTransitionLabel(transition), maxChars)),
       ]) {
         expect(lines.length * statechartPixelSizes.lineHeight).toBeLessThanOrEqual(label.height)
@@ -112,7 +112,7 @@ test('labels an arrow with its event and guard, or with all its events and share
   const { arrows } = layOutStatechart(buildStatechartModel(server))
   const labelOf = (from: string, to: string) => {
     const drawn = arrows.find(({ arrow }) => arrow.from === `raft.${from}` && arrow.to === `raft.${to}`)
-    return drawn && getTransitionArrowLabelLines(drawn.arrow, 100)
+    return drawn && getArrowLabelLines(drawn.arrow, 100)
   }
   expect(labelOf('follower', 'preCandidate')).toEqual(['election timeout', '[pre-vote enabled]'])
   expect(labelOf('candidate', 'leader')).toEqual(['[has majority]'])

@@ -1,12 +1,12 @@
 import { Graph, layout, type EdgeLabel, type GraphLabel, type NodeLabel } from '@dagrejs/dagre'
 import {
   buildTransitionArrows,
-  getTransitionArrowLabelLines,
+  getArrowLabelLines,
   getTransitionLabel,
   wrapWords,
   type TransitionArrow,
 } from './transition-arrows.ts'
-import type { StatechartState, DrawableStatechart } from './statechart-model.ts'
+import type { StatechartState, DrawableStatechart } from './model.ts'
 import { translatePoint, type StatechartBox } from './geometry.ts'
 import type { Point } from '../layout/geometry.ts'
 
@@ -169,7 +169,7 @@ function getStateSize(
 /** Returns a label size that fits every text the arrow can show. */
 function getLabelSize(arrow: TransitionArrow, maxChars: number): EdgeLabel {
   const texts = [
-    getTransitionArrowLabelLines(arrow, maxChars),
+    getArrowLabelLines(arrow, maxChars),
     ...arrow.transitions.map((transition) => wrapWords(getTransitionLabel(transition), maxChars)),
   ]
   return {

@@ -1,4 +1,4 @@
-import { getStateAndAncestors, type DrawableStatechart, type DrawableTransition } from './statechart-model.ts'
+import { getStateAndAncestors, type DrawableStatechart, type DrawableTransition } from './model.ts'
 
 /**
  * An arrow in a statechart drawing. It stands for all transitions between two sibling states, including those into
@@ -48,7 +48,7 @@ export const getTransitionLabel = ({ event, guard, otherwise }: DrawableTransiti
   event ?? `[${guard ?? (otherwise ? 'else' : 'immediately')}]`
 
 /** Returns an arrow's label: each event with its guard. Several events with the same guard are listed as that guard. */
-export function getTransitionArrowLabelLines({ transitions }: TransitionArrow, maxChars: number): readonly string[] {
+export function getArrowLabelLines({ transitions }: TransitionArrow, maxChars: number): readonly string[] {
   const labels = transitions.map((transition) => {
     const { event, guard } = transition
     const isShared = transitions.some((other) => other.guard === guard && other.event !== event)

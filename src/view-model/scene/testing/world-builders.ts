@@ -6,17 +6,12 @@ import type {
   MessageLabel,
   Protocol,
 } from '../../../core/engine/protocol.ts'
-import { NO_ON_OFF_NODE_FAULTS } from '../../../core/engine/interventions.ts'
-import type { RunPlan } from '../../../core/engine/run-plan.ts'
+import { NO_ON_OFF_NODE_FAULTS } from '../../../core/engine/faults/interventions.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
 import type { MessageId, MessageLossReason } from '../../../core/engine/trace.ts'
-import type {
-  InFlightMessage,
-  FaultyLinkSnapshot,
-  NodeSnapshot,
-  WorldSnapshot,
-} from '../../../core/engine/world-snapshot-types.ts'
-import type { UndeliveredMessageEvent } from '../undelivered-markers.ts'
-import type { NodeLayoutInput } from '../layout/partition-side-columns.ts'
+import type { InFlightMessage, FaultyLinkSnapshot, NodeSnapshot, WorldSnapshot } from '../../../core/engine/world.ts'
+import type { UndeliveredEvent } from '../network/undelivered-markers.ts'
+import type { NodeLayoutInput } from '../layout/partition/columns.ts'
 
 // Builders for stub worlds in tests. A node's context holds its view, and a message is its own label.
 
@@ -84,8 +79,8 @@ export const stubUndeliveredEvent = (
   to: string,
   atMs: number,
   why: MessageLossReason,
-  overrides: Partial<UndeliveredMessageEvent> = {},
-): UndeliveredMessageEvent => ({
+  overrides: Partial<UndeliveredEvent> = {},
+): UndeliveredEvent => ({
   id: 0,
   at: ms(atMs),
   step: 1,

@@ -1,5 +1,5 @@
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { broadcastSettingCombinations } from './broadcast-settings.ts'
+import { settingCombinations } from './broadcast-settings.ts'
 
 const workload = [
   { atMs: 10, node: 'n2', op: 'reply', key: 'a', value: 'b' },
@@ -8,5 +8,5 @@ const workload = [
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'M8', variant: 'fixed', untilMs: 2000 },
-  extraRuns: broadcastSettingCombinations.map((knobs) => ({ knobs, workload, network: { duplicatePct: 30 } })),
+  extraRuns: settingCombinations.map((knobs) => ({ knobs, workload, network: { duplicatePct: 30 } })),
 }

@@ -1,5 +1,5 @@
-import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { makeByzantineAt } from '../../testing/intervention-builders.ts'
 
 export const traitorTestFault = (node: string, strategy = 'manual'): Intervention => makeByzantineAt(0, node, strategy)
@@ -19,7 +19,7 @@ export function traitorOrderTestFault(path: string, value: string, to: string, a
 }
 
 /** Returns the fields of one agreement among `nodes` generals, in which the commander orders an attack. */
-export const createGeneralsTestScenario = (
+export const createGeneralsScenario = (
   algorithm: 'oral' | 'signed',
   nodes: number,
   m: number,

@@ -1,16 +1,16 @@
 import { crashAndRestart } from '../../testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { createGeneralsTestScenario, traitorTestFault, traitorOrderTestFault } from './generals-scenario.ts'
+import { createGeneralsScenario, traitorTestFault, traitorOrderTestFault } from './generals-scenario.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'Q1', variant: 'fixed', untilMs: 300 },
   extraRuns: [
     {
-      ...createGeneralsTestScenario('oral', 4, 2),
+      ...createGeneralsScenario('oral', 4, 2),
       rulesOff: ['majority-at-every-level'],
       network: { duplicatePct: 100 },
     },
-    createGeneralsTestScenario(
+    createGeneralsScenario(
       'oral',
       4,
       1,

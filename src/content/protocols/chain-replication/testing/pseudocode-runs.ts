@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
 
 /** n1 is the master. The middle server crashes before it receives the second update, and later rejoins as the tail. */

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
 
 /** Concurrent counter updates, and an add that wins over a concurrent remove. Then n3 loses its disk. */

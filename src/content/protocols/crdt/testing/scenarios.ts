@@ -1,5 +1,5 @@
 import type { Value } from '../../../../core/engine/protocol.ts'
-import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { partitionNetworkAt } from '../../testing/intervention-builders.ts'
@@ -17,7 +17,7 @@ export function crdtTestClientOp(atMs: number, n: number, op: string, value?: Va
 }
 
 /** Returns a partition that leaves each replica connected only to its own client. */
-export const isolateReplicasTestFault = (atMs: number): Scenario['script'][number] =>
+export const isolateReplicasAt = (atMs: number): Scenario['script'][number] =>
   partitionNetworkAt(atMs, 'n1 c1', 'n2 c2', 'n3 c3')
 
 class CrdtRun extends TestRun<State> {

@@ -1,4 +1,4 @@
-import { createRunPlan } from '../../../../core/engine/run-plan.ts'
+import { createRunPlan } from '../../../../core/engine/plan.ts'
 import type { WaivedChecksGetter } from '../../testing/waived-checks.ts'
 import { protocol } from '../protocol.ts'
 

@@ -1,14 +1,14 @@
-import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 
 export const electCommandsAt = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
   nodes.map((node) => ({ atMs, do: 'op', node, op: 'elect' }))
 
-export const suspectCoordinatorCommandsAt = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
+export const suspectCoordinatorAt = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
   nodes.map((node) => ({ atMs, do: 'op', node, op: 'detect' }))
 
 /** Returns the fields of an election among `nodes` nodes that are 10 ms apart. */
-export const createElectionTestScenario = (
+export const createElectionScenario = (
   nodes: number,
   knobs: NonNullable<Scenario['knobs']>,
   ...script: readonly (Intervention | readonly Intervention[])[]

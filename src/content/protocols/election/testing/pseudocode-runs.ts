@@ -1,21 +1,16 @@
 import { crashAndRestart, healAt, partitionNetworkAt } from '../../testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { createElectionTestScenario, electCommandsAt } from './election-scenario.ts'
+import { createElectionScenario, electCommandsAt } from './election-scenario.ts'
 
 const skipping = { skipCrashed: true, discardSuspected: true }
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'N10', variant: 'fixed', untilMs: 200 },
   extraRuns: [
-    createElectionTestScenario(1, {}, electCommandsAt(0, 'n1')),
-    createElectionTestScenario(4, skipping, crashAndRestart(0, 'n2', 500), electCommandsAt(1, 'n1', 'n1')),
-    createElectionTestScenario(
-      3,
-      { algorithm: 'bully' },
-      electCommandsAt(0, 'n1', 'n1'),
-      crashAndRestart(100, 'n3', 200),
-    ),
-    createElectionTestScenario(
+    createElectionScenario(1, {}, electCommandsAt(0, 'n1')),
+    createElectionScenario(4, skipping, crashAndRestart(0, 'n2', 500), electCommandsAt(1, 'n1', 'n1')),
+    createElectionScenario(3, { algorithm: 'bully' }, electCommandsAt(0, 'n1', 'n1'), crashAndRestart(100, 'n3', 200)),
+    createElectionScenario(
       3,
       { algorithm: 'bully', detection: 'heartbeat' },
       { atMs: 0, do: 'lossy', from: 'n3', to: 'n2', pct: 100 },

@@ -1,4 +1,4 @@
-import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { runTestScenario, type TestRun } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
@@ -12,10 +12,10 @@ const base: Partial<Scenario> = {
   endMs: 8000,
 }
 
-export const lockServiceTestScenario = (overrides: Partial<Scenario>) => clusterTestScenario(protocol, base, overrides)
+export const lockScenario = (overrides: Partial<Scenario>) => clusterTestScenario(protocol, base, overrides)
 
-export const runLockServiceTestScenario = (overrides: Partial<Scenario>): TestRun =>
-  runTestScenario(lockServiceTestScenario(overrides), protocol)
+export const runLockScenario = (overrides: Partial<Scenario>): TestRun =>
+  runTestScenario(lockScenario(overrides), protocol)
 
 export function fileEditTestOp(atMs: number, clientNumber: number, value: string): WorkloadOpSpec {
   return { atMs, client: `c${clientNumber}`, op: 'edit', key: 'file', value }

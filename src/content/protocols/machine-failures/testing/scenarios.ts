@@ -1,12 +1,12 @@
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
-import type { KeyedRng } from '../../../../core/engine/keyed-rng.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
+import type { KeyedRng } from '../../../../core/engine/primitives/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../../testing/random-faults.ts'
 
 export const MS_PER_MODEL_YEAR = 365_250
 
-export const fiveRackYearTestScenario: Partial<Scenario> = { nodes: 5, clients: 0, endMs: MS_PER_MODEL_YEAR }
+export const fiveRackScenario: Partial<Scenario> = { nodes: 5, clients: 0, endMs: MS_PER_MODEL_YEAR }
 
-export const frequentRackFailureOverrides = ({ seed }: KeyedRng): RandomScenarioOverrides => ({
+export const frequentFailures = ({ seed }: KeyedRng): RandomScenarioOverrides => ({
   nodes: 3,
   untilMs: 4000,
   endMs: 12_000,

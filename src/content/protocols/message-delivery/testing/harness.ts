@@ -1,7 +1,7 @@
-import { chunkedListSlice } from '../../../../core/engine/chunked-list.ts'
+import { chunkedListSlice } from '../../../../core/engine/primitives/chunked-list.ts'
 import type { Value } from '../../../../core/engine/protocol.ts'
-import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
@@ -11,7 +11,7 @@ import type { ServerState } from '../server.ts'
 export const deliveryTestScenario = (overrides: Partial<Scenario> = {}): Scenario =>
   clusterTestScenario(protocol, { nodes: 1, network: { clientDelayMs: [10, 10] } }, overrides)
 
-export const runDeliveryTestScenario = (overrides?: Partial<Scenario>): DeliveryTestRun =>
+export const runDeliveryScenario = (overrides?: Partial<Scenario>): DeliveryTestRun =>
   new DeliveryTestRun(runTestScenario(deliveryTestScenario(overrides), protocol).timeline)
 
 export const THREE_TEST_SEND_OPS: readonly WorkloadOpSpec[] = [
@@ -23,7 +23,7 @@ export const THREE_TEST_SEND_OPS: readonly WorkloadOpSpec[] = [
 export const TEST_CHARGE_OP: WorkloadOpSpec = { atMs: 100, op: 'charge', key: 'ana', value: 100 }
 
 /** Drops the `nth` message from the client or, with `fromServer`, from the server. */
-export const dropNthMessageTestFault = (nth: number, fromServer = false): Intervention => ({
+export const dropNthMessage = (nth: number, fromServer = false): Intervention => ({
   atMs: 0,
   do: 'drop',
   from: fromServer ? 'n1' : 'c1',

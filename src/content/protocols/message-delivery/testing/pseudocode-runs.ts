@@ -1,6 +1,6 @@
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { dropNthMessageTestFault } from './harness.ts'
+import { dropNthMessage } from './harness.ts'
 
 /** The response to a charge is lost, and so is the first of three messages. */
 const withLosses = (knobs: Scenario['knobs'], rulesOff: readonly string[] = []): Partial<Scenario> => ({
@@ -13,7 +13,7 @@ const withLosses = (knobs: Scenario['knobs'], rulesOff: readonly string[] = []):
     ...[1, 2, 3].map((n) => ({ atMs: 200 + 10 * n, op: 'send', value: `m${n}` })),
     { atMs: 500, op: 'charge', key: 'ana', value: 50 },
   ],
-  script: [dropNthMessageTestFault(1, true), dropNthMessageTestFault(3)],
+  script: [dropNthMessage(1, true), dropNthMessage(3)],
 })
 
 export const pseudocodeRuns: PseudocodeTestRuns = {

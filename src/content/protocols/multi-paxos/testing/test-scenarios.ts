@@ -1,4 +1,4 @@
-import type { Scenario, WorkloadOpSpec } from '../../../../core/engine/scenario-schema.ts'
+import type { Scenario, WorkloadOpSpec } from '../../../../core/engine/scenario/schema.ts'
 import { crashAt, cutLinkAt, fireTimerAt } from '../../testing/intervention-builders.ts'
 import { workloadWriteOp } from '../../testing/scenario-builders.ts'
 

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
 import { protocol } from '../protocol.ts'
 

@@ -1,15 +1,15 @@
-import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import * as shared from '../../testing/scenario-builders.ts'
 import { protocol, type State } from '../protocol.ts'
 import { formatVersionClock, formatValue } from '../versions.ts'
 
 /** Returns a scenario with two servers and two clients. */
-export const multiWriterTestScenario = (overrides: Partial<Scenario>): Scenario =>
+export const registerScenario = (overrides: Partial<Scenario>): Scenario =>
   shared.clusterTestScenario(protocol, { nodes: 2, clients: 2 }, overrides)
 
-export const runRegisterTestScenario = (overrides: Partial<Scenario>): RegisterRun =>
-  new RegisterRun(runTestScenario(multiWriterTestScenario(overrides), protocol).timeline)
+export const runRegisterScenario = (overrides: Partial<Scenario>): RegisterRun =>
+  new RegisterRun(runTestScenario(registerScenario(overrides), protocol).timeline)
 
 /** Returns a write operation. By default, c1 writes to n1 and c2 writes to any other server. */
 export const testRegisterWriteOp = (

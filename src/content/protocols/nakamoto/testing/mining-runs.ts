@@ -1,5 +1,5 @@
-import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { fireTimerAt, makeByzantineAt } from '../../testing/intervention-builders.ts'
 
 export const startMinerAttackAt = (atMs: number, strategy: string): Intervention =>
@@ -20,7 +20,7 @@ export const mineBlocksInTurn = (atMs: number, letters: string): Intervention[] 
   letters.split('').map((letter, i) => fireTimerAt(atMs + 50 * i, `n${'ABCD'.indexOf(letter) + 1}`, 'mining'))
 
 /** Returns the fields of a run with three miners, 10 ms apart, in which blocks are found only where the script says. */
-export const createScriptedMiningScenario = (
+export const createMiningScenario = (
   knobs: NonNullable<Scenario['knobs']>,
   ...script: readonly (Intervention | readonly Intervention[])[]
 ): Partial<Scenario> => ({

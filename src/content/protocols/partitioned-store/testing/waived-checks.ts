@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import type { TestRun } from '../../../../core/engine/testing/test-run.ts'
 import { scenarioUsesOperation, type WaivedChecksGetter } from '../../testing/waived-checks.ts'
 

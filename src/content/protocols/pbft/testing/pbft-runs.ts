@@ -1,10 +1,10 @@
-import type { ForgedMessageFields } from '../../../../core/engine/byzantine-types.ts'
-import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { ForgedMessageFields } from '../../../../core/engine/byzantine/types.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { makeByzantineAt, healAt, partitionNetworkAt } from '../../testing/intervention-builders.ts'
 
 /** Returns a run in which every message takes 10 ms. The client submits one request per letter, 100 ms apart. */
-export const createPbftTestScenario = (letters: string, ...script: readonly Intervention[]): Partial<Scenario> => ({
+export const createPbftScenario = (letters: string, ...script: readonly Intervention[]): Partial<Scenario> => ({
   knobs: { clientTimeoutMs: 80, statusMs: 60, viewTimeoutMs: 100 },
   network: { delayMs: [10, 10], clientDelayMs: [10, 10] },
   workload: letters.split('').map((value, i) => ({ atMs: 100 * i, client: 'c1', op: 'submit', value })),
@@ -21,7 +21,7 @@ export const sendByzantineMessageAt = (
 ): Intervention => ({ atMs, do: 'send', node, type, parts, recipients: recipients.split(' ') })
 
 /** n1 is cut off before it can execute A. The others replace it with n2, which lies about A in NEW-VIEW. */
-export const lyingNewPrimaryScenario = createPbftTestScenario(
+export const lyingNewPrimaryScenario = createPbftScenario(
   'AB',
   makeByzantineAt(0, 'n2', 'lieInViewChange'),
   partitionNetworkAt(25, 'n1', 'n2 n3 n4 c1 c2'),

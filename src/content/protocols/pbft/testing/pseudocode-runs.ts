@@ -1,23 +1,23 @@
 import { makeByzantineAt, crashAndRestart } from '../../testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { sendByzantineMessageAt, createPbftTestScenario, lyingNewPrimaryScenario } from './pbft-runs.ts'
+import { sendByzantineMessageAt, createPbftScenario, lyingNewPrimaryScenario } from './pbft-runs.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'Q5', untilMs: 142 },
   extraRuns: [
     lyingNewPrimaryScenario,
-    createPbftTestScenario('ABCDE', ...crashAndRestart(0, 'n4', 500)),
-    createPbftTestScenario(
+    createPbftScenario('ABCDE', ...crashAndRestart(0, 'n4', 500)),
+    createPbftScenario(
       'ABCD',
       makeByzantineAt(0, 'n2', 'honest'),
       sendByzantineMessageAt(400, 'n2', 'state', { state: 'altered' }, 'n4'),
     ),
-    createPbftTestScenario(
+    createPbftScenario(
       'AB',
       makeByzantineAt(0, 'n1', 'honest'),
       sendByzantineMessageAt(110, 'n1', 'prePrepare', { view: 0, seq: 1, request: '∅' }, 'n2'),
     ),
-    createPbftTestScenario(
+    createPbftScenario(
       'A',
       makeByzantineAt(0, 'n2', 'honest'),
       sendByzantineMessageAt(

@@ -1,5 +1,5 @@
-import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { KeyedRng } from '../../../../core/engine/keyed-rng.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import type { KeyedRng } from '../../../../core/engine/primitives/keyed-rng.ts'
 import type { RandomScenarioOverrides } from '../../testing/random-faults.ts'
 import { crashAndRestart } from '../../testing/intervention-builders.ts'
 import { promoteToPrimaryAt } from './harness.ts'
@@ -7,7 +7,7 @@ import { promoteToPrimaryAt } from './harness.ts'
 const FAULTS_UNTIL_MS = 3000
 
 /** Returns random test settings with two writers, primary failures, promotions and a final restart. */
-export function randomFailoverTestSettings({ pick, integer }: KeyedRng): RandomScenarioOverrides {
+export function randomFailoverSettings({ pick, integer }: KeyedRng): RandomScenarioOverrides {
   const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, pick('size', [2, 3, 3, 3, 4, 5]))
   const leaderFaults = Array.from({ length: 3 }, (_, i): readonly Intervention[] => {
     const atMs = integer(`leader ${i}`, 0, FAULTS_UNTIL_MS)
@@ -47,7 +47,7 @@ export function randomFailoverTestSettings({ pick, integer }: KeyedRng): RandomS
 }
 
 /** Returns random failover test settings with majority acknowledgement and automatic failover. */
-export const autoFailoverTestSettings = (rng: KeyedRng): RandomScenarioOverrides => {
-  const base = randomFailoverTestSettings(rng)
+export const autoFailoverSettings = (rng: KeyedRng): RandomScenarioOverrides => {
+  const base = randomFailoverSettings(rng)
   return { ...base, knobs: { ...base.knobs, ack: 'majority', failover: 'automatic' }, endMs: 12_000 }
 }

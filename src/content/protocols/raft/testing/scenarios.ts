@@ -1,5 +1,5 @@
-import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import type { WorkloadOpSpec, Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { fireTimerAt } from '../../testing/intervention-builders.ts'
 import { protocol } from '../protocol.ts'

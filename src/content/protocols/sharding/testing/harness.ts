@@ -1,5 +1,5 @@
-import type { Intervention } from '../../../../core/engine/interventions.ts'
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
@@ -18,7 +18,7 @@ export const shardMapChangeAt = (atMs: number, op: 'join' | 'leave' | 'remap', k
   ...(key !== undefined && { key }),
 })
 
-export const runShardingTestScenario = (overrides?: Partial<Scenario>): ShardingTestRun =>
+export const runShardingScenario = (overrides?: Partial<Scenario>): ShardingTestRun =>
   new ShardingTestRun(runTestScenario(shardingTestScenario(overrides), protocol).timeline)
 
 class ShardingTestRun extends TestRun<State> {

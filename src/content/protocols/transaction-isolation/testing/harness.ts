@@ -1,5 +1,5 @@
 import type { Op, Value } from '../../../../core/engine/protocol.ts'
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'

@@ -86,14 +86,14 @@ function parseSql(sql: string): TxnSteps {
 }
 
 /** Returns a filter for the rows that a SQL test case writes. A write with a predicate selects all rows. */
-export function getHermitageWrittenRowFilter({ steps }: HermitageSqlTestCase): (row: string) => boolean {
+export function getWrittenRowFilter({ steps }: HermitageSqlTestCase): (row: string) => boolean {
   const writes = steps.flatMap(({ sql }) => parseSql(sql)).filter((step) => step.do === 'write')
   const keys = writes.map(({ key }) => key)
   return (row) => keys.includes(undefined) || keys.includes(row)
 }
 
 /** Parses the expected rows in a test case's comment, such as `1 => 10`. Returns `undefined` if it names none. */
-export function parseHermitageExpectedRows(note: string): readonly (readonly [string, number])[] | undefined {
+export function parseExpectedRows(note: string): readonly (readonly [string, number])[] | undefined {
   if (/returns nothing|delete anything/i.test(note)) return []
   if (/newly inserted row/.test(note)) return [['3', 30]]
   const rows = [...note.matchAll(/(\d+) => (\d+)/g)].map(([, id = '', value]) => [id, Number(value)] as const)

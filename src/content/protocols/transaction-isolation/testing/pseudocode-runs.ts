@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
 import { testTxnReadStep as read, testTxnWorkloadOp as run, testTxnWriteStep as write } from './harness.ts'
 

@@ -1,5 +1,5 @@
 import type { PseudocodeTestRuns } from '../../testing/pseudocode-test-runs.ts'
-import { bankTransferAt, createDropTxnDecisionFault } from './transfer-scenario.ts'
+import { bankTransferAt, dropDecisionTo } from './transfer-scenario.ts'
 import { crashAndRestart, crashAt, healAt, partitionNetworkAt, restartAt } from '../../testing/intervention-builders.ts'
 import { crashCoordinatorMidBroadcast, createThreePhaseScenario } from './three-phase-scenario.ts'
 
@@ -39,17 +39,13 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
         { atMs: 300, client: 'c1', op: 'read', key: 'n3', to: 'n3' },
         bankTransferAt(1200, 5000),
       ],
-      script: [
-        createDropTxnDecisionFault('n3'),
-        { atMs: 200, do: 'crash', node: 'n1' },
-        { atMs: 1000, do: 'restart', node: 'n1' },
-      ],
+      script: [dropDecisionTo('n3'), { atMs: 200, do: 'crash', node: 'n1' }, { atMs: 1000, do: 'restart', node: 'n1' }],
     },
     untilMs: 2000,
   },
   extraRuns: [
     ...threePhaseRuns,
-    { workload: [bankTransferAt(100, 100)], script: [createDropTxnDecisionFault('n3')] },
+    { workload: [bankTransferAt(100, 100)], script: [dropDecisionTo('n3')] },
     {
       knobs: { inDoubtMs: 100, askOthers: true },
       workload: [bankTransferAt(100, 100)],
@@ -62,11 +58,7 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
     },
     {
       workload: [bankTransferAt(100, 100)],
-      script: [
-        createDropTxnDecisionFault('n3'),
-        { atMs: 200, do: 'crash', node: 'n3' },
-        { atMs: 300, do: 'restart', node: 'n3' },
-      ],
+      script: [dropDecisionTo('n3'), { atMs: 200, do: 'crash', node: 'n3' }, { atMs: 300, do: 'restart', node: 'n3' }],
     },
   ],
 }

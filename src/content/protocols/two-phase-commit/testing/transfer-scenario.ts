@@ -1,6 +1,6 @@
-import type { Intervention } from '../../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
 import type { Value } from '../../../../core/engine/protocol.ts'
-import type { Scenario, WorkloadOpSpec } from '../../../../core/engine/scenario-schema.ts'
+import type { Scenario, WorkloadOpSpec } from '../../../../core/engine/scenario/schema.ts'
 import { TestRun, runTestScenario } from '../../../../core/engine/testing/test-run.ts'
 import { clusterTestScenario } from '../../testing/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
@@ -12,7 +12,7 @@ export function bankTransferAt(atMs: number, value: Value, fields: Partial<Workl
 }
 
 /** Drops the coordinator's first commit or abort message to `bank`. */
-export function createDropTxnDecisionFault(bank: string): Intervention {
+export function dropDecisionTo(bank: string): Intervention {
   return { atMs: 115, do: 'drop', from: 'n1', to: bank, type: 'verdict', nth: 1 }
 }
 
@@ -22,7 +22,7 @@ export function bankTransferScenario(overrides: Partial<Scenario> = {}): Scenari
   return clusterTestScenario(protocol, defaults, overrides)
 }
 
-export const runTwoPhaseTransferTest = (overrides?: Partial<Scenario>): TransferRun =>
+export const runTransfer = (overrides?: Partial<Scenario>): TransferRun =>
   new TransferRun(runTestScenario(bankTransferScenario(overrides), protocol).timeline)
 
 class TransferRun extends TestRun<State> {

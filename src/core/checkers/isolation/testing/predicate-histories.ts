@@ -1,7 +1,7 @@
 import type { OpOutcome, Value } from '../../../engine/protocol.ts'
-import { matchesRowPredicate, type RowPredicate } from '../../../engine/row-predicate.ts'
+import { matchesRowPredicate, type RowPredicate } from '../../../engine/protocol/row-predicate.ts'
 import { parseElleNotation } from './elle-notation.ts'
-import type { GeneratedTxnTestHistory } from './random-histories.ts'
+import type { GeneratedHistory } from './random-histories.ts'
 
 /** Generates test histories whose transactions read, write and select rows from possibly stale snapshots. */
 
@@ -18,7 +18,7 @@ export interface TestPredicateTxnPlan {
 export function generatePredicateHistory(
   initialValues: ReadonlyMap<string, Value>,
   plans: readonly TestPredicateTxnPlan[],
-): GeneratedTxnTestHistory {
+): GeneratedHistory {
   const states = [initialValues]
   const versions = new Map<string, readonly Value[]>()
   let next = 1

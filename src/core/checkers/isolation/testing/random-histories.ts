@@ -1,5 +1,5 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { HistoryCall, OperationHistory } from '../../history.ts'
+import type { HistoryCall, OperationHistory } from '../../history/history.ts'
 import type { TxnDataModel } from '../transactions.ts'
 
 /** Generates test histories by running a few transactions serially and then corrupting some reads. */
@@ -19,7 +19,7 @@ export interface RandomTxnPlan {
   readonly length: number
 }
 
-export interface GeneratedTxnTestHistory {
+export interface GeneratedHistory {
   readonly history: OperationHistory
   /** The true version order of each key. */
   readonly versions: ReadonlyMap<string, readonly Value[]>
@@ -29,7 +29,7 @@ export function generateTxnHistory(
   model: TxnDataModel,
   plans: readonly RandomTxnPlan[],
   mutations: readonly ReadResultCorruption[],
-): GeneratedTxnTestHistory {
+): GeneratedHistory {
   const states = new Map<string, readonly Value[]>(Object.entries({ x: [], y: [] }))
   let next = 1
   const executed = plans.map(({ steps, outcome }): readonly Step[] => {

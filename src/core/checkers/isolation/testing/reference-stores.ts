@@ -1,12 +1,12 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { HistoryCall, OperationHistory } from '../../history.ts'
-import { matchesRowPredicate, type RowPredicate } from '../../../engine/row-predicate.ts'
+import type { HistoryCall, OperationHistory } from '../../history/history.ts'
+import { matchesRowPredicate, type RowPredicate } from '../../../engine/protocol/row-predicate.ts'
 import type { PredicateReadRow } from '../transactions.ts'
 
 /** In-memory stores for tests, each of which provides exactly one isolation level. */
 
-export const testStoreIsolationLevels = ['read-committed', 'strong-snapshot-isolation', 'strict-serializable'] as const
-export type TestStoreIsolationLevel = (typeof testStoreIsolationLevels)[number]
+export const storeLevels = ['read-committed', 'strong-snapshot-isolation', 'strict-serializable'] as const
+export type StoreLevel = (typeof storeLevels)[number]
 
 export interface ReferenceStoreWorkload {
   readonly model: 'list-append' | 'rw-register'
@@ -40,9 +40,9 @@ interface OpenTxn {
  * - strong-snapshot-isolation: reads see a snapshot; the first committer wins (Berenson et al. 1995).
  * - strict-serializable: a transaction also aborts if a key that it read has changed.
  */
-export function runTxnsOnReferenceStore(
+export function runOnReferenceStore(
   { model, clients, schedule }: ReferenceStoreWorkload,
-  level: TestStoreIsolationLevel,
+  level: StoreLevel,
 ): OperationHistory {
   const calls: HistoryCall[] = []
   const open = new Map<number, OpenTxn>()

@@ -1,5 +1,5 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { HistoryCall } from '../../history.ts'
+import type { HistoryCall } from '../../history/history.ts'
 import { valueAsList, isReadCall, valueAsText, isSameCallValue, type LinearizabilityProblem } from '../problem.ts'
 import {
   describeCallWithoutKey,
@@ -7,7 +7,7 @@ import {
   abbreviateValue,
   describeCompletionTime,
   describeInvocationTime,
-} from '../../describe-history-calls.ts'
+} from '../../history/call-text.ts'
 import type { NonLinearizableContext } from '../result.ts'
 
 export function explainCollectionViolation(context: NonLinearizableContext): string | null {

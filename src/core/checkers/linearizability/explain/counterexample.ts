@@ -1,11 +1,11 @@
 import { groupBy } from '../../../../lib/lists.ts'
-import type { HistoryCall } from '../../history.ts'
-import { createSequentialModel } from '../models/create-model.ts'
+import type { HistoryCall } from '../../history/history.ts'
+import { createSequentialModel } from '../models/registry.ts'
 import { NO_EFFECT_MODEL_OP_ID } from '../models/sequential-model.ts'
 import { isQueueModel, isReadCall, type LinearizabilityProblem } from '../problem.ts'
 import { findQueueCounterexample } from './queue-violation.ts'
-import { findLinearization } from '../search/find-linearization.ts'
-import { buildLinearizationInput } from '../search/search-input.ts'
+import { findLinearization } from '../search/search.ts'
+import { buildSearchInput } from '../search/input.ts'
 
 /** Limits on search states: for testing one subset of calls, and for testing all subsets together. */
 const SEARCH_LIMIT = 20_000
@@ -16,7 +16,7 @@ const TOTAL_SEARCH_LIMIT = 100_000
  * all other calls may take effect at any time, any number of times. `culprit` is the call with the impossible response,
  * and `hint` a set of calls known to conflict.
  */
-export function findMinimalNonLinearizableCalls(
+export function findMinimalCounterexample(
   problem: LinearizabilityProblem,
   culprit: HistoryCall,
   hint: readonly HistoryCall[] | null,
@@ -72,7 +72,7 @@ function createSubsetTest(problem: LinearizabilityProblem): (subset: readonly Hi
     const others = groups.filter(({ calls }) => calls.some((call) => !included.has(call))).map(({ pending }) => pending)
     const model = createSequentialModel({ ...problem, calls: [...subset, ...others] })
     const freeOps = new Set(others.map((call) => model.pendingOp(call)).filter((op) => op !== NO_EFFECT_MODEL_OP_ID))
-    const input = buildLinearizationInput(subset, model, Infinity, [...freeOps])
+    const input = buildSearchInput(subset, model, Infinity, [...freeOps])
     const result = findLinearization(input, { limit: SEARCH_LIMIT })
     budget -= result.visited + subset.length
     return result.holds === false

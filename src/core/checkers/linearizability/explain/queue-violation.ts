@@ -5,9 +5,9 @@ import {
   abbreviateValue,
   describeCompletionTime,
   describeInvocationTime,
-} from '../../describe-history-calls.ts'
-import type { HistoryCall, HistoryModelName } from '../../history.ts'
-import { createWingGongChecker, createFastLinearizableCheck } from '../history-prefix-checkers.ts'
+} from '../../history/call-text.ts'
+import type { HistoryCall, HistoryModelName } from '../../history/history.ts'
+import { createWingGongChecker, createFastChecker } from '../prefix-checkers.ts'
 import { valueAsList, isSameCallValue, type LinearizabilityProblem } from '../problem.ts'
 import type { NonLinearizableContext } from '../result.ts'
 
@@ -44,8 +44,7 @@ export function findQueueCounterexample(
       calls.some((call) => call.kind === 'dequeue' && isSameCallValue(call.output, value) && !subset.includes(call))
     const initialItems = initial === 'any' ? [] : valueAsList(initial.value).filter((value) => !wasDequeued(value))
     const subproblem = { ...problem, model: checkAs, initial: { value: initialItems }, calls: [...relaxed, ...subset] }
-    const check =
-      createFastLinearizableCheck(subproblem) ?? createWingGongChecker(subproblem, { limit: MAX_CONFIGURATIONS })
+    const check = createFastChecker(subproblem) ?? createWingGongChecker(subproblem, { limit: MAX_CONFIGURATIONS })
     return check(Infinity).holds === false
   }
   const withCulprit = (subset: readonly HistoryCall[]) =>

@@ -1,5 +1,5 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { HistoryCall } from '../../history.ts'
+import type { HistoryCall } from '../../history/history.ts'
 import { getCasArgs, isReadCall, isRejectedCasOrLockCall, isSameCallValue } from '../problem.ts'
 import {
   describeCallWithoutKey,
@@ -8,7 +8,7 @@ import {
   describeCompletionTime,
   describeInvocationTime,
   formatWriteVerbPhrase,
-} from '../../describe-history-calls.ts'
+} from '../../history/call-text.ts'
 import type { NonLinearizableContext } from '../result.ts'
 
 /** A violation in which a call saw the impossible value `seen`. `writers` are the calls that wrote that value. */

@@ -1,5 +1,5 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { HistoryCall } from '../../history.ts'
+import type { HistoryCall } from '../../history/history.ts'
 import { getCasArgs, isReadCall, doesReadRevealState, isRejectedCasOrLockCall } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'

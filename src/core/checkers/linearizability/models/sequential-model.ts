@@ -1,4 +1,4 @@
-import type { HistoryCall } from '../../history.ts'
+import type { HistoryCall } from '../../history/history.ts'
 
 /**
  * The sequential specification of an object (a model, as in Knossos): how it behaves when calls run one at a time.

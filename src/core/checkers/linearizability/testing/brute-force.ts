@@ -1,5 +1,5 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../../history.ts'
+import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../../history/history.ts'
 
 export interface BruteForceModelSpec {
   readonly model: HistoryModelName

@@ -1,6 +1,6 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { OpSemantics } from '../../../engine/op-semantics.ts'
-import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../../history.ts'
+import type { OpSemantics } from '../../../engine/protocol/op-semantics.ts'
+import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../../history/history.ts'
 
 export interface HistoryWithExpectedResult {
   readonly id: string

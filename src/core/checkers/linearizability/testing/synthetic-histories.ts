@@ -1,8 +1,8 @@
 import type { Value } from '../../../engine/protocol.ts'
-import type { HistoryCall, OperationHistory, HistoryModelName } from '../../history.ts'
+import type { HistoryCall, OperationHistory, HistoryModelName } from '../../history/history.ts'
 
 /** A request generator with a sequential implementation of the object, for building test histories. */
-export interface SyntheticHistoryWorkload<State> {
+export interface SyntheticWorkload<State> {
   readonly model: HistoryModelName
   readonly initial: Value
   readonly initialState: State
@@ -10,7 +10,7 @@ export interface SyntheticHistoryWorkload<State> {
   apply(state: State, kind: HistoryCall['kind'], input: Value): { readonly next: State; readonly output: Value }
 }
 
-export const uniqueWritesTestWorkload: SyntheticHistoryWorkload<Value> = {
+export const uniqueWritesWorkload: SyntheticWorkload<Value> = {
   model: 'register',
   initial: null,
   initialState: null,
@@ -18,13 +18,13 @@ export const uniqueWritesTestWorkload: SyntheticHistoryWorkload<Value> = {
   apply: (state, kind, input) => (kind === 'read' ? { next: state, output: state } : { next: input, output: null }),
 }
 
-export const fewValuesRegisterWorkload: SyntheticHistoryWorkload<Value> = {
-  ...uniqueWritesTestWorkload,
+export const fewValuesWorkload: SyntheticWorkload<Value> = {
+  ...uniqueWritesWorkload,
   nextRequest: (random) =>
     random() < 0.5 ? { kind: 'read', input: null } : { kind: 'write', input: Math.floor(random() * 10) },
 }
 
-export const repeatedAppendsWorkload: SyntheticHistoryWorkload<string> = {
+export const repeatedAppendsWorkload: SyntheticWorkload<string> = {
   model: 'kv',
   initial: '',
   initialState: '',
@@ -45,7 +45,7 @@ export const repeatedAppendsWorkload: SyntheticHistoryWorkload<string> = {
  * response, and half of those calls have no effect.
  */
 export function generateLinearizableHistory<State>(
-  workload: SyntheticHistoryWorkload<State>,
+  workload: SyntheticWorkload<State>,
   { count, clients, seed, lostEvery = Infinity }: { count: number; clients: number; seed: number; lostEvery?: number },
 ): OperationHistory {
   const random = createMulberry32(seed)

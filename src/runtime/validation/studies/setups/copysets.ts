@@ -1,5 +1,5 @@
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
-import type { PaperReproductionStudy } from '../../study-types.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
+import type { ValidationStudy } from '../../study.ts'
 import { studyScenarioDefaults } from './scenario-defaults.ts'
 
 export const copysetsPaper = {
@@ -15,7 +15,7 @@ export const copysetsAssumptions = [
 ]
 
 /** Returns a scenario that simulates 1,000 power outages. */
-export const createCopysetsOutageScenario = (id: string): Scenario => ({
+export const createOutageScenario = (id: string): Scenario => ({
   ...studyScenarioDefaults,
   id,
   title: '1,000 power outages',
@@ -30,6 +30,6 @@ export const createCopysetsOutageScenario = (id: string): Scenario => ({
   pace: 10,
 })
 
-export const copysetsDataLossSeries = {
+export const dataLossSeries = {
   loss: { title: 'Outages that cause data loss', unit: '%', measure: 'lossPct', statistic: 'mean' },
-} as const satisfies PaperReproductionStudy['series']
+} as const satisfies ValidationStudy['series']

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { studyScenarioDefaults } from './scenario-defaults.ts'
 
 type Network = NonNullable<Scenario['network']>
@@ -18,7 +18,7 @@ export const raftDissertation = {
   url: 'https://github.com/ongardie/dissertation',
 }
 
-export const RAFT_STUDY_LAST_HEARTBEAT_MS = 200
+export const LAST_HEARTBEAT_MS = 200
 
 /** Five Raft servers with timeouts long enough for S5 to be elected uncontested. */
 export const fiveServerRaftScenario: Scenario = {
@@ -36,11 +36,11 @@ export const fiveServerRaftScenario: Scenario = {
 }
 
 /** Returns a script that elects S5, sets the election timeout to `min`–`max` ms, and sends a heartbeat. */
-export const buildRaftStudyElectionScript = (min: number, max: number) => [
+export const buildElectionScript = (min: number, max: number) => [
   { atMs: 0, do: 'timeout', node: 'n5', timer: 'election' },
-  { atMs: RAFT_STUDY_LAST_HEARTBEAT_MS - 1, do: 'set', knob: 'electionTimeoutMs', value: [min, max] },
-  { atMs: RAFT_STUDY_LAST_HEARTBEAT_MS - 1, do: 'set', knob: 'heartbeatMs', value: min / 2 },
-  { atMs: RAFT_STUDY_LAST_HEARTBEAT_MS, do: 'timeout', node: 'n5', timer: 'heartbeat' },
+  { atMs: LAST_HEARTBEAT_MS - 1, do: 'set', knob: 'electionTimeoutMs', value: [min, max] },
+  { atMs: LAST_HEARTBEAT_MS - 1, do: 'set', knob: 'heartbeatMs', value: min / 2 },
+  { atMs: LAST_HEARTBEAT_MS, do: 'timeout', node: 'n5', timer: 'heartbeat' },
 ]
 
 const uniformDelay = (type: string, minMs: number, maxMs: number): ExtraDelay => ({
@@ -71,31 +71,31 @@ const raftLanScenario: Scenario = {
   ...fiveServerRaftScenario,
   clients: 1,
   network: lan,
-  workload: [{ atMs: RAFT_STUDY_LAST_HEARTBEAT_MS + 0.002, client: 'c1', op: 'write', key: 'x', value: 1, to: 'n5' }],
+  workload: [{ atMs: LAST_HEARTBEAT_MS + 0.002, client: 'c1', op: 'write', key: 'x', value: 1, to: 'n5' }],
 }
 
 /** Builds a leader crash for one curve of the Raft paper's Figure 16. S1 and S2 lag, so they cannot win. */
-export const createRaftCrashStudyPoint = (min: number, max: number, durationMs: number) => ({
+export const createCrashPoint = (min: number, max: number, durationMs: number) => ({
   label: `${min}–${max}`,
   patch: {
-    endMs: RAFT_STUDY_LAST_HEARTBEAT_MS + durationMs,
+    endMs: LAST_HEARTBEAT_MS + durationMs,
     script: [
-      ...buildRaftStudyElectionScript(min, max),
+      ...buildElectionScript(min, max),
       ...['n1', 'n2'].map((to) => ({
-        atMs: RAFT_STUDY_LAST_HEARTBEAT_MS + 0.001,
+        atMs: LAST_HEARTBEAT_MS + 0.001,
         do: 'lossy',
         from: 'n5',
         to,
         oneWay: true,
         pct: 100,
       })),
-      { atMs: RAFT_STUDY_LAST_HEARTBEAT_MS + 0.003, withinMs: min / 2 - 0.01, do: 'crash', node: 'n5' },
+      { atMs: LAST_HEARTBEAT_MS + 0.003, withinMs: min / 2 - 0.01, do: 'crash', node: 'n5' },
     ],
   },
 })
 
 /** The fields shared by the studies that reproduce Figure 16 (election time) of the Raft paper. */
-export const raftElectionStudyDefaults = {
+export const electionStudyDefaults = {
   assumptions: [
     'As in the paper, the leader crashes at a random time between two heartbeats, and the heartbeat interval is half the minimum election timeout. Two of the other four servers have logs that are too short to win an election.',
     'The paper gives only the combined time for a round trip and a disk write: roughly 15 ms. Here a message takes 0.25 to 0.75 ms. In LogCabin, the implementation that was measured, a candidate writes to disk once before it sends its requests, and a voter writes twice (the term, then its vote). We model these writes as extra message delays, which we fitted to the paper’s results.',
@@ -107,4 +107,4 @@ export const raftElectionStudyDefaults = {
   seeds: 300,
 }
 
-export const raftDowntimeStudySeries = { unit: 'ms', measure: 'leaderlessMs', offset: 0.5 }
+export const downtimeSeries = { unit: 'ms', measure: 'leaderlessMs', offset: 0.5 }

@@ -1,17 +1,13 @@
 import { microsToMs, type NodeId } from '../../../../core/engine/protocol.ts'
-import { getByzantineStrategies } from '../../../../core/engine/byzantine-strategies.ts'
-import { onOffNodeFaultKinds } from '../../../../core/engine/interventions.ts'
-import type { RunPlan } from '../../../../core/engine/run-plan.ts'
-import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world-snapshot-types.ts'
-import { buildPartitionIntervention } from '../intervention-builders.ts'
+import { getByzantineStrategies } from '../../../../core/engine/byzantine/strategies.ts'
+import { onOffNodeFaultKinds } from '../../../../core/engine/faults/interventions.ts'
+import type { RunPlan } from '../../../../core/engine/plan.ts'
+import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world.ts'
+import { buildPartitionIntervention } from '../interventions.ts'
 import { createMenuAction, createNumberFormField, type InterventionMenuAction } from './menu-action.ts'
-import { getProtocolIdentifierLabel, getNodeName } from '../../../../view-model/scene/format-names-and-times.ts'
-import { toggleFaultLabels } from '../../../../view-model/scene/toggle-fault-labels.ts'
-import {
-  getClientRequestMenuActions,
-  getAdminCommandMenuActions,
-  getServerRequestMenuActions,
-} from './request-actions.ts'
+import { getIdLabel, getNodeName } from '../../../../view-model/scene/text/format.ts'
+import { toggleFaultLabels } from '../../../../view-model/scene/text/toggle-fault-labels.ts'
+import { getClientRequestActions, getAdminActions, getServerRequestActions } from './request-actions.ts'
 
 export function getNodeMenuActions(
   node: NodeId,
@@ -21,7 +17,7 @@ export function getNodeMenuActions(
   const view = world.nodes.find((other) => other.state.id === node)
   if (!view) return []
   if (view.client) return clientActions(node, view, world, plan)
-  const commands = view.state.up === 'up' ? getAdminCommandMenuActions(view, world, plan) : []
+  const commands = view.state.up === 'up' ? getAdminActions(view, world, plan) : []
   const hasDisk = serverHasDisk(view, plan)
   const byzantine = byzantineActions(view, world, plan)
   const isAboutTraitors = plan.protocol.byzantine !== undefined || view.byzantine !== undefined
@@ -33,7 +29,7 @@ export function getNodeMenuActions(
     ),
     ...timerActions(node, view, plan),
     ...networkActions(node, world),
-    ...getServerRequestMenuActions(node, world, plan),
+    ...getServerRequestActions(node, world, plan),
     ...commands.filter(({ isNodeOperation }) => !isNodeOperation),
     ...clockActions(node, view),
     ...diskFaultActions(node, view, hasDisk),
@@ -71,7 +67,7 @@ function clientActions(
 ): readonly InterventionMenuAction[] {
   const clockFaults: readonly string[] = plan.protocol.clientClockFaults?.(world.config) ?? []
   return [
-    ...getClientRequestMenuActions(node, world, plan),
+    ...getClientRequestActions(node, world, plan),
     ...lifecycleActions(node, view).filter(({ id }) => id === 'pause' || id === 'resume' || id === 'restart'),
     ...clockActions(node, view).filter(({ id }) => clockFaults.includes(id)),
   ]
@@ -148,7 +144,7 @@ const timerActions = (
     ? []
     : timers.map(({ name }) => ({
         id: `timeout-${name}`,
-        label: `Fire the ${getProtocolIdentifierLabel(plan.protocol, 'timers', name)} timer now`,
+        label: `Fire the ${getIdLabel(plan.protocol, 'timers', name)} timer now`,
         intervention: { do: 'timeout', node, timer: name },
       }))
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { describeIntervention } from '../../../../view-model/scene/intervention-labels.ts'
-import { getStageTargetMenuActions } from '../get-menu-actions.ts'
+import { describeIntervention } from '../../../../view-model/scene/text/intervention-labels.ts'
+import { getMenuActions } from './target-actions.ts'
 import {
   getFormFieldValue,
   getFormFieldChoices,
@@ -8,13 +8,13 @@ import {
   type InterventionMenuAction,
   type FormValues,
 } from './menu-action.ts'
-import { advanceTestRunToMs } from '../../testing/advance-run.ts'
+import { advanceTestRunToMs } from '../../testing/run.ts'
 import { loadLibraryRunForTest } from '../../../../view-model/narration/testing/sample-runs.ts'
 
 async function loadMenu(scenario: string, node: string, atMs: number) {
   const run = await loadLibraryRunForTest(scenario)
   const { world } = advanceTestRunToMs(run, atMs)
-  const actions = getStageTargetMenuActions({ kind: 'node', id: node }, world, run.plan)
+  const actions = getMenuActions({ kind: 'node', id: node }, world, run.plan)
   const describeAction = (action: InterventionMenuAction, values: FormValues = {}) =>
     describeIntervention({ ...buildInterventionFromForm(action, values), atMs }, run.plan)
   return { describeAction, get: (op: string) => actions.find(({ id }) => id === `op-${op}`) }

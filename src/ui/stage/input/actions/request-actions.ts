@@ -1,20 +1,20 @@
 import type { NodeId, Value } from '../../../../core/engine/protocol.ts'
-import type { ServerIdArgumentSpec, ProtocolOperationSpec } from '../../../../core/engine/protocol-operations.ts'
-import type { RunPlan } from '../../../../core/engine/run-plan.ts'
-import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world-snapshot-types.ts'
+import type { ServerIdArgumentSpec, ProtocolOperationSpec } from '../../../../core/engine/protocol/operations.ts'
+import type { RunPlan } from '../../../../core/engine/plan.ts'
+import type { NodeSnapshot, WorldSnapshot } from '../../../../core/engine/world.ts'
 import type { UntimedIntervention } from '../../../../runtime/player/player.ts'
-import { getNodeName } from '../../../../view-model/scene/format-names-and-times.ts'
+import { getNodeName } from '../../../../view-model/scene/text/format.ts'
 import {
   canClientTargetServer,
   getServerArgumentOptions,
   formatServerIdOrPair,
-} from '../../../../view-model/scene/request-target-servers.ts'
-import { canSubmitOpFromForm, nextUniqueWriteValue } from '../../../../view-model/scene/format-requests.ts'
+} from '../../../../view-model/scene/text/server-arguments.ts'
+import { canSubmitOpFromForm, nextUniqueWriteValue } from '../../../../view-model/scene/text/requests.ts'
 import type { InterventionMenuAction, FormFieldSpec } from './menu-action.ts'
-import { hasNodeInitiatedCommands } from '../../../../core/engine/applicable-settings.ts'
-import { appliesWithSettings } from '../../../../core/engine/protocol-settings.ts'
+import { hasNodeInitiatedCommands } from '../../../../core/engine/protocol/applicable-settings.ts'
+import { appliesWithSettings } from '../../../../core/engine/protocol/settings.ts'
 
-export function getServerRequestMenuActions(
+export function getServerRequestActions(
   server: NodeId,
   world: WorldSnapshot,
   plan: RunPlan,
@@ -29,7 +29,7 @@ export function getServerRequestMenuActions(
   })
 }
 
-export function getClientRequestMenuActions(
+export function getClientRequestActions(
   client: NodeId,
   world: WorldSnapshot,
   plan: RunPlan,
@@ -49,7 +49,7 @@ export function getClientRequestMenuActions(
 }
 
 /** Returns menu entries for a server's admin commands, such as failover. Omits those with no valid argument. */
-export const getAdminCommandMenuActions = (
+export const getAdminActions = (
   { state }: NodeSnapshot,
   world: WorldSnapshot,
   plan: RunPlan,

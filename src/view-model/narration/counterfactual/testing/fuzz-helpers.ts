@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { loadProtocolById } from '../../../../content/protocol-registry.ts'
 import { loadScenario, scenarioIds } from '../../../../content/scenario-registry.ts'
-import { getNarrationTestScenarios } from './randomly-edited-runs.ts'
+import { getTestScenarios } from './edited-runs.ts'
 
-export const libraryScenarioTestCases = await Promise.all(
+export const libraryTestCases = await Promise.all(
   scenarioIds.map(async (id) => {
     const scenario = await loadScenario(id)
-    return getNarrationTestScenarios(scenario, await loadProtocolById(scenario.protocol))
+    return getTestScenarios(scenario, await loadProtocolById(scenario.protocol))
   }),
 )
 

@@ -1,5 +1,5 @@
 import type { RunStepReducer, Micros, Protocol } from '../../../../core/engine/protocol.ts'
-import { appliesWithSettings } from '../../../../core/engine/protocol-settings.ts'
+import { appliesWithSettings } from '../../../../core/engine/protocol/settings.ts'
 
 /** The time of an invariant's first violation (`undefined` if none) and the invariant's own state. */
 export interface InvariantReducerState {
@@ -9,9 +9,7 @@ export interface InvariantReducerState {
   readonly waitChanges: readonly Micros[]
 }
 
-export const createOracleInvariantReducers = ({
-  invariants,
-}: Protocol): readonly RunStepReducer<InvariantReducerState>[] =>
+export const createInvariantReducers = ({ invariants }: Protocol): readonly RunStepReducer<InvariantReducerState>[] =>
   invariants.map((invariant) => ({
     id: `witness/${invariant.id}`,
     isActive: (config) => appliesWithSettings(invariant, config),

@@ -1,4 +1,4 @@
-import type { Intervention } from '../../../../core/engine/interventions.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
 
 const crash = (node: string, atMs: number): Intervention => ({ atMs, do: 'crash', node })
 const restart = (node: string, atMs: number): Intervention => ({ atMs, do: 'restart', node })
@@ -15,7 +15,7 @@ const request = (client: string, atMs: number, op: object): Intervention =>
   ({ atMs, do: 'op', client, ...op }) as Intervention
 
 /** User edits whose explanations were once wrong, by topic. Each has a scenario, edits and times in seconds. */
-export const narrationRegressionCases: Readonly<
+export const regressionCases: Readonly<
   Record<string, readonly (readonly [scenario: string, edits: readonly Intervention[], ...at: number[]])[]>
 > = {
   'A clock offset does not affect durations, but it does affect timestamps': [

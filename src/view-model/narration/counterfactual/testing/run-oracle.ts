@@ -9,13 +9,13 @@ import type {
   Value,
   NodeRoleDisplay,
 } from '../../../../core/engine/protocol.ts'
-import type { Intervention } from '../../../../core/engine/interventions.ts'
-import { getExtendedRunEnd } from '../../../../core/engine/extend-run.ts'
-import { createRunPlan, planWithInterventions, type RunPlan } from '../../../../core/engine/run-plan.ts'
-import type { Scenario } from '../../../../core/engine/scenario-schema.ts'
+import type { Intervention } from '../../../../core/engine/faults/interventions.ts'
+import { getExtendedRunEnd } from '../../../../core/engine/run/extension.ts'
+import { createRunPlan, planWithInterventions, type RunPlan } from '../../../../core/engine/plan.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
 import { Simulation } from '../../../../core/engine/simulation.ts'
 import type { TraceEvent, TraceEventOf } from '../../../../core/engine/trace.ts'
-import { createOracleInvariantReducers, type InvariantReducerState } from './invariant-reducers.ts'
+import { createInvariantReducers, type InvariantReducerState } from './invariant-reducers.ts'
 import { groupBy } from '../../../../lib/lists.ts'
 
 interface StateRecord {
@@ -52,7 +52,7 @@ function memoize<K, T>(find: (key: K) => T): (key: K) => T {
 }
 
 /** A test oracle that replays a run and derives facts from only its trace and node states. */
-export class ReplayedRunTestOracle {
+export class RunOracle {
   readonly plan: RunPlan
   readonly trace: readonly TraceEvent[]
   readonly states: readonly StateRecord[]
@@ -63,7 +63,7 @@ export class ReplayedRunTestOracle {
     const plan = createRunPlan(scenario, protocol)
     this.plan = script ? planWithInterventions(plan, script, endsAt) : plan
     const trace: TraceEvent[] = []
-    const reducers = createOracleInvariantReducers(protocol)
+    const reducers = createInvariantReducers(protocol)
     const simulation = new Simulation(this.plan, { reducers: [recordStates, ...reducers], trace })
     simulation.runTo(this.plan.endsAt)
     this.trace = trace
@@ -74,7 +74,7 @@ export class ReplayedRunTestOracle {
     this.leaderChanges = this.findLeaderChanges()
   }
 
-  private findLeaderChanges(): ReplayedRunTestOracle['leaderChanges'] {
+  private findLeaderChanges(): RunOracle['leaderChanges'] {
     const leading = new Set<NodeId>()
     const leaderChanges: { at: Micros; leaders: readonly NodeId[] }[] = [{ at: 0, leaders: [] }]
     for (const { at, state } of this.states) {
@@ -225,16 +225,11 @@ export class ReplayedRunTestOracle {
   })
 
   /** Returns the run continued past its end, with all nodes restarted and the network healed. */
-  readonly recovered = memoize<void, ReplayedRunTestOracle>(() => {
+  readonly recovered = memoize<void, RunOracle>(() => {
     const { scenario, protocol, script, endsAt, pace } = this.plan
     const heal = { atMs: (endsAt + 1) / 1000, do: 'heal', all: true } as const
     const later = [1, 2, 3, 4].reduce((end) => getExtendedRunEnd({ endsAt: end, pace }), endsAt)
-    return new ReplayedRunTestOracle(
-      scenario,
-      protocol,
-      [...script.filter(({ atMs }) => atMs < heal.atMs), heal],
-      later,
-    )
+    return new RunOracle(scenario, protocol, [...script.filter(({ atMs }) => atMs < heal.atMs), heal], later)
   })
 
   readonly copyStatusesAt = memoize((at: Micros): ReadonlyMap<string, CopyStatus> => {
@@ -363,7 +358,7 @@ export class ReplayedRunTestOracle {
 }
 
 /** Returns true if the write is gone after recovery, or is missing from one of several remaining clusters. */
-function isWriteMissingAfterRecovery(recovered: ReplayedRunTestOracle, { id, key }: Op): boolean {
+function isWriteMissingAfterRecovery(recovered: RunOracle, { id, key }: Op): boolean {
   const { endsAt, protocol } = recovered.plan
   const status = recovered.copyStatusesAt(endsAt).get(id)
   if (status === 'gone' || status === 'replaced') return status === 'gone' && !recovered.isInFlight(id, endsAt)

@@ -1,0 +1,53 @@
+import type { ReactNode } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { SiteNav, SiteRouter } from '../ui/components/SiteLayout.tsx'
+import { PlayButtonView } from '../ui/timeline/transport/PlayButtonView.tsx'
+import { Breadcrumbs, type ParentPage } from './header/Breadcrumbs.tsx'
+
+interface SimulatorPlaceholderProps {
+  /** A scenario waits for Play, and a sandbox plays automatically. Other runs appear only with the app. */
+  readonly kind: 'scenario' | 'sandbox' | 'other'
+  readonly title: string
+  readonly subtitle?: string | undefined
+  readonly parent: ParentPage
+  readonly caption?: string
+  /** The picture that is shown until `startEarlyStage` draws the run. */
+  readonly children?: ReactNode
+}
+
+/** The simulator's layout on a prerendered page. */
+export function SimulatorPlaceholder({ kind, caption, children, ...heading }: SimulatorPlaceholderProps) {
+  return (
+    <div className="page page-lab placeholder" data-kind={kind} data-authored>
+      <header className="page-header">
+        <SiteNav />
+        <Breadcrumbs subtitle={undefined} {...heading} />
+      </header>
+      <main className="contents">
+        <div className="page-stage" data-stage-slot={kind === 'other' ? undefined : ''}>
+          <div className="placeholder-picture">{children}</div>
+        </div>
+        <section className="page-caption caption-box">
+          <div className="caption-body">
+            <p className={kind === 'scenario' ? 'caption-text' : 'text-18'}>{caption}</p>
+          </div>
+          {kind === 'scenario' && (
+            <div className="caption-action">
+              <PlayButtonView />
+            </div>
+          )}
+        </section>
+        {kind !== 'other' && <div className="page-side bg-panel" />}
+        <output className="page-timeline loading-note border-t border-line">Loading …</output>
+      </main>
+    </div>
+  )
+}
+
+/** Renders the layout that the home page shows while it opens a link. Called by `scripts/build/steps/app.mjs`. */
+export const renderLinkLoadingHtml = (): string =>
+  renderToStaticMarkup(
+    <SiteRouter ssrPath="/simulator/">
+      <SimulatorPlaceholder kind="scenario" title="" parent={{ href: '/course/', title: 'Course' }} />
+    </SiteRouter>,
+  )

@@ -1,0 +1,117 @@
+import { untrustedInputLimits } from '../core/engine/scenario/input-limits.ts'
+import { navigate, useNavigation } from '../ui/state/navigation.ts'
+import { useUiStore } from '../ui/state/ui-store.ts'
+import type { WorkspaceOpener } from '../ui/state/workspace.ts'
+import { openHistoryFiles } from '../features/algorithms/history-checker/store.ts'
+import { isChapterFile, openChapterFile } from '../features/course/essays/custom-chapter.ts'
+import { isGradebookShown, openGradebookFiles } from '../features/teach/gradebook/entry-points.ts'
+import { showOpenError } from '../features/share/link/link-checks.ts'
+import { FileOpenError } from '../features/share/saved-work/file-open-error.ts'
+import { isChallengeFile, isLectureFile, isWorkspaceOrScenario } from '../features/share/saved-work/workspace-file.ts'
+import { isRecordingFile } from '../features/algorithms/recordings/handover.ts'
+
+/** Opens files by type: submissions, saved work, scenario, lecture, challenge, chapter or else history. */
+export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
+  const { openDrawer, setNotice } = useUiStore.getState()
+  // Close any drawer, which would cover any notice.
+  openDrawer(null)
+  const isRecording = files.length === 1 && (await Promise.all(files.map(isRecordingFile))).includes(true)
+  if (!isRecording && (isGradebookShown() || (await areForGrading(files)))) return openGradebookFiles(files)
+  const contents = await Promise.all(files.map(readWorkFile))
+  const [first] = files
+  const [content] = contents
+  if (!first) return undefined
+  if (files.length === 1 && content !== undefined) return openWorkFile(content, first.name, opener)
+  if (files.length === 1 && (await isOversizedWorkFile(first))) {
+    const limitMiB = untrustedInputLimits.workFileBytes / 1024 / 1024
+    return setNotice({
+      text: `“${first.name}” cannot be opened because it is larger than ${limitMiB} MiB. Use a shorter run.`,
+      actions: [],
+    })
+  }
+  if (files.length === 1 && isChapterFile(first)) return openChapter(first)
+  if (contents.every((text) => text !== undefined))
+    return setNotice({
+      text: `These ${files.length} files cannot be opened together. Only histories can be combined. Open other files one at a time.`,
+      actions: [],
+    })
+  return openHistoryFiles(files, { onRead: showCheckerPage })
+}
+
+/** Returns true for an LMS's files. An archive, a table or a program next to a history does not count. */
+async function areForGrading(files: readonly File[]): Promise<boolean> {
+  const { isZipOrSpreadsheet, isAssignmentFile, isSubmissionFile } =
+    await import('../features/teach/gradebook/picked-files.ts')
+  if ((await Promise.all(files.map(isSubmissionFile))).includes(true)) return true
+  const isOneOfSeveralPrograms = ({ name }: File) => files.length > 1 && /\.[cm]?js$/i.test(name)
+  const others = files.filter((file) => !isZipOrSpreadsheet(file) && !isOneOfSeveralPrograms(file))
+  if (others.length === files.length) return false
+  if ((await Promise.all(others.map(isAssignmentFile))).includes(true)) return true
+  return !(await Promise.all(others.map(mayBeHistory))).includes(true)
+}
+
+function showCheckerPage(): void {
+  if (useNavigation.getState().path !== '/check/') navigate('/check/')
+}
+
+const readFileHead = (file: File): Promise<string> =>
+  file
+    .slice(0, 20_000)
+    .text()
+    .catch(() => '')
+
+async function mayBeHistory(file: File): Promise<boolean> {
+  const head = await readFileHead(file)
+  return /[:"](?:invoke|ok)\b|"(?:ops|call|Call|Kind)"/.test(head)
+}
+
+/** Returns the content of a saved work, scenario, lecture or challenge file, or `undefined` for any other file. */
+async function readWorkFile(file: File): Promise<string | undefined> {
+  if (file.size > untrustedInputLimits.workFileBytes) return undefined
+  // The history checker reports unreadable files.
+  const content = await file.text().catch(() => '')
+  return isWorkspaceOrScenario(content) || isLectureFile(content) || isChallengeFile(content) ? content : undefined
+}
+
+const isOversizedWorkFile = async (file: File): Promise<boolean> =>
+  file.size > untrustedInputLimits.workFileBytes && isWorkspaceOrScenario(await readFileHead(file))
+
+async function openChapter(file: File): Promise<void> {
+  const problem = await openChapterFile(file)
+  if (problem !== undefined) useUiStore.getState().setNotice({ text: problem, actions: [] })
+}
+
+async function openWorkFile(content: string, name: string, opener: WorkspaceOpener): Promise<void> {
+  useUiStore.setState({ drawer: null, menu: null, notice: null })
+  if (isLectureFile(content)) return openLectureFile(content, name)
+  if (isChallengeFile(content))
+    return opener.workspace(async () =>
+      (await import('../features/challenges/editor/sharing/challenge-file.ts')).openChallengeFile(content, name),
+    )
+  let isInvalid = false
+  await opener.workspace(async () => {
+    const { openFileText } = await import('../features/share/saved-work/deserializer.ts')
+    return openFileText(content, name).catch((error: unknown) => {
+      isInvalid = error instanceof FileOpenError
+      throw error
+    })
+  })
+  if (isInvalid && !/"(?:faultline|recording)"\s*:|"recorded"/.test(content)) await offerJsonEditor(content)
+}
+
+/** Adds a button to the error notice, which opens the invalid scenario file in the JSON editor. */
+async function offerJsonEditor(content: string): Promise<void> {
+  const { openJsonEditor } = await import('../features/simulator/setup/drafts.ts')
+  const actions = [{ label: 'Edit as JSON', onClick: () => openJsonEditor(content) }]
+  useUiStore.setState(({ notice }) => ({ notice: notice && { ...notice, actions } }))
+}
+
+async function openLectureFile(content: string, name: string): Promise<void> {
+  const { readLectureFile } = await import('../features/teach/lecture/lecture-file.ts')
+  const { importLecture } = await import('../features/teach/lecture/editor/store.ts')
+  try {
+    await importLecture(await readLectureFile(content, name))
+  } catch (error) {
+    await showOpenError(error)
+  }
+}

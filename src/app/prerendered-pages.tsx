@@ -1,0 +1,103 @@
+import type { ReactNode } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { codingChallenges } from '../content/challenges/registry.ts'
+import { getProtocolFolder } from '../content/protocol-registry.ts'
+import { loadScenario } from '../content/scenario-registry.ts'
+import { scenarioCards } from '../content/scenario-cards.ts'
+import { courseChapters, getSitePages, type SitePage } from '../features/course/catalog/site-pages.ts'
+import {
+  ThumbnailsContext,
+  ScenarioThumbnail,
+  type ThumbnailsById,
+} from '../features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
+import { isSimulatorPath } from '../ui/browser/page-url.ts'
+import { PageHeading } from '../ui/components/PageHeading.tsx'
+import { SiteLayout, SiteRouter } from '../ui/components/SiteLayout.tsx'
+import { algorithmsPage, getScenarioParentLink } from './header/TitleBar.tsx'
+import { SimulatorPlaceholder } from './SimulatorPlaceholder.tsx'
+import { SiteRoutes } from './SiteRoutes.tsx'
+
+interface PrerenderedPage extends SitePage {
+  /** The heading shown on the page. Unlike `title`, it omits a challenge's number. */
+  readonly shownTitle: string
+  readonly subtitle: string | undefined
+}
+
+/** Returns every page to render at build time, with its heading, subtitle and preview image. */
+export const getPrerenderedPages = (): readonly PrerenderedPage[] => getSitePages().map(addDetails)
+
+function addDetails(page: SitePage): PrerenderedPage {
+  const challenge = codingChallenges.find(({ path }) => path === page.path)
+  const chapter = courseChapters.find(({ number }) => number === challenge?.chapter)
+  return {
+    ...page,
+    shownTitle: challenge?.title ?? page.title,
+    subtitle: page.kind === 'scenario' ? scenarioCards.get(page.picture ?? '')?.subtitle : undefined,
+    picture: page.picture ?? chapter?.cards[0]?.id,
+  }
+}
+
+/** Renders the HTML that a page shows until the app is ready. Called at build time by `scripts/build/steps/pages.mjs`. */
+export function prerenderSitePage(page: PrerenderedPage, thumbnails: ThumbnailsById): string {
+  const render = (content: ReactNode) =>
+    renderToStaticMarkup(
+      <ThumbnailsContext value={thumbnails}>
+        <SiteRouter ssrPath={page.path}>{content}</SiteRouter>
+      </ThumbnailsContext>,
+    )
+  if (isSimulatorPath(page.path)) return render(<SimulatorPage {...page} />)
+  const html = render(
+    <SiteLayout>
+      <SiteRoutes />
+    </SiteLayout>,
+  )
+  if (html.includes('<h1')) return html
+  // A lazily loaded page renders nothing here.
+  return render(
+    <SiteLayout>
+      <div className="site-content">
+        <PageHeading title={page.title} description={page.description} />
+      </div>
+    </SiteLayout>,
+  )
+}
+
+/** The simulator's layout, with the scenario's thumbnail in place of the stage. A sandbox has no picture of its run. */
+function SimulatorPage({ kind, path, shownTitle, description, picture = '' }: PrerenderedPage) {
+  const card = scenarioCards.get(picture)
+  const isChallenge = kind === 'challenge'
+  return (
+    <SimulatorPlaceholder
+      kind={
+        kind === 'algorithm'
+          ? 'sandbox'
+          : (kind === 'scenario' && card) || path === '/simulator/'
+            ? 'scenario'
+            : 'other'
+      }
+      title={shownTitle}
+      subtitle={kind === 'scenario' && shownTitle === card?.title ? card.subtitle : undefined}
+      parent={kind === 'algorithm' ? algorithmsPage : getScenarioParentLink(card?.chapter ?? '', isChallenge)}
+      caption={description}
+    >
+      {card && kind === 'scenario' && (
+        <ScenarioThumbnail id={card.id} className="w-full max-w-[min(40rem,80dvh)] border-0!" />
+      )}
+    </SimulatorPlaceholder>
+  )
+}
+
+/** Returns the paths (or their beginnings) of the source files that a scenario's or algorithm's page loads for its run. */
+export async function getSimulatorPageSources({ kind, path, picture = '' }: SitePage): Promise<string[] | undefined> {
+  if (!isSimulatorPath(path) || path === '/simulator/') return undefined
+  // Challenges and recordings load their runs together with the app.
+  if (kind !== 'algorithm' && !(kind === 'scenario' && picture)) return []
+  const [, , slug = ''] = path.split('/')
+  const { protocol } = await loadScenario(kind === 'scenario' ? picture : slug)
+  return [
+    `src/content/protocols/${getProtocolFolder(protocol)}/protocol.ts`,
+    ...(kind === 'scenario'
+      ? [`src/content/scenarios/${picture.toLowerCase()}-`]
+      : ['src/features/algorithms/sandbox/route.ts', `src/content/sandboxes/${slug}.ts`]),
+  ]
+}

@@ -1,0 +1,122 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { InvalidKnobReason } from '../../../core/engine/protocol/settings.ts'
+
+/**
+ * Reads a typed space-time diagram, such as `a b c; d e; f g; b>d e>g`, and gives every event a time. Semicolons separate
+ * the processes, `b>d` is a message from event b to event d, `b>d:ping` also names the message, and
+ * `*` is a checkpoint.
+ */
+
+export interface PlannedDiagramSend {
+  readonly message: string
+  readonly to: NodeId
+  /** The delay that makes the message arrive at its place in the diagram. */
+  readonly delayMs?: number
+}
+
+interface PlannedDiagramEvent {
+  /** The event's name, or `CHECKPOINT_SYMBOL`. */
+  readonly name: string
+  readonly node: NodeId
+  readonly atMs: number
+  /** The message that the event receives. Such an event happens when the message arrives, even if that is not `atMs`. */
+  readonly receives?: string
+  readonly sends: readonly PlannedDiagramSend[]
+}
+
+export const CHECKPOINT_SYMBOL = '*'
+export const EXAMPLE_DIAGRAM = 'a b c; d e; f g; b>d e>g'
+
+const COLUMN_MS = 100
+/** The processes are staggered by up to this time, so that no two events are simultaneous. */
+const STAGGER_MS = 60
+
+const problem = (found: string, expected: string): InvalidKnobReason => ({ knob: 'diagram', found, expected })
+
+function splitDiagram(text: string) {
+  const groups = text
+    .replaceAll(/\s*(?:-?>|→)\s*/g, '>')
+    .split(';')
+    .map((group) => group.split(/[\s,]+/).filter((word) => word !== ''))
+  const lanes = groups.map((words) => words.filter((word) => !word.includes('>')))
+  const arrows = groups.flat().flatMap((word) => (word.includes('>') ? [word.split(/:(.*)/)] : []))
+  return {
+    lanes: lanes.slice(0, lanes.findLastIndex((lane) => lane.length > 0) + 1),
+    arrows: arrows.map(([ends = '']) => ends.split('>')),
+    messages: arrows.map(([, name], i) => name ?? `m${i + 1}`),
+  }
+}
+
+function findProblem(
+  { lanes, arrows, messages }: ReturnType<typeof splitDiagram>,
+  servers: number,
+): InvalidKnobReason | undefined {
+  if (lanes.length > servers)
+    return problem(`events for ${lanes.length} processes`, `at most ${servers}, the number of servers`)
+  const names = lanes.flat().filter((name) => name !== CHECKPOINT_SYMBOL)
+  const invalid = [...names, ...messages].find((name) => !/^[\p{L}\p{N}]{1,6}$/u.test(name))
+  if (invalid !== undefined)
+    return problem(`"${invalid}"`, `a name of up to 6 letters or digits, as in "${EXAMPLE_DIAGRAM}"`)
+  const repeated = names.find((name, i) => names.indexOf(name) < i)
+  if (repeated !== undefined) return problem(`two events named ${repeated}`, 'a different name for each event')
+  for (const [i, ends] of arrows.entries()) {
+    const [from, to] = ends.map((name) => lanes.findIndex((lane) => lane.includes(name)))
+    const found = `the message ${ends.join('>')}`
+    if (ends.length !== 2 || !ends.every((name) => names.includes(name)))
+      return problem(found, 'a send event and a receive event that are both listed, such as b>d')
+    if (from === to) return problem(found, 'events of two different processes')
+    if (arrows.findIndex(([, receive]) => receive === ends[1]) < i)
+      return problem(`two messages to the event ${ends[1]}`, 'at most one message for each receive event')
+    if (arrows.some(([, receive = ''], j) => j < i && messages[j] === messages[i] && lanes[to ?? 0]?.includes(receive)))
+      return problem(`two messages named ${messages[i]} to one process`, 'a different name for each')
+  }
+  return undefined
+}
+
+/** Returns the events of all processes, or else the first mistake in the text. */
+export function parseSpaceTimeDiagram(
+  text: string,
+  servers: readonly NodeId[],
+): { readonly events: readonly PlannedDiagramEvent[]; readonly problem?: InvalidKnobReason } {
+  const diagram = splitDiagram(text)
+  const error = findProblem(diagram, servers.length)
+  if (error) return { events: [], problem: error }
+  const { lanes, arrows, messages } = diagram
+  // Each column takes the next event of every process, unless that event receives a message that is not sent yet.
+  const placed: Pick<PlannedDiagramEvent, 'name' | 'node' | 'atMs'>[] = []
+  const find = (event: string | undefined) => placed.find(({ name }) => name === event)
+  for (let column = 1; lanes.some((lane) => lane.length > 0); column++) {
+    const ready = lanes.filter(([name]) => name && arrows.every(([send, receive]) => receive !== name || find(send)))
+    if (ready.length === 0) {
+      const expected = 'an order in which each message is sent before it is received'
+      return { events: [], problem: problem(`a cycle of messages before the event ${lanes.flat()[0]}`, expected) }
+    }
+    for (const lane of ready) {
+      const i = lanes.indexOf(lane)
+      const atMs = column * COLUMN_MS + Math.floor((i * STAGGER_MS) / lanes.length)
+      placed.push({ name: lane.shift() ?? '', node: servers[i] ?? '', atMs })
+    }
+  }
+  const events = placed.map((event): PlannedDiagramEvent => {
+    const receives = messages[arrows.findIndex(([, receive]) => receive === event.name)]
+    const sends = arrows.flatMap(([send, receive], i) => {
+      const target = send === event.name && find(receive)
+      return target ? [{ message: messages[i] ?? '', to: target.node, delayMs: target.atMs - event.atMs }] : []
+    })
+    return { ...event, sends, ...(receives && { receives }) }
+  })
+  return { events }
+}
+
+/** Returns the name at `index` in a, b, …, z, aa, ab, …. */
+export const getAlphabeticEventName = (index: number): string =>
+  (index < 26 ? '' : getAlphabeticEventName(Math.floor(index / 26) - 1)) + String.fromCodePoint(97 + (index % 26))
+
+/** Returns the index of the first name after all those that the diagram uses. */
+export const getUnusedNameIndex = (events: readonly PlannedDiagramEvent[]): number =>
+  Math.max(
+    0,
+    ...events.map(({ name }) =>
+      /^[a-z]{1,2}$/.test(name) ? name.split('').reduce((sum, letter) => sum * 26 + parseInt(letter, 36) - 9, 0) : 0,
+    ),
+  )

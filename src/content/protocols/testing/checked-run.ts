@@ -1,0 +1,29 @@
+import { findingToVerdict } from '../../../core/checkers/checker.ts'
+import { createCheckersAndMetrics } from '../../../core/checkers/registry.ts'
+import { getScenarioCheckerReducers, createCheckerReducers } from '../../../core/checkers/checker-reducers.ts'
+import type { Protocol } from '../../../core/engine/protocol.ts'
+import { createRunPlan } from '../../../core/engine/plan.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { Simulation } from '../../../core/engine/simulation.ts'
+import { buildFinalCheckerInput } from '../../../runtime/check-input.ts'
+import { unlimitedRunBudget } from '../../../core/engine/run/budget.ts'
+
+/** Runs a scenario to the end and evaluates the protocol's invariants plus `checks`, or all checks. */
+export function runScenarioWithChecks(scenario: Scenario, protocol: Protocol, checks: readonly string[] | 'all') {
+  const plan = createRunPlan(scenario, protocol, undefined, unlimitedRunBudget)
+  const suite = getScenarioCheckerReducers(createCheckerReducers(protocol), scenario)
+  const protocolReducers = [...suite.invariantReducers, ...protocol.metrics]
+  // Skip the general checkers' reducers unless they are needed: they double the run time.
+  const simulation = new Simulation(plan, { reducers: checks.length > 0 ? suite.reducers : protocolReducers })
+  simulation.runTo(plan.endsAt)
+  const world = simulation.world()
+  const input = buildFinalCheckerInput(plan, suite, simulation)
+  const checkers = createCheckersAndMetrics(suite)
+  const selected = checks === 'all' ? checkers.checkers : [...protocol.invariants, ...checks.map((id) => ({ id }))]
+  const verdicts = selected.map(({ id }) => {
+    const check = checkers.checkers.find((checker) => checker.id === id)
+    if (!check) throw new RangeError(`${protocol.id} has no check ${id}`)
+    return findingToVerdict(check, check.check(input))
+  })
+  return { plan, simulation, world, input, checkers, verdicts }
+}

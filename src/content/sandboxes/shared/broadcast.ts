@@ -1,0 +1,49 @@
+import type { AlgorithmSandbox, SandboxRequest, SandboxSetup } from './definition.ts'
+import { pickRunningServer } from './running-server.ts'
+
+interface BroadcastSandboxOptions
+  extends Pick<AlgorithmSandbox, 'source' | 'defaultSize'>, Pick<SandboxSetup, 'knobs' | 'network' | 'workload'> {
+  readonly sizes?: readonly number[]
+  /** The second button. By default, it makes two nodes broadcast at the same time. */
+  readonly request?: {
+    readonly label: string
+    readonly create: (count: number, pickNode: (index: number) => string) => ReturnType<SandboxRequest['create']>
+  }
+}
+
+const concurrentBroadcasts: NonNullable<BroadcastSandboxOptions['request']> = {
+  label: 'Two senders',
+  create: (count, pickNode) =>
+    ['a', 'b'].map((part, i) => ({ op: 'broadcast', node: pickNode(count + i), value: `m${count}${part}` })),
+}
+
+/** Creates the sandbox of a broadcast algorithm. Its nodes are named P1, P2, …, after the ids that break ties. */
+export const createBroadcastSandbox = ({
+  source,
+  defaultSize,
+  sizes = [2, 3, 4, 5, 6],
+  request = concurrentBroadcasts,
+  ...setup
+}: BroadcastSandboxOptions): AlgorithmSandbox => ({
+  source,
+  sizes,
+  defaultSize,
+  setup: (size) => ({
+    protocol: 'broadcast',
+    nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i + 1}`, name: `P${i + 1}` })),
+    clients: 0,
+    network: { delayMs: [100, 140] },
+    pace: 130,
+    ...setup,
+  }),
+  requests: [
+    {
+      label: 'Broadcast',
+      create: (count, world) => [{ op: 'broadcast', node: pickRunningServer(world, count - 1), value: `m${count}` }],
+    },
+    {
+      label: request.label,
+      create: (count, world) => request.create(count, (index) => pickRunningServer(world, index)),
+    },
+  ],
+})

@@ -1,0 +1,61 @@
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
+import type { AlgorithmSandbox, SandboxSetup } from './definition.ts'
+
+/** The parts that the caching sandboxes have in common. */
+
+function createSetup(size: number, knobs: NonNullable<SandboxSetup['knobs']>): SandboxSetup {
+  const isLookAside = knobs['mode'] === 'look-aside'
+  const backEnd: SandboxSetup['nodes'] = isLookAside
+    ? [
+        { id: 'n1', name: 'DB', at: [0.92, 0.8] },
+        { id: 'n2', name: 'Cache', at: [0.92, 0.2] },
+      ]
+    : [{ id: 'n1', name: 'Server', at: [0.92, 0.5] }]
+  const count = size - backEnd.length
+  // Each client has its own cache or web server.
+  const columns = Array.from({ length: count }, (_, i) => ({
+    server: `n${backEnd.length + i + 1}`,
+    client: `c${i + 1}`,
+    name: `${isLookAside ? 'W' : 'C'}${i + 1}`,
+    y: 0.1 + (0.8 * i) / (count - 1),
+  }))
+  return {
+    protocol: 'cache',
+    nodes: [...backEnd, ...columns.map(({ server, name, y }) => ({ id: server, name, at: [0.4, y] as const }))],
+    clients: columns.map(({ server, client, y }) => ({ id: client, at: [0.04, y], disk: [server] })),
+    knobs,
+    network: { delayMs: [20, 25], clientDelayMs: [13, 16] },
+    pace: 25,
+    workload: [
+      { atMs: 0, client: 'c1', op: 'write', key: 'x', value: 100 },
+      ...columns.slice(1).map(({ client }, i) => ({ atMs: 130 + 15 * i, client, op: 'read', key: 'x' })),
+      { atMs: 400, client: 'c2', op: 'read', key: 'x' },
+      { atMs: 450, client: 'c1', op: 'write', key: 'x', value: 200 },
+      { atMs: 600, client: 'c2', op: 'read', key: 'x' },
+    ],
+  }
+}
+
+const getClientIds = ({ nodes }: WorldSnapshot): readonly string[] =>
+  nodes.flatMap(({ client, state }) => (client ? state.id : []))
+
+/** Creates a caching sandbox in which the first client writes, and the others read in turn. */
+export const createCacheSandbox = (source: string, knobs: Parameters<typeof createSetup>[1]): AlgorithmSandbox => ({
+  source,
+  ...(knobs['mode'] === 'look-aside' ? { sizes: [4, 5, 6], defaultSize: 5 } : { sizes: [3, 4, 5], defaultSize: 4 }),
+  setup: (size) => createSetup(size, knobs),
+  requests: [
+    {
+      label: 'Read',
+      create(count, world) {
+        const readers = getClientIds(world).slice(1)
+        return [{ op: 'read', client: readers[count % readers.length] ?? 'c1', key: 'x' }]
+      },
+    },
+    { label: 'Write', create: (count) => [{ op: 'write', client: 'c1', key: 'x', value: count }] },
+    {
+      label: 'Read all',
+      create: (_, world) => getClientIds(world).map((client) => ({ op: 'read', client, key: 'x' })),
+    },
+  ],
+})

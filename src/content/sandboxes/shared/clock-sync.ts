@@ -1,0 +1,47 @@
+import type { AlgorithmSandbox, SandboxSetup } from './definition.ts'
+import { pickRunningServer } from './running-server.ts'
+
+const OFFSETS_MS = [0, 70, -55, 240, -20, 35]
+/** Far more than a quartz clock drifts, so that the drift is visible within one poll interval. */
+const DRIFTS_PPM = [0, 2000, -1500, 1000, -2000, 500]
+
+/** Returns a sandbox whose clocks start wrong and drift. Only the first node's clock is correct. */
+export function createClockSyncSandbox(
+  source: string,
+  defaultSize: number,
+  knobs: NonNullable<SandboxSetup['knobs']>,
+): AlgorithmSandbox {
+  const isBerkeley = knobs['algorithm'] === 'berkeley'
+  return {
+    source,
+    sizes: [2, 3, 4, 5, 6],
+    defaultSize,
+    setup(size) {
+      const nodes = OFFSETS_MS.slice(0, size).map((offsetMs, i) => ({
+        id: `n${i + 1}`,
+        clock: { offsetMs, driftPpm: DRIFTS_PPM[i] ?? 0 },
+      }))
+      const pollers = isBerkeley ? nodes.slice(0, 1) : nodes.slice(1)
+      return {
+        protocol: 'clock-sync',
+        nodes,
+        clients: 0,
+        knobs: { pollMs: 600, maxDriftPpm: 2000, ...knobs },
+        network: { delayMs: isBerkeley ? [30, 45] : [20, 70] },
+        pace: 60,
+        stage: { clocks: true },
+        workload: pollers.map(({ id }, i) => ({ atMs: 30 + 120 * i, op: 'sync', node: id })),
+      }
+    },
+    requests: [
+      {
+        label: 'Synchronize',
+        create(count, world) {
+          // The running clients take turns.
+          const clients = { ...world, nodes: world.nodes.slice(1) }
+          return [{ op: 'sync', node: isBerkeley ? 'n1' : pickRunningServer(clients, count - 1) }]
+        },
+      },
+    ],
+  }
+}

@@ -1,0 +1,83 @@
+import type { InterventionOf } from '../../../core/engine/faults/interventions.ts'
+import type { Scenario, WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
+
+/** The groups of the Algorithms page, in order. */
+export const algorithmGroupTitles = [
+  'Consensus and commit',
+  'Byzantine faults',
+  'Time and order',
+  'Broadcast',
+  'Mutual exclusion and election',
+  'Replication',
+  'Caching',
+  'Failure and membership',
+  'Storage and processing',
+  'Locking and deadlock',
+  'Transactions and services',
+] as const
+
+/**
+ * How the catalog, the search and the glossary list an algorithm. `sandboxes/<slug>.ts` exports it as `algorithm`. The
+ * build reads it from the source text, so it must have only literals.
+ */
+export interface Algorithm {
+  /** The textbook name. */
+  readonly name: string
+  readonly group: (typeof algorithmGroupTitles)[number]
+  /** The position in the group, lowest first. */
+  readonly order: number
+  /** Other names and subtopics, shown next to the name. */
+  readonly keywords: string
+  readonly summary: string
+  /** The ids of the scenarios that teach the algorithm, in teaching order. */
+  readonly scenarios: readonly string[]
+  /** Further names under which the search finds the algorithm. They rank as high as its name. */
+  readonly aliases?: readonly string[]
+  /** Glossary entries: each term, spelled as it appears in a sentence, with a short definition. */
+  readonly terms?: Readonly<Record<string, string>>
+}
+
+/** An algorithm's sandbox, exported as `sandbox` from `sandboxes/<slug>.ts`. All safety rules are on. */
+export interface AlgorithmSandbox {
+  /** The authors and year, such as `Ongaro and Ousterhout, 2014`. */
+  readonly source: string
+  /** The numbers of servers that the user can choose, in ascending order. */
+  readonly sizes: readonly number[]
+  readonly defaultSize: number
+  /** The shapes of network that the user can choose. The first is the default. If omitted, `setup` decides. */
+  readonly topologies?: readonly SandboxTopology[]
+  /** Returns a cluster of `size` servers and its automatic background requests. */
+  readonly setup: (size: number) => SandboxSetup
+  /** The requests that one click sends. The first gets the main button. */
+  readonly requests: readonly SandboxRequest[]
+}
+
+export type SandboxTopology = 'mesh' | 'grid' | 'tree' | 'racks'
+
+export type SandboxSetup = Pick<Scenario, 'protocol' | 'nodes'> &
+  Partial<Pick<Scenario, 'knobs' | 'clients' | 'network' | 'seed' | 'pace' | 'workload' | 'stage' | 'checks'>> & {
+    /** The length of the timeline at the start, for an algorithm that ends soon. Default: 40 s of playback. */
+    readonly endMs?: number
+  }
+
+export interface SandboxRequest {
+  /** A verb of one or two words, such as `Write`. */
+  readonly label: string
+  /** Returns the operations to send now. `count` numbers the requests from 1, so it can serve as a unique value. */
+  readonly create: (count: number, world: WorldSnapshot) => readonly SandboxOperation[]
+  /**
+   * Restarts a run that has no faults with only these operations, so that the message counts include no others.
+   * `withNewSeed` restarts any run, for an algorithm that starts by itself and runs only once. Byzantine servers
+   * stay Byzantine from 0 ms, unless the request has faults of its own.
+   */
+  readonly restartsRun?: true | 'withNewSeed'
+  /** Returns the faults to inject just before the operations. The label must say that the request injects them. */
+  createFaults?(count: number, world: WorldSnapshot): readonly SandboxFault[]
+}
+
+type SandboxFault =
+  | Omit<InterventionOf<'byzantine'>, 'atMs'>
+  | { readonly do: 'crash' | 'restart'; readonly node: string }
+
+type SandboxOperation = Pick<WorkloadOpSpec, 'op' | 'client' | 'node' | 'to' | 'key' | 'value' | 'txn'>

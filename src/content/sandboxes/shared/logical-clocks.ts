@@ -1,0 +1,35 @@
+import type { SandboxRequest, SandboxSetup } from './definition.ts'
+import { pickRunningServer } from './running-server.ts'
+
+/** The parts that the sandboxes of the protocol `logical-clocks` have in common. */
+
+export const CLUSTER_SIZES = [2, 3, 4, 5, 6]
+
+/** Returns a diagram with a chain of messages and some concurrent events. */
+const getOpeningDiagram = (size: number): string =>
+  size === 2 ? 'a b c d; e f g; b>f g>d' : 'a b c; d e; f g; b>d e>g'
+
+export const createLogicalClocksSetup = (
+  size: number,
+  knobs: SandboxSetup['knobs'],
+  stage?: SandboxSetup['stage'],
+): SandboxSetup => ({
+  protocol: 'logical-clocks',
+  nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i + 1}`, name: `P${i + 1}` })),
+  clients: 0,
+  knobs: { diagram: getOpeningDiagram(size), ...knobs },
+  network: { delayMs: [90, 110] },
+  pace: 120,
+  stage: { diagram: true, ...stage },
+})
+
+/** Returns a request that the running processes execute in turn. A message goes to the next process. */
+export const createLogicalClocksRequest = (label: string, op: string): SandboxRequest => ({
+  label,
+  create: (count, world) => [{ op, node: pickRunningServer(world, count - 1) }],
+})
+
+export const logicalClocksRequests = [
+  createLogicalClocksRequest('Send', 'send'),
+  createLogicalClocksRequest('Local event', 'local'),
+]

@@ -1,0 +1,41 @@
+import type { WorkloadOpSpec } from '../../../core/engine/scenario/schema.ts'
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
+import type { SandboxRequest, SandboxSetup } from './definition.ts'
+
+/** The parts that the sandboxes of the mutual exclusion algorithms share. */
+
+/** `requests` lists the opening requests by time and node number. Those of nodes that do not exist are left out. */
+export const createMutexSetup = (
+  algorithm: string,
+  processes: number,
+  requests: readonly (readonly [atMs: number, node: number])[],
+): SandboxSetup => ({
+  protocol: 'mutex',
+  nodes: processes,
+  clients: 0,
+  knobs: { algorithm },
+  network: { delayMs: [9, 12] },
+  pace: 12,
+  workload: requests.flatMap(([atMs, node]): WorkloadOpSpec[] =>
+    node <= processes ? [{ atMs, node: `n${node}`, op: 'request' }] : [],
+  ),
+})
+
+/** If no node can make a request, returns `n1`, which then explains why it refuses. */
+export function getReleasedMutexNodes({ nodes }: WorldSnapshot): readonly string[] {
+  const ids = nodes.flatMap(({ state }) => (state.up === 'up' && state.leaf.path === 'released' ? state.id : []))
+  return ids.length > 0 ? ids : ['n1']
+}
+
+export const oneNodeRequest: SandboxRequest = {
+  label: 'Request',
+  create(count, world) {
+    const ids = getReleasedMutexNodes(world)
+    return [{ op: 'request', node: ids[count % ids.length] }]
+  },
+}
+
+export const allNodesRequest: SandboxRequest = {
+  label: 'All request',
+  create: (_count, world) => getReleasedMutexNodes(world).map((node) => ({ op: 'request', node })),
+}

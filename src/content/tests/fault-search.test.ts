@@ -1,0 +1,164 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { simulateTestRunToEnd } from '../../runtime/testing/finished-run.ts'
+import { loadScenario, scenarioIds } from '../scenario-registry.ts'
+import { sandboxSlugs } from '../sandbox-registry.ts'
+import { getApplicableRules } from '../../core/engine/protocol/applicable-settings.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import { countLearnerEdits, interventionStartsFault } from '../../core/checkers/learner-edits.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { clusterTestScenario } from '../protocols/testing/scenario-builders.ts'
+import { loadProtocolById, loadProtocolFor, protocolIds } from '../protocol-registry.ts'
+import { createShareLink, openShareLink } from '../../runtime/link/share-link.ts'
+import { Run } from '../../runtime/run.ts'
+import {
+  searchForViolation,
+  type FaultSearchCounterexample,
+  type FaultSearchRequest,
+} from '../../runtime/fault-search/search.ts'
+import { disabledRuleUnderTest, withFixedSettings } from '../../runtime/fault-search/setting-under-test.ts'
+import { SIM_STEPS_PER_CPU_SECOND } from '../../runtime/fault-search/trial-runner.ts'
+import { findSimplestGoalSolution } from '../../runtime/fault-search/goal-solver.ts'
+import { runScenarioHeadless, verdictsAt } from '../../runtime/verdicts.ts'
+import { buildCounterexampleReport } from '../../view-model/narration/counterexample-report.ts'
+
+/**
+ * Tests the fault search against every safety rule and goal. `.ci/run` replays the counterexamples recorded in
+ * `docs/safety-rules.md`. `SEARCH=all` runs the search again, as the soak test does. Add `UPDATE_GOLDEN=1` to rewrite
+ * that file, and `-t <protocol>` to select one protocol.
+ */
+
+const isFullSearch = process.env['SEARCH'] === 'all'
+const file = new URL('../../../docs/safety-rules.md', import.meta.url)
+const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
+const library = await Promise.all(scenarioIds.map((id) => loadScenario(id)))
+const protocols = await Promise.all(protocolIds.map((id) => loadProtocolById(id)))
+const rules = protocols.flatMap((protocol) => protocol.rules.map(({ id }) => [protocol.id, id, protocol] as const))
+
+/** The steps that a typical laptop simulates before the page stops a search. */
+const PAGE_STEPS = 60 * SIM_STEPS_PER_CPU_SECOND
+const isUpdating = Boolean(process.env['UPDATE_GOLDEN'])
+const sandboxPlans = await Promise.all(
+  (isFullSearch ? sandboxSlugs : []).map(async (slug) => {
+    const scenario = await loadScenario(slug)
+    return createRunPlan(scenario, await loadProtocolFor(scenario))
+  }),
+)
+/** These protocols have sandboxes whose algorithm or cluster is not the default one, which the first test searches. */
+const hasSeveralSetups = ({ id, typicalCluster }: Protocol) => typicalCluster !== undefined || id === 'register'
+const sandboxRules = sandboxPlans
+  .filter(({ protocol }) => hasSeveralSetups(protocol))
+  .flatMap((plan) =>
+    getApplicableRules(plan.protocol, plan.config).map(({ id }) => [plan.scenario.sandbox, id, plan] as const),
+  )
+
+const getRows = (text: string) => text.split('\n').filter((line) => line.includes('[open]'))
+const isRowOf = (id: string, rule: string) => (row: string) => new RegExp(`^\\| ${id} +\\| ${rule} +\\|`).test(row)
+
+/** Returns the checks violated at the end of a run, computed in the same way as in the UI. */
+function getViolations(scenario: Scenario, protocol: Protocol): readonly string[] {
+  const run = simulateTestRunToEnd(Run.create(scenario, protocol))
+  return verdictsAt(run, run.timeline.momentAt(run.plan.endsAt)).flatMap(({ check, holds }) =>
+    holds === false ? [check] : [],
+  )
+}
+
+/** Emulates the browser on two cores, which searches with two seeds. */
+function searchTwoSeeds(
+  request: FaultSearchRequest,
+  protocol: Protocol,
+  scenarios: readonly Scenario[],
+  maxSteps: number,
+): FaultSearchCounterexample | undefined {
+  // Only a counterexample that is recorded has to be the simplest one.
+  const options = { library: scenarios, maxSteps, shouldStop: () => !isUpdating }
+  const search = (seed: number) => searchForViolation(request, protocol, { ...options, seed }).found
+  return search(0) ?? search(1)
+}
+
+function recordResult(
+  rule: string,
+  request: FaultSearchRequest,
+  protocol: Protocol,
+  found: FaultSearchCounterexample,
+): void {
+  const { scenario } = buildCounterexampleReport(found, request, protocol)
+  const { checksum } = runScenarioHeadless(scenario, protocol)
+  const link = createShareLink(
+    { origin: scenario, scenario, isPreset: false, protocolVersion: protocol.version, checksum },
+    protocol,
+  )
+  const otherRulesOff = (scenario.rulesOff ?? []).filter((id) => id !== rule).join(', ')
+  const { faults } = countLearnerEdits(scenario, { ...scenario, script: [] })
+  const cells = [protocol.id, rule, found.check, faults, otherRulesOff, `[open](http://localhost:4173/${link})`]
+  const text = readFileSync(file, 'utf8')
+  const rows = [...getRows(text).filter((row) => !isRowOf(protocol.id, rule)(row)), `| ${cells.join(' | ')} |`]
+  const head = text.split('\n').filter((line) => !line.includes('[open]'))
+  writeFileSync(file, `${[head.join('\n').trimEnd(), ...rows.toSorted()].join('\n')}\n`)
+}
+
+describe.runIf(isFullSearch)('full search', () => {
+  test.each(rules)('%s: finds a violation in the default cluster without %s', (_id, rule, protocol) => {
+    const { only = {} } = protocol.rules.find(({ id }) => id === rule) ?? {}
+    const knobs = Object.fromEntries(Object.entries(only).map(([name, [value]]) => [name, value]))
+    const request = { scenario: clusterTestScenario(protocol, { knobs }), underTest: disabledRuleUnderTest(rule) }
+    const found = searchTwoSeeds(request, protocol, library, PAGE_STEPS)
+    expect(found).toBeDefined()
+    if (found && isUpdating) recordResult(rule, request, protocol, found)
+  })
+
+  test.each(sandboxRules)('the %s sandbox: finds a violation without %s', (_slug, rule, plan) => {
+    const config = { ...plan.config, rules: { ...plan.config.rules, [rule]: false } }
+    const request = { scenario: withFixedSettings(plan, config), underTest: disabledRuleUnderTest(rule) }
+    expect(searchTwoSeeds(request, plan.protocol, library, PAGE_STEPS / 2)).toBeDefined()
+  })
+
+  test('rediscovers nearly all rule-off violations without their faults or the library', async () => {
+    const withRulesOff = library.filter(
+      ({ rulesOff = [], expect: expected }) =>
+        rulesOff.length > 0 && expected.some((expectation) => 'check' in expectation && !expectation.holds),
+    )
+    const missed: string[] = []
+    for (const scenario of withRulesOff) {
+      const faultFree = {
+        ...scenario,
+        script: scenario.script.filter((intervention) => !interventionStartsFault(intervention)),
+      }
+      const request = { scenario: faultFree, underTest: disabledRuleUnderTest(scenario.rulesOff?.[0] ?? '') }
+      const found = searchTwoSeeds(request, await loadProtocolById(scenario.protocol), [], PAGE_STEPS / 12)
+      if (!found) missed.push(scenario.id)
+    }
+    expect(missed.length, missed.join()).toBeLessThanOrEqual(2)
+  })
+
+  test.each(library.filter(({ lesson }) => lesson?.reached))(
+    '$id: no solution to the goal has fewer faults than the authored one',
+    async (authored) => {
+      const { reached: goal = { expect: [] }, solution = [] } = authored.lesson ?? {}
+      const par = countLearnerEdits({ ...authored, script: solution }, authored).faults
+      if (par === 0) return
+      const seed = Number(process.env['FIRST_SEED'] ?? 0)
+      const { found: simpler } = findSimplestGoalSolution(
+        { authored, goal: { ...goal, faultsMax: par - 1 } },
+        await loadProtocolById(authored.protocol),
+        { seconds: 3, seed },
+      )
+      expect(simpler?.script, 'use this script as the solution, or tighten the goal').toBeUndefined()
+    },
+  )
+})
+
+test.each(rules)('%s: the recorded counterexample fails only without %s', async (id, rule, protocol) => {
+  const [, link = ''] = /(#[\w-]+)\)/.exec(getRows(readFileSync(file, 'utf8')).find(isRowOf(id, rule)) ?? '') ?? []
+  expect(link, `SEARCH=all UPDATE_GOLDEN=1 npx vitest run src/content/tests/fault-search.test.ts -t '${id}:'`).not.toBe(
+    '',
+  )
+  const { origin } = await openShareLink(link, registry)
+  const [check] = origin.expect.flatMap((expectation) => ('check' in expectation ? [expectation.check] : []))
+  const fixed = applyScenarioVariant(origin, 'fixed')
+  expect(origin.rulesOff?.filter((ruleId) => !fixed.rulesOff?.includes(ruleId))).toEqual([rule])
+  expect(getViolations(origin, protocol)).toContain(check)
+  expect(getViolations(fixed, protocol)).not.toContain(check)
+})

@@ -1,0 +1,80 @@
+import { describe, expect, test } from 'vitest'
+import { ScenarioError } from '../../core/engine/scenario/errors.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import { runScenarioHeadless } from '../../runtime/verdicts.ts'
+import { loadProtocolById, protocolIds } from '../protocol-registry.ts'
+import { clusterTestScenario } from '../protocols/testing/scenario-builders.ts'
+
+/** Returns three servers and gives the first ones these initial disks. */
+const nodesWith = (...disks: readonly unknown[]) =>
+  ['n1', 'n2', 'n3'].map((id, i) => ({ id, ...(disks[i] !== undefined && { disk: disks[i] }) }))
+
+const raft = await loadProtocolById('raft')
+
+const raftDisk = (terms: readonly number[], term = Math.max(...terms)) => ({
+  term,
+  log: terms.map((entryTerm) => ({ term: entryTerm })),
+})
+
+test.each(protocolIds)('%s rejects a malformed initial disk', async (id) => {
+  const protocol = await loadProtocolById(id)
+  for (const disk of [7, 'n1', { nonsense: true }, ['nobody']]) {
+    for (const overrides of [{ nodes: nodesWith(disk) }, { clients: [{ id: 'c1', disk }] }])
+      expect(() => createRunPlan(clusterTestScenario(protocol, overrides), protocol)).toThrow(ScenarioError)
+  }
+})
+
+test.each<readonly [string, readonly unknown[], RegExp]>([
+  ['raft', [raftDisk([1, 1, 3, 2, 2])], /^nodes\[0\]\.disk\.log\[3\]: .*terms never decrease/],
+  [
+    'raft',
+    [raftDisk([1, 3], 2)],
+    /^nodes\[0\]\.disk: .*expected a "term" that is at least the term of the last log entry/,
+  ],
+  ['raft', [raftDisk([0, 1])], /log\[0\]\.term: found 0; expected an integer of at least 1/],
+  ['raft', [{ term: 1, vote: 'n9', log: [] }], /disk\.vote: found "n9"; expected a server: "n1", "n2" or "n3"/],
+  ['raft', [{ term: 1, vote: 'c1', log: [] }], /disk\.vote: found "c1"; expected a server/],
+  ['raft', [{ term: 1, log: [{ term: 1, members: ['n1', 'N1'] }] }], /members: .*without duplicates/],
+  ['raft', [{ term: 1, log: [{ term: 1, members: [] }] }], /members: .*one or more servers/],
+  ['raft', [{ term: 1, log: [{ term: 1, value: 1 }] }], /log\[0\]: .*a "key" for the "value"/],
+  ['raft', [{ term: 1, log: [{ term: 1, key: 'x', members: ['n1'] }] }], /log\[0\]: .*not both/],
+  ['lock-service', [undefined, { token: 3 }], /^nodes\[1\]\.disk: .*only the first server, n1/],
+  ['services', [{ asks: [['n1']] }], /asks\[0\]\[0\]: .*cannot call itself/],
+  ['services', [{ ledger: 'n9' }], /ledger: found "n9"; expected a server/],
+  ['services', [{ directory: 'n2', asks: [['n3']] }], /together with "directory"/],
+])('%s rejects the initial disks %j', async (id, disks, error) => {
+  const protocol = await loadProtocolById(id)
+  expect(() => createRunPlan(clusterTestScenario(protocol, { nodes: nodesWith(...disks) }), protocol)).toThrow(error)
+})
+
+describe('Log Matching on initial logs', () => {
+  function checkLogMatching(...disks: readonly unknown[]) {
+    const { verdicts } = runScenarioHeadless(clusterTestScenario(raft, { nodes: nodesWith(...disks), endMs: 1 }), raft)
+    return verdicts.find(({ check }) => check === 'log-matching')
+  }
+
+  test('is violated by equal entries whose preceding entries differ in term', () => {
+    expect(checkLogMatching(raftDisk([1, 1, 3, 3]), raftDisk([1, 2, 2, 3]))).toMatchObject({
+      holds: false,
+      at: 0,
+      why: 'n1 and n2 both stored an entry with index 4 and term 3, but the preceding entries had terms 3 and 2.',
+    })
+  })
+
+  test('is violated by different commands with the same index and term', () => {
+    const diskWithWrite = (value: number) => ({ term: 1, log: [{ term: 1, key: 'x', value }] })
+    expect(checkLogMatching(diskWithWrite(1), diskWithWrite(2))?.holds).toBe(false)
+    expect(checkLogMatching(diskWithWrite(1), diskWithWrite(1))?.holds).toBe(true)
+  })
+
+  test('holds for logs that differ only in their suffixes', () => {
+    expect(checkLogMatching(raftDisk([1, 1, 3, 3]), raftDisk([1, 1, 2, 2, 2]))?.holds).toBe(true)
+  })
+})
+
+test('Raft configurations that differ only in member order are equal', () => {
+  const diskWith = (...members: readonly string[]) => ({ term: 1, log: [{ term: 1, members }] })
+  const nodes = nodesWith(diskWith('n1', 'n2', 'n3'), diskWith('n3', 'n2', 'n1'))
+  const { verdicts } = runScenarioHeadless(clusterTestScenario(raft, { nodes, endMs: 1000 }), raft)
+  expect(verdicts.filter(({ holds }) => holds === false)).toEqual([])
+})

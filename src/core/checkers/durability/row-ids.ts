@@ -1,0 +1,106 @@
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import type { Protocol, Value } from '../../engine/protocol.ts'
+import type { ProtocolOperationSpec } from '../../engine/protocol/operations.ts'
+import type { OperationRecord } from '../../engine/world.ts'
+import type { Checker, CheckerInput } from '../checker.ts'
+import { createOpKindLookup } from '../operation-predicates.ts'
+import { formatMicrosAsMs } from '../verdict-text.ts'
+
+/** Checks services that assign row ids: an id must not be reused, and a user must not see another user's row. */
+
+interface IdReuse {
+  readonly id: string
+  readonly first: OperationRecord
+  readonly second: OperationRecord
+}
+
+/** A read by a row's owner that returned another client's row. */
+interface CrossUserRead {
+  readonly read: OperationRecord
+  readonly insert: OperationRecord
+}
+
+interface RowIdAnomalies {
+  /** The reused ids, in order of their second assignment. */
+  readonly reused: readonly IdReuse[]
+  readonly crossUserReads: readonly CrossUserRead[]
+}
+
+const choosesKey = ({ semantics, takes }: ProtocolOperationSpec): boolean =>
+  semantics === 'write' && !takes.includes('key')
+
+export const protocolAssignsRowIds = ({ operations }: Protocol): boolean => operations.some(choosesKey)
+
+function getInserts({ operations, protocol }: CheckerInput): readonly OperationRecord[] {
+  const inserts = protocol.operations.filter(choosesKey)
+  return operations.filter(({ op }) => inserts.some((spec) => spec.op === op.op))
+}
+
+const hasRows = (input: CheckerInput): boolean => getInserts(input).some(({ op }) => op.key !== undefined)
+
+/** Finds reused ids and cross-user reads, using only the clients' requests and responses. */
+export const findRowIdAnomalies = memoizeWeak((input: CheckerInput): RowIdAnomalies => {
+  const inserts = getInserts(input)
+  const answered = inserts.filter(({ outcome }) => outcome === 'ok').toSorted(byCompletion)
+  const owners = groupBy(answered, ({ op }) => op.key ?? '')
+  const reused = [...owners].flatMap(([id, [first, second]]) => (first && second ? [{ id, first, second }] : []))
+  const kindOf = createOpKindLookup(input.protocol)
+  const reads = input.operations.filter((record) => record.outcome === 'ok' && kindOf(record) === 'read')
+  return {
+    reused: reused.toSorted((a, b) => byCompletion(a.second, b.second)),
+    crossUserReads: reads.flatMap((read) => {
+      const own = owners.get(read.op.key ?? '')?.filter(({ client }) => client === read.client) ?? []
+      if (own.length === 0 || own.some(({ op }) => isSame(op.value, read.value))) return []
+      const insert = inserts.find(
+        ({ client, op }) =>
+          client !== read.client && isSame(op.value, read.value) && (op.key ?? read.op.key) === read.op.key,
+      )
+      return insert ? [{ read, insert }] : []
+    }),
+  }
+})
+
+const byCompletion = (a: OperationRecord, b: OperationRecord): number => (a.returnId ?? 0) - (b.returnId ?? 0)
+
+const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
+  JSON.stringify(a ?? null) === JSON.stringify(b ?? null)
+
+export const uniqueRowIdsChecker: Checker = {
+  id: 'ids-name-one-row',
+  title: 'Unique row IDs',
+  check(input) {
+    const { reused, crossUserReads } = findRowIdAnomalies(input)
+    const [first] = reused
+    if (!first) return { holds: true, why: 'No ID was assigned to two rows.' }
+    const { second } = first
+    const { returnedAt = second.calledAt, returnId } = second
+    const leak = crossUserReads.at(-1)
+    const operations = [first.first, second, ...(leak ? [leak.read] : [])].map(({ op }) => op.id)
+    return {
+      holds: false,
+      at: returnedAt,
+      why: leak ? describeCrossUserRead(leak) : describeReuse(first, returnedAt),
+      evidence: { operations, ...(returnId !== undefined && { trace: returnId }) },
+    }
+  },
+  appliesTo: hasRows,
+}
+
+const countMetric = (id: string, unit: string, anomaly: keyof RowIdAnomalies) => ({
+  id,
+  unit,
+  read: (input: CheckerInput) => findRowIdAnomalies(input)[anomaly].length,
+  appliesTo: hasRows,
+})
+
+export const rowIdReuseMetrics = [
+  countMetric('idsOwnedTwice', 'ids', 'reused'),
+  countMetric('crossUserViews', 'views', 'crossUserReads'),
+]
+
+const describeReuse = ({ id, first, second }: IdReuse, at: number): string =>
+  `${id} identifies ${first.client}’s row, but at ${formatMicrosAsMs(at)} it was also assigned to ${second.client}’s row.`
+
+const describeCrossUserRead = ({ read, insert }: CrossUserRead): string =>
+  `${read.op.key} identifies ${read.client}’s row, but ${read.client}’s read returned ${insert.client}’s row.`

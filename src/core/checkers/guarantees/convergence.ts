@@ -1,0 +1,183 @@
+import { countWithNoun, joinWithAnd } from '../../../lib/format-text.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import type { ReplicaEntry, RunStepReducer, NodeId, NodeState, Protocol } from '../../engine/protocol.ts'
+import type { Checker, CheckerInput } from '../checker.ts'
+import { findLatestDiscardByWrite, type StoredWritesHistory } from '../reducers/stored-writes.ts'
+import { isEntryLiveOnReplica } from '../reducers/stored-writes-diff.ts'
+import { whyNotQuiescent, omitStalledOperations } from '../applicability/quiescence.ts'
+import type { VerdictEvidence } from '../verdict.ts'
+import { formatMicrosAsMs, describeOperationRecord, formatValueForVerdict } from '../verdict-text.ts'
+
+/**
+ * Checks that all running servers store the same writes, in the same order per key, once the run has settled without a
+ * partition. Commit status may differ, because replicas learn it only with the next message.
+ */
+export function createConvergenceChecker(changeReducer: RunStepReducer<StoredWritesHistory>): Checker {
+  return {
+    id: 'replicas-converge',
+    title: 'Replica convergence',
+    check(input) {
+      const changeLog = input.stateOf(changeReducer)
+      const running = input.nodes.filter(({ up }) => up === 'up').length
+      const whyPending =
+        whyNotQuiescent(isSettled(input) ? omitStalledOperations(input) : input, changeLog) ??
+        (running > 1 ? whyPartitioned(input) : undefined)
+      if (whyPending !== undefined) return { holds: null, why: whyPending }
+      const replicas = runningReplicas(input)
+      const at = input.endsAt
+      const gaps = allSame(replicas) ? [] : findGaps(replicas, input.protocol)
+      const [first] = gaps
+      const whyInProgress = gaps
+        .map((gap) => whyStillReplicating(gap, input, changeLog))
+        .find((why) => why !== undefined)
+      if (whyInProgress !== undefined) return { holds: null, why: whyInProgress }
+      if (first !== undefined) {
+        const why = describeGap(first, gaps.length, input)
+        return { holds: false, at, why, evidence: evidenceOf(gaps, input, changeLog) }
+      }
+      const unordered = findOrderMismatch(replicas)
+      if (unordered !== undefined) {
+        const { key, nodes } = unordered
+        const why = `${joinWithAnd(nodes)} store the same writes to ${key}, but in different orders.`
+        return { holds: false, at, why, evidence: { nodes, entries: [key] } }
+      }
+      return { holds: true, at, why: describeAgreement(replicas) }
+    },
+  }
+}
+
+const isSettled = (input: CheckerInput): boolean => input.at >= input.endsAt && allSame(runningReplicas(input))
+
+/** Explains why a missing write may still arrive: a server has unsent data or a running timer. Else `undefined`. */
+function whyStillReplicating(
+  { holders, lacking }: Gap,
+  { nodes, protocol, timers }: CheckerInput,
+  { changedAt }: StoredWritesHistory,
+): string | undefined {
+  const prefix = 'The system had not settled:'
+  for (const node of nodes) {
+    const peer = node.up === 'up' ? protocol.pendingPeers?.(node).find((other) => lacking.includes(other)) : undefined
+    if (peer !== undefined) return `${prefix} ${node.id} still had data to send to ${peer}.`
+  }
+  const timer = timers.find(({ node, startedAt }) => holders.includes(node) && startedAt <= changedAt)
+  return timer && `${prefix} ${timer.node} still had a timer set to fire at ${formatMicrosAsMs(timer.dueAt)}.`
+}
+
+/** Returns a message that the network is still partitioned, or undefined if it is not. */
+const whyPartitioned = ({ partitionedAt }: CheckerInput): string | undefined =>
+  partitionedAt === undefined
+    ? undefined
+    : `Some servers have been unable to reach each other since ${formatMicrosAsMs(partitionedAt)}.`
+
+function describeAgreement(running: readonly Replica[]): string {
+  const [only] = running
+  if (only === undefined) return 'No server is running.'
+  if (running.length === 1) return `Only ${only.node.id} is running, so there are no replicas to compare.`
+  return allSame(running)
+    ? `All ${running.length} running servers store the same data.`
+    : `Each of the ${running.length} running servers stores all the data that it is responsible for.`
+}
+
+interface Replica {
+  readonly node: NodeState
+  readonly copies: readonly ReplicaEntry[]
+}
+
+function runningReplicas({ nodes, protocol }: CheckerInput): readonly Replica[] {
+  return nodes
+    .filter(({ up }) => up === 'up')
+    .map((node) => ({
+      node,
+      copies: protocol.replica(node).filter((copy) => isEntryLiveOnReplica(node, copy)),
+    }))
+}
+
+/** A write that some running servers lack, or store fewer times than others. */
+interface Gap {
+  readonly copy: ReplicaEntry
+  readonly holders: readonly NodeId[]
+  readonly lacking: readonly NodeId[]
+}
+
+function allSame([first, ...others]: readonly Replica[]): boolean {
+  return others.every(
+    ({ copies }) =>
+      copies.length === first?.copies.length &&
+      copies.every((copy, index) => isSame(copy, first.copies[index] as ReplicaEntry)),
+  )
+}
+
+const isSame = (a: ReplicaEntry, b: ReplicaEntry): boolean => a.op === b.op && a.key === b.key && a.value === b.value
+
+const copyKey = ({ key, value, op }: ReplicaEntry): string => JSON.stringify([key, value, op ?? null])
+
+function findGaps(replicas: readonly Replica[], protocol: Protocol): readonly Gap[] {
+  const servers = replicas.map(({ node }) => node)
+  const copies = new Map<string, ReplicaEntry>()
+  const counts = replicas.map((replica) => {
+    const count = new Map<string, number>()
+    for (const copy of replica.copies) {
+      const name = copyKey(copy)
+      copies.set(name, copy)
+      count.set(name, (count.get(name) ?? 0) + 1)
+    }
+    return count
+  })
+  return [...copies].flatMap(([name, copy]) => {
+    const maxCount = Math.max(...counts.map((count) => count.get(name) ?? 0))
+    const hasAll = (index: number): boolean => (counts[index]?.get(name) ?? 0) === maxCount
+    const holders = replicas.filter((_, index) => hasAll(index)).map(({ node }) => node.id)
+    const lacking = replicas
+      .filter(({ node }, index) => !hasAll(index) && (protocol.isReplica?.(node, copy.key, servers) ?? true))
+      .map(({ node }) => node.id)
+    return lacking.length === 0 ? [] : [{ copy, holders, lacking }]
+  })
+}
+
+function describeGap({ copy, holders, lacking }: Gap, count: number, { operations }: CheckerInput): string {
+  const record = operations.find(({ op }) => op.id === copy.op)
+  const subject = record ? describeOperationRecord(record) : `${copy.key} = ${formatValueForVerdict(copy.value)}`
+  const others = count > 1 ? ` (plus ${countWithNoun(count - 1, 'other difference')})` : ''
+  const lack = lacking.length === 1 ? 'is missing' : 'are missing'
+  const hold = holders.length === 1 ? 'has' : 'have'
+  return `${joinWithAnd(lacking)} ${lack} ${subject}, which ${joinWithAnd(holders)} ${hold}${others}.`
+}
+
+function evidenceOf(
+  gaps: readonly Gap[],
+  { operations }: CheckerInput,
+  changeLog: StoredWritesHistory,
+): VerdictEvidence {
+  const ops = [...new Set(gaps.flatMap(({ copy }) => copy.op ?? []))]
+  const records = operations.filter(({ op }) => ops.includes(op.id))
+  const [first] = records
+  const nodes = [...new Set(gaps.flatMap(({ lacking }) => lacking))]
+  const discard = first && findLatestDiscardByWrite(changeLog, [first.op.id]).get(first.op.id)
+  // Point to the discard if a server that lacks the write once had it, otherwise to the write itself.
+  const wasDiscarded = discard !== undefined && nodes.includes(discard.node)
+  const trace = wasDiscarded ? discard.traceId : (first?.returnId ?? first?.callId)
+  return {
+    ...(records.length > 0 && { operations: records.map(({ op }) => op.id) }),
+    nodes,
+    entries: gaps.map(({ copy }) => `${copy.key} = ${formatValueForVerdict(copy.value)}`),
+    ...(trace !== undefined && { trace }),
+  }
+}
+
+/** Finds a key whose writes two replicas store in different orders. Assumes that neither lacks a write. */
+function findOrderMismatch(
+  replicas: readonly Replica[],
+): { readonly key: string; readonly nodes: readonly NodeId[] } | undefined {
+  const known = new Map<string, { readonly node: NodeId; readonly order: string }>()
+  for (const { node, copies } of replicas) {
+    for (const [key, order] of ordersOf(copies)) {
+      const first = known.get(key)
+      if (first && first.order !== order) return { key, nodes: [first.node, node.id] }
+      known.set(key, first ?? { node: node.id, order })
+    }
+  }
+  return undefined
+}
+
+const ordersOf = (copies: readonly ReplicaEntry[]): ReadonlyMap<string, string> =>
+  new Map([...groupBy(copies, ({ key }) => key)].map(([key, keyCopies]) => [key, keyCopies.map(copyKey).join()]))

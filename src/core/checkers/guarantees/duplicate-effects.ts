@@ -1,0 +1,59 @@
+import type { RunStepReducer } from '../../engine/protocol.ts'
+import { getCheckabilityReducer } from '../../engine/program/checkability.ts'
+import type { OperationRecord } from '../../engine/world.ts'
+import { getOkOperations, blameResponse, valueToJsonKey } from './responses.ts'
+import type { Checker, CheckerInput, CheckerFinding } from '../checker.ts'
+import { getOpResultAsList } from './eventual-consistency.ts'
+import { undecidedForMissingData } from '../applicability/unreadable-data.ts'
+import type { DuplicateExecutionState } from '../reducers/duplicate-effects.ts'
+import { formatMicrosAsMs, describeOperationRecord } from '../verdict-text.ts'
+
+export function createDuplicateEffectsChecker(duplicates: RunStepReducer<DuplicateExecutionState>): Checker {
+  return {
+    id: 'no-duplicate-effects',
+    title: 'At-most-once execution',
+    check(input) {
+      const { found } = input.stateOf(duplicates)
+      if (getCheckabilityReducer(input.protocol)) return checkProgram(input, found)
+      if (found === undefined)
+        return { holds: true, why: 'No node’s stored data shows that a request took effect twice.' }
+      const { node, op, at, trace } = found
+      const record = input.operations.find((other) => other.op.id === op)
+      const subject = record === undefined ? op : describeOperationRecord(record)
+      const why = `${subject} took effect a second time on ${node} at ${formatMicrosAsMs(at)}.`
+      return { holds: false, at, why, evidence: { operations: [op], nodes: [node], trace } }
+    },
+  }
+}
+
+/** Checks a learner's program for appends applied twice. Uses reads, because the log may validly contain retries. */
+function checkProgram(input: CheckerInput, found: DuplicateExecutionState['found']): CheckerFinding {
+  const appends = input.operations.filter(({ op }) => op.op === 'append')
+  const reads = getOkOperations(input, 'read')
+  const timesIn = (read: OperationRecord, { op }: OperationRecord): number =>
+    read.op.key === op.key
+      ? getOpResultAsList(read).filter((value) => valueToJsonKey(value) === valueToJsonKey(op.value)).length
+      : 0
+  for (const read of reads) {
+    const values = getOpResultAsList(read).map(valueToJsonKey)
+    for (const repeated of values.filter((value, i) => values.indexOf(value) < i)) {
+      const same = appends.filter(({ op }) => op.key === read.op.key && valueToJsonKey(op.value) === repeated)
+      const [append] = same
+      if (!append || timesIn(read, append) <= same.length) continue
+      const why = `${describeOperationRecord(append)} took effect more than once: ${describeOperationRecord(read)} returned its value ${timesIn(read, append)} times.`
+      const operations = [append.op.id, read.op.id]
+      const nodes = found?.op === append.op.id && { nodes: [found.node] }
+      return {
+        ...blameResponse(why, read),
+        evidence: { operations, ...nodes, trace: read.returnId ?? read.callId },
+      }
+    }
+  }
+  const record = input.operations.find(({ op }) => op.id === found?.op)
+  const isReadBack =
+    record?.op.op === 'append' && reads.some((read) => read.calledAt > (found?.at ?? 0) && timesIn(read, record) > 0)
+  if (!found || !record || isReadBack) return { holds: true, why: 'No read shows that a request took effect twice.' }
+  return undecidedForMissingData(
+    `${found.node} has committed ${describeOperationRecord(record)} twice, but it may have applied it only once. This check needs “append” requests and a later read of the list.`,
+  )
+}

@@ -1,0 +1,94 @@
+import type { InvariantViolation } from '../../engine/protocol.ts'
+import { appliesWithSettings, type SettingDependent } from '../../engine/protocol/settings.ts'
+import type { Checker, CheckerFinding, CheckerInput } from '../checker.ts'
+import type { CheckerReducers } from '../checker-reducers.ts'
+import { formatMicrosAsMs } from '../verdict-text.ts'
+
+type MonitoredInvariant = CheckerReducers['invariants'][number]
+
+/** Makes a checker or metric apply only with its settings, and only if a client requests the operation `of`. */
+export const getCheckerApplicability = (
+  spec: SettingDependent & { readonly of?: string },
+): Pick<Checker, 'appliesTo'> =>
+  spec.of === undefined && spec.only === undefined
+    ? {}
+    : {
+        appliesTo: ({ operations, config = {} }) =>
+          appliesWithSettings(spec, config) &&
+          (spec.of === undefined || operations.some(({ op }) => op.op === spec.of)),
+      }
+
+export function createInvariantChecker(invariant: MonitoredInvariant): Checker {
+  const { id, title, monitor } = invariant
+  return {
+    id,
+    title,
+    ...getCheckerApplicability(invariant),
+    ...(invariant.whyVacuous && { whyVacuous: (input) => invariant.whyVacuous?.(input.stateOf(monitor).state) }),
+    check(input) {
+      const { config } = input
+      if (config && !appliesWithSettings(invariant, config)) {
+        return { holds: null, isVacuous: true, why: 'This guarantee does not apply with these settings.' }
+      }
+      const finding = checkInvariant(invariant, input)
+      return config && invariant.isGuaranteed?.(config) === false ? markNotGuaranteed(finding) : finding
+    },
+  }
+}
+
+const markNotGuaranteed = (finding: CheckerFinding): CheckerFinding => ({
+  ...finding,
+  isNotGuaranteed: true,
+  why: `${finding.why} The algorithm does not guarantee this property.`,
+})
+
+/** Makes the checker of a consistency model say so if the protocol does not guarantee consistency. */
+export const withNotGuaranteedNote = (checker: Checker): Checker => ({
+  ...checker,
+  check(input) {
+    const { protocol, config } = input
+    const finding = checker.check(input)
+    return config && protocol.guaranteesConsistency?.(config) === false ? markNotGuaranteed(finding) : finding
+  },
+})
+
+const toEvidence = ({ nodes, entries, isCycle }: InvariantViolation) => ({
+  nodes,
+  ...(entries && { entries }),
+  ...(isCycle && { isCycle }),
+})
+
+function checkInvariant(invariant: MonitoredInvariant, input: CheckerInput): CheckerFinding {
+  const { state, violation, unresolved, until } = input.stateOf(invariant.monitor)
+  if (violation === undefined) {
+    const waiting = invariant.findWaiting?.(state)
+    if (waiting) return checkProgress(waiting, input)
+    const open = invariant.whyUndecided?.(state)
+    if (open !== undefined) return { holds: null, why: open }
+    const time = formatMicrosAsMs(input.at)
+    if (invariant.findWaiting) return { holds: true, why: `Nothing is left waiting at ${time}.` }
+    const subject = input.config && invariant.isGuaranteed?.(input.config) === false ? 'property' : 'guarantee'
+    return { holds: true, why: `The ${subject} held after every event up to ${time}.` }
+  }
+  const { why, at, trace, byMessage } = violation
+  const last = unresolved.includes(violation) ? undefined : unresolved.at(-1)
+  return {
+    holds: false,
+    at,
+    ...(until !== undefined && { until }),
+    ...(last && { again: { at: last.at, nodes: last.nodes } }),
+    why: last && invariant.reportsLatest ? `${why} ${last.why}` : why,
+    evidence: { ...toEvidence(violation), ...(byMessage && { messages: [trace] }), trace },
+  }
+}
+
+/** A liveness guarantee is violated only once the run is idle, because any later event might end the wait. */
+const checkProgress = (waiting: InvariantViolation, { idleSince }: CheckerInput): CheckerFinding =>
+  idleSince === undefined
+    ? { holds: null, why: waiting.why }
+    : {
+        holds: false,
+        at: idleSince,
+        why: `${waiting.why} No message is in flight and no timer is running, so the system is stuck.`,
+        evidence: toEvidence(waiting),
+      }

@@ -1,0 +1,75 @@
+import { capitalize } from '../../../lib/format-text.ts'
+import type { RunStepReducer, Protocol } from '../../engine/protocol.ts'
+import type { Checker, CheckerInput, CheckerFinding } from '../checker.ts'
+import type { InstalledVersionsByKey } from '../reducers/version-order.ts'
+import { runToOperationHistory } from '../history/run-history.ts'
+import { getViolatedLevels } from '../isolation/anomalies.ts'
+import { satisfiesIsolationLevel, checkIsolation } from '../isolation/check.ts'
+import { isLevelRuledOut, type IsolationLevel } from '../isolation/levels.ts'
+import type { IsolationResult } from '../isolation/result.ts'
+import type { VerdictEvidence } from '../verdict.ts'
+
+/** The isolation levels that databases commonly offer. */
+const levelTitles = {
+  'read-uncommitted': 'Read uncommitted',
+  'read-committed': 'Read committed',
+  'repeatable-read': 'Repeatable read (textbook definition)',
+  'snapshot-isolation': 'Snapshot isolation',
+  serializable: 'Serializability',
+  'strict-serializable': 'Strict serializability',
+} as const satisfies Partial<Record<IsolationLevel, string>>
+
+/** Creates a function that checks a run's transactions for anomalies, using the observed version order. */
+export function createRunIsolationCheck(
+  protocol: Protocol,
+  installed: RunStepReducer<InstalledVersionsByKey>,
+): (input: CheckerInput) => IsolationResult {
+  return ({ operations, stateOf }) => {
+    // A recording does not show the servers' data, so the version order is inferred from the reads.
+    if (protocol.tape) return checkIsolation(runToOperationHistory(operations, protocol))
+    const { initial: first, versions: later } = stateOf(installed)
+    const initialValues = new Map([...first].map(([key, { value }]) => [key, value]))
+    // If a key had the same value twice, values do not identify versions, so its order is inferred from the reads.
+    const versions = new Map(
+      [...later].flatMap(([key, copies]) => {
+        const values = copies.map(({ value }) => value)
+        const all = [...values, initialValues.get(key) ?? null]
+        return new Set(all).size < all.length ? [] : [[key, values] as const]
+      }),
+    )
+    const history = runToOperationHistory(operations, protocol)
+    const calls = history.calls.filter(({ kind }) => kind === 'txn')
+    // The model is set explicitly, because a history without transactions is inferred as another model.
+    return checkIsolation({ ...history, model: 'rw-register', calls }, { versions, initialValues })
+  }
+}
+
+/** Creates one checker per isolation level. A level is defined by the anomalies that it forbids (Adya 1999). */
+export const createIsolationCheckers = (getIsolation: (input: CheckerInput) => IsolationResult): readonly Checker[] =>
+  Object.entries(levelTitles).map(([id, title]) => ({
+    id,
+    title,
+    check: (input) => checkLevel(id as IsolationLevel, getIsolation(input), input),
+  }))
+
+function checkLevel(level: IsolationLevel, isolation: IsolationResult, { operations }: CheckerInput): CheckerFinding {
+  const { anomalies, holds, why, whyIncomplete } = isolation
+  const worst = anomalies.find((anomaly) => isLevelRuledOut(level, getViolatedLevels([anomaly])))
+  if (worst === undefined || satisfiesIsolationLevel(isolation, level)) {
+    if (whyIncomplete) return { holds: null, why: whyIncomplete }
+    return holds === null
+      ? { holds, why }
+      : { holds: true, why: 'No transaction observed an anomaly that this isolation level forbids.' }
+  }
+  const culprit = operations.find(({ returnId }) => returnId === worst.at)
+  const evidence: VerdictEvidence = {
+    operations: worst.transactions,
+    ...(culprit?.returnId !== undefined && { trace: culprit.returnId }),
+  }
+  return {
+    holds: false,
+    ...(culprit?.returnedAt !== undefined && { at: culprit.returnedAt }),
+    why: `${capitalize(worst.called ?? worst.type)}: ${worst.why}`,
+    evidence,
+  }
+}

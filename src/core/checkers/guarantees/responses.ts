@@ -1,0 +1,188 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
+import type { NodeId, Value } from '../../engine/protocol.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import type { OperationRecord } from '../../engine/world.ts'
+import { abbreviateValue } from '../history/call-text.ts'
+import type { Checker, CheckerInput, CheckerFinding } from '../checker.ts'
+import { undecidedForMissingData } from '../applicability/unreadable-data.ts'
+import {
+  faultIntervalContains,
+  findMajorityGroup,
+  type LivenessIntervals,
+  type StableFaultInterval,
+} from '../applicability/stable-intervals.ts'
+import { formatMicrosAsMs, describeOperationRecord } from '../verdict-text.ts'
+
+/** Checkers that use only clients' requests and responses. */
+
+export const getOkOperations = (
+  { operations }: Pick<CheckerInput, 'operations'>,
+  op: string,
+): readonly OperationRecord[] => operations.filter((record) => record.op.op === op && record.outcome === 'ok')
+
+/** Creates a function that reports "nothing to check yet" until an operation named `op` has succeeded. */
+export const createNoSuccessExplainer =
+  (op: string) =>
+  (input: CheckerInput): string | undefined =>
+    getOkOperations(input, op).length > 0 ? undefined : `No “${op}” request has succeeded.`
+
+/** Builds a failing check result that blames the response to the request `culprit`, or the lack of one. */
+export const blameResponse = (
+  why: string,
+  culprit: OperationRecord,
+  ...others: readonly OperationRecord[]
+): CheckerFinding => ({
+  holds: false,
+  at: culprit.returnedAt ?? culprit.calledAt,
+  why,
+  evidence: { operations: [culprit, ...others].map(({ op }) => op.id), trace: culprit.returnId ?? culprit.callId },
+})
+
+export const quoteValue = (value: Value | undefined = null): string =>
+  typeof value === 'string' ? `“${value}”` : abbreviateValue(value)
+
+export const valueToJsonKey = (value: Value | undefined): string => JSON.stringify(value ?? null)
+
+export const echoChecker: Checker = {
+  id: 'answers-say-what-was-asked',
+  title: 'Echo: each response matches its request',
+  whyVacuous: createNoSuccessExplainer('echo'),
+  check(input) {
+    const all = getOkOperations(input, 'echo')
+    const wrong = all.find(({ op, value }) => valueToJsonKey(value) !== valueToJsonKey(op.value))
+    if (!wrong) return { holds: true, why: `Every response matched its request (${all.length} checked).` }
+    return blameResponse(
+      `${wrong.client} sent ${quoteValue(wrong.op.value)} but received ${quoteValue(wrong.value)}.`,
+      wrong,
+    )
+  },
+}
+
+/** Checks Maelstrom's `unique-ids` workload. `op` is the operation that generates an id. */
+export const createUniqueIdsChecker = (op: string): Checker => ({
+  id: 'answers-differ',
+  title: 'Unique IDs',
+  whyVacuous: createNoSuccessExplainer(op),
+  check(input) {
+    const all = getOkOperations(input, op)
+    const [first, second] =
+      [...groupBy(all, ({ value }) => valueToJsonKey(value)).values()].find(({ length }) => length > 1) ?? []
+    if (!first || !second) {
+      const empty = all.find(({ value = null }) => value === null)
+      return empty
+        ? undecidedForMissingData(
+            `The response to ${describeOperationRecord(empty)} has no value. This check needs an ID in every response, as in reply(request, id).`,
+          )
+        : { holds: true, why: `Every ID is unique (${all.length} checked).` }
+    }
+    const id = quoteValue(first.value)
+    const why =
+      first.client === second.client
+        ? `${first.client} received the ID ${id} twice.`
+        : `${first.client} and ${second.client} both received the ID ${id}.`
+    return blameResponse(why, second, first)
+  },
+})
+
+/** The conditions under which a service must respond. */
+export interface AvailabilityRequirement {
+  /** The operations that must succeed. Others may be rejected for valid reasons. */
+  readonly ops: readonly string[]
+  /** The servers that must be connected: `all`, any `majority`, or a majority with the `primary` (the first server). */
+  readonly needs: 'all' | 'majority' | 'primary'
+  /** The number of consecutive failed requests that counts as a violation. A single failure may be random loss. */
+  readonly inARow: number
+  /**
+   * The servers whose responses count after a redirect. Default: all. Clients reach both sides of a partition, so
+   * `majority` excludes the other side. With `target`, a server must also answer reads itself.
+   */
+  readonly responders?: 'majority' | 'target'
+}
+
+/** Checks that requests succeed in time while enough servers are running and connected. */
+export const createAvailabilityChecker = (stable: LivenessIntervals, spec: AvailabilityRequirement): Checker => ({
+  id: 'enough-answered',
+  title: 'Availability',
+  whyVacuous: ({ operations }) =>
+    stable.intervals.some((interval) => operations.some((record) => requiresResponse(record, interval, stable, spec)))
+      ? undefined
+      : `No request was made after the cluster had been stable for ${formatMicrosAsMs(stable.gracePeriod)}.`,
+  check({ operations }) {
+    const { needs, inARow, responders } = spec
+    for (const interval of stable.intervals) {
+      const required = operations.filter((record) => requiresResponse(record, interval, stable, spec))
+      const queues = [groupBy(required, ({ op }) => op.op), groupBy(required, ({ op }) => `${op.op} ${op.to}`)]
+      const group = findMajorityGroup(interval, stable) ?? []
+      const isMinority = (server: NodeId) => !group.includes(server)
+      const counts = ({ op, outcome, responder }: OperationRecord) =>
+        responder && responders
+          ? !isMinority(responder) && !(responders === 'target' && op.op === 'read')
+          : outcome === 'ok'
+      const missed = queues
+        .flatMap((byKey) => [...byKey.values()])
+        .map((queue) => findUnansweredStreak(queue, inARow, counts))
+      const [last, ...before] = missed.find(({ length }) => length > 0)?.toReversed() ?? []
+      if (!last) continue
+      const condition =
+        needs === 'all'
+          ? 'all servers had been running and connected'
+          : 'a majority of the servers had been running and connected'
+      const more =
+        before.length > 0
+          ? ` (after ${countWithNoun(before.length, last.responder ? 'other request' : 'other unsuccessful request')})`
+          : ''
+      const detail = last.responder
+        ? `was answered only by ${last.responder} ${isMinority(last.responder) ? 'outside the majority' : `instead of ${last.op.to}`}`
+        : last.outcome === 'failed'
+          ? 'was rejected'
+          : 'timed out'
+      const since = interval.from === 0 ? 'from the start' : `since ${formatMicrosAsMs(interval.from)}`
+      return blameResponse(
+        `${describeOperationRecord(last)} ${detail}${more}, although ${condition} ${since}.`,
+        last,
+        ...before,
+      )
+    }
+    const requests = operations.filter(({ op }) => spec.ops.includes(op.op))
+    const count = requests.filter(isAnswered).length
+    return {
+      holds: true,
+      why: `${count} of ${countWithNoun(requests.length, 'request')} succeeded. Any failures can be explained by faults or by chance.`,
+    }
+  },
+})
+
+/** Returns true if the request succeeded in time. A late response does not count, since nothing verifies it. */
+const isAnswered = ({ outcome }: OperationRecord): boolean => outcome === 'ok'
+
+function requiresResponse(
+  { op, calledAt, returnedAt }: OperationRecord,
+  interval: StableFaultInterval,
+  stable: LivenessIntervals,
+  { ops, needs }: AvailabilityRequirement,
+): boolean {
+  if (!ops.includes(op.op)) return false
+  if (returnedAt === undefined || !faultIntervalContains(interval, calledAt - stable.gracePeriod, returnedAt))
+    return false
+  const group = findMajorityGroup(interval, stable) ?? []
+  const needed =
+    needs === 'all' || op.to === undefined
+      ? stable.servers
+      : [op.to, ...(needs === 'primary' ? stable.servers.slice(0, 1) : [])]
+  return needed.every((id) => group.includes(id))
+}
+
+/** Returns the first `inARow` consecutive unanswered requests, or `[]`. Overlapping requests count as one. */
+function findUnansweredStreak(
+  queue: readonly OperationRecord[],
+  inARow: number,
+  counts: typeof isAnswered,
+): readonly OperationRecord[] {
+  let streak: readonly OperationRecord[] = []
+  for (const record of queue) {
+    if (counts(record)) streak = []
+    else if (record.calledAt >= (streak.at(-1)?.returnedAt ?? 0)) streak = [...streak, record]
+    if (streak.length === inARow) return streak
+  }
+  return []
+}

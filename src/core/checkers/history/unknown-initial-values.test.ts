@@ -1,0 +1,129 @@
+import * as fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import type { Value } from '../../engine/protocol.ts'
+import { checkHistory } from './check.ts'
+import type { HistoryCall, OperationHistory, HistoryModelName, HistoryOpKind } from './history.ts'
+import { satisfiesIsolationLevel, checkIsolation } from '../isolation/check.ts'
+import { isolationLevels } from '../isolation/levels.ts'
+import type { IsolationResult } from '../isolation/result.ts'
+import { listAppendHistory, parseElleNotation } from '../isolation/testing/elle-notation.ts'
+import { checkLinearizability } from '../linearizability/check.ts'
+import { enumerateCallTemplates, buildRandomHistory } from '../testing/random-history.ts'
+
+const draws = fc.array(fc.nat(), { minLength: 4, maxLength: 12 })
+const checkWithGuess = (history: OperationHistory) => checkHistory(history, { isInitialAssumed: true })
+const ruledOut = (isolation: IsolationResult) =>
+  isolationLevels.filter((level) => !satisfiesIsolationLevel(isolation, level))
+
+describe('a guessed initial value never creates an anomaly', () => {
+  test('a register is violated exactly if it is violated under every initial value', () => {
+    const kinds = [
+      enumerateCallTemplates('read', [null], [null, 1, 2, 3]),
+      enumerateCallTemplates('write', [1, 2]),
+      enumerateCallTemplates('cas', [[1, 2], [3, 1], [null, 1]], [true, false]), // prettier-ignore
+    ]
+    // A read of null matches anything once the initial value is not null, so 0 stands for null here.
+    const explicit = (call: HistoryCall): HistoryCall => ({
+      ...call,
+      input: Array.isArray(call.input) ? call.input.map((value: Value) => value ?? 0) : call.input,
+      output: call.kind === 'read' ? (call.output ?? 0) : call.output,
+    })
+    fc.assert(
+      fc.property(draws, (drawn) => {
+        const history = buildRandomHistory(drawn, kinds, { model: 'cas-register' })
+        const calls = history.calls.map(explicit)
+        const holdsFor = (value: number) => checkLinearizability({ ...history, calls, initial: { value } }).holds
+        const { holds } = checkWithGuess(history)
+        expect(holds === false).toBe(![0, 1, 2, 3, 4].some(holdsFor))
+        expect(holds !== true || holdsFor(0)).toBe(true)
+      }),
+      { numRuns: 500 },
+    )
+  })
+
+  // Each row: the model, its initial values, its read with the outputs, and its update with the inputs.
+  test.each<[HistoryModelName, Value[], HistoryOpKind, Value[], HistoryOpKind, Value[]]>([
+    ['counter', [0, 1, 2], 'read', [0, 1, 2], 'add', [1]],
+    ['set', [[], [1], [3]], 'read', [[], [1], [1, 3]], 'add', [1, 2]],
+    ['list', [[], [1], [3]], 'read', [[], [1], [3, 1]], 'append', [1, 2]],
+    ['kv', ['', 'a', 'c'], 'read', ['', 'a', 'ca'], 'append', ['a', 'b']],
+    ['fifo-queue', [[], [1], [3]], 'dequeue', [null, 1, 3], 'enqueue', [1, 2]],
+  ])(
+    'a violation of a %s names the initial value if it depends on it',
+    (model, values, read, outputs, update, inputs) => {
+      const kinds = [enumerateCallTemplates(read, [null], outputs), enumerateCallTemplates(update, inputs)]
+      fc.assert(
+        fc.property(draws, (drawn) => {
+          const history = buildRandomHistory(drawn, kinds, { model, initial: { value: values[0] ?? null } })
+          const { holds, why } = checkWithGuess(history)
+          if (holds !== false || why.includes('This assumes')) return
+          for (const value of values) expect(checkLinearizability({ ...history, initial: { value } }).holds).toBe(false)
+        }),
+      )
+    },
+  )
+
+  test('transactions rule out only what every initial value rules out, or name the assumption', () => {
+    const txn = fc.record({
+      ops: fc.constantFrom('rx', 'rx1', 'rx2', 'rx9', 'w', 'rx1w', 'rx9w', 'rxw'),
+      start: fc.nat(3),
+    })
+    fc.assert(
+      fc.property(fc.array(txn, { minLength: 1, maxLength: 4 }), (txns) => {
+        const specs = txns.map(({ ops, start }, i) => ({
+          ops: ops.replace('w', `wx${i + 1}`),
+          start: 10 * start + i,
+          end: 10 * start + 5 + i,
+        }))
+        const result = checkWithGuess(parseElleNotation('rw-register', specs)) as IsolationResult
+        if (result.why.includes('This assumes')) return
+        for (const value of [null, 1, 2, 9]) {
+          const known = checkIsolation(parseElleNotation('rw-register', specs, { value }))
+          expect(ruledOut(known)).toEqual(expect.arrayContaining(ruledOut(result)))
+        }
+      }),
+      { numRuns: 300, examples: [[[{ ops: 'rx9w', start: 1 }, { ops: 'rx1w', start: 0 }]]] }, // prettier-ignore
+    )
+  })
+
+  test.each(['rx', 'rx0'])('%s after a write is a stale read, not a garbage read', (read) => {
+    const specs = [{ ops: 'wx1', start: 0, end: 1 }, { ops: read, start: 2, end: 3 }] // prettier-ignore
+    expect(checkWithGuess(parseElleNotation('rw-register', specs))).toMatchObject({
+      anomalies: [{ called: 'stale read', cycle: [{}, { key: 'x' }] }],
+      rulesOut: ['strong-snapshot-isolation'],
+    })
+  })
+})
+
+describe('a transaction with an unknown outcome', () => {
+  test('may have been rolled back, so its write cycle proves only a dirty read', () => {
+    const history = parseElleNotation('list-append', ['ax5rx65', { ops: 'ax6ax7', outcome: 'unknown' }])
+    expect(checkIsolation(history)).toMatchObject({
+      anomalies: [{ called: 'dirty read' }],
+      rulesOut: ['read-committed'],
+    })
+  })
+
+  test('does not hide a write cycle among the committed transactions', () => {
+    const history = listAppendHistory('ax1ay1', { ops: 'ax2', outcome: 'unknown' }, 'ax3ay3', 'rx123ry31')
+    expect(checkIsolation(history).rulesOut).toEqual(['read-uncommitted'])
+  })
+
+  test('rules out only the levels that both of its outcomes rule out', () => {
+    const order = fc.shuffledSubarray([1, 2, 3]).map((all) => all.join(''))
+    fc.assert(
+      fc.property(order, order, fc.array(fc.nat(3), { minLength: 4, maxLength: 4 }), (x, y, starts) => {
+        const check = (outcome: HistoryCall['outcome']) => {
+          const specs = ['ax1ay1', 'ax2ay2', 'ax3ay3', `rx${x}ry${y}`].map((ops, i) => {
+            const start = 10 * (starts[i] ?? 0) + i
+            return i === 0 ? { ops, outcome, start, end: 99 } : { ops, start, end: start + 5 }
+          })
+          return ruledOut(checkIsolation(parseElleNotation('list-append', specs, { value: [] })))
+        }
+        expect(check('ok')).toEqual(expect.arrayContaining(check('unknown')))
+        expect(check('failed')).toEqual(expect.arrayContaining(check('unknown')))
+      }),
+      { numRuns: 300 },
+    )
+  })
+})

@@ -1,0 +1,161 @@
+import type { Value } from '../../engine/protocol.ts'
+import {
+  groupCallsByKey,
+  type HistoryCall,
+  type OperationHistory,
+  type HistoryInitialValue,
+} from '../history/history.ts'
+import { toJsonWithEdn, encodeEdnLiteral } from '../history/edn-literals.ts'
+import { abbreviateValue } from '../history/call-text.ts'
+import { findFirstNonLinearizable, decideObjectLinearizability, decideLinearizability } from './check.ts'
+import { getCasArgs, isQueueModel, isReadCall, isRejectedCasOrLockCall } from './problem.ts'
+import { appendToViolationMessage, type LinearizabilityVerdict, type LazyViolation } from './result.ts'
+
+/**
+ * Rechecks a violation that was found with a guessed initial value. For a register, the violation stands only if no
+ * other initial value explains the history. Lists, sets and other objects normally start empty, so their violation
+ * stands, with a note about that assumption if it matters.
+ */
+export function recheckGuessedInitialValue(
+  history: OperationHistory,
+  violation: LazyViolation,
+): LinearizabilityVerdict {
+  const isRegister = history.calls.every(({ kind }) => kind === 'read' || kind === 'write' || kind === 'cas')
+  return isRegister && ['register', 'cas-register', 'kv'].includes(history.model)
+    ? recheckRegisters(history, violation)
+    : recheckCollection(history, violation)
+}
+
+function recheckRegisters(history: OperationHistory, violation: LazyViolation): LinearizabilityVerdict {
+  const { model, initial, calls } = history
+  const initialValues = new Map<string, Value>()
+  const recheck = (key: string, keyCalls: readonly HistoryCall[]): LinearizabilityVerdict => {
+    const guessed = key === violation.key ? violation : decideObjectLinearizability(model, initial, keyCalls)
+    const { value, result } = findBestInitial(history, keyCalls, guessed)
+    if (value === undefined) return result
+    initialValues.set(key, value)
+    if (result.holds !== false) return result
+    return appendToViolationMessage(
+      result,
+      `This assumes the initial value ${abbreviateValue(value)}. No other initial value explains more of the history.`,
+    )
+  }
+  const objects = groupCallsByKey(calls)
+  const first = recheck(violation.key, objects.get(violation.key) ?? [])
+  if (first === violation) return violation
+  const results = [...objects].map(([key, keyCalls]) => (key === violation.key ? first : recheck(key, keyCalls)))
+  return findFirstNonLinearizable(results, calls) ?? createInconclusiveResult(history, initialValues)
+}
+
+/** Replaces null in a history, because the checker lets a read of a real null match any value. */
+const EXPLICIT_NULL = encodeEdnLiteral('nothing')
+/** A value that differs from every value in the history. */
+const OTHER = encodeEdnLiteral('another value')
+
+/** Finds the initial value that explains the most calls. Omits `value` if none beats the original guess. */
+function findBestInitial(
+  { model }: OperationHistory,
+  calls: readonly HistoryCall[],
+  guessed: LinearizabilityVerdict,
+): { readonly value?: Value; readonly result: LinearizabilityVerdict } {
+  const makeExplicit = (call: HistoryCall) => (model === 'kv' ? call : withExplicitNull(call))
+  const failsAt = (result: LinearizabilityVerdict): number =>
+    result.holds === false ? (calls.find(({ id }) => id === result.culprit)?.end ?? Infinity) : Infinity
+  // Only a call that starts before the first change has completed can observe the initial value.
+  const changedAt = calls.reduce(
+    (at, call) =>
+      call.outcome === 'ok' && !isReadCall(call) && !isRejectedCasOrLockCall(call) ? Math.min(at, call.end) : at,
+    Infinity,
+  )
+  let best: ReturnType<typeof findBestInitial> = { result: guessed }
+  const tried = new Set([toJsonWithEdn(EXPLICIT_NULL)])
+  for (const call of calls) {
+    if (best.result.holds !== false || call.start > Math.min(changedAt, failsAt(best.result))) break
+    const value = observedBy(makeExplicit(call))
+    if (value === undefined || tried.has(toJsonWithEdn(value))) continue
+    tried.add(toJsonWithEdn(value))
+    const result = decideObjectLinearizability(model, { value }, calls.map(makeExplicit))
+    if (failsAt(result) > failsAt(best.result)) best = { value, result }
+  }
+  return best
+}
+
+function observedBy(call: HistoryCall): Value | undefined {
+  if (call.outcome === 'failed' || call.kind === 'write') return undefined
+  if (isReadCall(call)) return call.outcome === 'ok' ? call.output : undefined
+  return isRejectedCasOrLockCall(call) ? OTHER : getCasArgs(call)[0]
+}
+
+function withExplicitNull(call: HistoryCall): HistoryCall {
+  if (isReadCall(call)) return { ...call, output: call.output ?? EXPLICIT_NULL }
+  const input =
+    call.kind === 'cas' ? getCasArgs(call).map((value) => value ?? EXPLICIT_NULL) : (call.input ?? EXPLICIT_NULL)
+  return { ...call, input }
+}
+
+function createInconclusiveResult(
+  history: OperationHistory,
+  initialValues: ReadonlyMap<string, Value>,
+): LinearizabilityVerdict {
+  const values = [...new Set(initialValues.values())]
+  const holdsIf = [
+    ...(values.length === 1 && values[0] !== OTHER ? values : []).map((value): HistoryInitialValue => ({ value })),
+    'any' as const,
+  ].find((initial) => decideLinearizability({ ...history, initial }).holds)
+  const [[key, value] = ['', null]] = initialValues
+  const others = initialValues.size - 1
+  const more =
+    others === 0
+      ? ''
+      : `, and ${others} more ${others === 1 ? 'key with a suitable value' : 'keys with suitable values'}`
+  return {
+    holds: null,
+    why: `The result depends on the initial value, which the file does not state. The history is not linearizable if ${key || 'the register'} started empty. It is linearizable if ${key || 'the register'} started with ${abbreviateValue(value)}${more}.`,
+    ...(holdsIf && { holdsIf }),
+  }
+}
+
+/** The maximum number of search states when rechecking a list, set or lock with another initial value. */
+const LIMIT = 20_000
+
+function recheckCollection(
+  { model, initial, calls }: OperationHistory,
+  violation: LazyViolation,
+): LinearizabilityVerdict {
+  if (initial === 'any') return violation
+  const end = calls.find(({ id }) => id === violation.culprit)?.end ?? Infinity
+  const keyCalls = calls.filter(({ key }) => key === violation.key)
+  const check = (first: HistoryInitialValue, all: readonly HistoryCall[]) =>
+    decideObjectLinearizability(model, first, all, { limit: LIMIT })
+  const isIndependent = (other: LinearizabilityVerdict): boolean =>
+    other.holds === false && keyCalls.some((call) => call.id === other.culprit && call.end <= end)
+  const assuming = (state: string): LazyViolation =>
+    appendToViolationMessage(
+      violation,
+      `This assumes that ${violation.key || `the ${model === 'kv' ? 'string' : isQueueModel(model) ? 'queue' : model}`} started ${state}, which the file does not state.`,
+    )
+  if (model === 'mutex') {
+    const [first] = keyCalls as [HistoryCall]
+    const start = first.start - 2
+    const held: HistoryCall = {
+      ...first,
+      id: '',
+      kind: 'acquire',
+      output: null,
+      outcome: 'ok',
+      start,
+      end: start + 1,
+    }
+    return isIndependent(check(initial, [held, ...keyCalls])) ? violation : assuming('unlocked')
+  }
+  if (isQueueModel(model)) {
+    const culprit = keyCalls.find(({ id }) => id === violation.culprit)
+    // More initial elements cannot explain an empty queue.
+    return culprit?.kind === 'dequeue' && culprit.output === null ? violation : assuming('empty')
+  }
+  // Under an unknown initial value a read of null matches anything, but here it means empty.
+  const explicit = keyCalls.map((call) =>
+    isReadCall(call) && call.output === null && model !== 'counter' ? { ...call, output: initial.value } : call,
+  )
+  return isIndependent(check('any', explicit)) ? violation : assuming(model === 'counter' ? 'at 0' : 'empty')
+}

@@ -1,0 +1,156 @@
+import type { Value } from '../../../engine/protocol.ts'
+import type { HistoryCall } from '../../history/history.ts'
+import { valueAsList, isReadCall, doesReadRevealState, valueAsText, isSameScalarOrList } from '../problem.ts'
+import type { LinearizabilityProblem } from '../problem.ts'
+import {
+  ANY_VALUE_READ_VERSION,
+  IMPOSSIBLE_READ_VERSION,
+  INITIAL_VERSION,
+  LAST_ELEMENT_READ_VERSION_BASE,
+  ReadValuePrefixTree,
+} from './version-tree.ts'
+import type { VersionsByRead } from './version-tree.ts'
+import { ValueInterner } from '../value-interner.ts'
+
+/** Maps each read to the version it saw. Returns null for an unsupported model or an ambiguous writer. */
+export function mapReadsToVersions(problem: LinearizabilityProblem): VersionsByRead | null {
+  const { model, calls } = problem
+  if (model === 'kv') return decodeText(problem)
+  if (model === 'list') return decodeList(problem)
+  const isRegister = model === 'register' || model === 'cas-register'
+  return isRegister && !calls.some(({ kind }) => kind === 'cas') ? decodeRegister(problem) : null
+}
+
+function decodeRegister(problem: LinearizabilityProblem): VersionsByRead | null {
+  const { initial, calls } = problem
+  const writers = UniqueWriters.of(calls, ({ input }) => input)
+  if (writers === null) return null
+  // If the initial value is unknown, use the first value that was read but never written.
+  const initialValue = initial === 'any' ? calls.find((call) => readsUnwritten(call, writers))?.output : initial.value
+  if (initialValue !== undefined && writers.find(initialValue) !== undefined) return null
+  const versions = new ReadValuePrefixTree()
+  const isInitial = (value: Value): boolean => initialValue !== undefined && isSameScalarOrList(initialValue, value)
+  return {
+    versions,
+    readVersions: mapReads(calls, ({ output }) => {
+      if (!doesReadRevealState(problem, output)) return ANY_VALUE_READ_VERSION
+      const writer = writers.find(output)
+      if (writer !== undefined) return versions.afterWrite(writer)
+      return isInitial(output) ? INITIAL_VERSION : IMPOSSIBLE_READ_VERSION
+    }),
+  }
+}
+
+const readsUnwritten = (call: HistoryCall, writers: UniqueWriters): boolean =>
+  isReadCall(call) && call.output !== null && writers.find(call.output) === undefined
+
+function decodeText(problem: LinearizabilityProblem): VersionsByRead | null {
+  const { initial, calls } = problem
+  const writers = UniqueWriters.of(calls, ({ input }) => valueAsText(input))
+  if (writers === null || initial === 'any') return null
+  const initialValue = valueAsText(initial.value)
+  const pieces = calls.filter((call) => !isReadCall(call)).map(({ input }) => valueAsText(input))
+  if (!isPrefixFree(initialValue === '' ? pieces : [...pieces, initialValue])) return null
+  const lengths = [...new Set(pieces.map(({ length }) => length))]
+  const versions = new ReadValuePrefixTree()
+  const cache = new Map<string, number>()
+  const parse = (text: string): number => {
+    let version = text.startsWith(initialValue) ? INITIAL_VERSION : IMPOSSIBLE_READ_VERSION
+    for (let offset = version === INITIAL_VERSION ? initialValue.length : 0; offset < text.length;) {
+      const writer = findWriterAt(text, offset, lengths, writers)
+      if (writer === undefined) return IMPOSSIBLE_READ_VERSION
+      const { kind, input } = calls[writer] as HistoryCall
+      if (kind === 'append') version = versions.afterAppend(version, writer)
+      else version = offset === 0 ? versions.afterWrite(writer) : IMPOSSIBLE_READ_VERSION
+      if (version === IMPOSSIBLE_READ_VERSION) return version
+      offset += valueAsText(input).length
+    }
+    return version
+  }
+  return {
+    versions,
+    readVersions: mapReads(calls, ({ output }) => {
+      if (!doesReadRevealState(problem, output)) return ANY_VALUE_READ_VERSION
+      const text = valueAsText(output)
+      const version = cache.get(text) ?? parse(text)
+      cache.set(text, version)
+      return version
+    }),
+  }
+}
+
+/** Returns true if no piece is empty or a prefix of another, so a string splits into them in only one way. */
+function isPrefixFree(pieces: string[]): boolean {
+  pieces.sort()
+  return pieces.every((piece, i) => piece !== '' && pieces[i + 1]?.startsWith(piece) !== true)
+}
+
+function findWriterAt(
+  text: string,
+  offset: number,
+  lengths: readonly number[],
+  writers: UniqueWriters,
+): number | undefined {
+  for (const length of lengths) {
+    const writer = writers.find(text.slice(offset, offset + length))
+    if (writer !== undefined) return writer
+  }
+  return undefined
+}
+
+function decodeList({ initial, calls }: LinearizabilityProblem): VersionsByRead | null {
+  const writers = UniqueWriters.of(calls, ({ input }) => input)
+  if (writers === null || initial === 'any') return null
+  const initialValue = valueAsList(initial.value)
+  if (initialValue.some((element) => writers.find(element) !== undefined)) return null
+  const versions = new ReadValuePrefixTree()
+  const decodeWhole = (elements: readonly Value[]): number => {
+    const hasInitialPrefix = initialValue.every(
+      (element, i) => i < elements.length && isSameScalarOrList(element, elements[i] as Value),
+    )
+    let version = hasInitialPrefix ? INITIAL_VERSION : IMPOSSIBLE_READ_VERSION
+    for (let i = initialValue.length; i < elements.length && version !== IMPOSSIBLE_READ_VERSION; i++) {
+      const writer = writers.find(elements[i] as Value)
+      version = writer === undefined ? IMPOSSIBLE_READ_VERSION : versions.afterAppend(version, writer)
+    }
+    return version
+  }
+  const decodeLast = (element: Value): number => {
+    const writer = writers.find(element)
+    if (writer !== undefined) return LAST_ELEMENT_READ_VERSION_BASE - writer
+    const lastInitial = initialValue.at(-1)
+    return lastInitial !== undefined && isSameScalarOrList(lastInitial, element)
+      ? INITIAL_VERSION
+      : IMPOSSIBLE_READ_VERSION
+  }
+  return {
+    versions,
+    readVersions: mapReads(calls, ({ output }) =>
+      output === null || Array.isArray(output) ? decodeWhole(valueAsList(output)) : decodeLast(output),
+    ),
+  }
+}
+
+const mapReads = (calls: readonly HistoryCall[], decode: (read: HistoryCall) => number): Int32Array =>
+  Int32Array.from(calls, (call) => (isReadCall(call) ? decode(call) : ANY_VALUE_READ_VERSION))
+
+class UniqueWriters {
+  readonly #values = new ValueInterner()
+  readonly #calls: number[] = []
+
+  /** Indexes the calls by the value that they wrote. Returns null if two calls wrote the same value. */
+  static of(calls: readonly HistoryCall[], pieceOf: (call: HistoryCall) => Value): UniqueWriters | null {
+    const writers = new UniqueWriters()
+    for (const [i, call] of calls.entries()) {
+      if (isReadCall(call)) continue
+      if (writers.#values.idOf(pieceOf(call)) !== writers.#calls.length) return null
+      writers.#calls.push(i)
+    }
+    return writers
+  }
+
+  find(piece: Value): number | undefined {
+    const id = this.#values.find(piece)
+    return id === undefined ? undefined : this.#calls[id]
+  }
+}

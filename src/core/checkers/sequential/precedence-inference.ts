@@ -1,0 +1,85 @@
+import { partitionPoint } from '../../../lib/lists.ts'
+import { getClientSessionId } from '../history/call-text.ts'
+import { addReadsFromEdges, addNoInterveningWriteEdges } from './reads-from-edges.ts'
+import { PrecedenceGraph } from './precedence-graph.ts'
+import { buildReadsFrom, type ReadsFromRelation } from './reads-from.ts'
+import type { SequentialCall, SequentialProblem, KeyHistory } from './problem.ts'
+import type { Value } from '../../engine/protocol.ts'
+import { getWrittenValue } from '../sessions/per-key-history.ts'
+import { getReadElements, isCollectionRead } from '../sessions/collection-reads.ts'
+
+/**
+ * Infers ordering constraints from the reads. For whole-list and set reads, an acyclic result proves sequential
+ * consistency. Registers still need a search, because the problem is NP-complete (Gibbons & Korach 1997).
+ */
+export function inferPrecedence(problem: SequentialProblem): {
+  readonly precedence: PrecedenceGraph
+  readonly garbageRead?: SequentialCall
+} {
+  const precedence = new PrecedenceGraph(problem)
+  addSessionEdges(problem, precedence)
+  const relations = problem.objects.flatMap((object, i) => buildReadsFrom(object, i, problem) ?? [])
+  const garbageRead = relations.find((relation) => relation.garbageRead)?.garbageRead
+  if (garbageRead) return { precedence, garbageRead }
+  for (const relation of relations) if (relation.object.kind !== 'register') addCollectionEdges(relation, precedence)
+  const latest = relations.map((relation) => addReadsFromEdges(relation, precedence))
+  for (let changed = true; changed && !precedence.hasCycle;) {
+    changed = precedence.propagate()
+    for (const entry of latest) if (addNoInterveningWriteEdges(entry, precedence)) changed = true
+  }
+  return { precedence }
+}
+
+/** Adds edges that keep a client's calls in order, even if it got a new process id after a timeout. */
+function addSessionEdges({ steps }: SequentialProblem, precedence: PrecedenceGraph): void {
+  const last = new Map<string, SequentialCall>()
+  for (const to of steps) {
+    const session = getClientSessionId(to.call)
+    const from = last.get(session)
+    if (from && from.process !== to.process) precedence.add({ from, to })
+    if (to.isCompleted) last.set(session, to)
+  }
+}
+
+/** Orders a collection read after the writes that it contains (in list order) and before those that it lacks. */
+function addCollectionEdges({ object, reads, writes, writerOf }: ReadsFromRelation, precedence: PrecedenceGraph): void {
+  const { collectionReads, kind } = object
+  const isList = kind === 'list'
+  const firstMissing = writes.map((processWrites) => createMissingFinder(processWrites, object))
+  /** How many leading elements of the longest list already have their ordering edges. */
+  let known = 0
+  for (const read of reads.filter(({ call }) => isCollectionRead(call))) {
+    const elements = getReadElements(read.call)
+    const prefixLength = collectionReads.prefixLength(read.call)
+    let last: SequentialCall | undefined
+    for (let i = isList ? Math.max(Math.min(known, prefixLength) - 1, 0) : 0; i < elements.length; i++) {
+      const write = writerOf(elements[i] as Value)
+      if (write === undefined) continue
+      if (isList && last) precedence.add({ from: last, to: write, witness: read })
+      if (!isList) precedence.add({ from: write, to: read })
+      last = write
+    }
+    if (isList) known = Math.max(known, prefixLength)
+    for (const missing of firstMissing) {
+      const to = missing(read)
+      if (to) precedence.add({ from: read, to })
+    }
+  }
+}
+
+/** Returns a function that finds the first of one process's writes that a read lacks. */
+function createMissingFinder(
+  writes: readonly SequentialCall[],
+  { collectionReads }: KeyHistory,
+): (read: SequentialCall) => SequentialCall | undefined {
+  /** Entry i is the highest position that any of `writes[0..i]` has in the result of the longest read. */
+  const maxIndexes: number[] = []
+  for (const { call } of writes)
+    maxIndexes.push(Math.max(maxIndexes.at(-1) ?? -1, collectionReads.indexInLongest(getWrittenValue(call))))
+  return ({ call }) => {
+    const prefixLength = collectionReads.prefixLength(call)
+    if (getReadElements(call).length > prefixLength)
+      return writes.find((write) => collectionReads.indexOf(getWrittenValue(write.call), call) < 0)
+    return writes[partitionPoint(maxIndexes, (index) => index < prefixLength)]
+  }
+}

@@ -1,0 +1,92 @@
+import { groupBy } from '../../../lib/lists.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { getByzantineCapabilities, getByzantineKnowledge, getByzantineStrategies } from './strategies.ts'
+import type { ByzantineKnowledge, ByzantineServerState, ByzantineStep, WithheldMessage } from './types.ts'
+import { createKeyedRng } from '../primitives/keyed-rng.ts'
+import type { EngineEffect, NodeEventBase, Protocol, SendMessageParams } from '../protocol.ts'
+import type { NodeRuntime, SimulationState } from '../run/simulation-state.ts'
+
+const MAX_WITHHELD = 400
+const MAX_LISTED_LIES = 3
+
+const getStrategies = memoizeWeak((protocol: Protocol) => getByzantineStrategies(protocol))
+
+export const getNodeKnowledge = (sim: SimulationState, node: NodeRuntime): ByzantineKnowledge =>
+  getByzantineKnowledge(
+    { node: node.state, memory: node.byzantine?.memory, config: sim.config },
+    sim.nodes.flatMap(({ removed, state }) => (removed ? [] : state)),
+  )
+
+/**
+ * Updates a Byzantine server's memory after a step of its statechart. Returns the messages that its strategy sends
+ * instead of those in `effects`, or undefined if the statechart's effects stand.
+ */
+export function chooseByzantineSends(
+  sim: SimulationState,
+  node: NodeRuntime,
+  byzantine: ByzantineServerState,
+  event: NodeEventBase & Partial<NonNullable<ByzantineStep['received']>>,
+  effects: readonly EngineEffect[],
+): readonly SendMessageParams[] | undefined {
+  const { protocol } = sim.plan
+  const { observe, toParts } = getByzantineCapabilities(protocol)
+  const { from, message } = event
+  const intended = getSends(effects)
+  const step = {
+    ...getNodeKnowledge(sim, node),
+    intended,
+    ...(from !== undefined && message && { received: { from, message } }),
+  }
+  const memory = observe(step)
+  const added = byzantine.strategy === 'manual' ? intended : []
+  const withheld = addWithheld(
+    byzantine.withheld,
+    added.map(({ to, message: sent }) => ({ to, message: sent, parts: toParts(sent as never), at: sim.at })),
+  )
+  node.byzantine = { ...byzantine, memory, withheld }
+  const rng = createKeyedRng((byzantine.seed ^ sim.plan.seed ^ node.planned.hash) >>> 0)
+  const stepRng = createKeyedRng(((event.random() * 4_294_967_296) ^ rng.seed) >>> 0)
+  return getStrategies(protocol)
+    .get(byzantine.strategy)
+    ?.getSends?.({ ...step, memory }, { rng, stepRng })
+}
+
+const getSends = (effects: readonly EngineEffect[]): readonly SendMessageParams[] =>
+  effects.flatMap((effect) => (effect.type === 'send' ? effect.params : []))
+
+/** Appends withheld messages. A repeated message, such as a heartbeat, replaces its earlier copy. */
+function addWithheld(earlier: readonly WithheldMessage[], added: readonly WithheldMessage[]) {
+  if (added.length === 0) return earlier
+  const toKey = ({ to, message, parts }: WithheldMessage) => JSON.stringify([to, message.type, parts])
+  const keys = new Set(added.map(toKey))
+  return [...earlier.filter((entry) => !keys.has(toKey(entry))), ...added].slice(-MAX_WITHHELD)
+}
+
+/** Returns a step's effects with other sends. The notes describe a correct server, so one about the lie replaces them. */
+export function withByzantineSends(
+  protocol: Protocol,
+  effects: readonly EngineEffect[],
+  sends: readonly SendMessageParams[],
+  isManual: boolean,
+): readonly EngineEffect[] {
+  const intended = new Set(getSends(effects))
+  const lies = sends.filter((send) => !intended.has(send))
+  const differences = lies.length > 0 ? lies : [...intended].filter((send) => !sends.includes(send))
+  const groups = [...groupBy(differences, ({ message }) => protocol.label(message).text)]
+  const listed = groups
+    .slice(0, MAX_LISTED_LIES)
+    .map(([text, all]) => `“${text}” to ${all.map(({ to }) => to).join(', ')}`)
+  const note: EngineEffect = {
+    type: 'note',
+    params: {
+      note: lies.length > 0 ? 'byzantineLie' : isManual ? 'byzantineTurn' : 'byzantineSilence',
+      values: { messages: `${listed.join('; ')}${groups.length > listed.length ? '; and more' : ''}` },
+      significance: differences.every(({ message }) => protocol.label(message).routine) ? 'routine' : 'significant',
+    },
+  }
+  return [
+    ...(differences.length > 0 ? [note] : []),
+    ...effects.filter(({ type }) => type !== 'send' && type !== 'note'),
+    ...sends.map((params) => ({ type: 'send', params }) as const),
+  ]
+}

@@ -1,0 +1,348 @@
+import { withClockOffset } from '../nodes/clock.ts'
+import { msToMicros } from '../protocol.ts'
+import type { PendingMessageFault, SimulationState, ScheduledEvent, NodeRuntime } from '../run/simulation-state.ts'
+import {
+  getInterventionTraits,
+  onOffNodeFaultKinds,
+  type Intervention,
+  type InterventionKind,
+  type InterventionOf,
+  type MessageIntervention,
+  type OnOffNodeFaultKind,
+} from './interventions.ts'
+import { crashNode } from '../nodes/crashes.ts'
+import * as lifecycle from '../nodes/lifecycle.ts'
+import { recordInterventionStart, recordInterventionResult } from './intervention-trace.ts'
+import { withLinkFaultChange, type LinkFaultChange } from '../network/links.ts'
+import { createAddedNode, getDefaultServerKind, getAddedNodeKind } from '../plan.ts'
+import { enforceLinkGuarantees } from '../network/link-guarantees.ts'
+import { dropBlockedMessages, dropMessagesWhere } from '../network/transmission.ts'
+import { createOpWithUniqueId, submitOperatorCommand, submitClientOp } from '../nodes/requests.ts'
+import { getHighestEpochLeader } from '../run/current-leader.ts'
+import { dispatchTimer } from '../nodes/dispatch.ts'
+import { makeServerByzantine, sendForgedMessage } from '../byzantine/interventions.ts'
+import { getDeliverableMessages, setManualDelivery } from '../network/manual-delivery.ts'
+import { getTimerDeadline, setClockDrift, stopNodeTimer } from '../nodes/timers.ts'
+import { applyMessageFault, applyFaultToHeldMessage } from './message-faults.ts'
+import { replayMessage } from './message-replay.ts'
+
+const APPLIED = null
+
+/** Applies an intervention and adds its nodes to `affected`. Returns null, or why it was skipped. */
+type InterventionHandler<K extends InterventionKind> = (
+  sim: SimulationState,
+  intervention: InterventionOf<K>,
+  causeId: number,
+  affected: string[],
+) => string | null
+
+/** Returns true if the intervention waits for a matching message to be sent, and is applied only then. */
+export const awaitsMessage = (intervention: Intervention): intervention is SelectorIntervention =>
+  isSelector(intervention) && intervention.do !== 'release'
+
+type SelectorIntervention = Exclude<MessageIntervention, { do: 'release' }>
+
+export function applyIntervention(sim: SimulationState, intervention: Intervention): void {
+  const causeId = recordInterventionStart(sim, intervention, -1)
+  const affected: string[] = []
+  const handler = handlers[intervention.do] as InterventionHandler<InterventionKind>
+  const skipReason = handler(sim, intervention, causeId, affected)
+  enforceLinkGuarantees(sim, causeId)
+  recordInterventionResult(sim, intervention, causeId, skipReason, affected)
+}
+
+export function skipIntervention(sim: SimulationState, intervention: Intervention, reason: string): void {
+  recordInterventionResult(sim, intervention, recordInterventionStart(sim, intervention, -1), reason, [])
+}
+
+/** Sets up a fault that waits for the nth matching message. Returns null on success, or the reason for failure. */
+export function armNthMessageFault(sim: SimulationState, intervention: SelectorIntervention): string | null {
+  const from = resolveNode(sim, intervention.from)
+  const to = resolveNode(sim, intervention.to)
+  if (typeof from === 'string') return from
+  if (typeof to === 'string') return to
+  sim.statuses.set(intervention, { state: 'armed' })
+  const selector: PendingMessageFault = {
+    intervention,
+    from: from.index,
+    to: to.index,
+    type: intervention.type ?? null,
+    skip: (intervention.nth ?? 1) - 1,
+  }
+  sim.armedSelectors = [...sim.armedSelectors, selector]
+  return APPLIED
+}
+
+const isSelector = (intervention: Intervention): intervention is MessageIntervention =>
+  getInterventionTraits(intervention.do).target === 'message' &&
+  (intervention as MessageIntervention).sentAtMs === undefined
+
+/** Resolves a node id or a role such as `@leader`. Returns the reason as a string if nothing matches. */
+function resolveNode(sim: SimulationState, ref: string): NodeRuntime | string {
+  if (!ref.startsWith('@')) {
+    const node = sim.findNode(ref)
+    return node && !node.removed ? node : `${ref} is not in the cluster`
+  }
+  const servers = sim.nodes.filter((node) => !node.planned.client && !node.removed && node.state.up === 'up')
+  const views = servers.map((node) => ({ node, ...sim.plan.protocol.view(node.state) }))
+  const leaders = views.filter(({ kind }) => kind === 'leader')
+  // With replication groups, `@leader2` names the second group's leader, and the other roles refer to the first group.
+  const firstGroup = views.some(({ group }) => group) ? 1 : undefined
+  if (ref.startsWith('@leader')) {
+    const group = ref === '@leader' ? firstGroup : Number(ref.slice('@leader'.length))
+    return getHighestEpochLeader(leaders, group)?.node ?? 'there is no leader'
+  }
+  const leader = getHighestEpochLeader(leaders, firstGroup)
+  const followers = views.filter((view) => view !== leader && view.group === firstGroup)
+  const nth = Number(ref.slice('@follower'.length))
+  return followers[nth - 1]?.node ?? `there is no running follower number ${nth}`
+}
+
+/** Like `resolveNode`, but also finds removed nodes, whose messages may still be in flight. */
+function resolveEndpoint(sim: SimulationState, ref: string): NodeRuntime | string {
+  return sim.findNode(ref) ?? resolveNode(sim, ref)
+}
+
+const nodeHandler =
+  <K extends InterventionKind>(
+    apply: (sim: SimulationState, node: NodeRuntime, intervention: InterventionOf<K>, causeId: number) => string | null,
+  ): InterventionHandler<K> =>
+  (sim, intervention, causeId, affected) => {
+    const node = resolveNode(sim, (intervention as { node: string }).node)
+    if (typeof node === 'string') return node
+    affected.push(node.planned.id)
+    return apply(sim, node, intervention, causeId)
+  }
+
+const linkHandler =
+  <K extends 'cut' | 'lossy' | 'slowLink' | 'bandwidth'>(
+    toChange: (intervention: InterventionOf<K>) => LinkFaultChange,
+  ): InterventionHandler<K> =>
+  (sim, intervention, causeId, affected) => {
+    const { from: a, to: b, oneWay = false } = intervention as InterventionOf<'bandwidth'>
+    const from = resolveNode(sim, a)
+    const to = resolveNode(sim, b)
+    if (typeof from === 'string') return from
+    if (typeof to === 'string') return to
+    affected.push(from.planned.id, to.planned.id)
+    const addFault = (sender: NodeRuntime, receiver: NodeRuntime): void => {
+      const link = sim.links.get(sender.index, receiver.index, sim.nodes)
+      sim.links.edit(link).fault = withLinkFaultChange(link.fault, sim.at, toChange(intervention))
+    }
+    addFault(from, to)
+    if (!oneWay) addFault(to, from)
+    dropBlockedMessages(sim, causeId)
+    return APPLIED
+  }
+
+function messageHandler(sim: SimulationState, intervention: MessageIntervention, causeId: number, affected: string[]) {
+  const from = resolveEndpoint(sim, intervention.from)
+  const to = resolveEndpoint(sim, intervention.to)
+  if (typeof from === 'string') return from
+  if (typeof to === 'string') return to
+  affected.push(from.planned.id, to.planned.id)
+  const isOnLink = (event: ScheduledEvent): boolean =>
+    event.envelope !== null &&
+    event.envelope.from === from.index &&
+    event.envelope.to === to.index &&
+    (intervention.type === undefined || event.envelope.message.type === intervention.type)
+  if (intervention.sentAtMs === undefined) {
+    const findHold = (event: ScheduledEvent) => sim.heldMessages.find((other) => other.event === event)
+    const matching = getDeliverableMessages(sim).filter((event) => isOnLink(event) && (sim.isManual || findHold(event)))
+    const event = matching[(intervention.nth ?? 1) - 1]
+    if (!event) return sim.isManual ? 'no such message is waiting' : 'no such message is being held'
+    const held = findHold(event)
+    return held
+      ? applyFaultToHeldMessage(sim, intervention, held, causeId)
+      : applyMessageFault(sim, intervention, event, causeId)
+  }
+  const hasId = (event: ScheduledEvent): boolean =>
+    isOnLink(event) &&
+    event.envelope?.key.sentAt === msToMicros(intervention.sentAtMs as number) &&
+    event.envelope.key.k === (intervention.k ?? 0) &&
+    event.envelope.copy === (intervention.copy ?? 0)
+  const held = sim.heldMessages.find((other) => hasId(other.event))
+  if (held) return applyFaultToHeldMessage(sim, intervention, held, causeId)
+  const event = sim.eventQueue.items.find((other) => other.kind === 'message' && !other.slowed && hasId(other))
+  if (event) return applyMessageFault(sim, intervention, event, causeId)
+  if (msToMicros(intervention.sentAtMs) > sim.at) return 'the message has not been sent yet'
+  return 'the message is not in flight (never sent, already delivered or lost)'
+}
+
+/** Sets the flag of an on/off fault. The disk faults take effect in `dispatch.ts`. */
+const toggleHandler = nodeHandler<OnOffNodeFaultKind>((_sim, node, intervention) => {
+  node[intervention.do] = intervention.on
+  return APPLIED
+})
+
+const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
+  crash: nodeHandler<'crash'>((sim, node, { reaching }, causeId) => {
+    if (node.state.up === 'down') return `${node.planned.id} is already down`
+    const reached = reaching?.map((ref) => resolveEndpoint(sim, ref))
+    const missing = reached?.find((receiver) => typeof receiver === 'string')
+    if (missing !== undefined) return missing
+    crashNode(sim, node, causeId)
+    if (reached)
+      dropMessagesWhere(
+        sim,
+        ({ from, to }) => from === node.index && !reached.includes(sim.nodeAt(to)),
+        'dropped',
+        causeId,
+      )
+    return APPLIED
+  }),
+  restart: nodeHandler((sim, node, _intervention, causeId) => {
+    if (node.state.up !== 'down') {
+      return `${node.planned.id} is ${node.state.up === 'paused' ? 'paused' : 'already running'}`
+    }
+    lifecycle.restartNode(sim, node, causeId)
+    return APPLIED
+  }),
+  wipe: nodeHandler((sim, node, _intervention, causeId) => {
+    const running = node.state.up !== 'down'
+    lifecycle.wipeNode(sim, node, causeId)
+    if (running) lifecycle.restartNode(sim, node, causeId)
+    return APPLIED
+  }),
+  pause: nodeHandler((sim, node, _intervention, causeId) => {
+    if (node.state.up !== 'up') return `${node.planned.id} is ${node.state.up === 'down' ? 'down' : 'already paused'}`
+    lifecycle.pauseNode(sim, node, causeId)
+    return APPLIED
+  }),
+  resume: nodeHandler((sim, node, _intervention, causeId) => {
+    if (node.state.up !== 'paused') return `${node.planned.id} is not paused`
+    lifecycle.resumeNode(sim, node, causeId)
+    return APPLIED
+  }),
+  slow: nodeHandler<'slow'>((_sim, node, intervention) => {
+    node.slowUs = msToMicros(intervention.delayMs)
+    return APPLIED
+  }),
+  skew: nodeHandler<'skew'>((sim, node, intervention) => {
+    node.clock = withClockOffset(node.clock, sim.at, msToMicros(intervention.offsetMs))
+    return APPLIED
+  }),
+  drift: nodeHandler<'drift'>((sim, node, intervention) => {
+    setClockDrift(sim, node, intervention.driftPpm)
+    return APPLIED
+  }),
+  timeout: nodeHandler<'timeout'>((sim, node, intervention, causeId) => {
+    const timer = node.timers.find((other) => other.name === intervention.timer && other.running)
+    if (node.state.up !== 'up') return `${node.planned.id} is ${node.state.up}`
+    if (!timer) return `${node.planned.id}’s ${intervention.timer} timer is not running`
+    stopNodeTimer(node, timer.name)
+    const wasDue = sim.isManual && getTimerDeadline(node.clock, timer) <= sim.at
+    if (wasDue) sim.statuses.set(intervention, { state: 'applied', wasDue })
+    dispatchTimer(sim, node, timer, causeId, !wasDue)
+    for (let left = (intervention.times ?? 1) - 1; left > 0 && timer.running && node.state.up === 'up'; left--) {
+      stopNodeTimer(node, timer.name)
+      dispatchTimer(sim, node, timer, causeId, true)
+    }
+    return APPLIED
+  }),
+  ...(Object.fromEntries(onOffNodeFaultKinds.map((kind) => [kind, toggleHandler])) as {
+    readonly [K in OnOffNodeFaultKind]: InterventionHandler<K>
+  }),
+  byzantine: nodeHandler<'byzantine'>(makeServerByzantine),
+  send: nodeHandler<'send'>(sendForgedMessage),
+  manual: (sim, { on }) => setManualDelivery(sim, on),
+  add: (sim, intervention, causeId, affected) => {
+    const node = sim.findNode(intervention.node)
+    if (node && !node.removed) return `${intervention.node} is already in the cluster`
+    const { protocol } = sim.plan
+    const wasClient = node?.planned.client
+    if (node && intervention.role !== undefined && (intervention.role === 'client') !== wasClient) {
+      return `${intervention.node} was previously a ${wasClient ? 'client' : getDefaultServerKind(protocol)}`
+    }
+    affected.push(intervention.node)
+    const requested = intervention.role ?? (wasClient ? 'client' : getDefaultServerKind(protocol))
+    const role = requested === 'client' ? requested : getAddedNodeKind(protocol, requested, node !== undefined)
+    lifecycle.addSimNode(sim, { ...(node?.planned ?? createAddedNode(intervention.node, role)), role }, causeId)
+    return APPLIED
+  },
+  remove: nodeHandler((sim, node, _intervention, causeId) => {
+    lifecycle.removeSimNode(sim, node, causeId)
+    return APPLIED
+  }),
+  partition: (sim, intervention, causeId, affected) => {
+    const sideOf = new Map<number, number>()
+    const sides: string[][] = []
+    for (const [i, side] of intervention.sides.entries()) {
+      sides.push([])
+      for (const ref of side) {
+        const node = resolveNode(sim, ref)
+        if (typeof node === 'string') return node
+        if (sideOf.has(node.index)) return `${node.planned.id} is on two sides of the partition`
+        sideOf.set(node.index, i)
+        sides[i]?.push(node.planned.id)
+        affected.push(node.planned.id)
+      }
+    }
+    // Repeating the same partition keeps its original start time.
+    const { partition: old } = sim
+    const isSame = old !== null && JSON.stringify(old.sides) === JSON.stringify(sides)
+    sim.partition = { sides, sideOf, since: isSame ? old.since : sim.at, path: intervention.along }
+    dropBlockedMessages(sim, causeId)
+    return APPLIED
+  },
+  cut: linkHandler<'cut'>(({ type = null }) => ({ do: 'cut', type })),
+  lossy: linkHandler<'lossy'>(({ type = null, pct }) => ({ do: 'lossy', type, pct })),
+  slowLink: linkHandler<'slowLink'>(({ type = null, delayMs }) => ({
+    do: 'slowLink',
+    type,
+    delayUs: msToMicros(delayMs),
+  })),
+  bandwidth: linkHandler<'bandwidth'>(({ kbps }) => ({ do: 'bandwidth', kbps })),
+  heal: (sim, intervention, causeId, affected) => {
+    const ends = [intervention.from, intervention.to]
+      .filter((end) => end !== undefined)
+      .map((end) => resolveNode(sim, end))
+    const missing = ends.find((end) => typeof end === 'string')
+    if (typeof missing === 'string') return missing
+    const indexes = ends.map((end) => (end as NodeRuntime).index)
+    affected.push(...ends.map((end) => (end as NodeRuntime).planned.id))
+    if (!intervention.partitionOnly)
+      sim.links.heal((from, to) => indexes.every((index) => index === from || index === to))
+    if (indexes.length === 0) sim.partition = null
+    if (intervention.all === true) {
+      for (const node of sim.nodes) {
+        if (node.removed || node.state.up === 'up') continue
+        if (node.state.up === 'paused') lifecycle.resumeNode(sim, node, causeId)
+        else lifecycle.restartNode(sim, node, causeId)
+      }
+    }
+    return APPLIED
+  },
+  drop: messageHandler,
+  duplicate: messageHandler,
+  hold: messageHandler,
+  release: messageHandler,
+  tamper: messageHandler,
+  replay: (sim, intervention, causeId, affected) => {
+    const from = resolveEndpoint(sim, intervention.from)
+    const to = resolveEndpoint(sim, intervention.to)
+    if (typeof from === 'string') return from
+    if (typeof to === 'string') return to
+    affected.push(from.planned.id, to.planned.id)
+    return replayMessage(sim, intervention, from.index, to.index, causeId)
+  },
+  op: (sim, intervention, causeId, affected) => {
+    const node = resolveNode(sim, intervention.client ?? intervention.node ?? '')
+    if (typeof node === 'string') return node
+    affected.push(node.planned.id)
+    const to = intervention.to === undefined ? undefined : resolveNode(sim, intervention.to)
+    if (typeof to === 'string') return to
+    if (intervention.node !== undefined && node.state.up !== 'up') return `${node.planned.id} is ${node.state.up}`
+    const op = createOpWithUniqueId(sim, node, { ...intervention, ...(to && { to: to.planned.id }) })
+    if (intervention.node === undefined) submitClientOp(sim, node, op, causeId)
+    else submitOperatorCommand(sim, node, op, causeId)
+    return APPLIED
+  },
+  set: (sim, intervention) => {
+    sim.config =
+      intervention.knob !== undefined
+        ? { ...sim.config, [intervention.knob]: intervention.value }
+        : { ...sim.config, rules: { ...sim.config.rules, [intervention.rule ?? '']: intervention.on ?? true } }
+    return APPLIED
+  },
+}

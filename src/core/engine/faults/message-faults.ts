@@ -1,0 +1,182 @@
+import { msToMicros } from '../protocol.ts'
+import {
+  ScheduledEvent,
+  type PendingMessageFault,
+  type SimulationState,
+  type HeldMessage,
+  type MessageEnvelope,
+} from '../run/simulation-state.ts'
+import type { MessageIntervention } from './interventions.ts'
+import { recordInterventionStart, recordInterventionResult } from './intervention-trace.ts'
+import { enforceLinkGuarantees, isFifoMessage, isMessageBlocked, isMessageOnLink } from '../network/link-guarantees.ts'
+import { deliverManually } from '../network/manual-delivery.ts'
+import { omit } from '../../../lib/omit.ts'
+import { isMessageDuplicated } from '../network/links.ts'
+import { recordMessageLoss, getHeldProgress, sendDuplicateMessage, getFlightProgress } from '../network/transmission.ts'
+import { applyJsonMergePatch } from '../scenario/parser.ts'
+
+/** Applies the faults that were waiting for this newly sent message, such as "drop the third vote". */
+export function applyPendingMessageFaults(sim: SimulationState, envelope: MessageEnvelope): void {
+  const matches = (selector: PendingMessageFault): boolean =>
+    selector.from === envelope.from &&
+    selector.to === envelope.to &&
+    (selector.type === null || selector.type === envelope.message.type)
+  const matching = sim.armedSelectors.filter(matches)
+  if (matching.length === 0) return
+  sim.armedSelectors = sim.armedSelectors.flatMap((selector) => {
+    if (!matches(selector)) return [selector]
+    return selector.skip > 0 ? [{ ...selector, skip: selector.skip - 1 }] : []
+  })
+  for (const { intervention, skip } of matching) {
+    if (skip > 0) continue
+    const nodes = [sim.nodeAt(envelope.from).planned.id, sim.nodeAt(envelope.to).planned.id]
+    const id = recordInterventionStart(sim, intervention, envelope.sendId)
+    const reason = applyToSentMessage(sim, intervention as MessageIntervention, envelope, id)
+    enforceLinkGuarantees(sim, id)
+    recordInterventionResult(sim, intervention, id, reason, nodes)
+  }
+}
+
+/** Applies a fault to a message that was just sent, which another fault may already have held or dropped. */
+function applyToSentMessage(
+  sim: SimulationState,
+  intervention: MessageIntervention,
+  { sendId }: MessageEnvelope,
+  cause: number,
+): string | null {
+  const held = sim.heldMessages.find((other) => other.event.cause === sendId)
+  if (held) return applyFaultToHeldMessage(sim, intervention, held, cause)
+  const event = sim.eventQueue.items.find((other) => other.kind === 'message' && other.cause === sendId)
+  return event ? applyMessageFault(sim, intervention, event, cause) : 'the message has already been dropped'
+}
+
+/** Applies an intervention to an in-flight message. Returns null, or the reason why it was skipped. */
+export function applyMessageFault(
+  sim: SimulationState,
+  intervention: MessageIntervention,
+  event: ScheduledEvent,
+  cause: number,
+): string | null {
+  const { envelope } = event
+  if (!envelope) return 'the event is not a message'
+  if (envelope.loss && intervention.do !== 'drop')
+    return envelope.loss === 'blocked'
+      ? 'the link carrying the message is cut'
+      : 'the message is going to be lost anyway'
+  switch (intervention.do) {
+    case 'drop':
+      sim.eventQueue.remove((other) => other === event)
+      recordMessageLoss(sim, envelope, 'dropped', getFlightProgress(sim, event), cause)
+      return null
+    case 'duplicate':
+      duplicateMessage(sim, envelope, cause)
+      return null
+    case 'tamper':
+      sim.wasTampered = true
+      replaceEvent(sim, event, tamperWith(event, envelope, intervention.patch))
+      return null
+    case 'release': {
+      if (sim.isManual) return releaseByHand(sim, event, envelope)
+      const isAhead = (other: ScheduledEvent) => other.kind === 'message' && isAheadOnFifoLink(sim, other, event)
+      const earlier = sim.eventQueue.items.filter(isAhead).sort((a, b) => a.cause - b.cause)
+      for (const due of [...earlier, event]) replaceEvent(sim, due, due.reschedule(sim.at, sim.seq++))
+      return null
+    }
+    case 'hold':
+      sim.eventQueue.remove((other) => other === event)
+      holdMessage(sim, { event, heldAt: sim.at, remainingUs: event.at - sim.at }, intervention.forMs)
+      return null
+  }
+}
+
+function releaseByHand(sim: SimulationState, event: ScheduledEvent, envelope: MessageEnvelope): string | null {
+  if (isMessageBlocked(sim, envelope)) return 'the link carrying the message is cut'
+  deliverManually(sim, event)
+  return null
+}
+
+function holdMessage(sim: SimulationState, held: HeldMessage, forMs: number | undefined): void {
+  sim.heldMessages = [...sim.heldMessages, held]
+  if (forMs === undefined) return
+  const { nodeIndex, cause, envelope } = held.event
+  sim.eventQueue.push(new ScheduledEvent(sim.at + msToMicros(forMs), sim.seq++, 'release', nodeIndex, cause, envelope))
+}
+
+/** Returns true if `other` is still travelling and must be delivered before `event`. */
+const isAheadOnFifoLink = (sim: SimulationState, other: ScheduledEvent, event: ScheduledEvent): boolean =>
+  other.cause < event.cause &&
+  !other.slowed &&
+  other.envelope?.loss === null &&
+  isMessageOnLink(event, other.envelope) &&
+  isFifoMessage(sim, event)
+
+/** Applies an intervention to a held message. Returns null, or the reason why it was skipped. */
+export function applyFaultToHeldMessage(
+  sim: SimulationState,
+  intervention: MessageIntervention,
+  held: HeldMessage,
+  cause: number,
+): string | null {
+  const { envelope } = held.event
+  if (!envelope) return 'the event is not a message'
+  switch (intervention.do) {
+    case 'release': {
+      if (sim.isManual) return releaseByHand(sim, held.event, envelope)
+      const released = sim.heldMessages.filter(
+        (other) => other === held || isAheadOnFifoLink(sim, other.event, held.event),
+      )
+      if (released.every(({ waitsFor }) => waitsFor)) return 'the link carrying the message is cut'
+      for (const other of released) releaseHeldMessage(sim, other)
+      return null
+    }
+    case 'drop':
+      removeHold(sim, held)
+      recordMessageLoss(sim, envelope, 'dropped', getHeldProgress(held), cause)
+      return null
+    case 'duplicate':
+      duplicateMessage(sim, envelope, cause)
+      return null
+    case 'tamper': {
+      sim.wasTampered = true
+      const event = tamperWith(held.event, envelope, intervention.patch)
+      sim.heldMessages = sim.heldMessages.map((other) => (other === held ? { ...held, event } : other))
+      return null
+    }
+    case 'hold':
+      if (!held.waitsFor) return 'the message is already being held'
+      removeHold(sim, held)
+      holdMessage(sim, omit(held, 'waitsFor'), intervention.forMs)
+      return null
+  }
+}
+
+/** Releases a held message, which arrives after its remaining travel time. */
+export function releaseHeldMessage(sim: SimulationState, held: HeldMessage): void {
+  removeHold(sim, held)
+  sim.eventQueue.push(held.event.reschedule(sim.at + held.remainingUs, sim.seq++))
+}
+
+/** Removes a message from the held messages, and cancels its scheduled automatic release. */
+function removeHold(sim: SimulationState, held: HeldMessage): void {
+  sim.heldMessages = sim.heldMessages.filter((other) => other !== held)
+  sim.eventQueue.remove((event) => event.kind === 'release' && event.cause === held.event.cause)
+}
+
+/** Applies a JSON merge patch to the message, but keeps its `type`. */
+function tamperWith(event: ScheduledEvent, envelope: MessageEnvelope, patch: object): ScheduledEvent {
+  const message = { ...(applyJsonMergePatch(envelope.message, patch) as object), type: envelope.message.type }
+  return event.reschedule(event.at, event.seq, event.slowed, { ...envelope, message })
+}
+
+function replaceEvent(sim: SimulationState, event: ScheduledEvent, replacement: ScheduledEvent): void {
+  sim.eventQueue.remove((other) => other === event)
+  sim.eventQueue.push(replacement)
+}
+
+/** Sends another copy of a message, with a copy number that the message has never had. */
+export function duplicateMessage(sim: SimulationState, envelope: MessageEnvelope, cause: number, isLate = false): void {
+  const { params } = sim.links.get(envelope.from, envelope.to, sim.nodes)
+  const last = sim.duplicateCounts.get(envelope.key) ?? (isMessageDuplicated(params, envelope.key) ? 1 : 0)
+  sim.duplicateCounts = new Map(sim.duplicateCounts).set(envelope.key, last + 1)
+  sendDuplicateMessage(sim, envelope, last + 1, isLate ? null : envelope.key.sentAt, cause)
+}

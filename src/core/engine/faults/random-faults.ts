@@ -1,0 +1,182 @@
+import { getByzantineStrategies } from '../byzantine/strategies.ts'
+import type { Config, NodeId, Protocol } from '../protocol.ts'
+import type { KeyedRng } from '../primitives/keyed-rng.ts'
+import type { Intervention } from './interventions.ts'
+import type { NetworkSpec } from '../scenario/schema.ts'
+import type { SystemAssumptions } from '../protocol/system-model.ts'
+import { omit } from '../../../lib/omit.ts'
+
+/** The nodes and timers that a randomly generated fault can target. */
+
+export interface FaultTargets {
+  readonly servers: readonly NodeId[]
+  readonly clients: readonly NodeId[]
+  /** The server timers that may be fired early. */
+  readonly timers: readonly string[]
+  /** The strategies that a Byzantine server may use. Default: `random`. */
+  readonly strategies?: readonly string[]
+}
+
+export interface FaultTimeAndTarget {
+  readonly atMs: number
+  readonly recoverAtMs: number
+  readonly holdMs: number
+  readonly node: NodeId
+  /** The server that a partition separates from at least one other node. */
+  readonly isolated: NodeId
+  readonly from: NodeId
+  readonly to: NodeId
+  /** Selects the message on the link from `from` to `to`. */
+  readonly selector: { readonly nth?: number; readonly type?: string }
+}
+
+/** Returns the interventions for one fault and its repair at `recoverAtMs`. Clock faults are not repaired. */
+export function buildRandomFault(
+  kind: Protocol['tolerates'][number],
+  placement: FaultTimeAndTarget,
+  targets: FaultTargets,
+  rng: KeyedRng,
+): readonly Intervention[] {
+  const { atMs, recoverAtMs, node, from, to } = placement
+  const { timers } = targets
+  const oneWay = rng.chance('oneWay', 0.5)
+  const message = { from, to, ...placement.selector }
+  switch (kind) {
+    case 'restart':
+      return [{ atMs, do: 'restart', node }]
+    case 'crash':
+    case 'wipe':
+      return [
+        { atMs, do: kind, node },
+        { atMs: recoverAtMs, do: 'restart', node },
+      ]
+    case 'pause':
+      return [
+        { atMs, do: 'pause', node },
+        { atMs: recoverAtMs, do: 'resume', node },
+      ]
+    case 'slow':
+      return [
+        { atMs, do: 'slow', node, delayMs: rng.integer('delay', 1, 30) },
+        { atMs: recoverAtMs, do: 'slow', node, delayMs: 0 },
+      ]
+    case 'skew':
+      return [{ atMs, do: 'skew', node, offsetMs: rng.integer('offset', -5000, 5000) }]
+    case 'drift':
+      return [{ atMs, do: 'drift', node, driftPpm: rng.integer('drift', -100_000, 100_000) }]
+    case 'partition':
+      return [
+        { atMs, do: 'partition', sides: drawPartitionSides(targets, placement.isolated, rng) },
+        { atMs: recoverAtMs, do: 'heal' },
+      ]
+    case 'cut':
+      return [
+        { atMs, do: 'cut', from, to, oneWay },
+        { atMs: recoverAtMs, do: 'heal', from, to },
+      ]
+    case 'slowLink':
+      return [
+        { atMs, do: 'slowLink', from, to, oneWay, delayMs: rng.integer('delay', 1, 400) },
+        { atMs: recoverAtMs, do: 'slowLink', from, to, delayMs: 0 },
+      ]
+    case 'lossy':
+      return [
+        { atMs, do: 'lossy', from, to, oneWay, pct: rng.integer('loss', 5, 90) },
+        { atMs: recoverAtMs, do: 'lossy', from, to, pct: 0 },
+      ]
+    case 'bandwidth':
+      return [
+        { atMs, do: 'bandwidth', from, to, oneWay, kbps: rng.integer('kbps', 10, 500) },
+        { atMs: recoverAtMs, do: 'bandwidth', from, to, kbps: null },
+      ]
+    case 'drop':
+    case 'duplicate':
+      return [{ atMs, do: kind, ...message }]
+    case 'hold':
+      return [{ atMs, do: 'hold', ...message, forMs: placement.holdMs }]
+    case 'byzantine': {
+      const strategy = rng.pick('strategy', targets.strategies ?? ['random'])
+      // Most attacks need a server that is faulty from the first message on.
+      return [
+        { atMs: rng.chance('early', 0.7) ? 0 : atMs, do: kind, node, strategy, seed: rng.integer('lies', 0, 9999) },
+      ]
+    }
+    case 'tamper':
+      return [] // a meaningful patch would depend on the protocol
+    case 'timeout':
+      return timers.length === 0 ? [] : [{ atMs, do: 'timeout', node, timer: rng.pick('timer', timers) }]
+    case 'diskFull':
+      // A node may have stalled after a failed write, so restart it once the disk has space again.
+      return [
+        { atMs, do: 'diskFull', node, on: true },
+        { atMs: recoverAtMs, do: 'diskFull', node, on: false },
+        { atMs: recoverAtMs, do: 'crash', node },
+        { atMs: recoverAtMs, do: 'restart', node },
+      ]
+    default:
+      return [
+        { atMs, do: kind, node, on: true },
+        { atMs: recoverAtMs, do: kind, node, on: false },
+      ]
+  }
+}
+
+/** Splits the nodes into two random sides. If there are two or more servers, each side has at least one. */
+function drawPartitionSides({ servers, clients }: FaultTargets, first: NodeId, rng: KeyedRng): NodeId[][] {
+  const second = rng.pick('second', getFaultPeers(first, { servers, clients }))
+  const isLeft = (id: NodeId): boolean => id === first || (id !== second && rng.chance(`side/${id}`, 0.5))
+  const all = [...servers, ...clients]
+  return [all.filter(isLeft), all.filter((id) => !isLeft(id))]
+}
+
+/** Returns the servers other than `id`, or the clients if there are none. */
+export function getFaultPeers(id: NodeId, { servers, clients }: Omit<FaultTargets, 'timers'>): readonly NodeId[] {
+  const others = servers.filter((server) => server !== id)
+  return others.length > 0 ? others : clients
+}
+
+/** Returns the strategies for random Byzantine faults. `random` makes up about half of the list. */
+export function getRandomByzantineStrategies(protocol: Protocol, config: Config): readonly string[] {
+  const ids = [...getByzantineStrategies(protocol, config).keys()].filter((id) => id !== 'manual' && id !== 'honest')
+  return ids.flatMap((id) => [id, 'random'])
+}
+
+/** Removes the restarts, crashes and Byzantine faults that the model does not allow, and makes some crashes interrupt a broadcast. The faults in `existing` count against the model's limits. */
+export function restrictFaultsToSystemModel(
+  faults: readonly Intervention[],
+  { tolerates, maxCrashes = Infinity, maxFaulty = Infinity, maxDriftPpm: max = Infinity }: SystemAssumptions,
+  { servers, clients }: Omit<FaultTargets, 'timers'>,
+  rng: KeyedRng,
+  existing: readonly Intervention[] = [],
+): readonly Intervention[] {
+  const crashed = new Set(
+    existing.flatMap((entry) => (entry.do === 'crash' && servers.includes(entry.node) ? entry.node : [])),
+  )
+  const faulty = new Set([...crashed, ...existing.flatMap((entry) => (entry.do === 'byzantine' ? entry.node : []))])
+  return faults.flatMap((fault, i): readonly Intervention[] => {
+    if (fault.do === 'restart') return tolerates.includes('restart') ? [fault] : []
+    if (fault.do === 'drift') return [{ ...fault, driftPpm: Math.min(max, Math.max(0 - max, fault.driftPpm)) }]
+    if (fault.do !== 'crash' && fault.do !== 'byzantine') return [fault]
+    if (!faulty.has(fault.node) && faulty.size >= maxFaulty) return []
+    if (fault.do === 'crash' && !crashed.has(fault.node) && crashed.size >= maxCrashes) return []
+    faulty.add(fault.node)
+    if (fault.do === 'byzantine') return [fault]
+    crashed.add(fault.node)
+    if (rng.chance(`clean/${i}`, 0.4)) return [fault]
+    const reaching = [...servers, ...clients].filter((id) => id !== fault.node && rng.chance(`reaches/${i}/${id}`, 0.4))
+    return [{ ...fault, reaching }]
+  })
+}
+
+/** Removes the loss, duplication and long delays that the model does not allow. */
+export function restrictNetworkToSystemModel(
+  network: NetworkSpec,
+  { tolerates, maxDelayMs }: SystemAssumptions,
+): NetworkSpec {
+  let fitted = network
+  if (!tolerates.includes('drop')) fitted = omit(fitted, 'lossPct')
+  if (!tolerates.includes('duplicate')) fitted = omit(fitted, 'duplicatePct')
+  if (maxDelayMs === undefined) return fitted
+  const [min = 1, max = maxDelayMs] = network.delayMs ?? []
+  return { ...omit(fitted, 'tail'), delayMs: [Math.min(min, maxDelayMs), Math.min(max, maxDelayMs)] }
+}

@@ -1,0 +1,126 @@
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { getMessageId } from './message-id.ts'
+import type { MutableLinkState } from './link-table.ts'
+import { isLinkCut } from './links.ts'
+import type { Config } from '../protocol.ts'
+import { getInitialServerIds, type RunPlan } from '../plan.ts'
+import type { HeldMessage, MessageEnvelope, ScheduledEvent, SimulationState } from '../run/simulation-state.ts'
+import type { MessageWaitReason } from '../world.ts'
+
+/** Keeps FIFO links in order and reliable links free of loss under faults, by holding messages back. */
+
+const getAssumptions = memoizeWeak((config: Config, { protocol, nodes }: RunPlan) =>
+  protocol.assumes?.(config, getInitialServerIds(nodes).length),
+)
+
+const hasGuarantee =
+  (guarantee: 'fifo' | 'reliable') =>
+  ({ plan, config }: SimulationState, { params }: MutableLinkState): boolean =>
+    params[guarantee] ?? (plan.protocol.assumes !== undefined && getAssumptions(config, plan)?.[guarantee] === true)
+
+export const isFifoLink = hasGuarantee('fifo')
+export const isReliableLink = hasGuarantee('reliable')
+
+type Route = Pick<MessageEnvelope, 'from' | 'to'>
+
+const getLink = (sim: SimulationState, { from, to }: Route) => sim.links.get(from, to, sim.nodes)
+
+export const isFifoMessage = (sim: SimulationState, { envelope }: ScheduledEvent): boolean =>
+  envelope !== null && isFifoLink(sim, getLink(sim, envelope))
+
+export const isMessageOnLink = ({ envelope }: ScheduledEvent, { from, to }: Route): boolean =>
+  envelope?.from === from && envelope.to === to
+
+/** Returns true if a partition or a cut link stops the message. */
+export function isMessageBlocked(sim: SimulationState, envelope: Route & Pick<MessageEnvelope, 'message'>): boolean {
+  const a = sim.partition?.sideOf.get(envelope.from)
+  const b = sim.partition?.sideOf.get(envelope.to)
+  return (
+    (a !== undefined && b !== undefined && a !== b) || isLinkCut(getLink(sim, envelope).fault, envelope.message.type)
+  )
+}
+
+function getWaitReason(
+  sim: SimulationState,
+  envelope: MessageEnvelope,
+  isBehindHeldMessage: boolean,
+): MessageWaitReason | undefined {
+  const link = getLink(sim, envelope)
+  if (isReliableLink(sim, link) && isMessageBlocked(sim, envelope)) return 'link'
+  return isBehindHeldMessage && isFifoLink(sim, link) ? 'earlierMessage' : undefined
+}
+
+export function stallMessage(
+  sim: SimulationState,
+  event: ScheduledEvent,
+  waitsFor: MessageWaitReason,
+  cause: number,
+): void {
+  const { at, steps: step } = sim
+  const id = sim.traceCount++
+  sim.heldMessages = [...sim.heldMessages, { event, heldAt: at, remainingUs: event.at - at, waitsFor }]
+  if (!sim.trace || !event.envelope) return
+  const messageId = getMessageId(sim, event.envelope)
+  sim.trace.push({ id, at, step, cause, kind: 'stall', node: messageId.to, messageId, send: event.cause })
+}
+
+/** Schedules the arrival of a message that was just sent, unless its link holds it back. */
+export function enqueueOrStallMessage(sim: SimulationState, event: ScheduledEvent): void {
+  const { envelope } = event
+  const waitsFor =
+    envelope?.loss === null &&
+    getWaitReason(
+      sim,
+      envelope,
+      sim.heldMessages.some((held) => held.waitsFor !== 'scheduler' && isMessageOnLink(held.event, envelope)),
+    )
+  if (waitsFor) stallMessage(sim, event, waitsFor, event.cause)
+  else sim.eventQueue.push(event)
+}
+
+/** Stops the messages that must wait, and restarts those that no longer must. Call it after every fault or repair. */
+export function enforceLinkGuarantees(sim: SimulationState, cause: number): void {
+  const moving = sim.eventQueue.items.filter(({ kind, slowed, envelope }) => {
+    const link = kind === 'message' && !slowed && envelope?.loss === null && getLink(sim, envelope)
+    return link && (isFifoLink(sim, link) || isReliableLink(sim, link))
+  })
+  const inSendOrder = [
+    ...moving.map((event): { event: ScheduledEvent; held?: HeldMessage } => ({ event })),
+    ...sim.heldMessages.flatMap((held) => (held.waitsFor === 'scheduler' ? [] : { event: held.event, held })),
+  ].sort((a, b) => a.event.cause - b.event.cause)
+  const previousOnLink = new Map<MutableLinkState, ScheduledEvent | 'held'>()
+  for (const { event, held } of inSendOrder) {
+    if (!event.envelope) continue
+    const link = getLink(sim, event.envelope)
+    const previous = previousOnLink.get(link)
+    previousOnLink.set(link, 'held')
+    if (held && !held.waitsFor) continue
+    const waitsFor = getWaitReason(sim, event.envelope, previous === 'held')
+    if (!waitsFor) {
+      const ahead = previous !== 'held' && isFifoLink(sim, link) ? previous : undefined
+      const scheduled = scheduleAfter(sim, event, held, ahead)
+      if (isFifoLink(sim, link)) sim.links.edit(link).lastArrival = Math.max(link.lastArrival, scheduled.at)
+      previousOnLink.set(link, scheduled)
+    } else if (!held) {
+      sim.eventQueue.remove((other) => other === event)
+      stallMessage(sim, event, waitsFor, cause)
+    } else if (held.waitsFor !== waitsFor) {
+      sim.heldMessages = sim.heldMessages.map((other) => (other === held ? { ...held, waitsFor } : other))
+    }
+  }
+}
+
+/** Makes a message arrive after the message `ahead` of it, and returns its event. */
+function scheduleAfter(
+  sim: SimulationState,
+  event: ScheduledEvent,
+  held: HeldMessage | undefined,
+  ahead: ScheduledEvent | undefined,
+): ScheduledEvent {
+  if (held) sim.heldMessages = sim.heldMessages.filter((other) => other !== held)
+  else if (!ahead || (ahead.at - event.at || ahead.seq - event.seq) < 0) return event
+  else sim.eventQueue.remove((other) => other === event)
+  const scheduled = event.reschedule(Math.max(held ? sim.at + held.remainingUs : event.at, ahead?.at ?? 0), sim.seq++)
+  sim.eventQueue.push(scheduled)
+  return scheduled
+}

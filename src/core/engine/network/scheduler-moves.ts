@@ -1,0 +1,58 @@
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { omit } from '../../../lib/omit.ts'
+import type { Intervention } from '../faults/interventions.ts'
+import type { RunPlan } from '../plan.ts'
+import type { Scenario } from '../scenario/schema.ts'
+
+/** A scheduler move is a `release` or `timeout` during manual delivery. It chooses the next event, and is no fault. */
+
+type ScriptAndNetwork = Pick<Scenario, 'script' | 'network'>
+
+export const isReleaseOrTimeout = ({ do: kind }: Pick<Intervention, 'do'>): boolean =>
+  kind === 'release' || kind === 'timeout'
+
+/** Returns true if delivery is manual at some time of the run. */
+export const usesManualDelivery = ({ script, network }: ScriptAndNetwork): boolean =>
+  network?.manual === true || script.some((entry) => entry.do === 'manual' && entry.on)
+
+/** Returns the script entries that happen while delivery is manual. */
+function listEntriesDuringManualDelivery({ script, network }: ScriptAndNetwork): readonly Intervention[] {
+  let isManual = network?.manual === true
+  return script.filter((entry) => {
+    if (entry.do === 'manual') isManual = entry.on
+    return isManual
+  })
+}
+
+export const findSchedulerMoves = (scenario: ScriptAndNetwork): ReadonlySet<Intervention> =>
+  new Set(listEntriesDuringManualDelivery(scenario).filter(isReleaseOrTimeout))
+
+const getMovesOfPlan = memoizeWeak(({ script, scenario }: RunPlan) => findSchedulerMoves({ ...scenario, script }))
+
+export const isSchedulerMove = (plan: RunPlan, entry: Intervention | undefined): boolean =>
+  entry !== undefined && getMovesOfPlan(plan).has(entry)
+
+const namesSendTime = (entry: Intervention): boolean => 'sentAtMs' in entry && entry.sentAtMs !== undefined
+
+/** Returns the scenario without manual delivery, its moves, and its faults on messages that depend on those moves. */
+export function withAutomaticDelivery(scenario: Scenario): Scenario {
+  if (!usesManualDelivery(scenario)) return scenario
+  const dependent = new Set(
+    listEntriesDuringManualDelivery(scenario).filter((entry) => isReleaseOrTimeout(entry) || namesSendTime(entry)),
+  )
+  return {
+    ...scenario,
+    ...(scenario.network && { network: omit(scenario.network, 'manual') }),
+    script: scenario.script.filter((entry) => entry.do !== 'manual' && !dependent.has(entry)),
+  }
+}
+
+/**
+ * Returns the scenario to run with other seeds or settings. A manual schedule is kept only if it picks its messages by
+ * link and type, because send times change with the seed.
+ */
+export function withoutSeedSpecificDeliveries(scenario: Scenario): Scenario {
+  const moves = [...findSchedulerMoves(scenario)]
+  const isRepeatable = moves.some((move) => move.do === 'release') && !moves.some(namesSendTime)
+  return isRepeatable ? scenario : withAutomaticDelivery(scenario)
+}

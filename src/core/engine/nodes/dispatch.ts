@@ -1,0 +1,230 @@
+import type { EngineEffect, NodeEventBase, HandledNodeEvent, Op } from '../protocol.ts'
+import type { SimulationState, NodeRuntime, MessageEnvelope, NodeTimerState } from '../run/simulation-state.ts'
+import { handleDiskFull } from './crashes.ts'
+import { addToChecksum } from '../run/checksum.ts'
+import { chooseByzantineSends, withByzantineSends } from '../byzantine/step.ts'
+import { createKeyedRng } from '../primitives/keyed-rng.ts'
+import { createMachineEvent, createMessageEvent, hashEventTypeName } from '../statechart/events.ts'
+import { transmitMessage, recordMessageLoss } from '../network/transmission.ts'
+import { getMessageId } from '../network/message-id.ts'
+import { recordOutcome } from './request-outcomes.ts'
+import { createTimerEventRandom, startNodeTimer, stopNodeTimer } from './timers.ts'
+import { applyPendingMessageFaults } from '../faults/message-faults.ts'
+import { withClockAdjustment } from './clock.ts'
+import { drawRandomForMessage } from '../network/links.ts'
+import type { Tape, TapeOutput } from '../tape.ts'
+import type { StatechartEffect } from '../statechart/xstate-machine.ts'
+
+/** Steps a node's state machine with one event and executes the effects. `cause` is the event's trace id. */
+export function dispatchEvent(
+  sim: SimulationState,
+  node: NodeRuntime,
+  event: NodeEventBase & { readonly type: string; readonly op?: Op },
+  typeHash: number,
+  cause: number,
+  envelope?: MessageEnvelope,
+): void {
+  const before = node.state
+  const { leaf, context, effects } = node.stepper.step(before, event)
+  addToChecksum(sim, node, typeHash)
+  if (node.diskFull && effects.some(({ type }) => type === 'persist')) {
+    handleDiskFull(sim, node, event.type, cause)
+    return
+  }
+  if (leaf !== before.leaf || context !== before.context) {
+    node.state = node.byzantine
+      ? { ...before, leaf, context }
+      : { id: before.id, role: before.role, up: before.up, leaf, context }
+  }
+  const hasChosenMachine = event.type === 'start' && (sim.plan.protocol.roles[before.role]?.machines.length ?? 0) > 1
+  if (leaf !== before.leaf || hasChosenMachine) {
+    const { traceCount: id, at, steps: step } = sim
+    const [from, to] = [before.leaf.path, leaf.path]
+    sim.trace?.push(
+      hasChosenMachine
+        ? { id, at, step, cause, kind: 'state', node: before.id, from, to, machine: leaf.machine.id }
+        : { id, at, step, cause, kind: 'state', node: before.id, from, to },
+    )
+    sim.traceCount++
+  }
+  const sends = node.byzantine && chooseByzantineSends(sim, node, node.byzantine, event, effects as EngineEffect[])
+  sim.onDispatch?.({
+    step: sim.steps,
+    at: sim.at,
+    before,
+    after: node.state,
+    event,
+    effects: effects as EngineEffect[],
+    isOverridden: Boolean(sends),
+  })
+  if (sends) {
+    const actual = withByzantineSends(
+      sim.plan.protocol,
+      effects as EngineEffect[],
+      sends,
+      before.byzantine === 'manual',
+    )
+    executeEffects(sim, node, actual, cause)
+    // Invariants that follow a node through its notes still need those of the statechart.
+    const notes = (effects as EngineEffect[]).filter(({ type }) => type === 'note')
+    sim.stepReducers(createStepInfo(sim, node, event, cause, envelope), before, node.state, [...notes, ...actual])
+    return
+  }
+  if (effects.length > 0) executeEffects(sim, node, effects, cause, envelope)
+  if (sim.reducers.length > 0) {
+    sim.stepReducers(createStepInfo(sim, node, event, cause, envelope), before, node.state, effects as EngineEffect[])
+  }
+}
+
+/** Tells the statechart of a Byzantine server its strategy. Does nothing for a correct server. */
+export function dispatchStrategy(sim: SimulationState, node: NodeRuntime, cause: number): void {
+  if (!node.byzantine || !sim.plan.protocol.byzantine) return
+  const { strategy, seed } = node.byzantine
+  const random = () => createKeyedRng((seed ^ sim.plan.seed ^ node.planned.hash) >>> 0).fraction(`${sim.at}`)
+  const event = { ...createMachineEvent(sim, node, random, 'strategyChange'), strategy }
+  dispatchEvent(sim, node, event, hashEventTypeName(event.type), cause)
+}
+
+const createStepInfo = (
+  sim: SimulationState,
+  node: NodeRuntime,
+  { type, mono, wall, op }: Parameters<typeof dispatchEvent>[2],
+  cause: number,
+  envelope?: MessageEnvelope,
+): HandledNodeEvent => ({
+  at: sim.at,
+  mono,
+  wall,
+  step: sim.steps,
+  node: node.planned.id,
+  type,
+  // Every step has the same fields, because a conditional spread costs more than most reducers.
+  from: envelope && sim.nodeAt(envelope.from).planned.id,
+  message: envelope?.message,
+  sentInStep: envelope?.sentInStep,
+  op,
+  clocks: sim.plan.protocol.adjustsClocks && new Map(sim.nodes.map(({ state, clock }) => [state.id, clock])),
+  traceId: cause,
+})
+
+export function executeEffects(
+  sim: SimulationState,
+  node: NodeRuntime,
+  effects: readonly StatechartEffect[],
+  cause: number,
+  received?: MessageEnvelope,
+): void {
+  for (const untyped of effects) {
+    const effect = untyped as EngineEffect
+    switch (effect.type) {
+      case 'send': {
+        const envelope = transmitMessage(sim, node, effect.params, cause)
+        if (envelope && sim.armedSelectors.length > 0) applyPendingMessageFaults(sim, envelope)
+        break
+      }
+      case 'startTimer': {
+        const { name, range, isDeadline } = effect.params
+        startNodeTimer(sim, node, name, range[0], range[1], cause, isDeadline)
+        break
+      }
+      case 'stopTimer':
+        stopNodeTimer(node, effect.params.name)
+        break
+      case 'persist':
+        persist(sim, node, effect.params.disk, cause)
+        break
+      case 'reply':
+        recordOutcome(sim, node, effect.params, cause, received && sim.nodeAt(received.from).planned.id)
+        break
+      case 'adjustClock': {
+        node.clock = withClockAdjustment(node.clock, sim.at, effect.params)
+        const id = sim.traceCount++
+        sim.trace?.push({
+          id,
+          at: sim.at,
+          step: sim.steps,
+          cause,
+          kind: 'clock',
+          node: node.planned.id,
+          ...effect.params,
+        })
+        break
+      }
+      case 'note': {
+        const { note, values = {}, significance = 'significant' } = effect.params
+        const { traceCount: id, at, steps: step } = sim
+        sim.trace?.push({ id, at, step, cause, kind: 'note', node: node.planned.id, note, values, significance })
+        sim.traceCount++
+        break
+      }
+      default:
+        throw new TypeError(`${sim.plan.protocol.id}: the engine has no effect "${(untyped as { type: string }).type}"`)
+    }
+  }
+}
+
+function persist(sim: SimulationState, node: NodeRuntime, disk: unknown, cause: number): void {
+  const id = sim.traceCount++
+  sim.trace?.push({ id, at: sim.at, step: sim.steps, cause, kind: 'persist', node: node.planned.id })
+  node.disk = disk
+  if (!node.noFsync) node.syncedDisk = disk
+}
+
+/** Delivers a message to its receiver, or records its loss if it is blocked or lost or the receiver is down. */
+export function deliverMessage(
+  sim: SimulationState,
+  node: NodeRuntime,
+  envelope: MessageEnvelope,
+  cause: number,
+): void {
+  if (envelope.loss) return recordMessageLoss(sim, envelope, envelope.loss, 0.5, cause)
+  if (node.state.up === 'down') return recordMessageLoss(sim, envelope, 'refused', 1, cause)
+  sim.rememberMessage(envelope, false)
+  const { message, sendId: send } = envelope
+  const id = sim.traceCount++
+  if (sim.trace) {
+    const messageId = getMessageId(sim, envelope)
+    sim.trace.push({
+      id,
+      at: sim.at,
+      step: sim.steps,
+      cause,
+      kind: 'deliver',
+      node: messageId.to,
+      messageId,
+      message,
+      send,
+    })
+  }
+  const from = sim.nodeAt(envelope.from).planned.id
+  if (sim.plan.protocol.tape) node.lastDelivery = { traceId: id, from, message, earlier: node.lastDelivery }
+  const event = createMessageEvent(sim, node, () => drawRandomForMessage(envelope.key, envelope.copy), from, message)
+  dispatchEvent(sim, node, event, envelope.key.flow.typeHash, id, envelope)
+}
+
+/** Traces a timeout and passes it to the node. `forced` means that a `timeout` intervention fired the timer early. */
+export function dispatchTimer(
+  sim: SimulationState,
+  node: NodeRuntime,
+  timer: NodeTimerState,
+  cause: number,
+  forced: boolean,
+): void {
+  const { at, steps: step } = sim
+  const id = sim.traceCount++
+  sim.trace?.push({ id, at, step, cause, kind: 'timer', node: node.planned.id, name: timer.name, forced })
+  const event = createMachineEvent(sim, node, createTimerEventRandom(timer), timer.eventType)
+  dispatchEvent(sim, node, event, timer.eventHash, id)
+}
+
+/** Passes the next output of the tape to the statechart of its node, as the event `output`. */
+export function dispatchTapeOutput(sim: SimulationState, tape: Tape): void {
+  const output = tape.outputs[sim.tapeIndex++] as TapeOutput
+  const node = sim.findNode(output.node)
+  if (node?.state.up !== 'up') return
+  const event = Object.assign(
+    createMachineEvent(sim, node, () => 0, 'output'),
+    { output },
+  )
+  dispatchEvent(sim, node, event, hashEventTypeName('output'), tape.findCause(output, node.lastDelivery))
+}

@@ -1,0 +1,23 @@
+import type { Config, Protocol } from '../protocol.ts'
+import { appliesWithSettings, type ProtocolKnob, type SafetyRule } from './settings.ts'
+import type { RunPlan } from '../plan.ts'
+
+const DEFAULT_CLIENT_KNOBS = new Set(['clientTimeoutMs', 'clientRetries'])
+
+export const planHasClients = ({ nodes }: Pick<RunPlan, 'nodes'>): boolean => nodes.some(({ client }) => client)
+
+/** Returns the knobs that can affect the run, by name. */
+export const getApplicableKnobs = (plan: RunPlan, config = plan.config): readonly [string, ProtocolKnob][] =>
+  Object.entries(plan.protocol.knobs).filter(
+    ([name, knob]) => appliesWithSettings(knob, config) && (!DEFAULT_CLIENT_KNOBS.has(name) || planHasClients(plan)),
+  )
+
+export const getApplicableRules = ({ rules }: Protocol, config: Config): readonly SafetyRule[] =>
+  rules.filter((rule) => appliesWithSettings(rule, config))
+
+/** Returns the names of the knobs that can select one of the protocol's algorithms. */
+export const getAlgorithmKnobNames = ({ knobs }: Protocol): readonly string[] =>
+  Object.entries(knobs).flatMap(([name, { kind, isFixed }]) => (kind === 'choice' && isFixed ? name : []))
+
+/** Returns true if the protocol's operator commands are the nodes' own actions, such as requesting a lock. */
+export const hasNodeInitiatedCommands = ({ typicalCluster }: Protocol): boolean => typicalCluster !== undefined

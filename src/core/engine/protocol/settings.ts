@@ -1,0 +1,52 @@
+/** Display names by id. Links and checksums contain the ids, so an id cannot be renamed. */
+export type DisplayNamesById = Readonly<Record<string, string>>
+
+/** A part of a protocol, such as a rule or an operation, that exists only with some settings. */
+export interface SettingDependent {
+  /** The values that each of these knobs must have: `{ algorithm: ['lamport', 'isis'] }`. Default: any. */
+  readonly only?: Readonly<Record<string, readonly (string | boolean)[]>>
+}
+
+export const appliesWithSettings = ({ only }: SettingDependent, config: Readonly<Record<string, unknown>>): boolean =>
+  only === undefined || Object.entries(only).every(([name, values]) => values.some((value) => value === config[name]))
+
+export type ProtocolKnob =
+  | KnobSpec<'number', number, { readonly min: number; readonly max: number; readonly step?: number }>
+  | KnobSpec<'range', readonly [number, number], { readonly min: number; readonly max: number }>
+  | KnobSpec<'choice', string, KnobChoices>
+  | KnobSpec<'flag', boolean, object>
+  /** Free text, such as a list of ids. The protocol checks it in `validateSetup`. `example` is a placeholder. */
+  | KnobSpec<'text', string, { readonly isFixed: true; readonly example?: string }>
+
+interface KnobChoices {
+  readonly choices: readonly string[]
+  readonly choiceLabels?: DisplayNamesById
+}
+
+type KnobSpec<Kind, V, Extra> = Extra &
+  SettingDependent & {
+    readonly kind: Kind
+    readonly default: V
+    readonly label: string
+    readonly unit?: string
+    /** Shown below the knob. Explains its values and their trade-off. */
+    readonly help?: string
+    /** The value cannot change during a run, as with the choice of an algorithm. Changing it starts a new run. */
+    readonly isFixed?: true
+  }
+
+export interface SafetyRule extends SettingDependent {
+  readonly id: string
+  readonly title: string
+  /** One sentence on what goes wrong without the rule. */
+  readonly why: string
+  readonly source: string
+}
+
+/** Why a knob's value does not fit the cluster. The error reads `knobs.<knob>: found <found>; expected <expected>`. */
+export interface InvalidKnobReason {
+  /** Omit it if the number of servers is wrong. */
+  readonly knob?: string
+  readonly found: string
+  readonly expected: string
+}

@@ -1,0 +1,126 @@
+import type { Config, Micros, NodeId, NodeState } from '../protocol.ts'
+import type { CollectionItemStatus } from './visuals.ts'
+import type { InFlightMessage, NodeSnapshot } from '../world.ts'
+
+/**
+ * Describes a protocol's state and messages as a textbook shows them. Exported as `stateTables` from `panels.ts`
+ * in the protocol's folder. Node ids in all texts are displayed as names.
+ */
+export interface StateTableDefinition {
+  /** Returns the tables to show beside the graph, the most important first. Must also work before any node starts. */
+  tables(input: never): readonly StateTable[]
+  /** Returns a message's fields under the paper's names, or `undefined` to list its properties as they are. */
+  messageFields?(message: never): readonly MessageCardField[] | undefined
+  /** Returns the textbook's message complexity, which is shown beside the counts of the messages sent. */
+  messageCost?(input: never): MessageComplexity | undefined
+  /** Returns directed graphs to draw with the tables, such as a wait-for graph. */
+  graphs?(input: never): readonly StateTableGraph[]
+  /** Returns hints for the user as the scheduler, in manual delivery. `input` is a `ManualDeliveryHintInput`. */
+  schedulerAdvice?(input: never): ManualDeliveryHint | undefined
+}
+
+export interface MessageComplexity {
+  /** The unit that the formulas count, such as `per entry`. */
+  readonly per: string
+  /** The formula and its value for this cluster, by message type: `{ request: 'n − 1 = 3' }`. */
+  readonly byType: Readonly<Record<string, string>>
+  readonly total: string
+  /** The conditions under which the formulas hold, such as `Without contention or faults.` */
+  readonly footnote?: string
+}
+
+export interface StateTableGraph {
+  readonly title: string
+  /** A `tree` grows from left to right, and its edges lead from parent to child. Default: vertices on a circle. */
+  readonly layout?: 'tree'
+  /** A string is both the id and the label of a vertex. A node's id is displayed as its name. */
+  readonly vertices: readonly (string | StateTableGraphVertex)[]
+  /** The meaning of each vertex status. Only the statuses that occur in the graph are shown. */
+  readonly legend?: StateTable['legend']
+  readonly edges: readonly {
+    readonly from: string
+    readonly to: string
+    readonly label?: string
+    /** Highlights the edge as part of a cycle. */
+    readonly isInCycle?: boolean
+  }[]
+  readonly footnote?: string
+}
+
+/** `text` and `detail` share one line in a tree, so keep them short. */
+export interface StateTableGraphVertex extends StateTableCell {
+  readonly id: string
+  /** Short labels below the vertex, such as the miners whose chains end in this block. */
+  readonly tags?: readonly string[]
+  /** The vertex's column in a tree, from 0. It must be after its parent's. Default: its depth. */
+  readonly column?: number
+  /** Marks a vertex that comes from a Byzantine server. */
+  readonly isFaulty?: boolean
+}
+
+export interface ManualDeliveryHintInput<State = unknown, C = Config> extends StateTableInput<State, C> {
+  readonly inFlight: readonly InFlightMessage[]
+}
+
+export interface ManualDeliveryHint {
+  /** One sentence on the current configuration, such as `Bivalent: both decisions are still possible.` */
+  readonly status: string
+  /** The label of the switch that shows the hints, such as `Mark the deliveries that stay bivalent`. */
+  readonly hintLabel: string
+  /**
+   * Advice on messages in flight, by `sendId`. `recommended` is shown only as a hint. `forbidden` breaks the rules of the
+   * game and is not offered. One button delivers all `irrelevant` messages, which can no longer change the outcome.
+   */
+  readonly deliveries: ReadonlyMap<
+    number,
+    { readonly kind: 'recommended' | 'forbidden' | 'irrelevant'; readonly why: string }
+  >
+}
+
+export interface StateTableInput<State = unknown, C = Config> {
+  /** The servers, including crashed ones, but not those that were added and cannot join. */
+  readonly servers: readonly NodeState<State>[]
+  /** All nodes, including clients, with their clocks and timers. */
+  readonly nodes: readonly NodeSnapshot[]
+  readonly config: C
+  /** The time of the last step. */
+  readonly at: Micros
+  /** The node that the user selected, for tables that show the state of one node. */
+  readonly selected: NodeId | undefined
+}
+
+export type MessageCardField = readonly [name: string, value: string]
+
+export interface StateTable {
+  readonly title: string
+  /** The columns after the row headers. */
+  readonly columns: readonly StateTableColumn[]
+  readonly rows: readonly StateTableRow[]
+  /** The meaning of each cell status. Only the statuses that occur in the table are shown. */
+  readonly legend?: Readonly<Partial<Record<CollectionItemStatus, string>>>
+  /** One short sentence below the table, such as `nextIndex and matchIndex are stored on the leader, n1.` */
+  readonly footnote?: string
+}
+
+export interface StateTableColumn {
+  readonly label: string
+  /** True for a column of a growing sequence, such as a log. If not all such columns fit, the last ones are shown. */
+  readonly isSeries?: true
+}
+
+export interface StateTableRow {
+  /** The row header. A node's id is displayed with the node's name, role and status. */
+  readonly label: string
+  /** One cell per column. `null` is an empty cell. */
+  readonly cells: readonly (StateTableCell | string | null)[]
+}
+
+export interface StateTableCell {
+  readonly text: string
+  /** A second, smaller line, such as `term 2`. */
+  readonly detail?: string
+  /** Draws the cell as a box in this style. */
+  readonly status?: CollectionItemStatus
+  /** A full sentence, for tooltips and screen readers. */
+  readonly description?: string
+}

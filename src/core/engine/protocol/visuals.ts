@@ -1,0 +1,92 @@
+/**
+ * Data that a protocol asks the stage to draw besides nodes and messages. It has no positions, colours or DOM, so the
+ * UI can draw, describe and compare it without knowing the protocol. Red is reserved for violated guarantees.
+ *
+ * Which visual to use:
+ * - On a node (`view.ts`): a `row` for replicated data, a `box` for local or pending data, a `queue` for waiting
+ *   requests, a `countdown` for a lease or timeout, a `group` for a chain or shard.
+ * - Outside the nodes (`overlay.ts`): `track`s for intervals or fractions on a shared scale, a `ring` for keys (a
+ *   second, inner ring shows the previous state), a `figure` for one key number.
+ * - On a message: `MessageLabel.carries` lists the `op` ids of the items that the message transports.
+ * - In a scenario: node names and positions, and a caption's focus (`eye`), which fades everything else. Use a focus
+ *   sparingly, and keep it continuous between consecutive captions.
+ */
+export type ProtocolVisual = CollectionVisual | NodeGroupVisual | Countdown | HeadlineNumberVisual
+
+/**
+ * A drawn container of items, such as a log or a queue. A node on the stage shows its first `row` and all its boxes and
+ * queues. For a user's program, the state table aligns all nodes' collections that have the same key.
+ */
+export interface CollectionVisual {
+  readonly is: 'collection'
+  /** An identifier that is stable throughout a run. The key `log` denotes the log of client writes. */
+  readonly key: string
+  readonly as: 'row' | 'box' | 'queue' | 'track' | 'ring'
+  readonly name: string
+  /** A label for the full length of the collection. */
+  readonly text?: string
+  readonly items: readonly CollectionItem[]
+}
+
+export const createRowVisual = (key: string, name: string, items: readonly CollectionItem[]): CollectionVisual => ({
+  is: 'collection',
+  key,
+  as: 'row',
+  name,
+  items,
+})
+
+export interface CollectionItem {
+  /** The item's label, such as `x = 2`. It is never truncated, and may be empty. */
+  readonly text: string
+  /** Extra data, such as a term or timestamp, that is equal for all copies of the same item. */
+  readonly version?: string
+  /** The relevant part of `version`, short enough for the stage: `T2`, `2.002 s`. */
+  readonly shortVersion?: string
+  /** The item's column in a row: an index or a name. A node id is displayed as the node's name. */
+  readonly at?: number | string
+  /** The part of a track or ring that the item covers, from 0 to 1 (on a ring, clockwise from the top). */
+  readonly span?: readonly [from: number, to: number]
+  readonly state?: CollectionItemStatus
+  readonly description?: string
+  /** The id of the client operation that wrote the item. Used to animate moves between collections. */
+  readonly op?: string
+}
+
+/**
+ * How an item is drawn: `plain` (the default), `open` (tentative), `confirmed` (confirmed and current), `uncertain` (unknown to
+ * this node), `out` (set aside) or `empty` (missing).
+ */
+export type CollectionItemStatus = 'plain' | 'open' | 'confirmed' | 'uncertain' | 'out' | 'empty'
+
+/** A group of nodes: an ordered chain, or the replicas of one shard. Any node that knows the group reports it. */
+export interface NodeGroupVisual {
+  readonly is: 'group'
+  readonly key: string
+  readonly as: 'chain' | 'shard'
+  readonly nodeIds: readonly string[]
+  readonly description: string
+}
+
+/** The time left on one of the node's timers, such as a lease. Shown only while the timer runs. */
+interface Countdown {
+  readonly is: 'countdown'
+  readonly key: string
+  readonly timer: string
+  /** Names the thing that ends with the timer (`lease`), or says what happens then (`retries in {time}`). */
+  readonly text: string
+  /** Replaces `text` while a safety rule is off, if the timer then has another effect. */
+  readonly withoutRule?: { readonly id: string; readonly text: string }
+}
+
+/** One key number that is drawn on the stage, outside any node. */
+export interface HeadlineNumberVisual {
+  readonly is: 'figure'
+  readonly key: string
+  readonly text: string
+  readonly description: string
+}
+
+/** Returns the item's text and version, for comparison with the same column on other nodes. */
+export const formatVersionedItem = ({ text, version }: CollectionItem): string =>
+  version === undefined ? text : `${text} · ${version}`.trimStart()

@@ -1,0 +1,87 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import { createRandomFaultScenario } from '../../../content/protocols/testing/random-faults.ts'
+import { loadProtocolById, protocolIds } from '../../../content/protocol-registry.ts'
+import { Run } from '../../../runtime/run.ts'
+import { simulateTestRunToEnd } from '../../../runtime/testing/finished-run.ts'
+import { chunkedListSlice } from '../primitives/chunked-list.ts'
+import type { Intervention } from '../faults/interventions.ts'
+import { createRunPlan } from '../plan.ts'
+import { applyScenarioVariant } from '../scenario/parser.ts'
+import {
+  getLeaderlessTime,
+  getLeadershipIntervals,
+  createBatchRoleChangeReducer,
+  getRoleChangeReducer,
+  getRoleChanges,
+  getTermIntervals,
+} from './role-history.ts'
+import { Simulation } from '../simulation.ts'
+
+/** Runs a scenario to its end and returns the role changes up to `atMs`. */
+async function loadRoleChanges(id: string, atMs: number, script?: readonly Intervention[], variant?: string) {
+  const loaded = await loadScenario(id)
+  const scenario = variant === undefined ? loaded : applyScenarioVariant(loaded, variant)
+  const run = simulateTestRunToEnd(
+    Run.create({ ...scenario, ...(script && { script }) }, await loadProtocolById(scenario.protocol)),
+  )
+  return getRoleChanges(run.timeline, run.timeline.momentAt(atMs * 1000))
+}
+
+describe('E3: the leader S1 is partitioned and S2 is elected', () => {
+  test('a new term starts with the higher epoch, while the old leader is still active', async () => {
+    const changes = await loadRoleChanges('E3', 12_000, undefined, 'opening')
+    const [terms, intervals] = [getTermIntervals(changes), getLeadershipIntervals(changes)]
+    expect(terms.map(({ name }) => name)).toEqual(['E1', 'E2'])
+    expect(intervals.map(({ leaders }) => leaders)).toEqual([['n1'], ['n1', 'n2'], ['n2']])
+    expect(terms[1]?.from).toBe(intervals[1]?.from)
+  })
+
+  test('excludes changes after the given moment, even if they have been simulated', async () => {
+    expect(getTermIntervals(await loadRoleChanges('E3', 2000, undefined, 'opening'))).toEqual([
+      { from: 0, to: Infinity, epoch: 1, name: 'E1' },
+    ])
+  })
+})
+
+test('a paused or crashed leader does not count as leading, but a pause keeps its term', async () => {
+  const changes = await loadRoleChanges('E3', 3000, [
+    { atMs: 1000, do: 'pause', node: 'n1' },
+    { atMs: 1100, do: 'resume', node: 'n1' },
+    { atMs: 2000, do: 'crash', node: 'n1' },
+    { atMs: 2000, do: 'crash', node: 'n2' },
+  ])
+  expect(getLeadershipIntervals(changes)).toEqual([
+    { from: 0, to: 1_000_000, leaders: ['n1'] },
+    { from: 1_000_000, to: 1_100_000, leaders: [] },
+    { from: 1_100_000, to: 2_000_000, leaders: ['n1'] },
+    { from: 2_000_000, to: Infinity, leaders: [] },
+  ])
+  expect(getTermIntervals(changes)).toEqual([{ from: 0, to: 2_000_000, epoch: 1, name: 'E1' }])
+})
+
+test('startup counts as leaderless time only until the first leader is elected', async () => {
+  const intervals = getLeadershipIntervals(await loadRoleChanges('F1', 10_000))
+  const [first] = intervals
+  expect(first).toMatchObject({ from: 0, leaders: [] })
+  expect(getLeaderlessTime(intervals, 1000)).toBe(1000)
+  expect(getLeaderlessTime(intervals, first?.to ?? 0)).toBe(0)
+})
+
+test('the fast role reducer finds the same leaders as the full one under random faults', async () => {
+  const protocols = await Promise.all(protocolIds.map(loadProtocolById))
+  fc.assert(
+    fc.property(fc.constantFrom(...protocols), fc.nat(1e6), (protocol, seed) => {
+      const plan = createRunPlan(createRandomFaultScenario(protocol, seed), protocol)
+      const reducers = [getRoleChangeReducer(protocol), createBatchRoleChangeReducer(protocol)]
+      const simulation = new Simulation(plan, { reducers })
+      simulation.runTo(plan.endsAt)
+      const [full, fast] = reducers.map((reducer) =>
+        getLeadershipIntervals(chunkedListSlice(simulation.getReducerState(reducer))),
+      )
+      expect(fast).toEqual(full)
+    }),
+    { numRuns: 30 },
+  )
+})

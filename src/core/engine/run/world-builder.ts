@@ -1,0 +1,117 @@
+import { groupBy } from '../../../lib/lists.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { awaitsMessage } from '../faults/intervention-handlers.ts'
+import { readMonotonicClock, readWallClock } from '../nodes/clock.ts'
+import { msToMicros, type Micros } from '../protocol.ts'
+import { getTimerDeadline } from '../nodes/timers.ts'
+import type { MessageEnvelope, ScheduledEvent, SimulationState, NodeRuntime } from './simulation-state.ts'
+import type { Intervention } from '../faults/interventions.ts'
+import { getMessageId } from '../network/message-id.ts'
+import type { InFlightMessage, InterventionStatus, FaultyLinkSnapshot, NodeSnapshot, WorldSnapshot } from '../world.ts'
+
+/** Builds an immutable snapshot of a simulation. Allocates a few small objects per node and message. */
+export function buildWorldSnapshot(sim: SimulationState, at: Micros): WorldSnapshot {
+  const { partition } = sim
+  const script = sim.plan.script.map((intervention) => getInterventionStatus(sim, intervention, at))
+  // Sort into handling order, because the heap's internal order depends on earlier removals.
+  const slowed = sim.eventQueue.items.filter((event) => event.slowed).sort((a, b) => a.at - b.at || a.seq - b.seq)
+  const slowedByNode = groupBy(slowed, ({ nodeIndex }) => nodeIndex)
+  return {
+    at,
+    step: sim.steps,
+    nodes: sim.nodes
+      .filter((node) => !node.removed)
+      .map((node) => buildNodeView(node, slowedByNode.get(node.index) ?? [], at)),
+    inFlight: getInFlightMessages(sim),
+    links: sim.links.listFaulty().map(({ from, to, fault }): FaultyLinkSnapshot => {
+      const { lossPct } = sim.links.get(from, to, sim.nodes).params
+      return {
+        from: sim.nodeAt(from).planned.id,
+        to: sim.nodeAt(to).planned.id,
+        cut: fault.cut.length > 0,
+        ...(fault.cut.length > 0 && !fault.cut.includes(null) && { isPartialCut: true }),
+        lossPct: fault.loss.reduce((max, loss) => Math.max(max, loss.pct), lossPct),
+        slowUs: fault.slow.reduce((sum, slow) => sum + slow.delayUs, 0),
+        ...(fault.kbps !== undefined && { kbps: fault.kbps }),
+        since: fault.since,
+      }
+    }),
+    sides: partition?.sides ?? [],
+    ...(partition && { partitionedAt: partition.since }),
+    ...(partition?.path && { partitionPath: partition.path }),
+    operations: sim.operations.slice(),
+    messagesSent: sim.messagesSent,
+    bytesSent: sim.bytesSent,
+    sentByType: new Map(sim.sentByType),
+    ...(!sim.plan.protocol.tape &&
+      isIdle(sim) &&
+      script.every(({ state }) => state !== 'future') && { idleSince: sim.lastStepAt }),
+    ...(sim.isManual && { isManual: true }),
+    config: sim.config,
+    script,
+  }
+}
+
+/** Returns true if no event is pending. The queue may still contain the events of stopped timers. */
+const isIdle = ({ eventQueue, heldMessages, nodes }: SimulationState): boolean =>
+  heldMessages.length === 0 &&
+  eventQueue.items.every(({ kind }) => kind === 'timer') &&
+  nodes.every(({ deferred, timers }) => deferred.length === 0 && timers.every(({ running }) => !running))
+
+function buildNodeView(node: NodeRuntime, slowed: readonly ScheduledEvent[], at: Micros): NodeSnapshot {
+  const { clock, planned } = node
+  return {
+    state: node.state,
+    client: planned.client,
+    clock: {
+      wall: readWallClock(clock, at),
+      mono: readMonotonicClock(clock, at),
+      offset: readWallClock(clock, at) - at,
+      driftPpm: clock.driftPpm,
+      ...(clock.slew && { slewing: clock }),
+    },
+    timers: node.timers
+      .filter((timer) => timer.running)
+      .map((timer) => ({ name: timer.name, startedAt: timer.startedAt, dueAt: getTimerDeadline(clock, timer) }))
+      .sort((a, b) => a.dueAt - b.dueAt),
+    slowUs: node.slowUs,
+    ...(node.byzantine && { byzantine: node.byzantine }),
+    diskFull: node.diskFull,
+    noFsync: node.noFsync,
+    disk: node.syncedDisk,
+    deferredCount: node.deferred.length,
+    inbox: [...node.deferred, ...slowed].flatMap(({ envelope }) => (envelope ? [envelope.message] : [])),
+  }
+}
+
+/** Returns the same object in every snapshot, so that views can cache by it. */
+const getStableMessageId = memoizeWeak((envelope: MessageEnvelope, sim: SimulationState) => getMessageId(sim, envelope))
+
+function getInFlightMessages(sim: SimulationState): readonly InFlightMessage[] {
+  const describe = (envelope: MessageEnvelope, arrivesAt: Micros): InFlightMessage => ({
+    messageId: getStableMessageId(envelope, sim),
+    message: envelope.message,
+    arrivesAt,
+    sendId: envelope.sendId,
+    ...(envelope.loss === 'blocked' && { isBlocked: true }),
+  })
+  // The event of a message that will be lost is scheduled halfway along the link.
+  const moving = sim.eventQueue.items.flatMap(({ kind, envelope, slowed, at }) =>
+    kind === 'message' && envelope && !slowed
+      ? [describe(envelope, envelope.loss ? 2 * at - envelope.key.sentAt : at)]
+      : [],
+  )
+  const held = sim.heldMessages.flatMap(({ event: { envelope }, heldAt, remainingUs, waitsFor }) =>
+    envelope ? [{ ...describe(envelope, heldAt + remainingUs), heldAt, ...(waitsFor && { waitsFor }) }] : [],
+  )
+  return [...moving, ...held].sort((a, b) => a.sendId - b.sendId)
+}
+
+/** Returns an intervention's status. A fault whose message is never sent ends as `skipped`. */
+function getInterventionStatus(sim: SimulationState, intervention: Intervention, at: Micros): InterventionStatus {
+  if (msToMicros(intervention.atMs) > at) return { state: 'future' }
+  const status = sim.statuses.get(intervention)
+  if (status && status.state !== 'armed') return status
+  if (!awaitsMessage(intervention)) return { state: 'future' }
+  return at < sim.plan.endsAt ? { state: 'armed' } : { state: 'skipped', reason: 'no such message was sent' }
+}

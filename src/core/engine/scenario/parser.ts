@@ -1,0 +1,130 @@
+import * as v from 'valibot'
+import { assertWithinLimits } from './input-limits.ts'
+import { replaceDisplayNamesWithIds } from './node-names.ts'
+import { invalidValueError, isRecord, formatPropertyPath, ScenarioError, formatValueForError } from './errors.ts'
+import { interventionSchema, type Intervention } from '../faults/interventions.ts'
+import { scenarioSchema, type Scenario, type PausePoint } from './schema.ts'
+import { omit } from '../../../lib/omit.ts'
+
+/** Validates a scenario without its protocol and replaces display names with ids. Throws a `ScenarioError`. */
+export function parseScenario(input: unknown): Scenario {
+  const scenario = parseWithSchema(scenarioSchema, input, '')
+  validateVariants(scenario)
+  return replaceDisplayNamesWithIds(scenario)
+}
+
+export function parseIntervention(input: unknown, path: string): Intervention {
+  return parseWithSchema(interventionSchema, input, path)
+}
+
+/** Parses `input`, or throws a `ScenarioError` for the first issue. `maxChars` limits each string. */
+export function parseWithSchema<T>(
+  schema: v.GenericSchema<unknown, T>,
+  input: unknown,
+  path: string,
+  maxChars?: number,
+): T {
+  assertWithinLimits(input, path, maxChars)
+  const result = v.safeParse(schema, input, { abortEarly: true })
+  if (result.success) return result.output
+  const [issue] = result.issues
+  const keys = (issue.path ?? []).map(({ key }) => key)
+  const isUnknown = issue.type === 'strict_object' && issue.expected === 'never'
+  const found = isUnknown ? `the unknown field ${formatValueForError(issue.input)}` : formatValueForError(issue.input)
+  throw new ScenarioError(formatPropertyPath(path, keys), found, describeExpected(issue))
+}
+
+/** Returns the "expected …" text for a validation issue, rewording Valibot's default messages. */
+function describeExpected({ message, expected }: v.BaseIssue<unknown>): string {
+  if (!message.startsWith('Invalid ')) return message
+  if (expected === 'never') return 'only known fields'
+  return expected ?? message.replace(/^Invalid [^:]*: /, '')
+}
+
+/** Fields that the `fixed` variant must not patch, so that the broken and fixed runs stay comparable. */
+const UNPATCHABLE_BY_FIX = ['script', 'workload', 'seed']
+
+function validateVariants({ variants = [] }: Scenario): void {
+  const seen = new Set<string>()
+  for (const [i, { id, patch }] of variants.entries()) {
+    if (seen.has(id.toLowerCase())) {
+      throw invalidValueError(`variants[${i}].id`, id, 'a unique variant id')
+    }
+    seen.add(id.toLowerCase())
+    if (Object.hasOwn(patch, 'program')) {
+      const expected = 'the same program in every variant (use setting(…) to change its behavior)'
+      throw invalidValueError(`variants[${i}].patch.program`, patch['program'], expected)
+    }
+    const field = UNPATCHABLE_BY_FIX.find((name) => id.toLowerCase() === 'fixed' && Object.hasOwn(patch, name))
+    if (field) {
+      throw invalidValueError(`variants[${i}].patch.${field}`, patch[field], `a fix that does not change ${field}`)
+    }
+  }
+}
+
+/** Applies a JSON merge patch (RFC 7396): objects merge, null deletes, and other values and arrays replace. */
+export function applyJsonMergePatch(target: unknown, patch: unknown): unknown {
+  if (!isRecord(patch)) return patch
+  const result: Record<string, unknown> = isRecord(target) ? { ...target } : {}
+  for (const [key, value] of Object.entries(patch)) {
+    if (value === null) delete result[key]
+    else setOwn(result, key, applyJsonMergePatch(result[key], value))
+  }
+  return result
+}
+
+/** Defines an own property, so that an untrusted `__proto__` key cannot change the prototype. */
+function setOwn(record: Record<string, unknown>, key: string, value: unknown): void {
+  Object.defineProperty(record, key, { value, enumerable: true, configurable: true, writable: true })
+}
+
+export const withoutCaptions = (scenario: Scenario): Scenario => omit(scenario, 'beats')
+
+/** Returns a function that tests whether a pause point has the same content as one of `stops`. */
+export function createPausePointMatcher(stops: readonly PausePoint[] = []): (stop: PausePoint) => boolean {
+  const known = new Set(stops.map((stop) => JSON.stringify(stop)))
+  return (stop) => known.has(JSON.stringify(stop))
+}
+
+export const withoutPausePoints = (scenario: Scenario): Scenario => omit(scenario, 'stops')
+
+/** Removes the lesson and replaces the question with the title, because they describe only the original run. */
+export function scenarioWithoutLesson(scenario: Scenario): Scenario {
+  const { lesson, ...rest } = scenario
+  return lesson ? { ...rest, question: scenario.title } : scenario
+}
+
+/** Removes the stops, captions and lesson notes, which fit only one run, and replaces the question. */
+function withoutRunText(scenario: Scenario, question: string): Scenario {
+  const rest = { ...omit(scenario, 'stops', 'beats', 'lesson'), question }
+  return scenario.lesson ? { ...rest, lesson: omit(scenario.lesson, 'notes') } : rest
+}
+
+/** A scenario as the user ran it, ready to be saved or shared. */
+export interface ScenarioWithUserEdits {
+  readonly scenario: Scenario
+  /** True if the user edited the run, so the author's captions and lesson may no longer describe it. */
+  readonly hasStaleText: boolean
+}
+
+/** Drops the captions of an edited run. A built-in scenario also loses its question and lesson notes. */
+export function toStandaloneScenario({ scenario, hasStaleText }: ScenarioWithUserEdits, isPreset: boolean): Scenario {
+  if (!hasStaleText) return scenario
+  if (!isPreset) return withoutCaptions(scenario)
+  return { ...withoutRunText(scenario, scenario.title), ...(scenario.stops && { stops: scenario.stops }) }
+}
+
+/**
+ * Returns the scenario with a variant's patch applied. The variant inherits no stops, captions or notes, and its
+ * question defaults to its title. Throws a `ScenarioError` if there is no such variant.
+ */
+export function applyScenarioVariant(scenario: Scenario, id: string): Scenario {
+  const variants = scenario.variants ?? []
+  const variant = variants.find((candidate) => candidate.id.toLowerCase() === id.toLowerCase())
+  if (!variant) {
+    const names = variants.map((candidate) => candidate.id).join(', ') || 'none'
+    throw invalidValueError('variant', id, `one of the variants of ${scenario.id}: ${names}`)
+  }
+  const { variants: _, ...base } = withoutRunText(scenario, variant.title)
+  return parseScenario(applyJsonMergePatch({ ...base, expect: variant.expect }, variant.patch))
+}

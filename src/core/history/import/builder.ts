@@ -1,0 +1,182 @@
+import { opKindsByModel, modelSupportsOpKind } from '../../checkers/history/history.ts'
+import type {
+  HistoryCall,
+  FaultBand,
+  OperationHistory,
+  HistoryInitialValue,
+  HistoryModelName,
+  CallTimeSpan,
+} from '../../checkers/history/history.ts'
+import { toCanonicalEdn } from '../../checkers/history/edn-literals.ts'
+import type { Value } from '../../engine/protocol.ts'
+import { getEdnMapEntries, getEdnSetMembers, getEdnName } from '../edn/value.ts'
+import { createKeyNamer } from '../jepsen/independent-keys.ts'
+import { buildImportNote, getReinterpretedValueNotes } from './notes.ts'
+import { historyErrorAtOp, type ClassifiedHistoryOp, type RawFaultInterval } from '../raw-operation.ts'
+import { getOpKindInModel, isSetModel, findValueTypeError, inferModelFromOps, modelTraits } from './model-inference.ts'
+import { assertSameTxnSteps, getTxnKeys, parseTxnSteps } from './txn-steps.ts'
+
+/** The data type ("model") and initial value of a history, if the user or the file specifies them. */
+export interface HistoryImportOptions {
+  readonly model?: HistoryModelName
+  readonly initial?: HistoryInitialValue
+}
+
+/** The settings that were inferred because neither the user nor the file specified them. */
+export interface InferredSettings {
+  /** The reason for choosing the model, if it was inferred. */
+  readonly model?: string
+  /** Set if the initial value was not specified, so the data type's default was used. */
+  readonly initial?: true
+}
+
+/** Builds a history from parsed operations. Throws `HistoryParseError` if an operation does not fit the model. */
+export function buildImportedHistory(
+  drafts: readonly ClassifiedHistoryOp[],
+  bands: readonly RawFaultInterval[],
+  options: HistoryImportOptions,
+): {
+  readonly history: OperationHistory
+  readonly assumed: InferredSettings
+  readonly notes: readonly string[]
+} {
+  const model = options.model ?? inferModelFromOps(drafts)
+  const hasTimes = drafts.every(({ raw }) => raw.time !== undefined) && bands.every(({ times }) => times !== undefined)
+  const isTimed = hasTimes && survivesRounding(drafts)
+  const sorted = drafts.toSorted((a, b) => a.raw.start - b.raw.start)
+  const processes = assignProcesses(sorted)
+  const nameKey = createKeyNamer(
+    drafts.filter(({ kind }) => kind === 'txn').flatMap(({ input, output }) => [input, output].flatMap(getTxnKeys)),
+  )
+  const calls = sorted.map((draft, i) => buildCall(draft, processes[i] ?? '', { model, isTimed, nameKey }))
+  const history = {
+    model,
+    initial: normalizeInitial(options.initial ?? modelTraits[model].initial, model, calls),
+    calls,
+    faults: bands.map(({ text, lines, times }): FaultBand => ({
+      text,
+      ...(isTimed && times ? { from: Math.round(times.from), to: Math.round(times.to) } : lines),
+    })),
+  }
+  return {
+    history,
+    assumed: {
+      ...(!options.model && { model: modelTraits[model].evidence }),
+      ...(!options.initial && { initial: true }),
+    },
+    notes: [
+      ...(hasTimes && !isTimed
+        ? ['The timestamps are not shown because their differences are too small for the unit to be nanoseconds.']
+        : []),
+      ...buildImportNote(
+        isSetModel(model) ? drafts.filter(({ kind }) => kind === 'write').map(({ raw }) => raw) : [],
+        'A write adds its value to a set instead of replacing the previous value',
+      ),
+      ...getReinterpretedValueNotes(history),
+    ],
+  }
+}
+
+/** Returns true if most timestamps stay distinct when rounded to microseconds. If not, their unit may be wrong. */
+function survivesRounding(drafts: readonly ClassifiedHistoryOp[]): boolean {
+  const times = new Set(drafts.flatMap(({ raw: { time } }) => (time ? [time.start, time.end ?? time.start] : [])))
+  return new Set([...times].map(Math.round)).size >= 0.9 * times.size
+}
+
+const roundInterval = ({ unit, start, end }: CallTimeSpan): CallTimeSpan => ({
+  unit,
+  start: Math.round(start),
+  ...(end !== undefined && { end: Math.round(end) }),
+})
+
+interface Context {
+  readonly model: HistoryModelName
+  readonly isTimed: boolean
+  readonly nameKey: (key: Value) => string
+}
+
+function buildCall(draft: ClassifiedHistoryOp, process: string, context: Context): HistoryCall {
+  const { model, isTimed } = context
+  const { at, outcome, start, end, location, time, origin, isFinal } = draft.raw
+  const kind = getOpKindInModel(draft, model)
+  if (!modelSupportsOpKind(model, kind)) {
+    const found = `found ${draft.raw.f ?? kind}, which the ${model} model does not support`
+    throw historyErrorAtOp(draft.raw, 'f', found, `one of ${opKindsByModel[model].join(', ')}, or another model`)
+  }
+  const { input, output } = parseValues(draft, context)
+  return {
+    id: draft.id,
+    process,
+    kind,
+    key: draft.key,
+    input,
+    output,
+    outcome,
+    start,
+    end,
+    when: isTimed && time ? roundInterval(time) : location,
+    ...(isTimed && typeof at === 'number' && (origin !== undefined || location.unit === 'line') && { location }),
+    ...(isFinal && { isFinal }),
+  }
+}
+
+function parseValues(draft: ClassifiedHistoryOp, { model, nameKey }: Context): Pick<HistoryCall, 'input' | 'output'> {
+  const { raw, kind, input, output } = draft
+  if (kind === 'cas' && !(Array.isArray(input) && input.length === 2)) {
+    const found = `found ${toCanonicalEdn(input)} for a cas`
+    throw historyErrorAtOp(raw, 'v', found, 'a pair of the expected value and the new value')
+  }
+  const mismatch = findValueTypeError(draft, model)
+  if (mismatch) throw historyErrorAtOp(raw, kind === 'read' ? 'out' : 'v', ...mismatch)
+  // Ignore a read's input, because some clients copy the result into it.
+  if (kind === 'read' || kind === 'dequeue')
+    return { input: null, output: (isSetModel(model) ? getEdnSetMembers(output) : undefined) ?? output }
+  if (kind !== 'txn') return { input, output }
+  const parseSteps = (value: Value, field: 'v' | 'out'): Value => {
+    const allowed = modelTraits[model].steps ?? []
+    const steps = parseTxnSteps(value, allowed, nameKey)
+    if (steps) return steps
+    const hint = model === 'list-append' ? ', in which reads return lists' : ''
+    const expected = `a list of steps [${allowed.join(' or ')}, key, value] for the ${model} model${hint}`
+    throw historyErrorAtOp(raw, field, 'found an invalid transaction', expected)
+  }
+  const content = {
+    input: parseSteps(input ?? output, 'v'),
+    output: output === null ? null : parseSteps(output, 'out'),
+  }
+  if (input !== null && output !== null) assertSameTxnSteps(raw, input, output)
+  return content
+}
+
+/** Normalizes an initial value. A multi-register accepts pairs, a map, or one value for all keys. */
+function normalizeInitial(
+  initial: HistoryInitialValue,
+  model: HistoryModelName,
+  calls: readonly HistoryCall[],
+): HistoryInitialValue {
+  if (initial === 'any') return initial
+  if (isSetModel(model)) return { value: getEdnSetMembers(initial.value) ?? initial.value }
+  if (model !== 'multi-register') return initial
+  const isPairs =
+    Array.isArray(initial.value) && initial.value.every((pair: Value) => Array.isArray(pair) && pair.length === 2)
+  const pairs = isPairs ? (initial.value as readonly (readonly [Value, Value])[]) : getEdnMapEntries(initial.value)
+  if (pairs) return { value: pairs.map(([key, value]) => [getEdnName(key) ?? toCanonicalEdn(key), value]) }
+  const keys = calls.flatMap(({ input }) => (input as readonly (readonly Value[])[]).map(([, key = null]) => key))
+  return { value: [...new Set(keys)].map((key) => [key, initial.value]) }
+}
+
+/**
+ * Assigns process names so that each process has at most one open call. A call that overlaps an earlier call of its
+ * process, or follows an indeterminate one, gets a new name. `drafts` must be sorted by start.
+ */
+function assignProcesses(drafts: readonly ClassifiedHistoryOp[]): readonly string[] {
+  const busyUntil = new Map<string, number[]>()
+  return drafts.map(({ raw: { process, start, end } }) => {
+    const ends = busyUntil.get(process) ?? []
+    busyUntil.set(process, ends)
+    const free = ends.findIndex((until) => until < start)
+    const lane = free < 0 ? ends.length : free
+    ends[lane] = end
+    return lane === 0 ? process : `${process} (${lane + 1})`
+  })
+}

@@ -1,0 +1,91 @@
+import { groupBy } from '../../../lib/lists.ts'
+import type { HistoryCall, OperationHistory } from '../../checkers/history/history.ts'
+import {
+  canNullReadMatchAny,
+  createProblem,
+  doesReadRevealState,
+  getMultiRegisterOps,
+} from '../../checkers/linearizability/problem.ts'
+import { toJsonWithEdn } from '../../checkers/history/edn-literals.ts'
+import { describeInvocationTime } from '../../checkers/history/call-text.ts'
+import type { Value } from '../../engine/protocol.ts'
+import type { RawHistoryOp } from '../raw-operation.ts'
+
+/** Import notes tell the user what the history parser converted, ignored or guessed. */
+
+function buildNote(affected: readonly Pick<HistoryCall, 'when' | 'location'>[], text: string): readonly string[] {
+  const [first] = affected
+  if (!first) return []
+  const count = affected.length === 1 ? '1 operation,' : `${affected.length} operations, the first`
+  return [`${text} (${count} ${describeInvocationTime(first)}).`]
+}
+
+export const buildImportNote = (affected: readonly RawHistoryOp[], text: string): readonly string[] =>
+  buildNote(
+    affected.toSorted((a, b) => a.number - b.number).map(({ location }) => ({ when: location })),
+    text,
+  )
+
+export function describeIgnoredFields(ignored: ReadonlySet<string>): readonly string[] {
+  const names = [...ignored].slice(0, 10).map((name) => name.slice(0, 40))
+  return names.length === 0
+    ? []
+    : [`These fields are ignored: ${names.join(', ')}${ignored.size > 10 ? ' and others' : ''}.`]
+}
+
+/** Returns notes for the user on the responses and initial values that the check reinterprets or ignores. */
+export function getReinterpretedValueNotes(history: OperationHistory): readonly string[] {
+  const { model, initial, calls } = history
+  const succeeded = calls.filter(({ outcome }) => outcome === 'ok')
+  const reads = succeeded.filter(({ kind }) => kind === 'read')
+  const readsWhere = (models: readonly OperationHistory['model'][], predicate: (output: Value) => boolean) =>
+    models.includes(model) ? reads.filter(({ output }) => predicate(output)) : []
+  const initialValue = initial === 'any' ? undefined : initial.value
+  const ignoresInitial =
+    (['mutex', 'echo', 'unique-ids'].includes(model) && initialValue !== null) ||
+    (['broadcast', 'g-set'].includes(model) && toJsonWithEdn(initialValue ?? null) !== '[]')
+  const needsNumber =
+    model.endsWith('counter') && typeof initialValue !== 'number' && (model !== 'counter' || initialValue !== undefined)
+  const needsList = /list|queue|^set$/.test(model) && !Array.isArray(initialValue ?? [])
+  const nilStrings = readsWhere(initial === 'any' ? [] : ['kv'], (output) => output === null)
+  const singleValues = readsWhere(['list'], (output) => output !== null && !Array.isArray(output))
+  const emptyTxns = succeeded.filter(
+    ({ kind, input, output }) => kind === 'txn' && output === null && hasReadStep(input),
+  )
+  const nilReads = uncheckedNilReads(history)
+  return [
+    ...buildNote(nilReads, 'A read of nil is not checked, because it can stand for any value here, as in Knossos'),
+    ...buildNote(nilStrings, 'A read of nil counts as the empty string'),
+    ...buildNote(singleValues, 'A read that returns a single value counts as a read of the last element'),
+    ...buildNote(readsWhere(['set', 'g-set', 'broadcast'], hasDuplicates), 'Duplicates in a read count as one element'),
+    ...buildNote(emptyTxns, 'If a transaction’s completion has no value, its reads are not checked'),
+    ...(ignoresInitial ? [`The ${model} model ignores the initial value.`] : []),
+    ...(needsList ? ['The initial value is not a list, so it counts as a list with one element.'] : []),
+    ...(needsNumber ? ['The initial value is not a number, so the counter starts at 0.'] : []),
+  ]
+}
+
+const hasDuplicates = (value: Value): boolean =>
+  Array.isArray(value) && new Set(value.map((item: Value) => toJsonWithEdn(item))).size < value.length
+
+const hasReadStep = (steps: Value): boolean =>
+  Array.isArray(steps) && steps.some((step: readonly Value[]) => step[0] === 'read' || step[0] === 'select')
+
+function uncheckedNilReads({ model, initial, calls }: OperationHistory): readonly HistoryCall[] {
+  const hasWildcards = initial === 'any' ? ['kv', 'list', 'set'] : []
+  if (!['register', 'cas-register', 'multi-register', 'counter', ...hasWildcards].includes(model)) return []
+  if (model !== 'multi-register' && !canNullReadMatchAny(initial, false)) return []
+  const objects = groupBy(calls, ({ key }) => (model === 'multi-register' ? '' : key))
+  return [...objects.values()]
+    .flatMap((keyCalls) => {
+      const problem = createProblem(model, initial, keyCalls)
+      return problem.calls.filter((call) =>
+        call.kind === 'txn'
+          ? getMultiRegisterOps(call).some(
+              ({ isRead, key, value }) => isRead && !doesReadRevealState(problem, value, key),
+            )
+          : call.kind === 'read' && !doesReadRevealState(problem, call.output),
+      )
+    })
+    .sort((a, b) => a.start - b.start)
+}

@@ -1,0 +1,233 @@
+import { toCanonicalEdn } from '../../checkers/history/edn-literals.ts'
+import type { CallTimeSpan } from '../../checkers/history/history.ts'
+import type { OpOutcome, Value } from '../../engine/protocol.ts'
+import { interpretOkCompletions } from '../import/completions.ts'
+import { asListOrEmpty, getEdnName, isSameEdnValue } from '../edn/value.ts'
+import {
+  completionMismatchError,
+  type ClassifiedHistoryOp,
+  type RawFaultInterval,
+  type RawHistoryOp,
+} from '../raw-operation.ts'
+import { isNemesisEvent, type JepsenEvent } from './event.ts'
+import { historyErrorAt, type HistoryParseError } from '../parse-error.ts'
+import { classifyHistoryOps } from '../import/operation-kinds.ts'
+import { splitIndependentKeys } from './independent-keys.ts'
+import { NemesisTracker } from './nemesis-tracker.ts'
+import { buildImportNote } from '../import/notes.ts'
+import { assertSameTxnSteps, looksLikeTxn } from '../import/txn-steps.ts'
+
+const outcomes = { ok: 'ok', fail: 'failed', info: 'unknown' } as const satisfies Record<string, OpOutcome>
+
+type Origin = NonNullable<RawHistoryOp['origin']>
+
+/** Pairs invocations with their completions. An invocation that never completes has an unknown outcome. */
+export class JepsenEventPairer {
+  private readonly open = new Map<string, JepsenEvent>()
+  /** Open invocations without a `:process`. */
+  private readonly anonymous: JepsenEvent[] = []
+  private readonly ops: RawHistoryOp[] = []
+  /** Operations whose `:info` completion has a different value from their invocation. */
+  private readonly altered: RawHistoryOp[] = []
+  private readonly nemesis = new NemesisTracker()
+  private hasInvocations = false
+  private hasAnonymousInvocations = false
+  /** Completions without an invocation. Some files contain only these. */
+  private readonly orphans: JepsenEvent[] = []
+  private readonly origin: Origin
+
+  constructor(origin: Origin) {
+    this.origin = origin
+  }
+
+  /** Adds the next event. Throws `HistoryParseError` if it does not fit the open invocations. */
+  add(event: JepsenEvent): void {
+    rejectKafka(event)
+    if (event.type === 'invoke' && !isNemesisEvent(event)) return this.addInvocation(event)
+    const invocation = this.takeInvocation(event)
+    if (invocation) {
+      const op = buildOp(this.origin, invocation, event)
+      this.ops.push(op)
+      if (event.type === 'info' && isAltered(invocation, event)) this.altered.push(op)
+    } else if (isNemesisEvent(event) || isAnonymousFault(event)) this.nemesis.add(event)
+    else this.orphans.push(event)
+  }
+
+  finish(): {
+    readonly drafts: readonly ClassifiedHistoryOp[]
+    readonly bands: readonly RawFaultInterval[]
+    readonly notes: readonly string[]
+  } {
+    const [orphan] = this.orphans
+    if (orphan && this.hasInvocations) throw orphanError(orphan)
+    const pending = [...this.open.values(), ...this.anonymous].map((invocation) => buildOp(this.origin, invocation))
+    const unpaired = inferInvocations(this.origin, this.orphans)
+    const all = [...this.ops, ...pending, ...unpaired]
+    const keyed = splitIndependentKeys(wrapSingleSteps(all))
+    const { drafts, notes } = interpretOkCompletions(classifyHistoryOps(keyed.ops))
+    return {
+      drafts,
+      bands: this.nemesis.getBands(),
+      notes: [
+        ...buildImportNote(
+          pending,
+          'An operation with no recorded response may take effect at any later time, or not at all',
+        ),
+        ...buildImportNote(
+          unpaired,
+          'The file has no invocation events, so each operation may have started as soon as the previous operation of the same process ended',
+        ),
+        ...buildImportNote(
+          unpaired.length > 0 || !this.hasAnonymousInvocations
+            ? []
+            : all.filter(({ process, number }) => process === callerName(number)),
+          'A completion without a :process is paired with the earliest open invocation that matches it',
+        ),
+        ...buildImportNote(
+          this.altered,
+          'The value of an :info completion differs from the value of its invocation and is ignored',
+        ),
+        ...keyed.notes,
+        ...notes,
+      ],
+    }
+  }
+
+  private addInvocation(event: JepsenEvent): void {
+    this.hasInvocations = true
+    const { process, source, at } = event
+    if (process === undefined) {
+      this.hasAnonymousInvocations = true
+      this.anonymous.push(event)
+      return
+    }
+    const earlier = this.open.get(process)
+    if (earlier) {
+      const found = `process ${process} invoked a new operation before its previous one completed`
+      const expected = `:ok, :fail or :info for its ${formatFunction(earlier)} (${earlier.unit} ${earlier.line}) first`
+      throw historyErrorAt(source, at, found, expected)
+    }
+    this.open.set(process, event)
+  }
+
+  private takeInvocation(event: JepsenEvent): JepsenEvent | undefined {
+    const { process, f, key, source, at } = event
+    if (process === undefined) {
+      // Match equal invocations in FIFO order. Any other order would add real-time constraints.
+      const candidates = this.anonymous.filter((candidate) => candidate.f === f && isSameEdnValue(candidate.key, key))
+      const match = candidates.find((candidate) => matchesInvocation(event.value, candidate.value))
+      const invocation = match ?? (event.type === 'ok' ? undefined : candidates[0])
+      if (invocation) this.anonymous.splice(this.anonymous.indexOf(invocation), 1)
+      return invocation
+    }
+    const invocation = this.open.get(process)
+    if (invocation && invocation.f !== f) {
+      const found = `process ${process} completed ${formatFunction(event)}`
+      const expected = `${formatFunction(invocation)}, which it invoked earlier (${invocation.unit} ${invocation.line})`
+      throw historyErrorAt(source, at, found, expected)
+    }
+    this.open.delete(process)
+    return invocation
+  }
+}
+
+const formatFunction = ({ f }: JepsenEvent) => (f === undefined ? 'operation' : `:${f}`)
+
+/** Returns true if a completion has another value than its invocation, ignoring errors such as `:timed-out`. */
+const isAltered = ({ value: invoked }: JepsenEvent, { value }: JepsenEvent): boolean =>
+  value !== null && typeof value === typeof invoked && !looksLikeTxn(value) && !matchesInvocation(value, invoked)
+
+const kafkaFunctions = new Set(['assign', 'subscribe', 'poll'])
+
+function startsWithKafkaStep(value: Value): boolean {
+  const step = getEdnName(asListOrEmpty(asListOrEmpty(value)[0])[0])
+  return step === 'send' || step === 'poll'
+}
+
+function rejectKafka(event: JepsenEvent): void {
+  const { f = '', value, source, at } = event
+  const isKafka = kafkaFunctions.has(f) || ((f === 'send' || f === 'txn') && startsWithKafkaStep(value))
+  if (!isKafka || isNemesisEvent(event)) return
+  const found = `found :${f} from Maelstrom’s kafka workload, which is not supported`
+  throw historyErrorAt(
+    source,
+    at,
+    found,
+    'a different workload. For the kafka workload, see the result that Maelstrom reports in results.edn',
+  )
+}
+
+/** Turns operations into one-step transactions if every value is a bare step such as `[:w :x 1]`. */
+function wrapSingleSteps(all: readonly RawHistoryOp[]): readonly RawHistoryOp[] {
+  const isStep = (value: Value) => looksLikeTxn([value]) && (value as readonly Value[]).length === 3
+  if (!all.every(({ f, input }) => f !== 'cas' && isStep(input))) return all
+  return all.map((op) => ({ ...op, input: [op.input], output: op.output === null ? null : [op.output] }))
+}
+
+const callerName = (position: number): string => `caller ${position}`
+
+function orphanError({ process, type, f, source, at }: JepsenEvent): HistoryParseError {
+  const opening = process === undefined ? 'found' : `process ${process} has`
+  const found = `${opening} a completion (:${type}${f === undefined ? '' : ` :${f}`}) without an invocation`
+  const expected = `an earlier :invoke ${process === undefined ? 'that matches it' : `by process ${process}`}`
+  return historyErrorAt(source, at, found, expected)
+}
+
+const isAnonymousFault = ({ process, type, value }: JepsenEvent): boolean =>
+  process === undefined && type === 'info' && !looksLikeTxn(value)
+
+/** Returns true if a completion's value fits its invocation's. A nil argument or a boolean result always fits. */
+function matchesInvocation(completed: Value, invoked: Value): boolean {
+  if (invoked === null || typeof completed === 'boolean') return true
+  if (!Array.isArray(invoked)) return completed === invoked
+  return (
+    Array.isArray(completed) &&
+    completed.length === invoked.length &&
+    invoked.every((part: Value, i) => matchesInvocation(completed[i] as Value, part))
+  )
+}
+
+/** Builds operations from completions without invocations. Each starts right after its process's previous one. */
+function inferInvocations(origin: Origin, completions: readonly JepsenEvent[]): readonly RawHistoryOp[] {
+  const lastCompleted = new Map<string, number>()
+  return completions.map((completion) => {
+    const { process, position } = completion
+    const before = process === undefined ? undefined : lastCompleted.get(process)
+    if (process !== undefined) lastCompleted.set(process, position)
+    return { ...buildOp(origin, completion, completion), start: before === undefined ? -position : before + 0.5 }
+  })
+}
+
+const createSpan = (unit: CallTimeSpan['unit'], start: number, end: number | undefined): CallTimeSpan =>
+  end === undefined ? { unit, start } : { unit, start, end }
+
+function buildOp(origin: Origin, invocation: JepsenEvent, completion?: JepsenEvent): RawHistoryOp {
+  const { source, at, process, f, key, value, position, line, unit, time } = invocation
+  const outcome = completion && completion.type !== 'invoke' ? outcomes[completion.type] : 'unknown'
+  const definite = outcome === 'unknown' ? undefined : completion
+  const op: RawHistoryOp = {
+    source,
+    at,
+    completion,
+    origin,
+    isFinal: invocation.isFinal ?? completion?.isFinal,
+    // Without a `:process`, each operation is treated as a separate client.
+    process: process ?? callerName(position),
+    number: position,
+    f,
+    key: key ?? completion?.key ?? null,
+    input: value,
+    output: outcome === 'ok' && completion ? completion.value : null,
+    outcome,
+    start: position,
+    end: definite?.position ?? Infinity,
+    location: createSpan(unit, line, definite?.line),
+    time: time === undefined ? undefined : createSpan('us', time, definite?.time),
+  }
+  if (completion && completion.key !== null && !isSameEdnValue(completion.key, op.key))
+    throw completionMismatchError(op, `the key ${toCanonicalEdn(completion.key)}`, `the key ${toCanonicalEdn(op.key)}`)
+  // The steps of an :ok completion are compared later, once the model is known.
+  if (completion && outcome !== 'ok' && looksLikeTxn(value) && looksLikeTxn(completion.value))
+    assertSameTxnSteps(op, value, completion.value)
+  return op
+}

@@ -1,0 +1,43 @@
+import type { Micros, Value } from '../../engine/protocol.ts'
+import type { NamedSourceText } from '../source-text.ts'
+
+const types = ['invoke', 'ok', 'fail', 'info'] as const
+
+/**
+ * One event of a Jepsen history: an invocation, a completion or a nemesis action. No field is optional, because objects
+ * of one shape are much faster to create and read.
+ */
+export interface JepsenEvent {
+  readonly source: NamedSourceText
+  readonly at: number
+  /** The event's sort key within the history, starting at 1. */
+  readonly position: number
+  /** The line number, or the event number if several operations share a line. */
+  readonly line: number
+  readonly unit: 'line' | 'event'
+  /** The unrounded timestamp. */
+  readonly time: Micros | undefined
+  /** A client number or a name such as `nemesis`. Histories for Elle may omit it. */
+  readonly process: string | undefined
+  readonly type: (typeof types)[number]
+  readonly f: string | undefined
+  readonly key: Value
+  readonly value: Value
+  /** Marks a read that was issued after all faults had ended (Maelstrom's `:final?`). */
+  readonly isFinal: true | undefined
+}
+
+export const isJepsenEventType = (name: string): name is JepsenEvent['type'] =>
+  (types as readonly string[]).includes(name)
+export const jepsenEventTypesText = types.map((type) => `:${type}`).join(', ')
+
+/** Returns true if an event is a fault injection. Clients are numbered; a nemesis is named and logs `:info`. */
+export const isNemesisEvent = ({ process, type }: { process?: string | undefined; type: string }): boolean =>
+  process === 'nemesis' || (type === 'info' && process !== undefined && !/^\d+$/.test(process))
+
+/** The number of input lines that were not read as operations, and the first such line. */
+export interface SkippedHistoryLines {
+  readonly count: number
+  readonly line: number
+  readonly text: string
+}

@@ -1,0 +1,160 @@
+import type { Value } from '../../engine/protocol.ts'
+import { EdnReader } from '../edn/reader.ts'
+import {
+  jepsenEventTypesText,
+  isJepsenEventType,
+  isNemesisEvent,
+  type JepsenEvent,
+  type SkippedHistoryLines,
+} from './event.ts'
+import { historyErrorAt, unexpectedTextError } from '../parse-error.ts'
+import { parseJepsenValue, parseJepsenOpName, parseJepsenProcess } from './op-maps.ts'
+import { normalizeOpName } from '../import/operation-names.ts'
+import { JepsenEventPairer } from './event-pairer.ts'
+import { quoteSourceAtOffset, splitSourceLines, type NamedSourceText } from '../source-text.ts'
+
+/** Jepsen's logger prefix: `jepsen.util - `, `jepsen.print ` or `jepsen.util: [ 1350999542 ] `. */
+const loggerPrefix = /jepsen\.(?:util|print)\S*\s+(?:-\s+|\[[^\]]*\]\s+)?/g
+const opAfterPrefix = /(?:\d{1,12}|:[^\s:]+|"[^"]*")\s+:[\w-]+|[^\s,;:"\\()[\]{}]+\s+:(?:invoke|ok|fail|info)\s/y
+/** Matches a process number or quoted name at the start of a log line that has no logger prefix. */
+const bareProcess = /^\s*(?:\d{1,12}|"[^"]*")\s+(?=\S)/
+const typeKeyword = /\s:(?:invoke|ok|fail|info)(?=\s|$)/
+
+/** Reads log lines such as `jepsen.util - 0 :invoke :read nil` and skips the rest. Throws `HistoryParseError`. */
+export function readJepsenLog(
+  source: NamedSourceText,
+): ReturnType<JepsenEventPairer['finish']> & { leftOut?: SkippedHistoryLines } {
+  const pairer = new JepsenEventPairer('log')
+  const hasPrefix = hasPrefixedLines(source)
+  let count = 0
+  let first: NamedSourceText | undefined
+  for (const line of splitSourceLines(source)) {
+    const at = locateOp(line, hasPrefix)
+    if (at !== undefined) pairer.add(parseSimpleLogEvent(line, at) ?? parseLogEvent(line, at))
+    else if (line.text.trim() !== '') {
+      count++
+      first ??= line
+    }
+  }
+  return { ...pairer.finish(), ...(first && { leftOut: { count, line: first.firstLine, text: first.text.trim() } }) }
+}
+
+export function hasJepsenLines(source: NamedSourceText): boolean {
+  for (const line of splitSourceLines(source)) if (findOpStart(line.text)) return true
+  return false
+}
+
+function hasPrefixedLines(source: NamedSourceText): boolean {
+  for (const line of splitSourceLines(source)) if (findOpStart(line.text)?.hasPrefix === true) return true
+  return false
+}
+
+function findOpStart(text: string): { readonly at: number; readonly hasPrefix: boolean } | undefined {
+  loggerPrefix.lastIndex = 0
+  if (loggerPrefix.test(text)) {
+    const at = loggerPrefix.lastIndex
+    opAfterPrefix.lastIndex = at
+    if (opAfterPrefix.test(text)) return { at, hasPrefix: true }
+  }
+  const before = text.slice(0, Math.max(text.search(typeKeyword), 0)).trimEnd()
+  if (before === '') return undefined
+  const at = findLastWord(before)
+  const logger = before.slice(0, at).trimEnd()
+  // Exclude `:type :ok` in a printed map, where `:type` would look like a process.
+  const isProcess = /^(?!:type$)(?:"|:?[^\s,;:"\\()[\]{}]+$)/.test(before.slice(at))
+  if (!isProcess || !(logger === '' || /(?:\s-|[:\]])$/.test(logger))) return undefined
+  return { at, hasPrefix: logger !== '' }
+}
+
+function findLastWord(text: string): number {
+  if (!text.endsWith('"')) return Math.max(text.lastIndexOf(' '), text.lastIndexOf('\t')) + 1
+  let at = text.length - 1
+  do at = text.lastIndexOf('"', at - 1)
+  while (at > 0 && text[at - 1] === '\\')
+  return Math.max(at, 0)
+}
+
+/** Returns the offset of the line's operation, if any. Throws `HistoryParseError` if it is malformed. */
+function locateOp(line: NamedSourceText, hasPrefix: boolean): number | undefined {
+  const { text } = line
+  const start = findOpStart(text)
+  // In a log with prefixes, an indented line continues the previous message.
+  if (start) return hasPrefix && !start.hasPrefix && /^\s/.test(text) ? undefined : start.at
+  const [process] = (!hasPrefix && bareProcess.exec(text)) || []
+  if (process !== undefined) throw unexpectedTextError(line, process.length, `one of ${jepsenEventTypesText}`)
+  const at = text.search(typeKeyword)
+  if (at < 0 || (hasPrefix && text.search(loggerPrefix) < 0)) return undefined
+  const found = `found ${quoteSourceAtOffset(text, 0)} before ${text.slice(at).trim().split(/\s/, 1).join('')}`
+  throw historyErrorAt(line, text.search(/\S/), found, 'a process (a number, a keyword or a quoted string)')
+}
+
+/** Matches a client's event, and captures its value if that is nil, an integer or a pair of integers. */
+const simpleEvent =
+  /(0|[1-9]\d{0,8})\s+:(?:(invoke)|(ok)|(fail)|info)\s+:([a-z]+)\s+(?:(?:(nil|\d{1,9})|\[(\d{1,9}) (\d{1,9})\])\r?$)?/y
+
+/** Parses the most common kinds of line faster than `parseLogEvent`. Returns `undefined` for any other line. */
+export function parseSimpleLogEvent(line: NamedSourceText, at: number): JepsenEvent | undefined {
+  simpleEvent.lastIndex = at
+  const match = simpleEvent.exec(line.text)
+  if (!match) return undefined
+  const { 1: process, 2: invoke, 3: ok, 4: fail, 5: f = '', 6: scalar, 7: first, 8: second } = match
+  // String literals compare faster than captured text.
+  const type = invoke ? 'invoke' : ok ? 'ok' : fail ? 'fail' : 'info'
+  const hasValue = (type === 'invoke' || type === 'ok') && scalar !== 'nil'
+  if (hasValue && scalar === undefined && first === undefined) return undefined
+  const value = hasValue ? (scalar === undefined ? [Number(first), Number(second)] : Number(scalar)) : null
+  return createEvent(line, at, process, type, normalizeOpName(f) ?? f, null, value)
+}
+
+/** Parses the event that starts at offset `at`. Throws `HistoryParseError`. */
+export function parseLogEvent(line: NamedSourceText, at: number): JepsenEvent {
+  const reader = new EdnReader(line, at)
+  const process = parseJepsenProcess(reader.next(), line)
+  const typeForm = reader.next()
+  const name = typeForm?.kind === 'keyword' ? typeForm.name : ''
+  if (!isJepsenEventType(name))
+    throw historyErrorAt(line, typeForm?.at ?? at, `found the unknown type :${name}`, `one of ${jepsenEventTypesText}`)
+  const form = reader.next()
+  if (!form) throw historyErrorAt(line, line.text.length, 'found no function', 'a function such as :read')
+  const f = parseJepsenOpName(form, line, process)
+  if (isNemesisEvent({ process, type: name })) {
+    const text = line.text.slice(reader.offset).trim()
+    return createEvent(line, at, process, name, f, null, text === 'nil' ? null : text)
+  }
+  // After `:fail` and `:info`, the value is an error or a copy of the invocation's value.
+  if (name !== 'invoke' && name !== 'ok') return createEvent(line, at, process, name, f, null, null)
+  const { key, value } = parseJepsenValue(reader.next(), { source: line, process, type: name })
+  // Jepsen prints an error after a tab. Any other trailing text would be part of the value.
+  const rest = line.text.slice(reader.offset)
+  if (/^ +[^\s;]/.test(rest) && (name === 'invoke' || /^ \S/.test(rest))) {
+    const found = `found ${quoteSourceAtOffset(rest.trimStart(), 0)} after the value`
+    throw historyErrorAt(line, reader.offset, found, 'a single value, such as [key value]')
+  }
+  return createEvent(line, at, process, name, f, key, value)
+}
+
+function createEvent(
+  source: NamedSourceText,
+  at: number,
+  process: string | undefined,
+  type: JepsenEvent['type'],
+  f: string | undefined,
+  key: Value,
+  value: Value,
+): JepsenEvent {
+  const line = source.firstLine
+  return {
+    source,
+    at,
+    position: line,
+    line,
+    unit: 'line',
+    time: undefined,
+    process,
+    type,
+    f,
+    key,
+    value,
+    isFinal: undefined,
+  }
+}

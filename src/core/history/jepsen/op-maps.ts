@@ -1,0 +1,164 @@
+import { toCanonicalEdn } from '../../checkers/history/edn-literals.ts'
+import { readEdnForms, type EdnForm } from '../edn/reader.ts'
+import { getEdnFormName, ednFormToValue } from '../edn/value.ts'
+import { jepsenEventTypesText, isJepsenEventType, isNemesisEvent, type JepsenEvent } from './event.ts'
+import { historyErrorAt, HistoryParseError } from '../parse-error.ts'
+import { normalizeOpName } from '../import/operation-names.ts'
+import { opFieldAliases } from './independent-keys.ts'
+import { describeIgnoredFields } from '../import/notes.ts'
+import { JepsenEventPairer } from './event-pairer.ts'
+import { OffsetToLineConverter, type NamedSourceText } from '../source-text.ts'
+
+/**
+ * Reads a Jepsen, Knossos, Elle or Porcupine history: a vector or sequence of EDN or JSON maps with `:type`, `:value`
+ * and optionally `:process` (or `:client`), `:f`, `:key` and `:time` (ns). Throws `HistoryParseError`.
+ */
+export function readJepsenOpMaps(
+  source: NamedSourceText,
+  notation: 'edn' | 'json',
+): ReturnType<JepsenEventPairer['finish']> {
+  const lines = new OffsetToLineConverter(source.text)
+  const events: JepsenEvent[] = []
+  const ignored = new Set<string>()
+  for (const form of readEdnForms(source, notation)) {
+    const fields = parseFields(form, source)
+    const event = parseEvent(fields, { source, at: form.at, position: events.length + 1, line: lines.lineAt(form.at) })
+    events.push(event)
+    if (isNemesisEvent(event)) continue
+    for (const name of fields.keys()) if (!knownFields.has(name)) ignored.add(name)
+    if (event.time === undefined && !isNil(fields.get('time'))) ignored.add('time')
+  }
+  const countsEvents = sharesLines(events)
+  const pairer = new JepsenEventPairer('maps')
+  for (const event of events) pairer.add(countsEvents ? { ...event, line: event.position, unit: 'event' } : event)
+  const { notes, ...paired } = pairer.finish()
+  const times = events.flatMap(({ time, line }) => (time === undefined ? [] : [{ time, line }]))
+  const outOfOrder = times.find(({ time }, i) => time < (times[i - 1]?.time ?? time))
+  return {
+    ...paired,
+    notes: [
+      ...(countsEvents ? ['Several operations share a line, so events are numbered instead, starting at 1.'] : []),
+      ...(outOfOrder
+        ? [`The timestamps are not in order (first on line ${outOfOrder.line}). The check uses the order of the file.`]
+        : []),
+      ...describeIgnoredFields(ignored),
+      ...notes,
+    ],
+  }
+}
+
+/** Event fields that are either parsed or irrelevant to the result. Any other field gets an import note. */
+const knownFields = new Set<string>([
+  ...'type process client f time index error exception final? final'.split(' '),
+  ...Object.values(opFieldAliases).flat(),
+])
+
+/** Whether some line has two invocations or two completions. */
+function sharesLines(events: readonly JepsenEvent[]): boolean {
+  return new Set(events.map(({ line, type }) => (type === 'invoke' ? line : -line))).size < events.length
+}
+
+/** Removes tags, so that a record such as `#jepsen.history.Op{…}` is read as a map. */
+const stripTags = (form: EdnForm): EdnForm => (form.kind === 'tagged' ? stripTags(form.form) : form)
+
+const example = 'operations such as {:process 0, :type :invoke, :f :read, :value nil}'
+
+function parseFields(form: EdnForm, source: NamedSourceText): ReadonlyMap<string, EdnForm> {
+  const map = stripTags(form)
+  if (map.kind !== 'map') throw historyErrorAt(source, form.at, 'found no map', example)
+  const fields = new Map<string, EdnForm>()
+  for (const [key, value] of map.entries) {
+    const name = getEdnFormName(key) ?? toCanonicalEdn(ednFormToValue(key, source))
+    if (fields.has(name))
+      throw historyErrorAt(source, key.at, `found the field ${name} a second time`, 'each field only once')
+    fields.set(name, value)
+  }
+  return fields
+}
+
+/** Returns true if the text starts with a Jepsen operation map, even if the rest cannot be parsed. */
+export function startsWithJepsenOp(source: NamedSourceText): boolean {
+  // Try a regular expression first, because the first operation may itself be malformed.
+  if (/^[^{}]*\{[^{}]*:type\s+:(?:invoke|ok|fail|info)\b/.test(source.text)) return true
+  const [first] = readEdnForms(source, 'edn')
+  return first !== undefined && parseFields(first, source).has('type')
+}
+
+function parseEvent(
+  fields: ReadonlyMap<string, EdnForm>,
+  { source, at, position, line }: Pick<JepsenEvent, 'source' | 'at' | 'position' | 'line'>,
+): JepsenEvent {
+  const typeForm = fields.get('type')
+  if (!typeForm) throw historyErrorAt(source, at, 'found an operation without :type', example)
+  const type = getEdnFormName(typeForm) ?? ''
+  if (!isJepsenEventType(type))
+    throw historyErrorAt(source, typeForm.at, 'found an unknown :type', `one of ${jepsenEventTypesText}`)
+  const process = parseJepsenProcess(fields.get('process') ?? fields.get('client'), source)
+  const f = parseJepsenOpName(fields.get('f'), source, process)
+  const time = parseTime(fields.get('time'))
+  const field = (part: keyof typeof opFieldAliases) =>
+    opFieldAliases[part].map((name) => fields.get(name)).find(Boolean)
+  const [from, to = field('value'), keyForm] = [field('from'), field('to'), field('key')]
+  const valueForm: EdnForm | undefined =
+    f === 'cas' && from && to ? { at, kind: 'list', items: [from, to] } : field('value')
+  const { key, value } = parseJepsenValue(valueForm, { source, process, type })
+  const final = fields.get('final?') ?? fields.get('final')
+  return {
+    source,
+    at,
+    position,
+    line,
+    unit: 'line',
+    time,
+    process,
+    type,
+    f,
+    key: (keyForm ? ednFormToValue(keyForm, source) : null) ?? key,
+    value,
+    isFinal: (final?.kind === 'atom' && final.value === true) || undefined,
+  }
+}
+
+/** Returns an event's value, and its key for a tagged `jepsen.independent` tuple. Throws `HistoryParseError`. */
+export function parseJepsenValue(
+  form: EdnForm | undefined,
+  { source, process, type }: Pick<JepsenEvent, 'source' | 'type'> & { readonly process: string | undefined },
+): Pick<JepsenEvent, 'key' | 'value'> {
+  try {
+    const tuple = form?.kind === 'tagged' && /(?:tuple|MapEntry)$/i.test(form.tag) ? form.form : undefined
+    const [key, value, ...extra] = tuple?.kind === 'list' ? tuple.items : []
+    if (value && extra.length === 0) return { key: ednFormToValue(key, source), value: ednFormToValue(value, source) }
+    return { key: null, value: ednFormToValue(tuple ?? form, source) }
+  } catch (error) {
+    // Error descriptions and nemesis values can contain any Clojure object.
+    const isNeeded = (type === 'invoke' || type === 'ok') && !isNemesisEvent({ process, type })
+    if (isNeeded || !(error instanceof HistoryParseError)) throw error
+    return { key: null, value: null }
+  }
+}
+
+const isNil = (form: EdnForm | undefined) => form === undefined || (form.kind === 'atom' && form.value === null)
+
+export function parseJepsenProcess(form: EdnForm | undefined, source: NamedSourceText): string | undefined {
+  if (!form || isNil(form)) return undefined
+  const process = form.kind === 'atom' && typeof form.value === 'number' ? String(form.value) : getEdnFormName(form)
+  if (process === undefined) throw historyErrorAt(source, form.at, 'found an invalid :process', 'a number or :nemesis')
+  return process
+}
+
+/** Parses an `:f`, normalizing the names of client operations. Throws `HistoryParseError`. */
+export function parseJepsenOpName(
+  form: EdnForm | undefined,
+  source: NamedSourceText,
+  process: string | undefined,
+): string | undefined {
+  if (!form || isNil(form)) return undefined
+  const f = getEdnFormName(form)
+  if (f === undefined) throw historyErrorAt(source, form.at, 'found an invalid :f', 'a keyword such as :read')
+  return process === 'nemesis' ? f : (normalizeOpName(f) ?? f)
+}
+
+/** Parses a `:time` in nanoseconds and returns microseconds. */
+function parseTime(form: EdnForm | undefined): number | undefined {
+  return form?.kind === 'atom' && typeof form.value === 'number' ? form.value / 1000 : undefined
+}

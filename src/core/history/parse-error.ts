@@ -1,0 +1,20 @@
+import { getSourceLocation, quoteSourceAtOffset, type SourceLocation, type NamedSourceText } from './source-text.ts'
+import { truncate } from '../../lib/truncate.ts'
+
+const MAX_EXCERPT_LENGTH = 400
+const excerpt = (text: string): string => truncate(text, MAX_EXCERPT_LENGTH)
+
+/** A parse error in a history file. The message gives the location, what was found and what was expected. */
+export class HistoryParseError extends Error {
+  override readonly name = 'HistoryError'
+
+  constructor(file: string, { line, column }: SourceLocation, found: string, expected: string) {
+    super(`${file}, line ${line}, column ${column}: ${excerpt(found)}; expected ${excerpt(expected)}`)
+  }
+}
+
+export const historyErrorAt = (source: NamedSourceText, offset: number, found: string, expected: string) =>
+  new HistoryParseError(source.name, getSourceLocation(source, offset), found, expected)
+
+export const unexpectedTextError = (source: NamedSourceText, offset: number, expected: string) =>
+  historyErrorAt(source, offset, `found ${quoteSourceAtOffset(source.text, offset)}`, expected)

@@ -1,0 +1,195 @@
+import type { Value, OpOutcome } from '../../engine/protocol.ts'
+import type { RawHistoryOp } from '../raw-operation.ts'
+import { convertEtcdRequests, isEtcdRequest, type EtcdTxn } from './etcd-requests.ts'
+import { classifyHistoryOps } from '../import/operation-kinds.ts'
+import { normalizeOpName } from '../import/operation-names.ts'
+import { buildImportNote } from '../import/notes.ts'
+import {
+  lowercaseJsonKeys,
+  parsePorcupineOps,
+  porcupineOpError,
+  type PorcupineOp,
+  type JsonWithLowercaseKeys,
+} from './operations.ts'
+import type { RawHistory } from '../raw-history.ts'
+import type { NamedSourceText } from '../source-text.ts'
+import { isRecord } from '../../engine/scenario/errors.ts'
+import { jsonToHistoryValue } from '../edn/json-conversion.ts'
+
+/** Reads a Porcupine history from one file, or from one file per client. Throws `HistoryParseError`. */
+export function readPorcupineHistory(sources: readonly NamedSourceText[], id: string): RawHistory {
+  const operations = parsePorcupineOps(sources)
+  if (operations.some(({ input }) => isEtcdRequest(input))) return { id, ...readEtcd(operations) }
+  const hasLines = areOnOwnLines(operations)
+  const rawOps = operations.map((operation) => buildOp(operation, parseContent(operation), hasLines))
+  const where = (predicate: (operation: PorcupineOp, raw: RawHistoryOp) => boolean) =>
+    rawOps.filter((raw, i) => predicate(operations[i] as PorcupineOp, raw))
+  const notes = [
+    ...buildImportNote(
+      where(({ input }) => ['number', 'boolean'].includes(typeof getFunctionField(lowercaseJsonKeys(input)))),
+      'Operation codes are interpreted as in Porcupine’s tests: 0, 1 and 2 mean get, put and append if there is a key, and read, write and cas otherwise; true means read',
+    ),
+    ...buildImportNote(
+      where(({ output }, { outcome }) => output !== undefined && outcome === 'unknown'),
+      'An operation that returned an error may or may not have taken effect',
+    ),
+  ]
+  return { id, drafts: classifyHistoryOps(rawOps), bands: [], notes }
+}
+
+const areOnOwnLines = (operations: readonly PorcupineOp[]): boolean =>
+  new Set(operations.map(({ line, source }) => `${line} ${source.name}`)).size === operations.length
+
+export function arePerClientFiles(sources: readonly NamedSourceText[]): boolean {
+  const clients = sources.flatMap((source) => [...new Set(parsePorcupineOps([source]).map(({ client }) => client))])
+  return new Set(clients).size === clients.length
+}
+
+function readEtcd(operations: readonly PorcupineOp[]): Omit<RawHistory, 'id'> {
+  const txnsByOp = convertEtcdRequests(operations)
+  const hasLines = areOnOwnLines(operations)
+  const isSingleKey = txnsByOp.flat().every((txn) => toSingleKeyOp(txn) !== undefined)
+  const rawOps = operations.flatMap((operation, index) =>
+    (txnsByOp[index] ?? []).flatMap((txn, part) => {
+      const content = isSingleKey ? toSingleKeyOp(txn) : toTxnOp(txn)
+      return content ? [buildOp(operation, content, hasLines, part)] : []
+    }),
+  )
+  const skipped = operations.filter((_, index) => txnsByOp[index]?.length === 0)
+  const [first] = skipped
+  return {
+    drafts: classifyHistoryOps(rawOps),
+    bands: [],
+    declared: { initial: { value: null } },
+    ...(first && {
+      leftOut: { count: skipped.length, line: first.line, text: String(lowercaseJsonKeys(first.input)['type']) },
+    }),
+  }
+}
+
+function toSingleKeyOp({ steps, outcome, failedCas }: EtcdTxn): OpContent | undefined {
+  if (failedCas) {
+    const [key, expected, next] = failedCas
+    return { f: 'cas', key, input: [expected, next], output: false, outcome }
+  }
+  const [first, second, ...more] = steps
+  if (!first || more.length > 0) return undefined
+  const [kind, key, value] = first
+  if (!second) {
+    const isRead = kind === 'read'
+    return { f: kind, key, input: isRead ? null : value, output: isRead ? value : null, outcome }
+  }
+  if (kind !== 'read' || second[0] !== 'write' || second[1] !== key) return undefined
+  return { f: 'cas', key, input: [value, second[2]], output: true, outcome }
+}
+
+function toTxnOp({ steps, outcome }: EtcdTxn): OpContent | undefined {
+  if (steps.length === 0) return undefined
+  const input = steps.map(([kind, key, value]): Value => [kind, key, kind === 'read' ? null : value])
+  return { f: 'txn', key: '', input, output: outcome === 'ok' ? steps : null, outcome }
+}
+
+function buildOp(operation: PorcupineOp, content: OpContent, hasLines: boolean, part = 0): RawHistoryOp {
+  const { source, at, line, client, start, end, times } = operation
+  const isKnown = content.outcome !== 'unknown' && end < Infinity
+  return {
+    source,
+    at,
+    ...content,
+    ...(part > 0 && { id: `${start}.${part}` }),
+    number: start,
+    process: client,
+    // Give each possible effect of one request a distinct start position.
+    start: start + part / 1000,
+    end: isKnown ? end : Infinity,
+    location: hasLines
+      ? { unit: 'line', start: line, ...(isKnown && { end: line }) }
+      : { unit: 'event', start, ...(isKnown && { end }) },
+    ...(times && { time: { unit: 'us', start: times[0], ...(isKnown && { end: times[1] }) } }),
+  }
+}
+
+/** An operation's function, arguments and result, in Jepsen's terms. */
+interface OpContent {
+  readonly f: string
+  readonly key: Value
+  readonly input: Value
+  readonly output: Value
+  readonly outcome: OpOutcome
+}
+
+/** The accepted field names for an input's function, key and arguments. */
+const aliases = {
+  f: ['op', 'type', 'kind', 'f', 'func', 'function', 'method', 'operation', 'action', 'command', 'cmd', 'name'],
+  key: ['key', 'k'],
+  value: ['value', 'val', 'v', 'arg', 'new', 'newvalue', 'to', 'data', 'result'],
+  expected: ['expected', 'old', 'oldvalue', 'from', 'compare'],
+} as const
+
+/** The numeric operation codes of Porcupine's tests and the MIT 6.5840 labs. */
+const opCodes = { keyValue: ['get', 'put', 'append'], register: ['read', 'write', 'cas'] } as const
+
+/** Parses an operation's input and output. Throws `HistoryParseError` if its function cannot be determined. */
+function parseContent(operation: PorcupineOp): OpContent {
+  const request = lowercaseJsonKeys(operation.input)
+  const f = parseFunction(request)
+  if (f === undefined) {
+    const excerpt = (JSON.stringify(operation.input) ?? 'nothing').slice(0, 60)
+    const isEmpty = isRecord(operation.input) && Object.keys(request).length === 0
+    throw porcupineOpError(
+      operation,
+      `found the input ${excerpt}, which does not name an operation`,
+      `an input such as {"Op":"put","Key":"x","Value":1}${isEmpty ? '. Go omits fields whose names start with a lowercase letter' : ''}`,
+    )
+  }
+  const key = getFirstValue(request, aliases.key)
+  const value = getFirstValue(request, aliases.value) ?? getFirstValue(request, f === 'cas' ? ['arg2'] : ['arg1'])
+  const expected = getFirstValue(request, aliases.expected) ?? getFirstValue(request, ['arg1'])
+  const input = f === 'cas' ? [expected, value] : f === 'delete' ? null : value
+  return { f, key, input, ...parseOutput(operation.output, f) }
+}
+
+const getFunctionField = (request: JsonWithLowercaseKeys): unknown =>
+  aliases.f.map((name) => request[name]).find((value) => value !== undefined && value !== null)
+
+function parseFunction(request: JsonWithLowercaseKeys): string | undefined {
+  const field = getFunctionField(request)
+  if (typeof field === 'number') return opCodes['key' in request ? 'keyValue' : 'register'][field]
+  if (typeof field === 'boolean') return field ? 'read' : 'write'
+  if (typeof field === 'string') return normalizeOpName(field)
+  // The function may be a boolean flag, as in `{"Put": true, "Key": …}`.
+  const flag = Object.keys(request).find(
+    (name) => typeof request[name] === 'boolean' && normalizeOpName(name) !== undefined,
+  )
+  const f = flag === undefined ? undefined : normalizeOpName(flag)
+  if (flag === undefined || request[flag] === true) return f
+  return f === 'read' || f === 'get' ? 'write' : 'read'
+}
+
+/** Parses an output, which is a bare value or an object with value and status fields. */
+function parseOutput(output: unknown, f: string): Pick<OpContent, 'output' | 'outcome'> {
+  if (output === undefined) return { output: null, outcome: 'unknown' }
+  const response = lowercaseJsonKeys(output)
+  const error = [response['err'], response['error']].find((value) => typeof value === 'string') ?? ''
+  const isIndeterminate = ['unknown', 'timeout', 'timedout'].some((name) => response[name] === true)
+  if (isIndeterminate || (error !== '' && !/^ok$|^errnokey$|not.?found|no.?such/i.test(error)))
+    return { output: null, outcome: 'unknown' }
+  const isAnyFalse = (...keys: readonly string[]) => keys.some((name) => response[name] === false)
+  const hasFailed = output === false || isAnyFalse('ok', 'success', 'succeeded', 'swapped')
+  if (f === 'cas') return { output: !hasFailed, outcome: 'ok' }
+  if (f === 'acquire' || f === 'release') return { output: hasFailed ? false : null, outcome: 'ok' }
+  if (!opsWithResult.includes(f) || isAnyFalse('ok', 'found', 'exists')) return { output: null, outcome: 'ok' }
+  const isEmpty = isRecord(output) && Object.keys(output).length === 0
+  // An object without any of the usual fields is itself the value.
+  const isWrapper = Object.keys(response).some((name) => [...aliases.value, ...statusFields].includes(name))
+  return {
+    output: isWrapper ? getFirstValue(response, aliases.value) : jsonToHistoryValue(isEmpty ? null : output),
+    outcome: 'ok',
+  }
+}
+
+const opsWithResult = ['read', 'get', 'dequeue', 'drain', 'echo', 'generate']
+const statusFields = ['ok', 'found', 'exists', 'err', 'error', 'unknown', 'timeout', 'timedout']
+
+const getFirstValue = (fields: JsonWithLowercaseKeys, keys: readonly string[]): Value =>
+  jsonToHistoryValue(keys.map((name) => fields[name]).find((value) => value !== undefined))

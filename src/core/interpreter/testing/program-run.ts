@@ -1,0 +1,23 @@
+import { createRunPlan } from '../../engine/plan.ts'
+import { getProgramCrashes } from '../../engine/program/user-program.ts'
+import type { Scenario } from '../../engine/scenario/schema.ts'
+import { Simulation } from '../../engine/simulation.ts'
+import type { TraceEvent } from '../../engine/trace.ts'
+import { loadProgram } from '../loader.ts'
+import { createProgramScenario } from './program-scenario.ts'
+import { unlimitedRunBudget } from '../../engine/run/budget.ts'
+
+export async function runTestProgram(text: string, overrides: Partial<Scenario> = {}) {
+  const protocol = await loadProgram(text)
+  const plan = createRunPlan(createProgramScenario(text, overrides), protocol, undefined, unlimitedRunBudget)
+  const trace: TraceEvent[] = []
+  const simulation = new Simulation(plan, { trace })
+  simulation.runTo(plan.endsAt)
+  return {
+    protocol,
+    simulation,
+    trace,
+    errors: getProgramCrashes(trace).map(({ line, text: message }) => `${line}: ${message}`),
+    notes: trace.flatMap((event) => (event.kind === 'note' && event.note === 'said' ? [event.values['text']] : [])),
+  }
+}

@@ -1,0 +1,92 @@
+import type { EngineEffect, Invariant, Metric, NodeId, NodeState } from '../engine/protocol.ts'
+import type { InvalidKnobReason } from '../engine/protocol/settings.ts'
+import { getNotesEmittedInStep } from './step-effects.ts'
+
+/** Single-value consensus with crash-stop failures. A node has an `input`, and emits the note `decides` with a `value`. */
+
+export const parseConsensusInputs = (text: string): readonly number[] =>
+  text
+    .split(/[\s,]+/)
+    .filter((word) => word !== '')
+    .map((word) => (/^\d+$/.test(word) ? Number(word) : Number.NaN))
+
+/** Checks the text knob `inputs`, which is empty or has one whole number up to `max` per server. */
+export function validateConsensusInputs(text: string, servers: number, max: number): InvalidKnobReason | undefined {
+  const inputs = parseConsensusInputs(text)
+  if (inputs.length === 0 || (inputs.length === servers && inputs.every((input) => input <= max))) return undefined
+  const range = max === 1 ? '0 or 1' : `a whole number from 0 to ${max}`
+  return {
+    knob: 'inputs',
+    found: JSON.stringify(text),
+    expected: `one input per node (${servers} in all), each ${range}`,
+  }
+}
+
+interface ConsensusDecision {
+  readonly node: NodeId
+  readonly value: number
+  readonly round: number
+}
+
+/** Returns the decision made in a step. A Byzantine node's statechart keeps running, but its decision does not count. */
+function findDecision(
+  { id, byzantine }: NodeState,
+  effects: readonly EngineEffect[] = [],
+): ConsensusDecision | undefined {
+  const [note] = byzantine === undefined ? getNotesEmittedInStep({ effects }, 'decides') : []
+  return note && { node: id, value: Number(note['value']), round: Number(note['round']) }
+}
+
+export const agreementInvariant: Invariant<ConsensusDecision | null> = {
+  id: 'agreement',
+  title: 'Agreement: no two nodes decide different values',
+  start: () => null,
+  step(first, { node }, _before, after, _config, effects) {
+    const decision = findDecision(after, effects)
+    if (!first || !decision || first.value === decision.value) return { state: first ?? decision ?? null }
+    const why = `${first.node} decided ${first.value}, but ${node} decides ${decision.value}.`
+    return { state: first, violation: { why, nodes: [first.node, node] } }
+  },
+}
+
+export const validityInvariant: Invariant<readonly number[], { readonly input: number }> = {
+  id: 'validity',
+  title: 'Validity: a decided value is the input of some node',
+  start: (nodes) => nodes.map(({ context }) => context.input),
+  step(inputs, { node }, _before, after, _config, effects) {
+    const decision = findDecision(after, effects)
+    if (!decision || inputs.includes(decision.value)) return { state: inputs }
+    const why = `${node} decides ${decision.value}, which is not the input of any node.`
+    return { state: inputs, violation: { why, nodes: [node] } }
+  },
+}
+
+export const terminationInvariant: Invariant<readonly NodeId[]> = {
+  id: 'termination',
+  title: 'Termination: every correct node decides',
+  start: (nodes) => nodes.map(({ id }) => id),
+  step: (undecided, { node, type }, _before, after, _config, effects) => ({
+    state:
+      type === 'crash' || type === 'byzantine' || findDecision(after, effects)
+        ? undecided.filter((id) => id !== node)
+        : undecided,
+  }),
+  findWaiting: (nodes) =>
+    nodes.length === 0
+      ? undefined
+      : { why: `${nodes.join(', ')} ${nodes.length === 1 ? 'has' : 'have'} not decided yet.`, nodes },
+}
+
+const measureFirstDecision = (id: string, title: string, field: 'value' | 'round'): Metric<number | null> => ({
+  id,
+  title,
+  unit: field === 'round' ? 'rounds' : '',
+  start: () => null,
+  step: (first, _event, _before, after, _config, effects) => first ?? findDecision(after, effects)?.[field] ?? null,
+  value: (first) => first,
+})
+
+export const firstDecisionMetrics = [
+  measureFirstDecision('decidingRound', 'Rounds until the first decision', 'round'),
+  measureFirstDecision('decidedValue', 'First decided value', 'value'),
+]

@@ -1,0 +1,159 @@
+import type { Checker, CheckerFinding, CheckerInput } from '../checkers/checker.ts'
+import { getOpResultAsList } from '../checkers/guarantees/eventual-consistency.ts'
+import { impliesIsolationLevel, type IsolationLevel } from '../checkers/isolation/levels.ts'
+import { checkLinearizability } from '../checkers/linearizability/check.ts'
+import { listPossibleCounterSums } from '../checkers/maelstrom/counter.ts'
+import { vacuousIfNoAckedWrites } from '../checkers/applicability/vacuity.ts'
+import { blameResponse, getOkOperations, quoteValue } from '../checkers/guarantees/responses.ts'
+import { runToOperationHistory } from '../checkers/history/run-history.ts'
+import {
+  faultIntervalContains,
+  getFullyConnectedIntervals,
+  getLivenessIntervals,
+} from '../checkers/applicability/stable-intervals.ts'
+import { formatMicrosAsMs } from '../checkers/verdict-text.ts'
+import type { Config, Micros, OpOutcome } from '../engine/protocol.ts'
+import type { OperationRecord } from '../engine/world.ts'
+import { maelstromIsolationLevels, type RecordingConfig } from './spec.ts'
+import type { MaelstromWorkload } from './maelstrom-workloads.ts'
+
+/** A recording does not show the servers' data, so only the checkers of the clients' history apply. */
+
+const SERVER_STATE_CHECKS = new Set(['acked-writes-survive', 'no-ghosts', 'no-duplicate-effects'])
+
+/** Returns the id of the check that a program must pass. The other checks of its workload are weaker or optional. */
+export const getRequiredCheckId = ({ optionalCheck, operations }: MaelstromWorkload, config: Config): string =>
+  optionalCheck?.check ?? (operations[0]?.semantics === 'txn' ? (config as RecordingConfig).isolation : 'linearizable')
+
+const withVacuity = (checker: Checker, whyVacuous: NonNullable<Checker['whyVacuous']>): Checker => ({
+  ...checker,
+  whyVacuous: (input) => checker.whyVacuous?.(input) ?? whyVacuous(input),
+})
+
+/** Returns the successful reads that started `gracePeriod` without faults after the last update had ended. */
+function listFinalReads({ operations, plan }: CheckerInput, gracePeriod: Micros): readonly OperationRecord[] {
+  const updatesEndAt = operations.reduce(
+    (latest, { op, returnedAt = Infinity }) => (op.op === 'read' ? latest : Math.max(latest, returnedAt)),
+    0,
+  )
+  const intervals = getFullyConnectedIntervals(getLivenessIntervals(plan, gracePeriod))
+  return getOkOperations({ operations }, 'read').filter(
+    ({ calledAt, returnedAt = Infinity }) =>
+      calledAt - gracePeriod >= updatesEndAt &&
+      intervals.some((interval) => faultIntervalContains(interval, calledAt - gracePeriod, returnedAt)),
+  )
+}
+
+/** Returns a reason unless every server answered a final read, because earlier reads may miss any update. */
+function whyNoFinalRead(input: CheckerInput, gracePeriod: Micros): string | undefined {
+  if (!input.operations.some(({ op, outcome }) => op.op !== 'read' && outcome === 'ok'))
+    return 'No update has been acknowledged.'
+  const finalReads = listFinalReads(input, gracePeriod)
+  const unread = input.plan.nodes.find(
+    ({ id, role }) => role === 'server' && !finalReads.some(({ op }) => op.to === id),
+  )
+  return (
+    unread &&
+    `${unread.id} has not answered a final read: a read after ${formatMicrosAsMs(gracePeriod)} without updates and faults.`
+  )
+}
+
+/** Finds a violation that involves updates with an unknown outcome, which the checkers of simulated runs allow. */
+type FinalReadRule = (input: CheckerInput, finalReads: readonly OperationRecord[]) => CheckerFinding | undefined
+
+/** As in Maelstrom, a value that an earlier read returned must be in the final reads, even if it was not acknowledged. */
+const findLostValue: FinalReadRule = ({ operations }, finalReads) => {
+  const has = (read: OperationRecord, { op }: OperationRecord) => getOpResultAsList(read).includes(op.value ?? null)
+  const earlierReads = getOkOperations({ operations }, 'read').filter((read) => !finalReads.includes(read))
+  for (const update of operations.filter(({ op, outcome }) => op.op !== 'read' && outcome === 'unknown')) {
+    const final = finalReads.find((read) => !has(read, update))
+    const earlier = final && earlierReads.find((read) => has(read, update))
+    if (!final || !earlier) continue
+    const why = `${earlier.op.to} returned ${quoteValue(update.op.value)} to ${earlier.client}, so the ${update.op.op} of that value took effect although it was not acknowledged. But ${final.client}’s final read from ${final.op.to} did not return that value.`
+    return blameResponse(why, final, earlier, update)
+  }
+  return undefined
+}
+
+/** As in Maelstrom, an update with an unknown outcome must count either fully or not at all. */
+const findImpossibleCount: FinalReadRule = ({ operations }, finalReads) => {
+  const getDeltas = (outcome: OpOutcome) =>
+    operations
+      .filter((record) => record.op.op !== 'read' && record.outcome === outcome)
+      .map(({ op }) => Number(op.value) * (op.op === 'subtract' ? -1 : 1))
+  const sum = getDeltas('ok').reduce((total, delta) => total + delta, 0)
+  const ranges = finalReads.length > 0 && listPossibleCounterSums(sum, getDeltas('unknown'))
+  const wrong =
+    ranges && finalReads.find(({ value }) => !ranges.some(([from, to]) => from <= Number(value) && Number(value) <= to))
+  if (!wrong) return undefined
+  const why = `${wrong.op.to} returned ${quoteValue(wrong.value)} to ${wrong.client} in a final read. The acknowledged updates sum to ${sum}, and no subset of the updates with an unknown outcome explains the difference.`
+  return blameResponse(why, wrong)
+}
+
+const withFinalReads = (checker: Checker, rule: FinalReadRule, gracePeriod: Micros): Checker => ({
+  ...withVacuity(checker, (input) => whyNoFinalRead(input, gracePeriod)),
+  check(input) {
+    const finding = checker.check(input)
+    return (finding.holds && rule(input, listFinalReads(input, gracePeriod))) || finding
+  },
+})
+
+function whyNoTransactionPair({ operations }: CheckerInput): string | undefined {
+  const steps = operations.flatMap(({ value }) => (Array.isArray(value) ? (value as unknown[][]) : []))
+  const isRead = (step: unknown[]) => step[0] === 'r'
+  if (steps.every(isRead)) return 'No transaction with a write has been committed.'
+  return steps.some(isRead) ? undefined : 'No transaction with a read has been committed.'
+}
+
+const LENIENT_SEARCH_LIMIT = 50_000
+
+/** Says if the run is linearizable without the requests that returned error 20 or 22, as Maelstrom checks it. */
+function reportStrictErrors(checker: Checker): Checker {
+  // A recording has only one run, so the number of successful operations identifies the history.
+  const results = new Map<number, boolean>()
+  function holdsWithoutErrors({ operations, protocol }: CheckerInput): boolean {
+    const okCount = operations.filter(({ outcome }) => outcome === 'ok').length
+    if (!results.has(okCount)) {
+      const history = runToOperationHistory(operations, protocol)
+      const calls = history.calls.filter(
+        ({ kind, outcome, output }) => !(outcome === 'ok' && output === (kind === 'read' ? null : false)),
+      )
+      results.set(okCount, checkLinearizability({ ...history, calls }, { limit: LENIENT_SEARCH_LIMIT }).holds === true)
+    }
+    return results.get(okCount) === true
+  }
+  return {
+    ...checker,
+    check(input) {
+      const finding = checker.check(input)
+      if (finding.holds !== false || input.config?.['lenient'] || !holdsWithoutErrors(input)) return finding
+      const note =
+        'The history so far is linearizable without the responses that report a missing key or a failed comparison (errors 20 and 22, or a read of null). Maelstrom and --lenient ignore those.'
+      return { ...finding, why: `${finding.why} ${note}` }
+    },
+  }
+}
+
+const markUnlessRequired = (checker: Checker): Checker => ({
+  ...checker,
+  check(input) {
+    const finding = checker.check(input)
+    const { isolation } = input.config as RecordingConfig
+    if (impliesIsolationLevel(isolation, checker.id as IsolationLevel)) return finding
+    return { ...finding, isNotGuaranteed: true, why: `${finding.why} This run requires only ${isolation}.` }
+  },
+})
+
+/** Removes the checkers that read server state, and makes the others undecided if too little was answered. */
+export const adaptCheckersToRecording = (checkers: readonly Checker[], gracePeriod: Micros): readonly Checker[] =>
+  checkers
+    .filter(({ id }) => !SERVER_STATE_CHECKS.has(id))
+    .map((checker) => {
+      const { id } = checker
+      if (id === 'linearizable') return reportStrictErrors(withVacuity(checker, vacuousIfNoAckedWrites))
+      if (id === 'sequential') return withVacuity(checker, vacuousIfNoAckedWrites)
+      if (id === 'all-know-in-the-end') return withFinalReads(checker, findLostValue, gracePeriod)
+      if (id === 'counts-add-up') return withFinalReads(checker, findImpossibleCount, gracePeriod)
+      const isIsolationLevel = maelstromIsolationLevels.some((level) => level === id)
+      return isIsolationLevel ? markUnlessRequired(withVacuity(checker, whyNoTransactionPair)) : checker
+    })

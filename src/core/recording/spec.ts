@@ -1,0 +1,36 @@
+import { defineSpec, type ConfigOf } from '../protocol-kit/spec.ts'
+
+/** The isolation levels that a run can require. Each has a checker with the same id. */
+export const maelstromIsolationLevels = [
+  'read-uncommitted',
+  'read-committed',
+  'repeatable-read',
+  'snapshot-isolation',
+  'serializable',
+  'strict-serializable',
+] as const
+
+export const recordedProtocolSpec = defineSpec({
+  // A program chooses its own message types.
+  messages: {},
+  timers: ['request'],
+  settings: {
+    clientTimeoutMs: { kind: 'number', default: 1000, min: 1, max: 60_000, unit: 'ms', label: 'Client timeout' },
+    skipsRequests: { kind: 'flag', default: false, label: 'A waiting client keeps only its newest request' },
+    lenient: { kind: 'flag', default: false, label: 'Ignore requests that return error 20 or 22 (lin-kv)' },
+    isolation: {
+      kind: 'choice',
+      default: 'strict-serializable',
+      choices: maelstromIsolationLevels,
+      label: 'Required isolation level (transactions)',
+    },
+  },
+  safety: {},
+  sentences: {
+    clientTimedOut:
+      'No response from {server} reached {node} within {waitedMs} ms, so the outcome of its {op} is unknown.',
+    invalidResponse: 'The response from {server} to {node} is invalid: {problem}.',
+  },
+})
+
+export type RecordingConfig = ConfigOf<typeof recordedProtocolSpec>

@@ -1,0 +1,71 @@
+import { Link } from 'wouter'
+import { unsupportedAlgorithms, algorithmGroups, algorithmCatalog } from '../../../content/algorithms.ts'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { PageHeading } from '../../../ui/components/PageHeading.tsx'
+import { getAlgorithmPath, getTopLevelPage } from '../../course/catalog/site-pages.ts'
+import { ScenarioThumbnail } from '../../course/catalog/thumbnails/ScenarioThumbnail.tsx'
+
+const featured = ['raft', 'paxos', 'two-phase-commit', 'vector-clocks', 'quorums', 'consistent-hashing'].flatMap(
+  (slug) => algorithmCatalog.filter((algorithm) => algorithm.slug === slug),
+)
+
+export const AlgorithmsPage = () => (
+  <div className="site-content">
+    <PageHeading {...getTopLevelPage('algorithms')} />
+    <ul className="grid grid-cols-3 gap-4 max-tablet:hidden laptop:grid-cols-6">
+      {featured.map((algorithm) => (
+        <li key={algorithm.slug}>
+          <Link href={getAlgorithmPath(algorithm)} className="group block font-bold">
+            <ScenarioThumbnail id={algorithm.scenarios[0] ?? ''} className="mb-1.5 group-hover:border-ink" />
+            {algorithm.name}
+          </Link>
+        </li>
+      ))}
+    </ul>
+    <div className="grid gap-x-10 gap-y-5 pb-6 tablet:grid-cols-2 tablet:pt-6 laptop:grid-cols-3">
+      {algorithmGroups.map((group) => (
+        <section key={group.title}>
+          <h2 className="pb-1 text-14 font-semibold text-muted">{group.title}</h2>
+          <ul>
+            {group.algorithms.map((algorithm) => (
+              <li key={algorithm.slug} className="border-t border-line">
+                <Link
+                  href={getAlgorithmPath(algorithm)}
+                  className="flex min-h-11 items-center gap-2 py-1 hover:bg-panel"
+                >
+                  <span className="flex flex-1 flex-wrap items-baseline gap-x-2">
+                    <b className="text-18">{algorithm.name}</b>{' '}
+                    <span className="text-13 text-muted">{algorithm.keywords}</span>
+                  </span>
+                  <Icon name="chevron" size={16} className="-rotate-90 text-muted" />
+                </Link>
+              </li>
+            ))}
+          </ul>
+        </section>
+      ))}
+    </div>
+    <div className="flex flex-wrap items-center gap-x-7 rounded-card bg-panel px-5 py-1 text-15">
+      {(['check', 'editor', 'recordings', 'validation'] as const).map(getTopLevelPage).map(({ path, title }) => (
+        <Link key={path} href={path} className="site-link">
+          {title}
+        </Link>
+      ))}
+      <AbsentAlgorithms />
+    </div>
+  </div>
+)
+
+/** Names the best-known algorithms that the site does not have, and expands to list the others. */
+function AbsentAlgorithms() {
+  const names = unsupportedAlgorithms.map(({ name }) => name)
+  const others = names.splice(3)
+  return (
+    <details className="text-muted open:w-full laptop:ms-auto">
+      <summary className="min-h-11 cursor-pointer content-center">
+        {`Not included: ${names.join(', ')} and ${others.length} more`}
+      </summary>
+      <p className="pb-3">{others.join(', ')}</p>
+    </details>
+  )
+}

@@ -1,0 +1,24 @@
+import { useIsPresenting } from '../../../ui/state/theme.ts'
+import { revealInspectorTab } from '../../../ui/state/actions/inspector.ts'
+import { getReadOnlyReason } from '../../../ui/state/selectors/read-only-recording.ts'
+import { usePlayer } from '../../../ui/state/usePlayer.ts'
+import '../../../ui/stage/tools/tools.css'
+
+/** Replaces the fault tools below the graph, and says why there are none. */
+export function ReadOnlyNotice() {
+  const { recording } = usePlayer().run().plan.scenario
+  // A presentation has no title bar, so the audience would not know what was recorded.
+  const namesSource = useIsPresenting()
+  return (
+    <div className="page-tools">
+      <button
+        type="button"
+        className="min-h-11 rounded-card px-2 text-13 leading-tight hover:bg-panel laptop:text-14"
+        onClick={() => revealInspectorTab('script')}
+      >
+        {namesSource && <b>{`Recording of ${String(recording?.['source'])}`} · </b>}
+        {getReadOnlyReason()}
+      </button>
+    </div>
+  )
+}

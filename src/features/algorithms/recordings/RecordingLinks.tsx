@@ -1,0 +1,35 @@
+import { Link } from 'wouter'
+import { recordingCatalog, type RecordingCatalogEntry } from '../../../content/recording-catalog.ts'
+import { getScenarioPath } from '../../../content/scenario-registry.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { useWorkspace } from '../../../ui/state/usePlayer.ts'
+
+/** Returns the built-in recordings that show the subject of the open scenario or sandbox in a real system. */
+export function useRelatedRecordings(): readonly RecordingCatalogEntry[] {
+  const { origin, isPreset } = useWorkspace()
+  if (origin.sandbox === 'raft') return recordingCatalog
+  return recordingCatalog.filter(({ scenarios }) => isPreset && scenarios.includes(origin.id))
+}
+
+export function RelatedRecordings() {
+  const recordings = useRelatedRecordings()
+  return (
+    recordings.length > 0 && (
+      <TitledSection title="The same in etcd">
+        <RecordingLinks recordings={recordings} />
+      </TitledSection>
+    )
+  )
+}
+
+export const RecordingLinks = ({ recordings }: { recordings: readonly RecordingCatalogEntry[] }) => (
+  <ul>
+    {recordings.map(({ id, title }) => (
+      <li key={id}>
+        <Link href={getScenarioPath(id)} className="site-link">
+          {title}
+        </Link>
+      </li>
+    ))}
+  </ul>
+)

@@ -1,0 +1,23 @@
+import { toHrefWithSiteParams } from '../../../ui/browser/page-url.ts'
+import { webStorageItem } from '../../../ui/browser/web-storage.ts'
+
+/** The URL of a recording that came from a file. */
+export const RECORDING_FILE_PAGE = '/simulator/?recording'
+
+/** The name and text of a recording that was dropped on an essay, which is a separate document. */
+export const pendingRecording = webStorageItem('sessionStorage', 'faultline.recording')
+
+/** Detects a recording, even a damaged one. */
+export async function isRecordingFile(file: File): Promise<boolean> {
+  const head = await file
+    .slice(0, 20_000)
+    .text()
+    .catch(() => '')
+  return /^\uFEFF?\s*\{/.test(head) && /"protocol"\s*:\s*"recorded"/.test(head)
+}
+
+/** Loads the simulator, which then opens the file. If the storage rejects the file, the simulator asks for it again. */
+export async function openRecordingInSimulator(file: File): Promise<void> {
+  pendingRecording.write(`${file.name}/${await file.text()}`)
+  location.assign(toHrefWithSiteParams(RECORDING_FILE_PAGE))
+}

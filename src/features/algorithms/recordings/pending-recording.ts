@@ -1,0 +1,16 @@
+import { navigate } from '../../../ui/state/navigation.ts'
+import { openDefaultScenario, type Workspace } from '../../../ui/state/workspace.ts'
+import { openFileText } from '../../share/saved-work/deserializer.ts'
+import { pendingRecording } from './handover.ts'
+
+/** Opens the recording that an essay has handed over, or else the default scenario with a notice. */
+export async function openPendingRecording(): Promise<Workspace> {
+  const [, name, text] = /^([^/]*)\/(.*)$/s.exec(pendingRecording.read() ?? '') ?? []
+  pendingRecording.write(undefined)
+  if (name !== undefined && text !== undefined) return openFileText(text, name)
+  const actions = [{ label: 'Open a recording', onClick: () => navigate('/recordings/') }]
+  return {
+    ...(await openDefaultScenario()),
+    notice: { text: 'The page does not have the file of this recording. Open the file again.', actions },
+  }
+}

@@ -1,0 +1,44 @@
+import type { Config } from '../../../core/engine/protocol.ts'
+import { applyJsonMergePatch } from '../../../core/engine/scenario/parser.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import type { NetworkSpec, Scenario } from '../../../core/engine/scenario/schema.ts'
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
+import { omit } from '../../../lib/omit.ts'
+import { createMergePatch } from '../../../runtime/link/scenario-diff.ts'
+import { isSameJsonValue } from '../../../lib/json-equality.ts'
+
+const getRulesOff = ({ rules }: Config): readonly string[] => Object.keys(rules).filter((id) => !rules[id])
+
+/** Returns a run's scenario without its script, and with the settings and rules that apply in `world` from the start. */
+export function getScenarioWithCurrentSettings({ scenario, config, nodes }: RunPlan, world: WorldSnapshot): Scenario {
+  const changed = omit(createMergePatch(config, world.config), 'rules')
+  const rulesOff = getRulesOff(world.config)
+  const isInitialNode = (id?: string) => id === undefined || nodes.some((node) => node.id === id)
+  return {
+    ...omit(scenario, 'rulesOff', 'stops'),
+    ...(Object.keys(changed).length > 0 && { knobs: { ...scenario.knobs, ...changed } }),
+    ...(rulesOff.length > 0 && { rulesOff }),
+    ...(scenario.workload && { workload: scenario.workload.filter((op) => isInitialNode(op.client ?? op.node)) }),
+    script: [],
+  }
+}
+
+/** Returns the settings of a network that name no node. */
+const getNetworkDefaults = (network: NetworkSpec = {}) => omit(network, 'links', 'topology')
+
+/** Applies to `target` the settings in which `edited` differs from `original`. Nodes and requests are not settings. */
+export function applySandboxSettings(target: Scenario, original: Scenario, edited: Scenario): Scenario {
+  const [before, after] = [original, edited].map(({ knobs = {}, network, seed, pace, rulesOff }) => ({
+    knobs,
+    network: getNetworkDefaults(network),
+    rest: { seed, pace, rulesOff },
+  }))
+  if (!before || !after || isSameJsonValue(before, after)) return target
+  const [knobs, network] = (['knobs', 'network'] as const).map((part) => createMergePatch(before[part], after[part]))
+  const patch = {
+    ...createMergePatch(before.rest, after.rest),
+    ...(!isSameJsonValue(knobs, {}) && { knobs }),
+    ...(!isSameJsonValue(network, {}) && { network }),
+  }
+  return applyJsonMergePatch(target, patch) as Scenario
+}

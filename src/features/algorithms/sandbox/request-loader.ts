@@ -1,0 +1,44 @@
+import type { SandboxRequest } from '../../../content/sandboxes/shared/definition.ts'
+import { algorithmGroups } from '../../../content/algorithms.ts'
+import { loadAlgorithmSandbox, sandboxSlugs } from '../../../content/sandbox-registry.ts'
+import { scenarioCards } from '../../../content/scenario-cards.ts'
+import { getAlgorithmKnobNames } from '../../../core/engine/protocol/applicable-settings.ts'
+import { resolveInitialConfig, type RunPlan } from '../../../core/engine/plan.ts'
+
+/** Loads the sandboxes that run a protocol, each with the settings of its default cluster. */
+export async function loadSandboxesOfProtocol(protocol: RunPlan['protocol']) {
+  if (protocol.source) return []
+  // Most groups need not be loaded, because a protocol usually has a scenario in its own group.
+  const hasProtocol = (id: string) => scenarioCards.get(id)?.protocol === protocol.id
+  const likely = algorithmGroups.filter(({ algorithms }) =>
+    algorithms.some(({ scenarios }) => scenarios.some(hasProtocol)),
+  )
+  const loaded = await Promise.all(
+    (likely.length > 0 ? likely : algorithmGroups)
+      .flatMap(({ algorithms }) => algorithms.filter(({ slug }) => sandboxSlugs.includes(slug)))
+      .map(async ({ slug }) => {
+        const { setup, defaultSize, requests } = await loadAlgorithmSandbox(slug)
+        const cluster = setup(defaultSize)
+        return cluster.protocol === protocol.id
+          ? [{ slug, requests, config: resolveInitialConfig(cluster, protocol) }]
+          : []
+      }),
+  )
+  return loaded.flat()
+}
+
+/** Loads the one-click requests of an endless run. A custom sandbox gets those of the most similar built-in one. */
+export async function loadSandboxRequests(plan: RunPlan): Promise<readonly SandboxRequest[]> {
+  const { protocol, scenario } = plan
+  const slug = scenario.sandbox ?? ''
+  if (sandboxSlugs.includes(slug)) return (await loadAlgorithmSandbox(slug)).requests
+  const countEqual = (names: readonly string[], config: RunPlan['config']) =>
+    names.filter((name) => config[name] === plan.config[name]).length
+  const compareBy = (names: readonly string[], a: RunPlan['config'], b: RunPlan['config']) =>
+    countEqual(names, b) - countEqual(names, a)
+  const [closest] = (await loadSandboxesOfProtocol(protocol)).toSorted(
+    ({ config: a }, { config: b }) =>
+      compareBy(getAlgorithmKnobNames(protocol), a, b) || compareBy(Object.keys(protocol.knobs), a, b),
+  )
+  return closest?.requests ?? []
+}

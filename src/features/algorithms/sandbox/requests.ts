@@ -1,0 +1,84 @@
+import type { SandboxRequest } from '../../../content/sandboxes/shared/definition.ts'
+import { planWithInterventions } from '../../../core/engine/plan.ts'
+import { ignoreScenarioError } from '../../../core/engine/scenario/errors.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { tryEdit } from '../../../ui/state/actions/interventions.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { getNodeName } from '../../../view-model/scene/text/format.ts'
+import { loadSandboxRequests } from './request-loader.ts'
+
+const requestCounts = new WeakMap<Player, number>()
+
+/** Returns the number of the next request. A run from a link continues after the requests that it already has. */
+const getNextCount = (player: Player): number =>
+  (requestCounts.get(player) ?? player.run().plan.script.filter((entry) => entry.do === 'op').length) + 1
+
+function createInterventions(player: Player, request: SandboxRequest) {
+  const [count, world] = [getNextCount(player), player.world()]
+  return [
+    ...(request.createFaults?.(count, world) ?? []),
+    ...request.create(count, world).map((operation) => ({ do: 'op' as const, ...operation })),
+  ]
+}
+
+/** Returns false if the request names a node that the user's cluster does not have. */
+export function canSendSandboxRequest(player: Player, request: SandboxRequest): boolean {
+  const script = createInterventions(player, request).map((entry) => ({ ...entry, atMs: 0 }))
+  return ignoreScenarioError(() => planWithInterventions(player.run().plan, script)) !== undefined
+}
+
+/** Returns why the request's first operation must wait, or `undefined` if its client can send it now. */
+function describeQueueing(player: Player, request: SandboxRequest): string | undefined {
+  const world = player.world()
+  const [first] = request.create(getNextCount(player), world)
+  if (!first || first.node !== undefined) return undefined
+  const sender = world.nodes.find(({ state, client }) => client && state.id === (first.client ?? state.id))?.state
+  if (!sender) return undefined
+  const name = getNodeName(player.run().plan, sender.id)
+  if (sender.up !== 'up') return `The request is queued until ${name} is running again.`
+  const isWaiting = world.operations.some(({ client, outcome }) => client === sender.id && outcome === 'open')
+  return isWaiting ? `The request is queued. ${name} is still waiting for the response to an earlier one.` : undefined
+}
+
+async function restartWithRequest(player: Player, request: SandboxRequest): Promise<void> {
+  const [{ changeRunSetup }, { getScenarioWithCurrentSettings }] = await Promise.all([
+    import('../../simulator/setup/changes.ts'),
+    import('./current-settings.ts'),
+  ])
+  const world = player.world()
+  const workload = request.create(1, world).map((operation) => Object.assign({ atMs: 2 }, operation))
+  const { plan } = player.run()
+  const setup = getScenarioWithCurrentSettings(plan, world)
+  const traitors = new Map(plan.script.flatMap((entry) => (entry.do === 'byzantine' ? [[entry.node, entry]] : [])))
+  const faults = request.createFaults?.(1, world) ?? [...traitors.values()]
+  changeRunSetup(player, () => ({
+    ...setup,
+    workload,
+    script: faults.map((fault) => ({ ...fault, atMs: 0 })),
+    seed: setup.seed + Number(request.restartsRun === 'withNewSeed'),
+  }))
+  player.play()
+}
+
+/** Sends a request at the playhead. The graph and the caption show it, so there is a toast only if it must wait. */
+export function sendSandboxRequest(player: Player, request: SandboxRequest): void {
+  const hasFaults = player.run().plan.script.some((entry) => !['op', 'set', 'byzantine', 'send'].includes(entry.do))
+  if (request.restartsRun === 'withNewSeed' || (request.restartsRun && !hasFaults))
+    return void restartWithRequest(player, request)
+  const count = getNextCount(player)
+  const interventions = createInterventions(player, request)
+  // A crashed server ignores an operator's command, so nothing would happen.
+  const isDown = (id?: string) => player.world().nodes.some(({ state }) => state.id === id && state.up === 'down')
+  if (interventions.every((entry) => 'node' in entry && isDown(entry.node)))
+    return useUiStore.getState().showToast({ text: `${request.label} is not possible at this moment.` })
+  const queued = describeQueueing(player, request)
+  if (!tryEdit(() => player.intervene(...interventions))) return
+  requestCounts.set(player, count)
+  if (queued) useUiStore.getState().showToast({ text: queued })
+}
+
+export async function sendMainRequest(player: Player): Promise<void> {
+  const requests = await loadSandboxRequests(player.run().plan)
+  const request = requests.find((candidate) => canSendSandboxRequest(player, candidate)) ?? requests[0]
+  if (request) sendSandboxRequest(player, request)
+}

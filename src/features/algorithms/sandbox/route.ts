@@ -1,0 +1,23 @@
+import type { AlgorithmSandbox } from '../../../content/sandboxes/shared/definition.ts'
+import { loadAlgorithmSandbox } from '../../../content/sandbox-registry.ts'
+import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
+import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
+
+const loaded = new Map<string, AlgorithmSandbox>()
+
+/** Loads a sandbox's definition and keeps it, so that the controls appear with the first render. */
+export async function preloadAlgorithmSandbox(slug: string): Promise<AlgorithmSandbox> {
+  const sandbox = await loadAlgorithmSandbox(slug)
+  loaded.set(slug, sandbox)
+  return sandbox
+}
+
+export const getPreloadedSandbox = (slug: string): AlgorithmSandbox | undefined => loaded.get(slug)
+
+/** Opens an algorithm's default sandbox, running. */
+export async function openSandboxFromUrl(slug: string): Promise<Workspace> {
+  await preloadAlgorithmSandbox(slug)
+  // The settings hold the inputs of a homework question, such as the ids of a ring.
+  setCollapsibleOpen('settings', true)
+  return openPresetScenario(slug)
+}

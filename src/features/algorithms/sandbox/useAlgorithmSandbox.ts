@@ -1,0 +1,31 @@
+import { useEffect, useState } from 'react'
+import type { AlgorithmSandbox, SandboxRequest } from '../../../content/sandboxes/shared/definition.ts'
+import { sandboxSlugs } from '../../../content/sandbox-registry.ts'
+import { usePlayer, useSandboxSlug } from '../../../ui/state/usePlayer.ts'
+import { loadSandboxRequests } from './request-loader.ts'
+import { getPreloadedSandbox, preloadAlgorithmSandbox } from './route.ts'
+import { canSendSandboxRequest } from './requests.ts'
+
+/** Returns the definition of the shown sandbox, or `undefined` in a scenario and while it loads. */
+export function useAlgorithmSandbox(): AlgorithmSandbox | undefined {
+  const slug = useSandboxSlug() ?? ''
+  const [, setLast] = useState<AlgorithmSandbox>()
+  useEffect(() => {
+    if (sandboxSlugs.includes(slug)) void preloadAlgorithmSandbox(slug).then(setLast)
+  }, [slug])
+  return getPreloadedSandbox(slug)
+}
+
+/** Returns the one-click requests that the shown sandbox can send now. */
+export function useSandboxRequests(): readonly SandboxRequest[] {
+  const player = usePlayer()
+  const { plan } = player.run()
+  const sandbox = useAlgorithmSandbox()
+  const [custom, setCustom] = useState<{ protocol: string; requests: readonly SandboxRequest[] }>()
+  useEffect(() => {
+    if (plan.scenario.sandbox === undefined || sandboxSlugs.includes(plan.scenario.sandbox)) return
+    void loadSandboxRequests(plan).then((requests) => setCustom({ protocol: plan.protocol.id, requests }))
+  }, [plan])
+  const requests = sandbox?.requests ?? (custom?.protocol === plan.protocol.id ? custom.requests : [])
+  return requests.filter((request) => canSendSandboxRequest(player, request))
+}

@@ -1,0 +1,64 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
+import type { AlgorithmSandbox, SandboxTopology } from '../../../content/sandboxes/shared/definition.ts'
+import { supportsMembershipChanges } from '../../../content/sandboxes/shared/membership.ts'
+import { getSandboxScenarioId } from '../../../content/sandbox-registry.ts'
+import { toNodeSpecs } from '../../../core/engine/scenario/node-names.ts'
+import { navigate } from '../../../ui/state/navigation.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayerSelector, useWorkspace, useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { markWorkspaceSaved } from '../../share/saved-work/unsaved-changes.ts'
+import { resetSandbox, restartSandbox, switchSandboxCluster } from './workspaces.ts'
+import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
+import { describeSetupError } from '../../simulator/setup/setup-error.ts'
+
+/** Returns the actions that replace the shown sandbox with a new run. `smaller` and `larger` are unset at the limits. */
+export function useSandboxActions({ sizes, setup, topologies }: AlgorithmSandbox, liveChangeHint: string) {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  const { player } = workspace
+  const serverCount = usePlayerSelector(() => player.world().nodes.filter(({ client }) => !client).length)
+  const { id, sandbox: slug = '' } = player.run().plan.scenario
+  const topology = topologies?.find((name) => id.endsWith(`-${name}`))
+  const open = (load: () => Promise<Workspace>) => {
+    const loading = load()
+    const show = () => {
+      // Back returns to the old run, so no notice has to offer it.
+      markWorkspaceSaved(workspace)
+      return opener.workspace(() => loading)
+    }
+    void loading.then(show, (error: unknown) =>
+      error instanceof ScenarioError
+        ? useUiStore.getState().showToast({ text: describeSetupError(error, player.run().plan.protocol) })
+        : show(),
+    )
+  }
+  const countServers = (size: number) => toNodeSpecs('n', setup(size).nodes).length
+  const resize = (size: number) =>
+    open(async () => {
+      const { getSandboxPage } = await import('../../share/link/sandbox-page.ts')
+      const previous = await getSandboxPage(workspace)
+      const next = await switchSandboxCluster(player, getSandboxScenarioId(slug, size, topology))
+      const { plan } = next.player.run()
+      const canChangeLive = supportsMembershipChanges(plan) && !plan.scenario.network?.topology
+      const restarted = `Restarted with ${countWithNoun(countServers(size), 'server')}.`
+      useUiStore.getState().showToast({
+        text: canChangeLive ? `${restarted} ${liveChangeHint}` : restarted,
+        ...(previous && { undo: () => navigate(previous.href) }),
+      })
+      return next
+    })
+  const smaller = sizes.findLast((size) => countServers(size) < serverCount)
+  const larger = sizes.find((size) => countServers(size) > serverCount)
+  const nearest = sizes.find((size) => countServers(size) >= serverCount) ?? Math.max(...sizes)
+  return {
+    serverCount,
+    topology,
+    smaller: smaller === undefined ? undefined : () => resize(smaller),
+    larger: larger === undefined ? undefined : () => resize(larger),
+    setTopology: (shape: SandboxTopology) =>
+      open(() => switchSandboxCluster(player, getSandboxScenarioId(slug, nearest, shape))),
+    reset: () => open(() => resetSandbox(player)),
+    restart: () => open(() => restartSandbox(player)),
+  }
+}

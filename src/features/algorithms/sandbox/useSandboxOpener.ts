@@ -1,0 +1,21 @@
+import { use } from 'react'
+import { algorithmCatalog } from '../../../content/algorithms.ts'
+import { useWorkspace, WorkspaceOpenerContext } from '../../../ui/state/usePlayer.ts'
+import { getShownRunSource } from '../../../ui/state/workspace.ts'
+
+/** Returns the action that opens the shown scenario's cluster in its algorithm's sandbox, if it has one. */
+export function useSandboxOpener(): { readonly label: string; readonly open: () => void } | undefined {
+  const workspace = useWorkspace()
+  // An embed has no opener.
+  const opener = use(WorkspaceOpenerContext)
+  const { origin, isPreset } = getShownRunSource(workspace)
+  const algorithm = algorithmCatalog.find(({ scenarios }) => isPreset && scenarios.includes(origin.id))
+  if (!opener || !algorithm) return undefined
+  return {
+    label: `Open in the ${algorithm.name} sandbox`,
+    open: () =>
+      void opener.workspace(async () =>
+        (await import('./workspaces.ts')).openScenarioInSandbox(workspace.player, algorithm.slug),
+      ),
+  }
+}

@@ -1,0 +1,64 @@
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { convertToSandbox } from '../../../content/sandbox-registry.ts'
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { createPlayer, type Player } from '../../../runtime/player/player.ts'
+import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
+import { openInspector } from '../../../ui/state/actions/inspector.ts'
+import { createTimeSlicedRun } from '../../../ui/state/scheduling/time-slicing.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { applySandboxSettings, getScenarioWithCurrentSettings } from './current-settings.ts'
+import { openSandboxFromUrl } from './route.ts'
+
+/** Opens the page `/editor/`: the Raft sandbox, with the cluster's form in the Setup tab. */
+export async function openSandboxOnSetupTab(): Promise<Workspace> {
+  const workspace = await openSandboxFromUrl('raft')
+  setCollapsibleOpen('settings', false)
+  setCollapsibleOpen('cluster', true)
+  openInspector('script')
+  return workspace
+}
+
+/** Opens `scenario`, running, as the user's version of the built-in sandbox `origin`. */
+async function openSandbox(origin: Scenario, scenario = origin): Promise<Workspace> {
+  const slug = origin.sandbox ?? ''
+  const [protocol, standard] = await Promise.all([loadProtocolFor(scenario), loadScenario(slug)])
+  if (JSON.stringify(scenario) === JSON.stringify(standard)) return openSandboxFromUrl(slug)
+  const player = createPlayer({ run: createTimeSlicedRun(scenario, protocol), at: 0 })
+  player.play()
+  return { origin, isPreset: true, protocol, player }
+}
+
+/** Loads the built-in sandbox that the shown run is based on. */
+function loadBuiltInSandbox(player: Player): Promise<Scenario> {
+  const { id, sandbox = '' } = player.run().plan.scenario
+  return loadScenario(id.startsWith(`${sandbox}-`) ? id : sandbox).catch(() => loadScenario(sandbox))
+}
+
+/** Opens the shown sandbox without the user's changes. It keeps its size and topology. */
+export const resetSandbox = async (player: Player): Promise<Workspace> => openSandbox(await loadBuiltInSandbox(player))
+
+/** Opens the shown sandbox from the start, with its current cluster, settings and rules. */
+export async function restartSandbox(player: Player): Promise<Workspace> {
+  const origin = await loadBuiltInSandbox(player)
+  return openSandbox(origin, {
+    ...getScenarioWithCurrentSettings(player.run().plan, player.world()),
+    endMs: origin.endMs,
+  })
+}
+
+/** Opens the built-in sandbox `id` with the settings and rules that the user has changed in the shown one. */
+export async function switchSandboxCluster(player: Player, id: string): Promise<Workspace> {
+  const [before, next] = await Promise.all([loadBuiltInSandbox(player), loadScenario(id)])
+  return openSandbox(
+    next,
+    applySandboxSettings(next, before, getScenarioWithCurrentSettings(player.run().plan, player.world())),
+  )
+}
+
+/** Opens the cluster of the shown scenario, which must be built in, in the sandbox of the algorithm `slug`. */
+export async function openScenarioInSandbox(player: Player, slug: string): Promise<Workspace> {
+  const { scenario } = player.run().plan
+  const origin = convertToSandbox(await loadScenario(scenario.id), slug)
+  return openSandbox(origin, { ...convertToSandbox(scenario, slug), endMs: origin.endMs })
+}

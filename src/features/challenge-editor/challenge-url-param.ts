@@ -1,4 +1,0 @@
-import { createQueryParamAccessor } from '../../ui/browser/query-param.ts'
-
-/** `?workshop=<key>` opens a stored program, and `?workshop=new` a blank one. */
-export const challengeUrlParam = createQueryParamAccessor('workshop')

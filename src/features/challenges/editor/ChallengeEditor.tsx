@@ -1,0 +1,258 @@
+import { useEffect, useMemo, useState } from 'react'
+import {
+  getProgramCrashes,
+  ProgramLoadError,
+  type ProgramErrorDetails,
+} from '../../../core/engine/program/user-program.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { openInspector } from '../../../ui/state/actions/inspector.ts'
+import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
+import { ChallengeBrief, ChallengeNav } from './ChallengeBrief.tsx'
+import {
+  getEditingContext,
+  isOwnChallengeAttempt,
+  getProgramText,
+  updateStoredProgram,
+  type EditingContext,
+} from './programs/editing-context.ts'
+import { lintProgram, type ProgramDiagnostic } from './code/lint.ts'
+import { RESERVED_TYPE_WARNING } from './code/message-lint.ts'
+import { challengeUrlParam } from './url-param.ts'
+import { findLinesSendingTypeField } from './tracing/line-events.ts'
+import { CodeEditor, DiagnosticList } from './code/CodeEditor.tsx'
+import { getStoredProgram, useStoredPrograms } from './programs/storage.ts'
+import { showEditorPanel, showPane, useChallengeEditorUi } from './ui-state.ts'
+import { StepSummary } from './tracing/StepSummary.tsx'
+import { EditorPanels, EditorToolbar, NotOwnAttemptNotice } from './EditorToolbar.tsx'
+import { hasProgramPassedSoFar, useGradingPrefetch, useGrading, type GradingState } from './grading/useGrading.ts'
+import { useShownRun } from './grading/useShownRun.ts'
+import { GradingVerdict, VerdictLayout } from './grading/GradingVerdict.tsx'
+import { replayWithProgram } from './programs/workspace.ts'
+import './challenge-editor.css'
+
+/** Adds the program editor and grader to the page. `setWorkspace` swaps runs without asking for confirmation. */
+export function ChallengeEditor({ setWorkspace }: { setWorkspace: (workspace: Workspace) => void }) {
+  const workspace = useWorkspace()
+  const context = getEditingContext(workspace)
+  useEffect(() => {
+    useUiStore.setState({ hasProgramEditor: true })
+    return () => {
+      useUiStore.setState({ hasProgramEditor: false })
+      showEditorPanel(null)
+      challengeUrlParam.write(null)
+    }
+  }, [])
+  const isStored = useStoredPrograms(({ programs }) => programs.has(context.key))
+  useEffect(() => challengeUrlParam.write(isStored ? context.key : null), [context, isStored])
+  return (
+    <>
+      <SideTabs />
+      <ProgramEditorPane key={context.key} context={context} setWorkspace={setWorkspace} />
+    </>
+  )
+}
+
+function SideTabs() {
+  const side = useChallengeEditorUi((ui) => ui.side)
+  return (
+    <div className="page-tabs" data-side={side}>
+      {(['program', 'run'] as const).map((tab) => (
+        <button key={tab} type="button" aria-pressed={tab === side} onClick={() => showPane(tab)}>
+          {tab === 'run' ? 'Run' : 'Program'}
+        </button>
+      ))}
+    </div>
+  )
+}
+
+function ProgramEditorPane({
+  context,
+  setWorkspace,
+}: {
+  context: EditingContext
+  setWorkspace: (workspace: Workspace) => void
+}) {
+  const workspace = useWorkspace()
+  const { challenge } = context
+  const text = useStoredPrograms(({ programs }) => programs.get(context.key)?.text ?? context.initialText)
+  const [debounced, played] = [useDebouncedText(text), getProgramText(workspace)]
+  const isStale = text !== played
+  const grading = useGrading(challenge, played, isStale)
+  useGradingPrefetch(challenge, text, played)
+  const { replay, show } = useShownRun(context, grading, setWorkspace)
+  const problem = useRerunOnProgramEdit(workspace, debounced, replay)
+  const diagnostics = useDiagnostics(debounced, problem, grading.failure?.run)
+  useRecordProgress(context, grading)
+  return (
+    <>
+      <section aria-label="Challenges" className="page-program" data-unplayable={problem && ''}>
+        <ChallengeNav current={isOwnChallengeAttempt(context) ? challenge : undefined} />
+        <NotOwnAttemptNotice context={context} text={text} />
+        {challenge && <ChallengeBrief challenge={challenge} />}
+        <CodeEditor
+          text={text}
+          matchesRun={!isStale}
+          diagnostics={text === debounced ? diagnostics : undefined}
+          onType={(typed) => updateStoredProgram(context, workspace, { text: typed })}
+        />
+        <DiagnosticList
+          diagnostics={diagnostics}
+          problem={problem && 'message' in problem ? problem.message : undefined}
+        />
+        <EditorToolbar context={context} text={text} />
+      </section>
+      {challenge ? (
+        <GradingVerdict challenge={challenge} grading={grading} isStale={isStale} onShow={show} />
+      ) : (
+        <UngradedProgramNotice />
+      )}
+      <StepSummary isStale={isStale} />
+      <EditorPanels context={context} text={text} />
+    </>
+  )
+}
+
+/** Stores the last version of the program that ran, and the last one that passed its challenge with no known bug. */
+function useRecordProgress(context: EditingContext, grading: GradingState): void {
+  const workspace = useWorkspace()
+  const { results, hasSearchFailure = false } = grading
+  const [hasPassed, hasFailed] = [hasProgramPassedSoFar(grading), results.some((run) => run && run.holds !== true)]
+  const record = useStableCallback(
+    (current: Workspace, isSolution: boolean, isNoSolution: boolean, isRefuted: boolean) => {
+      const [stored, played] = [getStoredProgram(context.key), getProgramText(current)]
+      const isNew = isOwnChallengeAttempt(context) && stored?.refuted !== played
+      if (isRefuted && isNew)
+        updateStoredProgram(context, current, {
+          played,
+          refuted: played,
+          ...(stored?.solution === played && { solution: undefined }),
+        })
+      else if (isSolution && isNew && stored?.solution !== played)
+        updateStoredProgram(context, current, { played, solution: played })
+      // An earlier version of the checks may have passed this program.
+      else if (isNoSolution && stored?.solution === played)
+        updateStoredProgram(context, current, { played, solution: undefined })
+      else if (
+        stored?.text === played &&
+        (isOwnChallengeAttempt(context) ? stored.played !== played : !current.sharedScript)
+      )
+        updateStoredProgram(context, current, { played })
+    },
+  )
+  useEffect(
+    () => record(workspace, hasPassed, hasFailed, hasSearchFailure),
+    [workspace, hasPassed, hasFailed, hasSearchFailure, record],
+  )
+}
+
+/** Returns at most one diagnostic per line: compile errors first, then run-time errors, then lint warnings. */
+function useDiagnostics(
+  text: string,
+  problem: ProgramRerunProblem | undefined,
+  failureRun: Run | undefined,
+): readonly ProgramDiagnostic[] {
+  const { runs, shown } = usePlayerState()
+  const run = runs[shown]?.run
+  return useMemo(() => {
+    const matching = [run, failureRun].filter((candidate) => candidate?.plan.protocol.source?.text === text)
+    const compileErrors = problem && 'failure' in problem ? [problem.failure] : []
+    const failures = [
+      ...compileErrors,
+      ...matching.flatMap((candidate) => getProgramCrashes(candidate?.timeline.trace ?? [])),
+    ]
+    const errors = failures.map(({ line, text: message }): ProgramDiagnostic => ({
+      line,
+      text: message,
+      severity: 'error',
+    }))
+    const lintWarnings = lintProgram(text)
+    // Only a run can reveal a `type` field that comes from a spread or a variable.
+    const isAlreadyReported = lintWarnings.some((warning) => warning.text === RESERVED_TYPE_WARNING)
+    const overwriting = matching.flatMap((candidate) =>
+      candidate && !isAlreadyReported ? findLinesSendingTypeField(candidate) : [],
+    )
+    const warnings = overwriting.map((line): ProgramDiagnostic => ({
+      line,
+      text: RESERVED_TYPE_WARNING,
+      severity: 'warning',
+    }))
+    const all = [...errors, ...lintWarnings, ...warnings]
+    return all.filter(({ line }, index) => all.findIndex((other) => other.line === line) === index)
+  }, [text, problem, run, failureRun])
+}
+
+/** Shown instead of a grade for a program without a challenge. Links to the Setup tab and to batch runs. */
+function UngradedProgramNotice() {
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
+  const { origin } = useWorkspace()
+  return (
+    <VerdictLayout status="open" headline="Choose your own requests and faults.">
+      {origin.challenge && (
+        <p className="font-semibold">
+          This run is not graded, because its custom challenge is invalid or does not match the run.
+        </p>
+      )}
+      <p>The simulator’s standard checks apply to this run. Violations appear below the graph and on the Checks tab.</p>
+      <p className="mt-2 flex flex-wrap gap-2 text-14">
+        <Button variant="outline" onClick={() => openInspector('script')}>
+          Edit setup
+        </Button>
+        <Button variant="outline" onClick={() => openDrawer('batch')}>
+          Many runs
+        </Button>
+      </p>
+    </VerdictLayout>
+  )
+}
+
+const DEBOUNCE_MS = 400
+
+function useDebouncedText(text: string): string {
+  const [settled, setSettled] = useState(text)
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(text), DEBOUNCE_MS)
+    return () => clearTimeout(timer)
+  }, [text])
+  return settled
+}
+
+/** Why a program cannot run: an error on one of its lines, or a mismatch with the scenario. */
+type ProgramRerunProblem = { readonly failure: ProgramErrorDetails } | { readonly message: string }
+
+/** Converts a `ProgramLoadError` or `ScenarioError` to a problem to display. Rethrows any other error. */
+function toProblem(error: unknown): ProgramRerunProblem {
+  if (error instanceof ProgramLoadError) return { failure: error }
+  if (error instanceof ScenarioError) return { message: error.message }
+  throw error
+}
+
+/** Reruns the shown run with `text` as its program. On failure, keeps the old run and returns the problem. */
+function useRerunOnProgramEdit(
+  workspace: Workspace,
+  text: string,
+  onReplayed: (workspace: Workspace) => void,
+): ProgramRerunProblem | undefined {
+  const [failed, setFailed] = useState<{ text: string; workspace: Workspace; problem: ProgramRerunProblem }>()
+  const notify = useStableCallback(onReplayed)
+  useEffect(() => {
+    if (text === getProgramText(workspace)) return undefined
+    const abort = new AbortController()
+    const { signal } = abort
+    const replay = async () => {
+      try {
+        const next = await replayWithProgram(workspace, text, signal)
+        if (!signal.aborted) notify(next)
+      } catch (error) {
+        if (!signal.aborted) setFailed({ text, workspace, problem: toProblem(error) })
+      }
+    }
+    void replay()
+    return () => abort.abort()
+  }, [workspace, text, notify])
+  return failed?.text === text && failed.workspace === workspace ? failed.problem : undefined
+}

@@ -1,0 +1,98 @@
+import { Button } from '../../../ui/components/Button.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
+import { useExerciseKind } from '../../../ui/state/selectors/useExerciseKind.ts'
+import {
+  createChallengeContext,
+  differsFromStoredChallenge,
+  isOwnChallengeAttempt,
+  overwriteWithBackup,
+  replaceProgramText,
+  type EditingProps,
+} from './programs/editing-context.ts'
+import { openChallenge } from './programs/workspace.ts'
+import { ApiReference } from './ApiReference.tsx'
+import { useStoredPrograms } from './programs/storage.ts'
+import { showEditorPanel, useChallengeEditorUi } from './ui-state.ts'
+
+const ProgramsPanel = lazyComponent<'ProgramsPanel', EditingProps>(
+  () => import('./programs/ProgramsPanel.tsx'),
+  'ProgramsPanel',
+)
+const HandInPanel = lazyComponent<'HandInPanel', EditingProps>(() => import('./sharing/HandInPanel.tsx'), 'HandInPanel')
+
+export function EditorToolbar({ context, text }: EditingProps) {
+  const workspace = useWorkspace()
+  const panel = useChallengeEditorUi((ui) => ui.panel)
+  const hasHandInButton = useExerciseKind() !== undefined
+  const hasSaveFailed = useStoredPrograms((store) => store.hasSaveFailed)
+  const initialText = context.challenge && createChallengeContext(context.challenge).initialText
+  const panelButton = (id: 'reference' | 'programs' | 'submit', label: string) => (
+    <Button aria-expanded={panel === id} onClick={() => showEditorPanel(panel === id ? null : id)}>
+      {label}
+    </Button>
+  )
+  return (
+    <div className="flex shrink-0 flex-wrap items-center border-t border-line px-1 text-14">
+      {hasSaveFailed && (
+        <output className="basis-full px-3 pt-2 font-semibold">
+          Your program could not be saved in this browser. Save it as a file before you leave.
+        </output>
+      )}
+      {panelButton('reference', 'API reference')}
+      {panelButton('programs', 'Programs and files')}
+      {context.challenge && !hasHandInButton && panelButton('submit', 'Hand in')}
+      {initialText !== undefined && (
+        <Button
+          className="ms-auto"
+          disabled={text === initialText}
+          onClick={() => replaceProgramText({ context, text }, workspace, initialText)}
+        >
+          Start over
+        </Button>
+      )}
+    </div>
+  )
+}
+
+/** Warns that the open program is not the user's own attempt at the challenge. Offers to switch or adopt it. */
+export function NotOwnAttemptNotice({ context, text }: EditingProps) {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  const { challenge } = context
+  if (!challenge || isOwnChallengeAttempt(context)) return null
+  const openOwn = () => void opener.workspace(() => openChallenge(challenge))
+  const adopt = () => {
+    overwriteWithBackup(createChallengeContext(challenge), workspace, text)
+    openOwn()
+  }
+  return (
+    <p className="flex shrink-0 flex-wrap items-center gap-x-3 bg-panel px-4 pt-1 text-14">
+      <span className="basis-full">
+        This is a separate copy. Editing it does not change your own program for this challenge.{' '}
+        {differsFromStoredChallenge(challenge) && (
+          <b>
+            This version of the challenge differs from the one that you opened before. Both buttons below switch to this
+            version.
+          </b>
+        )}
+      </span>
+      <Button variant="link" className="-ms-1" onClick={openOwn}>
+        Open my program
+      </Button>
+      <Button variant="link" onClick={adopt}>
+        Use as my program
+      </Button>
+    </p>
+  )
+}
+
+export function EditorPanels({ context, text }: EditingProps) {
+  const panel = useChallengeEditorUi((ui) => ui.panel)
+  const hasDrawer = useUiStore((ui) => ui.drawer !== null)
+  if (hasDrawer) return null
+  if (panel === 'reference') return <ApiReference onClose={() => showEditorPanel(null)} />
+  if (panel === 'submit') return <HandInPanel context={context} text={text} />
+  return panel === 'programs' && <ProgramsPanel context={context} text={text} />
+}

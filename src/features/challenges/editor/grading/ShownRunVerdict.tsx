@@ -1,0 +1,63 @@
+import { useEffect, useState } from 'react'
+import type { RunPlan } from '../../../../core/engine/plan.ts'
+import type { CodingChallenge } from '../../../../content/challenges/challenge.ts'
+import { humanizeIdsAndTimes } from '../../../../view-model/scene/text/event-sentences.ts'
+import type { GradedRun } from '../../../../runtime/program-tests/grade.ts'
+import { usePlayerState, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { runInWorker } from '../../../../ui/browser/workers.ts'
+import type { GradingState } from './useGrading.ts'
+
+/** Shows whether the displayed run passed. Skips the minimal failing run, which has its own report. */
+export function ShownRunVerdict({
+  challenge,
+  grading: { results, failure },
+}: {
+  challenge: CodingChallenge
+  grading: GradingState
+}) {
+  const { origin, player, sharedScript } = useWorkspace()
+  const { canUndo } = usePlayerState()
+  const { plan } = player.run()
+  const number = canUndo ? 0 : results.findIndex((result) => result?.scenario === origin) + 1
+  // A link can hold a counterexample that the test runs and the search of this page do not find.
+  const isFromLink = sharedScript !== undefined && sharedScript.length > 0
+  const userRun = useGradedRun(challenge, canUndo || isFromLink ? plan : undefined)
+  const graded = results[number - 1] ?? userRun
+  if (!graded || (!canUndo && origin === failure?.scenario)) return null
+  const why = (graded.violation ?? graded.verdicts.find(({ holds }) => holds === null))?.why
+  const label = number > 0 ? `Run ${number}:` : canUndo ? 'Result at the end of your run:' : 'The run from the link:'
+  return (
+    <p className="my-1 border-s-4 border-ink ps-2 leading-snug">
+      <strong>{label}</strong> {graded.holds === null && `Undecided. `}
+      {graded.holds || why === undefined ? 'All guarantees hold.' : humanizeIdsAndTimes(why, plan)}
+      {graded.violation && (
+        <button
+          type="button"
+          className="ms-2 underline underline-offset-4"
+          onClick={() => player.seek(graded.violation?.at ?? plan.endsAt)}
+        >
+          Go to the violation
+        </button>
+      )}
+    </p>
+  )
+}
+
+function useGradedRun(challenge: CodingChallenge, plan: RunPlan | undefined): GradedRun | undefined {
+  const [state, setState] = useState<{ readonly plan: RunPlan; readonly graded: GradedRun }>()
+  useEffect(() => {
+    if (!plan) return undefined
+    const abort = new AbortController()
+    runInWorker(
+      'challenge',
+      (grader) => grader.gradeChallengeScenario(challenge, { ...plan.scenario, script: plan.script }),
+      abort.signal,
+    ).then(
+      (graded) => setState({ plan, graded }),
+      // On failure show no verdict. The evidence panel still shows the standard checks.
+      () => undefined,
+    )
+    return () => abort.abort()
+  }, [challenge, plan])
+  return state?.plan === plan ? state?.graded : undefined
+}

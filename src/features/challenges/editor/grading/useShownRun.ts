@@ -1,0 +1,120 @@
+import { useEffect } from 'react'
+import { flushSync } from 'react-dom'
+import type { Micros } from '../../../../core/engine/protocol.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
+import type { Player } from '../../../../runtime/player/player.ts'
+import { useStableCallback } from '../../../../ui/hooks/useStableCallback.ts'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import type { Workspace } from '../../../../ui/state/workspace.ts'
+import { isLectureWorkspace, getLecturePosition, setLecturePosition } from '../../../../ui/state/lecture-position.ts'
+import { showOpenError } from '../../../share/link/link-checks.ts'
+import {
+  hasNoWorkloadOrScript,
+  isOwnChallengeAttempt,
+  getProgramText,
+  attachEditingContext,
+  type EditingContext,
+} from '../programs/editing-context.ts'
+import { getFirstActivityTime, openProgramScenario, createProgramWorkspace } from '../programs/workspace.ts'
+import { showPane } from '../ui-state.ts'
+import { hasProgramPassedSoFar, type GradingState, type Counterexample } from './useGrading.ts'
+import { isSameJsonValue } from '../../../../lib/json-equality.ts'
+
+/** Players whose run includes faults that the user added before the last change to the program. */
+const userEdited = new WeakSet<Player>()
+
+/** The players whose run the user has selected, or whose playhead the user has moved. */
+const inspected = new WeakSet<Player>()
+
+const isUserEdited = ({ player }: Workspace): boolean => userEdited.has(player) || player.getState().canUndo
+
+/** Returns true unless the displayed run is playing, came from a share link, or was explored or edited by the user. */
+function canAutoReplace(workspace: Workspace): boolean {
+  const isShared =
+    workspace.sharedScript !== undefined && !isLectureWorkspace(workspace) && !hasNoWorkloadOrScript(workspace.origin)
+  const isPlaying = workspace.player.getState().status === 'playing'
+  return !isShared && !isPlaying && !inspected.has(workspace.player) && !isUserEdited(workspace)
+}
+
+function markInspectedOnSeek({ player }: Workspace): () => void {
+  const { at } = player.getState()
+  return player.onFrame((now) => void (now !== at && inspected.add(player)))
+}
+
+/** Chooses which run of the student's program to display, such as the failing one. Adds no history entry. */
+export function useShownRun(
+  context: EditingContext,
+  grading: GradingState,
+  setWorkspace: (workspace: Workspace) => void,
+) {
+  const workspace = useWorkspace()
+  const { failure, results } = grading
+  const stage = useStableCallback((next: Workspace) => {
+    const position = getLecturePosition(workspace)
+    if (position) setLecturePosition(position, next)
+    useUiStore.setState(({ selection }) => ({
+      menu: null,
+      selection: selection?.kind === 'node' ? selection : null,
+    }))
+    // Every run of someone else's program stays marked as untrusted.
+    setWorkspace(
+      attachEditingContext(
+        {
+          ...next,
+          shareLinkHasCustomText: workspace.shareLinkHasCustomText === true && !isOwnChallengeAttempt(context),
+        },
+        context,
+      ),
+    )
+  })
+  const stageChosen = useStableCallback((chosen: Workspace) => {
+    inspected.add(chosen.player)
+    // The program may have changed while this run was loading.
+    if (getProgramText(chosen) === getProgramText(workspace)) stage(chosen)
+  })
+  const offerFailure = useStableCallback(({ scenario, run }: Counterexample) => {
+    if (!canAutoReplace(workspace)) return
+    const isSameScenario =
+      isSameJsonValue(scenario.script, workspace.origin.script) &&
+      isSameJsonValue(scenario.workload, workspace.origin.workload)
+    stage(
+      createProgramWorkspace(
+        scenario,
+        run,
+        isSameScenario ? Math.min(workspace.player.getState().at, run.plan.endsAt) : getFirstActivityTime(run),
+      ),
+    )
+  })
+  const stageIfAllowed = useStableCallback((next: Workspace) => {
+    // The bug search may have found a failure while this run was loading.
+    if (!hasProgramPassedSoFar(grading)) return
+    // Render synchronously, or a key pressed before the next render would act on the old run.
+    if (canAutoReplace(workspace) && getProgramText(next) === getProgramText(workspace)) flushSync(() => stage(next))
+  })
+  // Once the program passes, replace the shrunk failure with a full run, which shows more.
+  const offerPassingRun = useStableCallback((scenario: Scenario) => {
+    if (canAutoReplace(workspace)) openProgramScenario(scenario).then(stageIfAllowed, showOpenError)
+  })
+  const passingRun = hasProgramPassedSoFar(grading) ? results[0]?.scenario : undefined
+  useEffect(() => markInspectedOnSeek(workspace), [workspace])
+  useEffect(() => failure && offerFailure(failure), [failure, offerFailure])
+  useEffect(() => passingRun && offerPassingRun(passingRun), [passingRun, offerPassingRun])
+
+  return {
+    /** Displays `next`, which is the current scenario rerun with a newer version of the program. */
+    replay: (next: Workspace) => {
+      if (isUserEdited(workspace)) userEdited.add(next.player)
+      stage(next)
+    },
+    show: (scenario: Scenario, at?: Micros) => {
+      showPane('run')
+      inspected.add(workspace.player)
+      if (scenario === workspace.origin && !isUserEdited(workspace))
+        workspace.player.seek(at ?? getFirstActivityTime(workspace.player.run()))
+      else if (scenario === failure?.scenario)
+        stageChosen(createProgramWorkspace(scenario, failure.run, at ?? getFirstActivityTime(failure.run)))
+      else openProgramScenario(scenario, at).then(stageChosen, showOpenError)
+    },
+  }
+}

@@ -1,0 +1,144 @@
+import type { CodingChallenge } from '../../../../content/challenges/challenge.ts'
+import { parseScenario } from '../../../../core/engine/scenario/parser.ts'
+import { ignoreScenarioError } from '../../../../core/engine/scenario/errors.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
+import { isSameJsonValue } from '../../../../lib/json-equality.ts'
+import type { Player } from '../../../../runtime/player/player.ts'
+import { findChallengeForScenario, buildChallengeScenario } from '../../../../runtime/program-tests/base-scenario.ts'
+import type { Workspace } from '../../../../ui/state/workspace.ts'
+import { isLectureWorkspace } from '../../../../ui/state/lecture-position.ts'
+import { findPreviousProgram } from './previous-challenge.ts'
+import { challengeUrlParam } from '../url-param.ts'
+import {
+  createProgramKey,
+  storeProgram,
+  sortProgramsByRecency,
+  getStoredProgram,
+  useStoredPrograms,
+  type StoredProgram,
+} from './storage.ts'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+
+/** Identifies the program being edited and where it is saved. Persists when the run is replaced. */
+export interface EditingContext {
+  /** Key of the `StoredProgram`, which is created on the first keystroke. */
+  readonly key: string
+  readonly challenge: CodingChallenge | undefined
+  readonly initialText: string
+}
+
+export const getProgramText = ({ origin }: Workspace): string => origin.program?.text ?? ''
+
+/** Returns true for the user's own attempt at the challenge, as opposed to a copy or someone else's program. */
+export const isOwnChallengeAttempt = ({ key, challenge }: EditingContext): boolean => key === challenge?.id
+
+export const createChallengeContext = (challenge: CodingChallenge): EditingContext => ({
+  key: challenge.id,
+  challenge,
+  initialText: findPreviousProgram(challenge, useStoredPrograms.getState().programs)?.text ?? challenge.starter,
+})
+
+/** Returns the version of a custom challenge that is stored with the user's program for it. */
+export function getStoredCustomChallenge(key: string): CodingChallenge | undefined {
+  const scenario = getStoredProgram(key)?.scenario
+  const challenge = scenario ? ignoreScenarioError(() => findChallengeForScenario(parseScenario(scenario))) : undefined
+  return challenge?.id === key ? challenge : undefined
+}
+
+/** Returns true if another custom challenge with the same title is stored. It may have other checks. */
+export const differsFromStoredChallenge = (challenge: CodingChallenge): boolean =>
+  !isSameJsonValue(getStoredCustomChallenge(challenge.id) ?? challenge, challenge)
+
+/** Returns true if the scenario has no workload and no script, which is how lectures and links store a challenge. */
+export const hasNoWorkloadOrScript = ({ script, workload = [] }: Scenario): boolean =>
+  script.length + workload.length === 0
+
+const contexts = new WeakMap<Player, EditingContext>()
+
+export function attachEditingContext(workspace: Workspace, context: EditingContext): Workspace {
+  contexts.set(workspace.player, context)
+  return workspace
+}
+
+/** Returns which stored program and challenge a workspace edits. An unknown program gets a new storage key. */
+export function getEditingContext(workspace: Workspace): EditingContext {
+  const context = contexts.get(workspace.player) ?? inferContext(workspace)
+  contexts.set(workspace.player, context)
+  return context
+}
+
+/** Key of the program that was open before a page reload. Its stored text may be newer than the link's. */
+let keyAtReload = wasReloaded() ? challengeUrlParam.read() : null
+
+function wasReloaded(): boolean {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+  return navigation !== undefined && navigation.type !== 'navigate'
+}
+
+function inferContext(workspace: Workspace): EditingContext {
+  const [text, challenge] = [getProgramText(workspace), findChallengeForScenario(workspace.origin)]
+  // A link must not replace a stored custom challenge unless the user asks for it.
+  const canBeOwn = challenge !== undefined && !differsFromStoredChallenge(challenge)
+  const matchesScenario = ({ key, scenario }: StoredProgram) =>
+    key === challenge?.id ? canBeOwn : (scenario as { id?: unknown } | null | undefined)?.id === workspace.origin.id
+  const candidates = sortProgramsByRecency(useStoredPrograms.getState().programs).filter(matchesScenario)
+  const stored = candidates.find(({ key }) => key === keyAtReload) ?? candidates.find(({ played }) => played === text)
+  keyAtReload = null
+  if (stored)
+    return challenge?.id === stored.key
+      ? createChallengeContext(challenge)
+      : { key: stored.key, challenge, initialText: text }
+  if (!canBeOwn) return { key: createProgramKey(), challenge, initialText: text }
+  const own = createChallengeContext(challenge)
+  // In a lecture, and in the link to a custom challenge, the starter program opens the user's own attempt.
+  const isAssignment = isLectureWorkspace(workspace) || (challenge.isCustom && hasNoWorkloadOrScript(workspace.origin))
+  const isOwn = (text === own.initialText && !getStoredProgram(own.key)) || (text === challenge.starter && isAssignment)
+  return isOwn ? own : { key: createProgramKey(), challenge, initialText: text }
+}
+
+export function updateStoredProgram(
+  context: EditingContext,
+  workspace: Workspace,
+  change: Partial<StoredProgram>,
+): void {
+  const { origin, shareLinkHasCustomText = false } = workspace
+  storeProgram({
+    key: context.key,
+    text: context.initialText,
+    played: getProgramText(workspace),
+    ...getStoredProgram(context.key),
+    title: context.challenge?.title ?? origin.title,
+    ...(context.challenge?.isCustom && { scenario: buildChallengeScenario(context.challenge, '') }),
+    ...(!isOwnChallengeAttempt(context) && { scenario: origin, shareLinkHasCustomText }),
+    ...change,
+  })
+}
+
+/** Replaces the program's text, and saves the old text as a separate program unless a copy exists. */
+export function overwriteWithBackup(context: EditingContext, workspace: Workspace, text: string): void {
+  const stored = getStoredProgram(context.key)
+  const others = [...useStoredPrograms.getState().programs.values()].filter(({ key }) => key !== context.key)
+  const known = [text, context.challenge?.starter, ...others.map((other) => other.text)]
+  if (stored && !known.includes(stored.text)) {
+    const { title } = stored
+    const scenario =
+      stored.scenario ??
+      (context.challenge ? buildChallengeScenario(context.challenge, stored.played) : workspace.origin)
+    storeProgram({ ...stored, key: createProgramKey(), title: `${title} (earlier version)`, scenario })
+  }
+  updateStoredProgram(context, workspace, { text })
+}
+
+export interface EditingProps {
+  readonly context: EditingContext
+  readonly text: string
+}
+
+/** Replaces the program's text and shows a toast with Undo. */
+export function replaceProgramText({ context, text }: EditingProps, workspace: Workspace, newText: string): void {
+  overwriteWithBackup(context, workspace, newText)
+  useUiStore.getState().showToast({
+    text: 'The program was replaced. Your previous version is under “Programs and files”.',
+    undo: () => updateStoredProgram(context, workspace, { text }),
+  })
+}

@@ -1,0 +1,213 @@
+import { untrustedInputLimits } from '../../../../core/engine/scenario/input-limits.ts'
+import { msToMicros, type Micros, type Protocol } from '../../../../core/engine/protocol.ts'
+import { ScenarioError, formatValueForError } from '../../../../core/engine/scenario/errors.ts'
+import { ProgramLoadError, toProgramFields } from '../../../../core/engine/program/user-program.ts'
+import { parseScenario } from '../../../../core/engine/scenario/parser.ts'
+import type { Scenario } from '../../../../core/engine/scenario/schema.ts'
+import { omit } from '../../../../lib/omit.ts'
+import { codingChallenges } from '../../../../content/challenges/registry.ts'
+import type { CodingChallenge } from '../../../../content/challenges/challenge.ts'
+import { loadProtocolFor } from '../../../../content/protocol-registry.ts'
+import { createPlayer } from '../../../../runtime/player/player.ts'
+import type { Run } from '../../../../runtime/run.ts'
+import { findChallengeForScenario, buildChallengeScenario } from '../../../../runtime/program-tests/base-scenario.ts'
+import { getChallengeRequestTypes } from '../../../../runtime/program-tests/custom-challenge.ts'
+import { runLongTask } from '../../../../ui/state/scheduling/long-task.ts'
+import { createTimeSlicedRun, runTimeSliced } from '../../../../ui/state/scheduling/time-slicing.ts'
+import type { Workspace } from '../../../../ui/state/workspace.ts'
+import { createUserWorkspace } from '../../../../ui/state/user-workspace.ts'
+import { runInWorker } from '../../../../ui/browser/workers.ts'
+import {
+  createChallengeContext,
+  attachEditingContext,
+  getStoredCustomChallenge,
+  hasNoWorkloadOrScript,
+  updateStoredProgram,
+} from './editing-context.ts'
+import { createProgramKey, getStoredProgram, type StoredProgram } from './storage.ts'
+
+/** Opens programs as workspaces. These functions throw `ScenarioError` if a program or scenario cannot run. */
+
+/** Simulates a program's scenario and seeks to `at`, by default just before its first message or fault. */
+export async function openProgramScenario(scenario: Scenario, at?: Micros, signal?: AbortSignal): Promise<Workspace> {
+  const protocol = await loadProtocolFor(scenario)
+  assertProgramHandlesOps(scenario, protocol)
+  const workspace = await (signal
+    ? simulateInBackground(scenario, protocol, signal)
+    : createUserWorkspace(scenario, protocol))
+  workspace.player.seek(at ?? getFirstActivityTime(workspace.player.run()))
+  return workspace
+}
+
+const LEAD_MS = 5
+
+/** Returns a time just before the first message or intervention. This skips up to 30 s of idle playback. */
+export function getFirstActivityTime({ timeline }: Run): Micros {
+  const first = timeline.trace.find(({ kind }) => kind === 'send' || kind === 'script')
+  return Math.max(0, (first?.at ?? 0) - msToMicros(LEAD_MS))
+}
+
+/** Simulates a scenario without showing progress or cancelling other loads, for use while the user types. */
+async function simulateInBackground(scenario: Scenario, protocol: Protocol, signal: AbortSignal): Promise<Workspace> {
+  const run = createTimeSlicedRun(scenario, protocol)
+  await runTimeSliced(() => {
+    signal.throwIfAborted()
+    return !run.timeline.advanceStep()
+  })
+  return createProgramWorkspace(scenario, run, 0)
+}
+
+export const createProgramWorkspace = (origin: Scenario, run: Run, at: Micros): Workspace => ({
+  origin,
+  isPreset: false,
+  protocol: run.plan.protocol,
+  player: createPlayer({ run, at }),
+})
+
+/** Returns the operations that clients request in this scenario or in other runs of its challenge. */
+function getRequestedOps(scenario: Scenario): readonly string[] {
+  const { workload = [], script } = scenario
+  const ops = [...workload, ...script].flatMap((entry) => ('op' in entry ? entry.op : []))
+  const { requests = 'nothing' } = findChallengeForScenario(scenario) ?? {}
+  return [...ops, ...getChallengeRequestTypes(requests)]
+}
+
+export function assertProgramHandlesOps(scenario: Scenario, { source }: Protocol): void {
+  const op = source && getRequestedOps(scenario).find((name) => source.handlers[`serve ${name}`] === undefined)
+  if (!source || op === undefined) return
+  throw new ProgramLoadError({
+    line: source.text.trimEnd().split('\n').length,
+    text: `no handler for '${op}' requests. Add serve('${op}', (request) => …)`,
+  })
+}
+
+/** Replaces a scenario's program. Drops stops, lessons and expectations, which described the old program. */
+const withScenarioProgram = (scenario: Scenario, text: string): Scenario => ({
+  ...omit(scenario, 'stops', 'beats', 'lesson', 'variants', 'card', 'model'),
+  ...toProgramFields(text),
+  title: findChallengeForScenario(scenario)?.title ?? scenario.title,
+  question:
+    findChallengeForScenario(scenario)?.intro.replaceAll('`', '') ?? 'How does the program behave in this scenario?',
+  expect: [],
+})
+
+/** Reruns the shown run, including user edits, with another program, and keeps the playhead. */
+export async function replayWithProgram({ player }: Workspace, text: string, signal: AbortSignal): Promise<Workspace> {
+  if (text.length > untrustedInputLimits.programChars) {
+    const line = text.slice(0, untrustedInputLimits.programChars).split('\n').length
+    throw new ProgramLoadError({
+      line,
+      text: `the program exceeds the limit of ${untrustedInputLimits.programChars} characters`,
+    })
+  }
+  const { plan } = player.run()
+  const scenario = withScenarioProgram({ ...plan.scenario, script: plan.script }, text)
+  const challenge = findChallengeForScenario(scenario)
+  if (challenge && hasNoWorkloadOrScript(scenario)) return openFirstRun(challenge, text, signal)
+  try {
+    const workspace = await openProgramScenario(scenario, player.getState().at, signal)
+    if (player.getState().status === 'playing') workspace.player.play()
+    return workspace
+  } catch (error) {
+    // The script may name a timer or message type that the program no longer has.
+    if (!challenge || !(error instanceof ScenarioError) || error instanceof ProgramLoadError) throw error
+    return openFirstRun(challenge, text, signal)
+  }
+}
+
+async function openFirstRun(challenge: CodingChallenge, text: string, signal?: AbortSignal): Promise<Workspace> {
+  // Ignore failures here: the grading panel reports them.
+  const grade = (abortSignal: AbortSignal) =>
+    runInWorker('challenge', (grader) => grader.gradeRun(challenge, text, 1), abortSignal).catch(() => undefined)
+  const graded = await (signal ? grade(signal) : runLongTask(`Opening “${challenge.title}”…`, grade))
+  return openProgramScenario(graded?.scenario ?? buildChallengeScenario(challenge, text), undefined, signal)
+}
+
+/** Opens a challenge with the last version of the user's program that could run. */
+export async function openChallenge(challenge: CodingChallenge): Promise<Workspace> {
+  const context = createChallengeContext(challenge)
+  const stored = getStoredProgram(context.key)
+  // A new version of a custom challenge replaces the old starter, unless the user has edited it.
+  const isUnedited = stored !== undefined && stored.text === getStoredCustomChallenge(context.key)?.starter
+  const played = stored && !isUnedited ? stored.played : context.initialText
+  const workspace = await openFirstRun(challenge, played).catch((error: unknown) => {
+    if (!(error instanceof ScenarioError)) throw error
+    return openFirstRun(challenge, challenge.starter)
+  })
+  if (challenge.isCustom) {
+    updateStoredProgram(context, workspace, isUnedited ? { text: played, played } : {})
+    // The challenge has no page of its own, so its URL always needs a link.
+    return attachEditingContext(workspace, context)
+  }
+  const pristine = { run: workspace.player.run(), at: workspace.player.getState().at }
+  return attachEditingContext({ ...workspace, pristine }, context)
+}
+
+async function openStoredProgram({
+  key,
+  scenario: storedScenario,
+  played: initialText,
+  shareLinkHasCustomText = false,
+}: StoredProgram): Promise<Workspace> {
+  const scenario = withScenarioProgram(parseScenario(storedScenario), initialText)
+  const challenge = findChallengeForScenario(scenario)
+  const workspace = await (challenge && hasNoWorkloadOrScript(scenario)
+    ? openFirstRun(challenge, initialText)
+    : openProgramScenario(scenario))
+  return attachEditingContext({ ...workspace, shareLinkHasCustomText }, { key, challenge, initialText })
+}
+
+/** Opens a scenario's program under a new storage key. */
+export const openAsNewProgram = async (scenario: Scenario): Promise<Workspace> =>
+  attachEditingContext(await openProgramScenario(scenario), {
+    key: createProgramKey(),
+    challenge: findChallengeForScenario(scenario),
+    initialText: scenario.program?.text ?? '',
+  })
+
+/** Opens a challenge by id or path, or a stored program by key. The target `new` opens a blank program. */
+export function openProgram(target: string): Promise<Workspace> {
+  if (target === 'new') return openAsNewProgram(createBlankProgramScenario())
+  const challenge =
+    codingChallenges.find(({ id, path }) => id === target || path === target) ?? getStoredCustomChallenge(target)
+  if (challenge) return openChallenge(challenge)
+  const stored = getStoredProgram(target)
+  if (stored) return openStoredProgram(stored)
+  throw new ScenarioError('workshop', formatValueForError(target), 'a challenge, or a program saved in this browser')
+}
+
+const BLANK_PROGRAM = `// Every server runs this program. See the API reference
+// for the functions that you can call.
+state = {}
+disk = {}
+
+serve('write', (request) => {
+  reply(request)
+})
+
+serve('read', (request) => {
+  reply(request, null)
+})
+`
+
+/** Returns a starter scenario: three servers that store nothing yet, one write and one read. */
+export const createBlankProgramScenario = (): Scenario => ({
+  v: 1,
+  id: 'own',
+  title: 'Your own protocol',
+  chapter: 'Challenges',
+  question: 'How does the program behave in this scenario?',
+  sources: [],
+  ...toProgramFields(BLANK_PROGRAM),
+  nodes: 3,
+  clients: 2,
+  network: { delayMs: [10, 20], clientDelayMs: [4, 8] },
+  seed: 1,
+  endMs: 3000,
+  workload: [
+    { atMs: 50, client: 'c1', op: 'write', key: 'x', value: 1 },
+    { atMs: 300, client: 'c2', op: 'read', key: 'x' },
+  ],
+  script: [],
+  expect: [],
+})

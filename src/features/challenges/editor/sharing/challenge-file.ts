@@ -1,0 +1,29 @@
+import type { CodingChallenge } from '../../../../content/challenges/challenge.ts'
+import { loadProtocolFor } from '../../../../content/protocol-registry.ts'
+import { ScenarioError } from '../../../../core/engine/scenario/errors.ts'
+import { ProgramLoadError } from '../../../../core/engine/program/user-program.ts'
+import { HistoryParseError } from '../../../../core/history/parse-error.ts'
+import { buildChallengeScenario } from '../../../../runtime/program-tests/base-scenario.ts'
+import { parseChallengeFile } from '../../../../runtime/program-tests/challenge-file.ts'
+import type { Workspace } from '../../../../ui/state/workspace.ts'
+import { FileOpenError } from '../../../share/saved-work/file-open-error.ts'
+import { assertProgramHandlesOps, openChallenge } from '../programs/workspace.ts'
+
+/** Parses a challenge file and checks that its starter can run. Throws `FileOpenError`. */
+export async function readChallengeFile(content: string, file: string): Promise<CodingChallenge> {
+  try {
+    const challenge = parseChallengeFile(content, file)
+    const scenario = buildChallengeScenario(challenge, challenge.starter)
+    assertProgramHandlesOps(scenario, await loadProtocolFor(scenario))
+    return challenge
+  } catch (error) {
+    if (error instanceof ProgramLoadError)
+      throw new FileOpenError(`${file}, line ${error.line} of the starter: ${error.text}.`)
+    throw error instanceof ScenarioError || error instanceof HistoryParseError
+      ? new FileOpenError(error.message)
+      : error
+  }
+}
+
+export const openChallengeFile = async (content: string, file: string): Promise<Workspace> =>
+  openChallenge(await readChallengeFile(content, file))

@@ -1,0 +1,45 @@
+import {
+  findNearestScenarioId,
+  getScenarioPath,
+  loadScenario,
+  recordingIds,
+  scenarioIds,
+} from '../../../content/scenario-registry.ts'
+import { navigate } from '../../../ui/state/navigation.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import {
+  loadScenarioPrefetchProtocol,
+  openDefaultScenario,
+  openPresetScenario,
+  type Workspace,
+} from '../../../ui/state/workspace.ts'
+
+/**
+ * Opens the scenario and variant named in the URL, ignoring case. For an unknown id, shows a notice (with the closest
+ * scenario id, if any) and falls back to the default scenario or the base variant.
+ */
+export async function openScenarioFromUrl(idOrSlug: string, variant?: string): Promise<Workspace> {
+  const id = scenarioIds.find((known) => getScenarioPath(known) === `/scenarios/${idOrSlug}/`) ?? idOrSlug
+  if ([...scenarioIds, ...recordingIds].every((knownId) => knownId.toLowerCase() !== id.toLowerCase())) {
+    const nearestId = findNearestScenarioId(id)
+    if (nearestId === undefined) showNotice(`There is no scenario “${id}”. The Course page lists all scenarios.`)
+    else
+      showNotice(
+        `There is no scenario “${id}”. The closest match is ${nearestId}, “${(await loadScenario(nearestId)).title}”.`,
+        getScenarioPath(nearestId),
+      )
+    return openDefaultScenario()
+  }
+  const { title, variants = [] } = await loadScenarioPrefetchProtocol(id)
+  const variantIds = variants.map((candidate) => candidate.id)
+  const found = variantIds.find((variantId) => variantId.toLowerCase() === variant?.toLowerCase())
+  if (variant !== undefined && found === undefined) {
+    showNotice(`“${title}” has no variant “${variant}”. Its variants are: ${variantIds.join(', ') || '–'}.`)
+  }
+  return openPresetScenario(id, found)
+}
+
+function showNotice(text: string, suggestedPage?: string): void {
+  const actions = suggestedPage ? [{ label: 'Open it', onClick: () => navigate(suggestedPage) }] : []
+  useUiStore.getState().setNotice({ text, actions })
+}

@@ -1,0 +1,44 @@
+import { algorithmAliases } from '../../../../content/algorithm-aliases.ts'
+
+/**
+ * Search aliases: textbook names for a page's subject, by scenario id or page path. They rank as high as its title.
+ * An algorithm's aliases are in its sandbox file.
+ * Names of things that the site does not show belong in `unsupportedAlgorithms` or in a course topic's `keywords`.
+ */
+export const pageSearchAliases: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(algorithmAliases.map(([slug, names]) => [`/algorithms/${slug}/`, names.join(', ')])),
+  '/practice/worksheet/': 'solver, calculator, homework, exam figure, TikZ, LaTeX',
+  '/practice/worksheet/#space-time':
+    'Lamport clocks, vector clocks, happens-before, happened-before, concurrent events, consistent cuts',
+  '/practice/worksheet/#history': 'linearizable, sequentially consistent, causally consistent',
+  '/practice/worksheet/#schedule': 'conflict-serializable, view-serializable, precedence graph, two-phase locking, 2PL',
+  '/practice/worksheet/#raft': 'election restriction',
+  '/practice/worksheet/#quorum': 'quorum intersection',
+  '/recordings/': 'Maelstrom, Gossip Glomers, etcd',
+  B2: 'idempotence, exactly once, at least once, at most once',
+  C3: 'phi accrual detector (in Setup)',
+  D2: 'hybrid logical clocks, HLC',
+  F5: 'CheckQuorum',
+  G1: 'flooding',
+  G3: 'ABD, Attiya–Bar-Noy–Dolev, atomic register',
+  G4: 'hinted handoff',
+  H1: 'Brewer’s theorem',
+  I2: 'read skew, MVCC, multiversion concurrency control, multi-version concurrency control',
+  I5: 'serializable snapshot isolation, SSI, MVCC',
+  I8: 'deadlock, distributed deadlock',
+  J4: 'SMR, replicated state machine',
+  '/challenges/': 'exercises, labs, programming assignments',
+  '/challenges/quorum-register/': 'ABD, Attiya–Bar-Noy–Dolev, atomic register',
+  '/challenges/leader-election/': 'Raft',
+  '/challenges/log-replication/': 'Raft',
+  '/challenges/election-restriction/': 'Raft',
+  '/challenges/crash-recovery/': 'Raft',
+  '/challenges/exactly-once/': 'Raft',
+  '/practice/': 'exam questions, quiz, revision, spaced repetition',
+  '/practice/sheets/': 'question bank, answer key, homework',
+  '/course/': 'book, chapters, scenarios',
+  '/teach/': 'lectures, syllabus',
+  '/teach/grading/': 'grading, gradebook, marking, LMS, autograder',
+  '/check/': 'history checker',
+  '/editor/': 'sandbox, scenario editor, setup, topology, JSON',
+}

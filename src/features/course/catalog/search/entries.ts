@@ -1,0 +1,175 @@
+import { algorithmCatalog } from '../../../../content/algorithms.ts'
+import { scenarioCards, type ScenarioCard } from '../../../../content/scenario-cards.ts'
+import { getScenarioPath } from '../../../../content/scenario-registry.ts'
+import type { WorksheetKindId } from '../../../../practice/cases/kind-ids.ts'
+import { getChapterPath, getEssayPath } from '../../../../ui/browser/page-url.ts'
+import { getChapterHeadings } from '../../../../view-model/essay/book/headings.ts'
+import { getFaultDisplayNames } from '../../../../view-model/narration/fault-names.ts'
+import { getGlossarySynonyms } from '../../lesson/glossary/terms.ts'
+import { courseChapters, getAlgorithmPath, getSitePages, type CourseChapter, type SitePage } from '../site-pages.ts'
+import { courseTopics } from '../course-topics.ts'
+import { pageSearchAliases } from './aliases.ts'
+
+/** Something that the search can find: a page, a section of an essay or a tool in the simulator. */
+export interface SiteSearchEntry extends SitePage {
+  /** A scenario's id. For other pages, the path. */
+  readonly id: string
+  readonly subtitle?: string
+  /** Other names, which rank like the title. */
+  readonly aliases: readonly string[]
+  /** The concepts and faults that appear on the page. */
+  readonly terms?: readonly string[]
+  /** Further searchable text, by index field. */
+  readonly text?: Readonly<Record<string, string>>
+}
+
+/** Returns extra search phrases for `topic`, including related subjects without a scenario: "gRPC" for `rpc`. */
+export const getTopicKeywords = (topic: string): readonly string[] =>
+  Object.entries(courseTopics).flatMap(([id, { title, keywords, closestTopic }]) => [
+    ...(closestTopic === topic ? [title] : []),
+    ...(keywords !== undefined && (closestTopic ?? id) === topic
+      ? keywords.split(', ').flatMap(getGlossarySynonyms)
+      : []),
+  ])
+
+function describeScenario(card: ScenarioCard): Partial<SiteSearchEntry> {
+  const { id, subtitle = '', terms = [], topics = [], actionKinds } = card
+  const [mainTopic = '', ...otherTopics] = topics
+  return {
+    id,
+    subtitle,
+    terms: [...terms, ...getFaultDisplayNames(actionKinds)],
+    text: {
+      synonyms: [id, ...terms.flatMap(getGlossarySynonyms), ...actionKinds].join(' '),
+      context: `${card.chapter} ${card.protocol}`,
+      topics: topics
+        .flatMap((topic) => courseTopics[topic] ?? [])
+        .flatMap(({ title, courses }) => [title, ...courses])
+        .join(' '),
+      details: [card.textbook ?? '', card.principle ?? '', ...card.variants.map(({ title }) => title)]
+        .concat(card.sources)
+        .join(' '),
+      nearest: getTopicKeywords(mainTopic).join(' '),
+      near: otherTopics.flatMap(getTopicKeywords).join(' '),
+    },
+  }
+}
+
+const formatChapterTitle = ({ number, title }: CourseChapter) => `Chapter ${number}: ${title}`
+
+function getPageEntries(): readonly SiteSearchEntry[] {
+  const extras = new Map<string, Partial<SiteSearchEntry>>([
+    ...[...scenarioCards.values()].map((card) => [getScenarioPath(card.id), describeScenario(card)] as const),
+    ...algorithmCatalog.map((item) => [getAlgorithmPath(item), { terms: item.keywords.split(', ') }] as const),
+    ...courseChapters.map((item) => [getChapterPath(item), { title: formatChapterTitle(item) }] as const),
+  ])
+  return getSitePages()
+    .filter(({ path }) => path !== '/search/')
+    .map((page) => {
+      const extra = extras.get(page.path)
+      const id = extra?.id ?? page.path
+      // A challenge's path names its subject.
+      const text = page.kind === 'challenge' ? { synonyms: page.path } : {}
+      return Object.assign({ id, text, aliases: pageSearchAliases[id]?.split(', ') ?? [] }, page, extra)
+    })
+}
+
+const getEssaySectionEntries = (): readonly SiteSearchEntry[] =>
+  courseChapters.flatMap((chapter) =>
+    getChapterHeadings(chapter).map((title) => {
+      // A text fragment makes the browser scroll to the heading. Its syntax reserves the hyphen.
+      const path = `${getEssayPath(chapter)}#:~:text=${encodeURIComponent(title).replaceAll('-', '%2D')}`
+      const description = formatChapterTitle(chapter)
+      return { kind: 'essay', id: path, path, title, description, aliases: [] }
+    }),
+  )
+
+const simulatorTools = [
+  [
+    'Many runs',
+    'Repeats a scenario with many random seeds or settings. In the simulator, choose Tools → Many runs.',
+    'parameter sweep, batch, Monte Carlo',
+  ],
+  [
+    'Find a failure',
+    'Searches for faults that violate a guarantee. In the simulator, open the Setup tab.',
+    'counterexample, fuzzing, fault search',
+  ],
+  [
+    'Live voting',
+    'Students answer questions on their phones. In the simulator, choose Tools → Live voting (if this site supports it).',
+    'poll, classroom, clicker, quiz',
+  ],
+  ['Server logs', 'Shows the log lines of each server. In the simulator, choose Tools → Show server logs.', 'log view'],
+  [
+    'Space-time diagram',
+    'Shows the messages between nodes over time. It is a view of the simulator’s timeline.',
+    'sequence diagram, timeline',
+  ],
+  [
+    'Present',
+    'Shows a run on a projector. In the simulator, choose Present (on a small screen, under Tools).',
+    'presentation, projector',
+  ],
+  [
+    'Share',
+    'Creates a link to a run. In the simulator, choose Share (on a small screen, under Tools).',
+    'export, embed, QR code',
+  ],
+  ['Saved work', 'Saves your work as a file, or opens one. In the simulator, choose Tools → Saved work.', 'autosave'],
+  [
+    'Help and settings',
+    'Lists the keyboard shortcuts and settings. In the simulator, choose Tools → Help and settings.',
+    'keyboard shortcuts',
+  ],
+] as const
+
+const worksheetKinds: Readonly<Record<WorksheetKindId, readonly [title: string, description: string]>> = {
+  'space-time': [
+    'Space-time diagram',
+    'Enter events and messages. Get Lamport and vector timestamps, concurrent events and consistent cuts.',
+  ],
+  history: [
+    'Client history',
+    'Enter reads and writes. Check linearizability and sequential, causal and PRAM consistency.',
+  ],
+  schedule: [
+    'Transaction schedule',
+    'Enter a schedule. Get its precedence graph, and check conflict serializability and recoverability.',
+  ],
+  raft: ['Raft logs', 'Enter the servers’ logs. See which servers can be elected and which entries are safe.'],
+  paxos: ['Paxos acceptors', 'Enter the acceptors’ states and the requests. See which value is proposed and chosen.'],
+  chord: ['Chord ring', 'Enter the nodes and keys. Get the finger tables and the lookup paths.'],
+  quorum: ['Quorums', 'Enter N, R and W. See whether the quorums overlap and how many failures they tolerate.'],
+  'clock-sync': [
+    'Clock synchronization',
+    'Enter timestamps. Get the delay and offset for NTP or Cristian’s algorithm, or the Berkeley average.',
+  ],
+}
+
+const getWorksheetEntries = (): readonly SiteSearchEntry[] =>
+  Object.entries(worksheetKinds).map(([id, [title, description]]) => {
+    const path = `/practice/worksheet/#${id}`
+    return {
+      kind: 'tool',
+      id: path,
+      path,
+      title: `Worksheet: ${title}`,
+      description,
+      aliases: pageSearchAliases[path]?.split(', ') ?? [],
+    }
+  })
+
+export const getSiteSearchEntries = (): readonly SiteSearchEntry[] => [
+  ...getPageEntries(),
+  ...getEssaySectionEntries(),
+  ...getWorksheetEntries(),
+  ...simulatorTools.map(([title, description, aliases], index): SiteSearchEntry => ({
+    kind: 'tool',
+    id: `tool ${index}`,
+    path: '/simulator/',
+    title,
+    description,
+    aliases: aliases.split(', '),
+  })),
+]

@@ -1,0 +1,123 @@
+import { algorithmCatalog, type AlgorithmCatalogEntry } from '../../../content/algorithms.ts'
+import { codingChallenges } from '../../../content/challenges/registry.ts'
+import { scenarioCards } from '../../../content/scenario-cards.ts'
+import { getScenarioPath } from '../../../content/scenario-registry.ts'
+import { getQuestionTypePath, questionCatalog } from '../../../practice/questions/catalog.ts'
+import { getChapterPath, getEssayPath } from '../../../ui/browser/page-url.ts'
+import { chapterSummaries } from '../../../view-model/essay/book/summaries.ts'
+import { curriculumChapters } from '../lesson/curriculum.ts'
+import { recordingCatalog } from '../../../content/recording-catalog.ts'
+
+/** A page of the site, as the search lists it and the build prerenders it. */
+export interface SitePage {
+  readonly kind: 'section' | 'tool' | 'chapter' | 'essay' | 'algorithm' | 'scenario' | 'challenge' | 'question'
+  readonly path: string
+  readonly title: string
+  readonly description: string
+  /** The id of the scenario whose thumbnail illustrates the page. */
+  readonly picture?: string | undefined
+}
+
+export const getAlgorithmPath = ({ slug }: Pick<AlgorithmCatalogEntry, 'slug'>): string => `/algorithms/${slug}/`
+
+/** The course's chapters in teaching order, each with its title, essay details and scenarios. */
+export const courseChapters = chapterSummaries.map((cover) => ({
+  ...cover,
+  cards: curriculumChapters.find(({ title }) => parseInt(title, 10) === cover.number)?.cards ?? [],
+}))
+export type CourseChapter = (typeof courseChapters)[number]
+
+const fixedPages = {
+  course: [
+    'section',
+    'Course',
+    'Sixteen chapters on distributed systems, with simulations in which you can inject faults.',
+  ],
+  algorithms: [
+    'section',
+    'Algorithms',
+    'Choose an algorithm and watch it run. Then drop a message, crash a server or partition the network.',
+  ],
+  challenges: [
+    'section',
+    'Challenges',
+    'Write distributed algorithms in JavaScript. The tests crash your servers and drop their messages.',
+  ],
+  practice: [
+    'section',
+    'Practice',
+    'Answer generated exam questions, or enter your own case and get the answers with their reasons.',
+  ],
+  'practice/worksheet': [
+    'tool',
+    'Worksheet',
+    'Type or draw a case from your course, and get every answer with its reason.',
+  ],
+  'practice/sheets': [
+    'tool',
+    'Assignments and exam sheets',
+    'Give each student their own questions, online or on paper, or export a question bank to Moodle.',
+  ],
+  'practice/assignment': ['tool', 'Practice assignment', 'Answer your own questions and hand them in.'],
+  teach: ['section', 'Teach', 'Prepare a lecture from scenarios, present it, and share it as a link.'],
+  'teach/grading': [
+    'tool',
+    'Grade submissions',
+    'Grade a class’s files from Moodle or Canvas, and get a table to import.',
+  ],
+  search: ['section', 'Search', 'Find an algorithm, scenario, chapter, challenge or tool.'],
+  simulator: ['tool', 'Simulator', 'Inject faults into a simulated cluster and see which guarantees still hold.'],
+  check: ['tool', 'Linearizability checker', 'Paste a history of operations and find out whether it is linearizable.'],
+  recordings: [
+    'tool',
+    'Recordings of real programs',
+    'Watch a real etcd cluster, or record your own Maelstrom program and inspect its run here.',
+  ],
+  validation: ['tool', 'Validation against papers', 'Compare the simulator’s results with published results.'],
+  accessibility: [
+    'tool',
+    'Accessibility statement',
+    'The standard that Faultline aims at, what was tested and what was not.',
+  ],
+  editor: [
+    'tool',
+    'Build your own cluster',
+    'Choose a protocol, the servers, the network and the requests in a sandbox’s Setup tab.',
+  ],
+} as const
+
+/** Returns the section or tool at `/<name>/`. */
+export function getTopLevelPage(name: keyof typeof fixedPages): SitePage {
+  const [kind, title, description] = fixedPages[name]
+  return { kind, path: `/${name}/`, title, description }
+}
+
+const createPage = (kind: SitePage['kind'], path: string, title: string, text: string, picture?: string): SitePage => ({
+  kind,
+  path,
+  title,
+  description: text.replaceAll('`', ''),
+  picture,
+})
+
+/** Returns every page except the home page. */
+export const getSitePages = (): readonly SitePage[] => [
+  ...(Object.keys(fixedPages) as (keyof typeof fixedPages)[]).map(getTopLevelPage),
+  ...algorithmCatalog.map((item) =>
+    createPage('algorithm', getAlgorithmPath(item), item.name, item.summary, item.scenarios[0]),
+  ),
+  ...courseChapters.flatMap((item) => [
+    createPage('chapter', getChapterPath(item), item.title, item.question, item.cards[0]?.id),
+    createPage('essay', getEssayPath(item), `${item.title}: chapter text`, item.question, item.cards[0]?.id),
+  ]),
+  ...[...scenarioCards.values()].map(({ id, title, question }) =>
+    createPage('scenario', getScenarioPath(id), title, question, id),
+  ),
+  ...recordingCatalog.map(({ id, title, question }) => createPage('scenario', getScenarioPath(id), title, question)),
+  ...codingChallenges.map(({ path, number, title, intro }) =>
+    createPage('challenge', path, `Challenge ${number}: ${title}`, intro),
+  ),
+  ...questionCatalog.map(({ id, title, summary, scenario }) =>
+    createPage('question', getQuestionTypePath(id), `Practice: ${title}`, summary, scenario),
+  ),
+]

@@ -1,0 +1,77 @@
+import { Suspense, createContext, memo, use, useLayoutEffect, type CSSProperties } from 'react'
+import { Icon } from '../../../../ui/components/Icon.tsx'
+import { readInlinedAsset } from '../../../../ui/browser/inlined-asset.ts'
+import { markPagePartLoading } from '../../../../ui/browser/page-ready-marker.ts'
+import { useLearnerProgress } from '../../lesson/progress.ts'
+import { hasFinishedScenario } from '../scenario-completion.ts'
+import { thumbnailSize, type ThumbnailMarkup } from './thumbnail-size.ts'
+import './thumbnails.css'
+
+/** A scenario's framed thumbnail, with a check mark once the scenario is done. */
+export function ScenarioThumbnail({ id, className = '' }: { id: string; className?: string }) {
+  const done = useLearnerProgress(({ scenarios }) => hasFinishedScenario(id, scenarios[id]))
+  return (
+    <span className={`relative block aspect-[20/11] overflow-hidden rounded-card border border-line ${className}`}>
+      <Suspense fallback={<Loading />}>
+        <LoadedThumbnail id={id} />
+      </Suspense>
+      {done && (
+        <span className="absolute end-[4%] top-[6%] rounded-pill bg-committed p-0.5 text-bg">
+          <Icon name="check" size={16} />
+          <span className="sr-only">Done</span>
+        </span>
+      )}
+    </span>
+  )
+}
+
+/** A placeholder that keeps the prerendered HTML on screen until the thumbnails have loaded. */
+function Loading() {
+  useLayoutEffect(markPagePartLoading, [])
+  return null
+}
+
+export type ThumbnailsById = Readonly<Record<string, ThumbnailMarkup>>
+
+/** Provides the thumbnails at build time. */
+export const ThumbnailsContext = createContext<ThumbnailsById | undefined>(undefined)
+
+/** Loads the thumbnails from the single-file build's inlined assets, or else from `pictures.json`. */
+async function loadThumbnails(): Promise<ThumbnailsById> {
+  try {
+    const inlined = await readInlinedAsset<ThumbnailsById>('pictures')
+    if (inlined) return inlined
+    const response = await fetch('./pictures.json')
+    return response.ok ? ((await response.json()) as ThumbnailsById) : {}
+  } catch {
+    return {}
+  }
+}
+const thumbnails = loadThumbnails()
+
+const LoadedThumbnail = ({ id }: { id: string }) => (
+  <ThumbnailSvg thumbnail={(use(ThumbnailsContext) ?? use(thumbnails))[id]} />
+)
+
+/** Renders a thumbnail. Its markup is inserted from a timer, so that many thumbnails do not block the page. */
+export const ThumbnailSvg = memo(function ThumbnailSvg({ thumbnail }: { thumbnail: ThumbnailMarkup | undefined }) {
+  if (!thumbnail) return null
+  const { markup, unit, small } = thumbnail
+  const style = { '--u': unit, '--small': small } as CSSProperties
+  return (
+    <svg
+      aria-hidden="true"
+      className="stage thumbnail"
+      data-resting=""
+      viewBox={`0 0 ${thumbnailSize.width} ${thumbnailSize.height}`}
+      style={style}
+      dangerouslySetInnerHTML={use(ThumbnailsContext) && { __html: markup }}
+      ref={(svg) => {
+        const timer = setTimeout(() => {
+          if (svg) svg.innerHTML = markup
+        })
+        return () => clearTimeout(timer)
+      }}
+    />
+  )
+})

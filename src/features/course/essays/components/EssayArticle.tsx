@@ -1,0 +1,105 @@
+import { countWithNoun } from '../../../../lib/format-text.ts'
+import { use, type ReactNode } from 'react'
+import { getChapterPath, toPageHref } from '../../../../ui/browser/page-url.ts'
+import type { Essay, EssayLinkNode } from '../../../../view-model/essay/ast.ts'
+import { EssayPageContext } from './page-context.ts'
+import { StaticFigure, type FigureStills } from './StaticFigure.tsx'
+import { getEssayLinkUrl, EssayProse, EssayRichText } from './EssayProse.tsx'
+import { splitIntoSegments } from './segments.ts'
+import { ExternalLinkHostname } from '../../../../ui/components/ExternalLinkHostname.tsx'
+
+/* oxlint-disable react/no-array-index-key -- an essay is rendered once and never reordered */
+
+interface ArticleProps {
+  readonly essay: Essay
+  /** The chapter number, or `undefined` for an essay that the user supplied. */
+  readonly number: number | undefined
+  readonly keyMoments?: Readonly<Record<string, FigureStills>> | undefined
+}
+
+/** Renders an essay as static markup, once. `hydrateFigures` then makes it interactive. */
+export function EssayArticle({ essay, number, keyMoments }: ArticleProps) {
+  const { title, question, sources, footerLinks, figures } = essay
+  const { segments, takeaway } = splitIntoSegments(essay)
+  const minutes = countWithNoun(essay.minutes, 'minute')
+  const cover = use(EssayPageContext).covers.find((candidate) => candidate.number === number)
+  const source = cover ? (
+    <a href={toPageHref(getChapterPath(cover))}>{`Chapter ${number} overview`}</a>
+  ) : (
+    'Custom chapter'
+  )
+  return (
+    <article data-chapter={number}>
+      <EssayHeader
+        kicker={
+          <>
+            {source} · {minutes}
+          </>
+        }
+        title={title}
+        question={question}
+      />
+      {figures.length > 0 && (
+        <p className="essay-hint">
+          Click a highlighted word to control the figure. To change a number shown between ‹ and ›, drag it.
+        </p>
+      )}
+      {segments.map(({ heading, before, figure: name, pinned, after }, i) => {
+        const figure = figures.find((candidate) => candidate.name === name)
+        return (
+          <section key={i} className="essay-scene">
+            <EssayProse heading={heading} blocks={before} />
+            {figure && (
+              <div className="essay-figure-row">
+                <StaticFigure figure={figure} keyMoment={keyMoments?.[figure.name]} />
+                <EssayProse blocks={pinned} />
+              </div>
+            )}
+            <EssayProse blocks={after} />
+          </section>
+        )
+      })}
+      <div className="essay-end">
+        {takeaway && (
+          <p className="essay-takeaway">
+            <EssayRichText words={takeaway} />
+          </p>
+        )}
+        {footerLinks.length > 0 && (
+          <nav aria-label="Next steps" className="essay-links">
+            {footerLinks.map((link, i) => (
+              <FooterLink key={i} link={link} />
+            ))}
+          </nav>
+        )}
+      </div>
+      {sources && (
+        <section className="essay-sources">
+          <EssayProse heading={sources.heading} blocks={sources.blocks} />
+        </section>
+      )}
+    </article>
+  )
+}
+
+export const EssayHeader = ({ kicker, title, question }: { kicker: ReactNode; title: string; question: string }) => (
+  <div className="essay-head">
+    <p className="essay-kicker">{kicker}</p>
+    <h1>{title}</h1>
+    <p className="essay-question">{question}</p>
+  </div>
+)
+
+function FooterLink({ link }: { link: EssayLinkNode }) {
+  const context = use(EssayPageContext)
+  return (
+    <a href={getEssayLinkUrl(link, context)} data-next={link.is === 'essay' || undefined}>
+      <small>
+        {link.is === 'essay' && `Chapter ${link.chapter}`}
+        {link.is === 'scenario' && 'Scenario'}
+        {link.is === 'web' && <ExternalLinkHostname url={link.url} />}
+      </small>{' '}
+      <EssayRichText words={link.words} />
+    </a>
+  )
+}

@@ -1,0 +1,51 @@
+import { use, type ReactNode } from 'react'
+import { getEssayPath, toPageHref } from '../../../../ui/browser/page-url.ts'
+import { SiteLayout } from '../../../../ui/components/SiteLayout.tsx'
+import { EssayPageContext, type EssayPageContextValue } from './page-context.ts'
+
+export function EssayLayout({
+  context,
+  footer,
+  children,
+}: {
+  context: EssayPageContextValue
+  footer?: ReactNode
+  children: ReactNode
+}) {
+  return (
+    <EssayPageContext value={context}>
+      <SiteLayout>
+        <div className="book">
+          <div>{children}</div>
+          {footer !== undefined && <footer className="book-footer">{footer}</footer>}
+        </div>
+      </SiteLayout>
+    </EssayPageContext>
+  )
+}
+
+export function ChapterNav({ current }: { current: number | undefined }) {
+  const { covers } = use(EssayPageContext)
+  return (
+    <nav aria-label="Chapters">
+      <ol>
+        {covers.map((cover) => (
+          <li key={cover.number}>
+            <a href={toPageHref(getEssayPath(cover))} aria-current={cover.number === current ? 'page' : undefined}>
+              <span>{cover.number}</span> {cover.title}
+            </a>
+          </li>
+        ))}
+      </ol>
+    </nav>
+  )
+}
+
+/** A file picker for opening a chapter that the user wrote. `listenForChapterDrops` reads the file. */
+export const ChapterFileInput = () => (
+  <p>
+    <label>
+      Drop a Markdown file on this page, or choose one: <input type="file" data-chapter-file="" />
+    </label>
+  </p>
+)

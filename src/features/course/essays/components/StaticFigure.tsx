@@ -1,0 +1,103 @@
+import { use, type CSSProperties } from 'react'
+import type { StaticStageMarkup } from '../../../../ui/stage/static-stage.ts'
+import type { EssayFigure, FigureCaption } from '../../../../view-model/essay/figure/types.ts'
+import { Icon } from '../../../../ui/components/Icon.tsx'
+import { EssayPageContext } from './page-context.ts'
+import { getEssayLinkUrl, longestString } from './EssayProse.tsx'
+
+/** Sizes at which a figure's still images are rendered, in px. The images scale with the page. */
+export const figureStillSizesPx = {
+  narrow: { width: 390, height: 330 },
+  wide: { width: 720, height: 490 },
+} as const
+
+/** Static images and a caption of a figure's most important moment, for print and for use without JavaScript. */
+export interface FigureStills extends Readonly<Record<keyof typeof figureStillSizesPx, StaticStageMarkup>> {
+  readonly caption: FigureCaption
+}
+
+/** Renders a figure's static HTML. The `keyMoment` images stand in for the simulation until it has loaded. */
+export function StaticFigure({ figure, keyMoment }: { figure: EssayFigure; keyMoment: FigureStills | undefined }) {
+  const context = use(EssayPageContext)
+  const { name, scenario } = figure
+  return (
+    <figure id={`figure-${name}`} aria-labelledby={`caption-${name}`} className="essay-figure" data-name={name}>
+      <div className="essay-stage">
+        {keyMoment && <StillImage name={name} size="narrow" keyMoment={keyMoment} />}
+        {keyMoment && <StillImage name={name} size="wide" keyMoment={keyMoment} />}
+        {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no such tag, and its default role hides its children */}
+        <svg className="stage essay-live" role="group" aria-label="Graph of the cluster" />
+        <span className="essay-progress" />
+      </div>
+      <figcaption>
+        <p
+          id={`caption-${name}`}
+          className="essay-caption"
+          data-longest={`${figure.runs === 'whole' ? 'Result:' : ''} ${longestCaption(figure)}`}
+        >
+          {keyMoment && (
+            <span className="essay-still-caption">
+              <b>{keyMoment.caption.lead}</b>
+              {keyMoment.caption.rest}
+            </span>
+          )}
+          <span className="essay-live" data-prefix="Result:" />
+        </p>
+        <div className="essay-tools">
+          <button type="button" data-tool="play" hidden={figure.strip !== undefined}>
+            <Icon name="pause" size={16} />
+            <Icon name="play" size={16} />
+            <span>Play</span>
+          </button>
+          <button type="button" data-tool="undo" aria-disabled="true" aria-keyshortcuts="U" tabIndex={-1}>
+            <Icon name="undo" size={16} />
+            <span>Undo</span>
+          </button>
+          <a data-tool="lab" href={getEssayLinkUrl({ is: 'scenario', scenario, words: [] }, context)}>
+            <span>Open in the simulator</span>
+            <Icon name="outside" size={16} />
+          </a>
+        </div>
+      </figcaption>
+    </figure>
+  )
+}
+
+/** Renders a still image. Hidden from screen readers, because the caption describes it. */
+function StillImage({
+  name,
+  size,
+  keyMoment,
+}: {
+  name: string
+  size: keyof typeof figureStillSizesPx
+  keyMoment: FigureStills
+}) {
+  const { markup, unit, small } = keyMoment[size]
+  const { width, height } = figureStillSizesPx[size]
+  // Prefix the SVG pattern ids, which must be unique in the page.
+  const scopedMarkup = markup.replaceAll(/ id="|url\(#/g, `$&${name}-${size}-`)
+  return (
+    <svg
+      aria-hidden="true"
+      className="stage essay-still"
+      data-for={size}
+      data-figure="static"
+      data-resting=""
+      viewBox={`0 0 ${width} ${height}`}
+      style={{ '--u': unit, '--small': small } as CSSProperties}
+      dangerouslySetInnerHTML={{ __html: scopedMarkup }}
+    />
+  )
+}
+
+/** Returns the figure's longest caption, assuming three digits for each number. */
+const longestCaption = ({ says: captions }: EssayFigure): string =>
+  longestString(
+    captions.map(({ say }) =>
+      say
+        .replaceAll('**', '')
+        .replaceAll(/\{[^}]*\|([^|}]*)\}/g, '$1')
+        .replaceAll(/\{[^}]*\}/g, '000'),
+    ),
+  )

@@ -1,0 +1,38 @@
+import { isRecord } from '../../../core/engine/scenario/errors.ts'
+import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
+
+/** A user's own chapter, saved in session storage. `?essay=own` shows it, even after a reload. */
+export interface CustomChapter {
+  readonly file: string
+  /** The file's text, or `null` if the file is too large to store. */
+  readonly markdown: string | null
+}
+
+export const CUSTOM_ESSAY_ID = 'own'
+
+/** The largest chapter file that is stored: above the parser's own limit, and below the storage quota. */
+const MAX_FILE_BYTES = 1_000_000
+
+const stored = webStorageItem('sessionStorage', 'faultline.essay')
+
+export const isChapterFile = ({ name }: File): boolean => /\.(?:md|markdown)$/i.test(name)
+
+/** Stores a chapter file and navigates to the page that shows it. Returns an error message if storage fails. */
+export async function openChapterFile(file: File): Promise<string | undefined> {
+  const chapter: CustomChapter = { file: file.name, markdown: file.size > MAX_FILE_BYTES ? null : await file.text() }
+  const text = JSON.stringify(chapter)
+  stored.write(text)
+  if (stored.read() !== text)
+    return `Cannot open “${file.name}” because browser storage is blocked. Allow this site to store data and try again.`
+  // Reloading preserves the author's scroll position.
+  if (location.search === `?essay=${CUSTOM_ESSAY_ID}`) location.reload()
+  else location.assign(`?essay=${CUSTOM_ESSAY_ID}`)
+  return undefined
+}
+
+export function loadCustomChapter(): CustomChapter | undefined {
+  const chapter = tryParseJson(stored.read())
+  if (!isRecord(chapter)) return undefined
+  const { file, markdown } = chapter
+  return { file: String(file), markdown: typeof markdown === 'string' ? markdown : null }
+}

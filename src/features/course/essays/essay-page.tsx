@@ -1,0 +1,95 @@
+import { useEffect, useRef, type ReactNode } from 'react'
+import { chapterSummaries } from '../../../view-model/essay/book/summaries.ts'
+import { EssayError } from '../../../view-model/essay/error.ts'
+import type { Essay } from '../../../view-model/essay/ast.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { yieldToBrowser } from '../../../ui/state/scheduling/time-slicing.ts'
+import { readInlinedAsset } from '../../../ui/browser/inlined-asset.ts'
+import { markPagePartLoading } from '../../../ui/browser/page-ready-marker.ts'
+import { useApplyTheme } from '../../../ui/state/theme.ts'
+import { getFigureSimulatorUrl } from './simulator-url.ts'
+import { setUpEssayPage } from './page-setup.ts'
+import { hydrateFigures } from './interactive/hydration.ts'
+import { loadFigureData } from './figure-loader.ts'
+import type { FigureData, ParsedChapter } from './figure-data.ts'
+import { EssayArticle, EssayHeader } from './components/EssayArticle.tsx'
+import { EssayLayout, ChapterFileInput, ChapterNav } from './components/EssayLayout.tsx'
+import { listenForChapterDrops } from './chapter-drop.ts'
+import { loadCustomChapter } from './custom-chapter.ts'
+import { runLongTask, isAbortError } from '../../../ui/state/scheduling/long-task.ts'
+
+/** Renders an essay that has no static page: a custom chapter, or any essay in the single-file build. */
+export async function loadEssayPage(chapterNumber: number | undefined): Promise<ReactNode> {
+  listenForChapterDrops()
+  setUpEssayPage(chapterNumber)
+  // The app's loading screen buffers key presses until the page is marked as ready.
+  markPagePartLoading()()
+  if (chapterNumber === undefined) return loadCustomPage()
+  const chapter = (await readInlinedAsset<readonly ParsedChapter[]>('book'))?.find(
+    ({ number }) => number === chapterNumber,
+  )
+  return chapter && renderEssay(chapter.essay, chapter.number)
+}
+
+async function loadCustomPage(): Promise<ReactNode> {
+  const custom = loadCustomChapter()
+  if (!custom)
+    return renderPrompt(
+      'Custom chapter',
+      'Drop a chapter file here',
+      'A Markdown file opens as a chapter with interactive figures. The file stays in your browser.',
+    )
+  const errorPage = (reason: string) => renderPrompt(custom.file, 'Cannot open this chapter', reason)
+  if (custom.markdown === null) return errorPage('The file is too large for a chapter. Shorten it and try again.')
+  const { compileEssay } = await import('../../../view-model/essay/compiler.ts')
+  const { markdown } = custom
+  try {
+    const essay = await runLongTask('Running the simulations for the figures', (signal) =>
+      compileEssay(markdown, () => yieldToBrowser().then(() => signal.throwIfAborted())),
+    )
+    return await renderEssay(essay, undefined)
+  } catch (error) {
+    if (isAbortError(error)) return errorPage('Opening the file was canceled. Reload the page to try again.')
+    if (error instanceof EssayError) return errorPage(error.message)
+    throw error
+  }
+}
+
+const renderPrompt = (kicker: string, title: string, question: string): ReactNode =>
+  renderPage(title, <EssayHeader kicker={kicker} title={title} question={question} />, <ChapterFileInput />)
+
+async function renderEssay(essay: Essay, number: number | undefined): Promise<ReactNode> {
+  const content = (
+    <HydratedFigures data={await loadFigureData(essay)} simulatorUrl={getFigureSimulatorUrl(number)}>
+      <EssayArticle essay={essay} number={number} />
+    </HydratedFigures>
+  )
+  const footer = number === undefined ? <ChapterFileInput /> : <ChapterNav current={number} />
+  return renderPage(essay.title, content, footer, essay.figures)
+}
+
+function renderPage(title: string, main: ReactNode, footer?: ReactNode, figures: Essay['figures'] = []): ReactNode {
+  document.title = `${title} · Faultline`
+  return (
+    <EssayLayout context={{ covers: chapterSummaries, figures }} footer={footer}>
+      {main}
+    </EssayLayout>
+  )
+}
+
+function HydratedFigures({
+  data,
+  simulatorUrl,
+  children,
+}: {
+  data: FigureData
+  simulatorUrl: string
+  children: ReactNode
+}) {
+  const box = useRef<HTMLDivElement>(null)
+  useApplyTheme()
+  useEffect(() => {
+    if (box.current) return hydrateFigures(box.current, data, { simulatorUrl, loadProtocol: loadProtocolFor })
+  }, [data, simulatorUrl])
+  return <div ref={box}>{children}</div>
+}

@@ -1,0 +1,21 @@
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import type { Essay } from '../../../view-model/essay/ast.ts'
+import type { EssayFigure } from '../../../view-model/essay/figure/types.ts'
+import type { ChapterId } from '../../../view-model/essay/book/chapter-order.ts'
+
+/** Data for hydrating an essay's figures. Embedded in the page as JSON, so that no scenario has to be fetched. */
+export interface FigureData {
+  readonly figures: readonly EssayFigure[]
+  /** The built-in scenarios that the figures are based on, by scenario id. */
+  readonly origins: Readonly<Record<string, Scenario>>
+}
+
+export interface ParsedChapter extends ChapterId {
+  readonly essay: Essay
+}
+
+export function getFigureScenario({ origins }: FigureData, { scenario }: EssayFigure): Scenario {
+  const found = origins[scenario]
+  if (!found) throw new Error(`The scenario ${scenario} is missing from the page`)
+  return found
+}

@@ -1,0 +1,8 @@
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import type { Essay } from '../../../view-model/essay/ast.ts'
+import type { FigureData } from './figure-data.ts'
+
+export async function loadFigureData({ figures }: Essay): Promise<FigureData> {
+  const origins = figures.map(async ({ scenario }) => [scenario, await loadScenario(scenario)] as const)
+  return { figures, origins: Object.fromEntries(await Promise.all(origins)) }
+}

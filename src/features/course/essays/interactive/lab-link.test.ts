@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest'
+import { loadScenario, scenarioIds } from '../../../../content/scenario-registry.ts'
+import { scenariosProduceSameRun } from '../../../../core/engine/scenario/user-edits.ts'
+import { essayChapters } from '../../../../view-model/essay/book/chapters.ts'
+import { parseEssay } from '../../../../view-model/essay/parser/essay.ts'
+import { buildFigureScenario } from '../../../../view-model/essay/figure/scenario.ts'
+import { loadProtocolFor } from '../../../../content/protocol-registry.ts'
+import { shareLinkHasCustomText, openShareLink, hasOnlyKnownScenarioText } from '../../../../runtime/link/share-link.ts'
+import { createPlayer } from '../../../../runtime/player/player.ts'
+import { Run } from '../../../../runtime/run.ts'
+import { createLinkWithoutChecksum } from '../../../share/link/workspace-link.ts'
+
+const AT_US = 1000
+
+test.each(essayChapters)('each figure of $name opens as the same run, with trusted text', async ({ markdown }) => {
+  const { figures } = parseEssay(await markdown()).essay
+  for (const figure of figures) {
+    const origin = await loadScenario(figure.scenario)
+    const scenario = buildFigureScenario(figure, origin)
+    const protocol = await loadProtocolFor(scenario)
+    const player = createPlayer({ run: Run.create(scenario, protocol), at: AT_US })
+    player.intervene(...(Object.values(figure.acts)[0] ?? []))
+    const link = await createLinkWithoutChecksum({ origin, isPreset: true, protocol, player })
+    const opened = await openShareLink(link, { ids: scenarioIds, loadScenario, loadProtocolFor })
+    expect({
+      name: figure.name,
+      at: opened.moment?.at,
+      isSame: scenariosProduceSameRun(opened.scenario, player.run().plan.scenario),
+      isTrusted:
+        !shareLinkHasCustomText(opened) ||
+        [opened.origin, opened.scenario].every((linked) => hasOnlyKnownScenarioText(linked, [origin, figures])),
+    }).toEqual({ name: figure.name, at: AT_US, isSame: true, isTrusted: true })
+  }
+})

@@ -1,0 +1,18 @@
+import type { ReactNode } from 'react'
+import { getEssayPath, isSingleFileBuild, readPagePath, toHrefWithSiteParams } from '../../../ui/browser/page-url.ts'
+import { chapterSummaries } from '../../../view-model/essay/book/summaries.ts'
+import { CUSTOM_ESSAY_ID } from './custom-chapter.ts'
+
+/**
+ * Renders the user's own chapter (`?essay=own`) or the essay that the path names. If the essay has a static page,
+ * redirects to it and returns `null`. Returns `undefined` if the URL names no chapter.
+ */
+export async function routeToEssay(id: string | null): Promise<ReactNode> {
+  const isCustom = id === CUSTOM_ESSAY_ID
+  const cover = isCustom ? undefined : chapterSummaries.find((item) => getEssayPath(item) === readPagePath())
+  if (isCustom || (cover && isSingleFileBuild)) return (await import('./essay-page.tsx')).loadEssayPage(cover?.number)
+  // A link from the single-file build names the essay in `?page=`.
+  if (!cover || !new URLSearchParams(location.search).has('page')) return undefined
+  location.replace(toHrefWithSiteParams(`${getEssayPath(cover)}${location.hash}`, ['embed', 'figure']))
+  return null
+}

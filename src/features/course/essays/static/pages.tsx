@@ -1,0 +1,107 @@
+import { renderToStaticMarkup } from 'react-dom/server'
+import { essayChapters, type EssayChapter } from '../../../../view-model/essay/book/chapters.ts'
+import { extractEssaySummary } from '../../../../view-model/essay/book/outline.ts'
+import { EssayError } from '../../../../view-model/essay/error.ts'
+import { compileEssay } from '../../../../view-model/essay/compiler.ts'
+import { getEssayPath } from '../../../../ui/browser/page-url.ts'
+import { SiteRouter } from '../../../../ui/components/SiteLayout.tsx'
+import { loadFigureData } from '../figure-loader.ts'
+import { getFigureScenario, type FigureData, type ParsedChapter } from '../figure-data.ts'
+import type { EssayPageContextValue } from '../components/page-context.ts'
+import { EssayArticle } from '../components/EssayArticle.tsx'
+import { EssayLayout, ChapterNav, ChapterFileInput } from '../components/EssayLayout.tsx'
+import type { FigureStills } from '../components/StaticFigure.tsx'
+import { splitIntoSegments } from '../components/segments.ts'
+import { renderFigureStills } from './figure-stills.ts'
+
+/** Renders the static essay pages, for the build and for `npm run dev`. */
+
+/** A rendered page, which `scripts/build/plugins/book.js` wraps in an HTML document. */
+export interface RenderedEssayPage {
+  readonly path: string
+  readonly body: string
+  readonly figureData?: FigureData
+  readonly chapter?: ParsedChapter
+}
+
+export const essayPageNames: readonly string[] = essayChapters.map(({ name }) => name)
+
+/** Renders an essay page, or `undefined` for an unknown name. `withStills` adds figure images (needs a DOM). */
+export async function renderEssayPage(name: string, withStills: boolean): Promise<RenderedEssayPage | undefined> {
+  const covers = await Promise.all(
+    essayChapters.map(async ({ markdown, ...id }) => Object.assign(id, extractEssaySummary(await markdown()))),
+  )
+  const context: EssayPageContextValue = { covers, figures: [] }
+  const chapter = essayChapters.find((candidate) => candidate.name === name)
+  return chapter && renderChapterPage(await parseChapter(chapter), context, withStills)
+}
+
+async function parseChapter({ markdown, name, number }: EssayChapter): Promise<ParsedChapter> {
+  try {
+    return { name, number, essay: await compileEssay(await markdown()) }
+  } catch (error) {
+    throw error instanceof EssayError ? new Error(`src/content/essays/${name}.md: ${error.message}`) : error
+  }
+}
+
+async function renderChapterPage(
+  chapter: ParsedChapter,
+  context: EssayPageContextValue,
+  withStills: boolean,
+): Promise<RenderedEssayPage> {
+  const { essay, number } = chapter
+  const { figures } = essay
+  const data = await loadFigureData(essay)
+  const keyMoments: Record<string, FigureStills> = {}
+  for (const figure of withStills ? figures : [])
+    keyMoments[figure.name] = await renderFigureStills(figure, getFigureScenario(data, figure), essay)
+  const footer = (
+    <>
+      <ChapterNav current={number} />
+      <ChapterEmbedCode chapter={chapter} />
+    </>
+  )
+  const body = renderToStaticMarkup(
+    <SiteRouter ssrPath={getEssayPath(chapter)}>
+      <EssayLayout context={{ ...context, figures }} footer={footer}>
+        <EssayArticle essay={essay} number={number} keyMoments={keyMoments} />
+      </EssayLayout>
+    </SiteRouter>,
+  )
+  return { path: getEssayPath(chapter), body, figureData: data, chapter }
+}
+
+/** Collapsible section with a chapter's source and the HTML for embedding it. `initEmbedCode` fills in the HTML. */
+function ChapterEmbedCode({ chapter: { name, essay } }: { chapter: ParsedChapter }) {
+  const figures = splitIntoSegments(essay).segments.filter(({ figure }) => figure !== undefined)
+  return (
+    <details className="book-teachers">
+      <summary>Embed this chapter, or write your own</summary>
+      <p>
+        <select aria-label="Part to embed">
+          <option value="">The whole chapter</option>
+          {figures.map(({ figure, heading = essay.title }, i) => (
+            <option key={figure} value={figure}>
+              {`Figure ${i + 1}: ${heading}`}
+            </option>
+          ))}
+        </select>
+      </p>
+      <p>
+        <textarea aria-label="Embed code" readOnly rows={4} />
+        <span data-local-warning="" hidden>
+          This URL is not public. Only readers with access to it will see the embedded chapter.
+        </span>
+      </p>
+      <p>
+        A chapter is one Markdown file. You can open your own file here. It stays in your browser.{' '}
+        <a href={`./book/${name}.md`} download>
+          Download this chapter’s Markdown
+        </a>
+        {' · '}
+        <a href="./book/format.md">Format reference</a>
+      </p>
+      <ChapterFileInput />
+    </details>
+  )
+}

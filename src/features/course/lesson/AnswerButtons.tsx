@@ -1,0 +1,50 @@
+import type { PausePointAnswer } from '../../../runtime/player/session.ts'
+import { formatTime } from '../../../view-model/scene/text/format.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Prose } from '../../../ui/components/Prose.tsx'
+import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
+import { GlossaryText } from './glossary/GlossaryText.tsx'
+import { splitAtGlossaryTerms } from './glossary/terms.ts'
+import './lesson.css'
+
+interface AnswerOptionsProps {
+  readonly options: readonly string[]
+  readonly onAnswer: (answer: PausePointAnswer) => unknown
+}
+
+export function AnswerButtons({ options, onAnswer }: AnswerOptionsProps) {
+  const player = usePlayer()
+  const { at } = usePlayerState()
+  return (
+    <section aria-label="Answers" className="page-timeline answers">
+      <ol className="answers-list">
+        {options.map((option, index) => (
+          <li key={option}>
+            <button type="button" className="answer" onClick={() => onAnswer(index)}>
+              <Prose text={option} />
+            </button>
+          </li>
+        ))}
+      </ol>
+      <p className="answers-footer">
+        <span className="answers-time">{`Paused at ${formatTime(at, player.run().plan)}. Answer the question to return to the timeline.`}</span>
+        <Terms options={options} />
+        <Button variant="link" onClick={() => onAnswer('skip')}>
+          Just show me
+        </Button>
+      </p>
+    </section>
+  )
+}
+
+/** Lists the glossary terms that appear in the answer buttons, which have no room for tooltips themselves. */
+function Terms({ options }: { options: readonly string[] }) {
+  const terms = splitAtGlossaryTerms(options.join('. ')).flatMap(({ text, term }) => (term ? [text.toLowerCase()] : []))
+  return (
+    terms.length > 0 && (
+      <span className="answers-terms">
+        <GlossaryText text={`Definitions: ${terms.join(', ')}`} />
+      </span>
+    )
+  )
+}

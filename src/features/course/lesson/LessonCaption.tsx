@@ -1,0 +1,143 @@
+import type { PlayerStatus } from '../../../runtime/player/player.ts'
+import type { ShownPausePoint } from '../../../runtime/player/session.ts'
+import { isPausePointAfterEdit } from '../../../runtime/player/pause-points.ts'
+import { Caption } from './caption/Caption.tsx'
+import { useScrollToCaption, CaptionBox } from './caption/CaptionBox.tsx'
+import { usePlayer, usePlayerState, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { useAdHocQuestion } from './ad-hoc-question.ts'
+import { isAtLessonEnd } from './lesson-end.ts'
+import {
+  getAnswerOptions,
+  formatAnswerForSentence,
+  buildAnswerCallout,
+  useShowStageCallout,
+  findAnswerRevealEvent,
+} from './answer-callout.ts'
+import { GlossaryText } from './glossary/GlossaryText.tsx'
+import { GoalStatusBar } from './goal/GoalStatusBar.tsx'
+import { Button } from '../../../ui/components/Button.tsx'
+
+interface LessonCaptionProps {
+  /** The pause point that playback has reached. `undefined` at the end, or for an on-demand question. */
+  readonly stop: ShownPausePoint | undefined
+  readonly status: PlayerStatus
+}
+
+/** The caption at a pause point (a question, feedback or an explanation), or the takeaway at the end. */
+export function LessonCaption({ stop, status }: LessonCaptionProps) {
+  useScrollToCaption(status === 'asking' ? stop : undefined)
+  const state = usePlayerState()
+  const sideQuestion = useAdHocQuestion()
+  const player = usePlayer()
+  const heading =
+    stop && isPausePointAfterEdit(player.run().plan, stop)
+      ? 'This text was written before the run was changed, so it may no longer apply.'
+      : undefined
+  if (stop && stop.stop.ask === undefined) return <Explanation stop={stop} heading={heading} />
+  if (sideQuestion) return <Question {...sideQuestion} />
+  if (stop && status === 'asking') {
+    const { say, ask = '' } = stop.stop
+    return <Question question={ask} subtitle={state.narration !== 'half' && say} heading={heading} />
+  }
+  if (stop?.stop.options && status === 'paused' && state.at === stop.at)
+    return <AnswerFeedback stop={stop} heading={heading} />
+  return status === 'ended' && isAtLessonEnd(state) ? <Principle /> : <Caption />
+}
+
+/** Shows the explanation at a pause point, with the learner's guess if it answers an earlier question. */
+function Explanation({ stop: shown, heading }: { stop: ShownPausePoint; heading: string | undefined }) {
+  const { stop, question } = shown
+  const player = usePlayer()
+  const callout = usePlayerSelector(
+    () =>
+      question &&
+      buildAnswerCallout(player, question, findAnswerRevealEvent(player.run(), shown, player.getState().moment)),
+  )
+  useShowStageCallout(callout)
+  const chosen = question && getAnswerOptions(question).chosen
+  return (
+    <CaptionBox tone="plain" heading={heading} text={stop.say} action={<ContinueButton />}>
+      {chosen && (
+        <p className="caption-detail">
+          {`You answered “${formatAnswerForSentence(chosen)}”${chosen.right ? ', which is correct' : ''}.`}
+        </p>
+      )}
+    </CaptionBox>
+  )
+}
+
+interface QuestionProps {
+  readonly question: string
+  readonly subtitle: string | false
+  /** A warning that the question predates an edit of the run. */
+  readonly heading?: string | undefined
+}
+
+/** Shows a question that asks the learner to predict what happens next. Does not block the page. */
+function Question({ question, subtitle, heading }: QuestionProps) {
+  return (
+    <CaptionBox label="Question" tone="plain" heading={heading} text={question}>
+      {subtitle && (
+        <p className="caption-detail">
+          <GlossaryText text={subtitle} />
+        </p>
+      )}
+    </CaptionBox>
+  )
+}
+
+/** Shows whether the answer was right, and why. Playback stays paused until the learner continues. */
+function AnswerFeedback({ stop, heading }: { stop: ShownPausePoint; heading: string | undefined }) {
+  const { chosen, correct } = getAnswerOptions(stop)
+  const { because } = stop.stop
+  const verdict = chosen && !chosen.right ? 'Incorrect. The correct answer is' : 'Correct:'
+  return (
+    <CaptionBox
+      tone="plain"
+      heading={heading}
+      text={
+        correct ? `${verdict} “${formatAnswerForSentence(correct)}”.` : 'Your lecturer will give the correct answer.'
+      }
+      action={<ContinueButton />}
+    >
+      {!correct && chosen && <p className="caption-detail">{`You answered “${formatAnswerForSentence(chosen)}”.`}</p>}
+      {because && (
+        <p className="caption-detail">
+          <GlossaryText text={because} />
+        </p>
+      )}
+    </CaptionBox>
+  )
+}
+
+function Principle() {
+  const { principle = '', textbook } = usePlayer().run().plan.scenario.lesson ?? {}
+  const heading = textbook === undefined ? 'Takeaway' : `Takeaway · *${textbook}*`
+  const [before, name = '', after] = heading.split('*')
+  return (
+    <CaptionBox
+      tone="plain"
+      heading={
+        <>
+          {before}
+          <strong>
+            <GlossaryText text={name} />
+          </strong>
+          {after}
+        </>
+      }
+      text={principle}
+    >
+      <GoalStatusBar />
+    </CaptionBox>
+  )
+}
+
+function ContinueButton() {
+  const player = usePlayer()
+  return (
+    <Button variant="filled" className="continue-button rounded-pill" onClick={() => player.continueFromStop()}>
+      Continue
+    </Button>
+  )
+}

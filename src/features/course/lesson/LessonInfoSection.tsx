@@ -1,0 +1,83 @@
+import { Button } from '../../../ui/components/Button.tsx'
+import { RadioGroup } from '../../../ui/components/Select.tsx'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { findChapterSummary } from '../../../view-model/essay/book/summaries.ts'
+import { getEssayPath, toPageHref } from '../../../ui/browser/page-url.ts'
+import { startGoalAttempt } from './goal/attempt.ts'
+import { ScenarioCitations } from './ScenarioCitations.tsx'
+import { getCurrentGoal } from './goal/current-goal.ts'
+import { setNarrationPreference, useLearnerProgress } from './progress.ts'
+
+export function LessonInfoSection() {
+  const workspace = useWorkspace()
+  const { origin, isPreset } = workspace
+  const { lesson } = origin
+  const task = getCurrentGoal(workspace)
+  return (
+    <>
+      {(task ?? lesson?.goal) !== undefined && (
+        <TitledSection title="Your turn">
+          <p>{task?.say ?? lesson?.goal ?? ''}</p>
+          {task && (
+            <Button variant="outline" className="mt-2 text-14" onClick={() => startGoalAttempt(workspace)}>
+              Start
+            </Button>
+          )}
+          {task?.hint !== undefined && <Details title="Hint">{task.hint}</Details>}
+          {lesson && <Details title="Takeaway">{lesson.principle}</Details>}
+        </TitledSection>
+      )}
+      <EssayLink chapter={origin.chapter} />
+      {isPreset && <NarrationSetting />}
+      <TitledSection title="Sources">
+        <ScenarioCitations scenario={origin} />
+      </TitledSection>
+    </>
+  )
+}
+
+function Details({ title, children }: { title: string; children: string }) {
+  return (
+    <details className="text-14">
+      <summary className="flex min-h-11 cursor-pointer items-center underline underline-offset-4">{title}</summary>
+      <p className="pb-2">{children}</p>
+    </details>
+  )
+}
+
+const choices = [
+  { id: 'fading', title: 'Full in a chapter’s first scenario, shorter in later ones' },
+  { id: 'full', title: 'Full' },
+  { id: 'half', title: 'Only questions and their results' },
+  { id: 'none', title: 'Off' },
+] as const
+
+function NarrationSetting() {
+  const preference = useLearnerProgress((progress) => progress.telling)
+  return (
+    <TitledSection title="Narration">
+      <RadioGroup
+        label="Narration"
+        options={choices}
+        value={preference}
+        onChange={setNarrationPreference}
+        className="flex-col"
+      />
+    </TitledSection>
+  )
+}
+
+/** A link to the essay of a chapter, given the chapter's title (e.g. `5 · Leader-based replication`). */
+function EssayLink({ chapter }: { chapter: string }) {
+  const cover = findChapterSummary(chapter)
+  if (!cover) return null
+  return (
+    <TitledSection title="Related reading">
+      <a href={toPageHref(getEssayPath(cover))} className="block min-h-11 text-14">
+        <span className="block underline underline-offset-4">{cover.title}</span>{' '}
+        <span className="text-muted">{cover.question}</span>
+      </a>
+    </TitledSection>
+  )
+}

@@ -1,0 +1,99 @@
+import type { ShownPausePoint } from '../../../runtime/player/session.ts'
+import { useEffect } from 'react'
+import type { TraceEvent } from '../../../core/engine/trace.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { useUiStore, type PredictionResultCallout } from '../../../ui/state/ui-store.ts'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { verdictsAt } from '../../../runtime/verdicts.ts'
+import { getRecentNarratedEvents } from '../../../view-model/narration/caption.ts'
+
+export function getAnswerOptions({ stop: { options = [] }, answer }: Pick<ShownPausePoint, 'stop' | 'answer'>) {
+  return {
+    chosen: typeof answer === 'number' ? options[answer] : undefined,
+    correct: options.find((option) => option.right),
+  }
+}
+
+/** Returns an option's text without its final period. */
+export const formatAnswerForSentence = ({ say }: { readonly say: string }): string => say.replace(/\.$/, '')
+
+/**
+ * Builds the label that shows the learner's answer and the correct one on the cluster drawing, next to the event that
+ * settled the question. Returns `undefined` if the event has no position there.
+ */
+export function buildAnswerCallout(
+  player: Player,
+  question: ShownPausePoint,
+  event: TraceEvent | undefined,
+): PredictionResultCallout | undefined {
+  const { runs, shown } = player.getState()
+  const at = event && getCalloutAnchor(event)
+  const { chosen, correct } = getAnswerOptions(question)
+  const run = runs[shown]?.id
+  if (!at || !correct || run === undefined) return undefined
+  const isCorrect = chosen?.right === true
+  const lines = [
+    ...(chosen ? [{ text: `You chose: ${formatAnswerForSentence(chosen)}`, isCorrect }] : []),
+    ...(isCorrect ? [] : [{ text: formatAnswerForSentence(correct), isCorrect: true }]),
+  ]
+  return { run, at, lines }
+}
+
+/** Returns the nodes to attach a label to: the event's node, or both ends of the link for a lost message. */
+function getCalloutAnchor(event: TraceEvent): PredictionResultCallout['at'] | undefined {
+  if (event.kind === 'script') return event.nodes.length > 2 ? undefined : event.nodes
+  if (event.kind !== 'undelivered') return [event.node]
+  const { from, to } = event.messageId
+  return event.why === 'refused' ? [to] : [from, to]
+}
+
+export function useShowStageCallout(callout: PredictionResultCallout | undefined): void {
+  const json = JSON.stringify(callout)
+  useEffect(() => {
+    useUiStore.setState({ callout: json === undefined ? null : (JSON.parse(json) as PredictionResultCallout) })
+    return () => useUiStore.setState({ callout: null })
+  }, [json])
+}
+
+/** Finds the first event after `since` that answers a question: a `surprising` note, a violation or a lost write. */
+export function findDecidingEvent(run: Run, since: Micros, moment: RunMoment): TraceEvent | undefined {
+  const { timeline, plan } = run
+  const { trace } = timeline
+  const start = timeline.traceCount(timeline.momentAt(since))
+  const end = timeline.traceCount(moment)
+  const deciding: number[] = []
+  for (let id = start; id < end && deciding.length === 0; id++) {
+    const event = trace[id]
+    if (event?.kind === 'note' && event.significance === 'surprising') deciding.push(id)
+  }
+  const invariants = new Set(plan.protocol.invariants.map(({ id }) => id))
+  for (const { check, holds, at = 0, evidence } of verdictsAt(run, moment)) {
+    if (holds === false && invariants.has(check) && at > since) deciding.push(evidence.trace ?? end - 1)
+  }
+  for (const { lostBy } of run.writeStatusesAt(moment).values()) {
+    if (lostBy && lostBy.at > since) deciding.push(lostBy.traceId)
+  }
+  const first = trace[Math.min(...deciding)]
+  // Among the events of one step, a note describes best what happened.
+  const noteId = deciding.find((id) => trace[id]?.kind === 'note' && trace[id]?.step === first?.step)
+  return noteId === undefined ? first : trace[noteId]
+}
+
+/**
+ * Finds the event to point at when the lesson reveals an answer: the event that paused playback, else the one that
+ * settled the question, else the last one with a caption.
+ */
+export function findAnswerRevealEvent(run: Run, stop: ShownPausePoint, moment: RunMoment): TraceEvent | undefined {
+  const { trace } = run.timeline
+  const { when } = stop.stop
+  if (typeof when !== 'number') {
+    const countAtStop = run.timeline.traceCount(run.timeline.momentAt(stop.at))
+    for (let id = Math.min(countAtStop, run.timeline.traceCount(moment)) - 1; id >= 0; id--) {
+      const event = trace[id]
+      if (event?.kind === 'note' && event.note === when.note) return event
+    }
+  }
+  return findDecidingEvent(run, stop.question?.at ?? stop.at, moment) ?? getRecentNarratedEvents(run, moment, 1)[0]
+}

@@ -1,0 +1,63 @@
+import { isEndlessRun } from '../../../../core/engine/run/extension.ts'
+import { usesManualDelivery } from '../../../../core/engine/network/scheduler-moves.ts'
+import { getUserEditsUpTo } from '../../../../core/engine/scenario/user-edits.ts'
+import { EditEffectCaption } from '../counterfactual/EditEffectCaption.tsx'
+import { BigPlayButton } from '../../../../ui/timeline/transport/BigPlayButton.tsx'
+import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusBar.tsx'
+import { getCurrentGoal } from '../goal/current-goal.ts'
+import { useIsGoalHintOpen } from '../store.ts'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { usePlayerState, usePlayerSelector, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { getStageCaption } from '../../../../view-model/narration/caption.ts'
+import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
+import { useHeldCaption } from './useHeldCaption.ts'
+import { ShowFixButton } from '../ShowFixButton.tsx'
+
+/** The caption at the playhead: the narration or, after a user edit, the effect of that edit. */
+export function Caption() {
+  const editKey = usePlayerSelector((player) => {
+    // A sandbox has no original run to compare with, and a manual schedule no longer fits if one move is left out.
+    if (isEndlessRun(player.run().plan) || usesManualDelivery(player.run().plan.scenario)) return undefined
+    const at = player.getState().at
+    const last = getUserEditsUpTo(player.run().plan, at).at(-1)
+    return last && JSON.stringify(last)
+  })
+  const isHintOpen = useIsGoalHintOpen()
+  if (isHintOpen) return <GoalHint />
+  // The key remounts on each edit, so that the previous edit's caption is replaced immediately.
+  return editKey === undefined ? <NarrationCaption /> : <EditEffectCaption key={editKey} />
+}
+
+function NarrationCaption() {
+  const caption = usePlayerSelector((player) => getStageCaption(player.run(), player.getState().moment))
+  // A plain caption with a heading is an old one, which must not delay the next.
+  const { tone, heading, text, detail, isNew } = useHeldCaption(
+    caption,
+    (shown) => shown.tone === 'broken' || shown.heading === '',
+  )
+  useScrollToCaption(undefined)
+  const goal = useLearnerGoalText()
+  const startsAt = getCurrentGoal(useWorkspace())?.startsAt ?? 0
+  const hasStarted = usePlayerState().at > startsAt
+  // In a presentation, the button must match what the next clicker press does.
+  const isPresenting = useUiStore((ui) => ui.theme === 'projector')
+  if (goal && !hasStarted) {
+    return (
+      <CaptionBox tone="plain" heading="Your turn" text={goal} action={<BigPlayButton />}>
+        <GoalStatusBar />
+      </CaptionBox>
+    )
+  }
+  return (
+    <CaptionBox
+      action={tone === 'broken' && !isPresenting ? <ShowFixButton /> : <BigPlayButton />}
+      tone={tone}
+      isNew={isNew}
+      heading={heading}
+      text={text}
+    >
+      {detail && <p className="caption-detail">{detail}</p>}
+      <GoalStatusBar />
+    </CaptionBox>
+  )
+}

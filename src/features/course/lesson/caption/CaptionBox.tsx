@@ -1,0 +1,98 @@
+import { useRef, type ReactNode, useLayoutEffect, type RefObject, useEffect } from 'react'
+import { Icon, ViolationIcon, type IconName } from '../../../../ui/components/Icon.tsx'
+import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
+import { withNbspAroundOperators } from '../../../../ui/browser/non-breaking-spaces.ts'
+import type { StageCaption } from '../../../../view-model/narration/caption.ts'
+import './caption.css'
+
+const GlossaryText = lazyComponent(() => import('../glossary/GlossaryText.tsx'), 'GlossaryText')
+
+interface CaptionBoxProps {
+  readonly label?: string
+  readonly tone: StageCaption['tone']
+  /** True if the caption just appeared. Its animation is then delayed, so that the user sees the event first. */
+  readonly isNew?: boolean
+  readonly editIcon?: IconName | undefined
+  /** Small text above the sentence. */
+  readonly heading?: ReactNode
+  readonly text: string
+  readonly children?: ReactNode
+  readonly action?: ReactNode
+}
+
+/** A large caption with optional details below it. Violations are red; user edits show their icon. */
+export function CaptionBox({
+  label = 'Caption',
+  tone,
+  isNew = false,
+  editIcon,
+  heading,
+  text,
+  children,
+  action,
+}: CaptionBoxProps) {
+  const box = useRef<HTMLElement>(null)
+  useShrinkToFit(box)
+  return (
+    <section
+      ref={box}
+      aria-label={label}
+      className="page-caption caption-box"
+      data-tone={editIcon ? 'edit' : tone}
+      data-new={isNew}
+    >
+      {tone === 'broken' ? (
+        <ViolationIcon size={48} />
+      ) : (
+        editIcon && (
+          <span className="caption-icon">
+            <Icon name={editIcon} size={30} />
+          </span>
+        )
+      )}
+      <div className="caption-body">
+        {heading && <p className="caption-heading">{heading}</p>}
+        <p className="caption-text">
+          <GlossaryText text={text} fallback={withNbspAroundOperators(text)} />
+        </p>
+        {children}
+      </div>
+      {action && <div className="caption-action">{action}</div>}
+    </section>
+  )
+}
+
+const FONT_SCALES = [1, 0.88, 0.76, 0.64, 0.54]
+const PADDING_PX = 8
+
+/** Scales the font down until the text fits, so that the box never grows. */
+function useShrinkToFit(box: RefObject<HTMLElement | null>): void {
+  useLayoutEffect(() => {
+    const { current } = box
+    if (!current) return undefined
+    // A ResizeObserver also fires once at the start, after layout and before paint.
+    const observer = new ResizeObserver(() => void FONT_SCALES.some((scale) => tryFontScale(current, scale)))
+    observer.observe(current)
+    return () => observer.disconnect()
+  })
+}
+
+function tryFontScale(box: HTMLElement, scale: number): boolean {
+  box.style.setProperty('--fit', String(scale))
+  const content = box.querySelector<HTMLElement>('.caption-body')
+  return (content?.offsetHeight ?? 0) <= box.clientHeight - PADDING_PX && box.scrollHeight <= box.clientHeight
+}
+
+/** Scrolls the caption into view when a question appears, or when the next caption's top is out of view. */
+export function useScrollToCaption(question: object | undefined): void {
+  useEffect(() => {
+    const box = document.querySelector('.page-caption')
+    if (box && (question || isTopScrolledOut(box))) box.scrollIntoView({ block: 'nearest' })
+  }, [question])
+}
+
+function isTopScrolledOut(box: Element): boolean {
+  const edge = Math.max(0, box.parentElement?.getBoundingClientRect().top ?? 0)
+  const { top, bottom } = box.getBoundingClientRect()
+  return top < edge && bottom > edge
+}

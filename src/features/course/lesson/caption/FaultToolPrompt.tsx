@@ -1,0 +1,69 @@
+import { useEffect } from 'react'
+import { CaptionBox } from './CaptionBox.tsx'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { usePlayer, usePlayerState } from '../../../../ui/state/usePlayer.ts'
+import { deactivateFaultTool } from '../../../../ui/stage/tools/active-tool.ts'
+import type { FaultTool } from '../../../../ui/state/stage-targets.ts'
+import { topologyHasLinks } from '../../../../view-model/scene/network/link-model.ts'
+
+const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; byTouch: string }>> = {
+  drop: {
+    task: 'Select a message to drop.',
+    byMouse: 'Click a message or press its number. The run is paused while you choose.',
+    byTouch: 'Tap a message. The run is paused while you choose.',
+  },
+  cut: {
+    task: 'Draw a line to partition the network.',
+    byMouse: 'Or click a link to cut it. Click a cut link to heal it.',
+    byTouch: 'Or tap a link to cut it. Tap a cut link to heal it.',
+  },
+  kill: {
+    task: 'Select a server to kill.',
+    byMouse: 'Click a server or press its number. Selecting a crashed server restarts it.',
+    byTouch: 'Tap a server. Tapping a crashed server restarts it.',
+  },
+  skew: {
+    task: 'Select a node to skew its clock.',
+    byMouse: 'Click a node or press its number.',
+    byTouch: 'Tap a node.',
+  },
+}
+
+/** Replaces the caption with instructions while a fault tool is active. */
+export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
+  const player = usePlayer()
+  const isAsking = usePlayerState().status === 'asking'
+  const hasNoTargets = useUiStore(({ toolTargets }) => toolTargets.length === 0)
+  // Touch devices get instructions without keys and clicks.
+  const isTouch = useMediaQuery('(pointer: coarse)')
+  // If the whole page scrolls, bring the stage and its targets into view.
+  useEffect(() => {
+    document.querySelector('.page-stage')?.scrollIntoView({ block: 'nearest' })
+  }, [])
+  function getDetail(): string {
+    if (hasNoTargets && tool === 'drop')
+      return isAsking
+        ? 'No message is in flight now. Cancel and answer the question to continue the run.'
+        : 'No more messages are in flight for the rest of this run.'
+    if (hasNoTargets && tool === 'cut')
+      return topologyHasLinks(player.run().plan)
+        ? 'Links are hidden in this view. Draw a line across the whole cluster to partition it. Draw a second line to heal the partition.'
+        : 'This scenario has no links to cut.'
+    return instructions[tool][isTouch ? 'byTouch' : 'byMouse']
+  }
+  return (
+    <CaptionBox
+      tone="plain"
+      text={instructions[tool].task}
+      action={
+        <Button variant="outline" onClick={() => deactivateFaultTool(player)}>
+          Cancel {!isTouch && <span className="text-13 text-muted">Esc</span>}
+        </Button>
+      }
+    >
+      <p className="caption-detail">{getDetail()}</p>
+    </CaptionBox>
+  )
+}

@@ -1,0 +1,197 @@
+import { useState } from 'react'
+import { getUserEditsUpTo, hasExactlyOneEdit } from '../../../../core/engine/scenario/user-edits.ts'
+import { msToMicros } from '../../../../core/engine/protocol.ts'
+import type { PausePoint } from '../../../../core/engine/scenario/schema.ts'
+import type { RunMoment } from '../../../../core/engine/timeline.ts'
+import { getLeadershipIntervalsUpTo } from '../../../../view-model/narration/counterfactual/visible-state.ts'
+import { stripSpoilers, describeFinding } from '../../../../view-model/narration/counterfactual/text/finding.ts'
+import type { CounterfactualFinding } from '../../../../view-model/narration/counterfactual/claims.ts'
+import {
+  isEditEffectStillTrue,
+  refreshEditEffectCounts,
+} from '../../../../view-model/narration/counterfactual/revalidation.ts'
+import type { Player } from '../../../../runtime/player/player.ts'
+import { simulateToTime } from '../../../../runtime/player/session.ts'
+import { getUnansweredQuestions } from '../../../../runtime/player/pause-points.ts'
+import { getStageCaption } from '../../../../view-model/narration/caption.ts'
+import { BigPlayButton } from '../../../../ui/timeline/transport/BigPlayButton.tsx'
+import { CaptionBox } from '../caption/CaptionBox.tsx'
+import { MIN_CAPTION_MS, useHeldCaption } from '../caption/useHeldCaption.ts'
+import { getGoalAttemptStatus } from '../goal/attempt.ts'
+import { GoalStatusBar, useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
+import { askAdHocQuestion, useAdHocFeedback } from '../ad-hoc-question.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { getRunVerdictSummary } from '../../../../view-model/narration/verdict-summary.ts'
+import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { buildEffectCaption, editHasEffect } from './effect-caption.ts'
+import { describeEditWithDuration } from '../../../../view-model/narration/counterfactual/text/user-edit.ts'
+import {
+  askForPrediction,
+  describePredictionOutcome,
+  canAskForPrediction,
+  describeAnswerCorrectness,
+  usePredictionStore,
+} from './prediction.ts'
+import { playOriginalFromFirstEdit } from './original-run.ts'
+import { interventionIcons } from '../../../../ui/timeline/lanes/intervention-icons.ts'
+import { useLastEditCounterfactual } from '../../../../ui/timeline/useCounterfactual.ts'
+
+export function EditEffectCaption() {
+  const player = usePlayer()
+  const state = usePlayerState()
+  const caption = usePlayerSelector(() => getStageCaption(player.run(), player.getState().moment))
+  // If the edit was made during playback, delay the caption so that the stage shows the effect first.
+  const [mountedWhilePlaying] = useState(() => state.status === 'playing')
+  const run = player.run()
+  const { plan } = run
+  const lastEffect = useLastEditCounterfactual()?.finding
+  const refreshed = usePlayerSelector(
+    () => lastEffect && refreshEditEffectCounts(lastEffect, run, player.getState().moment),
+  )
+  const isStale = usePlayerSelector(() => refreshed !== undefined && !staysTrueUntilRead(refreshed, player))
+  const leaders = usePlayerSelector(() => getLeadershipIntervalsUpTo(run, player.getState().moment).at(-1)?.leaders)
+  const finding = isStale ? undefined : refreshed
+  const [question] = getUnansweredQuestions(plan, player.session())
+  // Hide the parts of the finding that would reveal the answer to the pending question.
+  const shown = finding && question ? stripSpoilers(finding) : finding
+  const lastEdit = getUserEditsUpTo(plan, state.at).at(-1)
+  const { prediction } = usePredictionStore()
+  const predictionText = usePlayerSelector(() => (prediction ? describePredictionOutcome(prediction, player) : ''))
+  const answerText = useAdHocFeedback()
+  const workspace = useWorkspace()
+  const isShared = lastEdit !== undefined && workspace.sharedScript?.includes(lastEdit.intervention) === true
+  const hasGoal = useLearnerGoalText() !== undefined
+  const isGoalReached = usePlayerSelector(() => {
+    const status = hasGoal && getGoalAttemptStatus(workspace)
+    return status && status.kind === 'attempt' && status.state === 'reached'
+  })
+  const hasViolationSinceEdit = (moment: RunMoment) =>
+    getRunVerdictSummary(run, moment).violated.some(
+      ({ since = 0 }) => since > msToMicros(lastEdit?.intervention.atMs ?? 0),
+    )
+  const hasNewViolation = usePlayerSelector(() => hasViolationSinceEdit(state.moment))
+  const latest = buildEffectCaption({
+    editText: lastEdit ? describeEditWithDuration(lastEdit, run, state.moment, isShared) : '',
+    finding,
+    findingText: shown && describeFinding(shown, plan, state.at >= plan.endsAt),
+    caption,
+    isOnlyEdit: hasExactlyOneEdit(plan, state.at),
+    hasNewViolation,
+    hasQuestion: question !== undefined,
+    hasGoal,
+    isGoalReached,
+    outcomes: [predictionText, answerText],
+  })
+  const model = useHeldCaption(
+    { ...latest, finding },
+    (previous) => {
+      const { moment } = player.getState()
+      const isStillTrue = !previous.finding || isEditEffectStillTrue(previous.finding, run, moment)
+      return (
+        isStillTrue && (previous.tone === 'broken' ? hasViolationSinceEdit(moment) : editHasEffect(previous.finding))
+      )
+    },
+    leaders?.join(),
+    latest.tone === 'broken' || editHasEffect(finding),
+  )
+  const isBroken = model.tone === 'broken'
+  const offered = model.offersQuestion ? question : undefined
+  return (
+    <CaptionBox
+      tone={model.tone}
+      isNew={isBroken ? model.isNew : mountedWhilePlaying}
+      editIcon={
+        isBroken || !lastEdit ? undefined : lastEdit.isRemoved ? 'undo' : interventionIcons[lastEdit.intervention.do]
+      }
+      heading={model.heading}
+      text={model.text}
+      action={<UndoButtons />}
+    >
+      {model.detail || offered ? (
+        <p className="caption-detail">
+          {offered ? [model.detail, 'What would happen without that?'].filter(Boolean).join(' ') : model.detail}
+          {offered && <QuestionLinks stop={offered} />}
+        </p>
+      ) : (
+        !hasGoal && <PredictionPrompt />
+      )}
+      {hasGoal && <GoalStatusBar />}
+    </CaptionBox>
+  )
+}
+
+/** Returns true if a claim about an edit's effect is true now, and stays true long enough to be read. */
+function staysTrueUntilRead(finding: CounterfactualFinding, player: Player): boolean {
+  const run = player.run()
+  const { status, at, moment, speed } = player.getState()
+  if (status !== 'playing' || !isEditEffectStillTrue(finding, run, moment))
+    return isEditEffectStillTrue(finding, run, moment)
+  const { pace, endsAt } = run.plan
+  const later = simulateToTime(run.timeline, Math.min(at + Math.round(pace * speed * MIN_CAPTION_MS), endsAt))
+  return isEditEffectStillTrue(refreshEditEffectCounts(finding, run, later), run, later)
+}
+
+/** Invites the learner to predict the effect of their edit, or shows the prediction they made. */
+function PredictionPrompt() {
+  const player = usePlayer()
+  const { prediction } = usePredictionStore()
+  const isOpen = usePlayerSelector(canAskForPrediction)
+  if (prediction?.run === player.run())
+    return <p className="caption-detail">{`Your prediction: “${prediction.answer}”.`}</p>
+  return (
+    isOpen && (
+      <Button variant="link" className="caption-link" onClick={() => askForPrediction(player)}>
+        What will happen?
+      </Button>
+    )
+  )
+}
+
+function UndoButtons() {
+  const workspace = useWorkspace()
+  const { player } = workspace
+  const { canUndo, at } = usePlayerState()
+  // At time 0 there is no earlier point to return to.
+  const hasStarted = at > 0
+  return (
+    <>
+      <BigPlayButton />
+      {canUndo && (
+        <Button variant={hasStarted ? 'filled' : 'outline'} className="rounded-pill" onClick={() => player.undo()}>
+          Undo <span className="text-13 opacity-70 max-tablet:hidden">U</span>
+        </Button>
+      )}
+      {(hasStarted || !canUndo) && (
+        <Button variant="outline" className="play-original" onClick={() => playOriginalFromFirstEdit(workspace)}>
+          Reset
+        </Button>
+      )}
+    </>
+  )
+}
+
+/** Buttons to answer or skip the lesson's question, whose answer a comparison with the unedited run would reveal. */
+function QuestionLinks({ stop }: { stop: PausePoint }) {
+  const player = usePlayer()
+  const ask = () =>
+    askAdHocQuestion(player, {
+      question: stop.ask ?? '',
+      subtitle: 'In the original run, without your change',
+      options: (stop.options ?? []).map(({ say }) => say),
+      onAnswer(answer) {
+        player.answerAuthored(stop, answer)
+        return describeAnswerCorrectness(stop, answer)
+      },
+    })
+  return (
+    <>
+      {' '}
+      <Button variant="link" className="caption-link" onClick={ask}>
+        Make a prediction
+      </Button>{' '}
+      <Button variant="link" className="caption-link" onClick={() => player.answerAuthored(stop, 'skip')}>
+        Just show me
+      </Button>
+    </>
+  )
+}

@@ -1,0 +1,76 @@
+import { create } from 'zustand'
+import { getRunVerdictSummary } from '../../../../view-model/narration/verdict-summary.ts'
+import type { Player } from '../../../../runtime/player/player.ts'
+import type { Run } from '../../../../runtime/run.ts'
+import type { PausePointAnswer } from '../../../../runtime/player/session.ts'
+import type { PausePoint } from '../../../../core/engine/scenario/schema.ts'
+import { getAnswerOptions, formatAnswerForSentence } from '../answer-callout.ts'
+import { getGuaranteeGroups } from '../../../../ui/state/selectors/guarantee-status.ts'
+import { askAdHocQuestion } from '../ad-hoc-question.ts'
+
+interface Prediction {
+  readonly run: Run
+  /** The guarantee that is predicted to be violated; `null` if all are predicted to hold. */
+  readonly check: string | null
+  readonly answer: string
+}
+
+/** The current prediction. It applies only to its own run, so another edit invalidates it. */
+export const usePredictionStore = create<{ readonly prediction: Prediction | null }>()(() => ({ prediction: null }))
+
+/** Returns true if there is still something to predict: the run goes on, and its main guarantees hold. */
+export function canAskForPrediction(player: Player): boolean {
+  const { primary, hasEnded } = getGuaranteeGroups(player)
+  return (
+    !hasEnded &&
+    primary.some(({ isNotGuaranteed }) => !isNotGuaranteed) &&
+    primary.every(({ status }) => status !== 'violated')
+  )
+}
+
+/** Pauses playback to ask which guarantee will be violated, and resumes after the answer. */
+export function askForPrediction(player: Player): void {
+  const run = player.run()
+  const guarantees = getGuaranteeGroups(player).primary.filter(({ isNotGuaranteed }) => !isNotGuaranteed)
+  const options = ['All guarantees hold', ...guarantees.map(({ title }) => `Violated: ${title}`)]
+  player.pause()
+  askAdHocQuestion(player, {
+    question: 'What will happen?',
+    subtitle: 'By the end of your run',
+    options,
+    onAnswer(index) {
+      if (index !== 'skip') {
+        const check = guarantees[index - 1]?.check ?? null
+        usePredictionStore.setState({ prediction: { run, check, answer: options[index] ?? '' } })
+      }
+      player.play()
+      return ''
+    },
+  })
+}
+
+/** Describes whether the prediction was right. Returns `''` until a violation or the end of the run decides it. */
+export function describePredictionOutcome({ run, check, answer }: Prediction, player: Player): string {
+  if (run !== player.run()) return ''
+  const { at, moment } = player.getState()
+  const { violated, undecided } = getRunVerdictSummary(run, moment)
+  const isPredicted = (verdict: { readonly check: string }) => check === null || verdict.check === check
+  const right = `You predicted “${answer}”, and you were right.`
+  const wrong = `You predicted “${answer}”, but the outcome was different.`
+  if (violated.some(isPredicted)) return check === null ? wrong : right
+  if (at < run.plan.endsAt) return ''
+  if (undecided.some(isPredicted))
+    return `You predicted “${answer}”. The outcome was still undecided when the run ended.`
+  return check === null ? right : wrong
+}
+
+/** Describes whether an answer to an authored question was right. Quotes the question, which is no longer shown. */
+export function describeAnswerCorrectness(stop: PausePoint, answer: PausePointAnswer): string {
+  const { chosen, correct } = getAnswerOptions({ stop, answer })
+  if (!chosen || !correct) return ''
+  const question = `The question was “${stop.ask ?? ''}”`
+  const correctAnswer = formatAnswerForSentence(correct)
+  return chosen.right
+    ? `${question} Your answer “${correctAnswer}” is correct.`
+    : `${question} Your answer was wrong. The correct answer is “${correctAnswer}”.`
+}

@@ -1,0 +1,54 @@
+import { describe, expect, test } from 'vitest'
+import type { UntimedIntervention } from '../../../runtime/player/player.ts'
+import { getStageCaption } from '../../../view-model/narration/caption.ts'
+import { getRunWithFixApplied } from '../../../ui/state/actions/fixed-runs.ts'
+import { openPresetScenario, type Workspace } from '../../../ui/state/workspace.ts'
+
+const isAtStop = ({ player }: Workspace) => player.getState().stop !== undefined
+const captionOf = ({ player }: Workspace) => getStageCaption(player.run(), player.getState().moment).text
+
+async function openEdited(id: string, atMs: number, intervention: UntimedIntervention): Promise<Workspace> {
+  const workspace = await openPresetScenario(id)
+  workspace.player.seek(atMs * 1000)
+  workspace.player.intervene(intervention)
+  return workspace
+}
+
+describe('an edited run skips authored stops and captions', () => {
+  test("B2: after Ana's request is dropped, the caption reports one successful payment", async () => {
+    const workspace = await openEdited('B2', 100, { do: 'drop', from: 'c1', to: 'n1', nth: 1 })
+    workspace.player.seek(1_900_000)
+    expect(isAtStop(workspace)).toBe(false)
+    expect(captionOf(workspace)).toBe('Ana gets an OK for “pay 100 from ana”.')
+  })
+
+  test('E3: crashing S1 at the question removes the question, and undo restores it', async () => {
+    const workspace = await openPresetScenario('E3')
+    const { player } = workspace
+    player.seek(6_000_000)
+    expect([player.getState().status, isAtStop(workspace)]).toEqual(['asking', true])
+    player.intervene({ do: 'crash', node: 'n1' })
+    expect([player.getState().status, isAtStop(workspace)]).toEqual(['paused', false])
+    expect(captionOf(workspace)).toBe('S1 crashes. Only the data on its disk survives.')
+    player.seekToEnd()
+    expect([player.getState().status, isAtStop(workspace)]).toEqual(['ended', false])
+    player.undo()
+    expect([player.getState().status, isAtStop(workspace)]).toEqual(['asking', true])
+  })
+
+  test('E3 with a dropped write and E1 with a crashed spare end without stopping', async () => {
+    const dropped = await openEdited('E3', 4900, { do: 'drop', from: 'c1', to: 'n1', nth: 1 })
+    const withoutSpare = await openEdited('E1', 1000, { do: 'crash', node: 'n2' })
+    for (const workspace of [dropped, withoutSpare]) {
+      workspace.player.seekToEnd()
+      expect([workspace.player.getState().status, isAtStop(workspace)]).toEqual(['ended', false])
+    }
+  })
+
+  test("a fixed run starts with the fix's title instead of the scenario's question", async () => {
+    const { player, ...rest } = await openPresetScenario('E3')
+    const fixed = getRunWithFixApplied(player.run(), rest)
+    if (!fixed) throw new Error('expected E3 to have a fix')
+    expect(getStageCaption(fixed, { at: 0, step: 0 }).text).toBe('Majority write concern')
+  })
+})

@@ -1,0 +1,97 @@
+import { create } from 'zustand'
+import { isRecord } from '../../../core/engine/scenario/errors.ts'
+import { type PausingMode, getApplicablePausePoints } from '../../../runtime/player/pause-points.ts'
+import { isUneditedRun } from '../../../core/engine/scenario/user-edits.ts'
+import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { hasEditedPausePoints } from './edited-pause-points.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+
+export interface ScenarioProgress {
+  /** Whether the learner played the scenario to its end or to its last pause point. */
+  readonly seen?: true
+  /** The option chosen for each question, keyed by `variantId:stopIndex`. */
+  readonly answers?: Readonly<Record<string, number>>
+  /** Whether the learner reached the scenario's goal. */
+  readonly reached?: true
+}
+
+interface LearnerProgress {
+  readonly scenarios: Readonly<Record<string, ScenarioProgress>>
+  /** The preferred narration mode. `fading` narrates less after the first scenario of a chapter. */
+  readonly telling: Exclude<PausingMode, 'each'> | 'fading'
+}
+
+const KEY = 'faultline.progress'
+const storage = webStorageItem('localStorage', KEY)
+
+/** Reloads the progress whenever another tab saves it. Returns an unsubscribe function. */
+export function syncProgressAcrossTabs(): () => void {
+  const onStorage = ({ key }: StorageEvent) => {
+    if (key === KEY) useLearnerProgress.setState(read())
+  }
+  addEventListener('storage', onStorage)
+  return () => removeEventListener('storage', onStorage)
+}
+
+/** The learner's progress, saved only in `localStorage`. */
+export const useLearnerProgress = create<LearnerProgress>()(read)
+
+function read(): LearnerProgress {
+  const json = tryParseJson(storage.read())
+  const { scenarios, telling } = isRecord(json) ? json : {}
+  return {
+    scenarios: isRecord(scenarios)
+      ? Object.fromEntries(
+          Object.entries(scenarios).flatMap(([id, progress]) => (isRecord(progress) ? [[id, progress]] : [])),
+        )
+      : {},
+    telling: telling === 'full' || telling === 'half' || telling === 'none' ? telling : 'fading',
+  }
+}
+
+function write(progress: LearnerProgress): void {
+  useLearnerProgress.setState(progress)
+  storage.write(JSON.stringify(progress))
+}
+
+export function recordScenarioProgress(id: string, update: ScenarioProgress): void {
+  const { scenarios, telling } = useLearnerProgress.getState()
+  const before = scenarios[id] ?? {}
+  const merged = {
+    ...before,
+    ...update,
+    ...(update.answers && { answers: { ...before.answers, ...update.answers } }),
+  }
+  if (JSON.stringify(merged) === JSON.stringify(before)) return
+  write({ telling, scenarios: { ...scenarios, [id]: merged } })
+}
+
+export const setNarrationPreference = (telling: LearnerProgress['telling']): void =>
+  write({ ...useLearnerProgress.getState(), telling })
+
+export const resetLearnerProgress = (): void => write({ ...useLearnerProgress.getState(), scenarios: {} })
+
+/** Records which built-in scenarios the learner finishes and the answers given. Returns an unsubscribe function. */
+export function trackLearnerProgress({ player, origin, isPreset }: Workspace): () => void {
+  const onChange = () => {
+    const { theme, onboardingStep } = useUiStore.getState()
+    // Presenting, rehearsing and onboarding do not count as progress.
+    if (theme === 'projector' || onboardingStep !== null) return
+    const { runs, shown, stop, status } = player.getState()
+    const entry = runs[shown]
+    if (!entry || !(entry.source?.isPreset ?? isPreset)) return
+    const { id } = entry.source?.origin ?? origin
+    // A run with user edits does not count either.
+    if (!isUneditedRun(entry.run.plan)) return
+    if (status === 'ended') recordScenarioProgress(id, { seen: true })
+    // Questions in edited stops belong to the lecturer, not to the scenario.
+    if (hasEditedPausePoints(entry, origin)) return
+    const last = getApplicablePausePoints(entry.run.plan).length - 1
+    if (stop?.index === last) recordScenarioProgress(id, { seen: true })
+    if (typeof stop?.answer === 'number') {
+      recordScenarioProgress(id, { answers: { [`${entry.variant ?? ''}:${stop.index}`]: stop.answer } })
+    }
+  }
+  return player.subscribe(onChange)
+}

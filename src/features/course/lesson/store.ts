@@ -1,0 +1,81 @@
+import { create } from 'zustand'
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
+import type { PausingMode } from '../../../runtime/player/pause-points.ts'
+import { stopsAtPausePoints } from '../../../ui/state/lecture-position.ts'
+import { useLearnerProgress } from './progress.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { getFadingNarrationMode } from './curriculum.ts'
+import { hasEditedPausePoints } from './edited-pause-points.ts'
+import { getCurrentGoal, isGoalAttemptRun } from './goal/current-goal.ts'
+
+interface LessonState {
+  /** The workspace that the other fields apply to. They reset when the workspace changes. */
+  readonly workspace: Workspace | null
+  /** Whether the learner opened or closed the goal; `undefined` if neither. */
+  readonly isGoalOpen?: boolean
+  readonly isHintOpen?: boolean
+  readonly wantsNarration?: boolean
+}
+
+const useLessonStore = create<LessonState>()(() => ({ workspace: null }))
+
+export function updateLessonState(workspace: Workspace, patch: Omit<LessonState, 'workspace'>): void {
+  const state = useLessonStore.getState()
+  useLessonStore.setState({ ...(state.workspace === workspace ? state : {}), ...patch, workspace }, true)
+}
+
+/** Returns true for the scenario's main run, as opposed to a variant, fix or attempt. */
+const isBaseRun = ({ variant, title }: RunListEntry) => variant === undefined && title === undefined
+
+/** Returns the narration mode for the displayed run. Presentations and demos ignore the learner's preference. */
+function getNarrationMode(workspace: Workspace): PausingMode {
+  if (stopsAtPausePoints(workspace)) return 'each'
+  const { runs, shown } = workspace.player.getState()
+  const entry = runs[shown]
+  const state = useLessonStore.getState()
+  const wantsNarration = state.workspace === workspace && state.wantsNarration === true
+  if (!workspace.isPreset || wantsNarration || !entry || !isBaseRun(entry)) return 'full'
+  if (hasEditedPausePoints(entry, workspace.origin)) return 'each'
+  if (useUiStore.getState().theme === 'projector') return 'full'
+  const { telling, scenarios } = useLearnerProgress.getState()
+  return telling === 'fading' ? getFadingNarrationMode(workspace.origin.id, scenarios) : telling
+}
+
+export function syncNarrationMode(workspace: Workspace): () => void {
+  const { player } = workspace
+  const update = () => {
+    const narration = getNarrationMode(workspace)
+    if (player.getState().narration !== narration) player.setNarration(narration)
+  }
+  update()
+  const unsubscribes = [player, useLearnerProgress, useLessonStore, useUiStore].map((store) => store.subscribe(update))
+  return () => unsubscribes.forEach((unsubscribe) => unsubscribe())
+}
+
+export function useIsGoalHintOpen(): boolean {
+  const workspace = useWorkspace()
+  const state = useLessonStore()
+  return state.workspace === workspace && state.isHintOpen === true
+}
+
+/** Returns true while a student works on a lecturer's exercise. The goal then cannot be dismissed. */
+export function useIsInExercise(): boolean {
+  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
+  return getCurrentGoal(useWorkspace())?.isExercise === true && !isPresenting
+}
+
+/**
+ * Returns true if the goal is shown. An exercise is always shown to a student, and on the projector only after its
+ * lesson. Any other goal is shown as the learner chose, or else if narration is off.
+ */
+export function useIsLearnerGoalShown(): boolean {
+  const workspace = useWorkspace()
+  const state = useLessonStore()
+  const { narration, runs, shown } = usePlayerState()
+  const isInExercise = useIsInExercise()
+  if (getCurrentGoal(workspace)?.isExercise) return isInExercise || isGoalAttemptRun(runs[shown])
+  const chosen = state.workspace === workspace ? state.isGoalOpen : undefined
+  return chosen ?? narration === 'none'
+}

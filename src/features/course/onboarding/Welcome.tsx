@@ -1,0 +1,154 @@
+import { plural } from '../../../lib/format-text.ts'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
+import { curveNatural, line } from 'd3-shape'
+import { getUserScriptEdits } from '../../../core/engine/scenario/user-edits.ts'
+import { msToMicros } from '../../../core/engine/protocol.ts'
+import {
+  welcomeTourPartition,
+  getWelcomeTourMessage,
+  type WelcomeTourMessage,
+} from '../../../view-model/narration/welcome-tour.ts'
+import { applyUserInterventions } from '../../../ui/state/actions/interventions.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Link } from 'wouter'
+import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { getRunWithFixApplied } from '../../../ui/state/actions/fixed-runs.ts'
+import { getFirstSession, startOnboarding } from './onboarding.ts'
+import './welcome.css'
+
+const predictionFeedback = {
+  kept: 'Like Ana, you assumed that an OK meant the data was safe.',
+  lost: 'Your prediction was right.',
+}
+
+/** Delay before pausing playback, so that the stage's animations can finish. */
+const PAUSE_DELAY_MS = 900
+/** Playback of the run with the fix starts this long before the first fault, to show one acknowledged write. */
+const FIX_LEAD_TIME = msToMicros(2000)
+/** How long the hint stays after a gesture that had no effect. */
+const MISS_HINT_MS = 4000
+
+const useWelcomeMessage = () =>
+  usePlayerSelector((player) => getWelcomeTourMessage(player.run(), player.getState().moment))
+
+/** Runs onboarding while mounted, which is until the full UI is shown. */
+export function OnboardingRunner() {
+  const player = usePlayer()
+  useEffect(() => startOnboarding(player), [player])
+  return null
+}
+
+const hintPath = line().curve(curveNatural)(welcomeTourPartition.along.map(([x, y]) => [x, 8 + y * 0.84])) ?? ''
+
+/** Stage overlay with an animated finger that shows where to draw the partition. */
+export function DrawPartitionHint() {
+  const { step } = useWelcomeMessage()
+  const misses = useUiStore((ui) => ui.missedGestures)
+  if (step !== 'invite' && step !== 'retry' && misses === 0) return null
+  return (
+    <div key={misses} data-replay={misses > 0 || undefined} className="stroke-hint" aria-hidden="true">
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+        <path d={hintPath} />
+      </svg>
+      <div className="stroke-fingertip" />
+    </div>
+  )
+}
+
+/** Onboarding caption below the stage. Explains each fault, and offers the next steps as buttons. */
+export function WelcomeCaption() {
+  const workspace = useWorkspace()
+  const { player } = workspace
+  const { step, text, detail, count } = useWelcomeMessage()
+  const start = getFirstSession(player)
+  const [prediction, setPrediction] = useState<keyof typeof predictionFeedback>()
+  const section = useRef<HTMLElement>(null)
+  const isPlaying = usePlayerState().status === 'playing'
+  const misses = useUiStore((ui) => ui.missedGestures)
+  const isTouch = useMediaQuery('(pointer: coarse)')
+  const isLost = step === 'lost' || step === 'splitBrain'
+  if (prediction && step !== 'healed' && step !== 'predict' && !isLost) setPrediction(undefined)
+  useEffect(() => {
+    if (step !== 'predict' && step !== 'splitBrain' && step !== 'safe') return undefined
+    player.holdPlayback(PAUSE_DELAY_MS)
+    const timer = setTimeout(() => player.pause(), PAUSE_DELAY_MS)
+    return () => clearTimeout(timer)
+  }, [step, player])
+  useEffect(() => {
+    if (misses === 0) return undefined
+    const timer = setTimeout(() => useUiStore.setState({ missedGestures: 0 }), MISS_HINT_MS)
+    return () => clearTimeout(timer)
+  }, [misses])
+
+  const renderButton = (label: string, variant: 'outline' | 'filled' | 'link', onPress: () => void) => (
+    <Button
+      key={label}
+      variant={variant}
+      className="rounded-pill"
+      onClick={() => {
+        // This button is about to unmount. Move the focus so that Tab reaches the next buttons.
+        section.current?.focus()
+        onPress()
+      }}
+    >
+      {label}
+    </Button>
+  )
+  const heal = (answer: typeof prediction) => () => {
+    setPrediction(answer)
+    const hasCrash = player.world().nodes.some(({ state }) => state.up !== 'up')
+    applyUserInterventions(player, { do: 'heal', ...(hasCrash && { all: true }) })
+  }
+  const prevent = () => {
+    const firstFaultAt = msToMicros(getUserScriptEdits(player.run().plan)[0]?.intervention.atMs ?? 0)
+    const fixed = getRunWithFixApplied(player.run(), workspace)
+    if (fixed) player.addRun(fixed, { title: 'with the fix', kind: 'fix' })
+    player.seek(firstFaultAt - FIX_LEAD_TIME)
+    player.play()
+  }
+  const experiment = () => {
+    useUiStore.setState({ onboardingStep: 'tools' })
+    // Reset to a healthy cluster. Undo restores the faults.
+    player.editScript([])
+    player.play()
+  }
+  const courseLink = (
+    <Link key="course" href="/course/" className="welcome-course" data-primary={step === 'safe' || undefined}>
+      Start the course
+    </Link>
+  )
+  const ending = [renderButton('Prevent it', 'filled', prevent), courseLink]
+  const buttons: Partial<Record<WelcomeTourMessage['step'], ReactNode>> = {
+    invite: renderButton('Show me', 'outline', () => applyUserInterventions(player, welcomeTourPartition)),
+    predict: [
+      renderButton(plural(count, 'It survives', 'They survive'), 'outline', heal('kept')),
+      renderButton(plural(count, 'It is lost', 'They are lost'), 'outline', heal('lost')),
+    ],
+    lost: ending,
+    splitBrain: ending,
+    safe: [courseLink, renderButton('Open the simulator', 'outline', experiment)],
+  }
+  const gestures = isTouch
+    ? 'Draw a line to partition the network, or tap a server to crash it.'
+    : 'Draw a line to partition the network, or click a server to crash it.'
+  return (
+    <section ref={section} tabIndex={-1} aria-label="Welcome" className="page-caption welcome" data-step={step}>
+      <output>
+        <span key={text} className="welcome-text">
+          {text}
+        </span>{' '}
+        <span className="welcome-detail" data-missed={misses > 0 || undefined}>
+          {misses > 0 ? 'Draw across the links to cut them.' : detail || gestures}{' '}
+          {misses === 0 && isLost && prediction && predictionFeedback[prediction]}
+        </span>
+      </output>
+      <div className="welcome-actions">
+        {buttons[step] ?? (!isPlaying && renderButton('Continue', 'filled', () => player.play()))}
+        {step !== 'invite' &&
+          renderButton('Start over', buttons[step] ? 'link' : 'outline', () => player.setSession(start, true))}
+      </div>
+    </section>
+  )
+}

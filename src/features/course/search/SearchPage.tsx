@@ -1,0 +1,223 @@
+import { useLayoutEffect, useRef, useState, type KeyboardEvent, useEffect } from 'react'
+import { readPagePath } from '../../../ui/browser/page-url.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { PageHeading } from '../../../ui/components/PageHeading.tsx'
+import { navigate } from '../../../ui/state/navigation.ts'
+import { SEARCH_FIELD_ID, takeBufferedSearchKeys } from '../../../ui/state/search.ts'
+import { groupSearchHits, matchesSearchQuery, searchSite } from '../catalog/search/search.ts'
+import { splitAtGlossaryTerms } from '../lesson/glossary/terms.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { glossary } from '../lesson/glossary/glossary.ts'
+import { ResultRow, type SearchResultItem } from './ResultRow.tsx'
+import { openLectureInEditor } from '../../teach/lecture/editor/store.ts'
+import { refreshLectures, useLectureStore } from '../../teach/lecture/lecture-store.ts'
+import { sortProgramsByRecency, useStoredPrograms } from '../../challenges/editor/programs/storage.ts'
+
+interface ResultGroup {
+  readonly title: string
+  readonly results: readonly SearchResultItem[]
+}
+
+const resultGroups = {
+  algorithms: { title: 'Algorithms', icon: 'graph' },
+  scenarios: { title: 'Scenarios', icon: 'play' },
+  chapters: { title: 'Chapters', icon: 'book' },
+  challenges: { title: 'Challenges', icon: 'code' },
+  questions: { title: 'Practice questions', icon: 'write' },
+  tools: { title: 'Tools and pages', icon: 'settings' },
+} as const
+
+const examples = ['Raft', 'two-phase commit', 'vector clocks', 'CAP', 'split brain', 'linearizability']
+
+/** Searches the site and the user's saved work. Returns grouped results, and a notice if none match exactly. */
+function search(query: string, userWork: readonly SearchResultItem[]) {
+  const { hits, isApproximate, absence } = searchSite(query)
+  const own = userWork.filter(({ title, description }) => matchesSearchQuery(query, `${title} ${description}`))
+  const isOnlyOwn = own.length > 0 && isApproximate && absence === undefined
+  const groups: ResultGroup[] = groupSearchHits(isOnlyOwn ? [] : hits).map(({ name, hits: members }) => ({
+    title: resultGroups[name].title,
+    results: members.map((hit): SearchResultItem =>
+      Object.assign({ icon: resultGroups[name].icon, target: hit.path }, hit),
+    ),
+  }))
+  const position = Number(hits.some(({ kind, isNameMatch }) => kind === 'algorithm' && isNameMatch))
+  if (own.length > 0) groups.splice(position, 0, { title: 'Your work', results: own })
+  if (groups.length === 0)
+    return {
+      groups,
+      notice: query.trim() === '' ? undefined : 'No results. Try another word, or browse the course or the algorithms.',
+    }
+  return {
+    groups,
+    notice: absence ?? (isApproximate && !isOnlyOwn ? 'No exact match. These results are the closest.' : undefined),
+  }
+}
+
+function openFirstResult({ groups }: ReturnType<typeof search>): void {
+  const target = groups[0]?.results[0]?.target
+  if (typeof target === 'string') navigate(target)
+  else target?.()
+}
+
+/** Returns the words of the missing page's name: "raft election" for `/scenarios/raft-election/`. */
+function getMissingPageWords(): string {
+  const segments = readPagePath()
+    .split('/')
+    .filter((segment) => segment !== '' && segment !== 'read')
+  // Unlike `decodeURIComponent`, this accepts malformed escapes.
+  const name = new URLSearchParams(`name=${segments.at(-1) ?? ''}`).get('name') ?? ''
+  return name
+    .replace(/\.\w+$/, '')
+    .replaceAll(/[^\p{L}\p{N}]+/gu, ' ')
+    .trim()
+}
+
+function saveQueryInUrl(query: string): void {
+  const url = new URL(location.href)
+  url.searchParams.set('q', query)
+  history.replaceState(history.state, '', url)
+}
+
+/** Searches the whole site. With `isNotFound`, it is the page for an unknown URL. */
+export function SearchPage({ isNotFound = false }: { isNotFound?: boolean }) {
+  const field = useRef<HTMLInputElement>(null)
+  const [query, setQuery] = useState('')
+  const found = search(query, useSavedWorkSearchResults())
+  const results = found.groups.flatMap((group) => group.results)
+
+  const changeQuery = (text: string) => {
+    setQuery(text)
+    saveQueryInUrl(text)
+  }
+
+  // A layout effect runs before the next key event, and before the heading can take the focus.
+  useLayoutEffect(() => {
+    field.current?.focus({ preventScroll: true })
+    const typed = takeBufferedSearchKeys()
+    if (typed?.text) saveQueryInUrl(typed.text)
+    // oxlint-disable-next-line react/set-state-in-effect -- the prerendered page has no URL to read during rendering
+    setQuery(new URLSearchParams(location.search).get('q') ?? (isNotFound ? getMissingPageWords() : ''))
+    if (!typed?.isSubmitted) return
+    const early = search(typed.text, [])
+    // The user has not seen the results yet, so stay on the page if there is a notice to read.
+    if (early.notice === undefined) openFirstResult(early)
+  }, [isNotFound])
+
+  const onFieldKey = ({ key, repeat, nativeEvent }: KeyboardEvent) => {
+    if (nativeEvent.isComposing || repeat) return
+    if (key === 'Enter') openFirstResult(found)
+    if (key !== 'Escape') return
+    nativeEvent.preventDefault()
+    if (query === '') history.back()
+    else changeQuery('')
+  }
+
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- handles the keys of the field and the links
+    <div className="site-content group/search max-w-200!" onKeyDown={moveFocus}>
+      <PageHeading
+        {...(isNotFound
+          ? { title: 'Page not found', description: 'There is no page at this address. Try searching for it below.' }
+          : { title: 'Search' })}
+      />
+      <search className="relative block">
+        <Icon name="search" className="pointer-events-none absolute inset-y-0 start-4 my-auto text-muted" />
+        <input
+          ref={field}
+          id={SEARCH_FIELD_ID}
+          type="search"
+          autoComplete="off"
+          autoCapitalize="off"
+          spellCheck={false}
+          maxLength={200}
+          aria-label="Search"
+          placeholder="Raft, 2PC, vector clock…"
+          className="h-13 w-full -outline-offset-1! rounded-pill border-[1.5px] border-border bg-bg ps-12 pe-4 text-18 placeholder:text-muted [&::-webkit-search-cancel-button]:grayscale"
+          value={query}
+          onChange={({ target }) => changeQuery(target.value)}
+          onKeyDown={onFieldKey}
+        />
+      </search>
+      <output className="block">
+        {found.notice && <span className="block px-2 pt-4 text-18 font-semibold">{found.notice}</span>}{' '}
+        {results.length > 0 && <span className="sr-only">{countWithNoun(results.length, 'result')}</span>}
+      </output>
+      {query.trim() === '' && (
+        <p className="flex flex-wrap items-center gap-x-2 px-2 pt-2 text-15 text-muted">
+          For example:
+          {examples.map((example) => (
+            <Button
+              key={example}
+              variant="link"
+              onClick={() => {
+                changeQuery(example)
+                field.current?.focus()
+              }}
+            >
+              {example}
+            </Button>
+          ))}
+        </p>
+      )}
+      <Definition query={query} />
+      {found.groups.map((group) => (
+        <section key={group.title} className="pt-4">
+          <h2 className="px-2 pb-1 text-14 font-semibold text-muted">{group.title}</h2>
+          <ul>
+            {group.results.map((result) => (
+              <ResultRow key={result.id} result={result} isFirst={result === results[0]} />
+            ))}
+          </ul>
+        </section>
+      ))}
+    </div>
+  )
+}
+
+/** Arrow keys move between the field and the results. Typing or Escape on a result returns to the field. */
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+  const { key, ctrlKey, metaKey, altKey, target, currentTarget, nativeEvent } = event
+  if (ctrlKey || metaKey || altKey || nativeEvent.isComposing) return
+  const stops = [...currentTarget.querySelectorAll<HTMLElement>('input, [data-result]')]
+  if (key === 'ArrowDown' || key === 'ArrowUp') {
+    event.preventDefault()
+    stops[stops.findIndex((stop) => stop === target) + (key === 'ArrowDown' ? 1 : -1)]?.focus()
+  } else if (/^([^ /]|Backspace|Escape)$/.test(key)) stops[0]?.focus()
+}
+
+function Definition({ query }: { query: string }) {
+  const [before, match, ...after] = splitAtGlossaryTerms(query.trim())
+  const rest = [before, ...after].map((part) => part?.text).join('')
+  if (!match?.term || !/^(e?s)?$/i.test(rest)) return null
+  return (
+    <p className="mx-2 mt-4 border-s-2 border-border ps-3 text-15">
+      <dfn className="font-bold not-italic">{match.term}</dfn>: {glossary[match.term] ?? ''}
+    </p>
+  )
+}
+
+/** Returns the lectures and programs in this browser, except attempts at challenges. */
+function useSavedWorkSearchResults(): readonly SearchResultItem[] {
+  const lectures = useLectureStore((state) => state.lectures)
+  const programs = useStoredPrograms((state) => state.programs)
+  useEffect(() => void refreshLectures(), [])
+  return [
+    ...lectures.map(({ id, lecture }): SearchResultItem => ({
+      id: `lecture ${id}`,
+      title: lecture.title,
+      description: 'Lecture',
+      icon: 'screen',
+      target: () => openLectureInEditor(lecture, id),
+    })),
+    ...sortProgramsByRecency(programs)
+      .filter(({ scenario }) => scenario !== undefined)
+      .map(({ key, title }): SearchResultItem => ({
+        id: `program ${key}`,
+        title,
+        description: 'Program',
+        icon: 'code',
+        target: `/simulator/?workshop=${encodeURIComponent(key)}`,
+      })),
+  ]
+}

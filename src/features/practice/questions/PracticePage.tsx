@@ -1,0 +1,113 @@
+import { Link } from 'wouter'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { worksheetKindIds, worksheetKindTitles } from '../../../practice/cases/kind-ids.ts'
+import { findDueTraps, findRecurringMisconceptions, pickReviewQuestion } from '../../../practice/progress/mastery.ts'
+import { questionCatalog } from '../../../practice/questions/catalog.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { PageHeading } from '../../../ui/components/PageHeading.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { clearAttemptLog, getLocalEpochDay, recordQuestionAttempts } from './attempt-store.ts'
+import { createUnseededRandom, openReviewQuestion } from './answer-store.ts'
+import { QuestionTypeList } from './QuestionTypeList.tsx'
+import { RelatedScenarioLink } from './RelatedScenarioLink.tsx'
+import { usePracticeProgress } from './useQuestionTypes.ts'
+import './practice.css'
+
+const topics = [...new Set(questionCatalog.map(({ topic }) => topic))]
+
+export function PracticePage({ title, description }: { title: string; description: string }) {
+  const { log, types, isLoading } = usePracticeProgress()
+  const dueCount = findDueTraps(log, types, getLocalEpochDay()).length
+  const recurring = findRecurringMisconceptions(log, types)
+  const reset = () => {
+    clearAttemptLog()
+    useUiStore
+      .getState()
+      .showToast({ text: 'Your practice progress was reset.', undo: () => void recordQuestionAttempts(log) })
+  }
+  return (
+    <div className="site-content">
+      <PageHeading title={title} description={description} />
+      <div className="grid gap-4 pb-6 laptop:grid-cols-[2fr_1fr]">
+        <section className="min-w-0 rounded-card border border-line p-4">
+          <h2 className="text-20 font-bold">
+            <Link href="/practice/worksheet/" className="hover:underline">
+              Solve your own case
+            </Link>
+          </h2>
+          <p className="pb-3 text-15 text-muted">
+            Type or draw a case from your course. The worksheet gives every answer with its reason.
+          </p>
+          <p className="-mx-4 -my-1 flex gap-2 overflow-x-auto px-4 py-1 tablet:flex-wrap">
+            {worksheetKindIds.map((id) => (
+              <Link key={id} href={`/practice/worksheet/#${id}`} className="site-chip">
+                {worksheetKindTitles[id]}
+              </Link>
+            ))}
+          </p>
+        </section>
+        <section
+          className={`flex flex-col items-start rounded-card bg-panel p-4 ${log.length === 0 ? 'max-laptop:hidden' : ''}`}
+        >
+          <h2 className="text-20 font-bold">Review</h2>
+          <p className="flex-1 pb-3 text-15 text-muted">
+            Each kind of question that you master comes back after 1, 3, 7 and 21 days.{' '}
+            {!isLoading && (
+              <b className="text-ink">
+                {dueCount > 0
+                  ? `${countWithNoun(dueCount, 'question is', 'questions are')} due today.`
+                  : 'Nothing is due for review today.'}
+              </b>
+            )}
+          </p>
+          <Button
+            variant={dueCount > 0 ? 'filled' : 'outline'}
+            disabled={dueCount === 0}
+            onClick={() =>
+              openReviewQuestion(pickReviewQuestion(log, types, getLocalEpochDay(), createUnseededRandom()))
+            }
+          >
+            Review what is due
+          </Button>
+        </section>
+      </div>
+      {recurring.length > 0 && (
+        <section className="pb-6">
+          <h2 className="pb-1 text-20 font-bold">Your recurring mistakes</h2>
+          <ul>
+            {recurring.map(({ entry, title: mistake, count }) => (
+              <li
+                key={entry.id + mistake}
+                className="flex flex-wrap items-center justify-between gap-x-6 border-t border-line"
+              >
+                <p className="py-2">
+                  <b className="me-1">{mistake}</b>{' '}
+                  <span className="text-14 text-muted">{`${entry.title} · ${count} times recently`}</span>
+                </p>
+                <RelatedScenarioLink id={entry.scenario} />
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      <div className="grid gap-x-10 gap-y-5 pb-6 tablet:grid-cols-2 laptop:grid-cols-3">
+        {topics.map((topic) => (
+          <QuestionTypeList key={topic} topic={topic} />
+        ))}
+      </div>
+      <div className="flex flex-wrap items-center justify-between gap-x-7 rounded-card bg-panel px-5 py-1 text-15">
+        <Link href="/practice/sheets/" className="site-link">
+          For lecturers: set an assignment, print sheets or export to Moodle
+        </Link>
+        <p className="py-2 text-14 text-muted">
+          Your progress is stored only in this browser.{' '}
+          {log.length > 0 && (
+            <Button variant="link" onClick={reset}>
+              Reset progress
+            </Button>
+          )}
+        </p>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,276 @@
+import { useEffect, useState, type ComponentProps } from 'react'
+import { create } from 'zustand'
+import { practiceLimits } from '../../../grading/practice/assignment.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import { questionCatalog, type QuestionCatalogEntry } from '../../../practice/questions/catalog.ts'
+import { getLatestQuestionVersion, loadLatestQuestionType } from '../../../practice/questions/question-registry.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { PageHeading } from '../../../ui/components/PageHeading.tsx'
+import { TextArea, textFieldClass } from '../../../ui/components/TextArea.tsx'
+import { isAbortError, runLongTask } from '../../../ui/state/scheduling/long-task.ts'
+import { OnlineAssignmentSection } from './assignment/OnlineAssignmentSection.tsx'
+import {
+  removePrintout,
+  createAnswerKeyEntry,
+  createPrintedQuestion,
+  createStudentSheet,
+  openPrintDialog,
+} from './printout.ts'
+import './printout.css'
+import {
+  generateAssignedQuestions,
+  type AssignedQuestion,
+  type QuestionSheetSpec,
+} from '../../../practice/assignments/question-sheets.ts'
+import { formatMoodleBank, formatMoodleQuestion } from '../../../practice/assignments/moodle-xml.ts'
+import { downloadText, toSafeFileName } from '../../../ui/browser/download.ts'
+import { runTimeSliced } from '../../../ui/state/scheduling/time-slicing.ts'
+
+const MAX_PER_TYPE = 500
+/** A browser's print preview becomes very slow beyond this. */
+const MAX_QUESTIONS = 4000
+
+/** The entries outlive the page, so that the lecturer can try a question and come back. Names are never stored. */
+const useSheetsForm = create(() => ({
+  typeIds: [] as readonly string[],
+  name: '',
+  secret: '',
+  names: '',
+  studentIdLabel: '',
+  onlineCount: '1',
+  sheetCount: '1',
+  bankCount: '20',
+}))
+
+type TextKey = 'name' | 'secret' | 'studentIdLabel' | 'onlineCount' | 'sheetCount' | 'bankCount'
+
+function TextField({ id, label, ...props }: { id: TextKey; label: string } & ComponentProps<'input'>) {
+  const value = useSheetsForm((form) => form[id])
+  return (
+    <label className="block text-14 font-semibold">
+      {label}
+      <input
+        {...props}
+        autoComplete="off"
+        className={`${textFieldClass} mt-1 h-11 font-normal`}
+        value={value}
+        onChange={({ target }) => useSheetsForm.setState({ [id]: target.value })}
+      />
+    </label>
+  )
+}
+
+function TypeCheckboxes() {
+  const typeIds = useSheetsForm((form) => form.typeIds)
+  const select = (ids: readonly string[]) => useSheetsForm.setState({ typeIds: ids })
+  return (
+    <section>
+      <div className="flex items-center gap-2">
+        <h2 className="flex-1 text-20 font-bold">Question types</h2>
+        <Button variant="link" onClick={() => select(questionCatalog.map(({ id }) => id))}>
+          Select all
+        </Button>
+        <Button variant="link" onClick={() => select([])}>
+          Clear
+        </Button>
+      </div>
+      <div className="grid gap-x-6 gap-y-4 tablet:grid-cols-2">
+        {[...groupBy(questionCatalog, ({ topic }) => topic)].map(([topic, entries]) => (
+          <fieldset key={topic}>
+            <legend className="text-14 font-semibold text-muted">{topic}</legend>
+            {entries.map(({ id, title }) => (
+              <label key={id} className="flex min-h-11 items-center gap-3">
+                <input
+                  type="checkbox"
+                  className="size-5 shrink-0"
+                  checked={typeIds.includes(id)}
+                  onChange={({ target }) =>
+                    select(target.checked ? [...typeIds, id] : typeIds.filter((other) => other !== id))
+                  }
+                />
+                {title}
+              </label>
+            ))}
+          </fieldset>
+        ))}
+      </div>
+    </section>
+  )
+}
+
+/** The lecturer's page: sets an online assignment, prints personal sheets and their key, and exports a question bank for Moodle. */
+export function QuestionSheetsPage({ title, description }: { title: string; description: string }) {
+  const form = useSheetsForm()
+  const [error, setError] = useState<{ readonly isBank: boolean; readonly text: string; readonly form: object }>()
+  useEffect(() => removePrintout, [])
+  const names = form.names.split('\n').flatMap((line) => line.trim() || [])
+  const students = names.length > 0 ? names : ['']
+  const name = form.name.trim() || 'Distributed systems'
+  const entries = questionCatalog.filter(({ id }) => form.typeIds.includes(id))
+
+  async function produce(output: 'sheets' | 'key' | 'bank') {
+    const isBank = output === 'bank'
+    const request = {
+      name,
+      secret: form.secret,
+      entries,
+      questionsPerType: Number(isBank ? form.bankCount : form.sheetCount),
+      students: isBank ? ['Moodle'] : students,
+    }
+    const [perType, count] = [request.questionsPerType, countRequestedQuestions(request)]
+    const fail = (text: string) => setError({ isBank, text, form })
+    if (request.entries.length === 0) return fail('Select at least one question type.')
+    if (!Number.isInteger(perType) || perType < 1 || perType > MAX_PER_TYPE)
+      return fail(`The number of questions per type must be a whole number from 1 to ${MAX_PER_TYPE}.`)
+    if (count > MAX_QUESTIONS)
+      return fail(`That is ${count} questions, and the limit is ${MAX_QUESTIONS}. Use fewer names, types or questions.`)
+    try {
+      await (isBank ? downloadMoodleBank(request) : printQuestionSheetsOrKey(request, output))
+    } catch (failure) {
+      if (!isAbortError(failure)) throw failure
+    }
+  }
+  const renderError = (isBank: boolean) =>
+    error?.form === form &&
+    error.isBank === isBank && (
+      <p role="alert" className="text-14 font-semibold text-lost">
+        {error.text}
+      </p>
+    )
+
+  return (
+    <div className="site-content">
+      <PageHeading title={title} description={description} />
+      <div className="grid items-start gap-x-10 gap-y-6 laptop:grid-cols-[3fr_2fr]">
+        <TypeCheckboxes />
+        <div className="grid gap-4 *:grid *:gap-2 *:rounded-card *:bg-panel *:p-4">
+          <section>
+            <div className="grid gap-2 tablet:grid-cols-2">
+              <TextField
+                id="name"
+                label="Assignment name"
+                placeholder="Distributed systems"
+                maxLength={practiceLimits.textChars}
+              />
+              <TextField id="secret" label="Secret (optional)" />
+            </div>
+            <p className="text-13 text-muted">
+              The same entries always give the same questions. Without a secret, a student can recreate the key of a
+              printed sheet or a Moodle bank. An online assignment ignores the secret.
+            </p>
+          </section>
+          <section>
+            <h2 className="text-20 font-bold">Online assignment</h2>
+            <p className="text-13 text-muted">
+              Each student opens the same link, enters their id and gets their own questions.
+            </p>
+            <div className="grid gap-2 tablet:grid-cols-2">
+              <TextField
+                id="onlineCount"
+                label="Questions per type"
+                type="number"
+                min={1}
+                max={practiceLimits.questions}
+              />
+              <TextField
+                id="studentIdLabel"
+                label="Id that students enter"
+                placeholder="Email address"
+                maxLength={practiceLimits.textChars}
+              />
+            </div>
+            <OnlineAssignmentSection
+              assignment={{
+                kind: 'practice',
+                title: name,
+                studentIdLabel: form.studentIdLabel.trim() || 'Email address',
+                types: entries.map(({ id }) => ({ id, version: getLatestQuestionVersion(id) })),
+                questionsPerType: Number(form.onlineCount),
+              }}
+            />
+          </section>
+          <section>
+            <h2 className="text-20 font-bold">Printed sheets</h2>
+            <div className="[&_textarea]:max-h-40 [&_textarea]:min-h-20">
+              <TextArea
+                label="Student names, one per line"
+                hint="Each name gets a different sheet. Without names, you get one sheet."
+                value={form.names}
+                onChange={(text) => useSheetsForm.setState({ names: text })}
+              />
+            </div>
+            <TextField id="sheetCount" label="Questions per type on a sheet" type="number" min={1} max={MAX_PER_TYPE} />
+            <p className="flex flex-wrap gap-2">
+              <Button variant="filled" onClick={() => void produce('sheets')}>
+                {`Print ${countWithNoun(students.length, 'sheet')}`}
+              </Button>
+              <Button variant="outline" onClick={() => void produce('key')}>
+                Print the key
+              </Button>
+            </p>
+            {renderError(false)}
+          </section>
+          <section>
+            <h2 className="text-20 font-bold">Moodle</h2>
+            <TextField id="bankCount" label="Questions per type in the bank" type="number" min={1} max={MAX_PER_TYPE} />
+            <p className="text-13 text-muted">
+              Each type becomes a category. Add a random question from a category to a quiz.
+            </p>
+            <p>
+              <Button variant="outline" onClick={() => void produce('bank')}>
+                Export Moodle XML
+              </Button>
+            </p>
+            {renderError(true)}
+          </section>
+        </div>
+      </div>
+    </div>
+  )
+}
+
+interface QuestionSheetRequest extends Omit<QuestionSheetSpec, 'types'> {
+  readonly entries: readonly QuestionCatalogEntry[]
+}
+
+const countRequestedQuestions = ({ entries, questionsPerType, students }: QuestionSheetRequest): number =>
+  entries.length * questionsPerType * students.length
+
+/** Generates the questions in time slices, with a progress bar. Rejects with an `AbortError` if the user cancels. */
+const forEachQuestion = (request: QuestionSheetRequest, visit: (question: AssignedQuestion) => void): Promise<void> =>
+  runLongTask('Generating questions…', async (signal, report) => {
+    const types = await Promise.all(request.entries.map(loadLatestQuestionType))
+    const questions = generateAssignedQuestions({ ...request, types })
+    let count = 0
+    await runTimeSliced(
+      () => {
+        const next = questions.next()
+        if (next.done || signal.aborted) return true
+        visit(next.value)
+        count++
+        return false
+      },
+      () => report(count / countRequestedQuestions(request)),
+    )
+  })
+
+async function printQuestionSheetsOrKey(request: QuestionSheetRequest, kind: 'sheets' | 'key'): Promise<void> {
+  const title = kind === 'key' ? `Answer key: ${request.name}` : request.name
+  const sections = request.students.map((student) => createStudentSheet(title, student))
+  await forEachQuestion(request, (question) => {
+    const section = sections[question.student]
+    section?.append(
+      (kind === 'key' ? createAnswerKeyEntry : createPrintedQuestion)(question, section.childElementCount),
+    )
+  })
+  openPrintDialog(sections, kind)
+}
+
+async function downloadMoodleBank(request: QuestionSheetRequest): Promise<void> {
+  const questions: { title: string; xml: string }[] = []
+  await forEachQuestion(request, (question) =>
+    questions.push({ title: question.entry.title, xml: formatMoodleQuestion(question) }),
+  )
+  downloadText(toSafeFileName(request.name, 'xml'), formatMoodleBank(request.name, questions), 'application/xml')
+}

@@ -1,0 +1,190 @@
+import { useMemo, useState } from 'react'
+import { Link } from 'wouter'
+import { getAssignmentFingerprint } from '../../../../grading/practice/questions.ts'
+import { gradePracticeAnswer, isWellFormedAnswer } from '../../../../grading/practice/answer.ts'
+import {
+  countPracticeQuestions,
+  practiceLimits,
+  type PracticeAssignment,
+} from '../../../../grading/practice/assignment.ts'
+import { countWithNoun } from '../../../../lib/format-text.ts'
+import { getQuestionTypePath } from '../../../../practice/questions/catalog.ts'
+import type { LoadedQuestionType } from '../../../../practice/questions/question-registry.ts'
+import { generateQuestion, type QuestionAnswer } from '../../../../practice/questions/question-type.ts'
+import { downloadText, toSafeFileName } from '../../../../ui/browser/download.ts'
+import { findPracticeLinkPage } from '../../../../ui/browser/page-url.ts'
+import { webStorageItem } from '../../../../ui/browser/web-storage.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { PageHeading } from '../../../../ui/components/PageHeading.tsx'
+import { SingleFieldForm } from '../../../../ui/components/SingleFieldForm.tsx'
+import { textFieldClass } from '../../../../ui/components/TextArea.tsx'
+import { navigate } from '../../../../ui/state/navigation.ts'
+import { toSharedPageUrl } from '../../figure/page-link.ts'
+import { usePageFragment } from '../../figure/usePageFragment.ts'
+import { QuestionFeedbackText, getFeedbackCorrectness, QuestionContent } from '../QuestionContent.tsx'
+import { AssignmentQuestions, StudentAnswerForm, QuestionTypesLoader } from './AssignmentQuestions.tsx'
+import { getAssignmentUrlPath, CopyableLinkField } from './CopyableLinkField.tsx'
+import { tryDecodePracticeLink } from './useAssignmentDraft.ts'
+
+/** Shows the contents of the link in the URL's fragment: an assignment, a student's answers or a solution. */
+export function AssignmentPage({ title, description }: { title: string; description: string }) {
+  const fragment = usePageFragment()
+  const link = useMemo(() => tryDecodePracticeLink(`#${fragment}`), [fragment])
+  if (link.kind === 'error')
+    return (
+      <div className="site-content *:max-w-xl">
+        <PageHeading title={title} description={description} />
+        {fragment !== '' && (
+          <p role="alert" className="mb-4 rounded-card bg-lost-soft p-4">
+            {link.message}
+          </p>
+        )}
+        <p className="pb-2">Paste the link that your lecturer gave you.</p>
+        <SingleFieldForm
+          label="Assignment link"
+          submitLabel="Open"
+          urlPlaceholder={toSharedPageUrl(getAssignmentUrlPath('#D…'))}
+          onSubmit={(text) => navigate(findPracticeLinkPage(text) ?? getAssignmentUrlPath('#-'))}
+        />
+      </div>
+    )
+  return (
+    <div key={fragment} className="mx-auto flex w-full max-w-5xl flex-1 flex-col">
+      {link.kind === 'assignment' && <StudentAssignmentView assignment={link.assignment} />}
+      {link.kind === 'submission' && (
+        <>
+          <header className="assignment-header">
+            <PageHeading title={link.assignment.title} />
+            <p>{`Answers of ${link.studentId} (read-only)`}</p>
+          </header>
+          <StudentAnswerForm {...link} />
+        </>
+      )}
+      {link.kind === 'solution' && (
+        <QuestionTypesLoader wanted={[{ id: link.address.type, version: link.address.version }]}>
+          {([loaded]) => loaded && <Solution loaded={loaded} seed={link.address.seed} answer={link.answer} />}
+        </QuestionTypesLoader>
+      )}
+    </div>
+  )
+}
+
+interface StudentWorkProps {
+  readonly assignment: PracticeAssignment
+  /** Sends the answers to a live room. If it returns false, the student gets the link instead. */
+  readonly send?: (link: string) => boolean
+}
+
+export function StudentAssignmentView({ assignment, send }: StudentWorkProps) {
+  const { title, studentIdLabel } = assignment
+  const storedId = webStorageItem('localStorage', `faultline.practice-id.${getAssignmentFingerprint(assignment)}`)
+  const [studentId, setStudentId] = useState(() => storedId.read() ?? '')
+  const [isStarted, setStarted] = useState(studentId !== '')
+  const [link, setLink] = useState<string>()
+  if (!isStarted)
+    return (
+      <form
+        className="site-content grid max-w-xl! gap-3"
+        onSubmit={(event) => {
+          event.preventDefault()
+          setStudentId(studentId.trim())
+          storedId.write(studentId.trim())
+          setStarted(studentId.trim() !== '')
+        }}
+      >
+        <PageHeading title={title} description={countWithNoun(countPracticeQuestions(assignment), 'question')} />
+        <label className="font-semibold">
+          {studentIdLabel}
+          <input
+            required
+            type={studentIdLabel === 'Email address' ? 'email' : 'text'}
+            autoCapitalize="none"
+            spellCheck={false}
+            maxLength={practiceLimits.textChars}
+            aria-describedby="student-id-hint"
+            className={`${textFieldClass} mt-1 h-11 font-normal`}
+            value={studentId}
+            onChange={({ target }) => setStudentId(target.value)}
+          />
+        </label>
+        <p id="student-id-hint">
+          {send
+            ? 'Your questions depend on what you enter here. Your lecturer sees it with your answers.'
+            : 'Enter it exactly as your course has it. Your questions depend on it, so you cannot correct it without starting again.'}
+        </p>
+        <Button type="submit" variant="filled">
+          Start
+        </Button>
+        {!send && (
+          <p className="text-14 text-muted">
+            Your answers are saved in this browser. You get a link to submit when you select “Hand in”.
+          </p>
+        )}
+      </form>
+    )
+  if (link !== undefined) {
+    const url = toSharedPageUrl(getAssignmentUrlPath(link))
+    return (
+      <div className="site-content grid max-w-xl! gap-3 wrap-anywhere">
+        <PageHeading title="Hand in your answers" description={`${title} · ${studentId}`} />
+        <p>
+          Nothing has been sent yet. Paste this link into the assignment on your course’s site, or upload the file
+          there.
+        </p>
+        <CopyableLinkField label="Link with your answers" link={link}>
+          <Button
+            variant="outline"
+            onClick={() => downloadText(toSafeFileName(`${title} answers`, 'txt'), `${url}\n`, 'text/plain')}
+          >
+            Download file
+          </Button>
+        </CopyableLinkField>
+        <p className="text-14 text-muted">If you change an answer, hand in again and submit the new link.</p>
+        <Button variant="link" className="justify-self-start" onClick={() => setLink(undefined)}>
+          Back to the questions
+        </Button>
+      </div>
+    )
+  }
+  return (
+    <>
+      <header className="assignment-header">
+        <PageHeading title={title} />
+        <p>
+          {studentId}{' '}
+          <Button variant="link" aria-label={`Change: ${studentIdLabel}`} onClick={() => setStarted(false)}>
+            Change
+          </Button>
+        </p>
+      </header>
+      <AssignmentQuestions {...{ assignment, studentId }} onHandIn={(answers) => send?.(answers) || setLink(answers)} />
+    </>
+  )
+}
+
+/** A graded question, which the grader's feedback links to. */
+function Solution(props: { loaded: LoadedQuestionType; seed: number; answer: QuestionAnswer }) {
+  const { entry, type } = props.loaded
+  const given = useMemo(() => generateQuestion(type, props.seed), [type, props.seed])
+  const answer = isWellFormedAnswer(type.getFields(given), props.answer) ? props.answer : {}
+  const graded = gradePracticeAnswer(type, given, answer)
+  const feedback = { ...graded, notes: [...graded.notes, ...type.grade(given, answer).notes] }
+  return (
+    <div className="question">
+      <header className="assignment-header">
+        <PageHeading title={`Solution: ${entry.title}`} />
+      </header>
+      <div className="question-body">
+        <QuestionContent {...{ type, given, answer }} isChecked />
+      </div>
+      <div className="question-footer" data-verdict={getFeedbackCorrectness(feedback)}>
+        <div className="question-feedback">
+          <QuestionFeedbackText feedback={feedback} />
+        </div>
+        <Link href={getQuestionTypePath(entry.id)} className="site-link">
+          Practice more questions
+        </Link>
+      </div>
+    </div>
+  )
+}

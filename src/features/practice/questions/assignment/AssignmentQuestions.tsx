@@ -1,0 +1,204 @@
+import { useMemo, useRef, useState, type MouseEvent, type ReactNode } from 'react'
+import { flushSync } from 'react-dom'
+import { derivePracticeQuestions } from '../../../../grading/practice/questions.ts'
+import { allowsEmptySelection, isQuestionAnswered, isWellFormedAnswer } from '../../../../grading/practice/answer.ts'
+import type { PracticeAssignment } from '../../../../grading/practice/assignment.ts'
+import { plural } from '../../../../lib/format-text.ts'
+import type { AssignedQuestion } from '../../../../practice/assignments/question-sheets.ts'
+import { getListAnswer } from '../../../../practice/questions/answers.ts'
+import { questionCatalog } from '../../../../practice/questions/catalog.ts'
+import type { LoadedQuestionType } from '../../../../practice/questions/question-registry.ts'
+import type { QuestionAnswer } from '../../../../practice/questions/question-type.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { Icon } from '../../../../ui/components/Icon.tsx'
+import { describeUnansweredPart, focusEmptyInputOnEnter, QuestionContent } from '../QuestionContent.tsx'
+
+import { describeUnknownVersion, useQuestionTypes } from '../useQuestionTypes.ts'
+import { useAssignmentDraft } from './useAssignmentDraft.ts'
+import '../practice.css'
+import './assignment.css'
+
+interface StudentProps {
+  readonly assignment: PracticeAssignment
+  /** From 1 to 100 characters. */
+  readonly studentId: string
+}
+
+interface AssignmentQuestionsProps extends StudentProps {
+  /** Receives the link fragment (from `#`) with the answers. */
+  readonly onHandIn: (link: string) => void
+}
+
+/** Shows a student's questions without any solution, and keeps the draft. It fills a flex container. */
+export const AssignmentQuestions = (props: AssignmentQuestionsProps) => (
+  <Draft key={JSON.stringify([props.assignment, props.studentId])} {...props} />
+)
+
+function Draft({ assignment, studentId, onHandIn }: AssignmentQuestionsProps) {
+  const { answers, setAnswer, createLink } = useAssignmentDraft(assignment, studentId)
+  return (
+    <StudentAnswerForm
+      {...{ assignment, studentId, answers }}
+      onChange={setAnswer}
+      onHandIn={() => onHandIn(createLink())}
+    />
+  )
+}
+
+/** Loads versions of question types, and shows an error if one does not exist. */
+export function QuestionTypesLoader(props: {
+  readonly wanted: PracticeAssignment['types']
+  readonly children: (types: readonly LoadedQuestionType[]) => ReactNode
+}) {
+  const { wanted, children } = props
+  const { types, isLoading } = useQuestionTypes(
+    wanted.flatMap(({ id, version }) =>
+      questionCatalog.flatMap((entry) => (entry.id === id ? { entry, version } : [])),
+    ),
+  )
+  const unknown = wanted.find(({ id }) => types.every(({ entry }) => entry.id !== id))
+  if (!unknown) return children(types)
+  return (
+    !isLoading && (
+      <p role="alert" className="m-4 rounded-card bg-lost-soft p-4">
+        {describeUnknownVersion(unknown)}
+      </p>
+    )
+  )
+}
+
+interface StudentAnswersProps extends StudentProps {
+  readonly answers: readonly QuestionAnswer[]
+  /** Without it, the answers are read-only. */
+  readonly onChange?: (index: number, answer: QuestionAnswer) => void
+  readonly onHandIn?: () => void
+}
+
+/** Shows one question at a time. The caller must remount it for another assignment or student. */
+export const StudentAnswerForm = (props: StudentAnswersProps) => (
+  <QuestionTypesLoader wanted={props.assignment.types}>
+    {(types) => <QuestionPager {...props} types={types} />}
+  </QuestionTypesLoader>
+)
+
+function isComplete({ type, given }: AssignedQuestion, answer: QuestionAnswer = {}): boolean {
+  const fields = type.getFields(given)
+  return (
+    isWellFormedAnswer(fields, answer) &&
+    isQuestionAnswered(fields, answer) &&
+    !describeUnansweredPart(type, given, answer)
+  )
+}
+
+function QuestionPager(props: StudentAnswersProps & { readonly types: readonly LoadedQuestionType[] }) {
+  const { assignment, studentId, types, answers, onChange, onHandIn } = props
+  const [questions] = useState(() => derivePracticeQuestions(assignment, types, studentId))
+  const [index, setIndex] = useState(0)
+  const [isWarned, setWarned] = useState(false)
+  const heading = useRef<HTMLHeadingElement>(null)
+  const numbers = useRef<HTMLElement>(null)
+  const incomplete = useMemo(
+    () => questions.flatMap((question, i) => (isComplete(question, answers[i]) ? [] : i + 1)),
+    [questions, answers],
+  )
+  const question = questions[index]
+  if (!question) return null
+  const { entry, type, given } = question
+  const [fields, count] = [type.getFields(given), questions.length]
+  const isValid = isWellFormedAnswer(fields, answers[index] ?? {})
+  const answer = (isValid && answers[index]) || {}
+  const isAnswered = isQuestionAnswered(fields, answer)
+  const changeAnswer = (next: QuestionAnswer) => {
+    setWarned(false)
+    onChange?.(index, next)
+  }
+  const show = (next: number) => {
+    flushSync(() => {
+      setIndex(next)
+      setWarned(false)
+    })
+    numbers.current?.children[next]?.scrollIntoView({ block: 'nearest', inline: 'center' })
+    heading.current?.focus()
+  }
+  const handIn = ({ detail }: MouseEvent) => {
+    // A double click must not skip the warning.
+    if (detail > 1) return
+    const mustWarn = incomplete.length > 0 && !isWarned
+    setWarned(mustWarn)
+    if (!mustWarn) onHandIn?.()
+  }
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- handles the keys of its fields
+    <form
+      className="question assignment"
+      onSubmit={(event) => event.preventDefault()}
+      onKeyDown={focusEmptyInputOnEnter}
+    >
+      <div className="question-body">
+        {count > 1 && (
+          <nav ref={numbers} aria-label="Questions" className="assignment-numbers">
+            {questions.map(({ address }, i) => (
+              <button
+                key={`${address.type}/${address.seed}`}
+                type="button"
+                aria-current={i === index || undefined}
+                aria-label={`Question ${i + 1}, ${incomplete.includes(i + 1) ? 'not answered or incomplete' : 'answered'}`}
+                data-answered={incomplete.includes(i + 1) ? undefined : ''}
+                onClick={() => show(i)}
+              >
+                {i + 1}
+              </button>
+            ))}
+          </nav>
+        )}
+        <h2 ref={heading} tabIndex={-1} className="py-1 text-14 font-semibold text-muted outline-none">
+          {`Question ${index + 1} of ${count}: ${entry.title}`}
+        </h2>
+        <QuestionContent key={index} {...{ type, given, answer }} onChange={onChange && changeAnswer}>
+          {allowsEmptySelection(fields) && (
+            <fieldset className="answer-options" disabled={!onChange}>
+              <label className="site-chip">
+                <input
+                  type="checkbox"
+                  checked={isAnswered && fields.every(({ id }) => getListAnswer(answer, id).length === 0)}
+                  onChange={({ target }) =>
+                    changeAnswer(target.checked ? Object.fromEntries(fields.map(({ id }) => [id, []])) : {})
+                  }
+                />
+                None of them
+              </label>
+            </fieldset>
+          )}
+        </QuestionContent>
+      </div>
+      <div className="question-footer">
+        <output className="assignment-status">
+          {isWarned &&
+            plural(
+              incomplete.length,
+              `Question ${incomplete.join(', ')} is not answered or is incomplete.`,
+              `Questions ${incomplete.join(', ')} are not answered or are incomplete.`,
+            )}
+          {!onChange && !isAnswered && (isValid ? 'Not answered.' : 'The answer does not fit this question.')}
+        </output>
+        {count > 1 && (
+          <>
+            <Button variant="outline" disabled={index === 0} onClick={() => show(index - 1)}>
+              <Icon name="chevron" size={18} className="rotate-90" />
+              <span className="max-tablet:sr-only">Previous</span>
+            </Button>
+            <Button variant="outline" disabled={index === count - 1} onClick={() => show(index + 1)}>
+              Next
+              <Icon name="chevron" size={18} className="-rotate-90" />
+            </Button>
+          </>
+        )}
+        {onHandIn && (
+          <Button variant="filled" className="ms-auto" onClick={handIn}>
+            {isWarned ? 'Hand in anyway' : 'Hand in'}
+          </Button>
+        )}
+      </div>
+    </form>
+  )
+}

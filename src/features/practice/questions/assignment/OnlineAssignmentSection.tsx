@@ -1,0 +1,54 @@
+import { countWithNoun } from '../../../../lib/format-text.ts'
+import { Link } from 'wouter'
+import { formatPracticeFile } from '../../../../grading/practice/assignment-file.ts'
+import {
+  countPracticeQuestions,
+  practiceLimits,
+  type PracticeAssignment,
+} from '../../../../grading/practice/assignment.ts'
+import { encodePracticeLink } from '../../../../grading/practice/link.ts'
+import { downloadText, toSafeFileName } from '../../../../ui/browser/download.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { openGradebook } from '../../../teach/gradebook/entry-points.ts'
+import { getAssignmentUrlPath, CopyableLinkField } from './CopyableLinkField.tsx'
+
+/** The lecturer's link and file for an assignment, or the reason why the entries do not make one yet. */
+export function OnlineAssignmentSection({ assignment }: { readonly assignment: PracticeAssignment }) {
+  const { title, types, questionsPerType } = assignment
+  const [count, max] = [countPracticeQuestions(assignment), practiceLimits.questions]
+  if (types.length === 0)
+    return <p className="text-14 font-semibold">Select question types to get the link for the class.</p>
+  if (!Number.isInteger(questionsPerType) || questionsPerType < 1 || count > max)
+    return (
+      <p role="alert" className="text-14 font-semibold text-lost">
+        {`Enter a whole number of questions per type from 1 to ${Math.floor(max / types.length)}. The limit is ${max} questions in total.`}
+      </p>
+    )
+  const link = encodePracticeLink({ kind: 'assignment', assignment })
+  const save = () => downloadText(toSafeFileName(title), formatPracticeFile(assignment), 'application/json')
+  return (
+    <>
+      <CopyableLinkField label={`Link for the class (${countWithNoun(count, 'question')})`} link={link}>
+        <Button variant="outline" onClick={save}>
+          Save assignment file
+        </Button>
+        <Button variant="outline" onClick={() => void openGradebook(assignment)}>
+          Grade submissions
+        </Button>
+        <Link href={getAssignmentUrlPath(link)} className="site-link text-14">
+          Preview as a student
+        </Link>
+      </CopyableLinkField>
+      <p className="text-13 text-muted">
+        Keep the file or the link: you need it to grade later. Another name, other types or another number of questions
+        make a different assignment.
+      </p>
+      <p className="text-14">
+        <b>All answers are public.</b>{' '}
+        {
+          'The assignment shows no solutions, and each student has their own questions. But a student’s browser can compute every key, the worksheet solves most of these questions, and anyone with the link can use the grading page. Use it for homework, not for an exam.'
+        }
+      </p>
+    </>
+  )
+}

@@ -1,0 +1,50 @@
+import { useEffect, useState } from 'react'
+import { getAssignmentFingerprint } from '../../../../grading/practice/questions.ts'
+import { countPracticeQuestions, type PracticeAssignment } from '../../../../grading/practice/assignment.ts'
+import { decodePracticeLink, encodePracticeLink } from '../../../../grading/practice/link.ts'
+import { normalizeStudentId } from '../../../../lib/student-id.ts'
+import type { QuestionAnswer } from '../../../../practice/questions/question-type.ts'
+import { ShareLinkError } from '../../../../runtime/link/error.ts'
+import { webStorageItem } from '../../../../ui/browser/web-storage.ts'
+
+/** Returns the contents of a link, or the reason why it cannot be read. */
+export function tryDecodePracticeLink(text: string) {
+  try {
+    return decodePracticeLink(text)
+  } catch (error) {
+    if (error instanceof ShareLinkError) return { kind: 'error', message: error.message } as const
+    throw error
+  }
+}
+
+/** The drafts of this page load, for browsers without `localStorage`. */
+const draftsByKey = new Map<string, string>()
+
+function readDraft(key: string): readonly QuestionAnswer[] {
+  const draft = tryDecodePracticeLink(draftsByKey.get(key) ?? webStorageItem('localStorage', key).read() ?? '')
+  return draft.kind === 'submission' ? draft.answers : []
+}
+
+addEventListener('storage', ({ key }) => draftsByKey.delete(key ?? ''))
+
+/** Keeps a student's answers in `localStorage`, as a link. The caller must remount if an argument changes. */
+export function useAssignmentDraft(assignment: PracticeAssignment, studentId: string) {
+  const key = `faultline.practice-draft.${getAssignmentFingerprint(assignment)}${normalizeStudentId(studentId)}`
+  const [stored, setStored] = useState(() => readDraft(key))
+  useEffect(() => {
+    const followOtherTab = (event: StorageEvent) => event.key === key && setStored(readDraft(key))
+    addEventListener('storage', followOtherTab)
+    return () => removeEventListener('storage', followOtherTab)
+  }, [key])
+  const answers = Array.from({ length: countPracticeQuestions(assignment) }, (_, i) => stored[i] ?? {})
+  const encode = (all: readonly QuestionAnswer[]) =>
+    encodePracticeLink({ kind: 'submission', assignment, studentId, answers: all })
+  const setAnswer = (index: number, answer: QuestionAnswer) => {
+    const next = answers.with(index, answer)
+    const link = encode(next)
+    setStored(next)
+    draftsByKey.set(key, link)
+    webStorageItem('localStorage', key).write(link)
+  }
+  return { answers, setAnswer, createLink: () => encode(answers) }
+}

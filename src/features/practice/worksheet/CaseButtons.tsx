@@ -1,0 +1,34 @@
+import type { WorksheetSolution } from '../../../practice/cases/case-kind.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { copyPageLink } from '../figure/page-link.ts'
+import { useOpenRun } from '../figure/useOpenRun.ts'
+import { getWorksheetUrlPath, MAX_WORKSHEET_CHARS } from './case-link.ts'
+import { writeWorksheetToUrl } from './useWorksheetUrl.ts'
+import { useWorksheet } from './store.ts'
+
+/** The buttons "Open as a run" and "Copy link". If the case has no run, the first one says why. */
+export function CaseButtons({ solution, className }: { solution: WorksheetSolution | undefined; className: string }) {
+  const { text, valid, error, view } = useWorksheet()
+  const openRun = useOpenRun()
+  const openAsRun = () => {
+    const scenario = solution && valid?.editor.toScenario?.(valid.parsed, solution, view)
+    if (typeof scenario !== 'object') return useWorksheet.setState({ message: scenario })
+    writeWorksheetToUrl()
+    openRun(scenario, 'Back to the worksheet')
+  }
+  return (
+    <div className={`flex flex-wrap gap-1 text-14 ${className}`}>
+      {valid && 'toScenario' in valid.editor && (
+        <Button disabled={!solution || error !== undefined} onClick={openAsRun}>
+          <Icon name="play" size={16} />
+          Open as a run
+        </Button>
+      )}
+      <Button disabled={text.length > MAX_WORKSHEET_CHARS} onClick={() => void copyPageLink(getWorksheetUrlPath(text))}>
+        <Icon name="copy" size={16} />
+        Copy link
+      </Button>
+    </div>
+  )
+}

@@ -1,0 +1,117 @@
+import { create } from 'zustand'
+import type { WorksheetAction, WorksheetViewState } from '../../../practice/cases/case-kind.ts'
+import { getWorksheetEditor, parseWorksheetCase } from '../../../practice/cases/editor-registry.ts'
+import type { EditableWorksheetCase } from '../../../practice/cases/editor-registry.ts'
+import { readWorksheetKindId, type WorksheetKindId } from '../../../practice/cases/kind-ids.ts'
+import { NotationError, splitNotationLines } from '../../../practice/cases/notation.ts'
+import type { FigureLayoutMode } from '../../../practice/figure/figure.ts'
+import { MAX_WORKSHEET_CHARS } from './case-link.ts'
+
+/** The cause of a change. `open` is a link, an example or a run. */
+type ChangeCause = 'open' | 'typing' | 'slider' | 'history' | WorksheetAction['type']
+
+interface WorksheetState {
+  readonly text: string
+  /** The kind that the text names, or last named. */
+  readonly kindId: WorksheetKindId
+  /** The case of the latest text that had no error. */
+  readonly valid: EditableWorksheetCase | undefined
+  readonly error: NotationError | undefined
+  readonly view: WorksheetViewState
+  /** The kind's response to the last action, such as the reason for a refusal. */
+  readonly message: string | undefined
+  readonly showsAnswers: boolean
+  readonly past: readonly string[]
+  readonly future: readonly string[]
+  readonly cause: ChangeCause
+  readonly changedAt: number
+}
+
+const MAX_UNDO_STEPS = 500
+/** Keystrokes and slider movements that follow each other within this time are one undo step. */
+const UNDO_GROUP_MS = 1000
+
+export const getFirstExampleText = (id: WorksheetKindId): string => getWorksheetEditor(id).examples[0]?.text ?? id
+
+const INITIAL_CASE_TEXT = getFirstExampleText('space-time')
+
+/** The store outlives the page, so the case and its undo history are still there after a run. */
+export const useWorksheet = create<WorksheetState>()(() => ({
+  text: INITIAL_CASE_TEXT,
+  kindId: 'space-time',
+  valid: parseWorksheetCase(INITIAL_CASE_TEXT),
+  error: undefined,
+  view: {},
+  message: undefined,
+  showsAnswers: true,
+  past: [],
+  future: [],
+  cause: 'open',
+  changedAt: 0,
+}))
+
+function parseOrExplain(text: string): EditableWorksheetCase | NotationError {
+  if (text.length > MAX_WORKSHEET_CHARS) {
+    const line = text.slice(0, MAX_WORKSHEET_CHARS).split('\n').length
+    return new NotationError(
+      line,
+      'range',
+      `The case has more than ${MAX_WORKSHEET_CHARS} characters.`,
+      'Shorten it, or use the solve command.',
+    )
+  }
+  try {
+    return parseWorksheetCase(text)
+  } catch (error) {
+    if (error instanceof NotationError) return error
+    throw error
+  }
+}
+
+/** Returns the state for a new text. The view is reset, except for the clock, if the text is another case. */
+function readText(state: WorksheetState, text: string, cause: ChangeCause): Partial<WorksheetState> {
+  const result = parseOrExplain(text)
+  const isOtherCase = cause === 'open' || cause === 'slider'
+  const [valid, error] = result instanceof NotationError ? [isOtherCase ? undefined : state.valid, result] : [result]
+  const view =
+    isOtherCase || cause === 'history' || valid?.id !== state.valid?.id ? resetWorksheetView(state.view) : state.view
+  const hasKind = text.length <= MAX_WORKSHEET_CHARS && error?.code !== 'kind'
+  const kindId = hasKind ? readWorksheetKindId(splitNotationLines(text).kindLine) : state.kindId
+  return { text, kindId, valid, error, view, message: undefined, cause, changedAt: Date.now() }
+}
+
+export const resetWorksheetView = ({ clock }: WorksheetViewState): WorksheetViewState =>
+  clock === undefined ? {} : { clock }
+
+export const setWorksheetText = (text: string, cause: ChangeCause): void =>
+  useWorksheet.setState((state) => {
+    if (text === state.text) return state
+    const isContinuous = cause === 'typing' || cause === 'slider'
+    const isSameStep = isContinuous && cause === state.cause && Date.now() - state.changedAt < UNDO_GROUP_MS
+    const isFirstOpen = cause === 'open' && state.changedAt === 0
+    const past = isSameStep || isFirstOpen ? state.past : [...state.past, state.text].slice(-MAX_UNDO_STEPS)
+    return { ...readText(state, text, cause), past, future: [] }
+  })
+
+export const undoWorksheetEdit = (): void =>
+  useWorksheet.setState((state) => {
+    const text = state.past.at(-1)
+    if (text === undefined) return state
+    return { ...readText(state, text, 'history'), past: state.past.slice(0, -1), future: [...state.future, state.text] }
+  })
+
+export const redoWorksheetEdit = (): void =>
+  useWorksheet.setState((state) => {
+    const text = state.future.at(-1)
+    if (text === undefined) return state
+    return { ...readText(state, text, 'history'), past: [...state.past, state.text], future: state.future.slice(0, -1) }
+  })
+
+/** Applies a gesture or a toolbar control. Does nothing while the text has an error. */
+export function applyWorksheetAction(action: WorksheetAction, layout: FigureLayoutMode): void {
+  const { valid, error, view } = useWorksheet.getState()
+  if (!valid || error) return
+  const edit = valid.editor.applyAction(valid.text, valid.parsed, action, { layout, view })
+  if (edit.text !== undefined) setWorksheetText(edit.text, action.type)
+  useWorksheet.setState({ view: edit.view ?? view, message: edit.message, cause: action.type })
+}

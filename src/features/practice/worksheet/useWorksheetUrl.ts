@@ -1,0 +1,53 @@
+import { useEffect, useLayoutEffect } from 'react'
+import { worksheetKindIds } from '../../../practice/cases/kind-ids.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayer } from '../../../ui/state/usePlayer.ts'
+import { replacePageFragment, usePageFragment } from '../figure/usePageFragment.ts'
+import { decodeWorksheetFragment, encodeWorksheetFragment, MAX_WORKSHEET_CHARS } from './case-link.ts'
+import { openRunExcerpt } from './RunExcerptControls.tsx'
+import { getFirstExampleText, setWorksheetText, useWorksheet } from './store.ts'
+
+/** Browsers limit how often a page may change its URL. */
+const DEBOUNCE_MS = 350
+
+/** The fragment that the page wrote last. The store's text is at least as new. */
+let ownFragment = ''
+
+export function writeWorksheetToUrl(): void {
+  const { text } = useWorksheet.getState()
+  if (text.length > MAX_WORKSHEET_CHARS) return
+  ownFragment = encodeWorksheetFragment(text)
+  replacePageFragment(ownFragment)
+}
+
+/** Opens what the URL's fragment names: a case, a kind's first example, or `run` for the simulator's open run. */
+export function useWorksheetUrl(): void {
+  const fragment = usePageFragment()
+  const player = usePlayer()
+  const text = useWorksheet((state) => state.text)
+  useLayoutEffect(() => {
+    if (fragment === '' || fragment === ownFragment) return
+    ownFragment = ''
+    if (fragment === 'run') {
+      openRunExcerpt(player)
+      return writeWorksheetToUrl()
+    }
+    const kind = worksheetKindIds.find((id) => id === fragment)
+    const linked = kind ? getFirstExampleText(kind) : decodeWorksheetFragment(fragment)
+    const { notice, setNotice } = useUiStore.getState()
+    if (linked === undefined)
+      return setNotice({
+        text: 'This link is incomplete or damaged, so its case cannot be opened. Copy the whole link again.',
+        actions: [],
+      })
+    if (notice?.text === 'This link is incomplete or damaged, so its case cannot be opened. Copy the whole link again.')
+      setNotice(null)
+    setWorksheetText(linked, 'open')
+  }, [fragment, player])
+  useEffect(() => {
+    const isUntouched = useWorksheet.getState().changedAt === 0
+    if (isUntouched || text.length > MAX_WORKSHEET_CHARS || fragment === encodeWorksheetFragment(text)) return undefined
+    const timer = setTimeout(writeWorksheetToUrl, DEBOUNCE_MS)
+    return () => clearTimeout(timer)
+  }, [text, fragment])
+}

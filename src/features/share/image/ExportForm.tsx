@@ -1,0 +1,101 @@
+import { type ImageFormat, downloadSvgAsImage } from '../../../ui/browser/download.ts'
+import { useState } from 'react'
+import { Button } from '../../../ui/components/Button.tsx'
+import { RadioGroup } from '../../../ui/components/Select.tsx'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { navigate } from '../../../ui/state/navigation.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayer } from '../../../ui/state/usePlayer.ts'
+import { GifControls } from './GifControls.tsx'
+import { type MediaExportOptions, type MediaExportSize, type MediaExportTheme, getMediaFileName } from './settings.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
+import { OffscreenStage } from './OffscreenStage.ts'
+
+/** Resolves the page's theme to light or dark. Projector mode counts as light. */
+function getCurrentTheme(): MediaExportTheme {
+  const { theme } = useUiStore.getState()
+  const isDark = theme === 'system' ? matchMedia('(prefers-color-scheme: dark)').matches : theme === 'dark'
+  return isDark ? 'dark' : 'light'
+}
+
+export function ExportForm() {
+  const player = usePlayer()
+  const [options, setOptions] = useState<MediaExportOptions>(() => ({ size: 'wide', theme: getCurrentTheme() }))
+  return (
+    <TitledSection title="Export as image">
+      <div className="mb-2 flex flex-wrap gap-x-6">
+        <RadioGroup<MediaExportSize>
+          label="Size"
+          options={[
+            { id: 'wide', title: 'Wide' },
+            { id: 'square', title: 'Square' },
+          ]}
+          value={options.size}
+          onChange={(size) => setOptions({ ...options, size })}
+        />
+        <RadioGroup<MediaExportTheme>
+          label="Theme"
+          options={[
+            { id: 'light', title: 'Light' },
+            { id: 'dark', title: 'Dark' },
+          ]}
+          value={options.theme}
+          onChange={(theme) => setOptions({ ...options, theme })}
+        />
+      </div>
+      <ul>
+        <li className="flex items-center justify-between gap-3 border-b border-line py-1 text-14">
+          <span>
+            <span className="font-semibold">Graph</span>{' '}
+            <span className="text-muted">at the current time, with the caption</span>
+          </span>
+          <SaveAs save={(kind) => exportStageImage(player, kind, options)} />
+        </li>
+        <li className="flex items-center justify-between gap-3 border-b border-line py-1 text-14">
+          <span>
+            <span className="font-semibold">Space-time diagram</span> <span className="text-muted">as SVG or TikZ</span>
+          </span>
+          <Button variant="link" className="text-14" onClick={() => navigate('/practice/worksheet/#run')}>
+            Open in worksheet
+          </Button>
+        </li>
+      </ul>
+      <GifControls options={options} />
+    </TitledSection>
+  )
+}
+
+function SaveAs({ save }: { save: (kind: ImageFormat) => Promise<void> }) {
+  return (
+    <span className="flex">
+      {(['svg', 'png'] as const).map((kind) => (
+        <Button
+          key={kind}
+          variant="link"
+          className="text-14"
+          aria-label={`Save the graph as ${kind.toUpperCase()}`}
+          onClick={() => void save(kind)}
+        >
+          {kind.toUpperCase()}
+        </Button>
+      ))}
+    </span>
+  )
+}
+
+async function exportStageImage(player: Player, format: ImageFormat, options: MediaExportOptions): Promise<void> {
+  const run = player.run()
+  const { at, moment } = player.getState()
+  const stage = await OffscreenStage.open(
+    { run, hidesOutcome: isOutcomeHidden(player), movedNodes: player.session().movedNodes },
+    options,
+  )
+  try {
+    const svg = await stage.renderSvg(at, moment, true)
+    const { plan } = run
+    await downloadSvgAsImage(getMediaFileName(plan.scenario.id, [at], plan, format), svg, format)
+  } finally {
+    stage.close()
+  }
+}

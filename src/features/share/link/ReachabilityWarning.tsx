@@ -1,0 +1,56 @@
+import { Button } from '../../../ui/components/Button.tsx'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { downloadStandalonePage, singleFileBuildUrl } from '../saved-work/offline/standalone-page.ts'
+import { shareLinkDeployment } from './share-url.ts'
+import type { ShareLinkResult } from './useShareLink.ts'
+
+const warnings = {
+  machine: 'Links from this page only work on this computer.',
+  network: 'Links from this page only work on your local network.',
+  frame: 'This page is embedded in another page. Before you send a link, check that it opens in a new tab.',
+  nowhere:
+    'This page was opened from a local file, so the links it creates are not web addresses. To open one, paste it into Faultline.',
+}
+
+interface LinkReachabilityProps {
+  /** The base name of the downloaded file. */
+  readonly title: string
+  /** Returns the link to embed in the file. Called only when the user downloads it. */
+  readonly getLink: () => ShareLinkResult
+}
+
+/** Warns if links from this page are not public, and offers a standalone HTML file instead. */
+export function ReachabilityWarning({ title, getLink }: LinkReachabilityProps) {
+  const { reach } = shareLinkDeployment
+  if (reach === 'everyone') return null
+  const save = async () => {
+    const { showToast } = useUiStore.getState()
+    const result = getLink()
+    if ('problem' in result) showToast({ text: result.problem })
+    else if (!(await downloadStandalonePage(result.link, title)))
+      showToast({ text: 'The page cannot be saved because the server is not responding. Try again later.' })
+  }
+  return (
+    <div className="my-2 rounded-cell border-s-4 border-ink bg-panel px-3 py-2 text-14">
+      <p className="font-semibold">{warnings[reach]}</p>
+      {singleFileBuildUrl !== undefined && (
+        <>
+          <p className="mt-1">
+            Send a file instead. The file includes Faultline along with the shared content, and it opens on any
+            computer, even offline.
+          </p>
+          <Button variant="outline" className="my-2" onClick={() => void save()}>
+            <Icon name="outside" size={16} /> Save as standalone page
+          </Button>
+        </>
+      )}
+      {reach === 'machine' && (
+        <p className="text-muted">
+          To make links point to a hosted copy of Faultline, start this copy with that address: FAULTLINE_URL=https://…
+          npm start
+        </p>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,25 @@
+import type { Workspace } from '../../../ui/state/workspace.ts'
+
+/** Loads the code that reports problems with a link or file. It is not needed for the first paint. */
+const loadNotices = () => import('./notices.ts')
+
+export async function showOpenError(error: unknown): Promise<void> {
+  const { reportOpenError } = await loadNotices()
+  reportOpenError(error)
+}
+
+/** Returns a function that tells the user whether a link reproduced the shared run, even if they have edited it since. */
+export function createLinkVerifier(workspace: Workspace): () => Promise<void> {
+  const opened = workspace.player.run()
+  return async () => {
+    if (workspace.shared || workspace.origin.deletedServers)
+      (await loadNotices()).reportChecksumMatch(workspace, opened)
+  }
+}
+
+/** Marks `history.state` if the URL holds the user's own run, whose text is trusted. A link cannot forge it. */
+const OWN_SUFFIX = / own$/
+
+export const markOwnLink = (state: unknown): string => `${String(state).replace(OWN_SUFFIX, '')} own`
+
+export const isOwnLink = (link: string): boolean => link === location.hash && OWN_SUFFIX.test(String(history.state))

@@ -1,0 +1,78 @@
+import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { ShareLinkError } from '../../../runtime/link/error.ts'
+import { FileOpenError } from '../saved-work/file-open-error.ts'
+import { hasStorageFailed } from '../saved-work/storage-errors.ts'
+import { hasUnsavedChanges } from '../saved-work/unsaved-changes.ts'
+import { isLectureWorkspace } from '../../../ui/state/lecture-position.ts'
+import { isAbortError } from '../../../ui/state/scheduling/long-task.ts'
+import { navigate } from '../../../ui/state/navigation.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { getWorkspaceTitle } from '../../../ui/state/shared-workspace.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+
+/** Calls `replace`, asking first only if unsaved changes would be lost because storage has failed. */
+export function confirmReplaceWorkspace(current: Workspace, next: Workspace, replace: () => void): void {
+  if (!hasStorageFailed() || !hasUnsavedChanges(current)) return replace()
+  useUiStore.getState().setNotice({
+    text: `Opening “${getWorkspaceTitle(next)}” will replace your current work, which this browser cannot autosave.`,
+    actions: [
+      { label: 'Open anyway', onClick: replace },
+      { label: 'Keep my work', onClick: () => undefined },
+      { label: 'Save my work…', onClick: () => useUiStore.getState().openDrawer('saved') },
+    ],
+  })
+}
+
+/** Shows a file, link or scenario error to the user. Ignores aborts and rethrows other errors. */
+export function reportOpenError(error: unknown): void {
+  if (isAbortError(error)) return
+  const { drawer, setNotice, showToast, openDrawer } = useUiStore.getState()
+  const isFile = error instanceof FileOpenError
+  if (!isFile && !(error instanceof ShareLinkError) && !(error instanceof ScenarioError)) throw error
+  const text = error.message
+  // The lecture editor covers the notification banner, so use a toast.
+  if (drawer === 'lecture') return showToast({ text })
+  const actions = [
+    { label: 'Paste a link', onClick: () => openDrawer('share') },
+    { label: 'Choose a scenario', onClick: () => navigate('/course/') },
+  ]
+  setNotice({ text, actions: isFile ? [] : actions })
+}
+
+/** Tells the user, asynchronously, whether a shared link reproduced the sender's run exactly. */
+export function reportChecksumMatch(workspace: Workspace, opened: Run): void {
+  setTimeout(() => {
+    const { setNotice, showToast } = useUiStore.getState()
+    const mismatch = describeMismatch(workspace, opened) ?? describeDeletedServers(workspace, opened)
+    if (mismatch !== undefined) setNotice({ text: mismatch, actions: [] })
+    else if (
+      workspace.shared &&
+      !workspace.isRevisited &&
+      !workspace.player.getState().canUndo &&
+      !isLectureWorkspace(workspace)
+    )
+      showToast({ text: `This run matches the shared run (checksum ${workspace.shared.checksum}).` })
+  })
+}
+
+function describeDeletedServers({ origin }: Workspace, opened: Run): string | undefined {
+  const { nodes } = opened.plan
+  const missing = origin.deletedServers?.filter((id) => nodes.every((node) => node.id !== id)) ?? []
+  return missing.length === 0
+    ? undefined
+    : `This scenario refers to deleted servers: ${missing.join(', ')}. Messages to them are not sent.`
+}
+
+/** Returns a warning if the protocol version or checksum differs from the link's. Simulates the full run. */
+function describeMismatch({ shared, protocol }: Workspace, opened: Run): string | undefined {
+  if (!shared) return undefined
+  if (shared.protocolVersion !== protocol.version) {
+    const present = protocol.version
+    return `This link was created with version ${shared.protocolVersion} of ${protocol.title}, but this page has version ${present}. The run may differ from the one that was shared.`
+  }
+  const checksum = opened.timeline.checksum()
+  return checksum === shared.checksum
+    ? undefined
+    : `This run differs from the one that was shared. Its checksum is ${checksum} instead of ${shared.checksum}.`
+}

@@ -1,0 +1,66 @@
+import { useCallback, useEffect, useRef, useState } from 'react'
+import { ShareLinkError } from '../../../runtime/link/error.ts'
+import { toPageHref } from '../../../ui/browser/page-url.ts'
+import { useWorkspace } from '../../../ui/state/usePlayer.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { createWorkspaceLink } from './workspace-link.ts'
+import { toAudienceLecture, encodeLectureLink } from '../../../runtime/link/lecture-link.ts'
+import type { Lecture } from '../../../runtime/lecture/schema.ts'
+
+export type ShareLinkResult = { readonly link: string } | { readonly problem: string }
+
+async function tryCreateLink(workspace: Workspace): Promise<ShareLinkResult> {
+  try {
+    return { link: await createWorkspaceLink(workspace) }
+  } catch (error) {
+    if (!(error instanceof ShareLinkError)) throw error
+    return { problem: error.message }
+  }
+}
+
+/**
+ * Returns the workspace's link (`null` at first) and a function that rebuilds it. The link is rebuilt automatically
+ * when the player's state changes, but not as playback time advances.
+ */
+function useRefreshableLink(workspace: Workspace): readonly [ShareLinkResult | null, () => void] {
+  const [result, setResult] = useState<ShareLinkResult | null>(null)
+  const latestRequest = useRef(0)
+  const update = useCallback(async () => {
+    latestRequest.current += 1
+    const request = latestRequest.current
+    const next = await tryCreateLink(workspace)
+    if (request === latestRequest.current) setResult(next)
+  }, [workspace])
+  const refresh = useCallback(() => void update(), [update])
+  useEffect(() => {
+    refresh()
+    return workspace.player.subscribe(refresh)
+  }, [workspace, refresh])
+  return [result, refresh]
+}
+
+export const useShareLink = (workspace: Workspace): ShareLinkResult | null => useRefreshableLink(workspace)[0]
+
+/** Returns anchor props that open the current moment in the full app, in a new tab. */
+export function useFullAppLink() {
+  const [result, refresh] = useRefreshableLink(useWorkspace())
+  // If the run is too large for a link, open the app without it.
+  const link = result && 'link' in result ? result.link : ''
+  return {
+    href: toPageHref(`/simulator/${link}`),
+    target: '_blank',
+    rel: 'noopener',
+    onPointerEnter: refresh,
+    onPointerDown: refresh,
+    onFocus: refresh,
+  } as const
+}
+
+export function tryCreateAudienceLink(lecture: Lecture): ShareLinkResult {
+  try {
+    return { link: encodeLectureLink(toAudienceLecture(lecture)) }
+  } catch (error) {
+    if (!(error instanceof ShareLinkError)) throw error
+    return { problem: error.message }
+  }
+}

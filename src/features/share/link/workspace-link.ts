@@ -1,0 +1,73 @@
+import { ignoreScenarioError, InputLimitError } from '../../../core/engine/scenario/errors.ts'
+import { runToSharedScenario } from '../../../runtime/player/pause-points.ts'
+import { ShareLinkError } from '../../../runtime/link/error.ts'
+import { computeRunChecksum } from '../../../ui/state/scheduling/time-slicing.ts'
+import { getShownRunSource, type Workspace } from '../../../ui/state/workspace.ts'
+import { toShareLinkMoment } from '../../../ui/state/selectors/link-moment.ts'
+import {
+  createStepLimitError,
+  defaultRunBudget,
+  getLargeRunStepLimit,
+  getStepLimit,
+  mayExceedStepLimit,
+} from '../../../core/engine/run/budget.ts'
+import { Timeline } from '../../../core/engine/timeline.ts'
+
+/** Returns the URL hash for the displayed run and moment. Throws `ShareLinkError`, also if the run is too long. */
+export async function createWorkspaceLink(workspace: Workspace): Promise<string> {
+  const { timeline, plan } = workspace.player.run()
+  try {
+    // A run that the user extended has a larger step budget than the page that opens the link.
+    const budget = { ...defaultRunBudget, scheduler: plan.budget.scheduler }
+    const limit = mayExceedStepLimit(plan, budget) ? getLargeRunStepLimit(plan) : getStepLimit(plan, budget)
+    if (timeline.simulatedSteps <= limit) await computeRunChecksum(timeline)
+    if (timeline.simulatedSteps > limit) throw createStepLimitError(plan, limit)
+    // Whether a large run fits depends on more than its steps.
+    if (plan.budget.maxSteps > budget.maxSteps && timeline.simulatedSteps > getStepLimit(plan, budget))
+      await computeRunChecksum(new Timeline({ ...plan, budget }, []))
+  } catch (error) {
+    if (!(error instanceof InputLimitError)) throw error
+    throw new ShareLinkError(
+      `This run is too large to share as a link. In ${error.path}: found ${error.found}.`,
+      'Shorten the run, or reduce the number of requests.',
+    )
+  }
+  return createLinkWithChecksum(timeline.checksum(), workspace)
+}
+
+/** Creates a share link without simulating the run. The link has no checksum, so its replay is not verified. */
+export const createLinkWithoutChecksum = (workspace: Workspace): Promise<string> =>
+  createLinkWithChecksum('AAAA', workspace, 1)
+
+export async function createLinkWithChecksum(
+  checksum: string,
+  workspace: Workspace,
+  protocolVersion?: number,
+): Promise<string> {
+  const { createShareLink } = await import('../../../runtime/link/share-link.ts')
+  const { player } = workspace
+  const { moment } = player.getState()
+  const { origin, isPreset, variant } = getShownRunSource(workspace)
+  const run = player.run()
+  const { protocol } = run.plan
+  return createShareLink(
+    {
+      origin,
+      isPreset,
+      ...(variant !== undefined && { variant }),
+      ...runToSharedScenario(run),
+      moment: toShareLinkMoment(run.timeline, moment),
+      movedNodes: player.session().movedNodes,
+      protocolVersion: protocolVersion ?? protocol.version,
+      checksum,
+    },
+    protocol,
+  )
+}
+
+/** The most steps to simulate during a React render to get a run's checksum. Most runs are shorter. */
+const STEPS_IN_RENDER = 5000
+
+/** Returns the run's checksum if it is known or cheap to compute, otherwise ''. */
+export const getRunChecksumIfCheap = (timeline: Timeline): string =>
+  ignoreScenarioError(() => timeline.advanceChecksum(STEPS_IN_RENDER)) ? timeline.checksum() : ''

@@ -1,0 +1,59 @@
+import { create } from 'zustand'
+import { cacheWholeSite, supportsServiceWorker } from '../../../ui/browser/service-worker.ts'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { downloadStandalonePage, singleFileBuildUrl } from '../saved-work/offline/standalone-page.ts'
+
+async function saveFile(): Promise<void> {
+  if (!(await downloadStandalonePage('', '')))
+    useUiStore
+      .getState()
+      .showToast({ text: 'The page cannot be saved because the server is not responding. Try again later.' })
+}
+
+/** The status of the download, which continues while its panel is closed. */
+const useStatus = create(() => '')
+
+async function makeAvailableOffline(): Promise<void> {
+  const report = (progress: number) =>
+    useStatus.setState(`Downloading … ${5 * Math.floor(20 * progress)}%. Keep this tab open.`)
+  report(0)
+  useStatus.setState(
+    await cacheWholeSite(report).then(
+      () => 'Every page now opens in this browser without a connection.',
+      () => 'The download did not finish. Check your connection and free storage, and try again.',
+    ),
+  )
+}
+
+export function OfflineButtons() {
+  const status = useStatus()
+  return (
+    <>
+      {(import.meta.env.SSR || supportsServiceWorker()) && (
+        <button type="button" className="site-chip" onClick={() => void makeAvailableOffline()}>
+          Make available offline
+        </button>
+      )}
+      <button type="button" className="site-chip" onClick={() => void saveFile()}>
+        Save faultline.html
+      </button>
+      <output className="basis-full text-14 empty:absolute">{status}</output>
+    </>
+  )
+}
+
+export function OfflineSection() {
+  if (singleFileBuildUrl === undefined) return null
+  return (
+    <TitledSection title="Download for offline use">
+      <p className="mb-2 text-14">
+        Download the whole site (about 6 MB) into this browser, or save it as one file that opens from a disk or USB
+        drive.
+      </p>
+      <div className="flex flex-wrap gap-2">
+        <OfflineButtons />
+      </div>
+    </TitledSection>
+  )
+}

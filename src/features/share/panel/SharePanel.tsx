@@ -1,0 +1,106 @@
+import { useMemo } from 'react'
+import { formatTime } from '../../../view-model/scene/text/format.ts'
+import { EmbedSection } from '../embed/EmbedSection.tsx'
+import { Button } from '../../../ui/components/Button.tsx'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
+import { SingleFieldForm } from '../../../ui/components/SingleFieldForm.tsx'
+import { SideDrawer } from '../../../ui/components/SideDrawer.tsx'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { OfflineSection } from './OfflineSection.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, usePlayerState, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { isLectureWorkspace, useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { ShareLinkBox } from '../link/ShareLinkBox.tsx'
+import { HistoryExportSection } from './HistoryExportSection.tsx'
+import { downloadScenario } from './scenario-download.ts'
+import { useShareLink, tryCreateAudienceLink } from '../link/useShareLink.ts'
+import type { Lecture } from '../../../runtime/lecture/schema.ts'
+import { openQrDialog } from '../link/qr-dialog-store.ts'
+import { getRunChecksumIfCheap } from '../link/workspace-link.ts'
+import { IfEditable } from '../../../ui/components/IfEditable.tsx'
+
+const ExportForm = lazyComponent(() => import('../image/ExportForm.tsx'), 'ExportForm')
+
+export function SharePanel() {
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
+  const workspace = useWorkspace()
+  const lecture = useLecturePosition((position) => position.lecture)
+  const { at } = usePlayerState()
+  const { plan, timeline } = workspace.player.run()
+  const result = useShareLink(workspace)
+  const isFileOnly = plan.scenario.recording !== undefined && result !== null && 'problem' in result
+
+  return (
+    <SideDrawer title="Share" onClose={() => openDrawer(null)}>
+      {lecture && isLectureWorkspace(workspace) && <LectureLink lecture={lecture} />}
+      <TitledSection title={`This run, paused at ${formatTime(at, plan)}`}>
+        {result && 'link' in result && <ShareLinkBox link={result.link} title={plan.scenario.title} />}
+        {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
+        <p className="mt-4 text-14">
+          {isFileOnly
+            ? 'Everyone who opens the file sees the same run and the same checksum:'
+            : 'Everyone who opens the link sees the same run and the same checksum:'}{' '}
+          <output translate="no" aria-label="Run checksum" className="font-mono text-20 font-bold">
+            {getRunChecksumIfCheap(timeline)}
+          </output>
+        </p>
+        <div className="mt-4 flex flex-col items-start gap-2">
+          {!isFileOnly && (
+            <Button variant="outline" onClick={() => openQrDialog(null)}>
+              Show QR code
+            </Button>
+          )}
+          <Button variant="link" className="text-14" onClick={() => downloadScenario(workspace)}>
+            {plan.scenario.recording ? 'Download the recording' : 'Download this run for the command-line tool'}
+          </Button>
+        </div>
+      </TitledSection>
+      {result && 'link' in result && <EmbedSection link={result.link} />}
+      <IfEditable>
+        <TitledSection title="All runs">
+          <p className="mb-2 text-14 text-muted">
+            The link and the file contain only the current run. To keep all runs and their names, save your work in this
+            browser or as a file.
+          </p>
+          <Button variant="outline" onClick={() => openDrawer('saved')}>
+            Saved work…
+          </Button>
+        </TitledSection>
+      </IfEditable>{' '}
+      <ExportForm />
+      <HistoryExportSection />
+      <OpenLink />
+      <OfflineSection />
+    </SideDrawer>
+  )
+}
+
+function OpenLink() {
+  const opener = useWorkspaceOpener()
+  return (
+    <TitledSection title="Open a link">
+      <SingleFieldForm
+        label="Link to open"
+        submitLabel="Open"
+        urlPlaceholder="https://…#A…"
+        onSubmit={(link) => void opener.link(link)}
+      />
+    </TitledSection>
+  )
+}
+
+function LectureLink({ lecture }: { lecture: Lecture }) {
+  const result = useMemo(() => tryCreateAudienceLink(lecture), [lecture])
+  return (
+    <TitledSection title="Whole lecture, for the audience">
+      {'link' in result ? (
+        <ShareLinkBox link={result.link} title={lecture.title || 'Untitled lecture'} />
+      ) : (
+        <p className="text-14">{result.problem}</p>
+      )}
+      <Button variant="outline" className="mt-4" onClick={() => openQrDialog(lecture)}>
+        Show QR code
+      </Button>
+    </TitledSection>
+  )
+}

@@ -1,0 +1,85 @@
+import type { ReactNode } from 'react'
+import { Button } from '../../../ui/components/Button.tsx'
+import type { DrawerId } from '../../../ui/state/ui-store.ts'
+import { toShareUrl, shareLinkDeployment } from '../link/share-url.ts'
+import type { ShareLinkResult } from '../link/useShareLink.ts'
+import { MAX_QR_URL_BYTES, utf8ByteLength, encodeQrCode, isReachableFromPhones } from './encoder.ts'
+import { QrCode } from './QrCode.tsx'
+import { closeQrDialog } from '../link/qr-dialog-store.ts'
+
+interface QrPosterProps {
+  readonly title: string
+  readonly result: ShareLinkResult | null
+  readonly description: string
+  readonly details: ReactNode
+  readonly children: ReactNode
+  /** Controls for shortening the link, shown if it is too long. */
+  readonly shortenOptions: ReactNode
+  /** The drawer that shares the same content as a link or file. */
+  readonly fallbackDrawer: DrawerId
+}
+
+/** Shows a link as a large QR code, or explains why it cannot be encoded. */
+export function LargeQrCode({
+  title,
+  details,
+  result,
+  description,
+  children,
+  shortenOptions,
+  fallbackDrawer,
+}: QrPosterProps) {
+  const url = result && 'link' in result ? toShareUrl(result.link) : ''
+  const code = url === '' || !isReachableFromPhones ? undefined : encodeQrCode(url)
+  return (
+    <>
+      <div className="qr-text">
+        <p className="text-28 leading-tight font-bold">{title}</p>
+        {details}
+        {code && (
+          <p className="text-18 text-muted">
+            {description}{' '}
+            {shareLinkDeployment.reach === 'network' && 'Only phones on your local network can open the link.'}
+            {shareLinkDeployment.reach === 'frame' &&
+              'This page is embedded in another page, so test the QR code with your own phone first.'}
+          </p>
+        )}
+        {children}
+      </div>
+      {code && <QrCode label="QR code for the address below" modules={code} />}
+      {code && <p className="qr-url text-16">{url}</p>}
+      {result && !code && (
+        <QrError reason={describeProblem(result, url)} fallbackDrawer={fallbackDrawer}>
+          {isReachableFromPhones && shortenOptions}
+        </QrError>
+      )}
+    </>
+  )
+}
+
+function describeProblem(result: ShareLinkResult, url: string): string {
+  if ('problem' in result) return result.problem
+  if (!isReachableFromPhones)
+    return 'Phones cannot open this page because it is only available on this computer. To show a QR code, open Faultline from a web address.'
+  return `The link is ${utf8ByteLength(url) - MAX_QR_URL_BYTES} bytes too long for a QR code that can be scanned from the back of the room. The limit is ${MAX_QR_URL_BYTES} bytes.`
+}
+
+interface QrErrorProps {
+  readonly reason: string
+  readonly fallbackDrawer: DrawerId
+  readonly children: ReactNode
+}
+
+function QrError({ reason, fallbackDrawer, children }: QrErrorProps) {
+  return (
+    <div role="alert" className="qr-code flex flex-col justify-center text-20">
+      <div className="mx-auto flex max-h-full w-full max-w-160 flex-col items-start gap-4">
+        <p>{reason}</p>
+        {children}
+        <Button variant="outline" onClick={() => closeQrDialog(fallbackDrawer)}>
+          Share a link or file instead
+        </Button>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,95 @@
+import * as fc from 'fast-check'
+import jsQR from 'jsqr'
+import { describe, expect, test } from 'vitest'
+import { scenarioIds } from '../../../content/scenario-registry.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { createPlayer } from '../../../runtime/player/player.ts'
+import { Run } from '../../../runtime/run.ts'
+import { addWorkloadOp } from '../../simulator/setup/edits/workload.ts'
+import { createLinkWithChecksum } from '../link/workspace-link.ts'
+import { openPresetScenario } from '../../../ui/state/workspace.ts'
+import { MAX_QR_URL_BYTES, encodeQrCode, qrToSvgPath, type QrModules } from './encoder.ts'
+import { createStarterScenario } from '../../simulator/setup/edits/new-scenario.ts'
+
+const HOST = 'https://somebody.example.org/faultline/at/'
+const letters = fc.constantFrom('A', 'b', '0', '9', '_', '-', '#', '/', ':', '.')
+
+/** Scans a code that is rendered at `scale` pixels per module. */
+function decode(modules: QrModules, scale = 3) {
+  const size = modules.length * scale
+  const pixels = new Uint8ClampedArray(4 * size * size)
+  for (let i = 0; i < size * size; i++) {
+    const isDark = modules[Math.floor(i / size / scale)]?.[Math.floor((i % size) / scale)]
+    pixels.fill(isDark ? 0 : 255, 4 * i, 4 * i + 3)
+  }
+  return jsQR(pixels, size, size)
+}
+
+describe('encodeQrCode', () => {
+  test('round-trips any URL up to the maximum length', () => {
+    const urls = fc.string({ unit: letters, minLength: 1, maxLength: MAX_QR_URL_BYTES - 1 }).map((text) => `${text}a`)
+    fc.assert(
+      fc.property(urls, (url) => {
+        const code = encodeQrCode(url)
+        expect(code && decode(code)?.data).toBe(url)
+      }),
+      { numRuns: 60, seed: 1 },
+    )
+  })
+
+  test('uses version 12 for the longest URL and rejects one more byte', () => {
+    const longest = HOST.padEnd(MAX_QR_URL_BYTES, 'a')
+    const code = encodeQrCode(longest)
+    expect(code && decode(code)).toMatchObject({ version: 12, data: longest })
+    expect(encodeQrCode(`${longest}a`)).toBeUndefined()
+    expect(encodeQrCode('ä'.repeat(184))).toBeUndefined()
+  })
+})
+
+test('qrToSvgPath fills exactly the dark modules', () => {
+  const rows = ['#..##', '.....', '#####', '.#.#.']
+  const modules: QrModules = rows.map((row) => Array.from(row, (char) => char === '#'))
+  expect(qrToSvgPath(modules)).toBe('M0 0h1v1H0zM3 0h2v1H3zM0 2h5v1H0zM1 3h1v1H1zM3 3h1v1H3z')
+})
+
+test('a custom scenario with three stops, a question and two faults fits in a QR code', async () => {
+  const raft = await loadProtocolById('raft')
+  const origin = addWorkloadOp(createStarterScenario(raft), raft)
+  const player = createPlayer({ run: Run.create(origin, raft), at: 500_000 })
+  player.intervene({ do: 'cut', from: 'n1', to: 'n3' }, { do: 'cut', from: 'n2', to: 'n3' })
+  player.seek(691_001)
+  player.intervene({ do: 'heal' })
+  player.annotate({
+    stops: [
+      { when: 191.412, say: 'Two of three have voted for S3: it leads.' },
+      {
+        when: 660.595,
+        say: 'S3 is cut off, and Ana’s write is only there.',
+        ask: 'What will become of it?',
+        options: [{ say: 'S3 keeps it' }, { say: 'S1 takes it over' }, { say: 'It is gone', right: true }],
+        because: 'No majority has stored it.',
+      },
+      { when: 1511.568, say: 'S3 follows again and has erased the write. Ana has no answer.' },
+    ],
+  })
+  player.seekToStart()
+  const link = await createLinkWithChecksum('K7QX', { origin, isPreset: false, protocol: raft, player })
+  expect(encodeQrCode(`${HOST}${link}`)).toBeDefined()
+})
+
+describe('every scenario with two added faults fits in a QR code', () => {
+  // The links differ only in a few characters, so a sample is enough.
+  test.each(scenarioIds.filter((_, i) => i % 10 === 0))('%s', async (id) => {
+    for (const fraction of [0.2, 0.8]) {
+      const workspace = await openPresetScenario(id)
+      const { player } = workspace
+      const { endsAt, nodes } = player.run().plan
+      player.seek(Math.round(fraction * endsAt))
+      const [first, second] = nodes
+      if (!first || !second) throw new Error('Expected at least two nodes')
+      player.intervene({ do: 'crash', node: first.id })
+      player.intervene({ do: 'cut', from: second.id, to: first.id })
+      expect(encodeQrCode(`${HOST}${await createLinkWithChecksum('K7QX', workspace)}`)).toBeDefined()
+    }
+  })
+})

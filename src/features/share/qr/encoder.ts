@@ -1,0 +1,40 @@
+import { encode } from 'uqr'
+import { toShareUrl, shareLinkDeployment } from '../link/share-url.ts'
+
+/** Capacity of a version 12 QR code (65×65) at level L. A denser code won't scan from the back of a room. */
+export const MAX_QR_URL_BYTES = 367
+const MAX_VERSION = 12
+
+/** Width of the light margin around a code, in modules (ISO/IEC 18004 §9.1). */
+const QUIET_ZONE = 4
+
+/** A QR code as rows of squares (modules), true for dark. Includes the light margin. */
+export type QrModules = readonly (readonly boolean[])[]
+
+export const utf8ByteLength = (url: string): number => new TextEncoder().encode(url).length
+
+/** Encodes a URL as a QR code, or returns `undefined` if too long. Favours large squares, for projection. */
+export function encodeQrCode(url: string): QrModules | undefined {
+  if (utf8ByteLength(url) > MAX_QR_URL_BYTES) return undefined
+  return encode(url, { ecc: 'L', boostEcc: true, maxVersion: MAX_VERSION, border: QUIET_ZONE }).data
+}
+
+/** Returns a QR code's dark squares as an SVG path, one unit per square. Neighbours in a row are merged. */
+export function qrToSvgPath(modules: QrModules): string {
+  const rectangles = modules.map((row, y) => {
+    let path = ''
+    for (let x = 0; x < row.length; x++) {
+      if (!row[x]) continue
+      const from = x
+      while (row[x + 1]) x++
+      path += `M${from} ${y}h${x + 1 - from}v1H${from}z`
+    }
+    return path
+  })
+  return rectangles.join('')
+}
+
+/** Whether share links can be opened on other devices. False on `localhost` and for a local file. */
+export const isReachableFromPhones = shareLinkDeployment.reach !== 'machine' && shareLinkDeployment.reach !== 'nowhere'
+
+export const fitsInQrCode = (link: string): boolean => utf8ByteLength(toShareUrl(link)) <= MAX_QR_URL_BYTES

@@ -1,0 +1,186 @@
+import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import {
+  ignoreScenarioError,
+  InputLimitError,
+  formatAllowedValues,
+  ScenarioError,
+} from '../../../core/engine/scenario/errors.ts'
+import { applyScenarioVariant, parseScenario, withoutPausePoints } from '../../../core/engine/scenario/parser.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { ShareLinkError } from '../../../runtime/link/error.ts'
+import { openShareLink } from '../../../runtime/link/share-link.ts'
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
+import { getRunLetter } from '../../../runtime/player/edits.ts'
+import { createPlayer } from '../../../runtime/player/player.ts'
+import { simulateToTimeAndStep } from '../../../runtime/player/session.ts'
+import { assertKnownCheckIds } from '../../../runtime/verdicts.ts'
+import {
+  forEachWithProgress,
+  createTimeSlicedRun,
+  simulateRunWithProgress,
+} from '../../../ui/state/scheduling/time-slicing.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { FileOpenError } from './file-open-error.ts'
+import {
+  toFileError,
+  parseWorkspaceOrScenario,
+  type SavedOrigin,
+  type SavedRun,
+  type WorkspaceFile,
+  getSavedAnswers,
+  parseWorkspaceFile,
+} from './workspace-file.ts'
+import { markWorkspaceSaved } from './unsaved-changes.ts'
+import { restorePausePointDrafts } from '../../teach/pause-points/store.ts'
+import { parseAutosaveRecords, type AutosaveRecord } from './records.ts'
+import { workspaceDb } from './database.ts'
+import { defaultRunBudget, extendedRunBudget } from '../../../core/engine/run/budget.ts'
+import { untrustedInputLimits } from '../../../core/engine/scenario/input-limits.ts'
+import { type LongTaskContext } from '../../../ui/state/scheduling/long-task.ts'
+import { type Run } from '../../../runtime/run.ts'
+import { isSameJsonValue } from '../../../lib/json-equality.ts'
+
+/** Opens the text of a saved workspace or scenario file. Throws `FileOpenError` if any part of it is invalid. */
+export async function openFileText(content: string, file: string): Promise<Workspace> {
+  const parsed = parseWorkspaceOrScenario(content, file)
+  if ('faultline' in parsed) {
+    const workspace = await restoreWorkspace(parsed, file)
+    // The file already holds this state.
+    markWorkspaceSaved(workspace)
+    return workspace
+  }
+  return withFilePath(file, '', async () => {
+    const protocol = await loadProtocolFor(parsed)
+    assertKnownCheckIds(parsed, protocol)
+    const run = createTimeSlicedRun(parsed, protocol, withoutPausePoints(parsed))
+    await simulateRunWithProgress(run)
+    const player = createPlayer({ run, at: 0 })
+    const workspace = { origin: parsed, isPreset: false, protocol, player }
+    // No URL can hold a recording, so a reload needs an autosave.
+    if (parsed.recording) markWorkspaceSaved(workspace)
+    return workspace
+  })
+}
+
+/**
+ * Restores all runs, paused at the saved moment. Throws `FileOpenError`, using `name` in the message.
+ *
+ * `isOwn` means that this browser stored the data. A run that exceeds its step budget is then opened partially.
+ */
+export async function restoreWorkspace(file: WorkspaceFile, name: string, isOwn = false): Promise<Workspace> {
+  const { origin: savedOrigin, runs, shown, moment, movedNodes } = file
+  const { origin, isPreset, protocol } = await withFilePath(name, 'origin', () => loadOrigin(savedOrigin))
+  const entries: RunListEntry[] = []
+  let steps = 0
+  await forEachWithProgress(runs, async (saved, index, task) => {
+    const entry = await withFilePath(name, `runs[${index}]`, () =>
+      restoreRun(saved, index, { origin, protocol }, task, isOwn),
+    )
+    entries.push(entry)
+    steps += entry.run.timeline.frontier.step
+    if (isOwn || steps <= untrustedInputLimits.stepsInFile) return
+    const found = `more than ${untrustedInputLimits.stepsInFile} steps in the first ${index + 1} runs`
+    throw toFileError(name, new InputLimitError('runs', found, 'fewer or shorter runs'))
+  })
+  const { run, variant } = entries[shown] as RunListEntry
+  const atUs = Math.min(moment.at, getReachableEnd(run))
+  const answers = getSavedAnswers(file)
+  const player = createPlayer({ run, variant, at: atUs, steps: moment.steps, runs: entries, answers, movedNodes })
+  return { origin, isPreset, protocol, player }
+}
+
+async function loadOrigin(savedOrigin: SavedOrigin) {
+  const isPreset = typeof savedOrigin === 'string'
+  const origin = isPreset ? await loadScenario(savedOrigin) : savedOrigin
+  const protocol = await loadProtocolFor(origin)
+  if (!isPreset) assertKnownCheckIds(origin, protocol)
+  return { origin, isPreset, protocol }
+}
+
+/** Restores one saved run. It must use the protocol of `base`, unless it has its own `source`. */
+async function restoreRun(
+  saved: SavedRun,
+  index: number,
+  base: Pick<Workspace, 'origin' | 'protocol'>,
+  task: LongTaskContext,
+  isOwn: boolean,
+): Promise<RunListEntry> {
+  const { variant, source, title, kind, name = '', parent, forkedAt, isHidden = false, frontier } = saved
+  const { scenario, ...stored } = await loadSavedScenario(saved)
+  const loaded = source === undefined ? undefined : await loadOrigin(source)
+  const {
+    origin,
+    protocol: { id },
+  } = loaded ?? base
+  const original = ignoreScenarioError(() =>
+    variant === undefined ? parseScenario(origin) : applyScenarioVariant(origin, variant),
+  )
+  // A run with a changed cluster is stored as a scenario of its own, but it is still an edit of the original.
+  const authored =
+    original && !hasSameCluster(original, stored.authored) ? withoutPausePoints(original) : stored.authored
+  const protocol = await loadProtocolFor(scenario)
+  if (protocol.id !== id) throw new ScenarioError('scenario.protocol', `"${protocol.id}"`, formatAllowedValues([id]))
+  const run = createTimeSlicedRun(scenario, protocol, authored, isOwn ? extendedRunBudget : defaultRunBudget)
+  await simulateRunWithProgress(run, task).catch((error: unknown) => {
+    if (!isOwn || !(error instanceof InputLimitError)) throw error
+  })
+  return {
+    id: getRunLetter(index),
+    run,
+    variant,
+    ...(loaded && { source: { origin: loaded.origin, isPreset: loaded.isPreset, variant } }),
+    ...(kind && { kind }),
+    ...(title !== undefined && { title }),
+    name,
+    ...(parent !== undefined && { parent: getRunLetter(parent) }),
+    ...(forkedAt !== undefined && { forkedAt }),
+    isHidden,
+    frontier: simulateToTimeAndStep(run.timeline, Math.min(frontier.at, getReachableEnd(run)), frontier.steps),
+  }
+}
+
+const hasSameCluster = (a: Scenario, b: Scenario): boolean =>
+  (['nodes', 'clients', 'network', 'workload'] as const).every((field) => isSameJsonValue(a[field], b[field]))
+
+/** Returns the latest time that playback can reach: the run's end, or just before it hit the step limit. */
+const getReachableEnd = ({ timeline, plan }: Run): number =>
+  timeline.hasChecksum ? plan.endsAt : Math.max(0, timeline.frontier.at - 1)
+
+const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
+
+async function loadSavedScenario({ scenario }: SavedRun): Promise<{ scenario: Scenario; authored: Scenario }> {
+  if (typeof scenario === 'string') return openShareLink(scenario, registry)
+  return { scenario, authored: withoutPausePoints(scenario) }
+}
+
+/** Runs `open`, converting its errors to a `FileOpenError` that names the JSON `path`. */
+async function withFilePath<Result>(file: string, path: string, open: () => Promise<Result>): Promise<Result> {
+  try {
+    return await open()
+  } catch (error) {
+    if (error instanceof ShareLinkError) {
+      throw new FileOpenError(
+        `“${file}” cannot be opened because the link at ${path}.scenario is invalid. ${error.message}`,
+      )
+    }
+    throw toFileError(file, error, path)
+  }
+}
+
+/** Restores an autosave. Later changes overwrite the same record. Throws `FileOpenError`. */
+export async function openAutosave(record: AutosaveRecord): Promise<Workspace> {
+  const { id, title, isUnsaved, drafts, hasThirdPartyText } = record
+  const workspace = await restoreWorkspace(parseWorkspaceFile(record.workspace, title), title, true)
+  if (isUnsaved) markWorkspaceSaved(workspace, [])
+  else markWorkspaceSaved(workspace)
+  restorePausePointDrafts(workspace.player, drafts)
+  return { ...workspace, shareLinkHasCustomText: hasThirdPartyText, autosaveId: id }
+}
+
+/** Restores this tab's workspace after a reload. Returns `undefined` if there is none; throws `FileOpenError`. */
+export async function restoreAfterReload(slot: string): Promise<Workspace | undefined> {
+  const records = await workspaceDb.getAll('autosaves').catch(() => [])
+  const record = parseAutosaveRecords(records).find(({ id }) => id === slot)
+  return record && openAutosave(record)
+}

@@ -1,0 +1,49 @@
+import { isRecord } from '../../../core/engine/scenario/errors.ts'
+import { tryParseJson, webStorageItem } from '../../../ui/browser/web-storage.ts'
+import { useUiStore, type Theme } from '../../../ui/state/ui-store.ts'
+import { parseThemeParam } from '../../../ui/state/theme.ts'
+
+/** Stores the id of this tab's autosave across reloads. Without storage, a reload falls back to the URL. */
+const lastSlot = webStorageItem('sessionStorage', 'faultline.autosave')
+
+/** Returns the part of the URL that identifies the run: the fragment, or else the path and query. */
+const getUrlKey = (): string => location.hash || `${location.pathname}${location.search}`
+
+/** Remembers the id of this tab's autosave and the current URL, so that a reload can restore the work. */
+export const saveTabAutosaveSlot = (slot: string | undefined): void => lastSlot.write(slot && `${slot} ${getUrlKey()}`)
+
+/** Returns the id of the autosave to restore after a reload, or `undefined` if the URL has changed since. */
+export function loadTabAutosaveSlot(): string | undefined {
+  const [slot, urlKey] = lastSlot.read()?.split(' ') ?? []
+  return urlKey === getUrlKey() ? slot : undefined
+}
+
+/** The theme and lecture position that this tab restores after a reload or crash. */
+interface StoredPresentation {
+  readonly theme: Theme
+  readonly lecturePosition?: unknown
+}
+
+const presentation = webStorageItem('sessionStorage', 'faultline.presentation')
+
+export function savePresentationState(lecturePosition: unknown): void {
+  const { theme } = useUiStore.getState()
+  // Store nothing for the defaults, so that the next load can render immediately.
+  const isDefault = lecturePosition === undefined && theme === parseThemeParam('')
+  presentation.write(isDefault ? undefined : JSON.stringify({ theme, lecturePosition }))
+}
+
+/** Returns the theme and lecture position from before a reload, or `undefined` after opening another link. */
+export function loadPresentationState(): StoredPresentation | undefined {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+  // A tab restored after a crash may also report `navigate`, but it has a history state.
+  const isFresh = navigation?.type === 'navigate' && history.state === null
+  // Following the same link again restores the autosave, which needs the lecture position for its exercise.
+  if (isFresh && loadTabAutosaveSlot() === undefined) return undefined
+  // Speaker windows and embedded frames share the tab's session storage, but must not restore from it.
+  if (/[?&](?:speaker|embed)=/.test(location.search)) return undefined
+  const stored = tryParseJson(presentation.read())
+  if (!isRecord(stored)) return undefined
+  const theme = parseThemeParam(isFresh ? location.search : `theme=${String(stored['theme'])}`)
+  return { theme, lecturePosition: stored['lecturePosition'] }
+}

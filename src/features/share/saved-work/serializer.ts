@@ -1,0 +1,95 @@
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { toStandaloneScenario } from '../../../core/engine/scenario/parser.ts'
+import { runToSharedScenario } from '../../../runtime/player/pause-points.ts'
+import { ShareLinkError } from '../../../runtime/link/error.ts'
+import { createShareLink } from '../../../runtime/link/share-link.ts'
+import type { RunListEntry, RunSourceScenario } from '../../../runtime/player/run-list.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { toShareLinkMoment } from '../../../ui/state/selectors/link-moment.ts'
+import { runTimeSliced } from '../../../ui/state/scheduling/time-slicing.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { FORMAT_VERSION, type SavedOrigin, type SavedRun, type WorkspaceFile } from './workspace-file.ts'
+import { ignoreScenarioError } from '../../../core/engine/scenario/errors.ts'
+
+export function serializeWorkspace(workspace: Workspace): WorkspaceFile {
+  const { runs, shown, moment } = workspace.player.getState()
+  const { movedNodes } = workspace.player.session()
+  const indexById = new Map(runs.map(({ id }, index) => [id, index]))
+  return {
+    faultline: FORMAT_VERSION,
+    origin: toSavedOrigin(workspace),
+    runs: runs.map((entry) => serializeRun(entry, workspace, indexById)),
+    shown,
+    moment: toShareLinkMoment(workspace.player.run().timeline, moment),
+    ...(movedNodes.length > 0 && { movedNodes }),
+  }
+}
+
+/** Like `serializeWorkspace`, but yields to the browser, because computing the runs' checksums can be slow. */
+export async function serializeWorkspaceAsync(workspace: Workspace): Promise<WorkspaceFile> {
+  let file: WorkspaceFile | undefined
+  await runTimeSliced(() => (file = serializeWorkspace(workspace)) !== undefined)
+  return file as WorkspaceFile
+}
+
+const toSavedOrigin = ({ origin, isPreset }: Pick<RunSourceScenario, 'origin' | 'isPreset'>): SavedOrigin =>
+  isPreset ? origin.id : origin
+
+function serializeRun(entry: RunListEntry, workspace: Workspace, indexById: ReadonlyMap<string, number>): SavedRun {
+  const { run, variant, source, kind, title, name, parent, forkedAt, isHidden, frontier } = entry
+  const parentIndex = parent === undefined ? undefined : indexById.get(parent)
+  return {
+    scenario: toLinkOrScenario(run, source ?? workspace, variant),
+    ...(variant !== undefined && { variant }),
+    ...(source && { source: toSavedOrigin(source) }),
+    ...(kind && { kind }),
+    ...(title !== undefined && { title }),
+    ...(name !== '' && { name }),
+    ...(parentIndex !== undefined && { parent: parentIndex }),
+    ...(forkedAt !== undefined && { forkedAt }),
+    ...(isHidden && { isHidden }),
+    frontier: toShareLinkMoment(run.timeline, frontier),
+  }
+}
+
+/** Returns a run's share link, or its scenario if too large. Memoized, because the checksum needs the full run. */
+const toLinkOrScenario = memoizeWeak(
+  (run: Run, source: Pick<RunSourceScenario, 'origin' | 'isPreset'>, variant: string | undefined): string | Scenario =>
+    tryCreateLink(run, source, variant) ?? toStandaloneScenario(runToSharedScenario(run), source.isPreset),
+)
+
+/** Returns a run's share link, or `undefined` if the run is too large for one. */
+function tryCreateLink(
+  run: Run,
+  { origin, isPreset }: Pick<RunSourceScenario, 'origin' | 'isPreset'>,
+  variant: string | undefined,
+): string | undefined {
+  const { protocol } = run.plan
+  const checksum = ignoreScenarioError(() => run.timeline.checksum())
+  // A run over its step budget has no checksum but must still be saved. Protocol version 1 skips the check.
+  const fingerprint = {
+    protocolVersion: checksum === undefined ? 1 : protocol.version,
+    checksum: checksum ?? 'AAAA',
+  }
+  const shared = {
+    origin,
+    isPreset,
+    ...(variant !== undefined && { variant }),
+    ...runToSharedScenario(run),
+    ...fingerprint,
+  }
+  try {
+    return createShareLink(shared, protocol)
+  } catch (error) {
+    if (!(error instanceof ShareLinkError)) throw error
+    return undefined
+  }
+}
+
+/** Returns true if two saved workspaces have the same scenario and runs, ignoring playback positions. */
+export const isSameWorkspaceFile = (a: WorkspaceFile, b: WorkspaceFile): boolean =>
+  comparisonKey(a) === comparisonKey(b)
+
+const comparisonKey = ({ origin, runs }: WorkspaceFile): string =>
+  JSON.stringify([origin, runs.map((run) => ({ ...run, frontier: undefined }))])

@@ -1,0 +1,35 @@
+import type { RunListEntry } from '../../../runtime/player/run-list.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+
+/** Each workspace's runs at the time it was last known to be stored elsewhere, such as in a file. */
+const savedRuns = new WeakMap<Player, readonly RunListEntry[]>()
+
+/** Records `runs` as saved. Pass `[]` to mark the whole workspace as unsaved. */
+export function markWorkspaceSaved(
+  { player }: Workspace,
+  runs: readonly RunListEntry[] = player.getState().runs,
+): void {
+  savedRuns.set(player, runs)
+}
+
+/** Returns true if the user changed the scenario that was opened. Viewing its fix is not a change. */
+export function hasUserChanges({ player }: Workspace): boolean {
+  const { runs, past } = player.session()
+  const isFix = (entry?: RunListEntry) => entry?.kind === 'fix'
+  const fixes = runs.filter((entry) => isFix(entry) && !isFix(runs.find(({ id }) => id === entry.parent))).length
+  return savedRuns.has(player) || runs.length > 1 + fixes || past.length > fixes
+}
+
+export function hasUnsavedChanges(workspace: Workspace): boolean {
+  const { runs } = workspace.player.getState()
+  return hasUserChanges(workspace) && !areRunListsEqual(savedRuns.get(workspace.player) ?? [], runs)
+}
+
+/** Compares two lists of runs, including names and hidden flags but not the playback position. */
+export const areRunListsEqual = (before: readonly RunListEntry[], after: readonly RunListEntry[]): boolean =>
+  before.length === after.length &&
+  after.every(({ run, name, isHidden }, index) => {
+    const previous = before[index]
+    return previous?.run === run && previous.name === name && previous.isHidden === isHidden
+  })

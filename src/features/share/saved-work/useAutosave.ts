@@ -1,0 +1,218 @@
+import { useEffect, useRef } from 'react'
+import { isLoadErrorShown } from '../../../ui/browser/load-error.ts'
+import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
+import { readLastVisitedScenario, useNavigation } from '../../../ui/state/navigation.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { formatTimeAgo } from './relative-time.ts'
+import { parseAutosaveRecords, type AutosaveRecord } from './records.ts'
+import { getLockedSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
+import { workspaceDb } from './database.ts'
+import { hasPausePointDrafts, getPausePointDrafts } from '../../teach/pause-points/store.ts'
+import { getWorkspaceTitle } from '../../../ui/state/shared-workspace.ts'
+import { computeRunChecksum } from '../../../ui/state/scheduling/time-slicing.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { saveTabAutosaveSlot } from './reload-state.ts'
+import { hasStorageFailed, reportStorageError } from './storage-errors.ts'
+import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
+import { hasAnswers, withLearnerAnswers, type WorkspaceFile } from './workspace-file.ts'
+
+/** Autosaves the open workspace and offers to restore unsaved work from earlier sessions. */
+export function useAutosave(): void {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  const offered = useRef<Notice>(undefined)
+  const offer = useStableCallback((text: string, label: string, slot: AutosaveRecord) => {
+    const open = async () => {
+      const { openAutosave } = await import('./deserializer.ts')
+      await opener.workspace(() => openAutosave(slot))
+    }
+    offered.current = { text, actions: [{ label, onClick: () => void open() }] }
+    queueNotice(offered.current)
+  })
+  // Dismiss the offer once the user plays, seeks or intervenes.
+  useEffect(() => {
+    const { player } = workspace
+    const [run, { at }] = [player.run(), player.getState()]
+    return player.subscribe(() => {
+      const { notice, setNotice } = useUiStore.getState()
+      const hasMovedOn = player.getState().at !== at || player.run() !== run
+      if (notice && notice === offered.current && hasMovedOn) setNotice(null)
+    })
+  }, [workspace])
+  useEffect(() => {
+    const onAbandoned = (slot: AutosaveRecord) => {
+      if (!isPresenting()) offer(`Your work on “${slot.title}” was autosaved.`, 'Reopen', slot)
+    }
+    return startAutosave(workspace, onAbandoned)
+  }, [workspace, offer])
+  const isFresh = useRef(workspace.autosaveId === undefined)
+  useEffect(() => {
+    const offerLast = async () => {
+      const slot = await findOrphanedAutosave()
+      if (!slot || slot.isOffered) return
+      await workspaceDb.put('autosaves', { ...slot, isOffered: true }).catch(ignoreError)
+      const ago = formatTimeAgo(slot.savedAt, Date.now())
+      const text = `You were working on “${slot.title}” ${ago}.`
+      offer(text, 'Continue', slot)
+    }
+    // The course page has its own offer to continue.
+    const isOffered = useNavigation.getState().path.startsWith('/course/') && readLastVisitedScenario() !== undefined
+    if (isFresh.current && !isPresenting() && !isOffered) void offerLast()
+  }, [offer])
+}
+
+/** Returns true in projector mode, where no offer to restore an autosave is shown. */
+const isPresenting = () => useUiStore.getState().theme === 'projector'
+
+type Notice = NonNullable<ReturnType<typeof useUiStore.getState>['notice']>
+
+function queueNotice(notice: Notice): void {
+  if (!useUiStore.getState().notice) return useUiStore.getState().setNotice(notice)
+  const unsubscribe = useUiStore.subscribe(({ notice: other }) => {
+    if (other) return
+    unsubscribe()
+    // Let the dismissed notice's action run first, because it may show another notice.
+    setTimeout(() => queueNotice(notice))
+  })
+}
+
+/** Returns the latest autosave that a closed tab left with unsaved changes. */
+async function findOrphanedAutosave(): Promise<AutosaveRecord | undefined> {
+  const [slots, active] = await Promise.all([workspaceDb.getAll('autosaves').catch(ignoreError), getLockedSlots()])
+  return parseAutosaveRecords(slots).find(({ id, isUnsaved }) => isUnsaved && !active.has(id))
+}
+
+/** Treats a storage error as an empty result. Errors matter only once there is something to save. */
+const ignoreError = () => []
+
+/** The autosave delay. Slightly longer than the URL update delay, so that both reflect the same moment. */
+const SAVE_DELAY_MS = 500
+
+/** The delay before the serializer is preloaded. Loading it later could fail after a new deployment. */
+const PRELOAD_DELAY_MS = 2000
+
+/** The serializer, once it has loaded. Even a repeated `import()` waits for a task, which an unloading page never runs. */
+let serializer: { readonly serializeWorkspaceAsync: (workspace: Workspace) => Promise<WorkspaceFile> } | undefined
+
+const loadSerializer = async () =>
+  (serializer ??= await import('./serializer.ts').catch(() => {
+    throw new DOMException('The module that saves your work failed to load.', 'NetworkError')
+  }))
+const preloadSerializer = () => void loadSerializer().catch(() => undefined)
+
+/** The root element has this attribute from a change until its autosave. */
+const PENDING = 'data-autosave-pending'
+const markPending = (value: boolean) => document.documentElement.toggleAttribute(PENDING, value)
+const isPending = () => document.documentElement.hasAttribute(PENDING)
+
+/** The autosave of this tab's previous workspace. It is kept until the open workspace has an autosave of its own. */
+let replacedId: string | undefined
+
+async function deleteOldAutosaves(): Promise<void> {
+  const active = await getLockedSlots()
+  if (replacedId !== undefined && !active.has(replacedId)) await workspaceDb.delete('autosaves', replacedId)
+  await pruneAutosaves(workspaceDb, active)
+}
+
+/**
+ * Autosaves the workspace whenever playback is paused and when the page is hidden. The returned function stops
+ * autosaving, and calls `onAbandoned` if there were unsaved changes.
+ */
+function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord) => void): () => void {
+  const { player, autosaveId } = workspace
+  const slotLock = new AbortController()
+  const listeners = new AbortController()
+  let slot: string | undefined
+  let isWritten = false
+  let changeCount = 0
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const slotPromise = claimAutosaveSlot(autosaveId, slotLock.signal)
+  void slotPromise.then((id) => (slot = id))
+
+  const shouldSave = () => hasUserChanges(workspace) || hasAnswers(workspace) || hasPausePointDrafts(player)
+  async function write(id: string): Promise<AutosaveRecord | undefined> {
+    if (!shouldSave()) {
+      if (isWritten) await workspaceDb.delete('autosaves', id)
+      isWritten = false
+      return undefined
+    }
+    const { serializeWorkspaceAsync } = await loadSerializer()
+    const file = await serializeWorkspaceAsync(workspace)
+    const record = {
+      id,
+      title: getWorkspaceTitle(workspace),
+      savedAt: Date.now(),
+      isUnsaved: hasUnsavedChanges(workspace) || hasPausePointDrafts(player),
+      isOffered: false,
+      drafts: [...getPausePointDrafts(player)],
+      hasThirdPartyText: workspace.shareLinkHasCustomText ?? false,
+      workspace: withLearnerAnswers(file, workspace),
+    }
+    // Write first: if the page is unloading, later requests will not run.
+    await workspaceDb.put('autosaves', record)
+    if (!isWritten) await deleteOldAutosaves()
+    isWritten = true
+    return record
+  }
+  async function tryWrite(): Promise<AutosaveRecord | undefined> {
+    clearTimeout(timer)
+    try {
+      const countBefore = changeCount
+      const record = await write(slot ?? (await slotPromise))
+      if (changeCount === countBefore && !listeners.signal.aborted) markPending(false)
+      return record
+    } catch (error) {
+      // Losing only quiz answers is not worth a warning.
+      if (hasUserChanges(workspace)) reportStorageError(error, false)
+      return undefined
+    }
+  }
+  function writeSoon(): void {
+    changeCount++
+    markPending(true)
+    if (shouldSave()) preloadSerializer()
+    clearTimeout(timer)
+    if (player.getState().status !== 'playing') timer = setTimeout(() => void writeWithChecksum(), SAVE_DELAY_MS)
+  }
+  /** Autosaves after computing the run's checksum in small steps, so that a long run does not block the page. */
+  async function writeWithChecksum(): Promise<void> {
+    // A run that exceeds its budget is saved without a checksum.
+    if (shouldSave()) await computeRunChecksum(player.run().timeline).catch(() => undefined)
+    await tryWrite()
+  }
+
+  const { signal } = listeners
+  addEventListener(
+    'pagehide',
+    () => {
+      saveTabAutosaveSlot(shouldSave() ? slot : undefined)
+      void tryWrite()
+    },
+    { signal },
+  )
+  // Without an autosave, a reload would lose the work, so the browser asks first.
+  const isAtRisk = () =>
+    (hasStorageFailed() || isLoadErrorShown()) &&
+    isPending() &&
+    (hasUnsavedChanges(workspace) || hasPausePointDrafts(player))
+  addEventListener('beforeunload', (event) => void (isAtRisk() && event.preventDefault()), { signal })
+  document.addEventListener('visibilitychange', () => document.hidden && void tryWrite(), { signal })
+  const unsubscribe = player.subscribe(writeSoon)
+  if (hasUserChanges(workspace)) writeSoon()
+  const preloadTimer = setTimeout(preloadSerializer, PRELOAD_DELAY_MS)
+
+  return () => {
+    clearTimeout(preloadTimer)
+    listeners.abort()
+    markPending(false)
+    unsubscribe()
+    const finish = async () => {
+      const record = await tryWrite()
+      slotLock.abort()
+      if (record) replacedId = record.id
+      if (record?.isUnsaved) onAbandoned(record)
+    }
+    void finish()
+  }
+}

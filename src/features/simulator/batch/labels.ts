@@ -1,0 +1,69 @@
+import type { ScenarioExpectation } from '../../../core/engine/scenario/schema.ts'
+import type { HistogramBin } from '../../../runtime/batch/histogram.ts'
+import type { BatchChecksAndMetrics } from '../../../runtime/batch/run-outcome.ts'
+import type { VerdictCounts } from '../../../runtime/batch/totals.ts'
+import type { SampleSummaryStats } from '../../../runtime/batch/statistics.ts'
+import { describeValueOrLowerBound } from '../../../view-model/narration/sweep-labels.ts'
+import { joinWithCommas } from '../../../view-model/scene/text/format.ts'
+import { getMetricLabel, formatNumber } from '../../../view-model/narration/metrics.ts'
+import { plural } from '../../../lib/format-text.ts'
+
+/** Formats a count as `1 run` or `1,000 runs`. */
+export const formatRunCount = (count: number): string => `${formatNumber(count)} ${plural(count, 'run', 'runs')}`
+
+/** Formats a guarantee's results over many runs: `violated in 37 of 1,000, undecided in 2 of 1,000`. */
+export function formatVerdictCounts({ held, broke, undecided }: VerdictCounts): string {
+  const total = held + broke + undecided
+  const all = formatNumber(total)
+  const format = (verdict: string, count: number) =>
+    count === total ? `${verdict} in all ${all}` : `${verdict} in ${formatNumber(count)} of ${all}`
+  if (broke === 0 && undecided === 0) return format('held', held)
+  return joinWithCommas([
+    ...(broke > 0 ? [format('violated', broke)] : []),
+    ...(undecided > 0 ? [format('undecided', undecided)] : []),
+  ])
+}
+
+/** Formats a metric's mean over many runs, for example `mean 168, 3 runs with no data`. */
+export const formatSampleMean = (summary: SampleSummaryStats): string =>
+  joinWithCommas([`mean ${describeValueOrLowerBound(summary.mean)}`, ...describeUnmeasuredRuns(summary)])
+
+/** Describes how many runs ended before their measurement finished, and how many had nothing to measure. */
+export const describeUnmeasuredRuns = ({
+  notYet,
+  silent,
+}: Pick<SampleSummaryStats, 'notYet' | 'silent'>): readonly string[] => [
+  ...(notYet > 0 ? [`${formatNumber(notYet)} unfinished ${plural(notYet, 'run', 'runs')}`] : []),
+  ...(silent > 0 ? [`${formatRunCount(silent)} with no data`] : []),
+]
+
+export function formatBinRange({ from, to }: HistogramBin, isDiscrete: boolean): string {
+  const last = isDiscrete ? to - 1 : to
+  return last <= from ? formatNumber(from) : `${formatNumber(from)} to ${formatNumber(last)}`
+}
+
+export const getCheckTitle = (check: string, { checks }: BatchChecksAndMetrics): string =>
+  checks.find(({ id }) => id === check)?.title ?? check
+
+/** Formats the table label for a result that a scenario expects, for example `Failovers (mean)`. */
+export function formatExpectation(
+  expectation: ScenarioExpectation,
+  statistic: 'share' | 'mean',
+  columns: BatchChecksAndMetrics,
+): string {
+  if ('check' in expectation) {
+    const guarantee = getCheckTitle(expectation.check, columns)
+    return `Runs in which “${guarantee}” ${expectation.holds ? 'holds' : 'is violated'}`
+  }
+  const measure = getMetricLabel(expectation.measure, columns.measures)
+  return statistic === 'mean' ? `${measure} (mean)` : `Runs in which “${measure}” is ${formatRange(expectation)}`
+}
+
+function formatRange({ min, max }: { readonly min?: number | undefined; readonly max?: number | undefined }): string {
+  if (min === undefined && max === undefined) return 'any number'
+  if (min === undefined) return max === 0 ? 'zero' : `at most ${formatNumber(max ?? 0)}`
+  if (max === undefined) return `at least ${formatNumber(min)}`
+  return min === max ? formatNumber(min) : `${formatNumber(min)} to ${formatNumber(max)}`
+}
+
+export const formatPercentage = (fraction: number): string => `${Number((fraction * 100).toFixed(1))}%`

@@ -1,0 +1,40 @@
+import type { ReactNode } from 'react'
+import { describeFaultSearchProgress } from '../../../view-model/narration/counterexample-report.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import type { useFaultSearch } from './useFaultSearch.ts'
+
+interface SearchButtonProps {
+  readonly search: ReturnType<typeof useFaultSearch<unknown>>
+  readonly label: string
+  /** An accessible name that distinguishes several buttons with the same label. */
+  readonly ariaLabel?: string | undefined
+  readonly children?: ReactNode
+}
+
+/** Starts, stops and resumes a search, and shows its status. A single button does all three, to keep the focus. */
+export function FaultSearchButton({ search: { state, start, stop }, label, ariaLabel, children }: SearchButtonProps) {
+  const isRunning = state?.status === 'running'
+  const text = isRunning ? 'Stop' : state?.status === 'stopped' ? 'Resume search' : label
+  return (
+    <>
+      <Button
+        variant="outline"
+        className="text-14"
+        aria-label={text === label ? ariaLabel : undefined}
+        onClick={isRunning ? stop : start}
+      >
+        {text}
+      </Button>
+      {isRunning && (
+        <div className="mt-2 text-13 text-muted tabular-nums">
+          <progress aria-label="Searching" className="mb-1 block w-full accent-ink" />
+          {children}
+        </div>
+      )}
+      <output className="mt-2 block text-14 empty:hidden">
+        {state?.status === 'stopped' && describeFaultSearchProgress(state, true)}
+        {state?.status === 'failed' && `The search failed: ${state.reason}`}
+      </output>
+    </>
+  )
+}

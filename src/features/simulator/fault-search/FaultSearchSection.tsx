@@ -1,0 +1,158 @@
+import { useEffect, useRef, useState } from 'react'
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { usesManualDelivery } from '../../../core/engine/network/scheduler-moves.ts'
+import type { SettingUnderTest } from '../../../runtime/fault-search/setting-under-test.ts'
+import type { FaultSearchCounterexample, FaultSearchRequest } from '../../../runtime/fault-search/search.ts'
+import {
+  buildCounterexampleReport,
+  describeFaultSearchProgress,
+} from '../../../view-model/narration/counterexample-report.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Prose } from '../../../ui/components/Prose.tsx'
+import { useStableCallback } from '../../../ui/hooks/useStableCallback.ts'
+import { navigate } from '../../../ui/state/navigation.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { createUserWorkspace } from '../../../ui/state/user-workspace.ts'
+import { addFixRun } from '../../course/lesson/ShowFixButton.tsx'
+import { FaultSearchButton } from './FaultSearchButton.tsx'
+import { useFaultSearch } from './useFaultSearch.ts'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+
+const stageDescriptions = {
+  own: 'Testing your configuration with faults that the protocol is designed to tolerate.',
+  elsewhere: 'Your change is now also being tested in the course scenarios and in randomly generated setups.',
+  shrinking: 'Found a failure. Minimizing the counterexample…',
+}
+
+interface FaultSearchSectionProps {
+  readonly scenario: Scenario
+  /** The setting to test. If omitted, all safety rules are on and any violation counts. */
+  readonly underTest?: SettingUnderTest
+  readonly name?: string
+  /** Starts the search at once, without a click on its button. */
+  readonly startsAtOnce?: boolean
+}
+
+/** Searches for a minimal counterexample in which a disabled rule or a changed setting violates a guarantee. */
+export function FaultSearchSection({ scenario, underTest, name, startsAtOnce }: FaultSearchSectionProps) {
+  const request = { scenario, underTest }
+  const search = useFaultSearch<FaultSearchCounterexample>(async (api, seed, report) =>
+    api.findViolation(request, underTest ? await loadLibraryScenarios(request.scenario.protocol) : [], seed, report),
+  )
+  const { state } = search
+  const start = useStableCallback(search.start)
+  useEffect(() => (startsAtOnce ? start() : undefined), [startsAtOnce, start])
+  return (
+    <div className="mt-2">
+      {!underTest && <p className="mt-4 mb-2 text-14">All safety rules are on. Can the protocol still fail?</p>}
+      {usesManualDelivery(scenario) && (
+        <p className="mb-2 text-14">
+          The search does not use this run’s manual schedule. It tries random delays and faults instead.
+        </p>
+      )}
+      {state?.status === 'found' ? (
+        <CounterexampleCard found={state.found} request={request} />
+      ) : (
+        <FaultSearchButton search={search} label="Find a failure" ariaLabel={name && `Find a failure: ${name}`}>
+          {state && state.stage !== 'shrinking' && (
+            <p className="font-semibold text-ink">{describeFaultSearchProgress(state, false)}</p>
+          )}
+          {state && <p>{stageDescriptions[state.stage]}</p>}
+        </FaultSearchButton>
+      )}
+    </div>
+  )
+}
+
+async function loadLibraryScenarios(protocol: string): Promise<readonly Scenario[]> {
+  const { scenarioCards } = await import('../../../content/scenario-cards.ts')
+  return Promise.all(
+    [...scenarioCards.values()].filter((card) => card.protocol === protocol).map(({ id }) => loadScenario(id)),
+  )
+}
+
+function CounterexampleCard({ found, request }: { found: FaultSearchCounterexample; request: FaultSearchRequest }) {
+  const current = useWorkspace()
+  const { protocol, player } = current
+  const opener = useWorkspaceOpener()
+  const [{ headline, steps, why, violation, remarks, scenario }] = useState(() =>
+    buildCounterexampleReport(found, request, protocol, player.run().plan.budget),
+  )
+  const box = useRef<HTMLElement>(null)
+  // This card replaces the search button, so it takes the focus unless the user has moved it elsewhere.
+  useEffect(() => {
+    if (document.activeElement !== document.body) return
+    box.current?.focus({ preventScroll: true })
+    box.current?.scrollIntoView({ block: 'nearest' })
+  }, [])
+  const open = (failing: Scenario, withFix: boolean) =>
+    void opener.workspace(async () => {
+      const workspace = await createUserWorkspace(failing, protocol)
+      const { getSandboxPage } = await import('../../share/link/sandbox-page.ts')
+      const parentPage = (await getSandboxPage(current)) ?? current.parentPage
+      const actions = parentPage ? [{ label: 'Back to the sandbox', onClick: () => navigate(parentPage.href) }] : []
+      const showViolation = () => useUiStore.getState().setNotice({ text: `${violation.text} ${why}`, actions })
+      if (withFix) addFixRun(workspace)
+      else pauseAtViolation(workspace.player, violation.at, showViolation)
+      workspace.player.play()
+      useUiStore.setState(({ tab }) => ({ tab: tab === 'algorithm' ? tab : 'evidence', isInspectorOpen: false }))
+      return { ...workspace, ...(parentPage && { parentPage }) }
+    })
+  return (
+    <section
+      ref={box}
+      tabIndex={-1}
+      aria-label="Counterexample"
+      className="rounded-card border-[1.5px] border-lost bg-bg p-3 text-14 outline-none"
+    >
+      <p className="font-bold">{headline}</p>
+      <ol className="my-2 grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5 empty:hidden">
+        {steps.map(({ index, time, summary }) => (
+          <li key={index} className="col-span-2 grid grid-cols-subgrid">
+            <span className="text-end font-mono text-13 whitespace-nowrap text-muted">{time}</span>
+            <span className="min-w-0 wrap-break-word">
+              <Prose text={summary} />
+            </span>
+          </li>
+        ))}
+      </ol>
+      <p className="font-semibold text-lost">
+        <Prose text={why} />
+      </p>
+      <div className="my-2 flex flex-wrap gap-2">
+        <Button variant="filled" onClick={() => open(scenario, false)}>
+          Play the counterexample
+        </Button>
+        {request.underTest && (
+          <Button variant="outline" onClick={() => open(scenario, true)}>
+            {request.underTest.current.rule === undefined
+              ? 'Compare with the original setting'
+              : 'Compare with the rule on'}
+          </Button>
+        )}
+      </div>
+      {remarks.map((remark) => (
+        <p key={remark} className="mt-1 text-13 text-muted">
+          {remark}
+        </p>
+      ))}
+    </section>
+  )
+}
+
+/** Pauses playback the first time it reaches `violationAt`, and calls `onReached`. Does nothing in an edited run. */
+export function pauseAtViolation(player: Player, violationAt: Micros, onReached: () => void): void {
+  const run = player.run()
+  const unsubscribe = player.onFrame((at) => {
+    if (at < violationAt || player.run() !== run) return
+    unsubscribe()
+    if (player.getState().status === 'playing') {
+      player.pause()
+      player.seek(violationAt)
+    }
+    onReached()
+  })
+}

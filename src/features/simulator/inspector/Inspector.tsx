@@ -1,0 +1,179 @@
+import { useRef, type ReactNode, useEffect, type RefObject } from 'react'
+import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
+import { getInitialServerIds } from '../../../core/engine/plan.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
+import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '../../../ui/state/actions/inspector.ts'
+import { ErrorBoundary } from '../../../ui/components/ErrorBoundary.tsx'
+import { useUiStore, type InspectorTab as TabId } from '../../../ui/state/ui-store.ts'
+import { getOverallGuaranteeStatus } from '../../../ui/state/selectors/guarantee-status.ts'
+import { useIsDeliveryManual, useIsQueueAboveTabs } from '../../../ui/state/selectors/delivery-mode.ts'
+import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { ChecksTab } from './checks/ChecksTab.tsx'
+
+const AlgorithmTab = lazyComponent(() => import('../pseudocode/AlgorithmTab.tsx'), 'AlgorithmTab')
+const NodeTab = lazyComponent(() => import('./node/NodeTab.tsx'), 'NodeTab')
+const SetupTab = lazyComponent(() => import('./setup/SetupTab.tsx'), 'SetupTab')
+const RecordingTab = lazyComponent(() => import('./setup/RecordingTab.tsx'), 'RecordingTab')
+const StateTablePanel = lazyComponent(() => import('../state-table/StateTablePanel.tsx'), 'StateTablePanel')
+const TraitorTab = lazyComponent(() => import('../traitor/TraitorTab.tsx'), 'TraitorTab')
+const ManualDeliveryPanel = lazyComponent(
+  () => import('../manual-delivery/ManualDeliveryPanel.tsx'),
+  'ManualDeliveryPanel',
+)
+
+const allTabs = [
+  ['queue', 'Queue', ManualDeliveryPanel, 'ManualDeliveryPanel'],
+  ['algorithm', 'Algorithm', AlgorithmTab, 'AlgorithmTab'],
+  ['traitor', 'Traitor', TraitorTab, 'TraitorTab'],
+  ['state', 'State', StateTablePanel, 'StateTablePanel'],
+  ['node', 'Node', NodeTab, 'NodeTab'],
+  ['evidence', 'Checks', ChecksTab, 'ChecksTab'],
+  ['script', 'Setup', SetupTab, 'SetupTab'],
+] as const
+
+/** A recording has no pseudocode and no server state, and its setup is fixed. */
+const recordingTabs = [
+  ...allTabs.filter(([id]) => id === 'node' || id === 'evidence'),
+  ['script', 'Recording', RecordingTab, 'RecordingTab'],
+] as const
+
+/** The simulator's side panel, with tabs for the pseudocode, a node's state, the run's results and its setup. */
+export function Inspector() {
+  // The state table is a tab only if there is no room for it beside the graph.
+  const hasProgramEditor = useUiStore((ui) => ui.hasProgramEditor)
+  const hasStateTab = !useMediaQuery(WIDE_SCREEN_QUERY) || hasProgramEditor
+  const isProgram = useWorkspace().origin.program !== undefined
+  const hasTraitorTab = usePlayerSelector((player) => {
+    const { protocol, config, nodes, script } = player.run().plan
+    const model = protocol.byzantine && protocol.assumes?.(config, getInitialServerIds(nodes).length)
+    return model?.tolerates.includes('byzantine') === true || script.some((entry) => entry.do === 'byzantine')
+  })
+  const isManual = useIsDeliveryManual()
+  const isQueueAbove = useIsQueueAboveTabs()
+  const isShown: Partial<Record<TabId, boolean>> = {
+    queue: isManual && !isQueueAbove,
+    state: hasStateTab,
+    algorithm: !isProgram,
+    traitor: hasTraitorTab,
+  }
+  const tabs = useIsRecordingShown() ? recordingTabs : allTabs.filter(([id]) => isShown[id] ?? true)
+  const tab = useUiStore((ui) => (tabs.some(([id]) => id === ui.tab) ? ui.tab : 'evidence'))
+  const openTab = useUiStore((ui) => ui.openTab)
+  return (
+    <Tabs selectedKey={tab} onSelectionChange={(key) => openTab(key as TabId)} className="flex min-h-0 flex-1 flex-col">
+      {isManual && isQueueAbove && <ManualDeliveryPanel isAboveTabs />}
+      <div className="flex shrink-0 items-center gap-1 px-2 py-2 laptop:px-6 laptop:pt-5 laptop:pb-3">
+        <TabList
+          aria-label="Checks and details"
+          className="flex flex-1 flex-wrap overflow-hidden rounded-card border border-line bg-bg"
+        >
+          {tabs.map(([id, title]) => (
+            <Tab
+              key={id}
+              id={id}
+              className="group/tab flex min-h-10 flex-auto cursor-pointer items-center justify-center px-1 text-14 font-semibold whitespace-nowrap text-muted -outline-offset-3 aria-selected:bg-ink aria-selected:text-bg"
+            >
+              {title}
+              {id === 'evidence' && <ChecksMark />}
+            </Tab>
+          ))}
+        </TabList>
+        <Button
+          aria-label="Close"
+          className="inspector-close laptop:hidden"
+          onClick={() => useUiStore.setState({ isInspectorOpen: false })}
+        >
+          <Icon name="close" />
+        </Button>
+      </div>
+      {tabs.map(([id, , Content, view]) => (
+        <TabPanel key={id} id={id} className="group/rows relative flex min-h-0 flex-1 flex-col -outline-offset-3">
+          {id === 'algorithm' ? (
+            <Content />
+          ) : (
+            <ScrollArea>
+              <ErrorBoundary view={view}>
+                <Content />
+              </ErrorBoundary>
+            </ScrollArea>
+          )}
+        </TabPanel>
+      ))}
+    </Tabs>
+  )
+}
+
+/** Shows whether a guarantee is violated so far. Its space is always reserved, so that the tabs do not move. */
+function ChecksMark() {
+  const status = usePlayerSelector(getOverallGuaranteeStatus)
+  return (
+    <span
+      aria-hidden="true"
+      data-mark={status && (status === 'violated' ? '✗' : '✓')}
+      title={status && (status === 'violated' ? 'A guarantee is violated' : 'No guarantee is violated')}
+      className={`-me-1 w-[1.15em] text-end group-aria-selected/tab:text-bg after:content-[attr(data-mark)] ${status === 'violated' ? 'text-lost' : 'text-committed'}`}
+    />
+  )
+}
+
+/** A scroll container that hides a partly visible last row and shows a chevron if there is more. */
+function ScrollArea({ children }: { children: ReactNode }) {
+  const box = useRef<HTMLDivElement>(null)
+  useHideClippedScrollRow(box)
+  return (
+    <>
+      <div ref={box} className="min-h-0 flex-1 scroll-pb-12 overflow-y-auto px-3 pt-2 pb-6 laptop:px-6">
+        <div>{children}</div>
+      </div>
+      <div
+        aria-hidden="true"
+        className="pointer-events-none absolute start-0 end-4 bottom-5 h-(--clipped-height) bg-panel"
+      />
+      <div
+        aria-hidden="true"
+        className="invisible flex h-5 shrink-0 justify-center text-muted group-data-more/rows:visible"
+      >
+        <Icon name="chevron" size={18} />
+      </div>
+    </>
+  )
+}
+
+const ROW_SELECTOR = 'li, tr, p, h2, h3, summary, button, label'
+/** A row cut off by the bottom of a scroll container is hidden only if it is shorter than this. */
+const MAX_ROW_HEIGHT_PX = 120
+
+/**
+ * Helps CSS hide a row that is cut off at the bottom of a scroll container. On the container's parent, sets the CSS
+ * variable `--clipped-height` to that row's visible height, and `data-more` while there is more content below.
+ */
+function useHideClippedScrollRow(ref: RefObject<HTMLElement | null>): void {
+  useEffect(() => {
+    const { current } = ref
+    const frame = current?.parentElement
+    if (!current || !frame) return undefined
+    const update = () => {
+      const edge = current.getBoundingClientRect().bottom
+      const hasMore = current.scrollHeight - current.scrollTop - current.clientHeight > 24
+      const clipped = [...current.querySelectorAll(ROW_SELECTOR)]
+        .filter((row) => row.checkVisibility())
+        .map((row) => row.getBoundingClientRect())
+        .filter(({ top, bottom, height }) => top < edge && bottom > edge && height < MAX_ROW_HEIGHT_PX)
+      frame.toggleAttribute('data-more', hasMore)
+      frame.style.setProperty(
+        '--clipped-height',
+        `${hasMore ? Math.max(0, ...clipped.map(({ top }) => edge - top)) : 0}px`,
+      )
+    }
+    const observer = new ResizeObserver(update)
+    for (const element of [current, ...current.children]) observer.observe(element)
+    current.addEventListener('scroll', update, { passive: true })
+    return () => {
+      observer.disconnect()
+      current.removeEventListener('scroll', update)
+    }
+  }, [ref])
+}

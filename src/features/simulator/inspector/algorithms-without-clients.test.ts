@@ -1,0 +1,145 @@
+import { describe, expect, test } from 'vitest'
+import type { Intervention } from '../../../core/engine/faults/interventions.ts'
+import type { Invariant, Protocol } from '../../../core/engine/protocol.ts'
+import {
+  scriptedSendCmd,
+  scriptedSend,
+  scriptedCommands,
+  scriptedScenario,
+} from '../../../core/engine/testing/scripted-protocol.ts'
+import { twoAlgorithmProtocol } from '../../../core/engine/testing/two-algorithm-protocol.ts'
+import { Run } from '../../../runtime/run.ts'
+import { metricsAt } from '../../../runtime/verdicts.ts'
+import { findViolationNodePath } from '../../../ui/stage/draw/annotations/violation-line.ts'
+import { buildInterventionFromForm } from '../../../ui/stage/input/actions/menu-action.ts'
+import { getMenuActions } from '../../../ui/stage/input/actions/target-actions.ts'
+import { advanceTestRunToMs } from '../../../ui/stage/testing/run.ts'
+import { getStageCaption } from '../../../view-model/narration/caption.ts'
+import { getRunVerdictSummary } from '../../../view-model/narration/verdict-summary.ts'
+import { describeIntervention } from '../../../view-model/scene/text/intervention-labels.ts'
+import { buildLinkModels } from '../../../view-model/scene/network/link-model.ts'
+import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
+import { buildPacketModels, getWaitingPacketProgress } from '../../../view-model/scene/network/packet-model.ts'
+import { buildMessageCountTables } from '../state-table/message-counts.ts'
+
+/** Tests how the page presents an algorithm that has node operations and a system model, but no clients. */
+
+function runUntil(ms: number, script: readonly Intervention[], overrides: Partial<Protocol> = {}, nodes = 3) {
+  const run = Run.create(scriptedScenario({ clients: 0, nodes, script }), {
+    ...twoAlgorithmProtocol,
+    ...overrides,
+  })
+  return { run, plan: run.plan, ...advanceTestRunToMs(run, ms) }
+}
+
+const broadcast = scriptedCommands(10, 'n1', scriptedSendCmd('n2', 'x'), scriptedSendCmd('n3', 'x'))
+const menuOf = (id: string, { world, plan }: ReturnType<typeof runUntil>) =>
+  getMenuActions({ kind: 'node', id }, world, plan)
+
+test('a menu starts with the operations that the node offers', () => {
+  const firstIds = (node: string) =>
+    menuOf(node, runUntil(5, []))
+      .slice(0, 3)
+      .map(({ id }) => id)
+  expect(firstIds('n1')).toEqual(['op-tell', 'crash', 'pause'])
+  expect(firstIds('n2')).toEqual(['op-leave', 'op-tell', 'crash'])
+})
+
+test('a crash while sending is offered with messages in flight, and is described as one fault', () => {
+  const findAction = (ms: number) =>
+    menuOf('n1', runUntil(ms, [broadcast])).find(({ id }) => id === 'crashWhileSending')
+  expect(findAction(25)).toBeUndefined()
+  const crash = { ...buildInterventionFromForm(findAction(15)!, { reaching: ['n3'] }), atMs: 15 } as Intervention
+  const { run, plan } = runUntil(30, [broadcast, crash])
+  const { trace } = run.timeline
+  expect(describeIntervention(crash, plan)).toBe('Crash S1 while sending, reaching only S3')
+  expect(trace.filter(({ at }) => at === 15_000).map((event) => narrateEvent(event, { plan, trace }))).toEqual(
+    expect.arrayContaining([
+      'S1 crashes while sending. Its messages in flight are lost, except those to S3.',
+      'S1 crashed while sending, so S2 does not get x.',
+    ]),
+  )
+})
+
+test('messages on a cut reliable link say why they wait, and line up in order', () => {
+  const { world, plan } = runUntil(50, [
+    { atMs: 5, do: 'cut', from: 'n1', to: 'n2' },
+    scriptedSend(10, 'n1', 'n2', 'a', 'b', 'c'),
+  ])
+  const packets = buildPacketModels(world, plan, (id) => id)
+  expect(packets[0]?.text).toBe('3 waiting')
+  expect(packets[0]?.title).toBe('a from n1 to n2, waiting for its reliable link to heal')
+  expect([...getWaitingPacketProgress(packets).values()].map((progress) => progress.toFixed(2))).toEqual([
+    '0.33',
+    '0.21',
+    '0.09',
+  ])
+})
+
+test.each([4, 20])('a ring of %i nodes shows only its own links, with arrows', (size) => {
+  const view: Protocol['view'] = ({ id }) => ({
+    kind: 'other',
+    label: '',
+    successor: `n${(Number(id.slice(1)) % size) + 1}`,
+  })
+  const { world, plan } = runUntil(5, [], { view }, size)
+  const shown = buildLinkModels(
+    world,
+    plan,
+    (id) => id,
+    () => [],
+  ).filter(({ idle }) => !idle)
+  expect(shown.map(({ arrowsTo }) => arrowsTo.length)).toEqual(Array.from({ length: size }, () => 1))
+  expect(shown.find(({ key }) => key === `n1|n${size}`)?.arrowsTo).toEqual(['n1'])
+})
+
+test('messages are counted by type, beside their formulas', () => {
+  const messageCost = () => ({ per: 'per round', byType: { y: '1', x: 'n − 1 = 2' }, total: 'n = 3' })
+  const source = { ...runUntil(30, [broadcast]), definition: { tables: () => [], messageCost }, selected: undefined }
+  const [table] = buildMessageCountTables({ ...source, spoilers: new Set() })
+  expect(table?.rows.map(({ label, cells }) => [label, ...cells.map((cell) => cell?.text)])).toEqual([
+    ['y', '0', '1'],
+    ['x', '2', 'n − 1 = 2'],
+    ['Total', '2', 'n = 3'],
+  ])
+  expect(buildMessageCountTables({ ...source, spoilers: new Set(['n2']) })).toEqual([])
+})
+
+test('there are no metrics about clients or leaders', () => {
+  const { run, moment } = runUntil(30, [broadcast], { leaderTitle: null })
+  expect(Object.keys(metricsAt(run, moment))).toEqual(['messagesSent', 'bytesSent'])
+})
+
+describe('a deadlock', () => {
+  const progress: Invariant<null> = {
+    id: 'progress',
+    title: 'Progress',
+    start: () => null,
+    step: () => ({ state: null }),
+    findWaiting: () => ({ why: 'All wait.', nodes: ['n1', 'n3', 'n2'], isCycle: true }),
+  }
+  const present = (ms: number, invariant = progress) => {
+    const { run, moment } = runUntil(ms, [broadcast], { invariants: [invariant] })
+    const { tone, heading } = getStageCaption(run, moment)
+    return {
+      tone,
+      heading,
+      violated: getRunVerdictSummary(run, moment).violated.length,
+      path: findViolationNodePath(run, moment),
+    }
+  }
+
+  test('is shown with its wait-for cycle as soon as the run is idle', () => {
+    expect(present(19)).toMatchObject({ tone: 'plain', violated: 0, path: undefined })
+    expect(present(20)).toMatchObject({ tone: 'broken', violated: 1, path: ['n1', 'n3', 'n2', 'n1'] })
+  })
+
+  test('is no broken guarantee if the algorithm does not guarantee progress', () => {
+    expect(present(20, { ...progress, isGuaranteed: () => false })).toEqual({
+      tone: 'plain',
+      heading: 'Progress (not guaranteed) · violated at 0.020 s',
+      violated: 0,
+      path: ['n1', 'n3', 'n2', 'n1'],
+    })
+  })
+})

@@ -1,0 +1,40 @@
+import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
+import { GoalInspectorSection } from '../../../course/lesson/goal/GoalStatusBar.tsx'
+import { Collapsible } from '../../../../ui/components/Collapsible.tsx'
+import { CrashCombinationsView } from './CrashCombinationsView.tsx'
+import { CounterfactualTable } from './CounterfactualTable.tsx'
+import { EditEffects } from './EditEffects.tsx'
+import { RecentEventList } from './SeekableEventList.tsx'
+import { GuaranteeStatusList } from './GuaranteeStatusList.tsx'
+import { ClientResponseList } from './ClientResponseList.tsx'
+import { EndSummary } from './EndSummary.tsx'
+import { ReplicaWrites } from './ReplicaWrites.tsx'
+import { RelatedRecordings } from '../../../algorithms/recordings/RecordingLinks.tsx'
+
+const InFlightMessages = lazyComponent(() => import('./InFlightMessages.tsx'), 'InFlightMessages')
+const MetricsTable = lazyComponent(() => import('./MetricsTable.tsx'), 'MetricsTable')
+
+export function ChecksTab() {
+  return (
+    <>
+      <GoalInspectorSection />
+      <CrashCombinationsView />
+      <CounterfactualTable />
+      <EditEffects />
+      <EndSummary />
+      <ClientResponseList />
+      <ReplicaWrites />
+      <GuaranteeStatusList />
+      <RelatedRecordings />
+      <Collapsible id="inFlight" title="Messages in flight">
+        <InFlightMessages />
+      </Collapsible>
+      <Collapsible id="metrics" title="Metrics so far">
+        <MetricsTable />
+      </Collapsible>
+      <Collapsible id="recentEvents" title="Event log">
+        <RecentEventList />
+      </Collapsible>
+    </>
+  )
+}

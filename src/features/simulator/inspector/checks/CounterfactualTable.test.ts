@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest'
+import { getCounterfactualDiff } from '../../../../view-model/narration/counterfactual/result-diff.ts'
+import { runLibraryScenario } from '../../../../view-model/narration/testing/sample-runs.ts'
+import { getCounterfactualRows } from './CounterfactualTable.tsx'
+
+test('E9: an undecided verdict reads "cannot be decided" once the run has ended', async () => {
+  const authored = await runLibraryScenario('E9')
+  const run = authored.intervene(authored.timeline.momentAt(230_000), { atMs: 230, do: 'crash', node: 'n5' })
+  const { endsAt } = run.plan
+  run.timeline.advanceTo(endsAt)
+  const diff = getCounterfactualDiff(run, run.timeline.momentAt(endsAt))
+  const rows = (isOver: boolean) =>
+    diff && getCounterfactualRows(diff, run.plan, isOver).find(({ label }) => label === 'Replica convergence')
+  expect(rows(true)).toMatchObject({
+    actual: { text: 'cannot be decided' },
+    counterfactual: { text: 'violated at the end' },
+  })
+  expect(rows(false)).toMatchObject({ actual: { text: 'not decided yet' } })
+})

@@ -1,0 +1,215 @@
+import { plural } from '../../../../lib/format-text.ts'
+import { useState, type ReactNode } from 'react'
+import { formatViolationTime, getNodeName } from '../../../../view-model/scene/text/format.ts'
+import { TitledSection } from '../../../../ui/components/TitledSection.tsx'
+import {
+  seekToViolationEvidence,
+  openNodeInInspector,
+  seekToOperation,
+} from '../../../../ui/state/actions/inspector.ts'
+import { usePlayer, usePlayerSelector } from '../../../../ui/state/usePlayer.ts'
+import { Collapsible } from '../../../../ui/components/Collapsible.tsx'
+import { getGuaranteeGroups, type GuaranteeStatus } from '../../../../ui/state/selectors/guarantee-status.ts'
+import type { Player } from '../../../../runtime/player/player.ts'
+import { linearizationAt } from '../../../../runtime/verdicts.ts'
+import { humanizeIdsAndTimes } from '../../../../view-model/scene/text/event-sentences.ts'
+import { formatHistoryOp, formatRequest } from '../../../../view-model/scene/text/requests.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { IfEditable } from '../../../../ui/components/IfEditable.tsx'
+import { Prose } from '../../../../ui/components/Prose.tsx'
+
+export function GuaranteeStatusList() {
+  const { primary, rest, hasStarted, showsStatus, hasEnded } = usePlayerSelector(getGuaranteeGroups)
+  if (primary.length + rest.length === 0) return null
+  return (
+    <TitledSection
+      title={
+        showsStatus || primary.length === 0
+          ? 'Guarantees'
+          : plural(primary.length, 'One guarantee is checked', `${primary.length} guarantees are checked`)
+      }
+    >
+      <GuaranteeList guarantees={primary} showsStatus={showsStatus} isOver={hasEnded} />
+      {!hasStarted && (
+        <IfEditable>
+          <p className="border-t border-line pt-4 text-muted">
+            Press Play, or inject a fault yourself: press and hold a server, swipe a message away, or draw a line
+            between servers.
+          </p>
+        </IfEditable>
+      )}
+      {showsStatus && rest.length > 0 && (
+        <Collapsible
+          id="guarantees"
+          title={plural(rest.length, 'One more guarantee', `${rest.length} more guarantees`)}
+        >
+          <GuaranteeList guarantees={rest} showsStatus isOver={hasEnded} />
+        </Collapsible>
+      )}
+    </TitledSection>
+  )
+}
+
+interface ListProps {
+  readonly guarantees: readonly GuaranteeStatus[]
+  readonly showsStatus: boolean
+  readonly isOver: boolean
+}
+
+function GuaranteeList({ guarantees, showsStatus, isOver }: ListProps) {
+  const player = usePlayer()
+  const [open, setOpen] = useState<string>()
+  return (
+    <ul>
+      {guarantees.map((guarantee) => {
+        const { check, title, why, needsExplanation } = guarantee
+        const isOpen = open === check && showsStatus
+        return (
+          <li key={check} className="border-t border-line">
+            <button
+              type="button"
+              aria-expanded={isOpen}
+              onClick={() => {
+                setOpen(isOpen ? undefined : check)
+                if (guarantee.holds === false && !isOpen) seekToViolationEvidence(player, guarantee)
+              }}
+              className="flex min-h-11 w-full items-baseline justify-between gap-4 py-2 text-start outline-offset-[-3px]"
+            >
+              <span className="font-semibold">{title}</span>
+              {showsStatus && <StatusLabel guarantee={guarantee} isOver={isOver} />}
+            </button>
+            {isOpen ? (
+              <GuaranteeDetails guarantee={guarantee} />
+            ) : (
+              showsStatus &&
+              needsExplanation && (
+                <p className="pb-3 text-14 text-muted">
+                  <Prose text={why} />
+                </p>
+              )
+            )}
+          </li>
+        )
+      })}
+    </ul>
+  )
+}
+
+function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver: boolean }) {
+  const { plan } = usePlayer().run()
+  const baseClass = 'shrink-0 text-end text-14'
+  switch (guarantee.status) {
+    case 'violated':
+      return (
+        <span className={`${baseClass} font-bold text-lost`}>
+          <span aria-hidden="true">✕ </span>
+          {`violated at ${formatViolationTime(guarantee, plan)}`}
+        </span>
+      )
+    case 'holding':
+      return (
+        <span className={`${baseClass} font-bold text-committed`}>
+          <span aria-hidden="true">✓ </span>
+          {isOver ? 'holds' : 'so far'}
+        </span>
+      )
+    case 'undecided':
+      return <span className={`${baseClass} text-muted`}>{isOver ? 'cannot be decided' : 'not decided yet'}</span>
+    case 'notGuaranteed':
+      return (
+        <span className={`${baseClass} text-muted`}>
+          <span className="block font-semibold">not guaranteed</span>
+          {guarantee.holds === false && `violated at ${formatViolationTime(guarantee, plan)}`}
+          {guarantee.holds === true && (isOver ? 'held in this run' : 'held so far')}
+        </span>
+      )
+    case 'vacuous':
+      return <span className={`${baseClass} text-muted`}>not tested</span>
+  }
+}
+
+const PartialLinearizationView = lazyComponent(async () => {
+  const { PartialLinearizationView: Part } =
+    await import('../../../algorithms/history-checker/LinearizabilityEvidence.tsx')
+  return { Part }
+}, 'Part')
+
+const MAX_OPERATIONS = 8
+
+function GuaranteeDetails({ guarantee }: { guarantee: GuaranteeStatus }) {
+  const player = usePlayer()
+  const { plan } = player.run()
+  const selection = useUiStore((ui) => ui.selection)
+  const { check, status, why, evidence } = guarantee
+  const { operations = [], nodes = [] } = evidence
+  const records = player.world().operations.filter(({ op }) => operations.includes(op.id))
+  return (
+    <div className="pb-3 text-14">
+      <p>
+        <Prose text={why} />
+      </p>
+      {records.length + nodes.length > 0 && (
+        <ul aria-label="Evidence" className="mt-2 flex flex-wrap gap-2">
+          {records.slice(0, MAX_OPERATIONS).map((record) => (
+            <EvidenceButton
+              key={record.op.id}
+              isPressed={selection?.kind === 'op' && selection.id === record.op.id}
+              onClick={() => seekToOperation(player, record)}
+            >
+              {getNodeName(plan, record.client)}: {formatRequest(record.op, plan)}
+            </EvidenceButton>
+          ))}
+          {nodes.map((id) => (
+            <EvidenceButton key={id} onClick={() => openNodeInInspector(id)}>
+              {getNodeName(plan, id)}
+            </EvidenceButton>
+          ))}
+        </ul>
+      )}
+      {status === 'violated' && check === 'linearizable' && <LinearizabilityFailure />}
+    </div>
+  )
+}
+
+function EvidenceButton(props: { isPressed?: boolean; onClick: () => void; children: ReactNode }) {
+  const { isPressed, onClick, children } = props
+  return (
+    <li>
+      <Button
+        variant="outline"
+        className="bg-bg text-14 aria-pressed:border-ink aria-pressed:outline-2 aria-pressed:outline-ink"
+        aria-pressed={isPressed}
+        onClick={onClick}
+      >
+        {children}
+      </Button>
+    </li>
+  )
+}
+
+/** Shows the longest valid order of operations, and why the offending operation fits nowhere in it. */
+function LinearizabilityFailure() {
+  const failure = usePlayerSelector(getLinearizabilityFailure)
+  const select = useUiStore((ui) => ui.select)
+  const selected = useUiStore(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
+  const culprit = failure?.calls.find(({ id }) => id === failure.culprit)
+  if (!failure || !culprit) return null
+  const { order, places } = failure
+  const calls = new Map(failure.calls.map((call) => [call.id, call]))
+  return (
+    <>
+      <p className="my-2 font-semibold">{`The longest valid order, and why ${formatHistoryOp(culprit)} does not fit anywhere in it`}</p>
+      <PartialLinearizationView {...{ order, places, calls, selected }} onSelect={(id) => select({ kind: 'op', id })} />
+    </>
+  )
+}
+
+function getLinearizabilityFailure(player: Player) {
+  const run = player.run()
+  const { history, result } = linearizationAt(run, player.getState().moment)
+  if (result.holds !== false) return undefined
+  const places = result.places.map(({ after, why }) => ({ after, why: humanizeIdsAndTimes(why, run.plan) }))
+  return { ...result, places, calls: history.calls }
+}

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest'
+import { createPlayer } from '../../../../runtime/player/player.ts'
+import { runLibraryScenario } from '../../../../view-model/narration/testing/sample-runs.ts'
+import { getWritesByReplica } from './write-groups.ts'
+import { getOperationTableRows } from '../../../../view-model/narration/operation-rows.ts'
+
+test("E4: marks uncommitted writes, and counts a crashed node's copy separately", async () => {
+  const run = await runLibraryScenario('E4')
+  const crashed = run.intervene(run.timeline.momentAt(5_660_000), { atMs: 0, do: 'crash', node: 'n2' })
+  const summarize = (shown: typeof run) => {
+    const writes = getWritesByReplica(createPlayer({ run: shown, at: 5_660_000 }))
+    return [writes?.spans.map(({ text }) => text), ...(writes?.replicas ?? []).map(({ states }) => states)]
+  }
+  const spans = ['x = 1–10', 'x = 11']
+  const running = ['confirmed', 'open']
+  expect(summarize(run)).toEqual([spans, running, running, running])
+  expect(summarize(crashed)).toEqual([spans, running, ['open', 'open'], running])
+  const [first] = getOperationTableRows(crashed, crashed.timeline.momentAt(5_660_000))
+  expect(first).toMatchObject({ outcomeText: 'OK', detail: 'on 2 of 3, and on disk at S2' })
+})

@@ -1,0 +1,29 @@
+import type { LogSortOrder } from '../../../core/engine/scenario/schema.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayer } from '../../../ui/state/usePlayer.ts'
+import { isRecordingShown } from '../../../ui/state/selectors/read-only-recording.ts'
+import { revealInspectorTab } from '../../../ui/state/actions/inspector.ts'
+
+/** Returns the log view's sort order, or `null` if the log view is closed. The scenario sets the default. */
+const getLogOrder = (player: Player, logs: ReturnType<typeof useUiStore.getState>['logs']): LogSortOrder | null =>
+  logs?.player === player ? logs.order : (player.run().plan.scenario.logs ?? null)
+
+/** Returns the log view's sort order, or `null` if the view is closed or hidden by an active fault tool. */
+export function useLogOrder(): LogSortOrder | null {
+  const player = usePlayer()
+  return useUiStore(({ logs, tool }) => (tool === null ? getLogOrder(player, logs) : null))
+}
+
+export const showDiagnosticLog = (player: Player, order: LogSortOrder | null): void =>
+  useUiStore.setState({ logs: { player, order } })
+
+export function toggleDiagnosticLog(player: Player): void {
+  // The view would show simulated log lines. A recorded server has a real log, in the Node tab.
+  if (isRecordingShown(player)) {
+    const { selection, select } = useUiStore.getState()
+    if (selection?.kind !== 'node') select({ kind: 'node', id: player.run().plan.nodes[0]?.id ?? '' })
+    return revealInspectorTab('node')
+  }
+  showDiagnosticLog(player, getLogOrder(player, useUiStore.getState().logs) === null ? 'clock' : null)
+}

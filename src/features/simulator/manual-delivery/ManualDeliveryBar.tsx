@@ -1,0 +1,57 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { useEffect } from 'react'
+import { Button } from '../../../ui/components/Button.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { useIsQueueAboveTabs } from '../../../ui/state/selectors/delivery-mode.ts'
+import { useIsPanelBelowStage } from '../../../ui/state/selectors/layout.ts'
+import { usePlayer } from '../../../ui/state/usePlayer.ts'
+import { deliverOldestMessage, findOldestDeliverable, listenForDeliveryKeys } from './keyboard-shortcuts.ts'
+import { useDeliveryChoices } from './useDeliveryChoices.ts'
+import './manual-delivery.css'
+
+function toggleQueueTab(): void {
+  const { tab, isInspectorOpen, theme } = useUiStore.getState()
+  const opens = !isInspectorOpen || tab !== 'queue'
+  useUiStore.setState({ tab: 'queue', isInspectorOpen: opens })
+  // A projector has no room for both the side panel and the state table.
+  if (theme === 'projector') useUiStore.setState({ isStateTableOpen: opens ? false : undefined })
+}
+
+/** Handles the keys of manual delivery. Shows the protocol's status, and a button that opens a hidden queue. */
+export function ManualDeliveryBar() {
+  const player = usePlayer()
+  const choices = useDeliveryChoices()
+  const isDocked = useIsPanelBelowStage()
+  const isTab = !useIsQueueAboveTabs()
+  const isEmbedded = useUiStore((ui) => ui.isEmbedded)
+  const isOpen = useUiStore((ui) => ui.isInspectorOpen && ui.tab === 'queue')
+  useEffect(() => listenForDeliveryKeys(player), [player])
+  useEffect(() => {
+    if (!isTab) return undefined
+    const { tab: before, openTab } = useUiStore.getState()
+    openTab('queue')
+    return () => void (useUiStore.getState().tab === 'queue' && openTab(before))
+  }, [isTab])
+  const { status, messages, timers } = choices
+  const isQueueHidden = isTab && !isDocked
+  if (status === undefined && !isQueueHidden) return null
+  const summary =
+    messages.length > 0
+      ? countWithNoun(messages.length, 'message is waiting.', 'messages are waiting.')
+      : timers.length > 0
+        ? 'No message is waiting. Fire a timer to continue.'
+        : 'No message is waiting and no timer is running.'
+  return (
+    <div className="manual-delivery-bar">
+      {status === undefined ? <p>{summary}</p> : <output>{status}</output>}
+      {status === undefined && findOldestDeliverable(choices) && (
+        <Button onClick={() => deliverOldestMessage(player)}>Deliver oldest</Button>
+      )}
+      {isQueueHidden && !isEmbedded && (
+        <Button aria-expanded={isOpen} onClick={toggleQueueTab}>
+          Queue
+        </Button>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,240 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { useEffect, useLayoutEffect, useRef, type KeyboardEvent } from 'react'
+import { isEndlessRun } from '../../../core/engine/run/extension.ts'
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { Checkbox } from '../../../ui/components/Select.tsx'
+import { Prose } from '../../../ui/components/Prose.tsx'
+import { ManualDeliverySwitch } from '../../../ui/stage/tools/ManualDeliverySwitch.tsx'
+import { applyManualDeliveries } from '../../../ui/state/actions/manual-delivery.ts'
+import { getVisibleAdvice, manualDeliveryStore } from '../../../ui/state/manual-delivery-store.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayer, usePlayerState } from '../../../ui/state/usePlayer.ts'
+import { formatDuration } from '../../../view-model/scene/text/durations.ts'
+import { getNodeName } from '../../../view-model/scene/text/format.ts'
+import type { ManualDeliveryChoice } from '../../../view-model/scene/network/delivery-choices.ts'
+import { DELIVER_OLDEST_KEY, deliverOldestMessage, findOldestDeliverable } from './keyboard-shortcuts.ts'
+import { useDeliveryChoices } from './useDeliveryChoices.ts'
+import './manual-delivery.css'
+
+const MAX_MESSAGES = 100
+
+const pointAt = (pointedId?: string) => manualDeliveryStore.setState({ pointedId })
+const listChoiceButtons = (list: Element | null) => [...(list?.querySelectorAll<HTMLElement>('.delivery-pick') ?? [])]
+
+async function restartWithManualDelivery(player: Player): Promise<void> {
+  const [{ changeRunSetup }, { getScenarioWithCurrentSettings }] = await Promise.all([
+    import('../setup/changes.ts'),
+    import('../../algorithms/sandbox/current-settings.ts'),
+  ])
+  const setup = getScenarioWithCurrentSettings(player.run().plan, player.world())
+  changeRunSetup(player, () => ({ ...setup, network: { ...setup.network, manual: true } }))
+  player.play()
+}
+
+/** Lists the events that can happen next under manual delivery, by the node that handles them. */
+export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boolean }) {
+  const player = usePlayer()
+  const { canUndo } = usePlayerState()
+  const choices = useDeliveryChoices()
+  const { messages, timers, keys, status, hintLabel, showsHints } = choices
+  const { plan } = player.run()
+  const { box, onFocus, onKeyDown } = useQueueFocus()
+  useEffect(() => () => pointAt(), [])
+  const listed = messages.slice(0, MAX_MESSAGES)
+  const byNode = groupBy([...timers, ...listed], ({ node }) => node)
+  const nodes = new Set([...player.world().nodes.map(({ state }) => state.id), ...byNode.keys()])
+  const irrelevant = messages.filter(({ advice }) => advice?.kind === 'irrelevant').map(({ move }) => move)
+  const reasons = new Set(
+    listed.flatMap((choice) => (choice.advice?.kind === 'irrelevant' ? [] : describeAdvice(choice))),
+  )
+  return (
+    <section
+      ref={box}
+      tabIndex={-1}
+      aria-label="Waiting messages and running timers"
+      className="delivery-queue"
+      data-above={isAboveTabs || undefined}
+    >
+      <div className="delivery-actions">
+        {isAboveTabs && <ManualDeliverySwitch className="me-auto" />}
+        <Button
+          variant="filled"
+          aria-keyshortcuts={DELIVER_OLDEST_KEY}
+          aria-disabled={!findOldestDeliverable(choices)}
+          onClick={() => deliverOldestMessage(player)}
+        >
+          Deliver oldest{' '}
+          <kbd translate="no" aria-hidden="true">
+            {DELIVER_OLDEST_KEY}
+          </kbd>
+        </Button>
+        <Button aria-label="Undo" title="Undo" disabled={!canUndo} onClick={() => player.undo()}>
+          <Icon name="undo" size={18} />
+        </Button>
+        {isEndlessRun(plan) ? (
+          <Button
+            title="Restart the run with manual delivery from the first event"
+            onClick={() => void restartWithManualDelivery(player)}
+          >
+            Restart
+          </Button>
+        ) : (
+          <Button title="Go to the end of the run without further deliveries" onClick={() => player.seekToEnd()}>
+            End run
+          </Button>
+        )}
+      </div>
+      {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- handles the events of the buttons inside */}
+      <div className="delivery-choices" onFocus={onFocus} onKeyDown={onKeyDown}>
+        {isAboveTabs && status !== undefined && <p className="font-bold">{status}</p>}
+        {hintLabel !== undefined && (
+          <div className="delivery-advice">
+            <Checkbox checked={showsHints} onChange={(isOn) => manualDeliveryStore.setState({ showsHints: isOn })}>
+              {hintLabel}
+            </Checkbox>
+            {irrelevant.length > 0 && (
+              <Button variant="outline" onClick={() => applyManualDeliveries(player, irrelevant)}>
+                {`Deliver ${countWithNoun(irrelevant.length, 'irrelevant message')}`}
+              </Button>
+            )}
+          </div>
+        )}
+        {[...nodes].map((node) => {
+          const group = byNode.get(node)
+          return group && <NodeChoices key={node} {...{ node, group, keys }} />
+        })}
+        {[...reasons].map((reason) => (
+          <p key={reason}>
+            <Prose text={reason} />
+          </p>
+        ))}
+        {messages.length > listed.length && (
+          <p>
+            {`${countWithNoun(messages.length - listed.length, 'newer message is', 'newer messages are')} not listed.`}
+          </p>
+        )}
+        <p className="text-muted">
+          {byNode.size > 0
+            ? 'Select a message to deliver it, or a timer to fire it.'
+            : 'No message is waiting and no timer is running.'}
+        </p>
+      </div>
+    </section>
+  )
+}
+
+/** Moves the focus with the arrow keys, and to the next choice when the focused one has been made. */
+function useQueueFocus() {
+  const box = useRef<HTMLElement>(null)
+  const focused = useRef<{ readonly button: Element; readonly index: number }>(undefined)
+  useLayoutEffect(() => {
+    const last = focused.current
+    if (!last || last.button.isConnected) return
+    focused.current = undefined
+    if (document.activeElement !== document.body) return
+    const buttons = listChoiceButtons(box.current)
+    ;(buttons[last.index] ?? buttons.at(-1) ?? box.current)?.focus()
+  })
+  const indexOf = (target: EventTarget) => listChoiceButtons(box.current).indexOf(target as HTMLElement)
+  return {
+    box,
+    onFocus: ({ target }: { readonly target: Element }) => {
+      const index = indexOf(target)
+      focused.current = index >= 0 && target.matches(':focus-visible') ? { button: target, index } : undefined
+    },
+    onKeyDown: (event: KeyboardEvent) => {
+      const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
+      if (step === undefined || indexOf(event.target) < 0) return
+      event.preventDefault()
+      const buttons = listChoiceButtons(box.current)
+      buttons.at((indexOf(event.target) + step) % buttons.length)?.focus()
+    },
+  }
+}
+
+const adviceLabels = { recommended: 'Hint', forbidden: 'Not allowed', irrelevant: 'Irrelevant' }
+
+function describeAdvice(choice: ManualDeliveryChoice): readonly string[] {
+  const advice = getVisibleAdvice(choice)
+  return advice ? [`${adviceLabels[advice.kind]}: ${advice.why}`] : []
+}
+
+interface NodeChoicesProps {
+  readonly node: NodeId
+  readonly group: readonly ManualDeliveryChoice[]
+  readonly keys: ReadonlyMap<string, string>
+}
+
+function NodeChoices({ node, group, keys }: NodeChoicesProps) {
+  const player = usePlayer()
+  const name = getNodeName(player.run().plan, node)
+  const up = player.world().nodes.find(({ state }) => state.id === node)?.state.up ?? 'down'
+  return (
+    <div className="delivery-group">
+      <p>
+        <b translate="no">{name}</b>{' '}
+        {up !== 'up' && <span className="text-muted">{up === 'down' ? 'crashed' : 'paused'}</span>}
+      </p>
+      <ul aria-label={`Messages to ${name}, and its timers`}>
+        {group.map((choice) => (
+          <ChoiceItem key={choice.id} choice={choice} shortcut={keys.get(choice.id)} />
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+function ChoiceItem({ choice, shortcut }: { choice: ManualDeliveryChoice; shortcut: string | undefined }) {
+  const player = usePlayer()
+  const { plan } = player.run()
+  const { id, node, text, move, messageId, dueAt = 0 } = choice
+  const advice = getVisibleAdvice(choice)?.kind
+  const from = getNodeName(plan, messageId?.from ?? node)
+  const to = getNodeName(plan, node)
+  const route = `${text} from ${from} to ${to}`
+  const leftUs = dueAt - player.getState().at
+  const due = leftUs > 0 ? `due in ${formatDuration(leftUs, plan.protocol)}` : 'overdue'
+  const action = messageId ? `Deliver ${route}` : `Fire ${to}’s ${text} timer, ${due}`
+  const label = [action, ...describeAdvice(choice)].join('. ')
+  return (
+    <li data-advice={advice} data-timer={!messageId || undefined}>
+      <button
+        type="button"
+        className="delivery-pick"
+        title={label}
+        aria-label={label}
+        aria-keyshortcuts={shortcut}
+        aria-disabled={advice === 'forbidden'}
+        onClick={() => applyManualDeliveries(player, [move])}
+        onPointerEnter={() => pointAt(id)}
+        onPointerLeave={() => pointAt()}
+        onFocus={() => pointAt(id)}
+        onBlur={() => pointAt()}
+      >
+        <kbd translate="no">{advice === 'forbidden' ? '×' : shortcut}</kbd>
+        {messageId ? <span className="text-muted">{from}:</span> : <Icon name="timer" size={15} />}
+        <span>
+          <Prose text={text} />
+        </span>
+        {!messageId && leftUs <= 0 && <span className="font-normal text-muted">{due}</span>}
+      </button>
+      {messageId && (
+        <button
+          type="button"
+          aria-label={`More actions for ${route}`}
+          aria-haspopup="menu"
+          onClick={({ currentTarget }) => {
+            const { left, bottom } = currentTarget.getBoundingClientRect()
+            useUiStore.getState().openMenu({ kind: 'message', messageId }, { x: left, y: bottom })
+          }}
+        >
+          <Icon name="more" size={14} />
+        </button>
+      )}
+    </li>
+  )
+}

@@ -1,0 +1,226 @@
+import { useEffect, useMemo, useState } from 'react'
+import { loadPseudocode } from '../../../content/protocol-displays.ts'
+import type { Config } from '../../../core/engine/protocol.ts'
+import type { Pseudocode } from '../../../core/engine/protocol/pseudocode.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { countWithNoun, capitalize } from '../../../lib/format-text.ts'
+import { disabledRuleUnderTest, withFixedSettings } from '../../../runtime/fault-search/setting-under-test.ts'
+import { markPagePartLoading } from '../../../ui/browser/page-ready-marker.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
+import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { changeProtocolSetting } from '../../../ui/state/actions/settings.ts'
+import { WIDE_SCREEN_QUERY } from '../../../ui/state/actions/inspector.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayer, usePlayerSelector, usePlayerState } from '../../../ui/state/usePlayer.ts'
+import { getNodeName } from '../../../view-model/scene/text/format.ts'
+import type { PseudocodeLineOutcome } from '../../../core/engine/protocol/pseudocode.ts'
+import { isLineDisabled, type PseudocodeLine } from '../../../view-model/scene/pseudocode/parser.ts'
+import { getPseudocodeOutline } from '../../../view-model/scene/pseudocode/outline.ts'
+import {
+  getSpoilerSafetyRules,
+  formatNodeAtTime,
+  getFilterNode,
+  runToLine,
+  seekToExecution,
+  type UnreachedLine,
+} from './highlight.ts'
+import { PseudocodeListing } from './PseudocodeListing.tsx'
+import { PseudocodeRow, type PseudocodeLineActions } from './PseudocodeRow.tsx'
+import { describeBrokenAssumption } from '../../../core/checkers/applicability/system-model.ts'
+import { getSpoilerHiddenNodes } from '../../../runtime/player/spoilers.ts'
+import { getNodesWithHiddenState } from '../../../view-model/scene/hidden-nodes.ts'
+import './pseudocode.css'
+
+const FaultSearchSection = lazyComponent(() => import('../fault-search/FaultSearchSection.tsx'), 'FaultSearchSection')
+
+/** The inspector tab that shows the protocol's pseudocode, the lines that just ran, and the safety rules' switches. */
+export function AlgorithmTab() {
+  const id = usePlayerSelector((player) => player.run().plan.protocol.id)
+  const [loaded, setLoaded] = useState<{ id: string; pseudocode: Pseudocode | undefined }>()
+  useEffect(() => {
+    let isCurrent = true
+    void loadPseudocode(id)
+      .then((pseudocode) => isCurrent && setLoaded({ id, pseudocode }))
+      .finally(markPagePartLoading())
+    return () => void (isCurrent = false)
+  }, [id])
+  return loaded?.id === id && loaded.pseudocode && <Algorithm key={id} pseudocode={loaded.pseudocode} />
+}
+
+/** A requested fault search. It belongs below `line`, and is discarded when the settings change. */
+interface FailureSearch {
+  readonly count: number
+  /** The player's version at the request. Until it changes, the search stays in view instead of the highlight. */
+  readonly version: number
+  readonly settings: string
+  readonly scenario: Scenario
+  readonly line: PseudocodeLine | undefined
+}
+
+function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
+  const player = usePlayer()
+  const { version } = usePlayerState()
+  const { plan } = player.run()
+  const { config, covered } = usePlayerSelector(() => ({
+    config: player.world().config,
+    covered: getSpoilerSafetyRules(player),
+  }))
+  const node = useUiStore(getFilterNode)
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
+  const isTouch = useMediaQuery('(pointer: coarse)')
+  const outline = useMemo(() => getPseudocodeOutline(pseudocode, config), [pseudocode, config])
+  const [openLine, setOpenLine] = useState<PseudocodeLine>()
+  const [unreached, setUnreached] = useState<UnreachedLine & { line: PseudocodeLine; key: string }>()
+  const [search, setSearch] = useState<FailureSearch>()
+
+  const settings = JSON.stringify([plan.scenario.id, plan.nodes.length, config])
+  if (search && search.settings !== settings) setSearch(undefined)
+  const isCovered = (line: PseudocodeLine | undefined) =>
+    covered.some((rule) => line?.rule === rule || line?.settingConditions.includes(`!${rule}`))
+  const isOff = (line: PseudocodeLine) => isLineDisabled(line, config) && !isCovered(line)
+  const lines = outline.flatMap(({ handlers }) => handlers.flatMap((handler) => handler.lines))
+  const offLines = lines.filter(isOff)
+  const actions: PseudocodeLineActions = {
+    runTo: (line) => {
+      player.pause()
+      const result = runToLine(player, pseudocode, line, node)
+      setUnreached(result && { ...result, line, key: `${player.getState().version} ${node}` })
+    },
+    toggleDetails: (line) => setOpenLine(line === openLine ? undefined : line),
+    switchRule: (line, on) => {
+      changeProtocolSetting(player, { do: 'set', rule: line.rule, on })
+      if (!on) setOpenLine(line)
+    },
+  }
+  const findFailure = () => {
+    player.pause()
+    const line = offLines.find((off) => off === openLine) ?? offLines[0]
+    const scenario = withFixedSettings(plan, config)
+    setSearch({ count: (search?.count ?? 0) + 1, version: player.getState().version, settings, scenario, line })
+  }
+  const searchView = search && (
+    <div key={search.count} ref={keepInView} className="pseudocode-search">
+      <FaultSearchSection
+        startsAtOnce
+        scenario={search.scenario}
+        {...(search.line?.rule !== undefined && { underTest: disabledRuleUnderTest(search.line.rule) })}
+      />
+    </div>
+  )
+  const renderLine = (line: PseudocodeLine, outcome: PseudocodeLineOutcome | undefined) =>
+    isCovered(line) ? (
+      (line.depth === 0 || !isCovered(lines[lines.indexOf(line) - 1])) && (
+        <div key={line.index} className="pseudocode-line" data-depth={line.depth}>
+          <p className="pseudocode-covered">This line appears after you answer.</p>
+        </div>
+      )
+    ) : (
+      <PseudocodeRow
+        key={line.index}
+        {...{ line, outcome, isTouch, actions }}
+        rule={plan.protocol.rules.find(({ id }) => id === line.rule)}
+        isOff={isOff(line)}
+        isOpen={line === openLine}
+      >
+        {unreached?.line === line && unreached.key === `${version} ${node}` && (
+          <Unreached message={unreached.message} previous={unreached.previous} />
+        )}
+        {search?.line === line && searchView}
+      </PseudocodeRow>
+    )
+  const offCount = new Set(offLines.map(({ rule }) => rule)).size
+  const hint = lines.some(({ rule }) => rule !== undefined)
+    ? 'Switch off a line to see why it is needed.'
+    : 'Select a line to run to it.'
+  // A phone or a projector has few lines to spare.
+  const isFooterFixed = (isWide && !isPresenting) || offCount > 0
+  const footer = (
+    <div className="pseudocode-footer">
+      <p>
+        {covered.length > 0
+          ? 'Answer the question to search for failures.'
+          : offCount > 0
+            ? `${countWithNoun(offCount, 'safety rule is', 'safety rules are')} off.`
+            : hint}
+      </p>
+      <Button variant={offCount > 0 ? 'filled' : 'outline'} disabled={covered.length > 0} onClick={findFailure}>
+        Find a failure
+      </Button>
+    </div>
+  )
+  return (
+    <>
+      {node !== undefined && (
+        <p className="pseudocode-filter">
+          {`Showing only the steps of ${getNodeName(plan, node)}`}
+          <Button variant="outline" className="bg-bg text-ink" onClick={() => useUiStore.getState().select(null)}>
+            Show all nodes
+          </Button>
+        </p>
+      )}
+      <ModelDepartureNotice />
+      <PseudocodeListing
+        {...{ pseudocode, outline, node, renderLine }}
+        isProminent={isOff}
+        followsHighlight={search?.version !== version}
+        header={<SystemModelList pseudocode={pseudocode} config={config} />}
+      >
+        {!isFooterFixed && footer}
+        {!search?.line && searchView}
+      </PseudocodeListing>
+      {isFooterFixed && footer}
+    </>
+  )
+}
+
+/** Scrolls to an element whenever its size changes, as when a counterexample replaces the progress bar. */
+function keepInView(element: HTMLElement | null) {
+  if (!element) return undefined
+  const observer = new ResizeObserver(() => element.scrollIntoView({ block: 'nearest' }))
+  observer.observe(element)
+  return () => observer.disconnect()
+}
+
+/** Says how the run has left the system model. It is outside the listing, which scrolls to the lines that ran. */
+function ModelDepartureNotice() {
+  const departure = usePlayerSelector((player) => {
+    const run = player.run()
+    // The sentence could reveal a fault that the scenario hides.
+    const isSecret = (getNodesWithHiddenState(run.plan) ?? getSpoilerHiddenNodes(player).nodes).size > 0
+    if (!run.plan.protocol.assumes || isSecret) return undefined
+    const { moment } = player.getState()
+    return describeBrokenAssumption(run.checkInputAt(moment), moment.at)
+  })
+  return departure !== undefined && <p className="pseudocode-departure">{departure}</p>
+}
+
+function SystemModelList({ pseudocode, config }: { pseudocode: Pseudocode; config: Config }) {
+  const model = pseudocode.model(config as never)
+  return (
+    <dl className="pseudocode-model">
+      {(['timing', 'links', 'failures'] as const).map((aspect) => (
+        <div key={aspect} className="contents">
+          <dt>{capitalize(aspect)}</dt>
+          <dd>{model[aspect]}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+function Unreached({ message, previous }: UnreachedLine) {
+  const player = usePlayer()
+  const { plan } = player.run()
+  return (
+    <div className="pseudocode-card">
+      <p role="alert">{message}</p>
+      {previous && (
+        <Button variant="outline" className="mt-2" onClick={() => seekToExecution(player, previous)}>
+          {`Go back to ${formatNodeAtTime(previous, plan)}`}
+        </Button>
+      )}
+    </div>
+  )
+}

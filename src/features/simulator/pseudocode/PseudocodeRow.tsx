@@ -1,0 +1,106 @@
+import type { ReactNode } from 'react'
+import type { SafetyRule } from '../../../core/engine/protocol/settings.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import type { PseudocodeLineOutcome } from '../../../core/engine/protocol/pseudocode.ts'
+import type { PseudocodeLine } from '../../../view-model/scene/pseudocode/parser.ts'
+
+export interface PseudocodeLineActions {
+  readonly runTo: (line: PseudocodeLine) => void
+  readonly toggleDetails: (line: PseudocodeLine) => void
+  readonly switchRule: (line: PseudocodeLine, on: boolean) => void
+}
+
+interface PseudocodeRowProps {
+  readonly line: PseudocodeLine
+  readonly outcome: PseudocodeLineOutcome | undefined
+  readonly rule: SafetyRule | undefined
+  readonly isOff: boolean
+  readonly isOpen: boolean
+  /** On a touch screen a line is too low for a switch, so a tap opens its details, which have one. */
+  readonly isTouch: boolean
+  readonly actions: PseudocodeLineActions
+  readonly children: ReactNode
+}
+
+const MARKS = { passed: '✓', failed: '✗' }
+
+/** One line of pseudocode, with its values in the last step and the switch of its safety rule. */
+export function PseudocodeRow({ line, outcome, rule, isOff, isOpen, isTouch, actions, children }: PseudocodeRowProps) {
+  const opensOnTap = isTouch && rule !== undefined
+  const { result, values } = (isOff ? undefined : outcome) ?? {}
+  const Text = isOff ? 's' : 'span'
+  const ruleSwitch = rule && (
+    <input
+      type="checkbox"
+      role="switch"
+      className="pseudocode-switch"
+      data-rule={rule.id}
+      aria-label={rule.title}
+      aria-checked={!isOff}
+      checked={!isOff}
+      onChange={({ target }) => actions.switchRule(line, target.checked)}
+    />
+  )
+  return (
+    <div className="pseudocode-line" data-depth={line.depth} data-result={result}>
+      <div className="pseudocode-code">
+        <button
+          type="button"
+          className="pseudocode-text"
+          tabIndex={line.depth === 0 ? 0 : -1}
+          title={opensOnTap || isOff ? undefined : 'Run to this line'}
+          aria-expanded={opensOnTap ? isOpen : undefined}
+          onClick={() => (opensOnTap || isOff ? actions.toggleDetails(line) : actions.runTo(line))}
+        >
+          <Text translate="no">{line.text}</Text>
+          {opensOnTap && <span className="pseudocode-switch" data-off={isOff || undefined} />}
+        </button>
+        {rule && !isTouch && (
+          <>
+            <button
+              type="button"
+              className="pseudocode-why"
+              aria-label={`Why is this rule needed? ${rule.title}`}
+              title={`Without this rule: ${rule.why}`}
+              aria-expanded={isOpen}
+              onClick={() => actions.toggleDetails(line)}
+            >
+              ?
+            </button>
+            {ruleSwitch}
+          </>
+        )}
+      </div>
+      <p className="pseudocode-values">
+        {result === 'ran' && values === undefined && <span className="sr-only">This line ran.</span>}
+        {result && result !== 'ran' && (
+          <>
+            <span aria-hidden="true">{MARKS[result]} </span>
+            <span className="sr-only">{result === 'passed' ? 'True:' : 'False:'} </span>
+          </>
+        )}
+        {values !== undefined && <span translate="no">{values}</span>}
+      </p>
+      {rule && isOpen && (
+        <div className="pseudocode-card">
+          {isTouch ? (
+            <label className="flex min-h-11 items-center justify-between gap-3 font-semibold">
+              {rule.title}
+              {ruleSwitch}
+            </label>
+          ) : (
+            <p className="font-semibold">{rule.title}</p>
+          )}
+          <p>{`Without this rule: ${rule.why}`}</p>
+          <cite className="block text-muted">{rule.source}</cite>
+          {isTouch && !isOff && (
+            <Button variant="outline" className="mt-2" onClick={() => actions.runTo(line)}>
+              Run to this line
+            </Button>
+          )}
+        </div>
+      )}
+      {children}
+    </div>
+  )
+}

@@ -1,0 +1,159 @@
+import fc from 'fast-check'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { loadPseudocode } from '../../../content/protocol-displays.ts'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { withFixedSettings } from '../../../runtime/fault-search/setting-under-test.ts'
+import { createPlayer, type Player } from '../../../runtime/player/player.ts'
+import { Run } from '../../../runtime/run.ts'
+import { getOverallGuaranteeStatus } from '../../../ui/state/selectors/guarantee-status.ts'
+import { applyUserInterventions } from '../../../ui/state/actions/interventions.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { formatTime, getNodeName } from '../../../view-model/scene/text/format.ts'
+import { getPseudocodeLines } from '../../../view-model/scene/pseudocode/parser.ts'
+import {
+  createHighlightSelector,
+  getSpoilerSafetyRules,
+  getFilterNode,
+  getPseudocodeHighlight,
+  runToLine,
+} from './highlight.ts'
+
+// Test files share the store.
+beforeEach(() => useUiStore.setState(useUiStore.getInitialState()))
+
+const protocol = await loadProtocolById('raft')
+const pseudocode = (await loadPseudocode('raft'))!
+const [sandbox, lesson] = await Promise.all([loadScenario('raft-5'), loadScenario('F2')])
+const lines = getPseudocodeLines(pseudocode)
+const findLine = (start: string) => lines.find(({ text }) => text.startsWith(start))!
+const open = (scenario: Scenario) => createPlayer({ run: Run.create(scenario, protocol), at: 0 })
+const runTo = (player: Player, start: string, node?: string) => runToLine(player, pseudocode, findLine(start), node)
+
+function getLitHandlers(player: Player, node?: string) {
+  const { step, runs } = getPseudocodeHighlight(player, pseudocode, node)
+  return lines.filter(({ index }) => index in runs && runs[index]?.step === step).map(({ text }) => text)
+}
+
+test('a highlight stays for a moment during playback, and is current after a pause', () => {
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0)
+  onTestFinished(() => now.mockRestore())
+  const player = open({ ...lesson, stops: [] })
+  const select = createHighlightSelector(pseudocode, undefined)
+  const playToNextHighlight = () => {
+    const { step } = getPseudocodeHighlight(player, pseudocode)
+    for (let i = 0; i < 2000 && getPseudocodeHighlight(player, pseudocode).step === step; i++) player.tick(16)
+  }
+  player.play()
+  const first = select(player)
+  playToNextHighlight()
+  expect(select(player)).toBe(first)
+  now.mockReturnValue(1000)
+  expect(select(player).step).not.toBe(first.step)
+  playToNextHighlight()
+  player.pause()
+  expect(select(player)).toEqual(getPseudocodeHighlight(player, pseudocode))
+})
+
+test('every handler is labelled with the node and the time of its own step', () => {
+  const player = open({ ...lesson, stops: [] })
+  const { timeline, plan } = player.run()
+  const property = fc.property(fc.nat(plan.endsAt), fc.constantFrom(undefined, 'n1', 'n3'), (at, selected) => {
+    player.seek(at)
+    for (const { step, label } of Object.values(getPseudocodeHighlight(player, pseudocode, selected).runs)) {
+      const event = timeline.trace.find((one) => one.step === step && one.kind !== 'script')
+      const node = event && 'node' in event ? event.node : ''
+      expect(step).toBeLessThanOrEqual(player.getState().moment.step)
+      expect(label).toContain(
+        `${getNodeName(plan, selected ?? node)} at ${formatTime(timeline.momentOfStep(step).at, plan)}`,
+      )
+    }
+  })
+  fc.assert(property, { numRuns: 30 })
+})
+
+test('a heartbeat is lit only while playback is paused on it', () => {
+  const player = open(sandbox)
+  player.seek(800_000)
+  expect(runTo(player, 'on heartbeat timeout')).toBeUndefined()
+  expect(getLitHandlers(player)).toEqual(['on heartbeat timeout, as leader'])
+  player.play()
+  expect(getLitHandlers(player)).not.toContain('on heartbeat timeout, as leader')
+})
+
+test('runs to a line beyond the end of a sandbox’s timeline', () => {
+  const player = open(sandbox)
+  const { endsAt } = player.run().plan
+  player.seek(endsAt)
+  runTo(player, 'on heartbeat timeout')
+  expect(player.getState().at).toBeGreaterThanOrEqual(endsAt)
+  expect(player.getState().at).toBeLessThan(player.run().plan.endsAt)
+  expect(getLitHandlers(player)).toEqual(['on heartbeat timeout, as leader'])
+})
+
+test('offers the previous step if a line does not run again', () => {
+  const player = open(sandbox)
+  player.seek(800_000)
+  const unreached = runTo(player, 'append a no-op')
+  expect(unreached?.message).toMatch(/^This line does not run between now and/)
+  expect(unreached?.previous?.lines.has(findLine('append a no-op'))).toBe(true)
+  expect(player.getState().at).toBe(800_000)
+})
+
+test.each(['delete a conflicting entry', 'skip a retried command'])(
+  'stops at a question on the way to “%s”',
+  (line) => {
+    const player = open(lesson)
+    expect(runTo(player, line)).toBeUndefined()
+    expect(player.getState().status).toBe('asking')
+    expect(getSpoilerSafetyRules(player)).toEqual(['majority-to-commit'])
+    expect(getOverallGuaranteeStatus(player)).toBeUndefined()
+    while (player.getState().status === 'asking') {
+      player.answer(0)
+      player.seekToEnd()
+    }
+    expect(getSpoilerSafetyRules(player)).toEqual([])
+    expect(getOverallGuaranteeStatus(player)).toBe('violated')
+  },
+)
+
+test.each([{ covered: ['n1'] }, { without: ['n1'] }])('shows no step of a node hidden by %o', (stage) => {
+  const player = open({ ...lesson, stops: [], stage })
+  player.seek(200_000)
+  expect(getLitHandlers(player, 'n1')).toEqual([])
+  expect(getLitHandlers(player, 'n2')).not.toEqual([])
+  expect(runTo(player, 'on heartbeat timeout', 'n1')?.message).toMatch(/^No node whose state you can see/)
+})
+
+test('the fault search gets a bounded part of a sandbox', () => {
+  const player = open({ ...sandbox, endMs: 100_000, script: [{ atMs: 90_000, do: 'crash', node: 'n1' }] })
+  const searched = withFixedSettings(player.run().plan, player.world().config)
+  expect(searched).toMatchObject({ endMs: 60 * player.run().plan.pace, script: [] })
+  expect(searched.sandbox).toBeUndefined()
+})
+
+test('with a node filter, only the lit step has values', () => {
+  const player = open(sandbox)
+  runTo(player, 'then commitIndex')
+  const countSteps = (node?: string) =>
+    new Set(Object.values(getPseudocodeHighlight(player, pseudocode, node).runs).map(({ step }) => step)).size
+  expect(countSteps()).toBeGreaterThan(1)
+  expect(countSteps('n3')).toBe(1)
+})
+
+test('a node that was selected for a fault or a menu does not filter the pseudocode', () => {
+  const { select, openMenu } = useUiStore.getState()
+  const getFilter = () => getFilterNode(useUiStore.getState())
+  const target = { kind: 'node', id: 'n3' } as const
+  const player = open(sandbox)
+  select(target)
+  applyUserInterventions(player, { do: 'crash', node: 'n2' })
+  expect(getFilter()).toBe('n3')
+  applyUserInterventions(player, { do: 'crash', node: 'n3' })
+  expect(getFilter()).toBeUndefined()
+  select(target)
+  expect(getFilter()).toBe('n3')
+  openMenu(target, { x: 0, y: 0 })
+  expect(getFilter()).toBeUndefined()
+})

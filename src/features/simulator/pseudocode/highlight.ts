@@ -1,0 +1,173 @@
+import { isEndlessRun } from '../../../core/engine/run/extension.ts'
+import { msToMicros, type NodeId } from '../../../core/engine/protocol.ts'
+import type { Pseudocode } from '../../../core/engine/protocol/pseudocode.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { getShownRunEntry } from '../../../runtime/player/run-list.ts'
+import { extendShownRun, seekToMoment } from '../../../runtime/player/session.ts'
+import { getSpoilerHiddenNodes, hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
+import type { useUiStore } from '../../../ui/state/ui-store.ts'
+import { formatTime, getNodeName } from '../../../view-model/scene/text/format.ts'
+import { withNodeDisplayNames } from '../../../view-model/scene/text/event-sentences.ts'
+import type { PseudocodeLineOutcome } from '../../../core/engine/protocol/pseudocode.ts'
+import type { ExecutedLines } from '../../../view-model/scene/pseudocode/executed-lines.ts'
+import type { PseudocodeLine } from '../../../view-model/scene/pseudocode/parser.ts'
+import { getHandlerLine } from '../../../view-model/scene/pseudocode/outline.ts'
+import { getPseudocodeTracker } from '../../../view-model/scene/pseudocode/tracker.ts'
+import { getNodesWithHiddenState, withoutHiddenNodes } from '../../../view-model/scene/hidden-nodes.ts'
+
+export interface HandlerExecution {
+  readonly step: number
+  /** The node and the time, such as `S2 at 0.12 s`. */
+  readonly label: string
+  /** True if only routine lines of this handler ran. */
+  readonly isRoutine: boolean
+  /** The outcomes by line index, with display names in their values. */
+  readonly outcomes: Readonly<Record<number, PseudocodeLineOutcome>>
+}
+
+export interface PseudocodeHighlight {
+  /** The step whose handlers are lit. */
+  readonly step: number | undefined
+  /** The latest run of each handler, by the index of its first line. Earlier steps stay readable in this way. */
+  readonly runs: Readonly<Record<number, HandlerExecution>>
+}
+
+const RECENT_FIRINGS = 64
+
+/** Returns the node to whose steps the pseudocode is limited. */
+export const getFilterNode = (ui: ReturnType<typeof useUiStore.getState>): NodeId | undefined =>
+  ui.selection?.kind === 'node' && !ui.isSelectionForAction ? ui.selection.id : undefined
+
+/** Returns the handlers that ran most recently, on `node` or on any node that the scenario shows. */
+export function getPseudocodeHighlight(player: Player, pseudocode: Pseudocode, node?: NodeId): PseudocodeHighlight {
+  const { timeline, plan } = player.run()
+  const { status, at, moment } = player.getState()
+  const isShown = createNodeFilter(player, node)
+  const isPausedOn = (firing: ExecutedLines) =>
+    status !== 'playing' && firing.step === moment.step && firing.at === at && firing.lines.size > 0
+  const firings = getPseudocodeTracker(timeline, pseudocode).findRecent(
+    moment.step,
+    // One node's earlier steps can be very old, and would seem to contradict the caption.
+    node === undefined ? RECENT_FIRINGS : 1,
+    (firing) => (!firing.isRoutine || isPausedOn(firing)) && isShown(firing),
+  )
+  const runs = Object.fromEntries(
+    firings.toReversed().flatMap((firing) => Object.entries(getHandlerRuns(firing, plan))),
+  )
+  return { step: firings[0]?.step, runs }
+}
+
+/** During playback, a highlighted step stays for at least this long, which is about the time needed to read it. */
+const MIN_HIGHLIGHT_MS = 700
+
+/** Returns a selector for `getPseudocodeHighlight` that does not change too often during playback. */
+export function createHighlightSelector(pseudocode: Pseudocode, node: NodeId | undefined) {
+  let last: { highlight: PseudocodeHighlight; version: number; since: number } | undefined
+  return (player: Player): PseudocodeHighlight => {
+    const { status, version } = player.getState()
+    const now = performance.now()
+    const held = status === 'playing' && last?.version === version ? last : undefined
+    if (held && now - held.since < MIN_HIGHLIGHT_MS) return held.highlight
+    const highlight = getPseudocodeHighlight(player, pseudocode, node)
+    last = { highlight, version, since: held && held.highlight.step === highlight.step ? held.since : now }
+    return highlight
+  }
+}
+
+const getHandlerRuns = memoizeWeak((firing: ExecutedLines, plan: RunPlan): PseudocodeHighlight['runs'] => {
+  const { step, from, lines } = firing
+  const place = formatNodeAtTime(firing, plan)
+  const label = from === undefined ? place : `${place}, from ${getNodeName(plan, from)}`
+  const runs: Record<number, HandlerExecution> = {}
+  for (const [line, { result, values }] of lines) {
+    const { index } = getHandlerLine(line)
+    const { outcomes, isRoutine = true } = runs[index] ?? {}
+    const outcome = values === undefined ? { result } : { result, values: withNodeDisplayNames(values, plan) }
+    runs[index] = {
+      step,
+      label,
+      isRoutine: isRoutine && (line.isRoutine || result === 'failed'),
+      outcomes: { ...outcomes, [line.index]: outcome },
+    }
+  }
+  return runs
+})
+
+export const formatNodeAtTime = ({ node, at }: ExecutedLines, plan: RunPlan) =>
+  `${getNodeName(plan, node)} at ${formatTime(at, plan)}`
+
+/** Returns the nodes that the scenario omits or whose state it hides. */
+function getHiddenNodes(player: Player): ReadonlySet<NodeId> {
+  const { plan } = player.run()
+  const world = player.world()
+  const shown = new Set(withoutHiddenNodes(world, plan).nodes)
+  return new Set([
+    ...world.nodes.flatMap((node) => (shown.has(node) ? [] : node.state.id)),
+    ...(getNodesWithHiddenState(plan) ?? []),
+    ...getSpoilerHiddenNodes(player).nodes,
+  ])
+}
+
+function createNodeFilter(player: Player, selected: NodeId | undefined): (firing: ExecutedLines) => boolean {
+  const hidden = getHiddenNodes(player)
+  return ({ node }) => !hidden.has(node) && (selected === undefined || node === selected)
+}
+
+/** Returns the safety rules whose lines would reveal the answer to a question: those that the scenario switches off. */
+export const getSpoilerSafetyRules = (player: Player): readonly string[] =>
+  hasQuestionAhead(player) ? (player.run().plan.authored.rulesOff ?? []) : []
+
+/** The result of searching for a line that does not run again. */
+export interface UnreachedLine {
+  readonly message: string
+  readonly previous: ExecutedLines | undefined
+}
+
+/** How far to search in a sandbox, in seconds of playback. */
+const ENDLESS_SEARCH_SECONDS = 120
+
+/** Pauses at the next step that runs or tests `line`, or at a question before it. Otherwise says why it did not. */
+export function runToLine(
+  player: Player,
+  pseudocode: Pseudocode,
+  line: PseudocodeLine,
+  node?: NodeId,
+): UnreachedLine | undefined {
+  const { at, moment } = player.getState()
+  const { plan, timeline } = player.run()
+  const isShown = createNodeFilter(player, node)
+  const matches = (firing: ExecutedLines) => firing.lines.has(line) && isShown(firing)
+  const tracker = getPseudocodeTracker(timeline, pseudocode)
+  const horizon = Math.min(timeline.limitAt, at + msToMicros(plan.pace * ENDLESS_SEARCH_SECONDS))
+  const next = tracker.findNext(moment.step, matches, isEndlessRun(plan) ? horizon : plan.endsAt)
+  if (typeof next === 'object') {
+    seekToExecution(player, next)
+    return undefined
+  }
+  // Saying that the line never runs could answer the question, so go to the question instead.
+  if (hasQuestionAhead(player)) {
+    player.seek(next)
+    return undefined
+  }
+  const hidden = getHiddenNodes(player)
+  const isPartial = node === undefined ? hidden.size > 0 : hidden.has(node)
+  const claim = isPartial
+    ? 'No node whose state you can see runs this line'
+    : node === undefined
+      ? 'This line does not run'
+      : `${getNodeName(plan, node)} does not run this line`
+  const message = `${claim} between now and ${formatTime(next, plan)}.`
+  return { message, previous: tracker.findRecent(moment.step - 1, 1, matches)[0] }
+}
+
+/** Pauses right after a handler has run. Extends the timeline of a sandbox if the firing is beyond its end. */
+export function seekToExecution(player: Player, { at, step }: ExecutedLines): void {
+  let session = player.session()
+  const { plan } = player.run()
+  while (isEndlessRun(plan) && getShownRunEntry(session).run.plan.endsAt <= at) session = extendShownRun(session)
+  const { timeline } = getShownRunEntry(session).run
+  timeline.advanceTo(at)
+  player.setSession(seekToMoment(session, at > timeline.limitAt ? timeline.frontier : { at, step }), false)
+}

@@ -1,0 +1,65 @@
+import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react'
+
+/** After the user scrolls or clicks, the listing does not follow the highlight for this long. */
+const USER_SCROLL_MS = 3000
+const MARGIN_PX = 12
+
+/**
+ * Keeps the pseudocode in `ref` steady while values appear between its lines, and scrolls to the active handler.
+ * During playback the rows of values never shrink. The line under the pointer stays where it is.
+ */
+export function useStableScroll(
+  ref: RefObject<HTMLElement | null>,
+  step: number | undefined,
+  isPlaying: boolean,
+): void {
+  const user = useRef<{ activeUntil: number; line?: HTMLElement | null; top: number }>({ activeUntil: 0, top: 0 })
+  useEffect(() => {
+    const listeners = new AbortController()
+    const options = { signal: listeners.signal, passive: true }
+    const onPoint = ({ type, target, pointerType }: PointerEvent) => {
+      const hasLeft = type === 'pointerleave'
+      // A finger leaves before its click, and the tapped line must still stay in place.
+      if (hasLeft && pointerType === 'touch') return
+      const line = hasLeft ? null : (target as Element).closest<HTMLElement>('.pseudocode-line, .pseudocode-heading')
+      if (line || hasLeft) Object.assign(user.current, { line, top: line?.offsetTop ?? 0 })
+    }
+    const onInput = () => (user.current.activeUntil = performance.now() + USER_SCROLL_MS)
+    for (const type of ['pointerover', 'pointerleave'] as const) ref.current?.addEventListener(type, onPoint, options)
+    for (const type of ['wheel', 'touchmove', 'pointerdown']) ref.current?.addEventListener(type, onInput, options)
+    return () => listeners.abort()
+  }, [ref])
+
+  useLayoutEffect(() => {
+    const box = ref.current
+    if (!box) return
+    const rows = [...box.querySelectorAll<HTMLElement>('.pseudocode-values')]
+    const heights = rows.map((row) => (isPlaying ? `${row.offsetHeight}px` : ''))
+    rows.forEach((row, index) => (row.style.minHeight = heights[index] ?? ''))
+    const { line, top } = user.current
+    if (!line?.isConnected || line.offsetTop === top) return
+    box.scrollTop += line.offsetTop - top
+    user.current.top = line.offsetTop
+  })
+
+  useEffect(() => {
+    const box = step === undefined ? null : ref.current
+    const isPointing = isPlaying && matchMedia('(hover: hover)').matches && box?.matches(':hover')
+    if (box && !isPointing && performance.now() >= user.current.activeUntil) scrollToLitHandlers(box)
+  }, [ref, step, isPlaying])
+}
+
+/** Scrolls as little as possible to show the lit handlers. Those that ran only routine lines have no priority. */
+function scrollToLitHandlers(box: HTMLElement): void {
+  const findLit = (selector: string) => [...box.querySelectorAll<HTMLElement>(selector)]
+  const significant = findLit('[data-lit]:not([data-routine])')
+  const lit = significant.length > 0 ? significant : findLit('[data-lit]')
+  const [first] = lit
+  if (!first) return
+  const start = first.offsetTop - MARGIN_PX
+  const height = box.clientHeight - (Number.parseFloat(getComputedStyle(box).scrollPaddingBottom) || MARGIN_PX)
+  const ends = lit.map(({ offsetTop, offsetHeight }) => offsetTop + offsetHeight - height)
+  const top = Math.min(start, Math.max(box.scrollTop, ...ends.filter((end, index) => index === 0 || end <= start)))
+  if (top !== box.scrollTop)
+    box.scrollTo({ top, behavior: matchMedia('(prefers-reduced-motion)').matches ? 'auto' : 'smooth' })
+}

@@ -1,0 +1,19 @@
+import { Button } from '../../../../ui/components/Button.tsx'
+import { usePlayer, usePlayerState } from '../../../../ui/state/usePlayer.ts'
+import { toggleRunComparison } from './compared-runs.ts'
+
+export function CompareButton() {
+  const player = usePlayer()
+  const { runs, beside } = usePlayerState()
+  if (runs.filter(({ isHidden }) => !isHidden).length < 2) return null
+  return (
+    <Button
+      variant="outline"
+      className="text-14 aria-pressed:bg-ink aria-pressed:text-bg"
+      aria-pressed={beside !== undefined}
+      onClick={() => toggleRunComparison(player)}
+    >
+      Compare
+    </Button>
+  )
+}

@@ -1,0 +1,145 @@
+import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
+import { usePlayerState, usePlayer, useWorkspace, usePlayerSelector } from '../../../../ui/state/usePlayer.ts'
+import { useComparedRuns, stopComparing, getComparedRuns, getComparedRunIndexes, getRunLabel } from './compared-runs.ts'
+import { RunPanes } from './RunPanes.tsx'
+import type { CSSProperties } from 'react'
+import type { RunListEntry } from '../../../../runtime/player/run-list.ts'
+import type { Player } from '../../../../runtime/player/player.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { type FixCostSummary, useFixCost } from './fix-cost.ts'
+import { areBrokenAndFixedRuns } from '../../../../ui/state/actions/fixed-runs.ts'
+import { formatTime } from '../../../../view-model/scene/text/format.ts'
+import {
+  haveSameInitialState,
+  describeDivergence,
+  findRunDivergence,
+  type TraceDivergence,
+} from '../../../../view-model/narration/compare/trace-divergence.ts'
+
+const LessonCaption = lazyComponent(() => import('../../../course/lesson/LessonCaption.tsx'), 'LessonCaption')
+
+/** Shows two runs side by side, playing in sync. A summary or the lesson's question appears below them. */
+export function CompareView() {
+  const pair = useComparedRuns()
+  const { stop, status } = usePlayerState()
+  if (!pair) return null
+  return (
+    <div className="compare">
+      <RunPanes />
+      {stop ? <LessonCaption stop={stop} status={status} /> : <CompareFooter pair={pair} />}
+    </div>
+  )
+}
+
+function CompareFooter({ pair: [a, b] }: { pair: readonly [RunListEntry, RunListEntry] }) {
+  const player = usePlayer()
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
+  const isFix = areBrokenAndFixedRuns(a.run, b.run, useWorkspace())
+  const cost = useFixCost(isFix ? [a, b] : undefined)
+  return (
+    <section aria-label={cost ? 'Cost of the fix' : 'Where the two runs diverge'} className="compare-outcome">
+      <div className="min-w-0 flex-1">
+        {cost && (
+          <>
+            <p className="text-14 font-semibold text-muted">Cost of the fix</p>
+            <p className="text-24 leading-tight font-bold text-balance">{cost.text}</p>
+          </>
+        )}
+        <DivergenceNote isDetailed={!cost} />
+      </div>
+      {cost?.bars && <CostBars bars={cost.bars} />}
+      <div className="compare-actions">
+        <Button variant="filled" onClick={() => stopComparing(player)}>
+          Done
+        </Button>
+        {isFix && (
+          <Button variant="link" className="text-14" onClick={() => tryToBreak(player, b)}>
+            Try to break the fix
+          </Button>
+        )}
+        <Button variant="link" className="text-14" onClick={() => openDrawer('compare')}>
+          Details
+        </Button>
+      </div>
+    </section>
+  )
+}
+
+/** Leaves the comparison and rewinds the fixed run, so that the user can inject faults. */
+function tryToBreak(player: Player, entry: RunListEntry): void {
+  const index = player.getState().runs.indexOf(entry)
+  player.compare(null)
+  player.show(index)
+  player.seekToStart()
+}
+
+function CostBars({ bars }: { bars: NonNullable<FixCostSummary['bars']> }) {
+  const max = Math.max(...bars.map(({ value }) => value))
+  return (
+    <div aria-hidden="true" className="compare-bars">
+      {bars.map(({ value, text }, side) => (
+        <p key={side === 0 ? 'without' : 'with'} style={{ '--fraction': value / max } as CSSProperties}>
+          {text}
+        </p>
+      ))}
+    </div>
+  )
+}
+
+/** Links to the moment the runs diverge. With `isDetailed`, also describes what happens next in each. */
+function DivergenceNote({ isDetailed }: { isDetailed: boolean }) {
+  const player = usePlayer()
+  const { divergence, isFromBeginning } = usePlayerSelector((current) => {
+    const pair = getComparedRuns(current.getState())
+    return {
+      divergence: pair && findRunDivergence(pair),
+      isFromBeginning: pair !== undefined && !haveSameInitialState(pair),
+    }
+  })
+  const { plan } = player.run()
+  if (!divergence) {
+    const text = isFromBeginning ? 'The runs differ from the start.' : 'The two runs are identical so far.'
+    return <p className={isDetailed ? 'text-20 font-bold' : 'text-14 text-muted'}>{text}</p>
+  }
+  const time = formatTime(divergence.at, plan)
+  return (
+    <>
+      <Button
+        variant="link"
+        className={isDetailed ? 'text-16' : 'text-14'}
+        aria-label={`Go to ${time}, where the runs diverge`}
+        onClick={() => seekToDivergence(player, divergence)}
+      >
+        {time === formatTime(0, plan) ? 'The runs differ from the start.' : `The runs are identical until ${time}.`}
+      </Button>
+      {isDetailed &&
+        describeDivergence(divergence, plan).map((text) => (
+          <p key={text} className="text-14">
+            {text}
+          </p>
+        ))}
+    </>
+  )
+}
+
+/** Seeks to the current run's first diverging event or, if it has none yet, to that of the other run. */
+function seekToDivergence(player: Player, { at, a, b }: TraceDivergence): void {
+  const state = player.getState()
+  const { first } = getComparedRunIndexes(state)?.[0] === state.shown ? a : b
+  const { timeline } = player.run()
+  player.seekToMoment(first ? timeline.momentOfStep(first.step) : timeline.momentAt(at))
+}
+
+/** Names the run that the timeline belongs to during a comparison. Hidden on small screens. */
+export function TimelineRunLabel() {
+  const { runs, shown } = usePlayerState()
+  const entry = runs[shown]
+  return (
+    entry && (
+      <p className="absolute start-6 top-2 max-w-64 truncate text-13 font-semibold max-laptop:hidden">
+        {`Timeline: ${getRunLabel(entry)}`}
+      </p>
+    )
+  )
+}

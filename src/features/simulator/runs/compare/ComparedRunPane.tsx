@@ -1,0 +1,130 @@
+import { diffNodeStates, type NodeDiff } from '../../../../view-model/narration/compare/node-differences.ts'
+import { type ReactNode, useMemo } from 'react'
+import { Stage } from '../../../../ui/stage/Stage.tsx'
+import type { RunListEntry } from '../../../../runtime/player/run-list.ts'
+import { usePlayer, usePlayerState, useWorkspace, WorkspaceContext } from '../../../../ui/state/usePlayer.ts'
+import { describeRunFork } from '../../../../view-model/narration/compare/setup-differences.ts'
+import { getComparedRunIndexes, getRunLabel, getComparedRunMoments, useComparedRuns } from './compared-runs.ts'
+import { areBrokenAndFixedRuns } from '../../../../ui/state/actions/fixed-runs.ts'
+import type { Timeline } from '../../../../core/engine/timeline.ts'
+import type { WorldSnapshot } from '../../../../core/engine/world.ts'
+import type { Player, PlayerState } from '../../../../runtime/player/player.ts'
+
+/** Shows one of two compared runs. Clicking or focusing it makes it the run that the user's faults apply to. */
+export function ComparedRunPane({ entry, children }: { entry: RunListEntry; children?: ReactNode }) {
+  const player = usePlayer()
+  const { runs, shown } = usePlayerState()
+  const index = runs.indexOf(entry)
+  const activate = () => {
+    if (index !== shown) player.show(index)
+  }
+  return (
+    <RunScope id={entry.id}>
+      <section
+        aria-label={getRunLabel(entry)}
+        className="compare-side"
+        data-shown={index === shown}
+        onPointerDownCapture={activate}
+        onFocusCapture={activate}
+      >
+        <SideTitle entry={entry} />
+        <div className="compare-stage">
+          <ScopedStage />
+        </div>
+        {children}
+      </section>
+    </RunScope>
+  )
+}
+
+/** Draws the cluster. A separate component, so that `usePlayer` reads the enclosing `RunScope`. */
+function ScopedStage() {
+  return <Stage player={usePlayer()} />
+}
+
+function SideTitle({ entry }: { entry: RunListEntry }) {
+  const player = usePlayer()
+  const state = usePlayerState()
+  const text = useTitle(entry)
+  const pair: readonly number[] = getComparedRunIndexes(state) ?? []
+  const others = state.runs.filter((candidate, index) => !candidate.isHidden && !pair.includes(index))
+  if (others.length === 0) return <h2 className="compare-title">{text}</h2>
+  return (
+    <select
+      aria-label="Run to show on this side"
+      className="compare-title"
+      value={entry.id}
+      onChange={({ target }) => player.show(state.runs.findIndex(({ id }) => id === target.value))}
+    >
+      <option value={entry.id}>{text}</option>
+      {others.map((candidate) => (
+        <option key={candidate.id} value={candidate.id}>
+          {getRunLabel(candidate)}
+        </option>
+      ))}
+    </select>
+  )
+}
+
+function useTitle(entry: RunListEntry): string {
+  const workspace = useWorkspace()
+  const { runs } = usePlayerState()
+  const other = useComparedRuns()?.find((candidate) => candidate !== entry)
+  const name = getRunLabel(entry)
+  const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
+  if (fix && other && areBrokenAndFixedRuns(other.run, entry.run, workspace)) {
+    return `${name}: ${fix.title}`
+  }
+  const parent = runs.find(({ id }) => id === entry.parent)
+  return parent ? `${name}: ${describeRunFork(entry, parent)}` : name
+}
+
+function RunScope({ id, children }: { id: string; children: ReactNode }) {
+  const workspace = useWorkspace()
+  const scoped = useMemo(() => ({ ...workspace, player: createScopedPlayer(workspace.player, id) }), [workspace, id])
+  return <WorkspaceContext value={scoped}>{children}</WorkspaceContext>
+}
+
+/**
+ * Returns a view of `player` in which the run `id` is current. Interventions still go to the real current run, so a
+ * side must be activated before the user interacts with it.
+ */
+function createScopedPlayer(player: Player, id: string): Player {
+  let last: { readonly source: PlayerState; readonly state: PlayerState } | undefined
+  let cached: { readonly timeline: Timeline; readonly world: WorldSnapshot } | undefined
+
+  const getState = (): PlayerState => {
+    const source = player.getState()
+    if (last?.source === source) return last.state
+    const { runs, beside } = source
+    const isBeside = beside !== undefined && runs[beside.index]?.id === id
+    const state = isBeside
+      ? {
+          ...source,
+          shown: beside.index,
+          moment: beside.moment,
+          beside: { index: source.shown, moment: source.moment },
+        }
+      : source
+    last = { source, state }
+    return state
+  }
+  const run = () => {
+    const { runs, shown } = getState()
+    return runs[shown]?.run ?? player.run()
+  }
+  const world = (): WorldSnapshot => {
+    const { timeline } = run()
+    const { moment } = getState()
+    if (cached?.timeline === timeline && cached.world.step === moment.step) return cached.world
+    const current = timeline.worldAt(moment)
+    cached = { timeline, world: current }
+    return current
+  }
+  return { ...player, getState, run, world }
+}
+
+export function diffComparedNodes(player: Player): readonly NodeDiff[] {
+  const [a, b] = getComparedRunMoments(player)
+  return a && b ? diffNodeStates(a, b) : []
+}

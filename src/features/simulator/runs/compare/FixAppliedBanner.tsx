@@ -1,0 +1,23 @@
+import { usePlayerState, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { hasFixApplied } from '../../../../ui/state/actions/fixed-runs.ts'
+import './fix-banner.css'
+
+/** Marks the stage for the banner's layout. A `:has()` rule would restyle the state table on every change. */
+function markParent(banner: HTMLElement | null): () => void {
+  const stage = banner?.parentElement
+  stage?.setAttribute('data-fix-banner', '')
+  return () => stage?.removeAttribute('data-fix-banner')
+}
+
+/** A banner that says the scenario's fix is applied, since the cluster looks the same without it. */
+export function FixAppliedBanner() {
+  const workspace = useWorkspace()
+  const { beside } = usePlayerState()
+  const fix = workspace.origin.variants?.find(({ id }) => id === 'fixed')
+  if (beside || !fix || !hasFixApplied(workspace.player.run(), workspace)) return null
+  return (
+    <p ref={markParent} className="fix-banner">
+      {`With the fix: ${fix.title}`}
+    </p>
+  )
+}

@@ -1,0 +1,120 @@
+import { isUneditedRun, scenariosProduceSameRun } from '../../../../core/engine/scenario/user-edits.ts'
+import { createRunPlan } from '../../../../core/engine/plan.ts'
+import type { Run } from '../../../../runtime/run.ts'
+import { metricsAt, getCostOfFix } from '../../../../runtime/verdicts.ts'
+import type { Workspace } from '../../../../ui/state/workspace.ts'
+import { getMetricName, formatNumber } from '../../../../view-model/narration/metrics.ts'
+import { useEffect, useReducer } from 'react'
+import type { RunListEntry } from '../../../../runtime/player/run-list.ts'
+import { usePlayerState, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { simulateRunTimeSliced } from '../../../../ui/state/scheduling/time-slicing.ts'
+import { InputLimitError } from '../../../../core/engine/scenario/errors.ts'
+
+/** The cost of a scenario's fix, such as higher latency or lower availability. */
+export interface FixCostSummary {
+  readonly text: string
+  /** The two numbers quoted in `text`: without the fix and with it. */
+  readonly bars?: readonly [CostBar, CostBar]
+  /** The metric's values without the fix and with it. */
+  readonly metric?: { readonly name: string; readonly numbers: readonly [number, number] }
+}
+
+interface CostBar {
+  readonly value: number
+  readonly text: string
+}
+
+const higherIsBetter: ReadonlySet<string> = new Set(['availability', 'leastAnsweredShare'])
+
+/** Simulates both runs to their end and returns the cost of the fix, or `undefined` if there is none. */
+export function computeFixCost(
+  broken: Run,
+  fixed: Run,
+  { origin }: Pick<Workspace, 'origin'>,
+): FixCostSummary | undefined {
+  const fix = origin.variants?.find(({ id }) => id === 'fixed')
+  const { protocol } = broken.plan
+  const [before, after] = [broken, fixed].map(getFinalMetrics)
+  const cost = fix && getCostOfFix(fix, protocol, before ?? {}, after ?? {})
+  if (!fix?.price || !cost) return undefined
+  // The author's text is only valid for the unedited scenario and its fix.
+  const isAuthored =
+    isUneditedRun(broken.plan) &&
+    scenariosProduceSameRun(broken.plan.authored, createRunPlan(origin, protocol).scenario)
+  if ('words' in cost) return isAuthored ? { text: cost.words } : undefined
+  const { name, unit } = cost
+  if (cost.broken === null || cost.fixed === null) return undefined
+  const numbers = [cost.broken, cost.fixed] as const
+  const metric = { name, numbers }
+  if (isAuthored && 'says' in fix.price && fix.price.says !== undefined) {
+    const text = fix.price.says
+    const bars = getBarsFromText(text, numbers, unit)
+    return { text, metric, ...(bars && { bars }) }
+  }
+  if (higherIsBetter.has(name) ? cost.fixed >= cost.broken : cost.fixed <= cost.broken) return undefined
+  const [first, second] = numbers.map((value) => ({ value, text: withUnit(formatNumber(value), unit) }))
+  if (!first || !second) return undefined
+  const change = `${second.text} instead of ${first.text}`
+  const text =
+    name === 'ackLatencyMs'
+      ? `A typical write now takes ${change}.`
+      : `${getMetricName(name, protocol.metrics)}: ${change}.`
+  return { text, metric, bars: [first, second] }
+}
+
+function getFinalMetrics(run: Run) {
+  const { timeline, plan } = run
+  timeline.advanceTo(plan.endsAt)
+  return metricsAt(run, timeline.momentAt(plan.endsAt))
+}
+
+const withUnit = (number: string, unit: string): string => (unit === 'ms' ? `${number} ms` : number)
+
+/** Returns chart bars for both `numbers`, or `undefined` unless `text` quotes both of them, possibly rounded. */
+function getBarsFromText(text: string, numbers: readonly [number, number], unit: string): FixCostSummary['bars'] {
+  const quoted = text.match(/(?<!\w)\d+(?:\.\d+)?/g) ?? []
+  for (const scale of unit === 'ms' ? [1, 1000] : [1]) {
+    const [first, second] = numbers.map((value) => {
+      const number = quoted.find(
+        (candidate) => (value / scale).toFixed(candidate.split('.')[1]?.length ?? 0) === candidate,
+      )
+      return number === undefined ? undefined : { value, text: withScaledUnit(number, unit, scale) }
+    })
+    if (first && second) return [first, second]
+  }
+  return undefined
+}
+
+const withScaledUnit = (number: string, unit: string, scale: number): string =>
+  scale === 1 ? withUnit(number, unit) : `${number} s`
+
+const cache = new WeakMap<Run, FixCostSummary | undefined>()
+
+/** The delay before the fix's cost is computed, so that the two compared runs render first. */
+const DELAY_MS = 100
+
+/**
+ * Returns what a fix costs, such as added latency. `pair` is the run without and with the fix. Returns `undefined`
+ * while computing, and during a pause point.
+ */
+export function useFixCost(pair: readonly [RunListEntry, RunListEntry] | undefined): FixCostSummary | undefined {
+  const workspace = useWorkspace()
+  const { stop } = usePlayerState()
+  const [, rerender] = useReducer((count: number) => count + 1, 0)
+  const [broken, fixed] = pair?.map(({ run }) => run) ?? []
+  useEffect(() => {
+    if (!broken || !fixed || cache.has(fixed)) return undefined
+    const measure = async () => {
+      try {
+        for (const run of [broken, fixed]) await simulateRunTimeSliced(run)
+        cache.set(fixed, computeFixCost(broken, fixed, workspace))
+        rerender()
+      } catch (error) {
+        if (!(error instanceof InputLimitError)) throw error
+      }
+    }
+    const timer = setTimeout(() => void measure(), DELAY_MS)
+    return () => clearTimeout(timer)
+  }, [broken, fixed, workspace])
+  return fixed && !stop ? cache.get(fixed) : undefined
+}

@@ -1,0 +1,50 @@
+import { parseScenario } from '../../../core/engine/scenario/parser.ts'
+import { ignoreScenarioError, ScenarioError } from '../../../core/engine/scenario/errors.ts'
+import { tryParseJson } from '../../../ui/browser/web-storage.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { useWorkspace, useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
+import { createCustomWorkspace, replaceWorkspaceUndoably } from './changes.ts'
+import { openJsonEditor, replaceScenarioDraft, useScenarioDrafts } from './drafts.ts'
+
+/** Reads a field from JSON that may have syntax errors. */
+const findField = (text: string, name: string) => new RegExp(`"${name}"\\s*:\\s*"([^"]{1,80})`).exec(text)?.[1] ?? '?'
+
+/** Lists the drafts. A valid draft opens as a run, and any other in the JSON editor. */
+export function ScenarioDraftList() {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  const open = async (text: string) => {
+    const scenario = ignoreScenarioError(() => parseScenario(tryParseJson(text)))
+    if (!scenario) return openJsonEditor(text)
+    return replaceWorkspaceUndoably(opener, workspace, () =>
+      createCustomWorkspace(scenario, workspace).catch((error: unknown) => {
+        if (error instanceof ScenarioError) openJsonEditor(text)
+        throw error
+      }),
+    )
+  }
+  return (
+    <ul>
+      {useScenarioDrafts(({ drafts }) => drafts).map((text) => {
+        const name = `${findField(text, 'title')} (${findField(text, 'protocol')})`
+        return (
+          <li key={text} className="flex items-center justify-between gap-2">
+            <Button variant="link" className="shrink! text-start text-14 wrap-anywhere" onClick={() => void open(text)}>
+              {name}
+            </Button>
+            <Button aria-label={`Delete the draft “${name}”`} className="text-muted" onClick={() => deleteDraft(text)}>
+              <Icon name="trash" size={18} />
+            </Button>
+          </li>
+        )
+      })}
+    </ul>
+  )
+}
+
+function deleteDraft(text: string): void {
+  replaceScenarioDraft(text)
+  useUiStore.getState().showToast({ text: 'Deleted the draft.', undo: () => replaceScenarioDraft(undefined, text) })
+}

@@ -1,0 +1,37 @@
+import { Button } from '../../../ui/components/Button.tsx'
+import { addWorkloadOp, getAddableOpTypes } from './edits/workload.ts'
+import { useRunSetup } from './useRunSetup.ts'
+import { RequestEditor } from './RequestEditor.tsx'
+
+/** Edits the requests that the clients or the nodes make automatically. */
+export function WorkloadSection() {
+  const { plan, change } = useRunSetup()
+  const { workload, scenario, protocol } = plan
+  return (
+    <>
+      {workload.length === 0 && <p className="text-14 text-muted">No automatic requests.</p>}
+      <ul>
+        {workload.map((spec, index) => (
+          // oxlint-disable-next-line react/no-array-index-key -- requests have no ids
+          <li key={index}>
+            <RequestEditor spec={spec} index={index} />
+          </li>
+        ))}
+      </ul>
+      {getAddableOpTypes(scenario, protocol).length > 0 && (
+        <Button variant="outline" className="mt-3 text-14" onClick={() => change(addWorkloadOp)}>
+          Add a request
+        </Button>
+      )}
+      {workload.length > 1 && (
+        <Button
+          variant="link"
+          className="ms-3 text-14"
+          onClick={() => change((current) => ({ ...current, workload: [] }))}
+        >
+          Remove all requests
+        </Button>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest'
+import { isEndlessRun } from '../../../core/engine/run/extension.ts'
+import { isUneditedRun } from '../../../core/engine/scenario/user-edits.ts'
+import { getApplicablePausePoints } from '../../../runtime/player/pause-points.ts'
+import { openPresetScenario, openLinkedWorkspace, type Workspace } from '../../../ui/state/workspace.ts'
+import { restoreWorkspace } from '../../share/saved-work/deserializer.ts'
+import { serializeWorkspace } from '../../share/saved-work/serializer.ts'
+import { createWorkspaceLink } from '../../share/link/workspace-link.ts'
+import { changeRunSetup, createCustomWorkspace, getScenarioWithProtocol } from './changes.ts'
+import { CUSTOM_SANDBOX_ID } from './edits/new-scenario.ts'
+import { addNode } from './edits/nodes.ts'
+
+const addServer = ({ player }: Workspace) => changeRunSetup(player, (scenario) => addNode(scenario, 'n'))
+
+test('a changed sandbox restarts, plays on, keeps its faults, and can be undone', async () => {
+  const workspace = await openPresetScenario('raft')
+  const { player } = workspace
+  player.seek(100_000)
+  player.intervene({ do: 'crash', node: 'n2' })
+  player.play()
+  const before = player.run()
+  addServer(workspace)
+  const { plan } = player.run()
+  expect(player.getState()).toMatchObject({ at: 0, status: 'playing', runs: { length: 1 } })
+  expect([isEndlessRun(plan), plan.nodes.length, plan.script]).toEqual([
+    true,
+    before.plan.nodes.length + 1,
+    before.plan.script,
+  ])
+  player.undo()
+  expect(player.run()).toBe(before)
+})
+
+test('a changed scenario has no questions or captions, also in its link and after saving', async () => {
+  const workspace = await openPresetScenario('F1')
+  addServer(workspace)
+  const { plan } = workspace.player.run()
+  const linked = (await openLinkedWorkspace(await createWorkspaceLink(workspace))).player.run().plan
+  const restored = (await restoreWorkspace(serializeWorkspace(workspace), 'saved')).player.run().plan
+  for (const other of [plan, linked, restored]) {
+    expect(getApplicablePausePoints(other)).toEqual([])
+    expect(other.nodes).toEqual(plan.nodes)
+  }
+  expect([linked.scenario.beats, isUneditedRun(plan), isUneditedRun(restored)]).toEqual([undefined, false, false])
+})
+
+test('an invalid change leaves the run as it is', async () => {
+  const { player } = await openPresetScenario('F1')
+  changeRunSetup(player, (scenario) => ({ ...scenario, endMs: 0 }))
+  expect(player.getState().canUndo).toBe(false)
+})
+
+test('a sandbox with another protocol is still a sandbox, but no longer has the algorithm’s name', async () => {
+  const workspace = await openPresetScenario('raft')
+  const { origin } = await createCustomWorkspace(await getScenarioWithProtocol(workspace, 'primary-backup'), workspace)
+  expect(origin).toMatchObject({ sandbox: CUSTOM_SANDBOX_ID, title: 'My cluster', protocol: 'primary-backup' })
+})
+
+test('a link keeps a crash while sending, a text setting and the link guarantees', async () => {
+  const workspace = await openPresetScenario('token-ring')
+  const { player } = workspace
+  changeRunSetup(player, (scenario) => ({
+    ...scenario,
+    knobs: { ...scenario.knobs, tokenStart: 'S3' },
+    network: { ...scenario.network, reliable: false },
+  }))
+  player.intervene({ do: 'crash', node: 'n3', reaching: [] }, { do: 'crash', node: 'n1', reaching: ['n2', 'n4'] })
+  const { script, knobs, network } = player.run().plan.scenario
+  const linked = await openLinkedWorkspace(await createWorkspaceLink(workspace))
+  expect(linked.player.run().plan.scenario).toMatchObject({ script, knobs, network })
+})

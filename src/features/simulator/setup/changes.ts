@@ -1,0 +1,133 @@
+import { loadProtocolById, loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { withDeletedServersListed } from '../../../core/engine/scenario/deleted-servers.ts'
+import { toStandaloneScenario } from '../../../core/engine/scenario/parser.ts'
+import type { Protocol } from '../../../core/engine/protocol.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { hasSameJsonText } from '../../../core/engine/scenario/user-edits.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { assertXmlSafeText } from '../../../core/engine/primitives/xml-safe-text.ts'
+import { omit } from '../../../lib/omit.ts'
+import { getUserPausePoints, runToSharedScenario } from '../../../runtime/player/pause-points.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { createUserWorkspace } from '../../../ui/state/user-workspace.ts'
+import { warnIfEditInvalidatesLesson } from '../../../ui/state/actions/interventions.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { getShownRunSource, type Workspace, type WorkspaceOpener } from '../../../ui/state/workspace.ts'
+import { hasUnsavedChanges, markWorkspaceSaved } from '../../share/saved-work/unsaved-changes.ts'
+import {
+  CUSTOM_SANDBOX_ID,
+  createStarterScenario,
+  switchScenarioProtocol,
+  toCustomScenario,
+} from './edits/new-scenario.ts'
+import { addWorkloadOp } from './edits/workload.ts'
+import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
+import { getAlgorithmKnobNames, hasNodeInitiatedCommands } from '../../../core/engine/protocol/applicable-settings.ts'
+import { expandNodeCounts } from './edits/node-specs.ts'
+import { addNode } from './edits/nodes.ts'
+import { describeSetupError } from './setup-error.ts'
+
+type SetupUpdate = (scenario: Scenario, protocol: Protocol) => Scenario
+
+/** Restarts the shown run with a changed scenario, as one undo step. If the result is invalid, returns the error instead. */
+export function tryChangeRunSetup(player: Player, update: SetupUpdate): ScenarioError | undefined {
+  const before = player.run()
+  try {
+    const scenario = update(before.plan.scenario, before.plan.protocol)
+    assertXmlSafeText(scenario)
+    player.editSetup(scenario)
+  } catch (error) {
+    if (error instanceof ScenarioError) return error
+    throw error
+  }
+  if (!warnIfEditInvalidatesLesson(player, before, 'The run restarted with the new setup.'))
+    useUiStore.getState().showToast({
+      text: 'The run restarted with the new setup.',
+      undo: true,
+      hasExtraInfo: true,
+      editCount: player.session().past.length,
+    })
+  return undefined
+}
+
+/** Like `tryChangeRunSetup`, but shows the error in a toast. */
+export function changeRunSetup(player: Player, update: SetupUpdate): void {
+  const error = tryChangeRunSetup(player, update)
+  if (error) useUiStore.getState().showToast({ text: describeSetupError(error, player.run().plan.protocol) })
+}
+
+/** Returns the shown run as a scenario that the user owns. It has none of a built-in scenario's lesson text. */
+export function getEditableScenario(workspace: Workspace): Scenario {
+  const run = workspace.player.run()
+  const { plan } = run
+  const stops = getUserPausePoints(plan)
+  const isBuiltIn = getShownRunSource(workspace).isPreset && plan.scenario.sandbox === undefined
+  const scenario = isBuiltIn ? toCustomScenario(plan.scenario) : toStandaloneScenario(runToSharedScenario(run), false)
+  return isBuiltIn && stops.length > 0
+    ? { ...scenario, stops }
+    : scenario.stops?.length
+      ? scenario
+      : omit(scenario, 'stops')
+}
+
+/** Simulates a scenario that the user wrote, and marks it for autosaving. Throws a `ScenarioError` if it is invalid. */
+export async function createCustomWorkspace(input: Scenario, previous: Workspace): Promise<Workspace> {
+  const protocol = await loadProtocolFor(input)
+  const before = previous.player.run().plan
+  // An algorithm's name and request buttons do not fit another algorithm.
+  const isChanged = (name: string) => (input.knobs?.[name] ?? protocol.knobs[name]?.default) !== before.config[name]
+  const isOtherAlgorithm =
+    input.sandbox !== undefined &&
+    input.sandbox === before.scenario.sandbox &&
+    (protocol.id !== before.protocol.id || getAlgorithmKnobNames(protocol).some(isChanged))
+  const scenario = withDeletedServersListed(
+    isOtherAlgorithm ? { ...input, sandbox: CUSTOM_SANDBOX_ID } : input,
+    protocol,
+  )
+  const workspace = await createUserWorkspace(scenario, protocol)
+  markWorkspaceSaved(workspace)
+  if (isSameCluster(workspace.player.run().plan, before))
+    workspace.player.moveNodes(previous.player.session().movedNodes)
+  if (scenario.sandbox !== undefined) workspace.player.play()
+  return { ...workspace, shareLinkHasCustomText: previous.shareLinkHasCustomText ?? false }
+}
+
+const isSameCluster = (a: RunPlan, b: RunPlan): boolean =>
+  a.nodes.length === b.nodes.length &&
+  a.nodes.every(({ id, at }, i) => hasSameJsonText([id, at], [b.nodes[i]?.id, b.nodes[i]?.at]))
+
+/** Opens the workspace that `load` returns, with a toast whose Undo button returns to `previous`. */
+export async function replaceWorkspaceUndoably(
+  opener: WorkspaceOpener,
+  previous: Workspace,
+  load: () => Promise<Workspace>,
+): Promise<void> {
+  let title: string | undefined
+  await opener.workspace(async () => {
+    const next = await load()
+    title = next.origin.title
+    return next
+  })
+  const undo = () => void opener.workspace(() => Promise.resolve(previous))
+  // If `previous` has unsaved changes, the autosave's notice already offers the way back.
+  if (title !== undefined && !hasUnsavedChanges(previous))
+    useUiStore.getState().showToast({ text: `Opened “${title}”.`, undo })
+}
+
+/** Returns the shown cluster with the protocol `id` and at least one request. */
+export async function getScenarioWithProtocol({ player }: Workspace, id: string): Promise<Scenario> {
+  const protocol = await loadProtocolById(id)
+  const { scenario, authored, protocol: previous } = player.run().plan
+  const endMs = scenario.sandbox === undefined ? scenario.endMs : authored.endMs
+  const title = scenario.title === previous.title ? protocol.title : scenario.title
+  const switched = switchScenarioProtocol({ ...scenario, title, endMs }, protocol)
+  if (hasNodeInitiatedCommands(protocol)) return switched
+  const lacksClient = hasNodeInitiatedCommands(previous) && expandNodeCounts(switched).clients.length === 0
+  return addWorkloadOp(lacksClient ? addNode(switched, 'c') : switched, protocol)
+}
+
+export function getNewClusterScenario({ player }: Workspace): Scenario {
+  const { protocol, config } = player.run().plan
+  const knobs = Object.fromEntries(getAlgorithmKnobNames(protocol).map((name) => [name, config[name]]))
+  return createStarterScenario(protocol, knobs)
+}

@@ -1,0 +1,31 @@
+import type { RunPlan, RunPlanNode } from '../../../core/engine/plan.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayerState, useWorkspace, useWorkspaceOpener } from '../../../ui/state/usePlayer.ts'
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { changeRunSetup, createCustomWorkspace, replaceWorkspaceUndoably } from './changes.ts'
+
+/** Returns the shown run's plan. `change` edits its scenario, and `replace` opens another scenario in its place. */
+export function useRunSetup() {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  usePlayerState()
+  return {
+    plan: workspace.player.run().plan,
+    change: (update: Parameters<typeof changeRunSetup>[1]) => changeRunSetup(workspace.player, update),
+    replace: (create: (current: Workspace) => Scenario | Promise<Scenario>) =>
+      void replaceWorkspaceUndoably(opener, workspace, async () =>
+        createCustomWorkspace(await create(workspace), workspace),
+      ),
+  }
+}
+
+/** Returns the node that is selected in the graph, or else the first server. */
+export function useSelectedSetupNode({ nodes }: RunPlan): RunPlanNode | undefined {
+  const selected = useUiStore(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
+  return nodes.find(({ id }) => id === selected) ?? nodes[0]
+}
+
+export const selectSetupNode = (id: string): void => useUiStore.getState().select({ kind: 'node', id })
+
+export const toNodeSelectOption = ({ id, name }: RunPlanNode) => ({ value: id, label: name })

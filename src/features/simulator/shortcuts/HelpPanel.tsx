@@ -1,0 +1,147 @@
+import { RadioGroup, Checkbox } from '../../../ui/components/Select.tsx'
+import { SideDrawer } from '../../../ui/components/SideDrawer.tsx'
+import { TitledSection } from '../../../ui/components/TitledSection.tsx'
+import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { useUiStore, type Theme } from '../../../ui/state/ui-store.ts'
+import { skipLinkTargets } from './skip-link-targets.ts'
+import { useIsRecordingShown } from '../../../ui/state/usePlayer.ts'
+import { getReadOnlyReason } from '../../../ui/state/selectors/read-only-recording.ts'
+
+type KeyRow = readonly [key: string, description: string]
+
+const keys: readonly KeyRow[] = [
+  ['Space', 'play or pause'],
+  ['← →', 'previous or next event'],
+  ['Shift + ← →', 'previous or next significant event'],
+  ['Page Up, Page Down', 'previous or next question, answer or pause point'],
+  ['↓ ↑', 'on the timeline: move back or forward by 10% of the run'],
+  ['Shift + ↓ ↑', 'on the timeline: move back or forward by 1% of the run'],
+  ['Home, End', 'go to the start or end'],
+  ['Tab, ↑ ↓', 'move between nodes, messages and links in the graph'],
+  ['Enter', 'open the menu for the focused item'],
+  ['Delete', 'drop the focused message or cut the focused link'],
+  ['Alt + ← → ↑ ↓', 'move the focused node'],
+  ['+ −', 'in the graph: zoom in or out (arrow keys on a zoom button pan)'],
+  ['0', 'in the graph: reset the zoom, then the node positions'],
+  ['Esc', 'cancel the current tool or end the presentation'],
+  ['Ctrl or ⌘ + Z', 'undo'],
+  ['Shift + Ctrl or ⌘ + Z', 'redo'],
+]
+const letterKeys: readonly KeyRow[] = [
+  ['W', 'send a write'],
+  ['D P K S', 'Drop, Partition, Kill, Skew clock (then press the target’s number)'],
+  ['Y', 'switch between automatic and manual delivery'],
+  ['Z', 'in manual delivery: deliver the oldest message'],
+  ['1 … 9, A …', 'in manual delivery: deliver the message or fire the timer that shows this key'],
+  ['H', 'operation history'],
+  ['T', 'space-time diagram'],
+  ['G', 'time-series charts'],
+  ['J', 'switch between the graph and the server logs'],
+  ['X', 'compare two runs'],
+  ['I', 'show or hide the side panel while presenting'],
+  ['Shift + A', 'show the pseudocode, also while presenting'],
+  ['R', 'show all runs'],
+  ['E', 'show a QR code that links to this point in the run'],
+  ['M, Shift + M', 'next or previous message event'],
+  ['N, Shift + N', 'next or previous event on the selected node'],
+  ['V', 'run until a guarantee is violated'],
+  ['L', 'run until there is a new leader'],
+  ['Q', 'run until the cluster is idle'],
+  ['[ ]', 'set the start or end of the loop'],
+  ['\\', 'clear the playback loop'],
+  ['U', 'undo'],
+  ['A', 'add a pause point here'],
+  ['.', 'play or pause'],
+  ['B', 'black screen (press any key to return)'],
+  ['O', 'spotlight the selected node'],
+  ['Shift + D', 'draw on the graph'],
+  ['1 … 9, Enter', 'go to the pause point with that number'],
+  ['Shift + S', 'open the speaker view'],
+  ['F', 'full screen'],
+  ['?', 'show this help'],
+]
+const navigationKeys: readonly KeyRow[] = [
+  ['/', 'search the site'],
+  ...skipLinkTargets.map(({ letter, title }): KeyRow => [`Shift + ${letter}`, `go to ${title}`]),
+]
+
+const pointerTips = [
+  'Select Drop, Partition, Kill or Skew clock, then select a target. The ⋯ button lists all other faults and actions.',
+  'Use Partition on a cut link to heal it. Use Kill on a crashed server to restart it.',
+  'With the Partition tool, click a region’s name to cut the region off from all others.',
+  'With no tool selected, click a message to drop it, a link to cut it, or a server to inspect it. In a sandbox, a click on a message shows its fields instead. Right-click or long-press for more options.',
+  'With manual delivery (in the Tools menu), messages wait in front of their receivers. Click a message to deliver it.',
+  'Drag a node to move it. Shared links keep the positions. With the Partition tool, dragging draws a line.',
+  'To zoom the graph, pinch or use the mouse wheel (with Ctrl if the page scrolls). To pan, drag with Shift or with two fingers.',
+  'Hover over or tap a word with a dotted underline to see its definition.',
+  'Every fault and action is listed in the Setup tab, where you can undo it or change its time. Shared links include them all.',
+  'If you rewind and inject a fault, a new run starts from that point. The earlier run is kept.',
+]
+
+const themes: readonly { readonly id: Theme; readonly title: string }[] = [
+  { id: 'system', title: 'system default' },
+  { id: 'light', title: 'light' },
+  { id: 'dark', title: 'dark' },
+  { id: 'projector', title: 'projector' },
+]
+
+export function HelpPanel() {
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
+  const isRecording = useIsRecordingShown()
+  // Assume that touch devices have no keyboard.
+  const hasKeyboard = !useMediaQuery('(pointer: coarse)')
+  const { letterKeys: isOn, setLetterKeys, theme, setTheme } = useUiStore()
+  return (
+    <SideDrawer title="Help and settings" onClose={() => openDrawer(null)}>
+      {isRecording && <p className="mb-6 text-14 font-semibold">{getReadOnlyReason()}</p>}
+      <TitledSection title="Mouse and touch">
+        <ul className="list-disc space-y-1.5 ps-5 text-14">
+          {pointerTips.map((tip) => (
+            <li key={tip}>{tip}</li>
+          ))}
+        </ul>
+      </TitledSection>
+      {hasKeyboard && (
+        <>
+          <TitledSection title="Keyboard shortcuts">
+            <KeyList keys={keys} />
+          </TitledSection>
+          <TitledSection title="Navigation shortcuts">
+            <p className="mb-2 text-14">
+              These shortcuts also work in the side panel. If you disable single-key shortcuts, use the skip links,
+              which come first in the Tab order.
+            </p>
+            <KeyList keys={navigationKeys} />
+          </TitledSection>
+          <TitledSection title="Single-key shortcuts (inactive while a panel has focus)">
+            <Checkbox checked={isOn} onChange={setLetterKeys}>
+              Enable single-key shortcuts
+            </Checkbox>
+            <KeyList keys={letterKeys} />
+          </TitledSection>
+        </>
+      )}
+      <TitledSection title="Theme">
+        <RadioGroup label="Theme" options={themes} value={theme} onChange={setTheme} />
+      </TitledSection>
+      <TitledSection title="About">
+        <p className="text-14 text-muted">{`Faultline ${import.meta.env.FAULTLINE_VERSION}`}</p>
+      </TitledSection>
+    </SideDrawer>
+  )
+}
+
+function KeyList({ keys: list }: { keys: readonly KeyRow[] }) {
+  return (
+    <dl className="grid grid-cols-[fit-content(45%)_1fr] gap-x-5 gap-y-1.5 text-14">
+      {list.map(([key, description]) => (
+        <div key={key} className="contents">
+          <dt translate="no" className="font-mono font-semibold">
+            {key}
+          </dt>
+          <dd className="text-muted">{description}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}

@@ -1,0 +1,192 @@
+import { isEndlessRun } from '../../../core/engine/run/extension.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { applyUserInterventions } from '../../../ui/state/actions/interventions.ts'
+import { toggleRunComparison } from '../runs/compare/compared-runs.ts'
+import { openNewPausePointForm } from '../../teach/pause-points/store.ts'
+import { toggleDiagnosticLog } from '../logs/view-state.ts'
+import { textSlideKeyDirections } from '../../teach/lecture/slide/slide-keys.ts'
+import { presentationKeyBindings } from '../../teach/presentation/shortcuts.ts'
+import { toggleTimelineView } from '../../../ui/timeline/views/TimelineViewSwitch.tsx'
+import { getMenuActions } from '../../../ui/stage/input/actions/target-actions.ts'
+import { listenForShortcuts, focusedControlHandlesKey, isTextField } from '../../../ui/browser/keyboard-shortcuts.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { deactivateFaultTool, toggleFaultTool, applyActiveFaultTool } from '../../../ui/stage/tools/active-tool.ts'
+import { toggleManualDelivery } from '../../../ui/stage/tools/ManualDeliverySwitch.tsx'
+import { faultToolShortcuts, faultTools } from '../../../ui/stage/tools/fault-tools.ts'
+import {
+  setLoopBoundAtPlayhead,
+  formatPlaybackLoop,
+  type PlaybackLoopBound,
+} from '../../../ui/timeline/stepping/loop-range.ts'
+import { seekUntilCondition } from '../../../ui/timeline/stepping/seek-conditions.ts'
+import { stepToSignificantEvent } from '../../../ui/timeline/stepping/next-violation.ts'
+import type { StageClickTarget } from '../../../ui/state/stage-targets.ts'
+import { getFocusedOrSelectedNode } from '../../../ui/stage/input/focused-node.ts'
+import { isRecordingShown, showReadOnlyToast } from '../../../ui/state/selectors/read-only-recording.ts'
+
+/** Handler for a presentation clicker's back and forward buttons. */
+type Navigate = (direction: 1 | -1) => void
+type Handler = (player: Player, navigate: Navigate) => void
+
+/** Keys that work anywhere on the page, unless the focused control handles them itself. */
+const playbackKeys: Readonly<Record<string, Handler>> = {
+  ' ': (player) => player.toggle(),
+  ArrowLeft: (player) => player.stepEvent(-1),
+  ArrowRight: (player) => player.stepEvent(1),
+  'Shift+ArrowLeft': (player) => stepToSignificantEvent(player, -1),
+  'Shift+ArrowRight': (player) => stepToSignificantEvent(player, 1),
+  PageUp: (_, navigate) => navigate(-1),
+  PageDown: (_, navigate) => navigate(1),
+  Home: (player) => player.seekToStart(),
+  End: (player) => player.seekToEnd(),
+}
+
+/** The single-key shortcuts. Inactive inside panels and dialogs, and can be turned off (WCAG 2.1.4). */
+const letterShortcuts: Readonly<Record<string, Handler>> = {
+  '.': (player) => player.toggle(),
+  h: () => toggleTimelineView('calls'),
+  t: () => toggleTimelineView('messages'),
+  g: () => toggleTimelineView('charts'),
+  j: toggleDiagnosticLog,
+  i: () => useUiStore.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
+  '?': () => useUiStore.getState().openDrawer('help'),
+  e: () => useUiStore.getState().openDrawer('qr'),
+  f: () => void (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()),
+  r: () => useUiStore.getState().openDrawer('runs'),
+  m: (player) => player.step(1, 'message'),
+  'Shift+m': (player) => player.step(-1, 'message'),
+  n: (player) => stepNodeEvent(player, 1),
+  'Shift+n': (player) => stepNodeEvent(player, -1),
+  v: (player) => seekUntilCondition(player, 'broken'),
+  l: (player) => seekUntilCondition(player, 'leader'),
+  q: (player) => seekUntilCondition(player, 'quiet'),
+  '[': (player) => setLoopPoint(player, 'from'),
+  ']': (player) => setLoopPoint(player, 'to'),
+  '\\': (player) => {
+    if (!player.getState().loop) return
+    player.loop(null)
+    useUiStore.getState().showToast({ text: 'Loop cleared.' })
+  },
+  ...presentationKeyBindings,
+}
+
+/** The single-key shortcuts that change the run or need several runs. */
+const editingShortcuts: Readonly<Record<string, Handler>> = {
+  x: toggleRunComparison,
+  u: (player) => player.undo(),
+  a: openNewPausePointForm,
+  ...Object.fromEntries(
+    faultTools.map((tool) => [faultToolShortcuts[tool], (player: Player) => toggleFaultTool(player, tool)]),
+  ),
+  // An alias of P, for “cut”.
+  c: (player) => toggleFaultTool(player, 'cut'),
+  w: writeToNode,
+  y: toggleManualDelivery,
+}
+
+/** Ctrl or ⌘ shortcuts. Inactive in text fields, which have their own undo. */
+const modifierShortcuts: Readonly<Record<string, Handler>> = {
+  z: (player) => player.undo(),
+  'Shift+z': (player) => player.redo(),
+}
+
+export const installKeyBindings = (player: Player, navigate: Navigate, isTextSlide = false): (() => void) =>
+  listenForShortcuts((event, focused) => {
+    const find = isTextSlide ? findTextSlideHandler : event.ctrlKey || event.metaKey ? findModifierHandler : findHandler
+    const handler = find(event, focused)
+    return handler && (() => handler(player, navigate))
+  })
+
+/** The shortcuts that do not act on a run, and so also work on a title or text slide. */
+const textSlideShortcuts = new Set(['Escape', '?', 'e', 'f', 'b', 'Shift+s', 'Shift+d'])
+
+function findTextSlideHandler(event: KeyboardEvent, focused: Element): Handler | undefined {
+  if (event.ctrlKey || event.metaKey) return undefined
+  const name = getKeyName(event)
+  const direction = textSlideKeyDirections[name]
+  if (!direction) return textSlideShortcuts.has(name) ? findHandler(event, focused) : undefined
+  const isTaken = focusedControlHandlesKey(focused, event.key) || focused.closest(':modal') !== null
+  return isTaken ? undefined : (_, navigate) => navigate(direction)
+}
+
+/** Returns a key's name in the shortcut tables, such as `Shift+m`. Omits Shift for symbols: layouts differ. */
+function getKeyName({ key, shiftKey }: KeyboardEvent): string {
+  if (key.startsWith('Arrow')) return shiftKey ? `Shift+${key}` : key
+  if (!/^[a-z]$/i.test(key)) return key
+  return shiftKey ? `Shift+${key.toLowerCase()}` : key.toLowerCase()
+}
+
+const findModifierHandler = (event: KeyboardEvent, focused: Element): Handler | undefined =>
+  isTextField(focused) ? undefined : modifierShortcuts[getKeyName(event)]
+
+function findHandler(event: KeyboardEvent, focused: Element): Handler | undefined {
+  const name = getKeyName(event)
+  const { tool, toolTargets, theme, setTheme } = useUiStore.getState()
+  // A digit selects a tool target if a tool is active, otherwise a quiz answer, otherwise a stop.
+  const target = tool && toolTargets[Number(name) - 1]
+  if (target) return (player) => void applyActiveFaultTool(player, target, getFocusCenter())
+  if (tool && /^\d$/.test(name)) return undefined
+  const answer = /^[1-9]$/.test(name) && document.querySelectorAll<HTMLElement>('.answer')[Number(name) - 1]
+  if (answer && !isTextField(focused)) return () => answer.click()
+  if (tool && name === 'Escape') return deactivateFaultTool
+  // Escape ends the presentation, as in slide software.
+  if (theme === 'projector' && name === 'Escape' && isInStageArea(focused)) return () => setTheme('system')
+  const playbackHandler = playbackKeys[name]
+  if (playbackHandler && !focusedControlHandlesKey(focused, event.key)) return playbackHandler
+  if (!isInStageArea(focused) || !useUiStore.getState().letterKeys) return undefined
+  const edit = editingShortcuts[name]
+  if (!edit) return letterShortcuts[name]
+  return (player, navigate) => (isRecordingShown(player) ? showReadOnlyToast() : edit(player, navigate))
+}
+
+/** Regions where letter shortcuts work: everywhere that focus may land after a click or after a menu closes. */
+const STAGE_AREA_SELECTOR =
+  '.page-header, .page-stage, .page-tools, .page-caption, .page-controls, .page-timeline, .page-step, .page-verdict, .slide-controls, .presentation-menu, .voting-status button'
+
+const isInStageArea = (focused: Element) => focused === document.body || focused.closest(STAGE_AREA_SELECTOR) !== null
+
+/**
+ * Sends a write to the focused, selected or first node, or opens the write form if the write needs input. In a sandbox
+ * with no node selected, sends the main request.
+ */
+function writeToNode(player: Player): void {
+  if (isEndlessRun(player.run().plan) && !getFocusedOrSelectedNode())
+    return void import('../../algorithms/sandbox/requests.ts').then(({ sendMainRequest }) => sendMainRequest(player))
+  const target = getTargetNode(player)
+  if (!target) return
+  const { plan } = player.run()
+  const action = getMenuActions(target, player.world(), plan).find(
+    ({ id, isNodeOperation }) => isNodeOperation === true || id === 'op-write',
+  )
+  if (!action) return
+  if (!action.form) {
+    applyUserInterventions(player, action.intervention)
+    return
+  }
+  useUiStore.getState().openMenu(target, getFocusCenter(), action.id)
+}
+
+function getFocusCenter(): { readonly x: number; readonly y: number } {
+  const { left, top, width, height } = (document.activeElement ?? document.body).getBoundingClientRect()
+  return { x: left + width / 2, y: top + height / 2 }
+}
+
+function setLoopPoint(player: Player, edge: PlaybackLoopBound): void {
+  setLoopBoundAtPlayhead(player, edge)
+  if (player.getState().loop) useUiStore.getState().showToast({ text: `Loop: ${formatPlaybackLoop(player)}.` })
+}
+
+/** Steps to the next or previous event of the focused or selected node. */
+function stepNodeEvent(player: Player, direction: 1 | -1): void {
+  const node = getFocusedOrSelectedNode()
+  if (node) player.step(direction, { node: node.id })
+  else useUiStore.getState().showToast({ text: 'Select a node first.' })
+}
+
+/** Returns the focused or selected node, or else the first node. */
+function getTargetNode(player: Player): NodeTarget | undefined {
+  const first = player.run().plan.nodes[0]
+  return getFocusedOrSelectedNode() ?? (first && { kind: 'node', id: first.id })
+}
+
+type NodeTarget = Extract<StageClickTarget, { kind: 'node' }>

@@ -1,0 +1,64 @@
+import { moveFocusTo } from '../../../ui/browser/focus.ts'
+import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
+import { revealInspectorTab } from '../../../ui/state/actions/inspector.ts'
+import { useUiStore, type InspectorTab } from '../../../ui/state/ui-store.ts'
+import { showPane } from '../../challenges/editor/ui-state.ts'
+
+export interface SkipLinkTarget {
+  /** The key that, with Shift, moves the focus to this panel. */
+  readonly letter: string
+  readonly title: string
+  /** The condition under which the panel exists. A comparison of two runs has no `singleRun` panels. */
+  readonly needs?: 'program' | 'singleRun' | 'editable' | 'rules'
+  readonly tab?: InspectorTab
+  readonly find: () => Element | null | undefined
+}
+
+const firstOf =
+  (...selectors: readonly string[]) =>
+  () =>
+    selectors.map((selector) => document.querySelector(selector)).find((element) => element !== null)
+
+const tabPanel = (letter: string, tab: InspectorTab, name: string): SkipLinkTarget => ({
+  letter,
+  title: `the ${name} tab`,
+  needs: 'singleRun',
+  tab,
+  find: firstOf(`.page-side [role=tab][data-key=${tab}][aria-selected=true]`),
+})
+
+/** The panels in skip-link order. The safety rules come early because they are the hardest to reach with Tab. */
+export const skipLinkTargets: readonly SkipLinkTarget[] = [
+  {
+    letter: 'E',
+    title: 'the code editor',
+    needs: 'program',
+    find: () => document.querySelector('.program-text')?.shadowRoot?.querySelector('.cm-content'),
+  },
+  { letter: 'G', title: 'the graph', find: firstOf('.page-stage [tabindex="0"]', '.page-stage') },
+  { letter: 'Q', title: 'the caption or question', needs: 'singleRun', find: firstOf('.answer', '.page-caption') },
+  { letter: 'T', title: 'the timeline', find: firstOf('.timeline-scrubber', '.page-timeline') },
+  { letter: 'R', title: 'the safety rules', needs: 'rules', tab: 'script', find: firstOf('.page-side [data-rule]') },
+  { letter: 'F', title: 'the fault tools', needs: 'editable', find: firstOf('.page-tools [tabindex="0"]') },
+  tabPanel('C', 'evidence', 'Checks'),
+  tabPanel('I', 'node', 'Node'),
+  { ...tabPanel('U', 'script', 'Setup'), needs: 'editable' },
+]
+
+const LOAD_TIMEOUT_MS = 5000
+let pendingFrame = 0
+
+export function focusSimulatorPanel({ needs, tab, find }: SkipLinkTarget): void {
+  const { theme, hasProgramEditor } = useUiStore.getState()
+  if (hasProgramEditor) showPane(needs === 'program' ? 'program' : 'run')
+  if (tab) revealInspectorTab(tab)
+  if (needs === 'rules') setCollapsibleOpen('rules', true)
+  // Outside a presentation, an open inspector may cover the other panels.
+  if (!tab && theme !== 'projector') useUiStore.setState({ isInspectorOpen: false })
+  const deadline = performance.now() + LOAD_TIMEOUT_MS
+  const tryFocus = () => {
+    if (!moveFocusTo(find()) && performance.now() < deadline) pendingFrame = requestAnimationFrame(tryFocus)
+  }
+  cancelAnimationFrame(pendingFrame)
+  tryFocus()
+}

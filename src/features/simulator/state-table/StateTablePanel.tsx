@@ -1,0 +1,111 @@
+import { useEffect, useMemo, useState } from 'react'
+import type { StateTableDefinition } from '../../../core/engine/protocol/state-tables.ts'
+import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
+import { hasProtocolOverlay } from '../../../ui/stage/overlay-registry.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayer, usePlayerSelector } from '../../../ui/state/usePlayer.ts'
+import { createStateTableSelector } from './selector.ts'
+import { StateTableView } from './StateTableView.tsx'
+import { useTableDefinition } from './useTableDefinition.ts'
+import './state-table.css'
+import { buildMessageCountTables } from './message-counts.ts'
+
+const StateGraphsView = lazyComponent(() => import('./StateGraphsView.tsx'), 'StateGraphsView')
+
+/** Up to this many servers, the graph has room for their logs even beside the table. */
+const MAX_SERVERS_WITH_LOGS = 3
+/** With more servers than this, cells of any kind cover the links on a phone or a projector. */
+const MAX_SERVERS_WITH_CELLS = 6
+/** The limit if a diagram, such as a hash ring, takes half of the stage. */
+const MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM = 5
+
+export function StateTablePanel({ isBesideGraph = false }: { isBesideGraph?: boolean }) {
+  const loaded = useTableDefinition()
+  return (
+    <section aria-label="State table" className={`state-tables ${isBesideGraph ? 'page-table' : ''}`}>
+      {loaded && <TableList key={loaded.id} definition={loaded.definition} isBesideGraph={isBesideGraph} />}
+      {loaded && <MessageCountSection key={`counts ${loaded.id}`} definition={loaded.definition} />}
+    </section>
+  )
+}
+
+/** Hides the logs on a crowded graph on a phone, even while the tab with the state table is closed. Renders nothing. */
+export function MobileReplicatedLogHider() {
+  const loaded = useTableDefinition()
+  return loaded && <UnshownTables key={loaded.id} definition={loaded.definition} />
+}
+
+function UnshownTables({ definition }: { definition: StateTableDefinition | undefined }) {
+  useTables(definition, true, true)
+  return null
+}
+
+function TableList(props: { definition: StateTableDefinition | undefined; isBesideGraph: boolean }) {
+  const isProjector = useUiStore(({ theme }) => theme === 'projector')
+  const { tables, selected } = useTables(props.definition, props.isBesideGraph, isProjector)
+  if (tables.length === 0) return <p className="text-14 text-muted">No state to show yet.</p>
+  // oxlint-disable-next-line react/no-array-index-key -- a title may change while its table stays
+  const [first, ...others] = tables.map((table, i) => <StateTableView key={i} table={table} selected={selected} />)
+  return (
+    <>
+      {first}
+      {props.definition?.graphs && <StateGraphsView definition={props.definition} selected={selected} />}
+      {others}
+    </>
+  )
+}
+
+function useTables(definition: StateTableDefinition | undefined, canReplaceLogs: boolean, isSpaceTight: boolean) {
+  const selected = useUiStore(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
+  const { tables } = usePlayerSelector(
+    useMemo(() => createStateTableSelector(definition, selected), [definition, selected]),
+  )
+  const { scenario, nodes, protocol } = usePlayer().run().plan
+  const isAboutTable = (scenario.stage?.table ?? 'closed') !== 'closed'
+  const maxServers = hasProtocolOverlay(protocol) ? MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM : MAX_SERVERS_WITH_CELLS
+  const isCrowded = isSpaceTight && nodes.filter(({ client }) => !client).length > maxServers
+  const [first] = tables
+  const isLogInTable =
+    canReplaceLogs &&
+    first !== undefined &&
+    (isCrowded ||
+      ((isAboutTable || first.rows.length > MAX_SERVERS_WITH_LOGS) && first.columns.some(({ isSeries }) => isSeries)))
+  useEffect(() => {
+    if (!isLogInTable) return undefined
+    useUiStore.setState({ isLogInTable })
+    return () => useUiStore.setState({ isLogInTable: false })
+  }, [isLogInTable])
+  return { tables, selected }
+}
+
+interface MessageCountsProps {
+  readonly definition: StateTableDefinition | undefined
+}
+
+/** Shows the number of messages sent by type. It starts collapsed unless the protocol has formulas to compare with. */
+function MessageCountSection({ definition }: MessageCountsProps) {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <div className="message-counts">
+      {definition?.messageCost ? (
+        <CountTable definition={definition} />
+      ) : (
+        <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+          <summary>Messages sent</summary>
+          {isOpen && <CountTable definition={definition} />}
+        </details>
+      )}
+    </div>
+  )
+}
+
+function CountTable({ definition }: MessageCountsProps) {
+  const [table] = usePlayerSelector(
+    useMemo(() => createStateTableSelector(definition, undefined, buildMessageCountTables), [definition]),
+  ).tables
+  return table ? (
+    <StateTableView table={table} selected={undefined} />
+  ) : (
+    <p className="state-footnote">The message counts are hidden while a node’s state is hidden.</p>
+  )
+}

@@ -1,0 +1,192 @@
+import { memo, useId, useRef, useLayoutEffect, type RefObject } from 'react'
+import type { StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
+import { withNbspAroundOperators } from '../../../ui/browser/non-breaking-spaces.ts'
+import { useLazyRows } from '../../../ui/hooks/useLazyRows.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayerState } from '../../../ui/state/usePlayer.ts'
+import { dropOldestColumns, type StateTableModel, type StateTableRowModel } from './table-model.ts'
+import { useColumnScroll } from './useColumnScroll.ts'
+import { Prose } from '../../../ui/components/Prose.tsx'
+
+const MAX_VALUE_CHARS = 24
+
+export function StateTableView({ table, selected }: { table: StateTableModel; selected: string | undefined }) {
+  const titleId = useId()
+  const scroller = useRef<HTMLElement>(null)
+  const fixedCount = table.columns.findIndex(({ isSeries }) => isSeries) + 1
+  const neededColumns = useColumnScroll(scroller, fixedCount)
+  // During playback, leave out the columns that are scrolled out of view.
+  const seriesLimit = usePlayerState().status === 'playing' ? neededColumns : Infinity
+  const { title, columns, rows, legend, footnote } = dropOldestColumns(table, seriesLimit)
+  const { isLong, rowLimit, onScroll } = useLazyRows(rows.length)
+  // Spread the columns out if there is room. A series needs all of it, and so does a single column of sentences.
+  const hasSentence =
+    columns.length === 1 && rows.some(({ cells }) => cells.some((cell) => (cell?.text.length ?? 0) > MAX_VALUE_CHARS))
+  const width = fixedCount === 0 ? (hasSentence ? '100%' : `min(100%, ${6 + columns.length * 8}em)`) : undefined
+  useChangedCellHighlights(scroller, `${rowLimit} ${seriesLimit}`)
+  return (
+    <div
+      className="state-table"
+      data-series={fixedCount > 0 || undefined}
+      data-long={isLong || undefined}
+      data-tall={rows.some(({ cells }) => cells.some((cell) => cell?.detail)) || undefined}
+    >
+      <h2 id={titleId}>{title}</h2>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard users must be able to scroll it */}
+      <figure ref={scroller} tabIndex={0} aria-labelledby={titleId} className="state-scroller" onScroll={onScroll}>
+        <table translate="no" aria-labelledby={titleId} aria-rowcount={rows.length + 1} style={{ width }}>
+          <thead>
+            <tr>
+              <td {...getFixedProps(0, fixedCount)} />
+              {getUniqueKeys(columns).map((key, index) => (
+                <th key={key} scope="col" {...getFixedProps(index + 1, fixedCount)}>
+                  <BreakableName name={columns[index]?.label ?? ''} />
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {getUniqueKeys(rows.slice(0, rowLimit)).map((key, index) => {
+              const row = rows[index] as StateTableRowModel
+              const isSelected = selected !== undefined && row.node?.id === selected
+              return <Row key={key} {...{ row, columns, legend, fixedCount, isSelected }} />
+            })}
+          </tbody>
+        </table>
+      </figure>
+      <StateTableLegend legend={legend} />
+      {footnote && (
+        <p className="state-footnote">
+          <Prose text={withNbspAroundOperators(footnote)} />
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** Returns React keys that follow the labels, so that cells keep their identity when a log's window moves. */
+const getUniqueKeys = (items: readonly { readonly label: string }[]): readonly string[] =>
+  items.map(({ label }, index) =>
+    items.findIndex((item) => item.label === label) === index ? label : `${label} ${index}`,
+  )
+
+/** Keeps the row headers, and the columns before a series, in place when the table scrolls sideways. */
+const getFixedProps = (index: number, fixedCount: number) =>
+  index < Math.max(1, fixedCount) && {
+    className: index === fixedCount - 1 ? 'state-fixed state-edge' : 'state-fixed',
+    style: { left: `var(--start-${index}, 0)` },
+  }
+
+/** Lets a camelCase name wrap between its words. */
+function BreakableName({ name }: { name: string }) {
+  const [, first, rest] = /^(.{3,}[a-z])([A-Z].{3,})$/.exec(name) ?? []
+  if (!rest) return name
+  return (
+    <span className="state-name">
+      {first}
+      <wbr />
+      {rest}
+    </span>
+  )
+}
+
+interface RowProps extends Pick<StateTableModel, 'columns' | 'legend'> {
+  readonly row: StateTableRowModel
+  readonly fixedCount: number
+  readonly isSelected: boolean
+}
+
+const Row = memo(
+  function Row({ row: { label, node, cells }, columns, legend, fixedCount, isSelected }: RowProps) {
+    const select = useUiStore((ui) => ui.select)
+    return (
+      <tr data-up={node?.up} data-kind={node?.kind}>
+        <th scope="row" {...getFixedProps(0, fixedCount)}>
+          {node ? (
+            <button
+              type="button"
+              aria-pressed={isSelected}
+              onClick={() => select(isSelected ? null : { kind: 'node', id: node.id })}
+            >
+              {label} {node.up !== 'up' && <small>{node.up === 'down' ? 'crashed' : 'paused'}</small>}
+            </button>
+          ) : (
+            label
+          )}
+        </th>
+        {getUniqueKeys(columns).map((key, index) => {
+          const cell = cells[index]
+          const meaning = legend.find(([status]) => status === cell?.status)?.[1]
+          return (
+            <td key={key} data-series={columns[index]?.isSeries} {...getFixedProps(index + 1, fixedCount)}>
+              {cell && <CellValue {...(meaning && { description: meaning })} {...cell} />}
+            </td>
+          )
+        })}
+      </tr>
+    )
+  },
+  (before, after) => JSON.stringify(before) === JSON.stringify(after),
+)
+
+const CellValue = memo(function CellValue({ text, detail, status, description }: StateTableCell) {
+  const ref = useHighlightOnChange([text, detail, status].join())
+  return (
+    <span
+      ref={ref}
+      className="state-value"
+      data-status={status}
+      data-tall={detail ? true : undefined}
+      title={description}
+    >
+      {text} {detail && <small>{detail}</small>} {description && <span className="sr-only">{description}</span>}
+    </span>
+  )
+})
+
+export const StateTableLegend = ({ legend }: Pick<StateTableModel, 'legend'>) =>
+  legend.length > 0 && (
+    <ul className="state-legend">
+      {legend.map(([status, meaning]) => (
+        <li key={status}>
+          <span className="state-value" data-status={status} />
+          {meaning}
+        </li>
+      ))}
+    </ul>
+  )
+
+const MARK_MS = 1100
+
+/**
+ * Keeps `data-changed` on the values in `table` for a moment after they change. A CSS animation would do the same, but
+ * the browser recomputes the style of each animated cell in every frame. `extent` identifies the rendered part of the
+ * table: cells that appear because it changed are not marked.
+ */
+function useChangedCellHighlights(table: RefObject<HTMLElement | null>, extent: string): void {
+  const lastExtent = useRef('')
+  useLayoutEffect(() => {
+    const getMarked = () => table.current?.querySelectorAll<HTMLElement>('[data-changed]') ?? []
+    const now = performance.now()
+    for (const { dataset } of getMarked()) {
+      const isNew = dataset['changed'] === ''
+      if (isNew ? extent !== lastExtent.current : now - Number(dataset['changed']) > MARK_MS) delete dataset['changed']
+      else if (isNew) dataset['changed'] = String(now)
+    }
+    lastExtent.current = extent
+    // While the table keeps changing, old marks go with an update, which repaints it anyway.
+    const timer = setTimeout(() => getMarked().forEach(({ dataset }) => delete dataset['changed']), MARK_MS)
+    return () => clearTimeout(timer)
+  })
+}
+
+/** Returns a ref for a cell's element, which `useChangedCellHighlights` marks whenever `value` is new. */
+function useHighlightOnChange(value: string): RefObject<HTMLElement | null> {
+  const element = useRef<HTMLElement>(null)
+  const shown = useRef<string>(undefined)
+  useLayoutEffect(() => {
+    if (shown.current !== value) element.current?.setAttribute('data-changed', '')
+    shown.current = value
+  }, [value])
+  return element
+}

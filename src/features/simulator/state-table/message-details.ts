@@ -1,0 +1,109 @@
+import type { Message, NodeId } from '../../../core/engine/protocol.ts'
+import type { MessageCardField, StateTableDefinition } from '../../../core/engine/protocol/state-tables.ts'
+import type { RunMoment, Timeline } from '../../../core/engine/timeline.ts'
+import type { MessageId, MessageLossReason } from '../../../core/engine/trace.ts'
+import { truncate } from '../../../lib/truncate.ts'
+import { getNodeName, getIdLabel } from '../../../view-model/scene/text/format.ts'
+import { isLinkBlocked } from '../../../view-model/scene/network/link-model.ts'
+import { isSameMessageId } from '../../../view-model/scene/network/packet-model.ts'
+import { replaceNodeIdsWithNames } from '../../../view-model/scene/protocol-view-cache.ts'
+import { getNodesWithHiddenState } from '../../../view-model/scene/hidden-nodes.ts'
+import type { MessageWaitReason } from '../../../core/engine/world.ts'
+
+/** `waiting`: arrived at a paused or busy node. `sent`: the receiver's state is hidden, and so is the outcome. */
+type MessageStatus =
+  | MessageLossReason
+  | MessageWaitReason
+  | 'inFlight'
+  | 'onCutLink'
+  | 'held'
+  | 'waiting'
+  | 'delivered'
+  | 'sent'
+
+export interface MessageDetails {
+  readonly name: string
+  readonly from: string
+  readonly to: string
+  readonly status: MessageStatus
+  readonly fields: readonly MessageCardField[]
+}
+
+const MAX_FIELDS = 12
+const MAX_VALUE_LENGTH = 90
+
+function formatValue(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`
+  if (typeof value !== 'object' || value === null) return String(value)
+  const entries = Object.entries(value).map(([key, item]) => `${key}: ${formatValue(item)}`)
+  return `{${entries.join(', ')}}`
+}
+
+const listProperties = (message: Message): readonly MessageCardField[] =>
+  Object.entries(message).flatMap(([name, value]: [string, unknown]) =>
+    name === 'type' || value === undefined ? [] : [[name, formatValue(value)] as const],
+  )
+
+const CLIENT_MESSAGE_TYPES: ReadonlySet<string> = new Set(['request', 'response', 'redirect'])
+/** The fields with which a client matches responses to requests, and a server recognizes retries. */
+const CLIENT_BOOKKEEPING_FIELDS: ReadonlySet<string> = new Set(['id', 'session', 'serial', 'attempt'])
+
+/** Lists the operation and its result, for a message from or to a client. */
+const listClientProperties = (message: Message): readonly MessageCardField[] =>
+  listProperties(message)
+    .filter(([name]) => !CLIENT_BOOKKEEPING_FIELDS.has(name))
+    .map(([name, value]) => [name === 'op' ? 'operation' : name, value])
+
+function findMessage(
+  timeline: Timeline,
+  moment: RunMoment,
+  id: MessageId,
+): { readonly message: Message; readonly status: MessageStatus } | undefined {
+  const world = timeline.worldAt(moment)
+  const inFlight = world.inFlight.find(({ messageId }) => isSameMessageId(messageId, id))
+  if (inFlight) {
+    const isCut = inFlight.isBlocked ?? isLinkBlocked(id.from, id.to, world)
+    return {
+      message: inFlight.message,
+      status: inFlight.heldAt === undefined ? (isCut ? 'onCutLink' : 'inFlight') : (inFlight.waitsFor ?? 'held'),
+    }
+  }
+  for (let index = timeline.traceCount(moment) - 1; index >= 0; index--) {
+    const event = timeline.trace[index]
+    if (!event || event.at < id.sentAt) break
+    if (!('message' in event) || !isSameMessageId(event.messageId, id)) continue
+    const status = event.kind === 'undelivered' ? event.why : event.kind === 'deliver' ? 'delivered' : 'waiting'
+    return { message: event.message, status }
+  }
+  return undefined
+}
+
+/** Describes a message as it is at `moment`. Returns `undefined` if it has not been sent by then. */
+export function getMessageDetails(
+  timeline: Timeline,
+  moment: RunMoment,
+  id: MessageId,
+  definition: StateTableDefinition | undefined,
+  spoilers: ReadonlySet<NodeId>,
+): MessageDetails | undefined {
+  const { plan } = timeline
+  const found = spoilers.has(id.from) ? undefined : findMessage(timeline, moment, id)
+  if (!found) return undefined
+  const secret = getNodesWithHiddenState(plan) ?? spoilers
+  const nameOf = (node: string) => getNodeName(plan, node)
+  const isClientMessage =
+    CLIENT_MESSAGE_TYPES.has(id.type) &&
+    timeline.worldAt(moment).nodes.some(({ client, state }) => client && (state.id === id.from || state.id === id.to))
+  const fields =
+    definition?.messageFields?.(found.message as never) ??
+    (isClientMessage ? listClientProperties : listProperties)(found.message)
+  return {
+    name: getIdLabel(plan.protocol, 'messages', id.type),
+    from: nameOf(id.from),
+    to: nameOf(id.to),
+    status: secret.has(id.from) || secret.has(id.to) ? 'sent' : found.status,
+    fields: fields
+      .slice(0, MAX_FIELDS)
+      .map(([name, value]) => [name, replaceNodeIdsWithNames(truncate(value, MAX_VALUE_LENGTH), nameOf)]),
+  }
+}

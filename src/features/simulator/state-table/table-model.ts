@@ -1,0 +1,148 @@
+import type { NodeId, NodeRoleDisplay, NodeState, Protocol } from '../../../core/engine/protocol.ts'
+import type { CollectionItemStatus, CollectionItem } from '../../../core/engine/protocol/visuals.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import type {
+  StateTableCell,
+  StateTableColumn,
+  StateTableDefinition,
+  StateTableInput,
+  StateTable,
+} from '../../../core/engine/protocol/state-tables.ts'
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
+import { getNodeName } from '../../../view-model/scene/text/format.ts'
+import {
+  getNodeRoleDisplay,
+  replaceNodeIdsWithNames,
+  getCachedNodeCollections,
+} from '../../../view-model/scene/protocol-view-cache.ts'
+import { getNodesWithHiddenState, withoutHiddenNodes } from '../../../view-model/scene/hidden-nodes.ts'
+import { compareNatural } from '../../../ui/browser/natural-sort.ts'
+
+/** A state table as it is displayed: with node names, and without hidden nodes. */
+export interface StateTableModel {
+  readonly title: string
+  readonly columns: readonly StateTableColumn[]
+  readonly rows: readonly StateTableRowModel[]
+  readonly legend: readonly (readonly [status: CollectionItemStatus, meaning: string])[]
+  readonly footnote: string
+}
+
+export interface StateTableRowModel {
+  readonly label: string
+  readonly node?: Pick<NodeState, 'id' | 'up'> & Pick<NodeRoleDisplay, 'kind'>
+  readonly cells: readonly (StateTableCell | null)[]
+}
+
+export interface StateTableSource {
+  /** The protocol's own tables. Without them, the tables are derived from the collections that the nodes store. */
+  readonly definition: StateTableDefinition | undefined
+  readonly world: WorldSnapshot
+  readonly plan: RunPlan
+  /** The nodes whose state would give away the answer to a question. */
+  readonly spoilers: ReadonlySet<NodeId>
+  readonly selected: NodeId | undefined
+}
+
+export function buildStateTableModels(source: StateTableSource): readonly StateTableModel[] {
+  const { definition, world, plan, spoilers, selected } = source
+  const secret = getNodesWithHiddenState(plan) ?? spoilers
+  // The definition never sees a secret node, because other rows could reveal its state.
+  const nodes = world.nodes.filter(({ state }) => !secret.has(state.id))
+  const servers = nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
+  if (servers.length === 0) return []
+  const input: StateTableInput = { servers, nodes, config: world.config, at: world.at, selected }
+  const tables = definition?.tables(input as never) ?? buildProgramStateTables(plan.protocol, servers)
+
+  const names = new Map(world.nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
+  const shown = new Map(withoutHiddenNodes(world, plan).nodes.map(({ state }) => [state.id, state]))
+  // Replicas mostly hold the same values.
+  const formatted = new Map<string, string>()
+  const format = (text: string): string => {
+    const result = formatted.get(text) ?? replaceNodeIdsWithNames(text, (id) => names.get(id) ?? id)
+    formatted.set(text, result)
+    return result
+  }
+  const formatCell = ({ text, detail, description, status }: StateTableCell): StateTableCell => ({
+    text: format(text),
+    ...(status && { status }),
+    ...(detail && { detail: format(detail) }),
+    ...(description && { description: format(description) }),
+  })
+  return tables.flatMap(({ title, columns, rows: allRows, legend = {}, footnote = '' }) => {
+    const rows = allRows
+      .filter(({ label }) => !names.has(label) || (shown.has(label) && !secret.has(label)))
+      .map(({ label, cells }): StateTableRowModel => {
+        const state = shown.get(label)
+        return {
+          label: format(label),
+          ...(state && { node: { id: state.id, up: state.up, kind: getNodeRoleDisplay(plan.protocol, state).kind } }),
+          cells: cells.map((cell) =>
+            cell === null ? null : formatCell(typeof cell === 'string' ? { text: cell } : cell),
+          ),
+        }
+      })
+    if (rows.length === 0 && allRows.length > 0) return []
+    const statuses = new Set(rows.flatMap(({ cells }) => cells.map((cell) => cell?.status)))
+    return {
+      title: format(title),
+      columns: columns.map((column) => ({ ...column, label: format(column.label) })),
+      rows,
+      legend: (Object.entries(legend) as [CollectionItemStatus, string][])
+        .filter(([status]) => statuses.has(status))
+        .map(([status, meaning]) => [status, format(meaning)] as const),
+      // A footnote may summarize all servers, which is untrue if some are missing.
+      footnote: secret.size > 0 ? '' : format(footnote),
+    }
+  })
+}
+
+/** Returns `table` without its oldest series columns, so that at most `count` remain. */
+export function dropOldestColumns(table: StateTableModel, count: number): StateTableModel {
+  const { columns, rows } = table
+  const excess = columns.filter(({ isSeries }) => isSeries).length - count
+  if (excess <= 0) return table
+  const start = columns.findIndex(({ isSeries }) => isSeries)
+  return {
+    ...table,
+    columns: columns.toSpliced(start, excess),
+    rows: rows.map((row) => ({ ...row, cells: row.cells.toSpliced(start, excess) })),
+  }
+}
+
+/** A table has the last columns of a log, or the first ones of a collection with keys. */
+const MAX_COLUMNS = 40
+
+const getColumnLabel = ({ at, text }: CollectionItem): string => String(at ?? text)
+
+const toCell = ({ text, version, state = 'plain', description }: CollectionItem): StateTableCell => ({
+  text: text || '–',
+  status: state,
+  ...(version !== undefined && { detail: version }),
+  ...(description !== undefined && { description }),
+})
+
+/** Builds one table for each collection that the servers store, aligned by index or key. Used for users' programs. */
+function buildProgramStateTables(protocol: Protocol, servers: readonly NodeState[]): readonly StateTable[] {
+  const stored = servers.map((state) => getCachedNodeCollections(protocol, state))
+  const titles = new Map(stored.flat().flatMap(({ key, name, items }) => (items.length > 0 ? [[key, name]] : [])))
+  return [...titles].map(([key, title]) => {
+    const copies = stored.map((collections) => collections.find((collection) => collection.key === key)?.items ?? [])
+    const isLog = copies.some((items) => typeof items[0]?.at === 'number')
+    const byLabel = copies.map(
+      (items) => new Map((isLog ? items.slice(-MAX_COLUMNS) : items).map((item) => [getColumnLabel(item), item])),
+    )
+    const all = [...new Set(byLabel.flatMap((items) => [...items.keys()]))].toSorted(compareNatural)
+    const labels = isLog ? all.slice(-MAX_COLUMNS) : all.slice(0, MAX_COLUMNS)
+    return {
+      title,
+      columns: labels.map((label) => (isLog ? { label, isSeries: true } : { label })),
+      rows: servers.map(({ id }, row) => ({
+        label: id,
+        cells: labels.map((label) => {
+          const item = byLabel[row]?.get(label)
+          return item ? toCell(item) : null
+        }),
+      })),
+    }
+  })
+}

@@ -1,0 +1,76 @@
+import { describe, expect, test } from 'vitest'
+import { loadStateTables } from '../../../content/protocol-displays.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import { sandboxSlugs } from '../../../content/sandbox-registry.ts'
+import { loadScenario } from '../../../content/scenario-registry.ts'
+import { getSystemAssumptions } from '../../../core/engine/plan.ts'
+import { createPlayer, type Player } from '../../../runtime/player/player.ts'
+import { Run } from '../../../runtime/run.ts'
+import { verdictsAt } from '../../../runtime/verdicts.ts'
+import { getStageCaption } from '../../../view-model/narration/caption.ts'
+import { buildStateTableModels } from '../state-table/table-model.ts'
+import { explainInvalidSend, coerceFormValues, getTraitorViewModels, groupIntoTraitorSends } from './view-model.ts'
+
+async function openSandbox(slug: string): Promise<Player> {
+  const scenario = await loadScenario(slug)
+  return createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
+}
+
+const getTraitors = (player: Player) =>
+  getTraitorViewModels(player.run().plan.protocol, player.world(), player.getState().at)
+
+test('playback waits at a traitor’s turn, and its messages can be sent unchanged', async () => {
+  const player = await openSandbox('two-phase-commit')
+  player.intervene({ do: 'byzantine', node: 'n1', strategy: 'manual' })
+  player.play()
+  for (let second = 0; second < 10; second++) player.tick(1000)
+  const [traitor] = getTraitors(player)
+  if (!traitor) throw new Error('no traitor')
+  expect([player.getState().status, traitor.turn[0]?.at]).toEqual(['paused', player.getState().at])
+
+  const sends = groupIntoTraitorSends(
+    'n1',
+    traitor.turn.map(({ to, message, parts }) => ({ to, type: message.type, parts })),
+  )
+  expect(sends.map((send) => explainInvalidSend(traitor, send)).filter(Boolean)).toEqual([])
+  player.intervene(...sends)
+  expect(player.world().inFlight.map(({ message }) => message)).toEqual(traitor.turn.map(({ message }) => message))
+  expect([getTraitors(player)[0]?.turn, player.getState().runs.length]).toEqual([[], 1])
+})
+
+/** Set `SEEDS` in the environment to try more than one traitor in each sandbox. */
+const seeds = Array.from({ length: Number(process.env['SEEDS'] ?? 1) }, (_, seed) => seed)
+
+describe.each(sandboxSlugs)('a server that lies at random in the sandbox %s', (slug) => {
+  test.each(seeds)('can be shown, and a violation blames it unless the algorithm tolerates it (%i)', async (seed) => {
+    const player = await openSandbox(slug)
+    const { protocol, config, nodes } = player.run().plan
+    const servers = nodes.filter(({ client }) => !client)
+    player.intervene({ do: 'byzantine', node: servers[seed % servers.length]?.id ?? '', strategy: 'random', seed })
+    player.play()
+    const definition = await loadStateTables(protocol.id)
+    for (let i = 0; i < 4; i++) {
+      player.tick(4000)
+      const [run, world, { moment }] = [player.run(), player.world(), player.getState()]
+      buildStateTableModels({ definition, world, plan: run.plan, spoilers: new Set(), selected: undefined })
+      expect(getStageCaption(run, moment).text).not.toMatch(/undefined|NaN|\[object/)
+      for (const form of getTraitors(player).flatMap(({ forms }) => forms)) coerceFormValues(form, {})
+    }
+    const isTolerated = getSystemAssumptions(protocol, config, servers.length).tolerates.includes('byzantine')
+    const unexplained = verdictsAt(player.run(), player.getState().moment).filter(
+      ({ holds, isNotGuaranteed, why }) =>
+        holds === false && !isNotGuaranteed && (isTolerated || !why.includes('a node was Byzantine')),
+    )
+    expect(unexplained.map(({ why }) => why)).toEqual([])
+  })
+})
+
+test.each(['Q1', 'Q5', 'nakamoto'])('%s: the protocol declares the type of every field of its forms', async (id) => {
+  const player = await openSandbox(id)
+  player.intervene({ do: 'byzantine', node: 'n1', strategy: 'manual' })
+  const { partTypes = {} } = player.run().plan.protocol.byzantine ?? {}
+  const forms = getTraitors(player).flatMap((traitor) => traitor.forms)
+  expect(forms).not.toEqual([])
+  for (const { type, fields } of forms)
+    for (const { name, choices } of fields) expect(typeof choices[0]?.value, name).toBe(partTypes[type]?.[name])
+})

@@ -1,0 +1,86 @@
+import { useEffect, useState, type SyntheticEvent } from 'react'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { textFieldClass } from '../../../../ui/components/TextArea.tsx'
+import { loadMqtt } from '../broker-connection.ts'
+import { mqttBrokerConfig } from '../room-config.ts'
+import { saveBrokerLogin, loadBrokerLogin } from './room-storage.ts'
+import { closeVotingRoom, openVotingRoom, useLecturerRoomStore } from './room-store.ts'
+
+export function NewRoomForm({ onOpen }: { onOpen: () => void }) {
+  const isOpening = useLecturerRoomStore(({ lecturer }) => lecturer !== null)
+  const hasVotes = useLecturerRoomStore(({ inbox: { votes } }) => votes.size > 0)
+  const [login, setLogin] = useState(
+    (mqttBrokerConfig && loadBrokerLogin(mqttBrokerConfig.url)) ?? { username: '', password: '' },
+  )
+  const [isRemembered, setRemembered] = useState(true)
+  useEffect(() => {
+    if (mqttBrokerConfig) loadMqtt().catch(() => undefined)
+    return useLecturerRoomStore.subscribe(({ lecturer }) => lecturer?.isOwn && onOpen())
+  }, [onOpen])
+  if (!mqttBrokerConfig)
+    return (
+      <p>
+        This copy of Faultline has no message broker, so phones cannot join. Start one on your laptop with “npm start --
+        --classroom”, or configure one when you build the site.
+      </p>
+    )
+  const { url, isEmbedded } = mqttBrokerConfig
+  const open = (event: SyntheticEvent) => {
+    event.preventDefault()
+    const credentials = login.username.trim() === '' ? undefined : { ...login, username: login.username.trim() }
+    if (!isEmbedded) saveBrokerLogin(url, credentials, isRemembered)
+    closeVotingRoom()
+    openVotingRoom(credentials)
+  }
+  return (
+    <form className="flex flex-col gap-3" onSubmit={open}>
+      <p>
+        Students join on their phones with the code on the screen. They can answer your questions and hand in exercises
+        without signing in.
+      </p>
+      {hasVotes && (
+        <p className="text-14 font-semibold">
+          Opening a new room clears the votes below, so save them first. Grades are kept.
+        </p>
+      )}
+      {!isEmbedded && (
+        <>
+          <p className="text-14 text-muted">
+            {`Messages go through ${new URL(url).host}.`}{' '}
+            {
+              'If the broker has no access control, anyone can read votes and submissions, vote in a student’s place, flood the room with messages, or impersonate you to students who type the room code. Phones that join by QR code accept only you as the lecturer.'
+            }
+          </p>
+          {(['username', 'password'] as const).map((field) => (
+            <label key={field} className="text-14 font-semibold">
+              {field === 'username' ? 'Broker username' : 'Password'}
+              <input
+                type={field === 'username' ? 'text' : 'password'}
+                autoComplete={field === 'username' ? field : 'current-password'}
+                autoCapitalize="none"
+                className={`${textFieldClass} mt-1 h-11 font-normal`}
+                value={login[field]}
+                onChange={({ target }) => setLogin({ ...login, [field]: target.value })}
+              />
+            </label>
+          ))}
+          <label className="flex min-h-11 items-center gap-3 text-14">
+            <input
+              type="checkbox"
+              className="size-5"
+              checked={isRemembered}
+              onChange={({ target }) => setRemembered(target.checked)}
+            />
+            Remember me on this computer
+          </label>
+        </>
+      )}
+      <div className="flex flex-wrap gap-2">
+        <Button type="submit" variant="filled">
+          Open a room
+        </Button>
+        {isOpening && <Button onClick={closeVotingRoom}>Cancel</Button>}
+      </div>
+    </form>
+  )
+}

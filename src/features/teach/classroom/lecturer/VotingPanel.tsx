@@ -1,0 +1,147 @@
+import { shortRoomCode } from '../../../../runtime/classroom/room-code.ts'
+import type { LecturerSessionState } from '../../../../runtime/classroom/lecturer.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { SideDrawer } from '../../../../ui/components/SideDrawer.tsx'
+import { TitledSection } from '../../../../ui/components/TitledSection.tsx'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { usePlayerState, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { countWithNoun, plural } from '../../../../lib/format-text.ts'
+import { useLecturePosition } from '../../../../ui/state/lecture-position.ts'
+import { sum } from '../../../../lib/lists.ts'
+import { PollChart } from '../PollChart.tsx'
+import { NewRoomForm } from './NewRoomForm.tsx'
+import { isQuestionFromLecture, saveVotesToLecture, getPreviousClassVotes } from './saved-votes.ts'
+import { getCurrentQuestion } from './broadcast.ts'
+import { closeVotingRoom, getVoteCounts, clearRoomResults, useLecturerRoomStore } from './room-store.ts'
+import { describeRoomProblem } from './room-errors.ts'
+import { SendExerciseForm } from './SendExerciseForm.tsx'
+
+const closePanel = () => useUiStore.getState().openDrawer(null)
+
+export function VotingPanel() {
+  const { lecturer, isCountingHands, asked, exercises } = useLecturerRoomStore()
+  const problem = useLecturerRoomStore(describeRoomProblem)
+  const hasResults = asked.length + exercises.length > 0
+  return (
+    <SideDrawer title="Live voting" onClose={closePanel}>
+      <div className="mb-6 flex flex-col items-start gap-3">
+        {lecturer?.isOwn ? <OpenRoomStatus lecturer={lecturer} /> : <NewRoomForm onOpen={closePanel} />}
+        <output className="text-14 font-semibold empty:hidden">{problem}</output>
+      </div>
+      <label className="flex min-h-11 items-center gap-3 font-semibold">
+        <input
+          type="checkbox"
+          className="size-5"
+          checked={isCountingHands}
+          onChange={({ target }) => useLecturerRoomStore.setState({ isCountingHands: target.checked })}
+        />
+        Count raised hands
+      </label>
+      <p className="mb-8 text-14 text-muted">
+        For each question, enter the number of raised hands. These counts are added to the votes cast by phone.
+      </p>
+      {exercises.length > 0 && (
+        <TitledSection title="Exercises">
+          <Button variant="outline" onClick={() => useUiStore.getState().openDrawer('grades')}>
+            Show grades
+          </Button>
+          <p className="mt-2 text-14 text-muted">
+            The grades include student names, so keep them off the projector. Download the report before you close this
+            tab.
+          </p>
+        </TitledSection>
+      )}
+      {lecturer?.isOwn && <SendExerciseForm onSent={closePanel} />}
+      <VoteResults />
+      {hasResults && !lecturer && (
+        <Button variant="link" className="text-14" onClick={clearRoomResults}>
+          Clear votes and grades
+        </Button>
+      )}
+    </SideDrawer>
+  )
+}
+
+function OpenRoomStatus({ lecturer: { code, inbox, dropped } }: { lecturer: LecturerSessionState }) {
+  const isCodeVisible = useLecturerRoomStore((state) => state.isCodeVisible)
+  const toggleCode = () => {
+    useLecturerRoomStore.setState({ isCodeVisible: !isCodeVisible })
+    closePanel()
+  }
+  return (
+    <>
+      <p>
+        <span translate="no" className="me-3 font-mono text-28 font-bold">
+          {shortRoomCode(code)}
+        </span>
+        {countWithNoun(inbox.connected.size, 'phone connected', 'phones connected')}
+      </p>
+      {inbox.connected.size === 0 && (
+        <p className="text-14 text-muted">
+          Guest networks often block traffic between devices, and some block WebSockets. Use your own hotspot or router,
+          host the site and the broker on a university server, or count raised hands.
+        </p>
+      )}
+      {dropped > 0 && (
+        <p className="text-14">
+          {plural(
+            dropped,
+            'One message was discarded because it was corrupted, was forged or exceeded a limit.',
+            `${dropped} messages were discarded because they were corrupted, were forged or exceeded a limit.`,
+          )}
+        </p>
+      )}
+      <div className="flex flex-wrap gap-2">
+        <Button variant="outline" onClick={toggleCode}>
+          {isCodeVisible ? 'Hide room code' : 'Show room code'}
+        </Button>
+        <Button variant="outline" onClick={closeVotingRoom}>
+          Close room
+        </Button>
+      </div>
+    </>
+  )
+}
+
+/** Lists the results of past votes. An open vote is hidden, because the audience can see this panel. */
+function VoteResults() {
+  const { asked, inbox } = useLecturerRoomStore()
+  const lecture = useLecturePosition((position) => position.lecture)
+  usePlayerState()
+  const current = getCurrentQuestion(useWorkspace())
+  const answered = asked.filter((question) => sum(getVoteCounts(question, inbox)) > 0)
+  if (answered.length === 0) return null
+  return (
+    <TitledSection title="Votes">
+      {answered.map((question) => (
+        <div key={question.id} className="mb-4 text-14">
+          <p className="mb-1 font-bold">{question.stop.ask ?? ''}</p>
+          {current?.isOpen && current.asked.id === question.id ? (
+            <p className="text-muted">Voting is open.</p>
+          ) : (
+            <PollChart
+              options={question.stop.options ?? []}
+              counts={getVoteCounts(question, inbox)}
+              previous={getPreviousClassVotes(question)}
+            />
+          )}
+        </div>
+      ))}
+      {lecture && answered.some((question) => isQuestionFromLecture(lecture, question)) ? (
+        <>
+          <Button variant="outline" onClick={() => void saveVotesToLecture(lecture)}>
+            Save votes with the lecture
+          </Button>
+          <p className="mt-2 text-14 text-muted">
+            Only the vote counts are saved. The next time you present, they appear next to the new results for
+            comparison.
+          </p>
+        </>
+      ) : (
+        <p className="text-14 text-muted">
+          Votes can only be saved while you are presenting the lecture they belong to.
+        </p>
+      )}
+    </TitledSection>
+  )
+}

@@ -1,0 +1,165 @@
+import { useEffect, type KeyboardEventHandler } from 'react'
+import { listenForShortcuts } from '../../../../ui/browser/keyboard-shortcuts.ts'
+import { useStableCallback } from '../../../../ui/hooks/useStableCallback.ts'
+import { useWorkspaceOpener, usePlayerState, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { sum } from '../../../../lib/lists.ts'
+import { createWorkspaceSwitcher, stepToAdjacentSlide } from '../../lecture/playback/navigation.ts'
+import { useLecturePosition } from '../../../../ui/state/lecture-position.ts'
+import { PollChart, formatCorrectVotes } from '../PollChart.tsx'
+import { formatEpochDay } from '../../../../ui/browser/epoch-day.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { textFieldClass } from '../../../../ui/components/TextArea.tsx'
+import { getPreviousClassVotes } from './saved-votes.ts'
+import { describeAssignment, getRoomAssignment } from './room-exercises.ts'
+import {
+  endRoomExercise,
+  getCurrentExercise,
+  getReachedExercise,
+  getCurrentQuestion,
+  broadcastRun,
+} from './broadcast.ts'
+import { updateAskedQuestion, getVoteCounts, useLecturerRoomStore } from './room-store.ts'
+import { useHasRoomStayedEmpty } from './room-errors.ts'
+import { RoomInvitation } from './RoomInvitation.tsx'
+import type { AskedPollQuestion } from './room-storage.ts'
+
+/** Shows the room code and turnout next to the stage, and the vote chart once voting has closed. */
+export function VotingStatus() {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  const { stop, at, status } = usePlayerState()
+  const { lecturer, inbox, isCountingHands, isCodeVisible, sent } = useLecturerRoomStore()
+  const hasNobodyJoined = useHasRoomStayedEmpty()
+  useLecturePosition()
+  useEffect(() => broadcastRun(workspace), [workspace])
+
+  const isVotingEnabled = lecturer !== null || isCountingHands
+  const { asked, isOpen = false } =
+    (isVotingEnabled && !sent && status !== 'playing' && stop?.at === at && getCurrentQuestion(workspace)) || {}
+  const advance = () =>
+    status === 'asking'
+      ? void stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), 1)
+      : workspace.player.continueFromStop()
+  useEnterKey(asked && advance)
+  // Hide the room code on playback, to give the stage the full width.
+  useEffect(() => {
+    if (status === 'playing') useLecturerRoomStore.setState({ isCodeVisible: false })
+  }, [status])
+
+  if (asked?.isClosed && status === 'asking') {
+    return (
+      <aside aria-label="Live voting" className="voting-status">
+        <p className="text-24 font-bold">Voting is closed for this question.</p>
+        <Button
+          variant="outline"
+          className="text-14"
+          onClick={() => updateAskedQuestion(asked.id, { isClosed: false })}
+        >
+          Reopen voting
+        </Button>
+      </aside>
+    )
+  }
+  const counts = asked ? getVoteCounts(asked, inbox) : []
+  if (asked && !isOpen && sum(counts) > 0) {
+    const { options = [] } = asked.stop
+    const previous = getPreviousClassVotes(asked)
+    return (
+      <>
+        <aside aria-label="Live voting" className="voting-status">
+          <output className="voting-score">{formatCorrectVotes(options, counts)}</output>
+          {previous && (
+            <p className="text-20 text-muted">
+              {`The markers on the bar chart show the results from ${formatEpochDay(previous.day)}: ${formatCorrectVotes(options, previous.counts)}`}
+            </p>
+          )}
+        </aside>
+        <section aria-label="Voting results" className="voting-results">
+          <PollChart options={options} counts={counts} previous={previous} />
+        </section>
+      </>
+    )
+  }
+  const openQuestion = isOpen ? asked : undefined
+  const exercise = lecturer && !openQuestion ? getCurrentExercise(workspace) : undefined
+  const isTooLarge = lecturer && !exercise && getReachedExercise(workspace) !== undefined
+  if (!openQuestion && !exercise && !isTooLarge && !(lecturer && isCodeVisible)) return null
+  const assignment = exercise && getRoomAssignment(exercise)
+  // Until playback starts, the caption already shows the goal.
+  const isCaptioned = !sent && assignment?.kind === 'goal' && at === 0
+  return (
+    <aside aria-label="Live voting" className="voting-status" data-voting={openQuestion && ''}>
+      {assignment && !isCaptioned && (
+        <p className="line-clamp-3 shrink-0 text-18 leading-tight font-bold">{describeAssignment(assignment)}</p>
+      )}
+      {isTooLarge && (
+        <p className="text-14 font-semibold">
+          This exercise is too large to send to phones. Share its link or file instead.
+        </p>
+      )}
+      {lecturer && (
+        <RoomInvitation lecturer={lecturer} questionId={openQuestion?.id} hasNobodyJoined={hasNobodyJoined} />
+      )}
+      {openQuestion && isCountingHands && (
+        <ShowOfHandsInputs key={openQuestion.id} asked={openQuestion} onDone={advance} />
+      )}
+      {openQuestion && (
+        <Button variant="outline" className="text-14" aria-keyshortcuts="Enter PageDown" onClick={advance}>
+          Close voting
+        </Button>
+      )}
+      {sent && (
+        <Button variant="outline" className="text-14" onClick={endRoomExercise}>
+          Back to the lesson
+        </Button>
+      )}
+    </aside>
+  )
+}
+
+const CONTROLS = 'button, a, input, select, textarea, summary, dialog, [role=button], [role=menu], [contenteditable]'
+
+function useEnterKey(onEnter: (() => void) | undefined): void {
+  const findHandler = useStableCallback(({ key, repeat }: KeyboardEvent, focused: Element) =>
+    key === 'Enter' && !repeat && !focused.closest(CONTROLS) ? onEnter : undefined,
+  )
+  const isEnabled = onEnter !== undefined
+  // Opening the room by keyboard leaves the focus on the menu, which Enter would otherwise reopen.
+  useEffect(() => {
+    if (isEnabled) document.querySelector<HTMLElement>('.presentation-menu :focus')?.blur()
+  }, [isEnabled])
+  useEffect(() => listenForShortcuts(findHandler), [findHandler])
+}
+
+/** Inputs in which the lecturer enters a show of hands for each answer. Enter or PageDown calls `onDone`. */
+function ShowOfHandsInputs({ asked: { id, stop, hands }, onDone }: { asked: AskedPollQuestion; onDone: () => void }) {
+  const counts = (stop.options ?? []).map((_, index) => hands[index] ?? 0)
+  const onKeyDown: KeyboardEventHandler = (event) => {
+    if (event.key !== 'Enter' && event.key !== 'PageDown') return
+    event.preventDefault()
+    onDone()
+  }
+  return (
+    <fieldset className="my-2 flex flex-wrap justify-center gap-x-4 gap-y-2">
+      <legend className="mb-1 text-18 font-bold">Count raised hands</legend>
+      {counts.map((count, index) => (
+        // oxlint-disable-next-line react/no-array-index-key -- an option is identified by its index
+        <label key={index} className="flex items-center gap-2 text-20 font-bold text-muted">
+          {index + 1}
+          <input
+            inputMode="numeric"
+            autoComplete="off"
+            maxLength={4}
+            aria-label={`Raised hands for answer ${index + 1}`}
+            className={`${textFieldClass} h-11 w-20! text-end`}
+            value={count || ''}
+            onKeyDown={onKeyDown}
+            onChange={({ target }) =>
+              updateAskedQuestion(id, { hands: counts.with(index, Number(target.value.replaceAll(/\D/g, ''))) })
+            }
+          />
+        </label>
+      ))}
+    </fieldset>
+  )
+}

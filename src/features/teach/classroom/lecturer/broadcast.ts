@@ -1,0 +1,165 @@
+import type { LecturerInbox } from '../../../../runtime/classroom/lecturer-inbox.ts'
+import { hashToUint32 } from '../../../../runtime/classroom/room-code.ts'
+import type { BroadcastContent } from '../../../../runtime/classroom/messages.ts'
+import { hashPollQuestion, toStudentRunLink, createPollQuestionLink } from '../../../../runtime/classroom/poll-links.ts'
+import type { Lecture, LecturePart } from '../../../../runtime/lecture/schema.ts'
+import { withoutSavedPollResults } from '../../../../runtime/lecture/poll-results.ts'
+import { ShareLinkError } from '../../../../runtime/link/error.ts'
+import type { Run } from '../../../../runtime/run.ts'
+import { memoizeWeak } from '../../../../lib/memoize.ts'
+import type { Workspace } from '../../../../ui/state/workspace.ts'
+import { getLecturePosition, getTextSlide, useLecturePosition } from '../../../../ui/state/lecture-position.ts'
+import { sum } from '../../../../lib/lists.ts'
+import { createLinkWithoutChecksum } from '../../../share/link/workspace-link.ts'
+import { toShareLinkMoment } from '../../../../ui/state/selectors/link-moment.ts'
+import { isAtExerciseSlide } from '../../lecture/playback/slide-sync.ts'
+import { findPartChallenge, getRoomExerciseLink, partToExercise, tryCreateRoomLink } from './room-exercises.ts'
+import type { AskedPollQuestion, RoomExercise } from './room-storage.ts'
+import { updateAskedQuestion, getVoteCounts, useLecturerRoomStore } from './room-store.ts'
+
+/** Returns a hash that identifies a lecture. Votes saved in the lecture do not affect it. */
+export const hashLecture = memoizeWeak((lecture: Lecture) =>
+  hashToUint32(JSON.stringify(withoutSavedPollResults(lecture))),
+)
+
+/** Returns the multiple-choice question at which playback last paused, if any, and whether voting is open. */
+export function getCurrentQuestion(
+  workspace: Workspace,
+): { readonly asked: AskedPollQuestion; readonly isOpen: boolean } | undefined {
+  const { stop, answer } = workspace.player.getState().stop ?? {}
+  if (stop?.ask === undefined || !stop.options?.length) return undefined
+  const { lecture: current, part = 0 } = getLecturePosition(workspace) ?? {}
+  const lecture = current ? hashLecture(current) : undefined
+  const id = hashToUint32(`${lecture} ${part} ${hashPollQuestion(stop)}`)
+  const { hands = [], isClosed = false } =
+    useLecturerRoomStore.getState().asked.find((question) => question.id === id) ?? {}
+  return { asked: { id, lecture, part, stop, hands, isClosed }, isOpen: answer === undefined && !isClosed }
+}
+
+/** Returns the lecture's current part if its goal has been reached or it is a challenge. */
+export function getReachedExercise(workspace: Workspace): LecturePart | undefined {
+  const { lecture, part: index = 0 } = getLecturePosition(workspace) ?? {}
+  const part = lecture?.parts[index]
+  return part && (part.goal ? isAtExerciseSlide(workspace) : findPartChallenge(part)) ? part : undefined
+}
+
+function getLectureExercise(workspace: Workspace): RoomExercise | undefined {
+  const part = getReachedExercise(workspace)
+  return part && partToExercise(part)
+}
+
+/** Returns the exercise that was sent from the panel, or else the one that the lecture has reached. */
+export function getCurrentExercise(workspace: Workspace): RoomExercise | undefined {
+  const { exercises, sent } = useLecturerRoomStore.getState()
+  return exercises.find(({ id }) => id === sent?.id) ?? getLectureExercise(workspace)
+}
+
+/** Returns the id of the open question or the exercise that the lecture is at. */
+function getLectureTaskId(workspace: Workspace): number | undefined {
+  const question = getCurrentQuestion(workspace)
+  return question?.isOpen ? question.asked.id : getLectureExercise(workspace)?.id
+}
+
+function recordExercise(exercise: RoomExercise): void {
+  const { exercises } = useLecturerRoomStore.getState()
+  if (exercises.every(({ id }) => id !== exercise.id))
+    useLecturerRoomStore.setState({ exercises: [...exercises, exercise] })
+}
+
+/** Shows an exercise on the phones until the lecturer ends it or reaches another question or exercise. */
+export function sendExerciseToPhones(workspace: Workspace, exercise: RoomExercise): void {
+  recordExercise(exercise)
+  useLecturerRoomStore.setState({ sent: { id: exercise.id, interruptedId: getLectureTaskId(workspace) } })
+}
+
+export const endRoomExercise = (): void => useLecturerRoomStore.setState({ sent: undefined })
+
+const partLinks = new WeakMap<Run, string | undefined>()
+
+async function cacheRunLink(workspace: Workspace): Promise<void> {
+  const run = workspace.player.run()
+  const link = await createLinkWithoutChecksum(workspace).catch((error: unknown) => {
+    if (error instanceof ShareLinkError) return ''
+    throw error
+  })
+  // Discard the link if the displayed run changed while it was being created.
+  if (run === workspace.player.run())
+    partLinks.set(
+      run,
+      tryCreateRoomLink(() => toStudentRunLink(link)),
+    )
+}
+
+function buildBroadcast(workspace: Workspace, inbox: LecturerInbox): BroadcastContent {
+  const run = workspace.player.run()
+  const { moment, stop, status, speed } = workspace.player.getState()
+  const part = partLinks.get(run)
+  const current = getCurrentExercise(workspace)
+  const exerciseLink = current && getRoomExerciseLink(current)
+  const exercise = current && exerciseLink !== undefined ? { id: current.id, link: exerciseLink } : undefined
+  const slide = getTextSlide(workspace)
+  if (slide || part === undefined) return { slide, exercise }
+  const { asked, isOpen = false } = (!exercise && getCurrentQuestion(workspace)) || {}
+  const link = asked && tryCreateRoomLink(() => createPollQuestionLink(part, asked.stop, !isOpen))
+  const counts = asked ? getVoteCounts(asked, inbox) : []
+  return {
+    part,
+    moment: {
+      ...toShareLinkMoment(run.timeline, moment),
+      stop: stop?.index,
+      isPlaying: status === 'playing',
+      speed,
+    },
+    question:
+      asked && link !== undefined
+        ? { id: asked.id, link, options: counts.length, votes: isOpen ? undefined : counts }
+        : undefined,
+    exercise,
+  }
+}
+
+/** Records a newly shown question or exercise in the room. Marks a poll as closed once it has ended with votes. */
+function recordAsked(workspace: Workspace): void {
+  const { asked, sent, lecturer, isCountingHands } = useLecturerRoomStore.getState()
+  const question = getCurrentQuestion(workspace)
+  const isNew = question?.isOpen && !asked.some(({ id }) => id === question.asked.id)
+  if (isNew && (lecturer || isCountingHands)) useLecturerRoomStore.setState({ asked: [...asked, question.asked] })
+  const isJustClosed = question && !question.isOpen && !question.asked.isClosed
+  if (isJustClosed && sum(getVoteCounts(question.asked, useLecturerRoomStore.getState().inbox)) > 0)
+    updateAskedQuestion(question.asked.id, { isClosed: true })
+  const exercise = lecturer && getLectureExercise(workspace)
+  if (exercise) recordExercise(exercise)
+  const taskId = getLectureTaskId(workspace)
+  if (sent && taskId !== undefined && taskId !== sent.interruptedId) endRoomExercise()
+}
+
+/** Broadcast interval during playback, for phones that join late or fall behind. */
+const REBROADCAST_MS = 4000
+
+/** Keeps sending the lecturer's run and question to the students' phones. Returns a function that stops it. */
+export function broadcastRun(workspace: Workspace): () => void {
+  const { player } = workspace
+  let isStopped = false
+  const broadcast = () => {
+    if (isStopped) return
+    recordAsked(workspace)
+    const { host } = useLecturerRoomStore.getState()
+    if (!host) return
+    if (partLinks.has(player.run())) host.show((inbox) => buildBroadcast(workspace, inbox))
+    else void cacheRunLink(workspace).then(broadcast)
+  }
+  broadcast()
+  const timer = setInterval(() => player.getState().status === 'playing' && broadcast(), REBROADCAST_MS)
+  const unsubscribers = [
+    player.subscribe(broadcast),
+    useLecturePosition.subscribe(broadcast),
+    useLecturerRoomStore.subscribe((now, before) => {
+      if ((['host', 'asked', 'isCountingHands', 'sent'] as const).some((key) => now[key] !== before[key])) broadcast()
+    }),
+  ]
+  return () => {
+    isStopped = true
+    clearInterval(timer)
+    unsubscribers.forEach((unsubscribe) => unsubscribe())
+  }
+}

@@ -1,0 +1,90 @@
+import * as v from 'valibot'
+import { pausePointSchema } from '../../../../core/engine/scenario/schema.ts'
+import {
+  countSchema,
+  shortListSchema,
+  numberSchema,
+  type DeepReadonly,
+} from '../../../../core/engine/scenario/schema-primitives.ts'
+import type { LecturerSessionState } from '../../../../runtime/classroom/lecturer.ts'
+import { parseClassroomMessage } from '../../../../runtime/classroom/messages.ts'
+import { lecturePartSchema } from '../../../../runtime/lecture/schema.ts'
+import { untrustedInputLimits } from '../../../../core/engine/scenario/input-limits.ts'
+import { webStorageItem } from '../../../../ui/browser/web-storage.ts'
+import type { MqttBrokerLogin } from '../broker-connection.ts'
+
+/** Returns the schema for stored student responses, grouped by question or exercise id and then by phone id. */
+const byPhoneSchema = <Value extends v.GenericSchema>(value: Value) =>
+  v.array(v.tuple([numberSchema, v.array(v.tuple([v.string(), value]))]))
+
+const storedSchema = v.strictObject({
+  isCountingHands: v.boolean(),
+  asked: v.array(
+    v.strictObject({
+      id: numberSchema,
+      /** The hash of the lecture in which the question was asked. `part` is the scenario's index in that lecture. */
+      lecture: v.optional(numberSchema),
+      part: countSchema,
+      stop: pausePointSchema,
+      hands: shortListSchema(countSchema),
+      /** True once the answer has been revealed. Returning to the question does not reopen the vote. */
+      isClosed: v.boolean(),
+    }),
+  ),
+  exercises: v.array(
+    v.union([
+      v.strictObject({ id: numberSchema, part: lecturePartSchema }),
+      v.strictObject({ id: numberSchema, practiceLink: v.string() }),
+    ]),
+  ),
+  /** The exercise that was sent from the panel, and the question or exercise that the lecture was at then. */
+  sent: v.optional(v.strictObject({ id: numberSchema, interruptedId: v.optional(numberSchema) })),
+  votes: byPhoneSchema(countSchema),
+  handIns: byPhoneSchema(v.strictObject({ link: v.string(), receipt: numberSchema })),
+  /** Absent if no room is open. */
+  room: v.optional(
+    v.strictObject({ secret: v.pipe(v.string(), v.regex(/^[\w-]{43}$/)), turn: numberSchema, isOwn: v.boolean() }),
+  ),
+})
+
+export type StoredVotingRoom = DeepReadonly<v.InferOutput<typeof storedSchema>>
+export type RoomExercise = StoredVotingRoom['exercises'][number]
+export type AskedPollQuestion = StoredVotingRoom['asked'][number]
+
+export const parseStoredRoom = (text: string | null): StoredVotingRoom | undefined =>
+  parseClassroomMessage(storedSchema, text ?? '', untrustedInputLimits.workFileBytes)
+
+export const nestedMapsToEntries = <Value>(byId: ReadonlyMap<number, ReadonlyMap<string, Value>>) =>
+  [...byId].map(([id, phones]): [number, [string, Value][]] => [id, [...phones]])
+
+export const restoreResponses = ({
+  votes = [],
+  handIns = [],
+}: Partial<StoredVotingRoom>): LecturerSessionState['inbox'] => ({
+  connected: new Set(),
+  votes: toNestedMaps(votes),
+  submissions: toNestedMaps(handIns),
+})
+
+const toNestedMaps = <Value>(byId: readonly (readonly [number, readonly (readonly [string, Value])[]])[]) =>
+  new Map(byId.map(([id, phones]) => [id, new Map(phones)]))
+
+const loginSchema = v.strictObject({ url: v.string(), username: v.string(), password: v.string() })
+const sessionLogin = webStorageItem('sessionStorage', 'faultline.broker')
+const localLogin = webStorageItem('localStorage', 'faultline.broker')
+
+/** Returns the saved MQTT login, unless it is for another broker: sites on one origin share their storage. */
+export function loadBrokerLogin(brokerUrl: string): MqttBrokerLogin | undefined {
+  const stored = parseClassroomMessage(
+    loginSchema,
+    sessionLogin.read() ?? localLogin.read() ?? '',
+    untrustedInputLimits.paragraphChars,
+  )
+  return stored?.url === brokerUrl ? { username: stored.username, password: stored.password } : undefined
+}
+
+export function saveBrokerLogin(url: string, login: MqttBrokerLogin | undefined, isPersistent: boolean): void {
+  const text = login && JSON.stringify({ url, ...login })
+  sessionLogin.write(text)
+  localLogin.write(isPersistent ? text : undefined)
+}

@@ -1,0 +1,55 @@
+import { hashPollQuestion } from '../../../../runtime/classroom/poll-links.ts'
+import { isSameLecture, type Lecture, type SavedPollResult } from '../../../../runtime/lecture/schema.ts'
+import {
+  getSavedPollResults,
+  withoutSavedPollResults,
+  withSavedPollResult,
+} from '../../../../runtime/lecture/poll-results.ts'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { sum } from '../../../../lib/lists.ts'
+import { saveLecture, refreshLectures, useLectureStore } from '../../lecture/lecture-store.ts'
+import { useLecturePosition } from '../../../../ui/state/lecture-position.ts'
+import { generateId } from '../../../share/saved-work/records.ts'
+import { getEpochDay } from '../../../../ui/browser/epoch-day.ts'
+import type { AskedPollQuestion } from './room-storage.ts'
+import { hashLecture } from './broadcast.ts'
+import { getVoteCounts, useLecturerRoomStore } from './room-store.ts'
+
+export const isQuestionFromLecture = (lecture: Lecture | null, asked: AskedPollQuestion): lecture is Lecture =>
+  lecture !== null && asked.lecture === hashLecture(lecture)
+
+/** Returns the previous class's votes on this question, as recorded when the lecture started. */
+export function getPreviousClassVotes(asked: AskedPollQuestion): SavedPollResult | undefined {
+  const { lecture } = useLecturePosition.getState()
+  return isQuestionFromLecture(lecture, asked)
+    ? getSavedPollResults(lecture.parts[asked.part], hashPollQuestion(asked.stop))[0]
+    : undefined
+}
+
+/** Records the room's votes in the saved copy of the lecture, creating that copy if necessary. */
+export async function saveVotesToLecture(presented: Lecture): Promise<void> {
+  await refreshLectures()
+  const { id = generateId(), lecture = presented } =
+    useLectureStore
+      .getState()
+      .lectures.find((saved) =>
+        isSameLecture(withoutSavedPollResults(saved.lecture), withoutSavedPollResults(presented)),
+      ) ?? {}
+  const { asked, inbox } = useLecturerRoomStore.getState()
+  const getPartVotes = (index: number) =>
+    asked
+      .filter((question) => isQuestionFromLecture(presented, question) && question.part === index)
+      .map((question) => ({
+        day: getEpochDay(),
+        question: hashPollQuestion(question.stop),
+        counts: getVoteCounts(question, inbox),
+      }))
+      .filter(({ counts }) => sum(counts) > 0)
+  await saveLecture(id, {
+    ...lecture,
+    parts: lecture.parts.map((part, index) => withSavedPollResult(part, getPartVotes(index))),
+  })
+  useUiStore.getState().showToast({
+    text: useLectureStore.getState().storageError ?? 'Votes saved with the lecture, which you can find under Teach.',
+  })
+}

@@ -1,0 +1,249 @@
+import { useEffect, useMemo, useRef, type ReactNode } from 'react'
+import { SHORT_ROOM_CODE_LENGTH, shortRoomCode } from '../../../../runtime/classroom/room-code.ts'
+import {
+  getCurrentVoteChoice,
+  isStudentVoteCounted,
+  type StudentPhoneState,
+} from '../../../../runtime/classroom/student.ts'
+import { decodePollQuestionLink } from '../../../../runtime/classroom/poll-links.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { Logo } from '../../../../ui/components/Icon.tsx'
+import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
+import { Modal } from '../../../../ui/components/FullPageDialog.tsx'
+import { useWorkspaceOpener, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { plural } from '../../../../lib/format-text.ts'
+import { getTextSlideTitle } from '../../lecture/part-info.ts'
+import { mqttBrokerConfig, roomCodeUrlParam } from '../room-config.ts'
+import type { PausePoint } from '../../../../core/engine/scenario/schema.ts'
+import { sum } from '../../../../lib/lists.ts'
+import { PollChart, formatCorrectVotes } from '../PollChart.tsx'
+import { JoinRoomForm } from './JoinRoomForm.tsx'
+import { findRoomExercise, openRoomExercise } from './exercise.ts'
+import type { RoomQuestionsProps } from './RoomQuestions.tsx'
+import { joinRoom, leaveRoom, usePhoneStore, useStudentViewStore, type ReceivedRoomExercise } from './phone-store.ts'
+
+const RoomQuestions = lazyComponent<'RoomQuestions', RoomQuestionsProps>(
+  () => import('./RoomQuestions.tsx'),
+  'RoomQuestions',
+)
+
+const MarkdownText = lazyComponent<'MarkdownText', { text: string; keepsLineBreaks: boolean }>(
+  () => import('../../../course/essays/components/MarkdownText.tsx'),
+  'MarkdownText',
+)
+
+export function RoomPage() {
+  const { phone, isInOtherTab } = usePhoneStore()
+  const practice = useStudentViewStore(({ exercises, practiceId }) => exercises.find(({ id }) => id === practiceId))
+  const isPracticing = phone && practice && !isInOtherTab
+  const isJoined = phone?.broadcast && phone.status !== 'over' && !isInOtherTab
+  return (
+    <Modal
+      aria-label="Live voting"
+      className="flex-col overflow-y-auto bg-bg text-ink open:flex"
+      onClose={() => (isJoined ? useStudentViewStore.setState({ isInFront: false }) : leaveRoom())}
+    >
+      <header className="flex min-h-13 shrink-0 items-center gap-3 border-b border-line pe-2 ps-4">
+        <Logo />
+        <p translate="no" className="flex-1 font-mono text-20 font-bold">
+          {phone?.broadcast && shortRoomCode(phone.session.code)}
+        </p>
+        <Button
+          className="text-14"
+          onClick={isPracticing ? () => useStudentViewStore.setState({ practiceId: null }) : leaveRoom}
+        >
+          {isPracticing ? 'Back to the room' : 'Leave'}
+        </Button>
+      </header>
+      {isPracticing ? (
+        <RoomQuestions key={practice.id} phone={phone} exercise={practice} />
+      ) : (
+        <div className="mx-auto flex w-full max-w-160 flex-1 flex-col gap-4 p-4">
+          {phone && isInOtherTab ? (
+            <FocusedHeading text="You have already joined in another tab.">
+              <Button variant="filled" onClick={() => joinRoom(phone.session.code)}>
+                Use this tab
+              </Button>
+            </FocusedHeading>
+          ) : phone?.status === 'over' ? (
+            <FocusedHeading text="Your lecturer has closed the room.">
+              <Button variant="filled" onClick={leaveRoom}>
+                Continue in the simulator
+              </Button>
+            </FocusedHeading>
+          ) : isJoined ? (
+            <RoomContent phone={phone} />
+          ) : (
+            <JoinRoomForm phone={phone} />
+          )}
+        </div>
+      )}
+    </Modal>
+  )
+}
+
+/** A heading that takes the focus whenever `text` changes, so that screen readers announce it. */
+function FocusedHeading({ text, children }: { text: string; children?: ReactNode }) {
+  const heading = useRef<HTMLHeadingElement>(null)
+  // oxlint-disable-next-line react/exhaustive-effect-dependencies -- refocus whenever the text changes
+  useEffect(() => heading.current?.focus(), [text])
+  return (
+    <>
+      <h1 ref={heading} tabIndex={-1} className="text-24 leading-tight font-bold outline-none">
+        {text}
+      </h1>
+      {children}
+    </>
+  )
+}
+
+/** Returns true if the lecturer could be impersonated: a short room code was used on an external broker. */
+const isSpoofable = () =>
+  mqttBrokerConfig?.isEmbedded === false && roomCodeUrlParam.read()?.length === SHORT_ROOM_CODE_LENGTH
+
+function RoomContent({ phone }: { phone: StudentPhoneState }) {
+  const { status, broadcast, dropped } = phone
+  const { link, votes } = broadcast?.question ?? {}
+  const stop = useMemo(() => (link === undefined ? undefined : decodePollQuestionLink(link)), [link])
+  const choice = getCurrentVoteChoice(phone)
+  const slide = broadcast?.slide
+  const isVoting = stop !== undefined && !votes
+  const problem =
+    status === 'joined'
+      ? undefined
+      : status === 'lecturerOffline'
+        ? 'Your lecturer is offline. Your answers will be sent when they reconnect.'
+        : 'Connection lost. Retrying… Your answers will be sent when the connection is restored.'
+  return (
+    <FocusedHeading text={stop ? (stop.ask ?? '') : slide ? getTextSlideTitle(slide) : 'You have joined.'}>
+      {slide && (
+        <div dir="auto" className="text-18">
+          <MarkdownText text={slide.text ?? ''} keepsLineBreaks />
+        </div>
+      )}
+      {!stop && !slide && <p className="text-18 text-muted">The next question will appear here.</p>}
+      {!stop && isSpoofable() && (
+        <p className="text-14 text-muted">
+          If you type the room code, your phone cannot verify the lecturer’s identity. It trusts the first lecturer it
+          finds in the room, who could be an impostor if the server has no access control. Scan the QR code to avoid
+          this risk.
+        </p>
+      )}
+      {isVoting && <p className="-mt-2 text-14 text-muted">{stop.say}</p>}
+      {isVoting && <StudentPollBallot stop={stop} choice={choice} />}
+      {stop && votes && <StudentPollResultView stop={stop} votes={votes} choice={choice} />}
+      {votes && choice !== undefined && !isStudentVoteCounted(phone) && (
+        <p className="text-14 font-semibold">
+          Your answer did not reach your lecturer in time, so it is not included in the results.
+        </p>
+      )}
+      <output className={`text-center text-14 font-semibold ${problem ? '' : 'text-muted'}`}>
+        {problem ??
+          (isVoting &&
+            (choice === undefined
+              ? 'Your answer is anonymous.'
+              : 'Answer sent. You can change it until voting closes.'))}
+      </output>
+      <RoomActions phone={phone} isVoting={isVoting} />
+      {dropped > 0 && (
+        <p className="text-13 text-muted">
+          {plural(
+            dropped,
+            'One message was discarded because it was corrupted, was forged or exceeded a limit.',
+            `${dropped} messages were discarded because they were corrupted, were forged or exceeded a limit.`,
+          )}
+        </p>
+      )}
+    </FocusedHeading>
+  )
+}
+
+/** Buttons that open the simulator. During a vote they offer no new run, which would reveal the answer. */
+function RoomActions({ phone, isVoting }: { phone: StudentPhoneState; isVoting: boolean }) {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  const hasOwnRun = useStudentViewStore(({ lab }) => lab === 'own')
+  const opened = useStudentViewStore((view) => view.exercises)
+  const { part, exercise, question } = phone.broadcast ?? {}
+  const simulatorAction = (name: string, lab: 'taking' | 'following') => ({
+    name,
+    onClick: () => useStudentViewStore.setState({ isGivingWay: true, lab }),
+  })
+  const [takeOver, follow] = [
+    simulatorAction('Try it yourself', 'taking'),
+    simulatorAction('Follow the lecturer', 'following'),
+  ]
+  const exerciseAction = (name: string, target: ReceivedRoomExercise) => ({
+    name,
+    onClick: () => void openRoomExercise(target, workspace, opener),
+  })
+  const forward = [
+    ...(exercise && opened.every(({ id }) => id !== exercise.id)
+      ? [exerciseAction('Start the exercise', exercise)]
+      : []),
+    ...opened.toReversed().map((other) => exerciseAction(`Continue “${other.title}”`, other)),
+    ...(part === undefined ? [] : question ? [takeOver, follow] : [follow]),
+  ]
+  const back = { name: 'Back to your run', onClick: () => useStudentViewStore.setState({ isInFront: false }) }
+  const isInExercise = findRoomExercise(workspace) !== undefined
+  const actions = [...(isVoting ? [] : forward), ...(hasOwnRun && (isVoting || !isInExercise) ? [back] : [])]
+  return (
+    <div className="mt-auto flex flex-col gap-2 empty:hidden">
+      {actions.map(({ name, onClick }, index) => (
+        <Button
+          // oxlint-disable-next-line react/no-array-index-key -- two exercises may have the same title
+          key={index}
+          variant={index === 0 && !isVoting ? 'filled' : 'outline'}
+          className="min-h-12 rounded-card!"
+          onClick={onClick}
+        >
+          {name}
+        </Button>
+      ))}
+    </div>
+  )
+}
+
+interface BallotProps {
+  readonly stop: PausePoint
+  readonly choice: number | undefined
+}
+
+const StudentPollBallot = ({ stop: { options }, choice }: BallotProps) => (
+  <ol className="ballot">
+    {options?.map(({ say }, index) => (
+      // oxlint-disable-next-line react/no-array-index-key -- an option is identified by its index
+      <li key={index}>
+        <button
+          type="button"
+          aria-pressed={index === choice}
+          onClick={() => usePhoneStore.getState().client?.send({ type: 'choose', choice: index })}
+        >
+          <span aria-hidden="true" className="ballot-key">
+            {index + 1}
+          </span>
+          {say}
+        </button>
+      </li>
+    ))}
+  </ol>
+)
+
+/** Shows the correct answer, the class's votes and the explanation after voting has closed. */
+function StudentPollResultView({ stop, votes, choice }: BallotProps & { readonly votes: readonly number[] }) {
+  const { options = [], because } = stop
+  const isGraded = choice !== undefined && options.some(({ right }) => right)
+  const verdict = isGraded ? (options[choice]?.right ? 'Correct!' : 'Incorrect.') : 'Voting is closed.'
+  return (
+    <>
+      <p role="alert" className="text-20 font-bold">
+        {verdict}{' '}
+        {sum(votes) > 0 && (
+          <span className="inline-block font-normal text-muted">{formatCorrectVotes(options, votes)}</span>
+        )}
+      </p>
+      <PollChart options={options} counts={votes} ownAnswer={choice} />
+      {because !== undefined && <p>{because}</p>}
+    </>
+  )
+}

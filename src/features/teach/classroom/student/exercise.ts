@@ -1,0 +1,125 @@
+import { useEffect } from 'react'
+import { isRecord } from '../../../../core/engine/scenario/errors.ts'
+import { memoizeWeak } from '../../../../lib/memoize.ts'
+import type { Run } from '../../../../runtime/run.ts'
+import { decodeLectureLink, encodeLectureLink } from '../../../../runtime/link/lecture-link.ts'
+import { tryParseJson, webStorageItem } from '../../../../ui/browser/web-storage.ts'
+import { getLecturePosition } from '../../../../ui/state/lecture-position.ts'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import type { Workspace, WorkspaceOpener } from '../../../../ui/state/workspace.ts'
+import { openLectureAtSlide } from '../../lecture/part-workspace.ts'
+import { lecturePositionSync } from '../../lecture/playback/position-sync.ts'
+import { serializeWorkspace } from '../../../share/saved-work/serializer.ts'
+import { markWorkspaceSaved } from '../../../share/saved-work/unsaved-changes.ts'
+import { showOpenError } from '../../../share/link/link-checks.ts'
+import { usePhoneStore, useStudentViewStore, type ReceivedRoomExercise } from './phone-store.ts'
+
+/** Opens the room's exercises on a phone, and keeps the student's work on each while something else is shown. */
+
+const getLectureLink = memoizeWeak(encodeLectureLink)
+
+export function findRoomExercise(workspace: Workspace): ReceivedRoomExercise | undefined {
+  const lecture = getLecturePosition(workspace)?.lecture
+  if (!lecture) return undefined
+  return useStudentViewStore.getState().exercises.find(({ link }) => link === getLectureLink(lecture))
+}
+
+const workspaces = new Map<number, Workspace>()
+
+/** The runs of the latest room's exercises, for a reload or a new tab. Programs and practice answers save themselves. */
+const storedWork = webStorageItem('localStorage', 'faultline.room-work')
+
+function readStoredWork(): Record<string, unknown> {
+  const stored = tryParseJson(storedWork.read())
+  return isRecord(stored) && stored['room'] === useStudentViewStore.getState().room ? stored : {}
+}
+
+/** The run that a reload restored from the tab's autosave. The autosave is delayed, so the stored work may be newer. */
+const restoredRuns = new WeakMap<Workspace, Run>()
+const mayBeOutdated = (workspace: Workspace): boolean => restoredRuns.get(workspace) === workspace.player.run()
+
+export function usePersistExerciseWork(): void {
+  const workspace = useWorkspace()
+  useEffect(() => {
+    const exercise = findRoomExercise(workspace)
+    if (!exercise) return undefined
+    if (!workspaces.has(exercise.id) && readStoredWork()[exercise.id] !== undefined)
+      restoredRuns.set(workspace, workspace.player.run())
+    workspaces.set(exercise.id, workspace)
+    const { room } = useStudentViewStore.getState()
+    const save = () => {
+      if (workspace.origin.program || mayBeOutdated(workspace) || useStudentViewStore.getState().room !== room) return
+      storedWork.write(JSON.stringify({ ...readStoredWork(), room, [exercise.id]: serializeWorkspace(workspace) }))
+      // Do not offer the autosave, which has no goal.
+      markWorkspaceSaved(workspace)
+    }
+    document.addEventListener('visibilitychange', save)
+    return () => {
+      document.removeEventListener('visibilitychange', save)
+      save()
+    }
+  }, [workspace])
+}
+
+async function loadExercise({ id, link }: ReceivedRoomExercise): Promise<Workspace> {
+  const lecture = decodeLectureLink(link)
+  const file = readStoredWork()[id]
+  if (file !== undefined) {
+    const { restoreWorkspace } = await import('../../../share/saved-work/deserializer.ts')
+    const { parseWorkspaceFile } = await import('../../../share/saved-work/workspace-file.ts')
+    try {
+      const workspace = await restoreWorkspace(parseWorkspaceFile(file, 'Your earlier work'), 'Your earlier work', true)
+      await lecturePositionSync.apply(workspace, { lecture, part: 0 })
+      return workspace
+    } catch (error) {
+      await showOpenError(error)
+    }
+  }
+  // The class has seen the lesson, so skip it.
+  return openLectureAtSlide(lecture, 0, (slides) =>
+    Math.max(
+      0,
+      slides.findIndex(({ kind }) => kind === 'exercise'),
+    ),
+  )
+}
+
+const MAX_LISTED_EXERCISES = 20
+
+function addToList(exercise: ReceivedRoomExercise, title: string): void {
+  const { exercises } = useStudentViewStore.getState()
+  if (exercises.some(({ id }) => id === exercise.id)) return
+  useStudentViewStore.setState({ exercises: [...exercises, { ...exercise, title }].slice(-MAX_LISTED_EXERCISES) })
+}
+
+async function openPractice(exercise: ReceivedRoomExercise): Promise<void> {
+  const { tryDecodePracticeLink } = await import('../../../practice/questions/assignment/useAssignmentDraft.ts')
+  const payload = tryDecodePracticeLink(exercise.link)
+  addToList(exercise, payload.kind === 'assignment' ? payload.assignment.title : 'Practice questions')
+  useStudentViewStore.setState(({ lab }) => ({
+    practiceId: exercise.id,
+    isInFront: true,
+    isGivingWay: false,
+    lab: lab === 'own' ? lab : 'nothing',
+  }))
+}
+
+const getQuestionId = () => usePhoneStore.getState().phone?.broadcast?.question?.id
+
+export async function openRoomExercise(exercise: ReceivedRoomExercise, current: Workspace, opener: WorkspaceOpener) {
+  useUiStore.getState().openDrawer(null)
+  if (exercise.link.startsWith('#D')) return openPractice(exercise)
+  useStudentViewStore.setState({ lab: 'own' })
+  const questionId = getQuestionId()
+  const open = async () => {
+    const known = workspaces.get(exercise.id)
+    const workspace = known && !mayBeOutdated(known) ? known : await loadExercise(exercise)
+    workspaces.set(exercise.id, workspace)
+    addToList(exercise, workspace.origin.title)
+    return workspace
+  }
+  if (findRoomExercise(current)?.id !== exercise.id || mayBeOutdated(current)) await opener.workspace(open)
+  // Keep the room page open if a new question arrived while the exercise was loading.
+  if (getQuestionId() === questionId) useStudentViewStore.setState({ isInFront: false, practiceId: null })
+}

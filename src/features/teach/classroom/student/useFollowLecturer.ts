@@ -1,0 +1,109 @@
+import { useEffect, useRef } from 'react'
+import type { LecturerBroadcast } from '../../../../runtime/classroom/messages.ts'
+import { getCurrentVoteChoice } from '../../../../runtime/classroom/student.ts'
+import { locateAllPausePoints } from '../../../../runtime/player/position.ts'
+import { isMomentAfter } from '../../../../runtime/player/stepping.ts'
+import type { Player } from '../../../../runtime/player/player.ts'
+import {
+  setPlayhead,
+  showPausePoint,
+  simulateToTimeAndStep,
+  type PausePointAnswer,
+} from '../../../../runtime/player/session.ts'
+import { getPausePointAnswerKey } from '../../../../runtime/player/pause-points.ts'
+import { useWorkspaceOpener, useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { openLinkedWorkspace, type Workspace } from '../../../../ui/state/workspace.ts'
+import { leaveLecture } from '../../../../ui/state/lecture-position.ts'
+import { showOpenError } from '../../../share/link/link-checks.ts'
+import { usePhoneStore, useStudentViewStore } from './phone-store.ts'
+
+/** Controls the student's simulator, which replays the lecturer's run locally or shows the student's own. */
+
+/** For each player that still shows the lecturer's run unmodified, the share link that it was opened from. */
+const followedLinks = new WeakMap<Player, string>()
+
+/**
+ * Moves the student's playback to the lecturer's position. `choice` is the student's answer. `isTakingOver` means that
+ * the student continues alone, so playback pauses and the current question is hidden.
+ */
+function seekToLecturer(
+  { player }: Workspace,
+  { moment, question }: LecturerBroadcast,
+  choice: number | undefined,
+  isTakingOver: boolean,
+): void {
+  if (!moment) return
+  const run = player.run()
+  const target = simulateToTimeAndStep(run.timeline, Math.min(moment.at, run.plan.endsAt), moment.steps)
+  const isPlaying = moment.isPlaying && !isTakingOver
+  const state = player.getState()
+  // Do not seek backwards during playback just because the message was delayed.
+  if (isPlaying && state.status === 'playing' && state.speed === moment.speed && state.at >= target.at) return
+  const stops = locateAllPausePoints(run)
+  const shown = isTakingOver ? undefined : stops.find(({ index }) => index === moment.stop)
+  const isAsking = question !== undefined && !question.votes
+  // Mark stops as passed, so that playback pauses only at the next question.
+  const passed = stops.filter((located) =>
+    located === shown ? !isAsking : located.stop.ask === undefined || !isMomentAfter(located.moment, target),
+  )
+  const answers = new Map<string, PausePointAnswer>(
+    passed.map((located) => [getPausePointAnswerKey(located.stop), (located === shown ? choice : undefined) ?? 'skip']),
+  )
+  const session = { ...player.session(), stop: null, loop: null, answers, speed: moment.speed }
+  player.setSession(setPlayhead(shown ? showPausePoint(session, shown) : session, target), isPlaying)
+}
+
+export function useFollowLecturer(): void {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  const { lab, isGivingWay } = useStudentViewStore()
+  const part = usePhoneStore(({ phone }) => phone?.broadcast?.part)
+  const positionKey = usePhoneStore(({ phone }) =>
+    JSON.stringify([phone?.broadcast?.moment, phone?.broadcast?.question?.link]),
+  )
+  const isSyncing = lab === 'following' || lab === 'taking'
+
+  useEffect(() => {
+    if (!isSyncing || part === undefined || followedLinks.get(workspace.player) === part) return undefined
+    let isCancelled = false
+    const open = async () => {
+      const next = await openLinkedWorkspace(part)
+      if (isCancelled) return
+      followedLinks.set(next.player, part)
+      leaveLecture(next)
+      await opener.workspace(() => Promise.resolve(next))
+    }
+    open().catch(showOpenError)
+    return () => {
+      isCancelled = true
+    }
+  }, [isSyncing, part, workspace, opener])
+
+  useEffect(() => {
+    const { phone } = usePhoneStore.getState()
+    if (!isSyncing || !phone?.broadcast || part === undefined || followedLinks.get(workspace.player) !== part) return
+    seekToLecturer(workspace, phone.broadcast, getCurrentVoteChoice(phone), lab === 'taking')
+    if (lab === 'taking') useStudentViewStore.setState({ lab: 'own' })
+    if (isGivingWay) useStudentViewStore.setState({ isInFront: false, isGivingWay: false })
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- broadcasts that only change receipts must not seek
+  }, [isSyncing, isGivingWay, lab, part, positionKey, workspace])
+
+  useDetectTakeover(workspace)
+}
+
+function stopFollowing(): void {
+  if (useStudentViewStore.getState().lab === 'following') useStudentViewStore.setState({ lab: 'own' })
+}
+
+/** Stops mirroring the lecturer's playback when the student edits the run or opens another one. */
+function useDetectTakeover({ player }: Workspace): void {
+  const previous = useRef(player)
+  useEffect(() => {
+    if (followedLinks.has(previous.current) && !followedLinks.has(player)) stopFollowing()
+    previous.current = player
+    const run = player.run()
+    return player.subscribe(() => {
+      if (player.run() !== run && followedLinks.delete(player)) stopFollowing()
+    })
+  }, [player])
+}

@@ -1,0 +1,243 @@
+import { useDeferredValue, useMemo, useState } from 'react'
+import type { GradingAssignment } from '../../../grading/assignment.ts'
+import { buildGradebook, formatLmsTable, type Gradebook } from '../../../grading/lms/gradebook.ts'
+import type { ClassSubmissions } from '../../../grading/lms/class-submissions.ts'
+import type { Lecture } from '../../../runtime/lecture/schema.ts'
+import { downloadText, toSafeFileName } from '../../../ui/browser/download.ts'
+import { isSingleFileBuild } from '../../../ui/browser/page-url.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { PageHeading } from '../../../ui/components/PageHeading.tsx'
+import { Checkbox, Select } from '../../../ui/components/Select.tsx'
+import { textFieldClass } from '../../../ui/components/TextArea.tsx'
+import { shareLinkDeployment } from '../../share/link/share-url.ts'
+import { AssignmentPicker, formatAssignmentLabel } from './AssignmentPicker.tsx'
+import { FilePicker } from './FilePicker.tsx'
+import {
+  deleteGradingSession,
+  startGradingSession,
+  switchGradingSession,
+  updateGradingSession,
+  useGradebook,
+} from './store.ts'
+import { GradebookTable } from './GradebookTable.tsx'
+
+/** The feedback has links only if students can open them. */
+const siteUrl = shareLinkDeployment.reach === 'everyone' ? shareLinkDeployment.url : undefined
+
+const downloadLabels = {
+  'moodle-worksheet': 'Download for Moodle',
+  canvas: 'Download for Canvas',
+  roster: 'Download table',
+}
+
+interface GradingPageProps {
+  readonly heading: { readonly title: string; readonly description: string }
+  readonly lectures: readonly Lecture[]
+}
+
+/** The page that grades the files from an LMS, and writes the table that the LMS imports. */
+export function GradingPage({ heading, lectures }: GradingPageProps) {
+  const { id, assignment } = useGradebook((state) => state.session)
+  const submissions = useGradebook((state) => state.submissions)
+  return (
+    <div className="site-content">
+      <div className="flex flex-wrap items-center justify-between gap-x-6">
+        <PageHeading {...heading} />
+        <SessionActions key={id} />
+      </div>
+      <div className="grid grid-cols-1 gap-x-10 gap-y-5 laptop:grid-cols-2">
+        <AssignmentPicker lectures={lectures} />
+        <FilePicker />
+      </div>
+      {assignment && submissions && <Results key={id} assignment={assignment} submissions={submissions} />}
+      <OtherSessions />
+      {!isSingleFileBuild && (
+        <section className="pt-8">
+          <h2 className="text-20 font-bold">Command line and Gradescope</h2>
+          <p className="max-w-prose text-15 text-muted">
+            The same grader runs with Node.js 20.19 or later. Run it with --help to list its options.
+          </p>
+          <a className="site-link" href="./faultline-grader.mjs" download>
+            Download faultline-grader.mjs
+          </a>
+        </section>
+      )}
+    </div>
+  )
+}
+
+function SessionActions() {
+  const isStored = useGradebook(({ session }) => session.savedAt > 0)
+  const [isConfirming, setConfirming] = useState(false)
+  if (!isStored) return null
+  return (
+    <div className="mb-4 flex flex-wrap gap-2 text-14">
+      <Button variant="outline" onClick={() => void startGradingSession()}>
+        <Icon name="plus" size={18} /> New gradebook
+      </Button>
+      <Button
+        variant={isConfirming ? 'filled' : 'outline'}
+        onClick={() => (isConfirming ? void deleteGradingSession() : setConfirming(true))}
+        onBlur={() => setConfirming(false)}
+      >
+        <Icon name="trash" size={18} /> {isConfirming ? 'Press again to delete' : 'Delete files and results'}
+      </Button>
+    </div>
+  )
+}
+
+function OtherSessions() {
+  const others = useGradebook((state) => state.others)
+  if (others.length === 0) return null
+  return (
+    <section className="pt-8">
+      <h2 className="text-20 font-bold">Other gradebooks in this browser</h2>
+      <ul>
+        {others.map((session) => (
+          <li key={session.id} className="flex flex-wrap items-center gap-x-3">
+            <button
+              type="button"
+              className="site-link text-start"
+              onClick={() => void switchGradingSession(session).then(() => scrollTo(0, 0))}
+            >
+              {session.assignment ? formatAssignmentLabel(session.assignment) : 'Files without an assignment'}
+            </button>
+            <span className="text-14 text-muted">{new Date(session.savedAt).toLocaleDateString()}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+function Results({ assignment, submissions }: { assignment: GradingAssignment; submissions: ClassSubmissions }) {
+  const session = useGradebook((state) => state.session)
+  const keys = useGradebook((state) => state.keys)
+  const results = useDeferredValue(useGradebook((state) => state.results))
+  const gradebook = useMemo(
+    () =>
+      buildGradebook(
+        submissions,
+        keys.map((key) => results.get(key)),
+        { ...session, title: assignment.title, siteUrl },
+      ),
+    [submissions, keys, results, session, assignment],
+  )
+  const { table, rows, gradeColumn, notices } = gradebook
+  const hasLmsTable = table.fileName !== undefined || table.format !== 'roster'
+  const download = () => {
+    const name = table.fileName?.replace(/^.*\//, '').replace(/(?:\.\w{3})?$/, '-graded.csv')
+    downloadText(
+      name ?? toSafeFileName(`${assignment.title} grades`, 'csv'),
+      formatLmsTable(gradebook) ?? '',
+      'text/csv',
+    )
+  }
+  return (
+    <section className="mt-5 border-t border-line pt-5">
+      <h2 className="pb-2 text-20 font-bold">3. Grades</h2>
+      <Settings gradebook={gradebook} seed={assignment.kind === 'challenge' ? session.seed : undefined} />
+      <ul>
+        {notices.map((notice) => (
+          <li key={notice} className="mt-2 border-s-[3px] border-border bg-panel px-3 py-2 text-15 wrap-anywhere">
+            {notice}
+          </li>
+        ))}
+      </ul>
+      <GradebookTable gradebook={gradebook}>
+        {hasLmsTable && (
+          <Button variant="filled" disabled={!gradeColumn || rows.some(({ result }) => !result)} onClick={download}>
+            {downloadLabels[table.format]}
+          </Button>
+        )}
+      </GradebookTable>
+    </section>
+  )
+}
+
+function Settings({ gradebook, seed }: { gradebook: Gradebook; seed: number | undefined }) {
+  const { table, options, gradeColumn, maxPoints, rows } = gradebook
+  const titles = table.gradeColumns.map(({ title }) => title)
+  const newTitle = options.title || 'Untitled assignment'
+  const hasEarlierGrades = options.overwrite || rows.some(({ hasExistingEntry }) => hasExistingEntry)
+  return (
+    <div className="flex flex-wrap items-center gap-x-8 gap-y-2">
+      <NumberField
+        label="Maximum points"
+        value={maxPoints}
+        min={0.01}
+        step="any"
+        onChange={(points) => updateGradingSession({ points })}
+      />
+      {table.format !== 'moodle-worksheet' && titles.length > 0 && (
+        <Select
+          label="Grade column"
+          className="max-w-full"
+          options={[
+            ...(gradeColumn ? [] : [{ id: '', title: 'Choose a column' }]),
+            ...titles.map((title) => ({ id: title, title })),
+            ...(gradeColumn && !titles.includes(gradeColumn.title) ? [gradeColumn.title] : [newTitle]).map((title) => ({
+              id: title,
+              title: `New column: ${title}`,
+            })),
+          ]}
+          value={gradeColumn?.title ?? ''}
+          onChange={(title) => updateGradingSession({ gradeColumn: title })}
+        />
+      )}
+      {hasEarlierGrades && (
+        <Checkbox checked={options.overwrite ?? false} onChange={(overwrite) => updateGradingSession({ overwrite })}>
+          Replace existing grades and feedback
+        </Checkbox>
+      )}
+      {seed !== undefined && (
+        <div className="flex flex-wrap items-center gap-x-3">
+          <NumberField
+            label="Test seed"
+            value={seed}
+            min={0}
+            step="1"
+            onChange={(next) => updateGradingSession({ seed: next ?? 0 })}
+          />
+          <p className="text-14 text-muted">Students see seed 0. Any other number gives hidden tests.</p>
+        </div>
+      )}
+    </div>
+  )
+}
+
+interface NumberFieldProps {
+  readonly label: string
+  readonly value: number
+  readonly min: number
+  readonly step: string
+  /** Receives undefined if the field was cleared. */
+  readonly onChange: (value: number | undefined) => void
+}
+
+function NumberField({ label, value, onChange, ...limits }: NumberFieldProps) {
+  const [draft, setDraft] = useState<string>()
+  const commit = (input: HTMLInputElement) => {
+    if (draft === undefined) return
+    setDraft(undefined)
+    if (input.checkValidity()) onChange(draft === '' ? undefined : Number(draft))
+  }
+  return (
+    <label className="flex items-center gap-2 text-14">
+      {label}
+      <input
+        type="number"
+        max={1_000_000}
+        {...limits}
+        className={`${textFieldClass} h-11 w-28!`}
+        value={draft ?? value}
+        onChange={({ target }) => setDraft(target.value)}
+        onBlur={({ target }) => commit(target)}
+        onKeyDown={({ key, currentTarget }) =>
+          key === 'Enter' && currentTarget.reportValidity() && commit(currentTarget)
+        }
+      />
+    </label>
+  )
+}

@@ -1,0 +1,43 @@
+import { useEffect, useMemo, useState, type ReactNode } from 'react'
+import type { GradingAssignment } from '../../../grading/assignment.ts'
+import { buildGradebook } from '../../../grading/lms/gradebook.ts'
+import { linksToClassSubmissions } from '../../../grading/lms/class-submissions.ts'
+import type { SubmissionResult } from '../../../grading/submission.ts'
+import { toShareUrl } from '../../share/link/share-url.ts'
+import { gradeClassInWorkers, listGradingJobs } from './grading-jobs.ts'
+import { GradebookTable } from './GradebookTable.tsx'
+
+interface GradedLinksProps {
+  /** Must keep its identity between renders. */
+  readonly assignment: GradingAssignment
+  readonly links: readonly string[]
+  readonly children?: ReactNode
+}
+
+/** Kept until the page closes, so that reopening the list does not grade the links again. */
+const cache = new Map<string, SubmissionResult>()
+
+/** Grades links that arrive without an LMS, such as through a live room. Each row has the name that the student typed. */
+export function LinkGradebook({ assignment, links, children }: GradedLinksProps) {
+  const [results, setResults] = useState(() => new Map(cache))
+  const submissions = useMemo(() => linksToClassSubmissions(links), [links])
+  const jobs = useMemo(() => listGradingJobs(assignment, 0, submissions.rows), [assignment, submissions])
+  // New links restart the workers only after the earlier ones are graded. Otherwise a busy room would never finish.
+  const [running, setRunning] = useState({ jobs, known: results })
+  if (running.jobs !== jobs && running.jobs.keys.every((key) => results.has(key))) setRunning({ jobs, known: results })
+  useEffect(
+    () =>
+      gradeClassInWorkers(running.jobs, running.known, (key, result) => setResults(new Map(cache.set(key, result)))),
+    [running],
+  )
+  const graded = jobs.keys.map((key) => results.get(key))
+  const rows = submissions.rows.map((row, i) => ({
+    ...row,
+    name: graded[i]?.typedName ?? graded[i]?.typedStudentId ?? `Submission ${i + 1}`,
+  }))
+  const gradebook = buildGradebook({ ...submissions, rows }, graded, {
+    title: assignment.title,
+    siteUrl: toShareUrl(''),
+  })
+  return <GradebookTable gradebook={gradebook}>{children}</GradebookTable>
+}

@@ -1,0 +1,21 @@
+import type { GradingAssignment } from '../../../grading/assignment.ts'
+import { navigate, useNavigation } from '../../../ui/state/navigation.ts'
+
+const GRADING_PATH = '/teach/grading/'
+
+export const isGradebookShown = (): boolean => useNavigation.getState().path === GRADING_PATH
+
+export async function openGradebook(assignment: GradingAssignment): Promise<void> {
+  const { selectAssignment } = await import('./store.ts')
+  await selectAssignment(assignment)
+  navigate(GRADING_PATH)
+}
+
+/** Shows the grading page with these files. Files that are dropped on another page start a new grading session. */
+export async function openGradebookFiles(files: readonly File[]): Promise<void> {
+  const isShown = isGradebookShown()
+  const { addGradebookFiles } = await import('./store.ts')
+  const adding = addGradebookFiles(files, !isShown)
+  if (!isShown) navigate(GRADING_PATH)
+  await adding
+}

@@ -1,0 +1,91 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import type { GradingAssignment } from '../../../grading/assignment.ts'
+import type { SubmissionRow } from '../../../grading/lms/class-submissions.ts'
+import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '../../../grading/submission.ts'
+import { reportIfDownloadError } from '../../../ui/browser/load-error.ts'
+import { getWorkerCount, runInWorker, withTimeout } from '../../../ui/browser/workers.ts'
+
+/** The graders limit their own work, so only a worker that the browser has killed takes this long. */
+const TIMEOUT_MS = 15 * 60_000
+
+/** Reads the files in a worker, because unpacking a large archive would block the page. */
+export const readSubmissionsInWorker = (files: readonly { name: string; blob: Blob }[]) =>
+  runInWorker('gradebook', (api) => api.read(files))
+
+/** Grades one submission. Rejects if the worker fails or `signal` aborts. */
+export const gradeSubmissionInWorker = (
+  assignment: GradingAssignment,
+  submission: StudentSubmission,
+  signal: AbortSignal,
+  seed = 0,
+): Promise<SubmissionResult> =>
+  runInWorker(
+    'gradebook',
+    async (api) => {
+      const result = await withTimeout(api.grade(assignment, submission, { seed }), TIMEOUT_MS)
+      if (result.status !== 'not-graded') return result
+      // A worker may remember a failed import. Throwing removes it from the pool.
+      const error = new Error(result.summary, { cause: result })
+      reportIfDownloadError(error)
+      throw error
+    },
+    signal,
+  ).catch((error: Error) => (error.cause as SubmissionResult | undefined) ?? Promise.reject(error))
+
+const hash = (value: unknown): string => bytesToHex(sha256(utf8ToBytes(JSON.stringify(value)))).slice(0, 32)
+
+interface GradingJobs {
+  readonly assignment: GradingAssignment
+  readonly seed: number
+  readonly rows: readonly SubmissionRow[]
+  /** For each row, a hash of everything that its result depends on. */
+  readonly keys: readonly string[]
+}
+
+export function listGradingJobs(
+  assignment: GradingAssignment,
+  seed: number,
+  rows: readonly SubmissionRow[],
+): GradingJobs {
+  const prefix = hash([import.meta.env.FAULTLINE_VERSION, assignment, seed])
+  // A challenge has no per-student variants, so equal files of different students are graded once.
+  const keys = rows.map(
+    ({ submission }) => prefix + hash(assignment.kind === 'challenge' ? submission.texts : submission),
+  )
+  return { assignment, seed, rows, keys }
+}
+
+/**
+ * Grades the rows whose key is not in `known`, on all cores. `isFinal` is false if the worker failed, so that the
+ * result should not be stored. Returns a function that stops the grading.
+ */
+export function gradeClassInWorkers(
+  { assignment, seed, rows, keys }: GradingJobs,
+  known: ReadonlyMap<string, SubmissionResult>,
+  onResult: (key: string, result: SubmissionResult, isFinal: boolean) => void,
+): () => void {
+  const jobs = new Map(
+    rows.flatMap((row, i) =>
+      row.result || known.has(keys[i] ?? '') ? [] : [[keys[i] ?? '', row.submission] as const],
+    ),
+  )
+  const queue = jobs.entries()
+  const stopped = new AbortController()
+
+  async function drain(): Promise<void> {
+    for (const [key, submission] of queue) {
+      const result = await gradeSubmissionInWorker(assignment, submission, stopped.signal, seed).catch(() => undefined)
+      if (stopped.signal.aborted) break
+      // The grader also returns `not-graded` if a module fails to load, so a reload tries those rows again.
+      onResult(
+        key,
+        result ?? createUngradedResult('not-graded', 'The grader crashed or did not respond.'),
+        result !== undefined && result.status !== 'not-graded',
+      )
+    }
+  }
+
+  for (let count = getWorkerCount(); count > 0; count--) void drain()
+  return () => stopped.abort()
+}

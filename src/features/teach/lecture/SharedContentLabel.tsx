@@ -1,0 +1,53 @@
+import { useEffect, useState } from 'react'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { useExerciseKind } from '../../../ui/state/selectors/useExerciseKind.ts'
+import { useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { refreshLectures, useLectureStore } from './lecture-store.ts'
+import { getLecturePosition, useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { isExternalLecture } from './external-lecture.ts'
+import './external-content.css'
+
+type ExternalContent = 'run' | 'lecture'
+
+/** Labels a run or lecture as coming from a shared link. `only` restricts the label to one of the two. */
+export function SharedContentLabel({ only }: { only?: ExternalContent }) {
+  const external = useExternalContent()
+  const { protocol, origin } = useWorkspace()
+  const programText = origin.challenge
+    ? 'Third-party challenge, not part of Faultline'
+    : 'Third-party program from a shared link, not part of Faultline'
+  const text =
+    external === 'run' && protocol.source
+      ? programText
+      : 'User-created content from a shared link, not part of Faultline'
+  const isGoal = useExerciseKind() === 'goal'
+  if (external === undefined || external !== (only ?? external)) return null
+  // Anyone can add a goal to a link, so its shorter label must also say that the text is not Faultline's.
+  return <p className="shared-label">{isGoal ? 'Shared exercise, not part of Faultline' : text}</p>
+}
+
+/** Returns the kind of content that came from a link and has not been saved in this browser. */
+function useExternalContent(): ExternalContent | undefined {
+  const workspace = useWorkspace()
+  const current = useLecturePosition(({ lecture }) => lecture)
+  const saved = useSavedLectures()
+  const position = getLecturePosition(workspace)
+  const lecture = position?.lecture ?? current
+  const isLectureExternal = lecture !== null && saved !== undefined && isExternalLecture(lecture, saved)
+  // A part counts as the user's own if its lecture does.
+  const isOwn = Boolean(position?.lecture) && !isLectureExternal
+  // The exercise's text is not shown in projector mode.
+  const isPresenting = useUiStore(({ theme }) => theme === 'projector')
+  const hasGoal = !isPresenting && position?.lecture?.parts[position.part]?.goal !== undefined
+  const shareLinkHasCustomText =
+    workspace.shareLinkHasCustomText === true || workspace.origin.challenge !== undefined || hasGoal
+  if (shareLinkHasCustomText && !isOwn) return 'run'
+  return isLectureExternal ? 'lecture' : undefined
+}
+
+function useSavedLectures() {
+  const saved = useLectureStore((state) => state.lectures)
+  const [isLoaded, setLoaded] = useState(false)
+  useEffect(() => void refreshLectures().then(() => setLoaded(true)), [])
+  return isLoaded ? saved : undefined
+}

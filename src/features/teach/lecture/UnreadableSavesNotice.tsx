@@ -1,0 +1,51 @@
+import { plural } from '../../../lib/format-text.ts'
+import { downloadText } from '../../../ui/browser/download.ts'
+import { Button } from '../../../ui/components/Button.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { workspaceDb } from '../../share/saved-work/database.ts'
+import { reportStorageError } from '../../share/saved-work/storage-errors.ts'
+import { refreshLectures, useLectureStore } from './lecture-store.ts'
+
+export function UnreadableSavesNotice() {
+  const records = useLectureStore((state) => state.unreadable)
+  const count = records.length
+  if (count === 0) return null
+  const updateAll = async (update: (record: { readonly id: string }) => Promise<void>) => {
+    try {
+      for (const record of records) await update(record)
+    } catch (error) {
+      reportStorageError(error, true)
+    }
+    await refreshLectures()
+  }
+  const remove = async () => {
+    await updateAll(({ id }) => workspaceDb.delete('lectures', id))
+    const undo = () => void updateAll((record) => workspaceDb.put('lectures', record))
+    useUiStore.getState().showToast({
+      text: plural(count, `Deleted ${count} unreadable item.`, `Deleted ${count} unreadable items.`),
+      undo,
+    })
+  }
+  return (
+    <div className="mb-2 text-14 text-muted">
+      <p>
+        {plural(
+          count,
+          `${count} more saved item cannot be read. It is corrupted or was saved by a newer version of Faultline.`,
+          `${count} more saved items cannot be read. They are corrupted or were saved by a newer version of Faultline.`,
+        )}
+      </p>
+      <div className="-ms-1 flex flex-wrap gap-x-3">
+        <Button
+          variant="link"
+          onClick={() => downloadText('faultline-lectures.json', JSON.stringify(records, null, 2), 'application/json')}
+        >
+          Save as file
+        </Button>
+        <Button variant="link" aria-label={`Delete unreadable items (${count})`} onClick={() => void remove()}>
+          Delete
+        </Button>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,213 @@
+import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
+import { untrustedInputLimits } from '../../../../core/engine/scenario/input-limits.ts'
+import { ToastBar } from '../../../../ui/notifications/ToastBar.tsx'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { Icon } from '../../../../ui/components/Icon.tsx'
+import { FullPageDialog } from '../../../../ui/components/FullPageDialog.tsx'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { useWorkspaceOpener, useWorkspace, WorkspaceContext } from '../../../../ui/state/usePlayer.ts'
+import { PartPicker } from './PartPicker.tsx'
+import { PartList } from './PartList.tsx'
+import { getEditedLecture, useLectureEditor, saveEditedLecture, renameLecture, useIsLectureSaved } from './store.ts'
+import { commitPausePointEdits, useExpandedPart } from './expanded-part.ts'
+import { formatLectureLength } from '../lecture-length.ts'
+import { useLectureStore } from '../lecture-store.ts'
+import { isExternalLecture } from '../external-lecture.ts'
+import { ShareLinkError } from '../../../../runtime/link/error.ts'
+import { toAudienceLecture, encodeLectureLink } from '../../../../runtime/link/lecture-link.ts'
+import { openQrDialog } from '../../../share/link/qr-dialog-store.ts'
+import { ReachabilityWarning } from '../../../share/link/ReachabilityWarning.tsx'
+import { toShareUrl } from '../../../share/link/share-url.ts'
+import { downloadText, toSafeFileName } from '../../../../ui/browser/download.ts'
+import { copyToClipboard } from '../../../../ui/browser/clipboard.ts'
+import { withPartNumber } from '../lecture-url.ts'
+import { tryCreateAudienceLink } from '../../../share/link/useShareLink.ts'
+import { startLecture } from '../lecture-start.ts'
+
+interface LecturePageProps {
+  readonly onStart: () => void
+}
+
+/** The lecture editor page: the lecture's scenarios (its "parts") next to a picker for adding more. */
+export function LectureEditorPage({ onStart }: LecturePageProps) {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  const expanded = useExpandedPart((state) => state.workspace)
+  const items = useLectureEditor((state) => state.items)
+  const isEmpty = items.length === 0
+  const [isSharing, setSharing] = useState(false)
+  const field = useRef<HTMLInputElement>(null)
+  useEffect(() => workspace.player.pause(), [workspace])
+
+  const close = async () => {
+    await commitPausePointEdits()
+    useUiStore.getState().openDrawer(null)
+  }
+  const start = async () => {
+    if (await commitPausePointEdits()) await startLecture(getEditedLecture(), opener, onStart)
+  }
+  const share = async () => {
+    if (isSharing || (await commitPausePointEdits())) setSharing(!isSharing)
+  }
+  const onKeyDown = (event: KeyboardEvent<HTMLDialogElement>) => {
+    const isInField = event.target instanceof Element && event.target.matches('input, textarea, select')
+    if (event.key !== '/' || isInField || !useUiStore.getState().letterKeys) return
+    event.preventDefault()
+    field.current?.focus()
+  }
+  return (
+    <FullPageDialog
+      label="Lecture"
+      title="Lecture"
+      onClose={() => void close()}
+      onKeyDown={onKeyDown}
+      actions={
+        <>
+          <Button
+            variant="outline"
+            className="ms-auto"
+            disabled={isEmpty}
+            aria-expanded={isSharing}
+            onClick={() => void share()}
+          >
+            Share
+          </Button>
+          <Button variant="filled" disabled={isEmpty} onClick={() => void start()}>
+            <Icon name="play" size={18} /> Start
+          </Button>
+          <Button aria-label="Back to the run" aria-keyshortcuts="Escape" onClick={() => void close()}>
+            <Icon name="close" />
+          </Button>
+        </>
+      }
+    >
+      <div className="shrink-0 laptop:flex">
+        <div className="shrink-0 border-line bg-panel px-4 py-4 laptop:sticky laptop:top-14 laptop:h-[calc(100dvh-3.5rem)] laptop:w-[min(34rem,44vw)] laptop:overflow-y-auto laptop:border-e laptop:px-6">
+          <LectureHeader />
+          {isSharing && !isEmpty && <ShareOptions />}
+          <PartList />
+        </div>
+        <PartPicker field={field} />
+      </div>
+      {/* The toast's Undo must apply to the run whose stops are being edited. */}
+      <WorkspaceContext value={expanded ?? workspace}>
+        <ToastBar />
+      </WorkspaceContext>
+    </FullPageDialog>
+  )
+}
+
+const MAX_TITLE_CHARS = untrustedInputLimits.lineChars
+
+function LectureHeader() {
+  const title = useLectureEditor((state) => state.title)
+  const items = useLectureEditor((state) => state.items)
+  const isSaved = useIsLectureSaved()
+  const storageError = useLectureStore((state) => state.storageError)
+  const isFlushed = useLectureStore(({ pendingWrites }) => pendingWrites === 0)
+  return (
+    <div className="mb-4">
+      <input
+        aria-label="Title"
+        placeholder="Enter a title"
+        maxLength={MAX_TITLE_CHARS}
+        autoComplete="off"
+        className="h-12 w-full rounded-cell border-[1.5px] border-border bg-bg px-3 text-20 font-bold placeholder:font-normal placeholder:text-muted"
+        value={title}
+        onChange={({ target }) => renameLecture(target.value)}
+      />
+      {items.length > 0 && (
+        <p className="mt-2 text-14 text-muted">
+          {formatLectureLength(items.map(({ part }) => part))}
+          {isSaved && storageError === undefined && (
+            // The delay keeps the "saved" text from flickering on every keystroke.
+            <span className={isFlushed ? 'transition-[visibility] delay-300 duration-0' : 'invisible'}>
+              {` · Changes are saved automatically in this browser.`}
+            </span>
+          )}
+        </p>
+      )}
+      {!isSaved && isExternalLecture(getEditedLecture(), []) && (
+        <p className="mt-1 flex flex-wrap items-center gap-x-3 text-14">
+          User-created content from a shared link, not part of Faultline
+          <Button variant="outline" onClick={saveEditedLecture}>
+            Save this lecture
+          </Button>
+        </p>
+      )}
+      {storageError !== undefined && <p className="mt-2 text-14">{storageError}</p>}
+    </div>
+  )
+}
+
+function ShareOptions() {
+  const options = [
+    {
+      title: 'For the audience',
+      hint: 'Omits your notes and the answers to questions that you wrote or edited. For built-in questions, students see the correct answer after they respond.',
+      label: 'Copy link',
+      onClick: () => copyLink(() => encodeLectureLink(toAudienceLecture(getEditedLecture()))),
+    },
+    {
+      title: 'As a QR code',
+      hint: 'Shows the audience link in full screen.',
+      label: 'Show QR code',
+      onClick: () => openQrDialog(getEditedLecture()),
+    },
+    {
+      title: 'For a colleague',
+      hint: 'Includes everything, even your notes and the correct answers.',
+      label: 'Copy full link',
+      onClick: () => copyLink(() => withPartNumber(encodeLectureLink(getEditedLecture()), -1)),
+    },
+    {
+      title: 'As a file',
+      hint: 'Includes everything. To open the file, drop it onto the page.',
+      label: 'Save as file',
+      onClick: downloadLecture,
+    },
+  ]
+  return (
+    <section
+      ref={(section) => section?.scrollIntoView({ block: 'center' })}
+      aria-label="Share"
+      className="mb-4 rounded-card border-[1.5px] border-ink bg-bg px-4"
+    >
+      <ReachabilityWarning
+        title={getEditedLecture().title || 'Lecture'}
+        getLink={() => tryCreateAudienceLink(getEditedLecture())}
+      />
+      {options.map(({ title, hint, label, onClick }) => (
+        <div key={title} className="flex items-center gap-3 border-line py-3 not-first:border-t">
+          <div className="min-w-0 flex-1">
+            <p className="font-semibold">{title}</p>
+            <p className="text-14 text-muted">{hint}</p>
+          </div>
+          <Button variant="outline" className="text-14" onClick={onClick}>
+            {label}
+          </Button>
+        </div>
+      ))}
+    </section>
+  )
+}
+
+async function copyLink(getLink: () => string): Promise<void> {
+  const { showToast } = useUiStore.getState()
+  try {
+    const isCopied = await copyToClipboard(toShareUrl(getLink()))
+    showToast({
+      text: isCopied
+        ? 'Link copied.'
+        : 'The browser blocked access to the clipboard. Save the lecture as a file instead.',
+    })
+  } catch (error) {
+    if (!(error instanceof ShareLinkError)) throw error
+    showToast({ text: error.message })
+  }
+}
+
+function downloadLecture(): void {
+  const lecture = getEditedLecture()
+  downloadText(toSafeFileName(lecture.title || 'Lecture'), JSON.stringify(lecture, null, 2), 'application/json')
+}

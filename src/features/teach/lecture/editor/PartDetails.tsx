@@ -1,0 +1,133 @@
+import { untrustedInputLimits } from '../../../../core/engine/scenario/input-limits.ts'
+import { locateAllPausePoints } from '../../../../runtime/player/position.ts'
+import { TextArea } from '../../../../ui/components/TextArea.tsx'
+import { PausePointList } from '../../pause-points/PausePointList.tsx'
+import { omit } from '../../../../lib/omit.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { Select } from '../../../../ui/components/Select.tsx'
+import { useWorkspaceOpener, usePlayer, usePlayerState, WorkspaceContext } from '../../../../ui/state/usePlayer.ts'
+import { ExerciseEditor } from '../exercise/ExerciseEditor.tsx'
+import { type PartItem, updateLecturePart } from './store.ts'
+import { useExpandedPart, collapsePart, withPartSource } from './expanded-part.ts'
+import { TextSlideForm } from './TextSlideForm.tsx'
+import { createRewoundCopy } from '../../../../ui/state/shared-workspace.ts'
+import { showPausePointEditor } from '../../pause-points/store.ts'
+import { markWorkspaceSaved } from '../../../share/saved-work/unsaved-changes.ts'
+import { createWorkspaceLink } from '../../../share/link/workspace-link.ts'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import type { WorkspaceOpener, Workspace } from '../../../../ui/state/workspace.ts'
+import { preloadPartInfo } from '../part-info.ts'
+import { openLecturePart } from '../part-workspace.ts'
+import { IfEditable } from '../../../../ui/components/IfEditable.tsx'
+import { isRecordingShown } from '../../../../ui/state/selectors/read-only-recording.ts'
+
+interface PartDetailsProps {
+  readonly item: PartItem
+  readonly title: string
+  readonly onCollapse: () => void
+}
+
+const MAX_NOTE_CHARS = untrustedInputLimits.paragraphChars
+
+export function PartDetails({ item, title, onCollapse }: PartDetailsProps) {
+  const { key, part } = item
+  const opener = useWorkspaceOpener()
+  const workspace = useExpandedPart((state) => state.workspace)
+  const setNote = (note: string) =>
+    updateLecturePart(key, ({ note: _note, ...current }) => (note === '' ? current : { ...current, note }))
+  return (
+    <div data-expanded-part className="mt-2 border-t border-line px-2 pt-3">
+      {part.slide ? (
+        <TextSlideForm itemKey={key} slide={part.slide} />
+      ) : workspace ? (
+        <WorkspaceContext value={workspace}>
+          <IfEditable>
+            <PausePointList isStandalone />
+            <StopRange item={item} />
+            <ExerciseEditor item={item} />
+          </IfEditable>
+        </WorkspaceContext>
+      ) : (
+        <p className="py-3 text-14 text-muted">Opening…</p>
+      )}
+      <TextArea
+        label="Speaker note for this part"
+        hint="The audience cannot see this note."
+        maxLength={MAX_NOTE_CHARS}
+        value={part.note ?? ''}
+        onChange={setNote}
+      />
+      <div className="mt-3 flex flex-wrap items-center justify-between gap-2">
+        {!part.slide && !(workspace && isRecordingShown(workspace.player)) && (
+          <Button variant="link" className="text-14" onClick={() => void editOnStage(item, title, opener)}>
+            Edit in the simulator
+          </Button>
+        )}
+        <Button variant="outline" className="ms-auto" onClick={onCollapse}>
+          Done
+        </Button>
+      </div>
+    </div>
+  )
+}
+
+function StopRange({ item: { key, part } }: { item: PartItem }) {
+  const player = usePlayer()
+  usePlayerState()
+  const last = locateAllPausePoints(player.run()).length
+  if (last < 2) return null
+  const numbers = Array.from({ length: last }, (_, index) => index + 1)
+  const from = Math.min(part.from ?? 1, last)
+  const to = Math.min(part.to ?? last, last)
+  /** Sets the first and last pause point to present. Default bounds are not stored, so new pauses are included. */
+  const setRange = (first: number, end: number) =>
+    updateLecturePart(key, ({ from: _from, to: _to, ...current }) => ({
+      ...current,
+      ...(first > 1 && { from: first }),
+      ...(end < last && { to: end }),
+    }))
+  const getOptions = (first: number, end: number) =>
+    numbers.slice(first - 1, end).map((number) => ({ id: String(number), title: String(number) }))
+  return (
+    <div className="mb-3 flex flex-wrap items-center gap-2">
+      <Select
+        label="From pause point"
+        options={getOptions(1, to)}
+        value={String(from)}
+        onChange={(chosen) => setRange(Number(chosen), to)}
+      />
+      <Select
+        label="to pause point"
+        options={getOptions(from, last)}
+        value={String(to)}
+        onChange={(chosen) => setRange(from, Number(chosen))}
+      />
+    </div>
+  )
+}
+
+/** Opens one of a lecture's scenarios in the simulator, with a banner to apply or discard the changes. */
+async function editOnStage({ key, part }: PartItem, title: string, opener: WorkspaceOpener): Promise<void> {
+  await collapsePart()
+  const toLecture = () => useUiStore.getState().openDrawer('lecture')
+  const applyChanges = async (workspace: Workspace) => {
+    const source = await preloadPartInfo({
+      run: await createWorkspaceLink(createRewoundCopy(workspace)),
+    })
+    updateLecturePart(key, (current) => withPartSource(current, source))
+    // The run is now saved as part of the lecture.
+    markWorkspaceSaved(workspace)
+    toLecture()
+  }
+  useUiStore.getState().openDrawer(null)
+  await opener.workspace(async () => {
+    // The lecturer edits the original run, and is not asked for a student id.
+    const workspace = await openLecturePart({ ...part, from: 1, goal: part.goal && omit(part.goal, 'perStudent') })
+    const actions = [
+      { label: 'Save and return to the lecture', onClick: () => void applyChanges(workspace) },
+      { label: 'Discard changes', onClick: toLecture },
+    ]
+    return { ...workspace, notice: { text: `You are editing “${title}” for your lecture.`, actions } }
+  })
+  showPausePointEditor()
+}

@@ -1,0 +1,255 @@
+import { useEffect, useState, type DragEvent, type RefObject } from 'react'
+import { scenarioCards, type ScenarioCard } from '../../../../content/scenario-cards.ts'
+import { ScenarioThumbnail } from '../../../course/catalog/thumbnails/ScenarioThumbnail.tsx'
+import { curriculumChapters } from '../../../course/lesson/curriculum.ts'
+import { Icon } from '../../../../ui/components/Icon.tsx'
+import { getPartScenarioId, getTextSlideTitle, preloadPartInfo } from '../part-info.ts'
+import { TextSlideThumbnail } from '../PartThumbnail.tsx'
+import { textSlideLimits } from '../../../../runtime/lecture/text-slide.ts'
+import type { LecturePart } from '../../../../runtime/lecture/schema.ts'
+import { createRewoundCopy, getWorkspaceTitle } from '../../../../ui/state/shared-workspace.ts'
+import { hasUserChanges } from '../../../share/saved-work/unsaved-changes.ts'
+import { createWorkspaceLink } from '../../../share/link/workspace-link.ts'
+import { useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import type { Workspace } from '../../../../ui/state/workspace.ts'
+import { showOpenError } from '../../../share/link/link-checks.ts'
+import { isRecordingShown } from '../../../../ui/state/selectors/read-only-recording.ts'
+import { codingChallenges } from '../../../../content/challenges/registry.ts'
+import type { CodingChallenge } from '../../../../content/challenges/challenge.ts'
+import { untrustedInputLimits } from '../../../../core/engine/scenario/input-limits.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { FilePickerButton } from '../../../../ui/components/FilePickerButton.tsx'
+import { createChallengeLink } from '../../../challenges/editor/sharing/challenge-link.ts'
+import type { SiteSearchResults } from '../../../course/catalog/search/search.ts'
+import { addAndEditPart, PART_DRAG_TYPE, type DraggedPart } from './PartList.tsx'
+import { addLecturePart, useLectureEditor } from './store.ts'
+import { PartNumberBadge } from './PartRow.tsx'
+
+export function PartPicker({ field }: { field: RefObject<HTMLInputElement | null> }) {
+  const [query, setQuery] = useState('')
+  const found = useSiteSearch(query)
+  const sections = found
+    ? [
+        {
+          title: found.absence ?? (found.isApproximate ? 'No exact match. Closest scenarios' : 'Best matches'),
+          cards: found.hits.flatMap(({ id }) => scenarioCards.get(id) ?? []),
+        },
+      ]
+    : curriculumChapters.map(({ title, cards }) => ({ title, cards }))
+  return (
+    <section aria-label="Choose scenarios" className="min-w-0 flex-1 px-4 pt-4 pb-6 laptop:px-6">
+      <div className="items-center gap-4 tablet:flex">
+        <h2 className="mb-2 shrink-0 text-20 font-bold tablet:mb-0">Choose scenarios</h2>
+        <ScenarioSearchField inputRef={field} query={query} onChange={setQuery} />
+      </div>
+      {!found && <SlidePicker />}
+      {!found && <OpenWorkspacePicker />}
+      {found && sections[0]?.cards.length === 0 && <p className="pt-6 text-muted">No scenarios match your search.</p>}
+      {sections
+        .filter(({ cards }) => cards.length > 0)
+        .map(({ title, cards }) => (
+          <section key={title} className="pt-6 [contain-intrinsic-size:auto_500px] [content-visibility:auto]">
+            <h3 className="text-18 font-bold">{title}</h3>
+            <ul className="grid grid-cols-[repeat(auto-fill,minmax(min(46%,11.5rem),1fr))] items-start gap-x-4 gap-y-4 py-3">
+              {cards.map((card) => (
+                <Card key={card.id} card={card} />
+              ))}
+            </ul>
+          </section>
+        ))}
+      {!found && <ChallengePicker />}
+    </section>
+  )
+}
+
+function startDrag({ dataTransfer }: DragEvent, dragged: DraggedPart): void {
+  dataTransfer.setData(PART_DRAG_TYPE, JSON.stringify(dragged))
+  dataTransfer.effectAllowed = 'copy'
+}
+
+function SlidePicker() {
+  const lectureTitle = useLectureEditor(({ title }) => title.trim().slice(0, textSlideLimits.titleChars))
+  return (
+    <section className="pt-6">
+      <h3 className="text-18 font-bold">Slides</h3>
+      <ul className="flex flex-wrap gap-3 pt-3">
+        {(['title', 'text'] as const).map((kind) => {
+          const title = getTextSlideTitle({ kind, title: '' })
+          const dragged = { part: { slide: { kind, title: kind === 'title' ? lectureTitle : '' } }, title }
+          return (
+            <li key={kind}>
+              <button
+                type="button"
+                draggable
+                aria-label={`Add ${title}`}
+                className="flex items-center gap-3 rounded-card border-[1.5px] border-border p-1.5 pe-3 text-15 font-bold hover:border-ink"
+                onDragStart={(event) => startDrag(event, dragged)}
+                onClick={() => addAndEditPart(dragged)}
+              >
+                <TextSlideThumbnail kind={kind} className="max-w-20" />
+                <span className="shrink-0">{title}</span>
+                <Icon name="plus" size={18} />
+              </button>
+            </li>
+          )
+        })}
+      </ul>
+    </section>
+  )
+}
+
+function Card({ card: { id, title: name, question, minutes = 0 } }: { card: ScenarioCard }) {
+  const title = name
+  const number = useLectureEditor(({ items }) => items.findIndex(({ part }) => getPartScenarioId(part) === id) + 1)
+  const dragged: DraggedPart = { part: { scenario: id }, title }
+  return (
+    <li>
+      <button
+        type="button"
+        draggable
+        aria-label={`Add ${title}`}
+        className="group block w-full cursor-pointer text-start"
+        onDragStart={(event) => startDrag(event, dragged)}
+        onClick={() => addLecturePart(dragged.part, title)}
+      >
+        <span className="relative block">
+          <ScenarioThumbnail id={id} className="group-hover:border-ink [&_text]:hidden" />
+          {number > 0 && <PartNumberBadge number={number} />}
+          <span className="absolute end-1.5 bottom-1.5 flex size-9 items-center justify-center rounded-pill border-[1.5px] border-border bg-bg text-ink group-hover:border-ink group-hover:bg-ink group-hover:text-bg">
+            <Icon name="plus" size={18} />
+          </span>
+        </span>
+        <span className="mt-1.5 block text-15 leading-tight font-bold">{title}</span>
+        <span className="mt-0.5 line-clamp-3 text-14 leading-snug text-muted">
+          {`${minutes} min`} · {question}
+        </span>
+      </button>
+    </li>
+  )
+}
+
+function OpenWorkspacePicker() {
+  const workspace = useWorkspace()
+  // The course's list has no recordings.
+  if (!hasUserChanges(workspace) && !isRecordingShown(workspace.player)) return null
+  const title = getWorkspaceTitle(workspace)
+  const add = async () => addLecturePart(await createPart(workspace), title)
+  return (
+    <section className="pt-6">
+      <h3 className="text-18 font-bold">Your work</h3>
+      <button
+        type="button"
+        aria-label={`Add ${title}`}
+        className="my-3 flex min-h-11 max-w-full items-center gap-3 rounded-card border-[1.5px] border-border px-3 py-1.5 text-start hover:border-ink"
+        onClick={() => void add().catch(showOpenError)}
+      >
+        <span className="min-w-0">
+          <span className="block truncate text-15 font-bold">{title}</span>
+          <span className="block text-14 text-muted">Currently open</span>
+        </span>
+        <Icon name="plus" size={18} />
+      </button>
+    </section>
+  )
+}
+
+/** Converts the open run, rewound to its start, into an entry of a lecture. */
+const createPart = async (workspace: Workspace): Promise<LecturePart> =>
+  preloadPartInfo({ run: await createWorkspaceLink(createRewoundCopy(workspace)) })
+
+const ChallengePicker = () => (
+  <section className="pt-6">
+    <h3 className="text-18 font-bold">Challenges</h3>
+    <p className="max-w-prose text-14 text-muted">
+      Each student writes a program and submits a link or a file. To grade the submissions, open the part and choose
+      “Programs and files”.
+    </p>
+    <p className="max-w-prose pt-1 text-14">
+      The solutions of the built-in challenges are in Faultline’s public repository, so students can copy them. For
+      graded work, consider writing your own challenge file.
+    </p>
+    <ul className="flex flex-wrap gap-2 py-3 text-14">
+      {codingChallenges.map((challenge) => (
+        <li key={challenge.id}>
+          <Button
+            variant="outline"
+            aria-label={`Add challenge ${challenge.number}. ${challenge.title}`}
+            onClick={() => void addChallenge(challenge).catch(showOpenError)}
+          >
+            {challenge.number}. {challenge.title}
+          </Button>
+        </li>
+      ))}
+      <li>
+        <FilePickerButton
+          variant="outline"
+          label="Challenge file"
+          onFiles={(files) => addChallengeFiles(files).catch(showOpenError)}
+        >
+          Add a challenge file…
+        </FilePickerButton>
+      </li>
+    </ul>
+  </section>
+)
+
+async function addChallenge(challenge: CodingChallenge): Promise<void> {
+  const run = await createChallengeLink(challenge, challenge.starter)
+  addLecturePart(await preloadPartInfo({ run, minutes: challenge.minutes }), challenge.title)
+}
+
+async function addChallengeFiles(files: readonly File[]): Promise<void> {
+  const { readChallengeFile } = await import('../../../challenges/editor/sharing/challenge-file.ts')
+  for (const file of files) {
+    const content = await file.slice(0, untrustedInputLimits.workFileBytes).text()
+    await addChallenge(await readChallengeFile(content, file.name))
+  }
+}
+
+interface SearchFieldProps {
+  readonly inputRef: RefObject<HTMLInputElement | null>
+  readonly query: string
+  readonly onChange: (query: string) => void
+}
+
+function ScenarioSearchField({ inputRef, query, onChange }: SearchFieldProps) {
+  return (
+    <search className="relative min-w-0 flex-1">
+      <input
+        ref={inputRef}
+        type="search"
+        aria-label="Search"
+        aria-keyshortcuts="/"
+        className="peer h-11 w-full rounded-pill border-[1.5px] border-border bg-bg px-4 text-16 placeholder:text-muted laptop:w-105 [&::-webkit-search-cancel-button]:grayscale"
+        placeholder="Raft, 2PC, vector clock…"
+        value={query}
+        onChange={({ target }) => onChange(target.value)}
+      />
+      <kbd
+        translate="no"
+        aria-hidden="true"
+        className="pointer-events-none absolute inset-y-2 start-96 flex items-center rounded-cell border border-line px-2 text-14 text-muted peer-focus:hidden peer-not-placeholder-shown:hidden max-laptop:hidden"
+      >
+        /
+      </kbd>
+    </search>
+  )
+}
+
+/** Returns the results for `query`, or `undefined` if it is empty. Loads the search index on first use. */
+function useSiteSearch(query: string): SiteSearchResults | undefined {
+  const [result, setResult] = useState<SiteSearchResults>()
+  const trimmed = query.trim()
+  useEffect(() => {
+    let isCurrent = true
+    const runSearch = async () => {
+      const search = await import('../../../course/catalog/search/search.ts')
+      if (isCurrent) setResult(search.searchSite(trimmed))
+    }
+    if (trimmed !== '') void runSearch()
+    return () => {
+      isCurrent = false
+    }
+  }, [trimmed])
+  return trimmed === '' ? undefined : result
+}

@@ -1,0 +1,138 @@
+import { useEffect, useId, useState, type ComponentType } from 'react'
+import { create } from 'zustand'
+import { createJSONStorage, persist } from 'zustand/middleware'
+import { MAX_STUDENT_NAME_LENGTH, MAX_EXPLANATION_LENGTH } from '../../../../runtime/link/codec/payload.ts'
+import { createSubmissionLink } from '../../../../runtime/link/run-link.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { lazyComponent } from '../../../../ui/components/lazy-component.tsx'
+import { textFieldClass, TextArea } from '../../../../ui/components/TextArea.tsx'
+import { ShareLinkBox } from '../../../share/link/ShareLinkBox.tsx'
+import { useShareLink } from '../../../share/link/useShareLink.ts'
+import { getCurrentGoal, needsStudentId, type GoalWithScenario } from '../../../course/lesson/goal/current-goal.ts'
+import { SideDrawer } from '../../../../ui/components/SideDrawer.tsx'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { useWorkspace } from '../../../../ui/state/usePlayer.ts'
+import { gradeSubmissionInWorker } from '../../gradebook/grading-jobs.ts'
+import { StudentIdForm } from './StudentIdForm.tsx'
+
+const SaveProgramButton = lazyComponent(
+  () => import('../../../challenges/editor/sharing/SaveProgramButton.tsx'),
+  'SaveProgramButton',
+)
+const OutdatedProgramWarning = lazyComponent(
+  () => import('../../../challenges/editor/sharing/OutdatedProgramWarning.tsx'),
+  'OutdatedProgramWarning',
+)
+
+/** The student's name and explanation, retained when the form is closed or the tab is reloaded. */
+const useSubmissionDraft = create(
+  persist(() => ({ name: '', why: '' }), {
+    name: 'faultline.handIn',
+    storage: createJSONStorage(() => sessionStorage),
+  }),
+)
+
+export interface HandInFormProps {
+  /** Sends the submission to a live classroom. `undefined` if the student has not joined one. */
+  readonly SubmitToRoomButton: ComponentType<{ link: string }> | undefined
+}
+
+export function HandInForm(props: HandInFormProps) {
+  const task = getCurrentGoal(useWorkspace())
+  const [isChangingId, setChangingId] = useState(false)
+  if (isChangingId || needsStudentId(task)) return <StudentIdForm />
+  return <SolutionForm {...props} onChangeId={() => setChangingId(true)} />
+}
+
+function SolutionForm({ SubmitToRoomButton, onChangeId }: HandInFormProps & { onChangeId: () => void }) {
+  const openDrawer = useUiStore((ui) => ui.openDrawer)
+  const workspace = useWorkspace()
+  const task = getCurrentGoal(workspace)
+  const linkResult = useShareLink(workspace)
+  const { name, why } = useSubmissionDraft()
+  const id = useId()
+  const isComplete = name.trim() !== '' && why.trim() !== ''
+  const isInRoom = SubmitToRoomButton !== undefined
+  const submission =
+    linkResult &&
+    'link' in linkResult &&
+    (isComplete || isInRoom) &&
+    createSubmissionLink(linkResult.link, { name: name.trim(), why: why.trim(), id: task?.studentId })
+  return (
+    <SideDrawer title="Hand in" onClose={() => openDrawer(null)}>
+      {task && <p className="font-semibold">{task.say}</p>}
+      {task && linkResult && 'link' in linkResult && <GradePreview task={task} link={linkResult.link} />}
+      {workspace.origin.program && <OutdatedProgramWarning />}
+      {task?.studentId !== undefined && (
+        <p className="mt-2 text-14 wrap-anywhere">
+          {`Variant for ${task.studentId}`}{' '}
+          <Button variant="link" onClick={onChangeId}>
+            Change id
+          </Button>
+        </p>
+      )}
+      <label htmlFor={id} className="mt-5 mb-1 block text-14 font-semibold">
+        Your name
+      </label>
+      <input
+        id={id}
+        autoComplete="name"
+        maxLength={MAX_STUDENT_NAME_LENGTH}
+        className={`${textFieldClass} h-11`}
+        value={name}
+        onChange={({ target }) => useSubmissionDraft.setState({ name: target.value })}
+      />
+      <div className="mt-4 mb-5">
+        <TextArea
+          label="Explain the result in two sentences"
+          maxLength={MAX_EXPLANATION_LENGTH}
+          value={why}
+          onChange={(text) => useSubmissionDraft.setState({ why: text })}
+        />
+      </div>
+      {linkResult && 'problem' in linkResult && <p className="text-14">{linkResult.problem}</p>}
+      {isInRoom && submission && <SubmitToRoomButton link={submission} />}
+      {!isComplete && !isInRoom && (
+        <p className="text-14 text-muted">Enter your name and explanation to get your link.</p>
+      )}
+      {isComplete && submission && (
+        <>
+          <p className="mb-2 text-14">
+            Nothing has been sent yet. Paste this link into the assignment on your course’s site, or send it to your
+            lecturer. It contains your run, name and explanation.
+          </p>
+          <ShareLinkBox link={submission} />
+        </>
+      )}
+      {workspace.origin.program && (
+        <p className="mt-4">
+          <SaveProgramButton />
+        </p>
+      )}
+    </SideDrawer>
+  )
+}
+
+/** Shows the student the grade that the lecturer's browser will give to the solution in `link`. */
+function GradePreview({ task: { part, studentId: id }, link }: { task: GoalWithScenario; link: string }) {
+  const [result, setResult] = useState<{ readonly link: string; readonly text: string }>()
+  useEffect(() => {
+    if (!part) return undefined
+    const abort = new AbortController()
+    const runGrading = async () => {
+      const texts = [{ name: '', text: createSubmissionLink(link, { name: '', why: '', id }) }]
+      const { score, summary } = await gradeSubmissionInWorker(
+        { kind: 'goal', title: '', part },
+        { studentIds: [], texts },
+        abort.signal,
+      )
+      setResult({ link, text: score === 1 ? '✓ Your run reaches the goal.' : summary })
+    }
+    runGrading().catch(
+      () =>
+        abort.signal.aborted || setResult({ link, text: 'Your run could not be checked. You can still hand it in.' }),
+    )
+    return () => abort.abort()
+  }, [link, part, id])
+  return <output className="mt-2 block">{result?.link === link ? result.text : 'Checking your run…'}</output>
+}

@@ -1,0 +1,75 @@
+import { useState } from 'react'
+import { MAX_STUDENT_NAME_LENGTH } from '../../../../runtime/link/codec/payload.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { SideDrawer } from '../../../../ui/components/SideDrawer.tsx'
+import { textFieldClass } from '../../../../ui/components/TextArea.tsx'
+import { getLecturePosition, setLecturePosition } from '../../../../ui/state/lecture-position.ts'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { useWorkspace, useWorkspaceOpener } from '../../../../ui/state/usePlayer.ts'
+import { getCurrentGoal, needsStudentId } from '../../../course/lesson/goal/current-goal.ts'
+import { openStudentVariant, storedStudentId } from './student-variant.ts'
+
+const close = () => useUiStore.getState().openDrawer(null)
+
+/** Asks for the student's id, and opens their variant of the lecture's current exercise. */
+export function StudentIdForm() {
+  const current = useWorkspace()
+  const [task, position] = [getCurrentGoal(current), getLecturePosition(current)]
+  const part = task?.part
+  const label = part?.goal?.perStudent?.studentIdLabel
+  const opener = useWorkspaceOpener()
+  const [text, setText] = useState(() => storedStudentId.read() ?? '')
+  const [isOpening, setOpening] = useState(false)
+  const open = async () => {
+    if (!part || isOpening) return
+    const studentId = text.trim()
+    setOpening(true)
+    await opener.workspace(async () => {
+      const workspace = await openStudentVariant(part, studentId)
+      storedStudentId.write(studentId)
+      if (position) setLecturePosition({ ...position, slide: null, answers: [] }, workspace)
+      close()
+      return workspace
+    })
+    setOpening(false)
+  }
+  return (
+    <SideDrawer title="Your variant" onClose={close}>
+      <form
+        className="grid gap-3"
+        onSubmit={(event) => {
+          event.preventDefault()
+          void open()
+        }}
+      >
+        <label className="text-14 font-semibold">
+          {label === undefined ? 'Email address' : label}
+          <input
+            required
+            // The default id must look like an email address, or the grader could not compare it with the LMS's.
+            type={label === undefined ? 'email' : 'text'}
+            pattern=".*\S.*"
+            autoCapitalize="none"
+            spellCheck={false}
+            maxLength={MAX_STUDENT_NAME_LENGTH}
+            className={`${textFieldClass} mt-1 h-11 font-normal`}
+            value={text}
+            onChange={({ target }) => setText(target.value)}
+          />
+        </label>
+        <p className="text-14">
+          Each student solves their own variant of this exercise. It depends on what you enter here, so check it. A
+          solution under another id earns no points.
+        </p>
+        <Button type="submit" variant="filled">
+          {isOpening ? 'Creating the variant…' : 'Open my variant'}
+        </Button>
+        {needsStudentId(task) && (
+          <Button variant="link" className="text-14" onClick={close}>
+            Watch the original run first
+          </Button>
+        )}
+      </form>
+    </SideDrawer>
+  )
+}

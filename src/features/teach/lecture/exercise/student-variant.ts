@@ -1,0 +1,40 @@
+import { getMaxSettingChanges } from '../../../../core/checkers/learner-goal.ts'
+import { msToMicros } from '../../../../core/engine/protocol.ts'
+import { loadGoalExercise } from '../../../../grading/goal/exercise.ts'
+import type { LecturePart } from '../../../../runtime/lecture/schema.ts'
+import { createPlayer } from '../../../../runtime/player/player.ts'
+import { webStorageItem } from '../../../../ui/browser/web-storage.ts'
+import { createTimeSlicedRun } from '../../../../ui/state/scheduling/time-slicing.ts'
+import type { Workspace } from '../../../../ui/state/workspace.ts'
+import { runInWorker } from '../../../../ui/browser/workers.ts'
+import { assignExercise } from '../../../course/lesson/goal/current-goal.ts'
+import { rememberPreparedRun } from '../prepared-run.ts'
+
+/** The id that the student last entered in this tab. */
+export const storedStudentId = webStorageItem('sessionStorage', 'faultline.studentId')
+
+/** Opens the variant of an exercise for `studentId`. If `target` is given, attaches the exercise to it instead. */
+export async function openStudentVariant(part: LecturePart, studentId: string, target?: Workspace): Promise<Workspace> {
+  const { protocol, ...exercise } = await loadGoalExercise(part)
+  const { authored, say, goal, hint, transform } = await runInWorker('batch', (api) =>
+    api.deriveVariant(exercise, studentId),
+  )
+  const origin = { ...authored, subtitle: `Variant for ${studentId}` }
+  const run = createTimeSlicedRun(origin, protocol)
+  const startsAt = msToMicros(transform.shiftMs)
+  // Skip the idle time before the first event, unless the student must change a setting from the start.
+  const at = getMaxSettingChanges(goal) > 0 ? 0 : startsAt
+  const variant: Workspace = { origin, isPreset: false, protocol, player: createPlayer({ run, at }) }
+  const workspace = target ?? variant
+  rememberPreparedRun(workspace, run)
+  assignExercise(workspace, { part, say, reached: goal, hint, studentId, startsAt }, variant)
+  return workspace
+}
+
+/** Attaches the exercise to a variant that was restored after a reload. Returns false for any other workspace. */
+export async function restoreStudentVariant(workspace: Workspace, part: LecturePart): Promise<boolean> {
+  const id = storedStudentId.read()
+  if (!id || workspace.origin.subtitle !== `Variant for ${id}`) return false
+  await openStudentVariant(part, id, workspace)
+  return true
+}

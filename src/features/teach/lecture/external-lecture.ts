@@ -1,0 +1,19 @@
+import { isSameLecture, type Lecture } from '../../../runtime/lecture/schema.ts'
+import { toAudienceLecture } from '../../../runtime/link/lecture-link.ts'
+import { buildCourseLectures, getPresetLectures } from '../../course/catalog/preset-lectures.ts'
+import { universityCourses } from '../../course/catalog/course-topics.ts'
+
+const getBuiltInLectures = (): readonly Lecture[] => [
+  ...getPresetLectures(),
+  ...universityCourses.flatMap((course) => Object.values(buildCourseLectures(course)).flat()),
+]
+
+/** Returns true if a non-empty lecture is neither built in nor saved in this browser. */
+export const isExternalLecture = (lecture: Lecture, saved: readonly { readonly lecture: Lecture }[]): boolean =>
+  lecture.parts.length > 0 &&
+  ![...saved.map((record) => record.lecture), ...getBuiltInLectures()].some(
+    (known) =>
+      known.title === lecture.title &&
+      // Also match the audience version, which omits the lecturer's notes.
+      [known, toAudienceLecture(known)].some((version) => isSameLecture(version, lecture)),
+  )

@@ -1,0 +1,44 @@
+import { isRecord } from '../../../core/engine/scenario/errors.ts'
+import { parseLecture, type Lecture, type LecturePart } from '../../../runtime/lecture/schema.ts'
+import { ShareLinkError } from '../../../runtime/link/error.ts'
+import { FileOpenError } from '../../share/saved-work/file-open-error.ts'
+import { toFileError, parseJsonFile } from '../../share/saved-work/workspace-file.ts'
+import { preloadPartInfo } from './part-info.ts'
+import { forEachWithProgress } from '../../../ui/state/scheduling/time-slicing.ts'
+import { openCustomRun } from './part-workspace.ts'
+import { type LongTaskContext } from '../../../ui/state/scheduling/long-task.ts'
+
+const LATEST_VERSION = 1
+
+/** Parses a lecture file and checks that all its scenarios open. Throws `FileOpenError`, naming `file`. */
+export async function readLectureFile(content: string, file: string): Promise<Lecture> {
+  const json = parseJsonFile(content, file)
+  const found = isRecord(json) ? json['lecture'] : undefined
+  if (typeof found === 'number' && found > LATEST_VERSION) {
+    throw new FileOpenError(
+      `“${file}” was saved by a newer version of Faultline (format ${found}). This version reads formats up to ${LATEST_VERSION}. Reload the page or update Faultline, then open the file again.`,
+    )
+  }
+  let path = ''
+  try {
+    const lecture = parseLecture(json)
+    await forEachWithProgress(lecture.parts, (part, index, task) => {
+      path = `parts[${index}]`
+      return validateLecturePart(part, task)
+    })
+    return lecture
+  } catch (error) {
+    if (!(error instanceof ShareLinkError)) throw toFileError(file, error, path)
+    throw new FileOpenError(`“${file}” cannot be opened because the link at ${path}.run is invalid. ${error.message}`)
+  }
+}
+
+/**
+ * Checks that a scenario in an untrusted lecture opens and that its run terminates. Throws `ShareLinkError` or
+ * `ScenarioError` if not, and `AbortError` if cancelled.
+ */
+export async function validateLecturePart(part: LecturePart, task: LongTaskContext): Promise<void> {
+  // Built-in scenarios were already checked at build time.
+  if (part.run !== undefined) await openCustomRun(part.run, task)
+  await preloadPartInfo(part, task.signal)
+}

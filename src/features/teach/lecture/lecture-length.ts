@@ -1,0 +1,13 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
+import type { LecturePart } from '../../../runtime/lecture/schema.ts'
+import { getPartMinutes } from './part-info.ts'
+
+/** Returns a text such as "3 scenarios · 2 slides · 25 minutes". */
+export function formatLectureLength(parts: readonly LecturePart[]): string {
+  const slides = parts.filter(({ slide }) => slide).length
+  return [
+    ...(slides === 0 || slides < parts.length ? [countWithNoun(parts.length - slides, 'scenario')] : []),
+    ...(slides > 0 ? [countWithNoun(slides, 'slide')] : []),
+    `${parts.reduce((sum, part) => sum + getPartMinutes(part), 0)} min`,
+  ].join(' · ')
+}

@@ -1,0 +1,27 @@
+import type { Workspace } from '../../../ui/state/workspace.ts'
+import { getLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { type Lecture } from '../../../runtime/lecture/schema.ts'
+
+/** Builds and parses lecture URLs. A prefix such as `part=3%23` in the hash opens the third scenario. */
+
+/** Each lecture's encoded link. Cached because encoding is slow, and the URL is updated on every pause. */
+const linkCache = new WeakMap<Lecture, string>()
+
+/** Returns the URL hash of the lecture, or `undefined` outside a lecture. Throws `ShareLinkError` if it is too large. */
+export async function getLectureUrlHash(workspace: Workspace): Promise<string | undefined> {
+  const { lecture, part = 0 } = getLecturePosition(workspace) ?? {}
+  if (!lecture) return undefined
+  const { encodeLectureLink } = await import('../../../runtime/link/lecture-link.ts')
+  const link = linkCache.get(lecture) ?? encodeLectureLink(lecture)
+  linkCache.set(lecture, link)
+  return withPartNumber(link, part)
+}
+
+/** Makes a lecture's link open at the scenario with 0-based index `part`, or in the editor if `part` is -1. */
+export const withPartNumber = (link: string, part: number): string =>
+  part === 0 ? link : `#part=${part + 1}%23${link.slice(1)}`
+
+export function parseLecturePartIndex(url: string): number {
+  const [, number = '1'] = /(?:#|%23)part=(\d+)/.exec(url) ?? []
+  return Number(number) - 1
+}

@@ -1,0 +1,62 @@
+import { COPY_LINK_AGAIN_HINT, toShareLinkError, ShareLinkError } from '../../../runtime/link/error.ts'
+import { isSameLecture, type Lecture } from '../../../runtime/lecture/schema.ts'
+import { decodeLectureWithProgress, encodeLectureLink, isLectureLink } from '../../../runtime/link/lecture-link.ts'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { openLinkedWorkspace, type Workspace } from '../../../ui/state/workspace.ts'
+import { withPartNumber, parseLecturePartIndex } from './lecture-url.ts'
+import { openLectureAtSlide } from './part-workspace.ts'
+import { useLecturePosition } from '../../../ui/state/lecture-position.ts'
+import { validateLecturePart } from './lecture-file.ts'
+import { yieldToBrowser, forEachWithProgress } from '../../../ui/state/scheduling/time-slicing.ts'
+import { runLongTask } from '../../../ui/state/scheduling/long-task.ts'
+
+/** Opens a link whose hash starts with `C`, which holds a lecture or a run. Throws `ShareLinkError`. */
+export async function openShareLinkBundle(link: string): Promise<Workspace> {
+  if (!isLectureLink(link)) return openLinkedWorkspace(link)
+  const lecture = await decodeWithProgress(link)
+  const requested = parseLecturePartIndex(link)
+  const partIndex = Math.max(requested, 0)
+  const part = lecture.parts[partIndex]
+  if (!part)
+    throw new ShareLinkError('The link points to a part of the lecture that does not exist.', COPY_LINK_AGAIN_HINT)
+  // Restore the slide and answers when returning to the current part, e.g. with the Back button.
+  const { lecture: current, part: currentPart, slide, answers } = useLecturePosition.getState()
+  const isCurrent = currentPart === partIndex && current !== null && isSameLecture(current, lecture)
+  const workspace = await (isCurrent
+    ? openLectureAtSlide(lecture, partIndex, () => slide ?? 0, answers)
+    : openLectureAtSlide(lecture, partIndex))
+  if (requested < 0) {
+    try {
+      await forEachWithProgress(lecture.parts, (item, _, task) => validateLecturePart(item, task))
+    } catch (error) {
+      throw toShareLinkError(error)
+    }
+    await (await import('./editor/store.ts')).editSharedLecture(lecture)
+  } else if (!part.goal && useUiStore.getState().theme !== 'projector')
+    return { ...workspace, ...getExerciseNotice(lecture) }
+  return workspace
+}
+
+const decodeWithProgress = (link: string): Promise<Lecture> =>
+  runLongTask('Opening the lecture', async (signal, report) => {
+    const steps = decodeLectureWithProgress(link)
+    for (;;) {
+      const step = steps.next()
+      if (step.done) return step.value
+      report(step.value)
+      await yieldToBrowser()
+      signal.throwIfAborted()
+    }
+  })
+
+/** Returns a notice that points students to the lecture's first exercise, if there is one. */
+function getExerciseNotice(lecture: Lecture): Pick<Workspace, 'notice'> {
+  const partIndex = lecture.parts.findIndex(({ goal }) => goal)
+  const { goal } = lecture.parts[partIndex] ?? {}
+  if (!goal) return {}
+  const onClick = () => {
+    location.hash = withPartNumber(encodeLectureLink(lecture), partIndex)
+  }
+  const text = `Part ${partIndex + 1} of this lecture is an exercise: “${goal.say}”`
+  return { notice: { text, actions: [{ label: 'Go to exercise', onClick }] } }
+}

@@ -1,0 +1,13 @@
+import { openLinkedWorkspace, type Workspace } from '../../../ui/state/workspace.ts'
+import { isOwnLink } from '../../share/link/link-checks.ts'
+
+/** Returns true if the link's hash starts with `C`, as a lecture's does. Does not validate the link. */
+const isBundleLink = (text: string): boolean => /(?:#|%23)C[^#]*$/.test(text)
+
+/** Opens a share link to a run or a lecture. Throws `ShareLinkError` with a user-facing message. */
+export async function openLink(text: string): Promise<Workspace> {
+  const isOwn = isOwnLink(text)
+  const open = isBundleLink(text) ? (await import('./link-bundle.ts')).openShareLinkBundle : openLinkedWorkspace
+  const workspace = await open(text)
+  return isOwn ? { ...workspace, shareLinkHasCustomText: false } : workspace
+}

@@ -1,0 +1,134 @@
+import { useEffect, useMemo, useState } from 'react'
+import { loadScenario, scenarioIds } from '../../../content/scenario-registry.ts'
+import { ScenarioError, formatValueForError } from '../../../core/engine/scenario/errors.ts'
+import { applyScenarioVariant } from '../../../core/engine/scenario/parser.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { loadProtocolFor } from '../../../content/protocol-registry.ts'
+import type { LecturePart } from '../../../runtime/lecture/schema.ts'
+import type { TextSlide } from '../../../runtime/lecture/text-slide.ts'
+import { ShareLinkError } from '../../../runtime/link/error.ts'
+import { openShareLink } from '../../../runtime/link/share-link.ts'
+import { locateAllPausePoints } from '../../../runtime/player/position.ts'
+import { getApplicablePausePoints } from '../../../runtime/player/pause-points.ts'
+import { scenarioCards } from '../../../content/scenario-cards.ts'
+import {
+  enqueueBackgroundJob,
+  simulateRunTimeSliced,
+  createTimeSlicedRun,
+} from '../../../ui/state/scheduling/time-slicing.ts'
+import { omit } from '../../../lib/omit.ts'
+
+export interface PartInfo {
+  /** The scenario's title. */
+  readonly title: string
+  /** The id of the built-in scenario that this lecture part is based on. Selects the thumbnail. */
+  readonly id?: string
+  /** The questions that this lecture part asks the audience. `undefined` until loaded. */
+  readonly questions?: readonly string[]
+}
+
+/** The time planned for a custom scenario in a lecture, unless the lecturer sets one. */
+const DEFAULT_MINUTES = 5
+const SLIDE_MINUTES = { title: 1, text: 2 } as const
+
+/** Returns the minutes planned for a lecture's scenario: the lecturer's value, or else the scenario's default. */
+export const getPartMinutes = ({ minutes, scenario = '', slide }: LecturePart): number =>
+  minutes ?? (slide ? SLIDE_MINUTES[slide.kind] : (scenarioCards.get(scenario)?.minutes ?? DEFAULT_MINUTES))
+
+/** Loads a lecture part's title and questions. Throws `ScenarioError` or `ShareLinkError` if it cannot open. */
+async function computePartInfo(part: LecturePart, signal?: AbortSignal): Promise<PartInfo> {
+  const { id, scenario, authored } = await loadPartScenario(part)
+  const { from = 1, to = Infinity } = part
+  const isWhole = from === 1 && to === Infinity
+  let stops = scenario.stops ?? []
+  if (!isWhole || authored) {
+    const run = createTimeSlicedRun(scenario, await loadProtocolFor(scenario), authored)
+    // The order of the stops is known only once the run has been simulated.
+    if (!isWhole) await simulateRunTimeSliced(run, () => signal?.throwIfAborted())
+    stops = isWhole
+      ? getApplicablePausePoints(run.plan)
+      : locateAllPausePoints(run)
+          .slice(from - 1, to)
+          .map(({ stop }) => stop)
+  }
+  return {
+    title: scenario.title,
+    ...(id !== undefined && { id }),
+    questions: stops.flatMap(({ ask }) => ask ?? []),
+  }
+}
+
+interface PartScenario {
+  readonly id?: string
+  readonly scenario: Scenario
+  /** The scenario that the captions were written for, if it may differ from `scenario`. */
+  readonly authored?: Scenario
+}
+
+export async function loadPartScenario({ scenario: id = '', variant, run }: LecturePart): Promise<PartScenario> {
+  if (run === undefined) {
+    if (!scenarioCards.has(id))
+      throw new ScenarioError('scenario', formatValueForError(id), 'the id of a built-in scenario')
+    const origin = await loadScenario(id)
+    return { id, scenario: variant === undefined ? origin : applyScenarioVariant(origin, variant) }
+  }
+  const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
+  const { origin, isPreset, scenario, authored } = await openShareLink(run, registry)
+  return { ...(isPreset && scenarioCards.has(origin.id) && { id: origin.id }), scenario, authored }
+}
+
+const infoCache = new Map<string, PartInfo | null>()
+const cacheKey = ({ scenario, variant, run, from, to }: LecturePart) =>
+  JSON.stringify([scenario, variant, run, from, to])
+
+/** Loads and caches a lecture part's title and questions. Throws `ScenarioError` or `ShareLinkError`. */
+export async function preloadPartInfo(part: LecturePart, signal?: AbortSignal): Promise<LecturePart> {
+  const key = cacheKey(part)
+  if (!part.slide && !infoCache.get(key)) infoCache.set(key, await computePartInfo(part, signal))
+  return part
+}
+
+/** Returns the id of the built-in scenario whose thumbnail represents a lecture part, if it is known. */
+export const getPartScenarioId = (part: LecturePart): string | undefined =>
+  part.scenario ?? infoCache.get(cacheKey(part))?.id
+
+/** Returns a lecture part's title and questions as they load, or `null` if the part cannot be opened. */
+export function usePartInfo(part: LecturePart): PartInfo | null | undefined {
+  const key = cacheKey(part)
+  const [, setLoaded] = useState('')
+  useEffect(() => {
+    let isMounted = true
+    const load = async () => {
+      if (!isMounted) return
+      try {
+        if (!infoCache.has(key)) await preloadPartInfo(part)
+      } catch (error) {
+        if (!(error instanceof ShareLinkError) && !(error instanceof ScenarioError)) throw error
+        infoCache.set(key, null)
+      }
+      setLoaded(key)
+    }
+    if (!part.slide && !infoCache.has(key)) void (part.run === undefined ? load() : enqueueBackgroundJob(load))
+    return () => {
+      isMounted = false
+    }
+  }, [key, part])
+  if (part.slide) return { title: getTextSlideTitle(part.slide) }
+  return infoCache.has(key) ? infoCache.get(key) : getInfoFromCard(part)
+}
+
+export const getTextSlideTitle = ({ kind, title }: TextSlide): string =>
+  title.trim() || (kind === 'title' ? 'Title slide' : 'Text slide')
+
+export function usePartTitle(part: LecturePart): string {
+  // The title does not depend on the range of stops, and resolving a range simulates the run.
+  const whole = useMemo(() => omit(part, 'from', 'to'), [part])
+  const info = usePartInfo(infoCache.has(cacheKey(part)) ? part : whole)
+  return info === null ? 'This part of the lecture cannot be opened' : (info?.title ?? '…')
+}
+
+/** Returns a lecture part's title and id from the catalog, or `undefined` for a variant or custom run. */
+function getInfoFromCard({ scenario = '', variant }: LecturePart): PartInfo | undefined {
+  const card = variant === undefined ? scenarioCards.get(scenario) : undefined
+  return card && { title: card.title, id: card.id }
+}

@@ -1,0 +1,98 @@
+import { ScenarioError } from '../../../../core/engine/scenario/errors.ts'
+import type { Workspace } from '../../../../ui/state/workspace.ts'
+import { parseLecture, type LecturePart } from '../../../../runtime/lecture/schema.ts'
+import { openPartAtStart } from '../part-workspace.ts'
+import {
+  isLectureWorkspace,
+  getLecturePosition,
+  setLecturePosition,
+  useLecturePosition,
+  activateLecturePosition,
+} from '../../../../ui/state/lecture-position.ts'
+import { rememberPreparedRun, getPreparedRun, findPreparedRunIndex } from '../prepared-run.ts'
+import { syncSlideFromPlayer } from './slide-sync.ts'
+import * as v from 'valibot'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { areBrokenAndFixedRuns } from '../../../../ui/state/actions/fixed-runs.ts'
+import { lecturePositionSchema, type StoredLecturePosition } from './position-schema.ts'
+import { returnToSlide } from './navigation.ts'
+import { findEditedAttemptIndex } from '../../../course/lesson/goal/attempt.ts'
+import { assignExercise, getCurrentGoal } from '../../../course/lesson/goal/current-goal.ts'
+import { savePresentationState } from '../../../share/saved-work/reload-state.ts'
+
+/** Reattaches a lecture's prepared run and exercise to a restored workspace, as they are not serialized. */
+async function restorePartContext(workspace: Workspace, part: LecturePart | undefined): Promise<void> {
+  if (!part?.goal && part?.run === undefined) return
+  if (part.goal?.perStudent) {
+    const { restoreStudentVariant } = await import('../exercise/student-variant.ts')
+    if (await restoreStudentVariant(workspace, part)) return
+  }
+  const authored = await openPartAtStart(part)
+  rememberPreparedRun(workspace, authored.player.run())
+  if (part.goal) assignExercise(workspace, { ...part.goal, part }, authored)
+}
+
+export interface LecturePositionSync {
+  /** Returns the current position in the lecture, or `undefined` if nothing is being presented. */
+  read(workspace: Workspace): StoredLecturePosition | undefined
+  /** Applies a position from another window. If it includes no lecture, the current one is used. */
+  apply(workspace: Workspace, position: StoredLecturePosition): unknown
+}
+
+/** Syncs the lecture position between windows and across reloads. */
+export const lecturePositionSync: LecturePositionSync = {
+  read: (workspace) => {
+    syncSlideFromPlayer(workspace)
+    const { lecture, part, slide, answers } = useLecturePosition.getState()
+    if (!lecture && slide === null) return undefined
+    const isAside = lecture !== null && !isLectureWorkspace(workspace)
+    return {
+      part,
+      ...(slide !== null && { scene: slide }),
+      answers: answers.map(([stop, answer]) => [stop, answer]),
+      ...(isAside && { isAside }),
+      lecture,
+    }
+  },
+  apply: async (workspace, { lecture: received, part, scene: slide = null, answers = [], isAside }) => {
+    try {
+      const lecture =
+        received === undefined ? useLecturePosition.getState().lecture : received && parseLecture(received)
+      const position = { lecture, part, slide, answers }
+      const isNew = getLecturePosition(workspace) === undefined
+      if (!isAside) setLecturePosition(position, workspace)
+      useLecturePosition.setState(position)
+      if (!isAside && isNew) await restorePartContext(workspace, lecture?.parts[part])
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error
+    }
+  },
+}
+
+/** Stores the lecture position on every change, to survive a reload. Returns a function that stops this. */
+export function persistLecturePosition(workspace: Workspace): () => void {
+  const save = () => savePresentationState(lecturePositionSync.read(workspace))
+  save()
+  const unsubscribers = [
+    useLecturePosition.subscribe(save),
+    useUiStore.subscribe(({ theme }, before) => {
+      if (theme !== before.theme) save()
+    }),
+  ]
+  return () => unsubscribers.forEach((unsubscribe) => unsubscribe())
+}
+
+/** Restores the lecture position after a reload, and seeks to its slide unless another run was displayed. */
+export async function restoreLecturePosition(workspace: Workspace, stored: unknown): Promise<void> {
+  const { success, output } = v.safeParse(lecturePositionSchema, stored)
+  if (!success) return
+  await lecturePositionSync.apply(workspace, output)
+  activateLecturePosition(workspace)
+  if (output.isAside || output.scene === undefined) return
+  const { shown } = workspace.player.getState()
+  // A student's attempt can be equal to the run with the fix.
+  if (getCurrentGoal(workspace)?.isExercise && findEditedAttemptIndex(workspace) === shown) return
+  const isAuthoredShown = shown === findPreparedRunIndex(workspace)
+  if (isAuthoredShown || areBrokenAndFixedRuns(getPreparedRun(workspace), workspace.player.run(), workspace))
+    returnToSlide(workspace)
+}

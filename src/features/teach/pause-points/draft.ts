@@ -1,0 +1,99 @@
+import * as v from 'valibot'
+import type { ScenarioError } from '../../../core/engine/scenario/errors.ts'
+import { pausePointTimeSchema, type PausePoint } from '../../../core/engine/scenario/schema.ts'
+import type { PausePointAnchor } from './placement.ts'
+
+/** The contents of the form for a pause point (a "stop"). Also saved in browser storage. */
+export const draftSchema = v.object({
+  /** The key of the pause point being edited, or empty for a new one. */
+  of: v.string(),
+  when: pausePointTimeSchema,
+  /** The pause times that the user can choose from: a fixed time, or right after an event. */
+  places: v.pipe(
+    v.array(v.object({ when: pausePointTimeSchema, time: v.string(), event: v.exactOptional(v.string()) })),
+    v.readonly(),
+  ),
+  say: v.string(),
+  ask: v.string(),
+  answers: v.pipe(v.array(v.string()), v.readonly()),
+  /** The index of the correct answer. */
+  right: v.undefinedable(v.number()),
+  because: v.string(),
+  note: v.string(),
+})
+export type PausePointDraft = Readonly<v.InferOutput<typeof draftSchema>>
+
+type Field = 'say' | 'ask' | 'answers' | 'because' | 'note'
+export type DraftErrors = Readonly<Partial<Record<Field, string>>>
+
+const MAX_ANSWERS = 4
+const MIN_ANSWERS = 2
+
+export function toDraft(stop: PausePoint, key: string, places: readonly PausePointAnchor[]): PausePointDraft {
+  const { when, say, ask = '', options = [], because = '', note = '' } = stop
+  const right = options.findIndex((option) => option.right)
+  return {
+    of: key,
+    when,
+    places,
+    say,
+    ask,
+    answers: options.map((option) => option.say),
+    right: right < 0 ? undefined : right,
+    because,
+    note,
+  }
+}
+
+const isBlank = (text: string) => text.trim() === ''
+
+/** Converts the form's contents to a pause point. Omits blank answers. A blank question omits all answers. */
+export function draftToPausePoint({ when, say, ask, answers, right, because, note }: PausePointDraft): PausePoint {
+  const options = answers.flatMap((answer, index) =>
+    isBlank(answer) ? [] : [{ say: answer.trim(), ...(index === right && { right: true }) }],
+  )
+  const question = {
+    ask: ask.trim(),
+    options,
+    ...(!isBlank(because) && { because: because.trim() }),
+  }
+  return {
+    when,
+    say: say.trim(),
+    ...(!isBlank(ask) && question),
+    ...(!isBlank(note) && { note: note.trim() }),
+  }
+}
+
+/** Returns how many answer fields to show: those filled in, plus an empty one if more are allowed. */
+export function countAnswerInputs({ answers }: PausePointDraft): number {
+  const written = answers.findLastIndex((answer) => !isBlank(answer)) + 1
+  return Math.max(MIN_ANSWERS, Math.min(written + 1, MAX_ANSWERS), written)
+}
+
+/** Returns error messages by field. Length limits are left to the scenario's own validation. */
+export function validateDraft(draft: PausePointDraft): DraftErrors {
+  const { options = [], ask } = draftToPausePoint(draft)
+  const answers = ask === undefined ? undefined : validateAnswers(options)
+  return { ...(isBlank(draft.say) && { say: 'Enter a caption.' }), ...(answers !== undefined && { answers }) }
+}
+
+function validateAnswers(options: NonNullable<PausePoint['options']>): string | undefined {
+  if (options.length < MIN_ANSWERS) return 'A question needs at least two answers.'
+  if (new Set(options.map(({ say }) => say)).size < options.length) return 'Two of the answers are the same.'
+  if (!options.some(({ right }) => right)) return 'Mark the correct answer.'
+  return undefined
+}
+
+const fieldNames: Readonly<Record<string, Field>> = {
+  ask: 'ask',
+  options: 'answers',
+  because: 'because',
+  note: 'note',
+}
+
+/** Maps a `ScenarioError` with a path such as `stops[2].options[0].say` to the matching form field. */
+export function toDraftErrors({ path, expected }: ScenarioError): DraftErrors {
+  const field = /^stops\[\d+\]\.(\w+)/.exec(path)?.[1] ?? ''
+  return { [fieldNames[field] ?? 'say']: `Expected ${expected}.` }
+}

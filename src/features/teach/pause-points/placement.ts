@@ -1,0 +1,76 @@
+import type { PausePoint } from '../../../core/engine/scenario/schema.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import {
+  getPausePointAnswerKey,
+  locatePausePoints,
+  getPausePointsForExport,
+} from '../../../runtime/player/pause-points.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { toUniqueKeys } from '../../../ui/components/react-keys.ts'
+import { microsToMs } from '../../../core/engine/protocol.ts'
+import { formatTime } from '../../../view-model/scene/text/format.ts'
+import { narrateEvent } from '../../../view-model/scene/text/event-sentences.ts'
+
+export interface ListedPausePoint {
+  /** A unique key derived from the pause point's text, so it does not change when the pause moves. */
+  readonly key: string
+  readonly index: number
+  readonly stop: PausePoint
+  /** When the run reaches this pause point, or `undefined` if it never does. */
+  readonly moment?: RunMoment
+}
+
+/** Lists a run's pause points in playback order, with unreached ones last. Simulates the run to its end. */
+export function listPausePoints({ timeline }: Run): readonly ListedPausePoint[] {
+  const stops = getPausePointsForExport(timeline)
+  const keys = toUniqueKeys(stops.map(getPausePointAnswerKey))
+  timeline.advanceTo(timeline.plan.endsAt)
+  const reached = locatePausePoints(stops, timeline)
+  const entries = [
+    ...reached.map(({ index, moment }) => ({ index, moment })),
+    ...stops.flatMap((_, index) => (reached.some((located) => located.index === index) ? [] : [{ index }])),
+  ]
+  return entries.map((entry) => ({
+    ...entry,
+    key: keys[entry.index] as string,
+    stop: stops[entry.index] as PausePoint,
+  }))
+}
+
+/** Swaps the text and questions of two pause points, but not their times. */
+export function swapPausePointContents(stops: readonly PausePoint[], a: number, b: number): readonly PausePoint[] {
+  const [first, second] = [stops[a], stops[b]]
+  if (!first || !second) return stops
+  return stops.with(a, { ...second, when: first.when }).with(b, { ...first, when: second.when })
+}
+
+/** The trigger of a lesson's pause point: a fixed time, or an event after which playback pauses. */
+export interface PausePointAnchor {
+  readonly when: PausePoint['when']
+  readonly time: string
+  readonly event?: string
+}
+
+/** Returns the ways to place a pause point at `moment`: by time, or after each protocol event at that time. */
+export function getPausePointAnchors(
+  run: Run,
+  moment: RunMoment,
+): readonly [PausePointAnchor, ...(readonly PausePointAnchor[])] {
+  const { timeline, plan } = run
+  const context = { plan, trace: timeline.trace }
+  const past = timeline.trace.slice(0, timeline.traceCount(moment))
+  const time = formatTime(moment.at, plan)
+  const eventAnchors = past.flatMap((event, id): readonly PausePointAnchor[] => {
+    if (event.kind !== 'note' || event.at !== moment.at) return []
+    const { note } = event
+    const nth = past.filter((earlier, i) => i <= id && earlier.kind === 'note' && earlier.note === note).length
+    return [{ when: nth === 1 ? { note } : { note, nth }, time, event: narrateEvent(event, context) }]
+  })
+  return [{ when: microsToMs(moment.at), time }, ...eventAnchors]
+}
+
+/** Returns true if two pause points have the same time or trigger event. An omitted `nth` means 1. */
+export function hasSameAnchor(a: PausePoint['when'], b: PausePoint['when']): boolean {
+  if (typeof a === 'number' || typeof b === 'number') return a === b
+  return a.note === b.note && (a.nth ?? 1) === (b.nth ?? 1)
+}

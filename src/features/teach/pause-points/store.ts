@@ -1,0 +1,115 @@
+import * as v from 'valibot'
+import { create } from 'zustand'
+import type { Player } from '../../../runtime/player/player.ts'
+import { setCollapsibleOpen } from '../../../ui/components/Collapsible.tsx'
+import { useUiStore } from '../../../ui/state/ui-store.ts'
+import { usePlayer } from '../../../ui/state/usePlayer.ts'
+import { toDraft, draftSchema, type PausePointDraft } from './draft.ts'
+import { type ListedPausePoint, getPausePointAnchors } from './placement.ts'
+import { assertXmlSafeText } from '../../../core/engine/primitives/xml-safe-text.ts'
+import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
+import type { RunAnnotations } from '../../../core/engine/plan.ts'
+
+type FocusField = 'say' | 'ask'
+
+interface StopEditorState {
+  readonly drafts: ReadonlyMap<Player, readonly PausePointDraft[]>
+  readonly focusRequest: { readonly stopKey: string; readonly field: FocusField } | null
+}
+
+/** The store of unsaved pause points. It is global so that they survive playback and switching tabs. */
+const useStopEditor = create<StopEditorState>()(() => ({ drafts: new Map(), focusRequest: null }))
+
+const NO_DRAFTS: readonly PausePointDraft[] = []
+const selectDrafts = ({ drafts }: StopEditorState, player: Player) => drafts.get(player) ?? NO_DRAFTS
+
+export const getPausePointDrafts = (player: Player): readonly PausePointDraft[] =>
+  selectDrafts(useStopEditor.getState(), player)
+
+export const hasPausePointDrafts = (player: Player): boolean => getPausePointDrafts(player).length > 0
+
+function setDrafts(player: Player, next: readonly PausePointDraft[]): void {
+  const drafts = new Map(useStopEditor.getState().drafts)
+  if (next.length > 0) drafts.set(player, next)
+  else drafts.delete(player)
+  useStopEditor.setState({ drafts })
+}
+
+export function usePausePointDrafts(): readonly PausePointDraft[] {
+  const player = usePlayer()
+  return useStopEditor((state) => selectDrafts(state, player))
+}
+
+export const useFocusRequest = (draft: PausePointDraft): FocusField | undefined =>
+  useStopEditor(({ focusRequest }) => (focusRequest?.stopKey === draft.of ? focusRequest.field : undefined))
+
+export const clearFocusRequest = (): void => useStopEditor.setState({ focusRequest: null })
+
+/** Stores the form contents for a pause point, replacing earlier ones, and optionally focuses `field`. */
+export function setPausePointDraft(player: Player, draft: PausePointDraft, field?: FocusField): void {
+  const drafts = getPausePointDrafts(player)
+  const index = drafts.findIndex(({ of }) => of === draft.of)
+  const next = index < 0 ? [...drafts, draft] : drafts.with(index, draft)
+  setDrafts(player, next)
+  if (field) useStopEditor.setState({ focusRequest: { stopKey: draft.of, field } })
+}
+
+export const removePausePointDraft = (player: Player, { of }: PausePointDraft): void =>
+  setDrafts(
+    player,
+    getPausePointDrafts(player).filter((draft) => draft.of !== of),
+  )
+
+/** Opens the form for a new pause point at the current time. A form that is already open keeps its text. */
+export function openNewPausePointForm(player: Player): void {
+  player.pause()
+  const { at, moment } = player.getState()
+  const anchors = getPausePointAnchors(player.run(), { ...moment, at })
+  const { when } = anchors[0]
+  const existing = getPausePointDrafts(player).find(({ of }) => of === '')
+  setPausePointDraft(player, { ...(existing ?? toDraft({ when, say: '' }, '', anchors)), when, places: anchors }, 'say')
+  showPausePointEditor()
+}
+
+export const openPausePointForm = (
+  player: Player,
+  { stop, key, moment }: ListedPausePoint,
+  field: FocusField = 'say',
+): void =>
+  setPausePointDraft(player, toDraft(stop, key, moment ? getPausePointAnchors(player.run(), moment) : []), field)
+
+/** Opens the list of pause points in the side panel, even in projector mode, which normally hides it. */
+export function showPausePointEditor(): void {
+  setCollapsibleOpen('stops', true)
+  useUiStore.setState(({ theme, isInspectorOpen }) => ({
+    tab: 'script',
+    drawer: null,
+    isInspectorOpen: isInspectorOpen || theme === 'projector',
+  }))
+}
+
+/** Reopens the forms for pause points that were open when the page was closed. Skips invalid ones. */
+export function restorePausePointDrafts(player: Player, saved: readonly unknown[]): void {
+  const drafts = saved.filter((draft) => v.is(draftSchema, draft))
+  for (const draft of drafts) setPausePointDraft(player, draft)
+  if (drafts.length > 0) showPausePointEditor()
+}
+
+/** Changes the run's title or pause points and shows a toast with Undo. Returns the error if invalid. */
+export function annotateRun(player: Player, annotations: RunAnnotations, message: string): ScenarioError | undefined {
+  try {
+    assertXmlSafeText(annotations)
+    player.annotate(annotations)
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error
+    return error
+  }
+  useUiStore.getState().showToast({ text: message, undo: true })
+  return undefined
+}
+
+/** Like `annotateRun`, but shows an error as a toast instead of returning it. */
+export function annotateRunOrToast(player: Player, annotations: RunAnnotations, message: string): void {
+  const error = annotateRun(player, annotations, message)
+  if (error) useUiStore.getState().showToast({ text: error.message })
+}

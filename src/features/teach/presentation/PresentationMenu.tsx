@@ -1,0 +1,119 @@
+import { useEffect } from 'react'
+import { Button as AriaButton, Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components'
+import { Button } from '../../../ui/components/Button.tsx'
+import { Icon } from '../../../ui/components/Icon.tsx'
+import { useDropdown } from '../../../ui/hooks/useDropdown.ts'
+import { useTextSlide } from '../../../ui/state/lecture-position.ts'
+import { useWorkspace } from '../../../ui/state/usePlayer.ts'
+import { navigate } from '../../../ui/state/navigation.ts'
+import { useUiStore, type DrawerId } from '../../../ui/state/ui-store.ts'
+import {
+  toggleAlgorithmPanel,
+  toggleBlackout,
+  toggleDrawingMode,
+  toggleSpotlight,
+  openSpeakerWindow,
+} from './shortcuts.ts'
+import { canOpenDrawer } from '../../../ui/state/selectors/read-only-recording.ts'
+import '../../../ui/components/stage-menu.css'
+
+interface MenuEntry {
+  readonly title: string
+  readonly key?: string
+  /** Hides the entry on a title or text slide. */
+  readonly needsRun?: boolean
+  /** A function to call, or the drawer to open. */
+  readonly action: (() => void) | DrawerId
+}
+
+const toFunction = (action: MenuEntry['action']) =>
+  typeof action === 'string' ? () => useUiStore.getState().openDrawer(action) : action
+const endPresentation = () => useUiStore.getState().setTheme('system')
+
+const presentationEntries: readonly MenuEntry[] = [
+  { title: 'Live voting', action: 'room' },
+  { title: 'QR code for this point in the run', key: 'E', action: 'qr' },
+  { title: 'Pseudocode', needsRun: true, key: 'Shift + A', action: toggleAlgorithmPanel },
+  { title: 'Black screen', key: 'B', action: toggleBlackout },
+  { title: 'Spotlight the selected node', needsRun: true, key: 'O', action: toggleSpotlight },
+  { title: 'Draw on the graph', key: 'Shift + D', action: toggleDrawingMode },
+  // Only the style sheet reads this attribute, so it needs no state.
+  { title: 'Toggle dark mode', action: () => document.documentElement.toggleAttribute('data-dim') },
+  { title: 'Speaker view', key: 'Shift + S', action: openSpeakerWindow },
+]
+
+const appEntries: readonly MenuEntry[] = [
+  { title: 'Pause points and demos', needsRun: true, action: 'stops' },
+  { title: 'Course', action: () => navigate('/course/') },
+  { title: 'Share', needsRun: true, action: 'share' },
+  { title: 'Many runs', needsRun: true, action: 'batch' },
+  { title: 'Saved work', needsRun: true, action: 'saved' },
+  { title: 'All runs', needsRun: true, key: 'R', action: 'runs' },
+  {
+    title: 'Side panel',
+    needsRun: true,
+    key: 'I',
+    action: () => useUiStore.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
+  },
+  { title: 'Help and settings', key: '?', action: 'help' },
+  { title: 'End presentation', action: endPresentation },
+]
+
+/**
+ * A menu of the presentation's commands for mouse users, because presentation mode hides the header. Outside the
+ * simulator, the only command is to end the presentation.
+ */
+export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
+  const { isOpen, setOpen, wrapperRef, choose } = useDropdown()
+  const workspace = useWorkspace()
+  const slide = useTextSlide(workspace)
+  const isAvailable = ({ needsRun, action }: MenuEntry) =>
+    typeof action === 'string' && !canOpenDrawer(workspace.player, action) ? false : !(needsRun && slide)
+  useEffect(
+    () => () => {
+      document.documentElement.removeAttribute('data-dim')
+      // Return the focus to the button that started the presentation, once the header is rendered again.
+      requestAnimationFrame(() =>
+        document.querySelector<HTMLElement>('.page-header button[aria-pressed=false]:last-of-type')?.focus(),
+      )
+    },
+    [],
+  )
+  if (!isSimulator)
+    return (
+      <Button variant="filled" className="fixed end-4 bottom-18 z-15 tablet:bottom-4" onClick={endPresentation}>
+        End presentation
+      </Button>
+    )
+  return (
+    <div ref={wrapperRef} className="presentation-menu">
+      <MenuTrigger isOpen={isOpen} onOpenChange={setOpen}>
+        <AriaButton aria-label="Presentation menu">
+          <Icon name="more" size={28} />
+        </AriaButton>
+        <Popover placement="bottom start" className="stage-menu">
+          <Menu aria-label="Presentation menu" className="outline-none">
+            {presentationEntries.filter(isAvailable).map((entry) => (
+              <Item key={entry.title} entry={entry} onAction={choose(toFunction(entry.action))} />
+            ))}
+            <Separator className="my-1 border-t border-line" />
+            {appEntries.filter(isAvailable).map((entry) => (
+              <Item key={entry.title} entry={entry} onAction={choose(toFunction(entry.action))} />
+            ))}
+          </Menu>
+        </Popover>
+      </MenuTrigger>
+    </div>
+  )
+}
+
+const Item = ({ entry: { title, key }, onAction }: { entry: MenuEntry; onAction: () => void }) => (
+  <MenuItem textValue={title} onAction={onAction} className="stage-menu-item">
+    {title}
+    {key !== undefined && (
+      <kbd translate="no" aria-hidden="true" className="ms-auto font-mono text-muted">
+        {key}
+      </kbd>
+    )}
+  </MenuItem>
+)

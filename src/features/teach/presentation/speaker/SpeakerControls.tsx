@@ -1,0 +1,97 @@
+import { formatTime } from '../../../../view-model/scene/text/format.ts'
+import { CompareButton } from '../../../simulator/runs/compare/CompareButton.tsx'
+import { PausePointButtons } from '../PausePointsDrawer.tsx'
+import { toggleBlackout } from '../shortcuts.ts'
+import { usePresentation } from '../store.ts'
+import { Button } from '../../../../ui/components/Button.tsx'
+import { Checkbox } from '../../../../ui/components/Select.tsx'
+import { Icon } from '../../../../ui/components/Icon.tsx'
+import { useUiStore } from '../../../../ui/state/ui-store.ts'
+import { formatPlaybackLoop } from '../../../../ui/timeline/stepping/loop-range.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '../../../../ui/state/usePlayer.ts'
+import { togglePlaybackUnlessEnded } from './shortcuts.ts'
+
+/** The playback controls of the speaker window. They also control the audience window. */
+export function SpeakerControls({ onStep, hasRun }: { onStep: (direction: 1 | -1) => void; hasRun: boolean }) {
+  const player = usePlayer()
+  const { status } = usePlayerState()
+  const isBlackedOut = usePresentation((state) => state.isBlackedOut)
+  const isPlaying = status === 'playing'
+  return (
+    <section aria-label="Playback controls" className="speaker-controls">
+      <div className="flex items-center gap-2">
+        <Button variant="outline" className="max-tablet:px-2.5!" onClick={() => onStep(-1)}>
+          <Icon name="back" />
+          {hasRun ? 'Previous pause point' : 'Previous part'}
+        </Button>
+        <button
+          type="button"
+          aria-label={isPlaying ? 'Pause' : 'Play'}
+          disabled={!hasRun || status === 'ended'}
+          onClick={() => togglePlaybackUnlessEnded(player)}
+          className="flex size-14 shrink-0 items-center justify-center rounded-pill bg-ink text-bg disabled:opacity-50"
+        >
+          <Icon name={isPlaying ? 'pause' : 'play'} size={28} />
+        </button>
+        <Button variant="outline" className="max-tablet:px-2.5!" onClick={() => onStep(1)}>
+          {hasRun ? 'Next pause point' : 'Next part'}
+          <Icon name="forward" />
+        </Button>
+      </div>
+      {hasRun && (
+        <>
+          <PlayheadTime />
+          <PausePointButtons />
+          <CompareButton />
+          <LoopButton />
+        </>
+      )}
+      <Button
+        variant="outline"
+        aria-pressed={isBlackedOut}
+        className="ms-auto aria-pressed:bg-ink aria-pressed:text-bg"
+        onClick={toggleBlackout}
+      >
+        Black screen
+      </Button>
+    </section>
+  )
+}
+
+function PlayheadTime() {
+  const player = usePlayer()
+  const time = usePlayerSelector(() => formatTime(player.getState().at, player.run().plan))
+  return <p className="min-w-20 text-end font-mono text-18 tabular-nums">{time}</p>
+}
+
+function LoopButton() {
+  const player = usePlayer()
+  const { loop } = usePlayerState()
+  if (!loop) return null
+  return (
+    <Button variant="outline" className="text-14" onClick={() => player.loop(null)}>
+      <Icon name="loop" />
+      {`Loop: ${formatPlaybackLoop(player)}`}
+      <span className="sr-only">Clear loop</span>
+      <Icon name="close" size={16} />
+    </Button>
+  )
+}
+
+/** Lists the keyboard shortcuts, with a checkbox to disable single-letter ones (WCAG 2.1.4). */
+export function SpeakerKeyHelp({ hasRun }: { hasRun: boolean }) {
+  const isOn = useUiStore((ui) => ui.letterKeys)
+  const setLetterKeys = useUiStore((ui) => ui.setLetterKeys)
+  return (
+    <div className="mt-4 border-t border-line pt-3 text-14 text-muted">
+      <p>
+        {hasRun
+          ? 'Page Up, Page Down: previous or next pause point · Space: play or pause · ← →: previous or next event · number, then Enter: go to that pause point · Single-key shortcuts: “.” play or pause, “B” black screen, “X” compare two runs, “[” and “]” set loop start and end, “\\” clear loop'
+          : 'Page Up or ←: previous part · Page Down, → or Space: next part · Single-key shortcut: “B” black screen'}
+      </p>
+      <Checkbox checked={isOn} onChange={setLetterKeys}>
+        Enable single-key shortcuts
+      </Checkbox>
+    </div>
+  )
+}

@@ -1,0 +1,102 @@
+import { useEffect, useState, useSyncExternalStore } from 'react'
+import { countWithNoun } from '../../../../lib/format-text.ts'
+import { LectureMenu } from '../../lecture/playback/LectureMenu.tsx'
+import { getTextSlideTitle } from '../../lecture/part-info.ts'
+import { getTextSlide, useLecturePosition } from '../../../../ui/state/lecture-position.ts'
+import { trackCurrentSlide } from '../../lecture/playback/slide-sync.ts'
+import { stepToAdjacentSlide } from '../../lecture/playback/navigation.ts'
+import { markPagePartLoading } from '../../../../ui/browser/page-ready-marker.ts'
+import { useStableCallback } from '../../../../ui/hooks/useStableCallback.ts'
+import { getWorkspaceTitle } from '../../../../ui/state/shared-workspace.ts'
+import { joinWindowToLecture, usePresentation } from '../store.ts'
+import { TypedNumberOverlay } from '../TypedNumberOverlay.tsx'
+import { Logo } from '../../../../ui/components/Icon.tsx'
+import { ToastBar } from '../../../../ui/notifications/ToastBar.tsx'
+import { useApplyTheme } from '../../../../ui/state/theme.ts'
+import { tickWhilePlaying } from '../../../../ui/state/scheduling/playback-ticks.ts'
+import { WorkspaceContext } from '../../../../ui/state/usePlayer.ts'
+import type { Workspace } from '../../../../ui/state/workspace.ts'
+import { TalkTimer } from './TalkTimer.tsx'
+import { SpeakerOverview } from './SpeakerOverview.tsx'
+import { listenForSpeakerKeys } from './shortcuts.ts'
+import { SpeakerControls } from './SpeakerControls.tsx'
+import { useWindowSync, type WindowSync } from './WindowSync.ts'
+import './speaker.css'
+import { Button } from '../../../../ui/components/Button.tsx'
+
+/** The lecturer's private window, with notes and answers. Controls the audience window. */
+export function SpeakerWindow({ lectureId }: { lectureId: string }) {
+  const [workspace, setWorkspace] = useState<Workspace>()
+  useApplyTheme()
+  useEffect(() => void joinWindowToLecture(lectureId), [lectureId])
+  const sync = useWindowSync(lectureId, 'speaker', workspace, setWorkspace)
+  useEffect(() => workspace && trackCurrentSlide(workspace), [workspace])
+  useEffect(() => workspace && tickWhilePlaying(workspace.player), [workspace])
+  const step = useStableCallback(
+    (direction: 1 | -1) => void (workspace && stepToAdjacentSlide(workspace, setWorkspace, direction)),
+  )
+  const slide = useLecturePosition(() => workspace && getTextSlide(workspace))
+  useEffect(
+    () => workspace && listenForSpeakerKeys(workspace.player, step, slide !== undefined),
+    [workspace, step, slide],
+  )
+  // The stage reports that the window is ready for input, but a slide has no stage.
+  useEffect(() => slide && markPagePartLoading()(), [slide])
+  const title = slide ? getTextSlideTitle(slide) : workspace && getWorkspaceTitle(workspace)
+  useEffect(() => {
+    document.title = title === undefined ? 'Speaker view' : `Speaker view · ${title} · Faultline`
+  }, [title])
+  return (
+    <div className="speaker">
+      <header className="speaker-header">
+        <Logo />
+        <h1 className="min-w-0 truncate text-18 font-bold">{title ?? 'Speaker view'}</h1>
+        {workspace && <LectureMenu workspace={workspace} showWorkspace={setWorkspace} showsMinutes />}
+        <AudienceStatus sync={sync} />
+        <TalkTimer lectureId={lectureId} />
+      </header>
+      {workspace ? (
+        <WorkspaceContext value={workspace}>
+          <main className="speaker-main">
+            <SpeakerOverview slide={slide} />
+          </main>
+          <SpeakerControls onStep={step} hasRun={!slide} />
+          <TypedNumberOverlay />
+          <ToastBar />
+        </WorkspaceContext>
+      ) : (
+        <main className="grid place-items-center p-8 text-20">Looking for the audience window…</main>
+      )}
+    </div>
+  )
+}
+
+/** Shows how many audience windows are open, with a button to open one if there is none. */
+function AudienceStatus({ sync }: { sync: WindowSync }) {
+  const count = useSyncExternalStore(sync.subscribe, () => sync.countPeers('audience'))
+  const isBlackedOut = usePresentation((state) => state.isBlackedOut)
+  return (
+    <div className="flex flex-wrap items-center gap-x-3 text-14">
+      <output className={count === 0 ? 'font-bold text-lost' : 'text-muted'}>
+        {count === 0
+          ? 'No audience window is open.'
+          : isBlackedOut
+            ? 'The audience sees a black screen.'
+            : countWithNoun(count, 'audience window')}
+      </output>
+      {count === 0 && (
+        <Button variant="outline" onClick={openAudienceWindow}>
+          Open audience window
+        </Button>
+      )}
+    </div>
+  )
+}
+
+/** Opens an audience window. It inherits `sessionStorage`, and with it the lecture id. */
+function openAudienceWindow(): void {
+  const query = new URLSearchParams(location.search)
+  query.delete('speaker')
+  query.set('theme', 'projector')
+  open(`?${query}`)
+}

@@ -1,0 +1,60 @@
+import { sum } from '../../../../lib/lists.ts'
+import { joinWindowToLecture } from '../store.ts'
+import * as v from 'valibot'
+import { integerRangeSchema } from '../../../../core/engine/scenario/schema-primitives.ts'
+import { tryParseJson, webStorageItem } from '../../../../ui/browser/web-storage.ts'
+
+/** Stores the talk timer in `localStorage`, so that it survives closing any window. */
+const storage = webStorageItem('localStorage', 'faultline.talk')
+
+export const loadTalkTimer = (lecture: string): TalkTimerState =>
+  parseStoredTalkTimer(lecture, storage.read(), Date.now())
+export const saveTalkTimer = (talk: TalkTimerState): void => storage.write(JSON.stringify(talk))
+
+export function startTalkTimer(): void {
+  const lecture = joinWindowToLecture()
+  saveTalkTimer({ ...loadTalkTimer(lecture), beganAtMs: Date.now() })
+}
+
+export interface TalkTimerState {
+  readonly lecture: string
+  /** The start time, as returned by `Date.now()`. */
+  readonly beganAtMs: number
+  readonly targetMinutes: number
+}
+
+export const MAX_TALK_MINUTES = 600
+
+const talkSchema = v.strictObject({
+  lecture: v.string(),
+  beganAtMs: v.pipe(v.number(), v.finite()),
+  targetMinutes: integerRangeSchema(1, MAX_TALK_MINUTES),
+})
+
+/** Returns the stored timer if it is for `lecture`, else a new timer with the same length (default 45 min). */
+export function parseStoredTalkTimer(lecture: string, json: string | null, nowMs: number): TalkTimerState {
+  const result = v.safeParse(talkSchema, tryParseJson(json))
+  if (result.success && result.output.lecture === lecture) return result.output
+  return { lecture, beganAtMs: nowMs, targetMinutes: result.success ? result.output.targetMinutes : 45 }
+}
+
+/** Returns the time since the talk began. Never negative, even if the system clock was set back. */
+export const getTalkElapsedMs = ({ beganAtMs }: TalkTimerState, nowMs: number): number => Math.max(0, nowMs - beganAtMs)
+
+/** Returns the time left in the talk, which is negative once it has overrun. */
+export const getTalkRemainingMs = (talk: TalkTimerState, nowMs: number): number =>
+  talk.targetMinutes * 60_000 - getTalkElapsedMs(talk, nowMs)
+
+/** Returns how late a talk is (negative if early) at section `part`, given each section's planned `minutes`. */
+export function getTalkDelayMs(minutes: readonly number[], part: number, elapsedMs: number): number {
+  const endOf = (count: number) => sum(minutes.slice(0, count)) * 60_000
+  return Math.max(0, elapsedMs - endOf(part + 1)) + Math.min(0, elapsedMs - endOf(part))
+}
+
+/** Formats a duration as `4:05`, or as `1:04:05` from one hour on. */
+export function formatTalkTime(ms: number): string {
+  const seconds = Math.floor(ms / 1000)
+  const pad = (count: number) => String(count % 60).padStart(2, '0')
+  const minutes = Math.floor(seconds / 60)
+  return minutes < 60 ? `${minutes}:${pad(seconds)}` : `${Math.floor(minutes / 60)}:${pad(minutes)}:${pad(seconds)}`
+}

@@ -1,0 +1,111 @@
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { buildChallengeScenario } from '../../runtime/program-tests/base-scenario.ts'
+import { GRADING_RUN_COUNT } from '../../runtime/program-tests/grade.ts'
+import { canSearchForBugs, DEFAULT_BUG_SEARCH_EVENTS } from '../../runtime/program-tests/search/bug-search.ts'
+import {
+  createUngradedResult,
+  type GradingOptions,
+  type StudentSubmission,
+  type SubmissionFlag,
+  type SubmissionResult,
+} from '../submission.ts'
+import { createProgramLink } from './feedback.ts'
+import { findSubmittedPrograms } from './submitted-programs.ts'
+import { getProgramFingerprint } from './program-fingerprint.ts'
+import { scoreRequirements } from './scoring.ts'
+import { publishedSolutionFingerprints } from './published-solution-fingerprints.ts'
+import { runProgramTests } from './program-tests.ts'
+import { getTestWeights } from './weights.ts'
+import { ProgramWorkMeter } from './work-meter.ts'
+
+export interface ChallengeAssignment {
+  readonly kind: 'challenge'
+  readonly title: string
+  readonly challenge: CodingChallenge
+}
+
+/** Finds the program in a submission, and scores it by requirement. */
+export async function gradeChallengeSubmission(
+  { challenge }: ChallengeAssignment,
+  { texts }: StudentSubmission,
+  options: GradingOptions,
+): Promise<SubmissionResult> {
+  const [program, ...others] = await findSubmittedPrograms(challenge, texts)
+  if (!program)
+    return createUngradedResult(
+      'missing',
+      'The submission contains no program. Hand in a .js file, or a link to the program.',
+    )
+  const { name, protocol, problem = '', fingerprint, handedIn } = program
+  const isStarter = fingerprint === getProgramFingerprint(challenge.starter)
+  const result = protocol
+    ? await gradeProgram(challenge, protocol, options, isStarter)
+    : createUngradedResult('unreadable', problem)
+  const choice =
+    others.length > 0 &&
+    `The submission has several possible answers. The result is for ${name}, not for ${others.map((o) => o.name).join(', ')}.`
+  const file = fingerprint === undefined || isStarter ? undefined : publishedSolutionFingerprints.get(fingerprint)
+  const flags: readonly SubmissionFlag[] = [
+    ...(choice ? [{ kind: 'several-answers', text: choice } as const] : []),
+    ...(file
+      ? [
+          {
+            kind: 'shipped-solution',
+            text: `Apart from comments and layout, the program equals ${file}, which is published with Faultline.`,
+          } as const,
+        ]
+      : []),
+  ]
+  return {
+    ...result,
+    ...(choice && { summary: `${result.summary} ${choice}` }),
+    flags,
+    ...(fingerprint && { fingerprint }),
+    ...(handedIn?.name && { typedName: handedIn.name }),
+    ...(handedIn?.why && { explanation: handedIn.why }),
+  }
+}
+
+async function gradeProgram(
+  challenge: CodingChallenge,
+  protocol: Protocol,
+  { seed, runs = GRADING_RUN_COUNT, searchEvents = DEFAULT_BUG_SEARCH_EVENTS, counterexamples = 3 }: GradingOptions,
+  isStarter: boolean,
+): Promise<SubmissionResult> {
+  const plan = { challenge, seed, runs, searchEvents: canSearchForBugs(challenge) ? searchEvents : 0 }
+  const meter = new ProgramWorkMeter(protocol)
+  const results = runProgramTests(plan, meter)
+  if (!results)
+    return createUngradedResult(
+      'not-graded',
+      'The program could not be graded, because it reached the work limit during the test cases. Check for long loops and for timers that fire very often.',
+    )
+  const weights = await getTestWeights(challenge, plan.searchEvents > 0)
+  const { requirements, summary } = scoreRequirements(plan, results, weights, meter, counterexamples)
+  const common = {
+    flags: [],
+    ...createProgramLink(meter, buildChallengeScenario(challenge, protocol.source?.text ?? '')),
+  }
+  if (isStarter) {
+    const unscored = requirements.map((requirement) => ({
+      ...requirement,
+      score: 0,
+      ...(requirement.score !== 0 && {
+        feedback: `${requirement.feedback}\nThe program is the unchanged starter, which earns no points.`,
+      }),
+    }))
+    return {
+      status: 'graded',
+      score: 0,
+      summary: `The program is the unchanged starter, which earns no points. ${summary}`,
+      requirements: unscored,
+      ...common,
+    }
+  }
+  if (requirements.some(({ score }) => score === null))
+    return { status: 'not-graded', score: null, summary, requirements, ...common }
+  // Rounding makes the sum of all weights exactly 1.
+  const sum = requirements.reduce((total, { weight, score }) => total + weight * (score ?? 0), 0)
+  return { status: 'graded', score: Math.round(sum * 1e6) / 1e6, summary, requirements, ...common }
+}

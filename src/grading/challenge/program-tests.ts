@@ -1,0 +1,78 @@
+import type { FaultPatternId, CodingChallenge } from '../../content/challenges/challenge.ts'
+import { createKeyedRng } from '../../core/engine/primitives/keyed-rng.ts'
+import { generateAndGradeRun } from '../../runtime/program-tests/grade.ts'
+import { continueBugSearch, startBugSearch } from '../../runtime/program-tests/search/bug-search.ts'
+import type { BugSearchState } from '../../runtime/program-tests/search/bug-search.ts'
+import {
+  findFailureOfTestCase,
+  getTestCasesInGroup,
+  runWithoutFaults,
+  testCaseGroups,
+  type ChallengeRun,
+} from './test-case-groups.ts'
+import type { ProgramWorkMeter } from './work-meter.ts'
+
+/** The work limits, in the units of `ProgramWorkMeter`. A heavy Raft needs less than a fifth of each. */
+const workLimits = { minimum: 2e9, perRun: 7e8, perSearchEvent: 150_000 }
+
+/** The search continues in parts of this many events, so that its progress is known if it reaches the work limit. */
+const SEARCH_PART_EVENTS = 5000
+
+export interface ProgramTestPlan {
+  readonly challenge: CodingChallenge
+  readonly seed: number
+  readonly runs: number
+  /** 0 if there is no search. */
+  readonly searchEvents: number
+}
+
+export interface ProgramTestResults {
+  readonly withoutFaults: ChallengeRun
+  /** The runs with all test cases. Empty if the program failed without faults. */
+  readonly combined: readonly ChallengeRun[]
+  /** The failing or undecided run of each test case that did not pass. */
+  readonly failures: ReadonlyMap<FaultPatternId, ChallengeRun>
+  /** Absent if the search was not started. */
+  readonly search?: BugSearchState & { readonly isComplete: boolean }
+}
+
+/** Runs the test cases and, if they pass, the search. Returns undefined if the test cases exceed the work limit. */
+export function runProgramTests(plan: ProgramTestPlan, meter: ProgramWorkMeter): ProgramTestResults | undefined {
+  const { challenge, seed, runs, searchEvents } = plan
+  const { protocol } = meter
+  const firstRun = seed === 0 ? 1 : createKeyedRng(seed).integer('first run', 1_000_000, 2_000_000_000)
+  const limit = workLimits.minimum + workLimits.perRun * runs
+  const results = meter.attempt(limit, () => {
+    const withoutFaults = runWithoutFaults(challenge, protocol, firstRun)
+    const combined = Array.from({ length: withoutFaults.violation ? 0 : runs }, (_, i) => ({
+      ...generateAndGradeRun(challenge, protocol, firstRun + i),
+      challenge,
+    }))
+    return { withoutFaults, combined, failures: new Map() }
+  })
+  if (!results || results.withoutFaults.violation) return results
+  if (results.combined.some(({ holds }) => !holds)) {
+    const failures = meter.attempt(limit, () => runTestCasesSeparately(challenge, meter, firstRun))
+    return failures && { ...results, failures }
+  }
+  if (searchEvents === 0) return results
+  let search = startBugSearch(seed)
+  const isComplete = meter.attempt(workLimits.minimum + workLimits.perSearchEvent * searchEvents, () => {
+    for (let events = 0; events < searchEvents && !search.failure;) {
+      events = Math.min(searchEvents, events + SEARCH_PART_EVENTS)
+      search = continueBugSearch(challenge, protocol, search, events)
+    }
+    return true
+  })
+  return { ...results, search: { ...search, isComplete: isComplete ?? false } }
+}
+
+const runTestCasesSeparately = (challenge: CodingChallenge, { protocol }: ProgramWorkMeter, firstRun: number) =>
+  new Map(
+    testCaseGroups
+      .flatMap((group) => getTestCasesInGroup(challenge, group))
+      .flatMap((id) => {
+        const failure = findFailureOfTestCase(challenge, protocol, id, firstRun)
+        return failure ? [[id, failure] as const] : []
+      }),
+  )

@@ -1,0 +1,62 @@
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
+import { applyScenarioVariant } from '../../core/engine/scenario/parser.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { toExerciseSolution, type ExerciseSolution } from '../../runtime/exercise/grade.ts'
+import type { ExerciseTemplate } from '../../runtime/exercise/student-variant.ts'
+import type { ExerciseGoal, LecturePart } from '../../runtime/lecture/schema.ts'
+import { openShareLink, type ScenarioLoader } from '../../runtime/link/share-link.ts'
+
+export interface GoalExercise extends ExerciseTemplate {
+  readonly protocol: Protocol
+  /** The lesson's own solution, which any student can reveal. */
+  readonly shippedSolution: ExerciseSolution | undefined
+}
+
+export const scenarioLoader: ScenarioLoader = { ids: scenarioIds, loadScenario, loadProtocolFor }
+
+/** The most recent exercise. A worker receives a new copy of the same part with each submission. */
+let cached: { readonly key: string; readonly exercise: GoalExercise } | undefined
+
+/** Loads the run and goal of a lecture part. Throws if the part has no goal or its run cannot be opened. */
+export async function loadGoalExercise(part: LecturePart): Promise<GoalExercise> {
+  const key = JSON.stringify(part)
+  if (cached?.key === key) return cached.exercise
+  if (!part.goal) throw new Error('The lecture part has no goal.')
+  const { origin, scenario } = await loadRun(part)
+  const protocol = await loadProtocolFor(scenario)
+  const authored = createRunPlan(scenario, protocol).scenario
+  const exercise = { ...toExerciseTemplate(part.goal, authored, origin), protocol }
+  cached = { key, exercise }
+  return exercise
+}
+
+/** Combines a goal with its run. The hint and the default solution come from the lesson of the scenario `origin`. */
+export function toExerciseTemplate(
+  { say, reached, perStudent }: ExerciseGoal,
+  authored: Scenario,
+  { lesson }: Scenario,
+): Omit<GoalExercise, 'protocol'> {
+  const shippedSolution = lesson?.solution && toExerciseSolution({ ...authored, script: lesson.solution })
+  const solution = perStudent?.solution ? toExerciseSolution({ ...authored, ...perStudent.solution }) : shippedSolution
+  return {
+    goal: reached,
+    authored,
+    say,
+    hint: lesson?.goal === say ? lesson.hint : undefined,
+    solution,
+    shippedSolution,
+  }
+}
+
+async function loadRun({
+  scenario = '',
+  variant,
+  run,
+}: LecturePart): Promise<{ origin: Scenario; scenario: Scenario }> {
+  if (run !== undefined) return openShareLink(run, scenarioLoader)
+  const origin = await loadScenario(scenario)
+  return { origin, scenario: variant === undefined ? origin : applyScenarioVariant(origin, variant) }
+}

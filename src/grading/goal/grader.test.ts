@@ -1,0 +1,115 @@
+import { describe, expect, test } from 'vitest'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import { loadScenario } from '../../content/scenario-registry.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import type { LearnerGoalSpec, Scenario } from '../../core/engine/scenario/schema.ts'
+import { createShareLink } from '../../runtime/link/share-link.ts'
+import { encodeLectureLink } from '../../runtime/link/lecture-link.ts'
+import { createSubmissionLink } from '../../runtime/link/run-link.ts'
+import { gradeGoalSubmission } from './grader.ts'
+
+const origin = await loadScenario('E2')
+const { reached: goal = { expect: [] } } = origin.lesson ?? {}
+
+async function createLink(changes: Partial<Scenario>, base = origin, protocolVersion = 1): Promise<string> {
+  const run = { origin: base, isPreset: true, scenario: { ...base, ...changes }, protocolVersion, checksum: 'AAAA' }
+  return createSubmissionLink(createShareLink(run, await loadProtocolFor(base)), { name: 'Ana', why: 'No majority.' })
+}
+
+const gradeText = (text: string, reached: LearnerGoalSpec = goal) =>
+  gradeGoalSubmission(
+    { kind: 'goal', title: '', part: { scenario: 'E2', goal: { say: '', reached } } },
+    { studentIds: [], texts: [{ name: 'answer', text }] },
+  )
+const grade = async (changes: Partial<Scenario>, reached = goal) => gradeText(await createLink(changes), reached)
+
+const crash = (node: string, atMs = 1200) => ({ atMs, do: 'crash', node }) as const
+const withFaults = (...added: Intervention[]) => ({ rulesOff: [], script: [...origin.script, ...added] })
+const right = withFaults(crash('n1'))
+
+describe('gradeGoalSubmission', () => {
+  test('describes a correct answer', async () => {
+    const link = await createLink(right)
+    expect(await gradeText(`<p>https://x.example/${link}</p>`)).toMatchObject({
+      status: 'graded',
+      score: 1,
+      flags: [],
+      typedName: 'Ana',
+      explanation: 'No majority.',
+      answer: expect.stringContaining('Crash S1'),
+      link,
+    })
+  })
+
+  test.each<[string, Partial<Scenario>, number, RegExp]>([
+    ['has no changes', {}, 0, /no changes/],
+    ['only makes the prescribed setting', withFaults(), 0, /no primary for 0 ms/],
+    ['lacks the prescribed setting', { script: right.script }, 0, /must be on/],
+    ['has one fault too many', withFaults(crash('n1'), crash('n2')), 0.5, /2 faults. The limit is 1/],
+    ['has two faults too many', withFaults(crash('n1'), crash('n2'), crash('n3')), 0, /the limit is 1/],
+    ['has another seed', { ...right, seed: 9 }, 0, /random seed/],
+    ['has another cluster', { ...right, network: { delayMs: [1, 2] } }, 0, /network settings/],
+    ['needs a longer run', { ...withFaults(crash('n1', 6900)), endMs: 12_000 }, 0, /graded at 7.00 s/],
+  ])('scores a run that %s', async (_, changes, score, summary) => {
+    const result = await grade(changes)
+    expect(result).toMatchObject({ status: 'graded', score, summary: expect.stringMatching(summary) })
+    expect(result.requirements.reduce((sum, { weight }) => sum + weight, 0)).toBeCloseTo(1)
+  })
+
+  test('gives partial credit only for conditions that the untouched run misses', async () => {
+    const [leaderless, oneWriter] = [
+      { measure: 'leaderlessMs', min: 2000 },
+      { check: 'one-writer-at-once', holds: true },
+    ]
+    const open = { settingsMax: 1, faultsMax: 0 }
+    expect(await grade(withFaults(), { ...open, expect: [leaderless, oneWriter] })).toMatchObject({ score: 0.5 })
+    expect(await grade(withFaults(), { ...open, expect: [leaderless, { measure: 'ok', min: 1 }] })).toMatchObject({
+      score: 0,
+    })
+    // The untouched run has no failed request, so a run that has one gets no credit for the other condition.
+    expect(await grade(withFaults(), { ...open, expect: [oneWriter, { measure: 'failed', max: 0 }] })).toMatchObject({
+      score: 0,
+    })
+  })
+
+  test('flags the shipped solution, also if it is moved by 1 ms', async () => {
+    const getFlags = async (atMs: number) => (await grade(withFaults(crash('n1', atMs)))).flags.map(({ kind }) => kind)
+    expect(await getFlags(1404)).toEqual(['shipped-solution'])
+    expect(await getFlags(1418)).toEqual([])
+  })
+
+  test('gives the same fingerprint to answers that differ by a trivial edit', async () => {
+    const rule = { atMs: 3, do: 'set', rule: 'majority-to-promote', on: true } as const
+    const { fingerprint } = await grade(right)
+    expect(await grade({ script: [rule, ...origin.script, crash('n1', 1201)] })).toMatchObject({ fingerprint })
+    expect((await grade(withFaults(crash('n1', 1250)))).fingerprint).not.toBe(fingerprint)
+  })
+
+  test('takes the best of several runs, and ignores links to other scenarios', async () => {
+    const links = await Promise.all([createLink(right), createLink({}), createLink({}, await loadScenario('F1'))])
+    expect(await gradeText(links.join('\n'))).toMatchObject({ score: 1, flags: [{ kind: 'several-answers' }] })
+  })
+
+  test('grades a scenario file, and ignores the goal in it', async () => {
+    const lesson = { principle: '', goal: '', reached: { expect: [] } }
+    expect(await gradeText(JSON.stringify({ ...origin, ...right }))).toMatchObject({ score: 1 })
+    expect(await gradeText(JSON.stringify({ ...origin, ...withFaults(), lesson }))).toMatchObject({ score: 0 })
+  })
+
+  test('flags a run whose checksum differs', async () => {
+    expect(await gradeText(await createLink(right, origin, 2))).toMatchObject({ flags: [{ kind: 'other-version' }] })
+  })
+
+  test('distinguishes missing, unreadable and oversized answers', async () => {
+    const lecture = encodeLectureLink({ lecture: 1, title: '', parts: [{ scenario: 'E2' }] })
+    const unreadable = [(await createLink(right)).slice(0, -5), await createLink({}, await loadScenario('F1')), lecture]
+    expect(await gradeText('I could not do it')).toMatchObject({ status: 'missing', score: 0 })
+    for (const text of [...unreadable, '{ "protocol": '])
+      expect(await gradeText(text)).toMatchObject({ status: 'unreadable' })
+    const flood = withFaults(...Array.from({ length: 600 }, (_, index) => crash('n1', index)))
+    expect(await gradeText(JSON.stringify({ ...origin, ...flood }))).toMatchObject({
+      status: 'not-graded',
+      score: null,
+    })
+  })
+})

@@ -1,0 +1,163 @@
+import { msToMicros } from '../../core/engine/protocol.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import { InputLimitError, ScenarioError } from '../../core/engine/scenario/errors.ts'
+import { isSameJsonValue } from '../../lib/json-equality.ts'
+import { truncate } from '../../lib/truncate.ts'
+import { findChangedLockedFields } from '../../runtime/exercise/goal-attempt.ts'
+import { toExerciseSolution } from '../../runtime/exercise/grade.ts'
+import { transformSolution } from '../../runtime/exercise/variant-transform.ts'
+import { deriveStudentVariant } from '../../runtime/exercise/student-variant.ts'
+import type { LecturePart } from '../../runtime/lecture/schema.ts'
+import { describeExerciseSolution } from '../../view-model/narration/exercise-solution.ts'
+import { formatList, formatTime } from '../../view-model/scene/text/format.ts'
+import { checkVariantStudentId } from '../student-id.ts'
+import {
+  createUngradedResult,
+  type StudentSubmission,
+  type SubmissionFlag,
+  type SubmissionResult,
+} from '../submission.ts'
+import { getAnswerFingerprint, isNearlySameAnswer } from './similar-answers.ts'
+import { loadGoalExercise, type GoalExercise } from './exercise.ts'
+import { parseSubmittedRuns, type SubmittedRunOrProblem, type SubmittedRun } from './submitted-runs.ts'
+import { scoreAllRequirementsZero, scoreGoalSolution } from './scoring.ts'
+
+const lockedFieldNames = {
+  nodes: 'servers',
+  clients: 'clients',
+  network: 'network settings',
+  seed: 'random seed',
+  workload: 'requests',
+  program: 'program code',
+}
+
+export interface GoalAssignment {
+  readonly kind: 'goal'
+  readonly title: string
+  readonly part: LecturePart
+  /** The part's position in its lecture, from 1, if it was read from a lecture file or link. */
+  readonly partNumber?: number
+}
+
+/** The work limits for one submission. Each run is also limited by `defaultRunBudget`. */
+const MAX_GRADED_RUNS = 3
+const MAX_ADDED_SCRIPT_ENTRIES = 500
+const MAX_TRIED_IDS = 4
+
+const MAX_ANSWER_CHARS = 1000
+
+/**
+ * Grades a submission by replaying it. Only the script and settings come from the student. The cluster, end time and
+ * goal come from the assignment.
+ */
+export async function gradeGoalSubmission(
+  { part }: GoalAssignment,
+  { texts, studentIds }: StudentSubmission,
+): Promise<SubmissionResult> {
+  const exercise = await loadGoalExercise(part)
+  const answers = await parseSubmittedRuns(texts, exercise)
+  const runs = answers.filter((answer) => 'scenario' in answer)
+  const grade = (run: SubmittedRun) =>
+    part.goal?.perStudent ? gradeVariantRun(run, exercise, studentIds) : gradeRun(run, exercise)
+  const [best] = runs
+    .slice(-MAX_GRADED_RUNS)
+    .toReversed()
+    .map((run) => ({ ...grade(run), ...getTypedFields(run) }))
+    // A run that could not be graded needs a look only if no other run earns points.
+    .sort((a, b) => (b.score ?? Number.MIN_VALUE) - (a.score ?? Number.MIN_VALUE))
+  if (best) {
+    const text = `The submission contains ${runs.length} runs of this scenario. The best of the last ${Math.min(runs.length, MAX_GRADED_RUNS)} counts.`
+    return runs.length > 1 ? { ...best, flags: [...best.flags, { kind: 'several-answers', text }] } : best
+  }
+  const last = answers.findLast((answer) => 'problem' in answer)
+  if (!last) return createUngradedResult('missing', 'The submission contains no link to a run.')
+  return { ...createUngradedResult('unreadable', last.problem), ...getTypedFields(last) }
+}
+
+const getTypedFields = ({ link, handedIn }: SubmittedRunOrProblem) => ({
+  ...(link !== undefined && { link }),
+  ...(handedIn?.name && { typedName: handedIn.name }),
+  ...(handedIn?.why && { explanation: handedIn.why }),
+})
+
+/** Grades a run of the variant for the id in its link. A shared run or a file has no id, so the LMS's ids are tried. */
+function gradeVariantRun(run: SubmittedRun, exercise: GoalExercise, studentIds: readonly string[]): SubmissionResult {
+  const typedId = run.handedIn?.id
+  if (typedId) return checkVariantStudentId(gradeRun(run, getVariant(exercise, typedId)), typedId, studentIds)
+  for (const id of studentIds.slice(0, MAX_TRIED_IDS)) {
+    const variant = getVariant(exercise, id)
+    const { authored } = variant
+    const isOwn = run.scenario.endMs === authored.endMs && findChangedLockedFields(run.scenario, authored).length === 0
+    if (isOwn) return gradeRun(run, variant)
+  }
+  return createUngradedResult(
+    'unreadable',
+    'Each student has their own variant of this exercise, but this run has no id and is not this student’s variant.',
+  )
+}
+
+function getVariant(exercise: GoalExercise, studentId: string): GoalExercise {
+  const { protocol, shippedSolution } = exercise
+  const variant = deriveStudentVariant(exercise, studentId, protocol)
+  return {
+    ...variant,
+    protocol,
+    shippedSolution: shippedSolution && transformSolution(shippedSolution, variant.transform),
+  }
+}
+
+function gradeRun(run: SubmittedRun, exercise: GoalExercise): SubmissionResult {
+  const { authored, protocol, shippedSolution } = exercise
+  const { scenario } = run
+  const reject = (summary: string): SubmissionResult => ({
+    status: 'graded',
+    score: 0,
+    summary,
+    requirements: scoreAllRequirementsZero(exercise, summary),
+    flags: [],
+  })
+  const changedFields = findChangedLockedFields(scenario, authored).map((field) => lockedFieldNames[field])
+  if (changedFields.length > 0)
+    return reject(`This run does not match the exercise because of a difference in the ${formatList(changedFields)}.`)
+  if (scenario.script.length > authored.script.length + MAX_ADDED_SCRIPT_ENTRIES) {
+    return createUngradedResult(
+      'not-graded',
+      `The run could not be graded, because it has more than ${MAX_ADDED_SCRIPT_ENTRIES} added script entries.`,
+    )
+  }
+  const [solution, untouched] = [toExerciseSolution(scenario), toExerciseSolution(authored)]
+  if (isSameJsonValue(solution, untouched)) return reject('The run has no changes, so it earns no points.')
+  try {
+    const { checksum, summary, ...scored } = scoreGoalSolution(solution, exercise)
+    const plan = createRunPlan(authored, protocol)
+    const hasSameEnd = scenario.endMs === authored.endMs
+    const flags: (SubmissionFlag | false)[] = [
+      shippedSolution !== undefined &&
+        isNearlySameAnswer(solution, shippedSolution, authored) && {
+          kind: 'shipped-solution',
+          text: 'The answer equals the scenario’s own solution, which is public. A student can also find it without help.',
+        },
+      hasSameEnd &&
+        (run.checksum ?? checksum) !== checksum && {
+          kind: 'other-version',
+          text: 'The run was created with another version of Faultline, so the student may have seen another result.',
+        },
+    ]
+    const endNote = `The run is graded at ${formatTime(msToMicros(authored.endMs), plan)}, where the exercise ends.`
+    return {
+      ...scored,
+      summary: hasSameEnd || scored.score === 1 ? summary : `${summary} ${endNote}`,
+      flags: flags.filter((flag) => flag !== false),
+      fingerprint: getAnswerFingerprint(solution, authored),
+      answer: truncate(describeExerciseSolution(solution, plan), MAX_ANSWER_CHARS),
+    }
+  } catch (error) {
+    if (error instanceof InputLimitError)
+      return createUngradedResult(
+        'not-graded',
+        'The run could not be graded, because it exceeds the limit on simulation steps.',
+      )
+    if (error instanceof ScenarioError) return createUngradedResult('unreadable', error.message)
+    throw error
+  }
+}

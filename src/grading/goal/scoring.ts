@@ -1,0 +1,103 @@
+import type { LearnerGoalCondition } from '../../core/engine/scenario/schema.ts'
+import { countWithNoun } from '../../lib/format-text.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { GoalAttemptResult } from '../../runtime/exercise/goal-attempt.ts'
+import { gradeExerciseSolution, toExerciseSolution, type ExerciseSolution } from '../../runtime/exercise/grade.ts'
+import { applyScenarioEdits } from '../../runtime/link/scenario-diff.ts'
+import { getMetricLabel } from '../../view-model/narration/metrics.ts'
+import { describeUnmetRequirement, explainMissedGoal } from '../../view-model/narration/missed-goal.ts'
+import type { RequirementResult, SubmissionResult } from '../submission.ts'
+import type { GoalExercise } from './exercise.ts'
+
+/** The share of the points for reaching the goal within its fault limit, and not with one more fault. */
+const FAULT_LIMIT_WEIGHT = 0.5
+
+type Unmet = GoalAttemptResult['unmet'][number]
+const isAbout = (unmet: Unmet, condition: LearnerGoalCondition) => 'condition' in unmet && unmet.condition === condition
+
+/**
+ * Returns the conditions that carry points: those that are still unmet after the settings that the goal prescribes have
+ * been made. The others only keep a student from taking a shortcut.
+ */
+const getScoredConditions = memoizeWeak(({ goal, authored, protocol }: GoalExercise) => {
+  const prescribed = Object.entries(goal.settings ?? {}).filter(([, value]) => value !== null)
+  const isRule = ([name]: readonly [string, unknown]) => protocol.rules.some(({ id }) => id === name)
+  const start = applyScenarioEdits(authored, {
+    knobs: Object.fromEntries(prescribed.filter((setting) => !isRule(setting))),
+    rules: Object.fromEntries(prescribed.filter(isRule).map(([name, on]) => [name, on === true])),
+  })
+  const spec = { authored, goal: { expect: goal.expect, settingsMax: Infinity } }
+  const { unmet } = gradeExerciseSolution(toExerciseSolution(start), spec, protocol)
+  return goal.expect.flatMap((condition) => {
+    const item = unmet.find((other) => isAbout(other, condition))
+    return item ? [{ condition, title: describeCondition(condition, item.title, authored.clients) }] : []
+  })
+})
+
+function describeCondition(
+  condition: LearnerGoalCondition,
+  title: string | undefined,
+  clients: GoalExercise['authored']['clients'],
+): string {
+  if ('check' in condition) return `“${title ?? condition.check}” ${condition.holds ? 'holds' : 'is violated'}`
+  const { measure: id, min, max, by } = condition
+  const label = getMetricLabel(id, [{ id, title }])
+  const client = (typeof clients === 'object' && clients.find((other) => other.id === by)?.name) || by
+  const metric = client === undefined ? label : `${label} (${client})`
+  if (min === undefined) return `${metric}: at most ${max ?? 0}`
+  if (max === undefined) return `${metric}: at least ${min}`
+  return min === max ? `${metric}: exactly ${min}` : `${metric}: between ${min} and ${max}`
+}
+
+/** Lists all requirements of an exercise, each with the score 0 and `why` as its feedback. */
+export function scoreAllRequirementsZero(exercise: GoalExercise, why: string): readonly RequirementResult[] {
+  const { faultsMax = 0 } = exercise.goal
+  const scored = getScoredConditions(exercise).map(({ title }) => title)
+  const titles = scored.length > 0 ? scored : ['Reach the goal']
+  const weight = (faultsMax > 0 ? 1 - FAULT_LIMIT_WEIGHT : 1) / titles.length
+  const limit = {
+    id: 'fault-limit',
+    title: `Reach the goal with at most ${countWithNoun(faultsMax, 'fault')}`,
+    weight: FAULT_LIMIT_WEIGHT,
+  }
+  return [
+    ...titles.map((title, index) => ({ id: `condition-${index + 1}`, title, weight })),
+    ...(faultsMax > 0 ? [limit] : []),
+  ].map((requirement) => ({ ...requirement, score: 0, feedback: why }))
+}
+
+type ScoredSolution = Pick<SubmissionResult, 'status' | 'score' | 'summary' | 'requirements'> & { checksum: string }
+
+/** Replays a solution and scores it by requirement. Throws `ScenarioError` if the run exceeds the step budget. */
+export function scoreGoalSolution(solution: ExerciseSolution, exercise: GoalExercise): ScoredSolution {
+  const { goal, authored, protocol } = exercise
+  const { faultsMax = 0 } = goal
+  const lenient = faultsMax > 0 ? { ...goal, faultsMax: faultsMax + 1 } : goal
+  const attempt = gradeExerciseSolution(solution, { authored, goal: lenient }, protocol)
+  const { state, unmet, changeCount, checksum } = attempt
+  const excess = attempt.excess.map((item) => (item.is === 'faults' ? { ...item, max: faultsMax } : item))
+  const isOverLimit = faultsMax > 0 && changeCount.faults > faultsMax
+  const scored = getScoredConditions(exercise).map(({ condition }) => condition)
+  const blocking = unmet.filter((item) => !scored.some((condition) => isAbout(item, condition)))
+  const why = explainMissedGoal({ excess, unmet: [...blocking, ...unmet] })
+  const summary =
+    state !== 'reached'
+      ? `Goal not reached. ${why}`
+      : isOverLimit
+        ? `Goal reached, but with ${changeCount.faults} faults. The limit is ${faultsMax}.`
+        : 'Goal reached.'
+  const hasPartialCredit = state === 'missed' && blocking.length === 0 && !isOverLimit
+  const requirements = scoreAllRequirementsZero(exercise, summary).map((requirement, index) => {
+    const met = { ...requirement, score: 1, feedback: 'Met.' }
+    if (requirement.id === 'fault-limit') return state === 'reached' && !isOverLimit ? met : requirement
+    const condition = scored[index]
+    const item = condition && unmet.find((other) => isAbout(other, condition))
+    if (item) return { ...requirement, feedback: describeUnmetRequirement(item) }
+    return state === 'reached' || (condition && hasPartialCredit) ? met : requirement
+  })
+  if (unmet.some(({ whyUndecided }) => whyUndecided !== undefined)) {
+    return { status: 'not-graded', score: null, summary: why, requirements: [], checksum }
+  }
+  const sum = requirements.reduce((total, { score, weight }) => total + (score ?? 0) * weight, 0)
+  return { status: 'graded', score: Math.round(sum * 1e6) / 1e6, summary, requirements, checksum }
+}

@@ -1,0 +1,76 @@
+import { parseScenario } from '../../core/engine/scenario/parser.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import { ScenarioError } from '../../core/engine/scenario/errors.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { openShareLink } from '../../runtime/link/share-link.ts'
+import { ShareLinkError } from '../../runtime/link/error.ts'
+import { findShareLinks } from '../../runtime/link/pasted-links.ts'
+import type { LinkPayload } from '../../runtime/link/codec/payload.ts'
+import { decodeRunLink } from '../../runtime/link/run-link.ts'
+import type { SubmittedText } from '../submission.ts'
+import { scenarioLoader, type GoalExercise } from './exercise.ts'
+
+interface AnswerSource {
+  readonly link?: string
+  readonly handedIn?: LinkPayload['handedIn']
+}
+
+/** A student's run of the exercise's scenario. */
+export interface SubmittedRun extends AnswerSource {
+  readonly scenario: Scenario
+  readonly checksum?: string | undefined
+}
+
+export type SubmittedRunOrProblem = SubmittedRun | (AnswerSource & { readonly problem: string })
+
+/** The work limit for reading one submission. Earlier links and files are ignored. */
+const MAX_SOURCES = 20
+
+/** Reads the links and scenario files of a submission, in order. Nothing is simulated. */
+export function parseSubmittedRuns(
+  texts: readonly SubmittedText[],
+  exercise: GoalExercise,
+): Promise<SubmittedRunOrProblem[]> {
+  const sources = texts.flatMap((file): readonly (string | SubmittedText)[] => {
+    const isScenarioFile = /^\s*\{/.test(file.text) && file.text.includes('"protocol"')
+    return isScenarioFile ? [file] : findShareLinks(file.text).map(({ link }) => link)
+  })
+  return Promise.all(
+    [...new Set(sources)]
+      .slice(-MAX_SOURCES)
+      .map(async (source) => (typeof source === 'string' ? readLink(source, exercise) : readFile(source, exercise))),
+  )
+}
+
+const findOtherScenario = ({ id, protocol, title }: Scenario, { authored }: GoalExercise) =>
+  id === authored.id && protocol === authored.protocol
+    ? undefined
+    : { problem: `This run belongs to a different scenario: “${title}”.` }
+
+async function readLink(link: string, exercise: GoalExercise): Promise<SubmittedRunOrProblem> {
+  try {
+    const { base, handedIn } = decodeRunLink(link)
+    const other = 'scenario' in base && findOtherScenario(base.scenario, exercise)
+    if (other) return { link, handedIn, ...other }
+    // A program in the link is untrusted, so it is never loaded.
+    const loadProtocolFor = async (scenario: Scenario) =>
+      scenario.program ? exercise.protocol : scenarioLoader.loadProtocolFor(scenario)
+    const { scenario, shared } = await openShareLink(link, { ...scenarioLoader, loadProtocolFor })
+    return { link, handedIn, ...(findOtherScenario(scenario, exercise) ?? { scenario, checksum: shared?.checksum }) }
+  } catch (error) {
+    if (error instanceof ShareLinkError) return { problem: error.message }
+    throw error
+  }
+}
+
+function readFile({ name, text }: SubmittedText, exercise: GoalExercise): SubmittedRunOrProblem {
+  try {
+    const scenario = parseScenario(JSON.parse(text))
+    return findOtherScenario(scenario, exercise) ?? { scenario: createRunPlan(scenario, exercise.protocol).scenario }
+  } catch (error) {
+    if (!(error instanceof ScenarioError || error instanceof SyntaxError)) throw error
+    return {
+      problem: `${name} is not a valid scenario file. ${error instanceof ScenarioError ? error.message : ''}`.trim(),
+    }
+  }
+}

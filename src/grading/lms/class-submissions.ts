@@ -1,0 +1,254 @@
+import { plural } from '../../lib/format-text.ts'
+import { groupBy } from '../../lib/lists.ts'
+import { normalizeStudentId } from '../../lib/student-id.ts'
+import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '../submission.ts'
+import { collectFilesByStudent, type UploadedLmsFile, type CollectedStudentFiles } from './uploads.ts'
+import { DEFAULT_CSV_DIALECT, escapeCsvFormula } from './csv.ts'
+import type { LmsTable, ParsedLmsTable, LmsTableStudent } from './table.ts'
+import { normalizeStudentName } from './text.ts'
+
+export interface SubmissionRow {
+  /** The LMS's id, such as "Participant 7001". Empty for a loose file or link. */
+  readonly id: string
+  /** The student's name, or the path of a loose file. */
+  readonly name: string
+  /** The student's index in `table.records`. Undefined for a submission that matches no row of the table. */
+  readonly record: number | undefined
+  readonly isLate: boolean
+  readonly isDraft?: boolean
+  readonly submission: StudentSubmission
+  /** Set if there is nothing to grade. It takes precedence over the grader's result. */
+  readonly result?: SubmissionResult | undefined
+  /** One sentence for each of the student's files that could not be read. */
+  readonly problems: readonly string[]
+  /** Remarks for the lecturer. */
+  readonly notes: readonly string[]
+}
+
+export interface ClassSubmissions {
+  /** The LMS's table, or a generated one if the files have none. */
+  readonly table: LmsTable
+  readonly rows: readonly SubmissionRow[]
+  /** Sentences for the lecturer about the files as a whole. */
+  readonly notices: readonly string[]
+}
+
+/** Generates the table that the LMS of the submissions can import. The grade column is added when it is written. */
+function generateTable(
+  works: readonly CollectedStudentFiles[],
+): ParsedLmsTable & { readonly listed: readonly CollectedStudentFiles[] } {
+  const lms = works.find((work) => work.owner)?.owner?.lms
+  const listed = works.filter((work) => work.owner?.lms === lms)
+  const toId = ({ owner }: CollectedStudentFiles): string =>
+    lms === 'moodle' && owner?.id ? `Participant ${owner.id}` : (owner?.id ?? '')
+  const layouts = {
+    moodle: {
+      format: 'moodle-worksheet',
+      head: [['Identifier', 'Full name', 'Grade', 'Last modified (grade)', 'Feedback comments']],
+      toRecord: (id: string, name: string) => [id, name, '', '-', ''],
+      gradeColumns: [{ index: 2, title: 'Grade', feedbackIndex: 4 }],
+    },
+    canvas: {
+      format: 'canvas',
+      head: [
+        ['Student', 'ID', 'Section'],
+        ['    Points Possible', '', ''],
+      ],
+      toRecord: (id: string, name: string) => [name, id, ''],
+      gradeColumns: [],
+      pointsRecord: 1,
+    },
+    none: { format: 'roster', head: [['Name']], toRecord: (_id: string, name: string) => [name], gradeColumns: [] },
+  } as const
+  const { head, toRecord, ...layout } = layouts[lms ?? 'none']
+  const records = [...head, ...listed.map((work) => toRecord(toId(work), escapeCsvFormula(work.name))), ['']]
+  return {
+    table: { ...layout, fileName: undefined, records, dialect: DEFAULT_CSV_DIALECT },
+    students: listed.map((work, index) => ({
+      record: head.length + index,
+      id: toId(work),
+      name: work.name,
+      studentIds: [],
+      texts: [],
+    })),
+    hasTextColumn: false,
+    listed,
+  }
+}
+
+interface Match {
+  readonly students: readonly LmsTableStudent[]
+  readonly by: 'id' | 'group' | 'name'
+}
+
+/** Returns a function that finds the students to whom a submission may belong. */
+function createMatcher({ table, students }: ParsedLmsTable): (work: CollectedStudentFiles) => Match {
+  const byFileId = groupBy(students, (student) => student.fileId)
+  const byName = groupBy(students, (student) => normalizeStudentName(student.name))
+  const byGroup = groupBy(students, (student) => normalizeStudentName(student.group ?? ''))
+  const byStudentId = new Map(
+    students.flatMap((student) => student.studentIds.map((id) => [normalizeStudentId(id), student] as const)),
+  )
+  const tableLms = { 'moodle-worksheet': 'moodle', canvas: 'canvas', roster: undefined }[table.format]
+  return ({ owner, name }) => {
+    if (owner && owner.lms === tableLms) {
+      // The number in the name of a group's folder is the group's id, which may equal a student's.
+      const members = name === '' ? undefined : byGroup.get(normalizeStudentName(name))
+      return members ? { students: members, by: 'group' } : { students: byFileId.get(owner.id) ?? [], by: 'id' }
+    }
+    const stem = name.slice(name.lastIndexOf('/') + 1).replace(/\.(?:[cm]?js|json|txt|zip|html?)$/i, '')
+    const student = [stem, ...name.split('/')].map((part) => byStudentId.get(normalizeStudentId(part))).find(Boolean)
+    if (student) return { students: [student], by: 'id' }
+    return { students: (stem !== '' && byName.get(normalizeStudentName(stem))) || [], by: 'name' }
+  }
+}
+
+/** Keeps the last download of each student's work, so that a newer archive replaces an older one. */
+const keepLatest = (works: readonly CollectedStudentFiles[]): CollectedStudentFiles[] =>
+  [...groupBy(works, (work) => (work.owner ? `${work.owner.lms} ${work.owner.id || work.name}` : work)).values()].map(
+    (all) => {
+      const last = all.at(-1) as CollectedStudentFiles
+      const differs = all.some((work) => JSON.stringify(work.texts) !== JSON.stringify(last.texts))
+      return differs
+        ? {
+            ...last,
+            notes: [
+              ...last.notes,
+              'Several archives have different work from this student. The archive that was added last is graded.',
+            ],
+          }
+        : last
+    },
+  )
+
+function createRow(
+  student: Omit<LmsTableStudent, 'record'> & { record?: number },
+  works: readonly CollectedStudentFiles[],
+  whyAbsent?: string,
+): SubmissionRow {
+  const all = [...student.texts, ...works.flatMap((work) => work.texts)]
+  // Moodle exports the online text both in the worksheet and in the archive.
+  const texts = all.filter(({ text }, index) => all.findIndex((other) => other.text === text) === index)
+  const problems = works.flatMap((work) => work.problems)
+  const absence =
+    problems.length > 0
+      ? createUngradedResult('unreadable', problems.join(' '))
+      : whyAbsent !== undefined && works.length === 0
+        ? createUngradedResult('not-graded', whyAbsent)
+        : createUngradedResult('missing', 'Nothing was submitted.')
+  const hasRemark = student.status !== undefined && / - |\(/.test(student.status)
+  return {
+    id: student.id,
+    name: student.name,
+    record: student.record,
+    isLate: student.isLate === true || works.some((work) => work.owner?.isLate),
+    isDraft: /^(?:draft|entwurf|brouillon|borrador|bozza|rascunho)/i.test(student.status ?? ''),
+    submission: { studentIds: student.studentIds, texts },
+    result: texts.length === 0 ? absence : undefined,
+    problems,
+    notes: [
+      ...(hasRemark ? [`Status in Moodle: ${student.status ?? ''}`] : []),
+      ...works.flatMap((work) => work.notes),
+    ],
+  }
+}
+
+const toUnmatchedRow = (work: CollectedStudentFiles): SubmissionRow =>
+  createRow({ id: work.owner?.id ?? '', name: work.name, studentIds: [], texts: [] }, [work])
+
+const archiveOnlyNotices = {
+  'moodle-worksheet':
+    'Moodle’s archive lists only the students who submitted, and has no email addresses or submission times. Add the grading worksheet to include them. Without it, Moodle can import the table only if its language is English and the assignment has the offline grading worksheet enabled.',
+  canvas:
+    'Canvas’s archive lists only the students who submitted, and has no login ids. Add the gradebook export to include them. Without it, Canvas may ask which assignment the grades are for.',
+  roster: undefined,
+}
+
+function listWithoutTable(works: readonly CollectedStudentFiles[]): ClassSubmissions {
+  const { table, students, listed } = generateTable(works)
+  const notice = archiveOnlyNotices[table.format]
+  const rows = students.map((student, index) => createRow(student, listed.slice(index, index + 1)))
+  const others = works.filter((work) => !listed.includes(work)).map(toUnmatchedRow)
+  return { table, rows: [...rows, ...others], notices: notice ? [notice] : [] }
+}
+
+/** Lists each link as the submission of one unnamed student. */
+export function linksToClassSubmissions(links: readonly string[]): ClassSubmissions {
+  const works = links.map((text) => ({ name: '', texts: [{ name: 'Link', text }], problems: [], notes: [] }))
+  return listWithoutTable(works)
+}
+
+/**
+ * Reads an LMS's tables and archives, unpacked folders, loose files and texts with links, in any mix. Returns one row
+ * for each student in the table, followed by the submissions that match no student.
+ * @throws LmsFileError if an archive or a table cannot be used. A student's file never causes an error.
+ */
+export function readClassSubmissions(files: readonly UploadedLmsFile[]): ClassSubmissions {
+  const { tables, works: allWorks } = collectFilesByStudent(files)
+  const works = keepLatest(allWorks)
+  const preferred = tables.findLast(({ table }) => table.format !== 'roster') ?? tables.at(-1)
+  if (!preferred) return listWithoutTable(works)
+
+  const match = createMatcher(preferred)
+  const worksByStudent = new Map(preferred.students.map((student) => [student, [] as CollectedStudentFiles[]]))
+  const namesakes = new Set<LmsTableStudent>()
+  const unmatched: CollectedStudentFiles[] = []
+  const sameName = groupBy(
+    works.filter((work) => work.owner),
+    (work) => normalizeStudentName(work.name),
+  )
+  for (const work of works) {
+    const { students, by } = match(work)
+    const isAmbiguous =
+      by === 'name' && (students.length > 1 || (sameName.get(normalizeStudentName(work.name))?.length ?? 0) > 1)
+    if (isAmbiguous || students.length === 0) unmatched.push(work)
+    const notes =
+      by === 'id'
+        ? work.notes
+        : [
+            ...work.notes,
+            by === 'name'
+              ? 'The submission was matched by name, because the table and the file share no id.'
+              : `This is the submission of the group ${work.name}.`,
+          ]
+    for (const student of students) {
+      if (isAmbiguous) namesakes.add(student)
+      else worksByStudent.get(student)?.push({ ...work, notes })
+    }
+  }
+
+  const lacksSubmissions = !preferred.hasTextColumn && unmatched.length === works.length
+  const explainAbsence = (student: LmsTableStudent): string | undefined => {
+    if (namesakes.has(student)) return 'Several students have this name, so the submission could not be matched.'
+    return (student.hasSubmitted ?? lacksSubmissions)
+      ? 'The student’s work is not in the files that were graded.'
+      : undefined
+  }
+  const name = preferred.table.fileName ?? ''
+  return {
+    table: preferred.table,
+    rows: [
+      ...preferred.students.map((student) =>
+        createRow(student, worksByStudent.get(student) ?? [], explainAbsence(student)),
+      ),
+      ...unmatched.map(toUnmatchedRow),
+    ],
+    notices: [
+      ...tables
+        .filter((other) => other !== preferred)
+        .map(({ table }) => `${table.fileName ?? ''} is not used. The grades are written to one table, ${name}.`),
+      ...(lacksSubmissions && works.length === 0
+        ? [`${name} lists the students but not their work. Add the ZIP archive of the submissions.`]
+        : []),
+      ...(unmatched.length > 0
+        ? [
+            plural(
+              unmatched.length,
+              `1 submission matches no student in ${name}. Its result is only in the report. Check that all files are from the same assignment.`,
+              `${unmatched.length} submissions match no student in ${name}. Their results are only in the report. Check that all files are from the same assignment.`,
+            ),
+          ]
+        : []),
+    ],
+  }
+}

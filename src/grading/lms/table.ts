@@ -1,0 +1,233 @@
+/** Recognizes the tables that Moodle and Canvas export. Moodle translates its headers, so their order is also used. */
+import { findShareLinks } from '../../runtime/link/pasted-links.ts'
+import type { SubmittedText } from '../submission.ts'
+import type { CsvDialect, ParsedCsv } from './csv.ts'
+import { htmlToText } from './text.ts'
+
+export interface GradeColumn {
+  readonly index: number
+  readonly title: string
+  readonly maxPoints?: number | undefined
+  readonly feedbackIndex?: number | undefined
+}
+
+export interface LmsTable {
+  /** `roster` is any other table with one row per student, such as Moodle's gradebook export. */
+  readonly format: 'moodle-worksheet' | 'canvas' | 'roster'
+  /** Undefined if the files had no table, so that this one was generated from the submissions. */
+  readonly fileName: string | undefined
+  /** All cells, starting with the header. */
+  readonly records: readonly (readonly string[])[]
+  readonly dialect: CsvDialect
+  readonly gradeColumns: readonly GradeColumn[]
+  /** The index of Canvas's "Points Possible" record. */
+  readonly pointsRecord?: number | undefined
+}
+
+export interface LmsTableStudent {
+  /** An index into `LmsTable.records`. */
+  readonly record: number
+  readonly id: string
+  /** The id in the names of the student's files. */
+  readonly fileId?: string | undefined
+  readonly name: string
+  readonly group?: string | undefined
+  readonly studentIds: readonly string[]
+  readonly texts: readonly SubmittedText[]
+  readonly status?: string | undefined
+  readonly isLate?: boolean
+  /** Whether the LMS has a submission. Undefined if the table does not say. */
+  readonly hasSubmitted?: boolean | undefined
+}
+
+export interface ParsedLmsTable {
+  readonly table: LmsTable
+  readonly students: readonly LmsTableStudent[]
+  /** True if a column holds the students' answers. */
+  readonly hasTextColumn: boolean
+}
+
+/** Parses a number with a decimal point or a decimal comma. */
+export const parseDecimal = (cell: string | undefined): number | undefined =>
+  cell !== undefined && /^\s*-?\d+(?:[.,]\d+)?\s*$/.test(cell) ? Number(cell.replace(',', '.')) : undefined
+
+const HEADERS = {
+  identifier: /^(?:identifier|id|identifiant|identificador|identificativo|kennung)$/i,
+  grade: /^(?:grade|bewertung|note|calificación|valutazione|nota|cijfer|ocena|оценка|points|score|mark)$/i,
+  feedback: /feedback|comment|kommentar|comentario|comentário|retroalimentación/i,
+  status: /^(?:status|statut|estado|stato|статус)$/i,
+  group: /^(?:group|gruppe|groupe|grupo|gruppo|groep)$/i,
+  text: /^(?:online text|texteingabe online|texte en ligne|texto en línea|testo online)$/i,
+  email: /e-?mail|courriel|correo/i,
+  studentId:
+    /^(?:id|id[- ]?(?:number|nummer)|user ?name|login|student[ _]?(?:id|number)|matrikelnummer|anmeldename|numéro d.identification|número de id)$/i,
+  name: /^(?:(?:first|last|full|student|given|family)[ _]?name|surname|name|student|vorname|nachname|prénom|nom(?: de famille)?|nombre|apellidos?(?:\(s\))?)$/i,
+}
+
+function inspect({ records }: ParsedCsv) {
+  const header = (records[0] ?? []).map((title) => title.trim())
+  const rows = records.flatMap((cells, record) =>
+    record > 0 && cells.some((cell) => cell.trim() !== '')
+      ? [{ record, at: (index: number | undefined): string => cells[index ?? -1]?.trim() ?? '' }]
+      : [],
+  )
+  const where = (test: (cells: string[], index: number) => boolean): number[] =>
+    [...header.keys()].filter((index) =>
+      test(
+        rows.map((row) => row.at(index)),
+        index,
+      ),
+    )
+  const titled = (pattern: RegExp): number[] => [...header.keys()].filter((index) => pattern.test(header[index] ?? ''))
+  const emails = where((cells) => cells.some(Boolean) && cells.every((cell) => /^(?:[^\s@]+@[^\s@]+)?$/.test(cell)))
+  const readTexts = (row: (typeof rows)[number], columns: readonly number[]): SubmittedText[] =>
+    columns
+      .map((index) => ({ name: header[index] ?? '', text: htmlToText(row.at(index)) }))
+      .filter(({ text }) => text !== '')
+  return { header, rows, where, titled, emails, readTexts }
+}
+type Columns = ReturnType<typeof inspect>
+type Recognized = Omit<ParsedLmsTable, 'table'> & Pick<LmsTable, 'format' | 'gradeColumns' | 'pointsRecord'>
+
+const hasLinks = (cells: readonly string[]): boolean => cells.some((cell) => findShareLinks(cell).length > 0)
+const isBlankOrNumber = (cell: string): boolean => cell === '' || cell === '-' || parseDecimal(cell) !== undefined
+
+/**
+ * Moodle appends "2 hours 5 mins late" to the status. In every language, that is the only part with a number that
+ * is neither a date (of an extension) nor follows a colon ("Assignment is overdue by: 2 days").
+ */
+const isLateStatus = (status: string): boolean =>
+  /\blate\b/i.test(status) || status.split(' - ').some((part) => /\d/.test(part) && !/[:：]|\d{4}/.test(part))
+
+/** See Moodle's `mod/assign/gradingtable.php` for the order of the columns. */
+function recognizeWorksheet({ header, rows, where, titled, emails, readTexts }: Columns): Recognized | undefined {
+  const [idIndex] = where((cells) => cells.filter((cell) => /^\p{L}[^\d@]*\d+$/u.test(cell)).length > cells.length / 2)
+  if (idIndex === undefined || idIndex > 1) return undefined
+  const blankOrNumber = where((cells) => cells.every(isBlankOrNumber))
+  const constants = where((cells) => cells.every((cell) => cell === cells[0] && (parseDecimal(cell) ?? 0) > 0))
+  const maxIndex = constants.findLast((index) => blankOrNumber.includes(index - 1))
+  const gradeIndex = titled(HEADERS.grade)[0] ?? (maxIndex === undefined ? undefined : maxIndex - 1)
+  if (gradeIndex === undefined) return undefined
+  const times = where(
+    (cells, index) =>
+      index > gradeIndex + 1 &&
+      (/^last modified/i.test(header[index] ?? '') ||
+        cells.every((cell) => /^(?:-|(?=.*\d[:.h]\d\d)[^#<]{8,70})$/.test(cell))),
+  )
+  const isTitled =
+    HEADERS.identifier.test(header[idIndex] ?? '') && rows.some((row) => /\p{L}{4}/u.test(row.at(idIndex)))
+  if (!isTitled && (maxIndex === undefined || times.length === 0)) return undefined
+
+  const [submittedIndex, gradedIndex] = times.length > 1 ? [times[0], times.at(-1)] : [undefined, times[0]]
+  const isBetweenTimes = (index: number): boolean => index > (submittedIndex ?? Infinity) && index < (gradedIndex ?? 0)
+  const feedbackIndex =
+    titled(HEADERS.feedback).findLast((index) => index > (gradedIndex ?? gradeIndex)) ??
+    (gradedIndex !== undefined && gradedIndex + 1 < header.length ? gradedIndex + 1 : undefined)
+  const textIndexes = where(
+    (cells, index) =>
+      index !== feedbackIndex && (isBetweenTimes(index) || HEADERS.text.test(header[index] ?? '') || hasLinks(cells)),
+  )
+  const statusIndex = titled(HEADERS.status)[0] ?? gradeIndex - 1
+  const nameIndex = idIndex + 1 < statusIndex ? idIndex + 1 : undefined
+  // Moodle shows the identity fields that the site has chosen. A department, for example, does not identify a student.
+  const identifying = where((cells, index) => {
+    const filled = cells.filter(Boolean)
+    return (
+      index > idIndex + 1 && index < statusIndex && (emails.includes(index) || new Set(filled).size === filled.length)
+    )
+  })
+  const [groupIndex = gradeIndex - 1] = titled(HEADERS.group)
+  const maxPoints = constants.includes(gradeIndex + 1) ? parseDecimal(rows[0]?.at(gradeIndex + 1)) : undefined
+  return {
+    format: 'moodle-worksheet',
+    gradeColumns: [{ index: gradeIndex, title: header[gradeIndex] ?? '', maxPoints, feedbackIndex }],
+    hasTextColumn: textIndexes.length > 0,
+    students: rows.map((row) => {
+      const status = row.at(statusIndex)
+      const hasSubmitted =
+        submittedIndex === undefined ? undefined : /\d/.test(row.at(submittedIndex)) && !/^no submission/i.test(status)
+      return {
+        record: row.record,
+        id: row.at(idIndex),
+        fileId: /\d+$/.exec(row.at(idIndex))?.[0],
+        name: row.at(nameIndex),
+        group: row.at(groupIndex),
+        studentIds: identifying.map(row.at).filter(Boolean),
+        texts: readTexts(row, textIndexes),
+        status: status.replace(/[ -]{1,20}$/, ''),
+        isLate: hasSubmitted !== false && isLateStatus(status),
+        hasSubmitted,
+      }
+    }),
+  }
+}
+
+/** See Canvas's `lib/gradebook_importer.rb`. */
+function recognizeCanvas({ header, rows, titled }: Columns): Recognized | undefined {
+  const idIndex = header.indexOf('ID')
+  const sisIndexes = titled(/\bSIS\b|^Integration ID$/)
+  if ((idIndex !== 1 && idIndex !== 2) || (!header.includes('Section') && sisIndexes.length === 0)) return undefined
+  const isStudent = (row: Columns['rows'][number]): boolean => [idIndex, ...sisIndexes].some(row.at)
+  const points = rows.find((row) => !isStudent(row) && row.at(0) !== '')
+  const firstAssignment = Math.max(idIndex, header.indexOf('Section'), ...sisIndexes) + 1
+  const isAssignment = (index: number): boolean =>
+    index >= firstAssignment && (/\(\d+\)$/.test(header[index] ?? '') || parseDecimal(points?.at(index)) !== undefined)
+  return {
+    format: 'canvas',
+    pointsRecord: points?.record,
+    gradeColumns: [...header.keys()]
+      .filter(isAssignment)
+      .map((index) => ({ index, title: header[index] ?? '', maxPoints: parseDecimal(points?.at(index)) })),
+    hasTextColumn: false,
+    students: rows.filter(isStudent).map((row) => ({
+      record: row.record,
+      id: row.at(idIndex),
+      fileId: row.at(idIndex),
+      name: idIndex === 1 ? row.at(0) : `${row.at(0)}, ${row.at(1)}`,
+      studentIds: [...sisIndexes, idIndex].map(row.at).filter(Boolean),
+      texts: [],
+    })),
+  }
+}
+
+/** Recognizes Moodle's gradebook export, and any table with a header that identifies students or contains links. */
+function recognizeRoster({ header, rows, where, titled, emails, readTexts }: Columns): Recognized | undefined {
+  const idIndexes = [...new Set([...emails, ...titled(HEADERS.studentId)])]
+  const feedbacks = titled(HEADERS.feedback)
+  const textIndexes = where((cells, index) => hasLinks(cells) && !feedbacks.includes(index))
+  const titledNames = titled(HEADERS.name)
+  if (hasLinks(header) || header.length < 2 || idIndexes.length + textIndexes.length === 0) return undefined
+  // Moodle starts with the first and the last name.
+  const nameIndexes =
+    titledNames.length > 0 ? titledNames : [0, 1].filter((index) => ![...idIndexes, ...textIndexes].includes(index))
+  const item = (index: number): string => (header[index] ?? '').replace(/ \([^()]*\)$/, '')
+  const gradeColumns = where(
+    (cells, index) =>
+      ![...idIndexes, ...feedbacks].includes(index) &&
+      (HEADERS.grade.test(header[index] ?? '') || (/[:：]/.test(header[index] ?? '') && cells.every(isBlankOrNumber))),
+  ).map((index) => ({
+    index,
+    title: header[index] ?? '',
+    feedbackIndex: feedbacks.find((other) => item(other) === item(index) || HEADERS.grade.test(header[index] ?? '')),
+  }))
+  return {
+    format: 'roster',
+    gradeColumns,
+    hasTextColumn: textIndexes.length > 0,
+    students: rows.map((row) => {
+      const studentIds = idIndexes.map(row.at).filter(Boolean)
+      const name = nameIndexes.map(row.at).join(' ').trim()
+      return { record: row.record, id: studentIds[0] ?? '', name, studentIds, texts: readTexts(row, textIndexes) }
+    }),
+  }
+}
+
+/** Returns undefined if the table does not list students. */
+export function recognizeLmsTable(csv: ParsedCsv, fileName: string): ParsedLmsTable | undefined {
+  if ((csv.records[0]?.length ?? 0) > 2000) return undefined
+  const columns = inspect(csv)
+  const recognized = recognizeCanvas(columns) ?? recognizeWorksheet(columns) ?? recognizeRoster(columns)
+  if (!recognized?.students.length) return undefined
+  const { students, hasTextColumn, ...layout } = recognized
+  return { table: { ...layout, fileName, records: csv.records, dialect: csv.dialect }, students, hasTextColumn }
+}

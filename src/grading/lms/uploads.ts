@@ -1,0 +1,190 @@
+/** Unpacks the lecturer's files into tables and the work of each student. */
+import { groupBy } from '../../lib/lists.ts'
+import { findShareLinks } from '../../runtime/link/pasted-links.ts'
+import { parseCsv } from './csv.ts'
+import { findStudentInLmsPath, isZipName, MAX_ARCHIVE_BYTES, MAX_LMS_TABLE_BYTES, MEGABYTE } from './archive-layout.ts'
+import type { StudentInLmsPath } from './archive-layout.ts'
+import { recognizeLmsTable, type ParsedLmsTable } from './table.ts'
+import { readStudentFiles, withoutSystemFiles, type StudentFiles } from './student-files.ts'
+import { decodeText } from './text.ts'
+import { listZipEntries, type LazyFile } from './zip.ts'
+
+const MAX_ARCHIVE_ENTRIES = 50_000
+const MAX_STUDENTS = 5000
+const MAX_CLASS_TEXT_CHARS = 300 * MEGABYTE
+
+/** An archive or a table cannot be used. The message names the file and the remedy. */
+export class LmsFileError extends Error {}
+
+export interface UploadedLmsFile {
+  /** A file name or a relative path. It is empty for pasted text. */
+  readonly name: string
+  readonly bytes: Uint8Array
+}
+
+/** The files of one student, or one loose file or link. */
+export interface CollectedStudentFiles extends StudentFiles {
+  readonly owner?: StudentInLmsPath | undefined
+  readonly name: string
+  readonly notes: readonly string[]
+}
+
+function readTable(file: LazyFile): ParsedLmsTable | undefined {
+  const name = file.path || 'Pasted text'
+  const notCsv = `${name} is not a CSV file. Export the table as CSV, or save it as CSV in your spreadsheet program.`
+  if (/\.(?:xlsx?|ods|numbers)$/i.test(name)) throw new LmsFileError(notCsv)
+  const mustBeTable = /\.[ct]sv$/i.test(name)
+  if (!mustBeTable && !/^$|\.txt$/i.test(file.path)) return undefined
+  const bytes = file.read(MAX_LMS_TABLE_BYTES)
+  const text = typeof bytes === 'string' ? undefined : decodeText(bytes)
+  if (typeof bytes === 'string' || text === undefined) {
+    if (!mustBeTable) return undefined
+    const megabytes = MAX_LMS_TABLE_BYTES / MEGABYTE
+    throw new LmsFileError(
+      bytes === 'tooLarge'
+        ? `${name} is too large. A table can have at most ${megabytes} MB. Export one group or section at a time.`
+        : notCsv,
+    )
+  }
+  const csv = parseCsv(text, (bytes[0] ?? 0) >= 0xef)
+  const recognized = recognizeLmsTable(csv, name)
+  const isTable = mustBeTable || (recognized !== undefined && recognized.table.format !== 'roster')
+  if (csv.malformedRecord !== undefined) {
+    if (isTable)
+      throw new LmsFileError(
+        `${name}, row ${csv.malformedRecord + 1}: a quotation mark is not closed, or the row has more cells than the header. Correct the row, or export the table again.`,
+      )
+    return undefined
+  }
+  if (!recognized && mustBeTable && findShareLinks(text).length === 0)
+    throw new LmsFileError(
+      `${name} does not list any students. Use Moodle’s grading worksheet, Canvas’s gradebook export, or a table with a header and a column of email addresses or links.`,
+    )
+  return isTable || recognized?.students.every((student) => student.id !== '') ? recognized : undefined
+}
+
+function openArchive(file: LazyFile): LazyFile[] {
+  const name = file.path
+  const bytes = file.read(MAX_ARCHIVE_BYTES)
+  const entries = typeof bytes === 'string' ? bytes : listZipEntries(bytes, MAX_ARCHIVE_ENTRIES)
+  if (entries === 'tooLarge')
+    throw new LmsFileError(
+      `${name} is too large. An archive can have at most ${MAX_ARCHIVE_BYTES / MEGABYTE} MB and ${MAX_ARCHIVE_ENTRIES} files. Download the submissions in several parts.`,
+    )
+  if (typeof entries === 'string')
+    throw new LmsFileError(`${name} is not a ZIP archive, or it is damaged or incomplete. Download it again.`)
+  const files = withoutSystemFiles(entries)
+  if (files.length === 0) throw new LmsFileError(`${name} contains no files. Download the submissions again.`)
+  if (files.every((entry) => entry.isEncrypted))
+    throw new LmsFileError(`${name} is protected by a password. Unpack it and use the folder instead.`)
+  return files
+}
+
+type OwnedFile = LazyFile & { readonly owner: StudentInLmsPath }
+
+/** Keeps the last upload of each file. Canvas renames a second `raft.js` to `raft-1.js`. */
+function readOwnedFiles(files: readonly OwnedFile[]): CollectedStudentFiles {
+  const versions = groupBy(files, ({ owner }) =>
+    owner.lms === 'canvas' ? owner.fileName.replace(/-\d+(?=\.\w+$)/, '') : owner.fileName,
+  )
+  const latest = [...versions.values()].map((all) =>
+    all.reduce((a, b) => ((b.owner.uploadId ?? 0) >= (a.owner.uploadId ?? 0) ? b : a)),
+  )
+  const { owner } = latest[0] as OwnedFile
+  const replaced = files.filter((file) => !latest.some((kept) => kept.owner.fileName === file.owner.fileName))
+  return {
+    ...readStudentFiles(latest.map((file) => ({ ...file, path: file.owner.fileName }))),
+    owner: { ...owner, isLate: latest.some((file) => file.owner.isLate) },
+    name: owner.name,
+    notes: replaced
+      .slice(0, 5)
+      .map((file) => `${file.owner.fileName} was not graded, because the student uploaded a newer version.`),
+  }
+}
+
+/** Returns one entry for a file, or one for each link if the file is a list of links. */
+function readLooseFile(file: LazyFile, prefix: string): CollectedStudentFiles[] {
+  const name = prefix + file.path || 'Pasted text'
+  const files = readStudentFiles([{ ...file, path: name.slice(name.lastIndexOf('/') + 1) }])
+  const isList = prefix === '' && !/\.(?:[cm]?js|json|zip)$/i.test(name)
+  const links = isList ? findShareLinks(files.texts[0]?.text ?? '') : []
+  if (links.length < (file.path === '' ? 1 : 2) || links.length > MAX_STUDENTS) return [{ ...files, name, notes: [] }]
+  return links.map(({ link, label }, index) => ({
+    name: label || `${name}, link ${index + 1}`,
+    texts: [{ name: 'Link', text: link }],
+    problems: [],
+    notes: [],
+  }))
+}
+
+/** Groups the files of an archive that no LMS wrote by their folder, below the folders that all of them share. */
+function groupByFolder(files: readonly LazyFile[]): Map<string, LazyFile[]> {
+  const folders = files[0]?.path.split('/').slice(0, -1) ?? []
+  const differing = folders.findIndex((folder, depth) => files.some(({ path }) => path.split('/')[depth] !== folder))
+  return groupBy(files, ({ path }) => path.split('/', (differing < 0 ? folders.length : differing) + 1).join('/'))
+}
+
+/** Groups the uploaded files by student. Throws `LmsFileError`. */
+export function collectFilesByStudent(files: readonly UploadedLmsFile[]): {
+  tables: ParsedLmsTable[]
+  works: CollectedStudentFiles[]
+} {
+  const tables: ParsedLmsTable[] = []
+  const works: CollectedStudentFiles[] = []
+  let textChars = 0
+
+  function add(work: CollectedStudentFiles): void {
+    textChars += work.texts.reduce((sum, { text }) => sum + text.length, 0)
+    if (works.push(work) > MAX_STUDENTS || textChars > MAX_CLASS_TEXT_CHARS)
+      throw new LmsFileError(
+        `The files have more than ${MAX_STUDENTS} submissions or ${MAX_CLASS_TEXT_CHARS / MEGABYTE} MB of text. Grade the class in several parts.`,
+      )
+  }
+
+  function collect(source: readonly LazyFile[], archiveName?: string): void {
+    const all = source.map((file) => ({ ...file, owner: findStudentInLmsPath(file.path) }))
+    const owned = groupBy(
+      all.filter((file): file is OwnedFile => file.owner !== undefined),
+      ({ owner }) => `${owner.lms} ${owner.id || owner.name}`,
+    )
+    // Names such as `ana_2027_01_raft.js` and `ben_2027_01_raft.js` only look like Canvas's.
+    const isAmbiguous = (group: readonly OwnedFile[]): boolean =>
+      group.some(({ owner }) => owner.lms === 'canvas' && owner.name !== group[0]?.owner.name)
+    const students = [...owned.values()].filter((group) => !isAmbiguous(group))
+    for (const group of students) add(readOwnedFiles(group))
+    const taken = new Set<LazyFile>(students.flat())
+    const rest = all.filter((file) => !taken.has(file))
+    const prefix = archiveName === undefined ? '' : `${archiveName}/`
+    const groups = archiveName === undefined ? rest.map((file) => [file.path, [file]] as const) : groupByFolder(rest)
+    for (const [path, group] of groups) {
+      const [file] = group
+      if (file?.path !== path) {
+        const inFolder = group.map((each) => ({ ...each, path: each.path.slice(path.length + 1) }))
+        add({ ...readStudentFiles(inFolder), name: prefix + path, notes: [] })
+      } else if (archiveName === undefined && isZipName(path)) collect(openArchive(file), path)
+      else for (const each of group) collectLoose(each, prefix)
+    }
+  }
+
+  function collectLoose(file: LazyFile, prefix: string): void {
+    let table: ParsedLmsTable | undefined
+    try {
+      table = readTable(file)
+    } catch (error) {
+      // A file in an archive may be a student's, and must not stop the others.
+      if (prefix === '') throw error
+    }
+    if (table && (prefix === '' || table.table.format !== 'roster')) tables.push(table)
+    else for (const work of readLooseFile(file, prefix)) add(work)
+  }
+
+  collect(
+    withoutSystemFiles(
+      files.map(({ name, bytes }) => ({
+        path: name,
+        read: (maxBytes) => (bytes.length > maxBytes ? 'tooLarge' : bytes),
+      })),
+    ),
+  )
+  return { tables, works }
+}

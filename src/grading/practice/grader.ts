@@ -1,0 +1,93 @@
+import { normalizeStudentId } from '../../lib/student-id.ts'
+import { formatQuestionAnswer } from '../../practice/assignments/answer-text.ts'
+import type { AssignedQuestion } from '../../practice/assignments/question-sheets.ts'
+import type { QuestionAnswer } from '../../practice/questions/question-type.ts'
+import { ShareLinkError } from '../../runtime/link/error.ts'
+import { findShareLinks } from '../../runtime/link/pasted-links.ts'
+import { sum } from '../../lib/lists.ts'
+import { checkVariantStudentId } from '../student-id.ts'
+import {
+  createUngradedResult,
+  type StudentSubmission,
+  type SubmissionFlag,
+  type SubmissionResult,
+} from '../submission.ts'
+import { derivePracticeQuestions, getAssignmentFingerprint, loadPinnedQuestionTypes } from './questions.ts'
+import { gradePracticeAnswer, isQuestionAnswered, isWellFormedAnswer } from './answer.ts'
+import type { PracticeAssignment } from './assignment.ts'
+import { decodePracticeLink, encodePracticeLink, type PracticeSubmission } from './link.ts'
+
+/** Returns the answers in a link, or the reason why it cannot be graded. */
+function readAnswers(assignment: PracticeAssignment, link: string): PracticeSubmission | string {
+  try {
+    const payload = decodePracticeLink(link)
+    if (payload.kind !== 'submission')
+      return 'The link contains no answers. Answer the questions, select “Hand in” and submit that link.'
+    if (getAssignmentFingerprint(payload.assignment) === getAssignmentFingerprint(assignment)) return payload
+    const { title } = payload.assignment
+    return title === assignment.title
+      ? `The answers are for an assignment that is also named “${title}”, but has other questions.`
+      : `The answers are for another assignment, “${title}”.`
+  } catch (error) {
+    if (error instanceof ShareLinkError) return error.message
+    throw error
+  }
+}
+
+function gradeQuestion({ entry, type, given, address }: AssignedQuestion, answer: QuestionAnswer, number: number) {
+  const fields = type.getFields(given)
+  const { score, notes } = gradePracticeAnswer(type, given, answer)
+  const isValid = isWellFormedAnswer(fields, answer)
+  const isAnswered = isQuestionAnswered(fields, answer)
+  const verdict = isValid && !isAnswered ? [] : [score > 0 ? 'Partly correct.' : 'Incorrect.']
+  const text = isAnswered ? formatQuestionAnswer(fields, answer) : 'Not answered.'
+  return {
+    isAnswered,
+    answer: `${number}. ${text}`,
+    requirement: {
+      id: `question-${number}`,
+      title: `Question ${number}: ${entry.title}`,
+      score,
+      feedback: score === 1 ? 'Correct.' : [...verdict, ...new Set(notes)].join(' '),
+      link: encodePracticeLink({ kind: 'solution', address, answer: isValid ? answer : {} }),
+    },
+  }
+}
+
+/** Derives the student's questions again and grades the answers. Each question carries the same weight. */
+export async function gradePracticeSubmission(
+  assignment: PracticeAssignment,
+  { studentIds, texts }: StudentSubmission,
+): Promise<SubmissionResult> {
+  const links = new Set(texts.flatMap(({ text }) => findShareLinks(text).map(({ link }) => link)))
+  if (links.size === 0) return createUngradedResult('missing', 'The submission contains no link with answers.')
+  const read = [...links].map((link) => readAnswers(assignment, link))
+  const candidates = read.filter((item) => typeof item !== 'string')
+  const problem = read.findLast((item) => typeof item === 'string')
+  const chosen = candidates.at(-1)
+  if (!chosen) return createUngradedResult('unreadable', problem ?? 'The submission contains no link with answers.')
+
+  const { studentId, answers } = chosen
+  const questions = derivePracticeQuestions(assignment, await loadPinnedQuestionTypes(assignment), studentId)
+  const graded = questions.map((question, i) => gradeQuestion(question, answers[i] ?? {}, i + 1))
+  const scores = graded.map(({ requirement }) => requirement.score)
+  const count = scores.length
+  const notes = [
+    ...(candidates.length > 1
+      ? [`The submission contains ${candidates.length} different links with answers. The last one was graded.`]
+      : []),
+    ...(problem === undefined ? [] : [`Another link in the submission was not graded. ${problem}`]),
+  ]
+  const result: SubmissionResult = {
+    status: 'graded',
+    score: sum(scores) / count,
+    summary: `${scores.filter((score) => score === 1).length} of ${count} questions correct, ${scores.filter((score) => score > 0 && score < 1).length} partly correct, ${graded.filter(({ isAnswered }) => !isAnswered).length} not answered.`,
+    requirements: graded.map(({ requirement }) => ({ ...requirement, weight: 1 / count })),
+    flags: notes.map((text): SubmissionFlag => ({ kind: 'several-answers', text })),
+    // Equal answers to different questions are a coincidence, so the id is part of the fingerprint.
+    fingerprint: JSON.stringify([normalizeStudentId(studentId), graded.map(({ answer }) => answer)]),
+    answer: graded.map(({ answer }) => answer).join('\n'),
+    link: encodePracticeLink(chosen),
+  }
+  return checkVariantStudentId(result, studentId, studentIds)
+}

@@ -1,0 +1,40 @@
+import { normalizeStudentId } from '../../lib/student-id.ts'
+import { generateAssignedQuestions, type AssignedQuestion } from '../../practice/assignments/question-sheets.ts'
+import { questionCatalog } from '../../practice/questions/catalog.ts'
+import { loadQuestionType, type LoadedQuestionType } from '../../practice/questions/question-registry.ts'
+import type { PracticeAssignment } from './assignment.ts'
+
+/** A text field cannot contain a line break, so no printed key has the questions of an online assignment. */
+const ONLINE_SECRET = 'online\n'
+
+/** Loads the pinned versions of the question types. Rejects if this version of Faultline lacks one. */
+export const loadPinnedQuestionTypes = ({ types }: PracticeAssignment): Promise<LoadedQuestionType[]> =>
+  Promise.all(
+    types.map(async ({ id, version }) => {
+      const [entry, type] = [questionCatalog.find((other) => other.id === id), await loadQuestionType(id, version)]
+      if (!entry || !type)
+        throw new Error(
+          `The assignment needs version ${version} of the questions “${id}”, which this copy of Faultline does not have. Reload the page or update Faultline.`,
+        )
+      return { entry, version, type }
+    }),
+  )
+
+/** Generates one student's questions. Submissions contain no seeds, so the result must never change. */
+export const derivePracticeQuestions = (
+  { title, questionsPerType }: PracticeAssignment,
+  types: readonly LoadedQuestionType[],
+  studentId: string,
+): AssignedQuestion[] => [
+  ...generateAssignedQuestions({
+    name: title,
+    secret: ONLINE_SECRET,
+    types,
+    questionsPerType,
+    students: [normalizeStudentId(studentId)],
+  }),
+]
+
+/** Returns a text that is equal for two assignments if they give every student the same questions. */
+export const getAssignmentFingerprint = ({ title, types, questionsPerType }: PracticeAssignment): string =>
+  JSON.stringify([title, questionsPerType, types.map(({ id, version }) => [id, version])])

@@ -1,0 +1,19 @@
+export const durabilityLabels = {
+  /** The write cannot be recovered, even if every server restarts and the network heals. */
+  lost: 'lost',
+  /** The write is unreadable now, but survives on a server's disk or in an in-flight message. */
+  outOfReach: 'unavailable',
+  /** The write is readable, but one more fault could lose it. */
+  atRisk: 'at risk',
+  kept: 'preserved',
+} as const
+
+export type DurabilityStatus = keyof typeof durabilityLabels
+
+/** Returns the status to display, or undefined if the write was never acknowledged or was overwritten. */
+export function getDurabilityStatus(
+  write: { readonly status: DurabilityStatus | 'none' | 'overwritten'; readonly copies: number } | undefined,
+): DurabilityStatus | undefined {
+  if (write === undefined || write.status === 'none' || write.status === 'overwritten') return undefined
+  return write.status === 'atRisk' && write.copies === 0 ? 'outOfReach' : write.status
+}

@@ -1,0 +1,17 @@
+import { formatScheduleOperation, formatTxnName } from './notation.ts'
+import type { TxnScheduleConflict, TxnScheduleStep } from './conflicts.ts'
+
+/** Phrases that the explanations of a schedule share. */
+
+export const describeScheduleStep = (step: TxnScheduleStep): string =>
+  step.position === undefined
+    ? `the commit of ${formatTxnName(step.txn)}`
+    : `${formatScheduleOperation(step)} at position ${step.position}`
+
+export const formatTxnOrder = (txns: readonly number[]): string => txns.map(formatTxnName).join(', ')
+
+export const formatTxnPath = (edges: readonly { from: number; to: number }[]): string =>
+  [...edges.slice(0, 1).map(({ from }) => from), ...edges.map(({ to }) => to)].map(formatTxnName).join(' → ')
+
+export const describeScheduleConflict = ({ from, to, first, second }: TxnScheduleConflict): string =>
+  `${formatScheduleOperation(first)} comes before ${formatScheduleOperation(second)}, so ${formatTxnName(from)} must come before ${formatTxnName(to)}.`

@@ -1,0 +1,164 @@
+import { isSameList } from '../../../lib/lists.ts'
+import {
+  drawHistoryGridLine,
+  drawHistoryOperations,
+  drawOrderNumberBadge,
+  drawTimeGrid,
+  toHistoryRect,
+  toHistoryClickTarget,
+} from '../../cases/history/draw.ts'
+import { layOutHistory, type HistoryLayout } from '../../cases/history/layout.ts'
+import { getOperationNames, NIL_VALUE, type HistoryCase } from '../../cases/history/notation.ts'
+import { solveHistory } from '../../cases/history/solve.ts'
+import {
+  estimateTextWidthPt,
+  type Figure,
+  type FigureGesture,
+  type FigureLayoutMode,
+  type FigureShape,
+} from '../../figure/figure.ts'
+import { getListAnswer, getSingleValueAnswer } from '../answers.ts'
+import type { QuestionAnswer } from '../question-type.ts'
+import {
+  drawLegalOrderCaption,
+  findMisorderedOps,
+  sortNamesByRank,
+  ORDER_CAPTION_HEIGHT_PT,
+} from './register-history.ts'
+import { assignLinearizationPoints } from './register-scenario.ts'
+
+/** The draggable linearization points. An answer has their `order`, and on a screen also their times, in `points`. */
+
+/** Three points fit between two consecutive times, one for each client. */
+const POINT_STEP = 0.25
+const STRIP_PT = 20
+
+const sortByPoints = (history: HistoryCase, points: readonly number[]) =>
+  sortNamesByRank(history, (_, i) => points[i] ?? 0)
+
+/** Returns the times inside an operation at which there is no other point. */
+function getFreeTimes(history: HistoryCase, points: readonly number[], index: number, step = POINT_STEP): number[] {
+  const { start = 0, end = 0 } = history.operations[index] ?? {}
+  return Array.from({ length: (end - start) / step - 1 }, (_, i) => start + (i + 1) * step).filter(
+    (time) => !points.some((point, other) => other !== index && Math.abs(point - time) < 0.01),
+  )
+}
+
+const findNearest = (times: readonly number[], wanted: number): number =>
+  times.toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))[0] ?? wanted
+
+function getStartingPoints(history: HistoryCase): number[] {
+  const points: number[] = []
+  for (const [i, { start, end }] of history.operations.entries())
+    points.push(findNearest(getFreeTimes(history, points, i), (start + end) / 2))
+  return points
+}
+
+/** Returns the student's order, which is that of the starting points until a point is moved. */
+export function getAnsweredLinearization(history: HistoryCase, answer: QuestionAnswer): readonly string[] {
+  return answer['order'] === undefined
+    ? sortByPoints(history, getStartingPoints(history))
+    : getListAnswer(answer, 'order')
+}
+
+/** Returns linearization points in the student's order, or `undefined` if real time forbids that order. */
+export function getAnsweredPoints(history: HistoryCase, answer: QuestionAnswer): readonly number[] | undefined {
+  if (answer['order'] === undefined) return getStartingPoints(history)
+  const [order, points] = [getListAnswer(answer, 'order'), getListAnswer(answer, 'points').map(Number)]
+  const areInside = history.operations.every(({ start, end }, i) => start < (points[i] ?? 0) && (points[i] ?? 0) < end)
+  return areInside && isSameList(sortByPoints(history, points), order)
+    ? points
+    : assignLinearizationPoints(history, order)
+}
+
+export function moveLinearizationPoint(
+  history: HistoryCase,
+  answer: QuestionAnswer,
+  gesture: FigureGesture,
+  figureLayout: FigureLayoutMode,
+): QuestionAnswer {
+  const layout = layOutHistory(history, figureLayout)
+  const points = getAnsweredPoints(history, answer) ?? getStartingPoints(history)
+  const index = getOperationNames(history).indexOf(gesture.target)
+  const current = points[index]
+  if (current === undefined) return answer
+  const pointer = gesture.type === 'drag' ? gesture.to : gesture.type === 'tap' ? gesture.at : undefined
+  const direction = gesture.type === 'nudge' ? gesture.dx + gesture.dy : 0
+  if (!pointer && direction === 0) return answer
+  // A pointer has finer steps, so that it can drop a point between two neighbours.
+  const free = getFreeTimes(history, points, index, pointer ? POINT_STEP / 2 : POINT_STEP)
+  const time = pointer
+    ? findNearest(free, layout.toTime(layout.toPoint(...pointer)[0]))
+    : findNearest(
+        free.filter((other) => (other - current) * direction > 0),
+        current,
+      )
+  const moved = points.with(index, time)
+  return { verdict: 'yes', ...answer, points: moved.map(String), order: sortByPoints(history, moved) }
+}
+
+/** Draws the value of the register over time, as the points of the writes determine it. */
+function drawValueStrip(history: HistoryCase, layout: HistoryLayout, points: readonly number[], across: number) {
+  const writes = history.operations
+    .flatMap(({ action, value }, i) => (action === 'write' ? [{ value, from: layout.toAlong(points[i] ?? 0) }] : []))
+    .toSorted((a, b) => a.from - b.from)
+  const segments = [{ value: NIL_VALUE, from: layout.axis.from }, ...writes].flatMap(({ value, from }, i) => {
+    const to = writes[i]?.from ?? layout.axis.to
+    const label: FigureShape = { type: 'text', at: layout.toPoint((from + to) / 2, across), text: value, isBold: true }
+    const hasRoom = to - from >= (layout.isVertical ? 9 : estimateTextWidthPt(value))
+    return [toHistoryRect(layout, { from, to, across }, STRIP_PT, 0), ...(hasRoom ? [label] : [])]
+  })
+  const title: FigureShape = {
+    type: 'text',
+    at: layout.toPoint(layout.axis.from - 13, across),
+    text: 'x',
+    size: 10,
+    isBold: true,
+  }
+  return [...segments, title]
+}
+
+export function drawLinearizationPoints(
+  history: HistoryCase,
+  answer: QuestionAnswer,
+  { layout: figureLayout, isChecked }: { layout: FigureLayoutMode; isChecked: boolean },
+): Figure {
+  const layout = layOutHistory(history, figureLayout)
+  const solution = isChecked ? solveHistory(history) : undefined
+  const validOrder = solution?.fields.linearizations?.list[0]
+  const showsOwn = isChecked ? getSingleValueAnswer(answer, 'verdict') === 'yes' : figureLayout !== 'print'
+  const own = showsOwn ? getAnsweredPoints(history, answer) : undefined
+  const points = own ?? (validOrder && assignLinearizationPoints(history, validOrder))
+  const order = points ? sortByPoints(history, points) : []
+  const wrong = isChecked && own ? findMisorderedOps(history, order, true).map(({ index }) => index) : []
+  const isWrong = (index: number) => (own ? wrong.includes(index) : index === solution?.evidence.culprit)
+
+  const stripAcross = (layout.isVertical ? layout.width : layout.height) + STRIP_PT / 2 + 2
+  const placed = layout.bars.flatMap((bar, i) => (points ? [{ bar, time: points[i] ?? 0 }] : []))
+  const guides = placed.flatMap(({ bar, time }) =>
+    drawHistoryGridLine(layout, layout.toAlong(time), bar.across, stripAcross - STRIP_PT / 2),
+  )
+  const ranks = placed.flatMap(({ bar, time }, i) => {
+    const rank = order.indexOf(bar.name.text) + 1
+    const tone = isChecked ? (isWrong(i) ? 'wrong' : wrong.length === 0 ? 'right' : undefined) : undefined
+    const label = `Linearization point of ${bar.name.text}, ${bar.call.text}: time ${time}, number ${rank} in the order`
+    return [
+      ...drawOrderNumberBadge(layout, layout.toAlong(time), bar.across, rank, tone),
+      ...(isChecked ? [] : [toHistoryClickTarget(layout, bar, { id: bar.name.text, label, isDraggable: true })]),
+    ]
+  })
+  const height = layout.isVertical ? layout.height : stripAcross + STRIP_PT / 2 + 2
+  const hint = validOrder && wrong.length > 0 ? drawLegalOrderCaption(validOrder, height) : []
+  return {
+    width: layout.isVertical ? stripAcross + STRIP_PT / 2 + 2 : layout.width,
+    height:
+      figureLayout === 'print' && !points ? layout.height : height + (hint.length > 0 ? ORDER_CAPTION_HEIGHT_PT : 0),
+    shapes: [
+      ...(points ? guides : drawTimeGrid(layout)),
+      ...drawHistoryOperations(history, layout, (index) => (isWrong(index) ? 'wrong' : undefined)),
+      ...(points ? drawValueStrip(history, layout, points, stripAcross) : []),
+      ...ranks,
+      ...hint,
+    ],
+  }
+}

@@ -1,0 +1,173 @@
+import { describe, expect, it } from 'vitest'
+import { loadProtocolById } from '../../../content/protocol-registry.ts'
+import { runScenarioWithChecks } from '../../../content/protocols/testing/checked-run.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import { permutations } from '../../../testing/permutations.ts'
+import { layOutHistory } from '../../cases/history/layout.ts'
+import { getOperationNames, type HistoryCase } from '../../cases/history/notation.ts'
+import { getListAnswer } from '../answers.ts'
+import { generateQuestion, type QuestionAnswer } from '../question-type.ts'
+import { questionType as anomaly } from './anomaly.v1.ts'
+import { questionType as linearizable } from './linearizable.v1.ts'
+import { questionType as sequential } from './sequential.v1.ts'
+
+const seeds = Array.from({ length: Number(process.env['SEEDS'] ?? 12) }, (_, seed) => seed)
+const runSeeds = seeds.slice(0, seeds.length / 4)
+
+function listOrders({ clients, operations }: HistoryCase, keepsRealTime: boolean): string[] {
+  const named = operations.map((operation, i) => {
+    const position = operations.slice(0, i + 1).filter(({ client }) => client === operation.client).length
+    return { ...operation, name: `${clients[operation.client]?.name}.${position}` }
+  })
+  return permutations(named)
+    .filter((order) =>
+      order.every(
+        (a, i) =>
+          order.slice(i).every((b) => b.end > a.start || (!keepsRealTime && a.client !== b.client)) &&
+          (order.slice(0, i + 1).findLast(({ action }) => action === 'write')?.value ?? 'nil') === a.value,
+      ),
+    )
+    .map((order) => order.map(({ name }) => name).join())
+}
+
+const run = async (scenario: Scenario) =>
+  runScenarioWithChecks(scenario, await loadProtocolById(scenario.protocol), []).simulation.operations
+
+/** Checks that the run has the calls and returns of the history, and returns whether the reads agree too. */
+async function showsHistory(history: HistoryCase, scenario: Scenario): Promise<boolean> {
+  const records = await run(scenario)
+  const drawn = history.operations.toSorted((a, b) => a.start - b.start)
+  expect(records.map(({ calledAt, returnedAt }) => [calledAt, returnedAt])).toEqual(
+    drawn.map(({ start, end }) => [start * 1e6, end * 1e6]),
+  )
+  return drawn.every(
+    ({ action, value }, i) => action === 'write' || JSON.stringify(records[i]?.value) === value.replace('nil', 'null'),
+  )
+}
+
+const describeKeys = (keys: readonly QuestionAnswer[], field: string) =>
+  keys.map((key) => `${String(key[field])} ${getListAnswer(key, 'order').join()}`)
+
+describe('linearizable', () => {
+  it('accepts exactly the orders that a brute-force search finds', () => {
+    for (const seed of seeds) {
+      const history = generateQuestion(linearizable, seed)
+      const orders = listOrders(history, true)
+      const keys = [linearizable.getKey(history), ...(linearizable.getOtherKeys?.(history) ?? [])]
+      expect(describeKeys(keys, 'verdict')).toEqual(orders.length > 0 ? orders.map((order) => `yes ${order}`) : ['no '])
+      expect(linearizable.grade(history, { verdict: 'yes' }).score).toBe(0)
+    }
+  })
+
+  it.each(['wide', 'narrow'] as const)('can be answered by dragging the points in the %s layout', (layout) => {
+    for (const seed of seeds) {
+      const history = generateQuestion(linearizable, seed)
+      const { toAlong, toPoint } = layOutHistory(history, layout)
+      const names = getListAnswer(linearizable.getKey(history), 'order')
+      let time = 0
+      const drags = names.map((target) => {
+        const { start = 0 } = history.operations[getOperationNames(history).indexOf(target)] ?? {}
+        time = Math.max(time, start) + 0.25
+        const to = toPoint(toAlong(time + 0.01), 0)
+        return { type: 'drag', target, from: to, to } as const
+      })
+      // A point avoids an occupied place, so later rounds correct the first.
+      const answer = [...drags, ...drags, ...drags].reduce<QuestionAnswer>(
+        (previous, drag) => linearizable.applyGesture?.(history, previous, drag, layout) ?? {},
+        {},
+      )
+      expect(linearizable.grade(history, answer).score, `seed ${seed}`).toBe(names.length > 0 ? 1 : 0)
+    }
+  })
+
+  it('runs the history for the key, and returns other values for wrong points', async () => {
+    for (const seed of runSeeds) {
+      const history = generateQuestion(linearizable, seed)
+      expect(await showsHistory(history, linearizable.toScenario(history, linearizable.getKey(history)))).toBe(true)
+      expect(await showsHistory(history, linearizable.toScenario(history, { verdict: 'yes' }))).toBe(false)
+    }
+  })
+})
+
+describe('sequential', () => {
+  it('accepts exactly the orders that a brute-force search finds', () => {
+    for (const seed of seeds) {
+      const history = generateQuestion(sequential, seed)
+      const candidates = [
+        listOrders(history, true).map((order) => `linearizable ${order}`),
+        listOrders(history, false).map((order) => `sequential ${order}`),
+        ['neither '],
+      ]
+      const keys = [sequential.getKey(history), ...(sequential.getOtherKeys?.(history) ?? [])]
+      expect(describeKeys(keys, 'level')).toEqual(candidates.find(({ length }) => length > 0))
+    }
+  })
+
+  it('runs the history', async () => {
+    for (const seed of runSeeds) {
+      const history = generateQuestion(sequential, seed)
+      expect(await showsHistory(history, sequential.toScenario(history, {}))).toBe(true)
+    }
+  })
+})
+
+describe('anomaly', () => {
+  type Question = Parameters<typeof anomaly.getKey>[0]
+
+  /** Matches the patterns of Berenson et al. 1995 against the schedule as a string, such as "r1x w2x c2 ". */
+  function listAnomalies({ initial, operations }: Question): string[] {
+    const text = operations.map(({ action, txn, item }) => `${action}${txn}${item} `).join('')
+    const committed = [1, 2].filter((txn) => text.includes(`c${txn}`))
+    const getFinal = (order: typeof operations) =>
+      ['x', 'y'].map((item) => order.findLast((one) => one.action === 'w' && one.item === item)?.value).join()
+    const isSerializable = permutations(committed).some((txns) => {
+      const serial = txns.flatMap((txn) => operations.filter((one) => one.txn === txn))
+      const values = new Map(Object.entries(initial).map(([item, value]) => [item, String(value)]))
+      return (
+        serial.every(({ action, item, value = '' }) =>
+          action === 'w' ? values.set(item, value) : action !== 'r' || values.get(item) === value,
+        ) && getFinal(serial) === getFinal(operations.filter(({ txn }) => committed.includes(txn)))
+      )
+    })
+    const has = (...patterns: string[]) =>
+      ['12', '21'].some((txns) =>
+        ['xy', 'yx'].some((items) =>
+          patterns.every((pattern) => {
+            const renamed = pattern.replaceAll(/[ijXY]/g, (letter) => (txns + items).charAt('ijXY'.indexOf(letter)))
+            return new RegExp(renamed.replaceAll(' ', '.*')).test(text)
+          }),
+        ),
+      )
+    const found = {
+      none: isSerializable,
+      'dirty-read': has('wiX rjX [ca]i'),
+      'non-repeatable-read': has('riX wjX cj riX'),
+      'read-skew': has('riX wjX cj', 'wjY cj riY'),
+      'lost-update': has('riX wjX wiX ci', 'cj'),
+      'write-skew': has('riX wjX cj', 'rjY wiY ci'),
+    }
+    return Object.entries(found).flatMap(([name, isFound]) => (isFound ? [name] : []))
+  }
+
+  it('has exactly the anomaly of the key', () => {
+    for (const seed of seeds) {
+      const question = generateQuestion(anomaly, seed)
+      expect(listAnomalies(question), `seed ${seed}`).toEqual([anomaly.getKey(question)['anomaly']])
+    }
+  })
+
+  it('runs the schedule with the same values', async () => {
+    for (const seed of runSeeds) {
+      const question = generateQuestion(anomaly, seed)
+      const records = await run(anomaly.toScenario(question, {}))
+      const expected = [1, 2].map((txn) => {
+        const own = question.operations.filter((operation) => operation.txn === txn)
+        const accesses = own
+          .slice(0, -1)
+          .map(({ action, item, value }) => [action === 'r' ? 'read' : 'write', item, Number(value)])
+        return own.at(-1)?.action === 'a' ? { outcome: 'failed' } : { outcome: 'ok', value: accesses }
+      })
+      expect(records).toMatchObject(expected)
+    }
+  })
+})

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { loadScenario } from '../../content/scenario-registry.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { loadProtocolById } from '../../content/protocol-registry.ts'
+import { Run } from '../run.ts'
+import { evaluateGoalAttempt } from './goal-attempt.ts'
+import { simulateTestRunToEnd } from '../testing/finished-run.ts'
+
+/** Runs a scenario with `script` and returns the state of its goal at the end. */
+async function getGoalState(id: string, script: readonly Intervention[]): Promise<string> {
+  const authored = await loadScenario(id)
+  const goal = authored.lesson?.reached
+  if (!goal) throw new Error(`${id} has no goal`)
+  const protocol = await loadProtocolById(authored.protocol)
+  const run = simulateTestRunToEnd(Run.create({ ...authored, stops: [], script }, protocol, authored))
+  return evaluateGoalAttempt(run, run.timeline.momentAt(run.plan.endsAt), authored, goal).state
+}
+
+test('D11: delaying the payment reaches the goal, but dropping it does not', async () => {
+  const request = { from: 'c1', to: 'n1', type: 'request', nth: 1 } as const
+  expect(await getGoalState('D11', [{ atMs: 900, do: 'drop', ...request }])).toBe('disallowed')
+  expect(await getGoalState('D11', [{ atMs: 900, do: 'hold', ...request, forMs: 1500 }])).toBe('reached')
+})
+
+test('E6: removing the partition does not reach the goal', async () => {
+  expect(await getGoalState('E6', [])).toBe('disallowed')
+})
+
+test('C8: saving the photo with an extra fault does not reach the goal', async () => {
+  const { script } = await loadScenario('C8')
+  expect(await getGoalState('C8', [{ atMs: 10, do: 'crash', node: 'n1' }, ...script])).toBe('disallowed')
+  expect(await getGoalState('C8', script)).toBe('missed')
+})

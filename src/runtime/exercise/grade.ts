@@ -1,0 +1,35 @@
+import type { Protocol } from '../../core/engine/protocol.ts'
+import type { LearnerGoalSpec, Scenario } from '../../core/engine/scenario/schema.ts'
+import { simulateToTime } from '../player/session.ts'
+import { Run } from '../run.ts'
+import { evaluateGoalAttempt, type GoalAttemptResult } from './goal-attempt.ts'
+
+export interface ExerciseSpec {
+  readonly goal: LearnerGoalSpec
+  readonly authored: Scenario
+}
+
+/** The parts of a scenario that a student may change. */
+export type ExerciseSolution = Required<Pick<Scenario, 'script' | 'knobs' | 'rulesOff'>>
+
+export const toExerciseSolution = ({ script, knobs = {}, rulesOff = [] }: Scenario): ExerciseSolution => ({
+  script,
+  knobs,
+  rulesOff,
+})
+
+interface ReplayResult extends GoalAttemptResult {
+  readonly checksum: string
+}
+
+/** Simulates and evaluates a solution. Throws `ScenarioError` if the run exceeds the step budget. */
+export function gradeExerciseSolution(
+  solution: ExerciseSolution,
+  { authored, goal }: ExerciseSpec,
+  protocol: Protocol,
+): ReplayResult {
+  const run = Run.create({ ...authored, stops: [], beats: [], ...solution }, protocol)
+  const { timeline, plan } = run
+  const result = evaluateGoalAttempt(run, simulateToTime(timeline, plan.endsAt), authored, goal)
+  return { ...result, checksum: timeline.checksum() }
+}

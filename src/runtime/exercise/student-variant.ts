@@ -1,0 +1,236 @@
+import { createKeyedRng, type KeyedRng } from '../../core/engine/primitives/keyed-rng.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { hashId } from '../../core/engine/primitives/random.ts'
+import { createRunPlan, sortInterventionsByTime } from '../../core/engine/plan.ts'
+import { ignoreScenarioError } from '../../core/engine/scenario/errors.ts'
+import { subtractInterventions } from '../../core/engine/scenario/user-edits.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import { normalizeStudentId } from '../../lib/student-id.ts'
+import { simulateToTime } from '../player/session.ts'
+import { Run } from '../run.ts'
+import { metricsAt, verdictsAt } from '../verdicts.ts'
+import { evaluateGoalAttempt } from './goal-attempt.ts'
+import { toExerciseSolution, type ExerciseSolution, type ExerciseSpec } from './grade.ts'
+import {
+  findMentionedServers,
+  mayMentionTime,
+  mayMentionServerNumber,
+  pickNamePermutation,
+  renameServers,
+  transformScenario,
+  transformScript,
+  transformSolution,
+  type VariantTransform,
+} from './variant-transform.ts'
+
+/**
+ * Derives a student's own variant of a goal exercise from their id. The student's browser and the grader both run this
+ * code, so a change to its result invalidates submissions that are already handed in.
+ */
+
+/** An exercise with the texts that a student reads, and a solution that proves it solvable. */
+export interface ExerciseTemplate extends ExerciseSpec {
+  readonly say: string
+  readonly hint: string | undefined
+  readonly solution: ExerciseSolution | undefined
+}
+
+export interface StudentVariant extends ExerciseTemplate {
+  readonly transform: VariantTransform
+  /** The reason why the student gets the original run. Absent for a real variant. */
+  readonly problem?: 'noSolution' | 'fixedByText' | 'noCandidate'
+}
+
+const IDENTITY: VariantTransform = { renamed: [], shiftMs: 0 }
+
+const ALL_CHANGES = { maxMoved: Infinity, isShifted: true }
+/** The kinds of candidate, in the order in which they are tried. Some runs allow only a shift, or only a swap. */
+const CANDIDATE_KINDS = [
+  ALL_CHANGES,
+  ALL_CHANGES,
+  { maxMoved: 2, isShifted: true },
+  { maxMoved: 0, isShifted: true },
+  { maxMoved: Infinity, isShifted: false },
+  { maxMoved: 2, isShifted: false },
+]
+
+/** The number of candidates is limited by their total simulation steps, within these bounds. */
+const [MIN_CANDIDATES, MAX_CANDIDATES, MAX_TOTAL_STEPS] = [6, 36, 150_000]
+/** The search for a candidate on which the original solution fails ends after this many valid candidates. */
+const MAX_VALID_CANDIDATES = 4
+
+export function deriveStudentVariant(
+  exercise: ExerciseTemplate,
+  studentId: string,
+  protocol: Protocol,
+): StudentVariant {
+  const original = analyzeOriginal(exercise, protocol)
+  const unchanged = { ...applyTransform(exercise, IDENTITY, protocol), hint: exercise.hint }
+  if (!original) return { ...unchanged, problem: 'noSolution' }
+  const { mayShift, mayRename, hint, candidateCount } = original
+  if (!mayShift && !mayRename) return { ...unchanged, problem: 'fixedByText' }
+  const rng = createKeyedRng(hashId(normalizeStudentId(studentId)) >>> 0)
+  const valid: StudentVariant[] = []
+  const tried = new Set([JSON.stringify(IDENTITY)])
+  for (let index = 0; index < candidateCount && valid.length < MAX_VALID_CANDIDATES; index++) {
+    const { maxMoved, isShifted } = CANDIDATE_KINDS[index % CANDIDATE_KINDS.length] ?? ALL_CHANGES
+    const transform = {
+      renamed: pickNamePermutation(exercise.authored, rng.scope(index), mayRename ? maxMoved : 0),
+      shiftMs: mayShift && isShifted ? pickShiftMs(exercise.authored.endMs, rng.scope(index)) : 0,
+    }
+    if (tried.has(JSON.stringify(transform))) continue
+    tried.add(JSON.stringify(transform))
+    const candidate = ignoreScenarioError(() => {
+      const variant = applyTransform({ ...exercise, hint }, transform, protocol)
+      return isFaithful(variant, original, protocol) ? variant : undefined
+    })
+    if (!candidate) continue
+    if (original.isSettingsOnly || !isSolvedByCopy(exercise, unchanged, candidate, protocol)) return candidate
+    valid.push(candidate)
+  }
+  return valid[0] ?? { ...unchanged, problem: 'noCandidate' }
+}
+
+/** Picks a delay of up to the run's length. Round delays keep the phase of periodic timers. */
+function pickShiftMs(endMs: number, rng: KeyedRng): number {
+  let roundMs = 1
+  while (roundMs * 200 <= endMs) roundMs *= 10
+  const stepMs = Math.max(1, roundMs / rng.pick('step', [1, 1, 10, 100]))
+  return stepMs * rng.integer('shift', 1, Math.max(1, Math.floor(endMs / stepMs)))
+}
+
+function applyTransform(exercise: ExerciseTemplate, transform: VariantTransform, protocol: Protocol): StudentVariant {
+  const { goal, say, hint, authored, solution } = exercise
+  return {
+    ...renameServers({ goal, say, hint }, transform),
+    authored: createRunPlan(transformScenario(authored, transform), protocol).scenario,
+    solution: solution && transformSolution(solution, transform),
+    transform,
+  }
+}
+
+/** Replays a solution. The result can list the facts about the run that the exercise’s texts may rely on. */
+function replay({ authored, goal }: ExerciseSpec, solution: ExerciseSolution, protocol: Protocol) {
+  const run = Run.create({ ...authored, stops: [], beats: [], ...solution }, protocol)
+  const { timeline, plan } = run
+  const end = simulateToTime(timeline, plan.endsAt)
+  const listEvents = (servers: readonly string[]) =>
+    servers.map((server) => {
+      const notes = timeline.trace.flatMap((event) =>
+        event.kind === 'note' && event.node === server && event.significance !== 'routine' ? [event.note] : [],
+      )
+      return [...new Set(notes)].sort()
+    })
+  const listResults = () => {
+    const metrics = metricsAt(run, end)
+    return [
+      verdictsAt(run, end).flatMap(({ check, holds }) => (holds === false ? [check] : [])),
+      goal.expect.map((condition) => 'measure' in condition && metrics[condition.measure]?.toPrecision(2)),
+    ]
+  }
+  return {
+    isReached: evaluateGoalAttempt(run, end, authored, goal).state === 'reached',
+    steps: timeline.simulatedSteps,
+    listEvents,
+    listResults,
+  }
+}
+
+/** Returns what a variant must have in common with the original, or undefined if the solution does not solve it. */
+const analyzeOriginal = memoizeWeak((exercise: ExerciseTemplate, protocol: Protocol) => {
+  const { authored, goal, say, solution } = exercise
+  const solved = solution && ignoreScenarioError(() => replay(exercise, solution, protocol))
+  const untouched = replay(exercise, toExerciseSolution(authored), protocol)
+  if (!solution || !solved?.isReached || untouched.isReached) return undefined
+  const feedback = goal.expect.flatMap((condition) => [condition.missed, 'nothing' in condition && condition.nothing])
+  const text = [authored.title, say, ...feedback].filter(Boolean).join('\n')
+  const [mayShift, mayRename] = [!mayMentionTime(text), !mayMentionServerNumber(text)]
+  // A hint does not restrict the variants. If it could become untrue, no student gets it.
+  const isHintUnsafe = (hint: string) =>
+    (mayShift && mayMentionTime(hint)) || (mayRename && mayMentionServerNumber(hint))
+  const hint = exercise.hint === undefined || isHintUnsafe(exercise.hint) ? undefined : exercise.hint
+  const servers = findMentionedServers(`${text}\n${hint ?? ''}`, authored)
+  const affordable = Math.floor(MAX_TOTAL_STEPS / (untouched.steps + solved.steps))
+  return {
+    mayShift,
+    mayRename,
+    hint,
+    servers,
+    // Such a solution has no names or times, so it solves every variant.
+    isSettingsOnly: [
+      ...subtractInterventions(solution.script, authored.script),
+      ...subtractInterventions(authored.script, solution.script),
+    ].every((entry) => entry.do === 'set'),
+    candidateCount: Math.max(MIN_CANDIDATES, Math.min(MAX_CANDIDATES, affordable)),
+    solvedFacts: JSON.stringify(solved.listEvents(servers)),
+    untouchedFacts: JSON.stringify([untouched.listEvents(servers), untouched.listResults()]),
+  }
+})
+
+/**
+ * Returns true if the variant's solution reaches the goal and its untouched run does not. So that the texts stay true,
+ * the untouched run must also have the original's results, and each server that they name must act as in the original.
+ */
+function isFaithful(
+  variant: StudentVariant,
+  original: NonNullable<ReturnType<typeof analyzeOriginal>>,
+  protocol: Protocol,
+): boolean {
+  const servers = renameServers(original.servers, variant.transform)
+  const untouched = replay(variant, toExerciseSolution(variant.authored), protocol)
+  const facts = JSON.stringify([untouched.listEvents(servers), untouched.listResults()])
+  if (untouched.isReached || facts !== original.untouchedFacts || !variant.solution) return false
+  const solved = replay(variant, variant.solution, protocol)
+  return solved.isReached && JSON.stringify(solved.listEvents(servers)) === original.solvedFacts
+}
+
+/** Returns true if the changes that solve the variant `source` also solve `target`, with the same names and times. */
+function isSolvedByCopy(
+  { authored, solution }: ExerciseTemplate,
+  source: StudentVariant,
+  target: StudentVariant,
+  protocol: Protocol,
+): boolean {
+  if (!solution || !source.solution || !target.solution) return false
+  const removed = transformScript(subtractInterventions(authored.script, solution.script), target.transform)
+  // A setting is easy to copy, because it is the same in every variant and is usually made at the start.
+  const added = [
+    ...subtractInterventions(target.solution.script, target.authored.script).filter((entry) => entry.do === 'set'),
+    ...subtractInterventions(source.solution.script, source.authored.script).filter((entry) => entry.do !== 'set'),
+  ]
+  const script = sortInterventionsByTime([...subtractInterventions(target.authored.script, removed), ...added])
+  const copy = { ...target.solution, script }
+  return ignoreScenarioError(() => replay(target, copy, protocol).isReached) === true
+}
+
+interface VariantSampleReport {
+  readonly studentCount: number
+  /** The number of different runs that the students get. */
+  readonly distinctCount: number
+  /** The number of students who get the original run. */
+  readonly originalCount: number
+  /** The number of variants that the solution of the next student's variant solves. */
+  readonly solvedByClassmateCount: number
+  /** The number of variants that the solution of the original run solves. */
+  readonly solvedByOriginalCount: number
+}
+
+/** Derives the variants of some students, and tests how well they resist copying. */
+export function sampleStudentVariants(
+  exercise: ExerciseTemplate,
+  studentIds: readonly string[],
+  protocol: Protocol,
+): VariantSampleReport {
+  const variants = studentIds.map((id) => deriveStudentVariant(exercise, id, protocol))
+  const original = applyTransform(exercise, IDENTITY, protocol)
+  const countSolved = (getSource: (index: number) => StudentVariant | undefined) =>
+    variants.filter((variant, index) => isSolvedByCopy(exercise, getSource(index) ?? original, variant, protocol))
+      .length
+  return {
+    studentCount: variants.length,
+    distinctCount: new Set(variants.map(({ transform }) => JSON.stringify(transform))).size,
+    originalCount: variants.filter(({ problem }) => problem).length,
+    solvedByClassmateCount: countSolved((index) => variants[(index + 1) % variants.length]),
+    solvedByOriginalCount: countSolved(() => original),
+  }
+}

@@ -1,0 +1,135 @@
+import * as v from 'valibot'
+import { untrustedInputLimits } from '../../core/engine/scenario/input-limits.ts'
+import { isRecord, ScenarioError, formatValueForError } from '../../core/engine/scenario/errors.ts'
+import { parseWithSchema } from '../../core/engine/scenario/parser.ts'
+import { interventionSchema } from '../../core/engine/faults/interventions.ts'
+import { goalSpecSchema } from '../../core/engine/scenario/schema.ts'
+import {
+  countSchema,
+  shortListSchema,
+  objectSchema,
+  idSchema,
+  linkFragmentSchema,
+  boundedListSchema,
+  textSchema,
+  boundedTextSchema,
+  integerRangeSchema,
+  uncheckedRecordSchema,
+  type DeepReadonly,
+} from '../../core/engine/scenario/schema-primitives.ts'
+import { textSlideSchema } from './text-slide.ts'
+
+/**
+ * The lecture format: an ordered list of library scenarios, custom runs and slides. It is stored as JSON in the browser
+ * and in files, and shared as a single link.
+ */
+
+const stopNumber = integerRangeSchema(1, 99)
+
+const solutionSchema = objectSchema({
+  script: boundedListSchema(interventionSchema),
+  knobs: v.optional(uncheckedRecordSchema),
+  rulesOff: v.optional(boundedListSchema(textSchema)),
+})
+
+const perStudentSchema = objectSchema({
+  /** The label of the field in which students enter their id. Default: `Email address`. */
+  studentIdLabel: v.optional(textSchema),
+  /** The reference solution, which proves a variant solvable. Default: the solution of the scenario's lesson. */
+  solution: v.optional(solutionSchema),
+})
+
+/** An exercise goal: its description (`say`) and the conditions that a student's run must meet (`reached`). */
+const goalSchema = objectSchema({
+  say: textSchema,
+  reached: goalSpecSchema,
+  /** If set, each student gets their own variant of the run, derived from their id. */
+  perStudent: v.optional(perStudentSchema),
+})
+
+/** The recorded result of one classroom vote: the number of students who chose each option. */
+const votesSchema = objectSchema({
+  /** The date of the vote, in days since 1 January 1970. */
+  day: countSchema,
+  /** A hash of the question and its options. */
+  question: integerRangeSchema(0, 0xffff_ffff),
+  counts: shortListSchema(countSchema),
+})
+
+export const lecturePartSchema = objectSchema({
+  /** The id of an unmodified library scenario. */
+  scenario: v.optional(idSchema),
+  variant: v.optional(idSchema),
+  /** A link fragment (from `#`) to a custom run or an edited scenario. Used instead of `scenario`. */
+  run: v.optional(linkFragmentSchema),
+  /** A title or text slide. Used instead of `scenario`. */
+  slide: v.optional(textSlideSchema),
+  /** The first and last lesson stop (pause) to present, counted from 1. Defaults to all stops. */
+  from: v.optional(stopNumber),
+  to: v.optional(stopNumber),
+  /** The planned duration. Defaults to the scenario's own estimate. */
+  minutes: v.optional(integerRangeSchema(1, 600)),
+  /** Speaker notes, never shown to the audience. */
+  note: v.optional(boundedTextSchema(untrustedInputLimits.paragraphChars)),
+  goal: v.optional(goalSchema),
+  votes: v.optional(shortListSchema(votesSchema)),
+})
+
+const lectureSchema = objectSchema({
+  lecture: v.literal(1, '1 (the format version)'),
+  title: textSchema,
+  parts: boundedListSchema(lecturePartSchema),
+})
+
+export type Lecture = DeepReadonly<v.InferOutput<typeof lectureSchema>>
+export type LecturePart = Lecture['parts'][number]
+export type ExerciseGoal = NonNullable<LecturePart['goal']>
+export type SavedPollResult = NonNullable<LecturePart['votes']>[number]
+
+export const MAX_LECTURE_PARTS = untrustedInputLimits.shortListItems
+
+/** Validates a lecture's structure, but not its scenario ids and links. Throws `ScenarioError`. */
+export function parseLecture(input: unknown): Lecture {
+  const parts = isRecord(input) ? input['parts'] : undefined
+  if (Array.isArray(parts) && parts.length > MAX_LECTURE_PARTS) {
+    throw new ScenarioError('parts', `${parts.length} parts`, `at most ${MAX_LECTURE_PARTS}`)
+  }
+  const lecture = parseWithSchema(lectureSchema, input, '', untrustedInputLimits.linkChars)
+  for (const [index, part] of lecture.parts.entries()) assertValidPart(part, `parts[${index}]`)
+  return lecture
+}
+
+/** Returns true if two lectures are equal, ignoring the order of their fields. */
+export const isSameLecture = (a: Lecture, b: Lecture): boolean =>
+  JSON.stringify(parseLecture(a)) === JSON.stringify(parseLecture(b))
+
+function assertValidPart(part: LecturePart, path: string): void {
+  const { scenario, variant, run, from = 1, to = Infinity, goal } = part
+  if (part.slide) {
+    const extra = (['scenario', 'variant', 'run', 'from', 'to', 'goal'] as const).find((key) => part[key] !== undefined)
+    if (extra) throw new ScenarioError(path, `both slide and ${extra}`, 'a slide in a part of its own')
+    return
+  }
+  if ((scenario === undefined) === (run === undefined)) {
+    throw new ScenarioError(path, scenario === undefined ? 'neither' : 'both', 'either scenario or run')
+  }
+  if (run !== undefined && variant !== undefined) {
+    const expected = 'no variant, because the run already specifies one'
+    throw new ScenarioError(`${path}.variant`, formatValueForError(variant), expected)
+  }
+  if (from > to) throw new ScenarioError(`${path}.to`, formatValueForError(to), `${from} or more`)
+  if (goal) assertValidGoal(goal, `${path}.goal.reached.expect`)
+}
+
+/** Throws unless the goal has conditions that can be checked on one run. An empty goal would always be met. */
+function assertValidGoal({ reached: { expect } }: ExerciseGoal, path: string): void {
+  if (expect.length === 0) throw new ScenarioError(path, 'nothing', 'at least one goal condition')
+  for (const [index, condition] of expect.entries()) {
+    const at = `${path}[${index}]`
+    if (condition.over)
+      throw new ScenarioError(`${at}.over`, 'a condition on multiple runs', 'a condition on a single run')
+    if ('measure' in condition && condition.min === undefined && condition.max === undefined) {
+      throw new ScenarioError(at, 'neither min nor max', 'at least one of them')
+    }
+  }
+}

@@ -1,0 +1,178 @@
+import { MAX_NODE_COORDINATE, type DraggedNodePosition } from '../../../core/engine/scenario/node-position.ts'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import { parseScenario } from '../../../core/engine/scenario/parser.ts'
+import type { Scenario, PausePoint } from '../../../core/engine/scenario/schema.ts'
+import { BASE64URL_ALPHABET, isBase64url } from './base64url.ts'
+import { createLinkCodecError } from './range-coder.ts'
+import type { ScenarioEdits, ScriptDiff } from '../scenario-diff.ts'
+import { ShareLinkError, RELOAD_PAGE_HINT } from '../error.ts'
+import type { FieldCoder } from './field-coder.ts'
+import { MAX_INFLATED_LINK_BYTES, deflateJson, MAX_INFLATED_PART_BYTES, inflateJson } from './deflate.ts'
+import type { PausePointDiff } from '../pause-point-diff.ts'
+import { codeInterventions } from './interventions.ts'
+
+export interface LinkPayload {
+  readonly base: { readonly preset: string } | { readonly scenario: Scenario }
+  readonly variant?: string
+  readonly edits: ScenarioEdits
+  /** The user's changes to the scenario's lesson stops. Only in link version C. */
+  readonly stopsDiff?: PausePointDiff
+  /** The student's details if this link is an exercise submission. Only in link version C. */
+  readonly handedIn?: StudentDetails
+  readonly moment?: LinkMoment
+  readonly movedNodes?: readonly DraggedNodePosition[]
+  readonly protocolVersion: number
+  /** The run's four-character checksum. */
+  readonly checksum: string
+}
+
+export const MAX_STUDENT_NAME_LENGTH = 100
+export const MAX_EXPLANATION_LENGTH = 1000
+
+export interface StudentDetails {
+  readonly name: string
+  /** The student's explanation of the run. */
+  readonly why: string
+  /** The id that the student's variant of the exercise was derived from. */
+  readonly id?: string | undefined
+}
+
+/**
+ * The moment at which a link opens. `steps` counts only the steps at time `at`, so that it stays valid if earlier
+ * events change. Without `steps`, the link opens after all steps at that time.
+ */
+export interface LinkMoment {
+  readonly at: Micros
+  readonly steps?: number
+}
+
+/** Encodes or decodes a JSON part of a link: its texts or a whole scenario. */
+export type JsonCodec = (fields: FieldCoder, value: unknown) => unknown
+
+const HASH_BITS = 16
+const CHECKSUM_LENGTH = 4
+
+/**
+ * Encodes or decodes a link document. The order of the calls defines link format A and must not change. Throws
+ * `ShareLinkError`, or `ScenarioError` if the content is invalid.
+ */
+export function codePayload(
+  fields: FieldCoder,
+  document?: LinkPayload,
+  json: JsonCodec = codeDeflatedJson,
+): LinkPayload {
+  const base = codeBase(fields, json, document?.base)
+  const variant = fields.optional('variant', document?.variant, (id) => fields.text('id', id))
+  const edits = codeEdits(fields, json, document?.edits)
+  const moment = fields.optional('moment', document?.moment, (value) => {
+    const at = fields.time('moment', value?.at)
+    const steps = fields.optional('steps', value?.steps, (count) => fields.uint('steps', count))
+    return { at, ...(steps !== undefined && { steps }) }
+  })
+  const protocolVersion = fields.uint('protocolVersion', document?.protocolVersion)
+  const checksum = codeChecksum(fields, document?.checksum)
+  const title = document?.edits.title
+  const hasMoved = (document?.movedNodes?.length ?? 0) > 0
+  // Each optional part at the end follows a flag, so that a later version can add another.
+  const text = fields.flag('more', title !== undefined || hasMoved) ? fields.text('title', title) : undefined
+  const movedNodes =
+    text !== undefined && fields.flag('more', hasMoved) ? codeMovedNodes(fields, document?.movedNodes) : undefined
+  const titleEdit = text === undefined || (movedNodes && text === '') ? {} : { title: text }
+  if (movedNodes && fields.flag('more')) {
+    throw new ShareLinkError(
+      'The link was created by a newer version of Faultline and contains data that this version cannot read.',
+      RELOAD_PAGE_HINT,
+    )
+  }
+  return {
+    base,
+    ...(variant !== undefined && { variant }),
+    edits: { ...edits, ...titleEdit },
+    ...(moment && { moment }),
+    ...(movedNodes && { movedNodes }),
+    protocolVersion,
+    checksum,
+  }
+}
+
+const POSITION_BITS = 10
+
+const codeMovedNodes = (fields: FieldCoder, nodes?: readonly DraggedNodePosition[]): readonly DraggedNodePosition[] =>
+  fields.list('moved', nodes, (node) => ({
+    id: fields.word('node', node?.id),
+    x: Math.min(fields.evenSymbol(POSITION_BITS, node?.x), MAX_NODE_COORDINATE),
+    y: Math.min(fields.evenSymbol(POSITION_BITS, node?.y), MAX_NODE_COORDINATE),
+  }))
+
+function codeBase(fields: FieldCoder, json: JsonCodec, base?: LinkPayload['base']): LinkPayload['base'] {
+  const isWhole = fields.flag('whole', base && 'scenario' in base)
+  const scenario = base && 'scenario' in base ? base.scenario : undefined
+  if (isWhole) return { scenario: parseScenario(json(fields, scenario)) }
+  return { preset: fields.text('id', base && 'preset' in base ? base.preset : undefined) }
+}
+
+function codeEdits(fields: FieldCoder, json: JsonCodec, edits?: ScenarioEdits): ScenarioEdits {
+  const seed = fields.optional('seed', edits?.seed, (value) => fields.uint('seed', value))
+  const endMs = fields.optional('endMs', edits?.endMs, (value) => fields.ms('endMs', value))
+  const knobs = codeSettings(fields, 'knob', edits?.knobs, (value) => fields.value('knob', value))
+  const rules = codeSettings(fields, 'rule', edits?.rules, (on) => fields.flag('rule', on))
+  const script = fields.optional('edited', edits?.script, (edit) => codeScriptEdit(fields, edit))
+  const stops = fields.optional('stops', edits?.stops, (value) => json(fields, value))
+  return {
+    ...(seed !== undefined && { seed }),
+    ...(endMs !== undefined && { endMs }),
+    ...(knobs && { knobs }),
+    ...(rules && { rules }),
+    ...(script && { script }),
+    // The stops are validated later, with the whole scenario.
+    ...(stops !== undefined && { stops: stops as PausePoint[] }),
+  }
+}
+
+function codeSettings<T>(
+  fields: FieldCoder,
+  context: string,
+  settings: Readonly<Record<string, T>> | undefined,
+  code: (value: T | undefined) => T,
+): Record<string, T> | undefined {
+  const entries = fields.list(context, Object.entries(settings ?? {}), (entry) => {
+    const name = fields.word('setting', entry?.[0])
+    return [name, code(entry?.[1])] as const
+  })
+  return entries.length > 0 ? Object.fromEntries(entries) : undefined
+}
+
+function codeScriptEdit(fields: FieldCoder, edit?: ScriptDiff): ScriptDiff {
+  if (fields.flag('wholeScript', edit && 'whole' in edit)) {
+    return { whole: codeInterventions(fields, edit && 'whole' in edit ? edit.whole : undefined) }
+  }
+  const delta = edit && 'added' in edit ? edit : undefined
+  const removed = fields.list('removed', delta?.removed, (hash) => fields.evenSymbol(HASH_BITS, hash))
+  return { removed, added: codeInterventions(fields, delta?.added) }
+}
+
+export function codeDeflatedJson(fields: FieldCoder, value: unknown): unknown {
+  const { isDecoding } = fields.coder
+  const packed = isDecoding ? undefined : deflateJson(value)
+  const size = fields.uint('size', packed?.size)
+  fields.unpackedBytes += size
+  if (size > MAX_INFLATED_PART_BYTES || fields.unpackedBytes > MAX_INFLATED_LINK_BYTES)
+    throw createLinkCodecError(fields.coder, 'too much text')
+  const length = fields.uint('packedLength', packed?.bytes.length)
+  const bytes: number[] = []
+  for (let i = 0; i < length; i++) bytes.push(fields.evenSymbol(8, packed?.bytes[i]))
+  const decoded = isDecoding ? inflateJson({ size, bytes }) : value
+  if (decoded === undefined) throw createLinkCodecError(fields.coder, 'data that cannot be decompressed')
+  return decoded
+}
+
+function codeChecksum(fields: FieldCoder, checksum = ''): string {
+  if (!fields.coder.isDecoding && (checksum.length !== CHECKSUM_LENGTH || !isBase64url(checksum))) {
+    throw createLinkCodecError(fields.coder, `the invalid checksum '${checksum}'`)
+  }
+  let text = ''
+  for (let i = 0; i < CHECKSUM_LENGTH; i++) {
+    text += BASE64URL_ALPHABET.charAt(fields.evenSymbol(6, BASE64URL_ALPHABET.indexOf(checksum.charAt(i))))
+  }
+  return text
+}

@@ -1,0 +1,34 @@
+import { InputLimitError, ScenarioError } from '../../core/engine/scenario/errors.ts'
+
+/** An error in opening or creating a share link. No part of the link has been applied. */
+export class ShareLinkError extends Error {
+  override readonly name = 'LinkError'
+  readonly problem: string
+  readonly remedy: string
+  /** The location of the problem, if known: a character position in the link, or a field path. */
+  readonly location: string | undefined
+
+  constructor(problem: string, remedy: string, location?: string) {
+    super(`${problem} ${remedy}`)
+    this.problem = problem
+    this.remedy = remedy
+    this.location = location
+  }
+}
+
+export const COPY_LINK_AGAIN_HINT = 'Copy the whole link again.'
+export const SAVE_AS_FILE_HINT = 'Save the run as a file instead.'
+export const RELOAD_PAGE_HINT = 'Reload the page or update Faultline, then open the link again.'
+
+/** Converts a `ScenarioError` to a `ShareLinkError` with its path. Returns other errors unchanged. */
+export function toShareLinkError(error: unknown): unknown {
+  if (!(error instanceof ScenarioError)) return error
+  return new ShareLinkError(
+    `The link contains a run that this version of Faultline cannot open. In ${error.path || 'the scenario'}: found ${error.found}; ` +
+      `expected ${error.expected}.`,
+    error instanceof InputLimitError
+      ? 'Ask the sender to share a run with less data.'
+      : 'If the link was created by a newer version, reload the page or update Faultline.',
+    error.path,
+  )
+}

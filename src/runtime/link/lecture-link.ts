@@ -1,0 +1,101 @@
+import { parseLecture, type Lecture } from '../lecture/schema.ts'
+import { unwrapLinkBody } from './envelope.ts'
+import { COPY_LINK_AGAIN_HINT, toShareLinkError, ShareLinkError } from './error.ts'
+import { decodeRunLink, encodeRunLink } from './run-link.ts'
+import { bundleHasLecture, encodeLinkBundle, decodeLinkBundle } from './codec/bundle.ts'
+import { isRecord } from '../../core/engine/scenario/errors.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import type { LinkPayload } from './codec/payload.ts'
+import { stripPausePointAnswers } from './pause-point-diff.ts'
+
+/** Encodes a lecture as a link. Throws `ShareLinkError` if it is too large or contains an invalid run link. */
+export function encodeLectureLink(lecture: Lecture): string {
+  const runs = lecture.parts.flatMap(({ run }) => (run === undefined ? [] : [decodeRunLink(run)]))
+  // The runs are stored after the lecture, in the order of their parts.
+  const parts = lecture.parts.map((part) => (part.run === undefined ? part : { ...part, run: '' }))
+  return encodeLinkBundle({ lecture: { ...lecture, parts }, runs })
+}
+
+/** Decodes a link to a lecture. Throws only `ShareLinkError`, whatever the input. */
+export function decodeLectureLink(text: string): Lecture {
+  const steps = decodeLectureWithProgress(text)
+  for (;;) {
+    const step = steps.next()
+    if (step.done) return step.value
+  }
+}
+
+/** Decodes a lecture incrementally, yielding its progress (0 to 1) before each run. */
+export function* decodeLectureWithProgress(text: string): Generator<number, Lecture> {
+  const { letter, body } = unwrapLinkBody(text)
+  try {
+    const { lecture, runs } = letter === 'C' ? decodeLinkBundle(body) : { runs: [] }
+    if (lecture === undefined) throw new ShareLinkError('The link does not contain a lecture.', 'Open it in a new tab.')
+    const parsed = parseLecture(lecture)
+    const links: string[] = []
+    if (parsed.parts.filter(({ run }) => run !== undefined).length !== runs.length) {
+      throw new ShareLinkError('The link contains a lecture, but some of its runs are missing.', COPY_LINK_AGAIN_HINT)
+    }
+    for (const run of runs) {
+      yield links.length / runs.length
+      links.push(encodeRunLink(run))
+    }
+    const parts = parsed.parts.map((part) => ({
+      ...part,
+      ...(part.run !== undefined && { run: links.shift() }),
+    }))
+    return parseLecture({ ...parsed, parts })
+  } catch (error) {
+    throw toShareLinkError(error)
+  }
+}
+
+export function isLectureLink(text: string): boolean {
+  try {
+    const { letter, body } = unwrapLinkBody(text)
+    return letter === 'C' && bundleHasLecture(body)
+  } catch {
+    return false
+  }
+}
+
+/**
+ * Returns the students' copy of a lecture: without speaker notes, timings and votes, and without the answers in its
+ * custom runs. Throws `ShareLinkError` if a run link is invalid.
+ */
+export function toAudienceLecture(lecture: Lecture): Lecture {
+  const parts = lecture.parts.map((part) => {
+    const { note: _, minutes: __, votes: ___, ...publicPart } = part
+    return publicPart.run === undefined
+      ? publicPart
+      : { ...publicPart, run: encodeRunLink(stripAnswersFromRunLink(decodeRunLink(publicPart.run))) }
+  })
+  return { ...lecture, parts }
+}
+
+/** Removes the speaker notes, correct answers and explanations from a link document. */
+export function stripAnswersFromRunLink(run: LinkPayload): LinkPayload {
+  const { base, edits, stopsDiff } = run
+  return {
+    ...run,
+    ...('scenario' in base && { base: { scenario: withoutSolutions(base.scenario) as Scenario } }),
+    edits: withoutStopAnswers(edits),
+    ...(stopsDiff && { stopsDiff: { ...stripPausePointAnswers(stopsDiff), isForAudience: true } }),
+  }
+}
+
+const withoutStopAnswers = <T extends object>(part: T): T =>
+  'stops' in part ? { ...part, stops: stripPausePointAnswers(part.stops) } : part
+
+/** Removes the answers and lesson notes from a scenario or a variant's patch, including nested variants. */
+function withoutSolutions(part: object): object {
+  const { lesson, variants, ...rest }: Readonly<Record<string, unknown>> = { ...withoutStopAnswers(part) }
+  const { notes: _, ...publicLesson } = isRecord(lesson) ? lesson : {}
+  return {
+    ...rest,
+    ...(lesson !== undefined && { lesson: isRecord(lesson) ? publicLesson : lesson }),
+    ...(Array.isArray(variants) && {
+      variants: variants.map((variant: { patch: object }) => ({ ...variant, patch: withoutSolutions(variant.patch) })),
+    }),
+  }
+}

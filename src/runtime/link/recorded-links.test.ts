@@ -1,0 +1,30 @@
+import { describe, expect, test } from 'vitest'
+import { loadScenario, scenarioIds } from '../../content/scenario-registry.ts'
+import { loadProtocolFor } from '../../content/protocol-registry.ts'
+import corpus from './corpus.json' with { type: 'json' }
+import { decodeRunLink } from './run-link.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import { Simulation } from '../../core/engine/simulation.ts'
+import { openShareLink } from './share-link.ts'
+
+const loader = { ids: scenarioIds, loadScenario, loadProtocolFor }
+
+/** Published links must always open the same. Add entries to the corpus, but never change or remove them. */
+describe.each(corpus)('$name', ({ link, document }) => {
+  test('decodes to the recorded document', () => {
+    expect(decodeRunLink(link)).toEqual(document)
+  })
+
+  test('opens and runs, with the same checksum if self-contained and the version matches', async () => {
+    const { base, protocolVersion, checksum } = decodeRunLink(link)
+    const { origin, scenario } = await openShareLink(link, loader)
+    expect(origin.id).toBe('preset' in base ? base.preset : base.scenario.id)
+    const protocol = await loadProtocolFor(scenario)
+    const plan = createRunPlan(scenario, protocol)
+    const simulation = new Simulation(plan)
+    simulation.runTo(plan.endsAt)
+    expect(simulation.steps).toBeGreaterThan(0)
+    const isReproducible = 'scenario' in base && protocolVersion === protocol.version
+    expect(simulation.checksum()).toMatch(isReproducible ? checksum : /^\w{4}$/)
+  })
+})

@@ -1,0 +1,179 @@
+import type { DraggedNodePosition } from '../../core/engine/scenario/node-position.ts'
+import { scenariosProduceSameRun } from '../../core/engine/scenario/user-edits.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { formatValueForError } from '../../core/engine/scenario/errors.ts'
+import { createRunPlan } from '../../core/engine/plan.ts'
+import {
+  toStandaloneScenario,
+  createPausePointMatcher,
+  applyScenarioVariant,
+  withoutPausePoints,
+  withoutCaptions,
+  scenarioWithoutLesson,
+} from '../../core/engine/scenario/parser.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import type { StudentDetails, LinkPayload, LinkMoment } from './codec/payload.ts'
+import { applyScenarioEdits, diffScenarios, type ScenarioEdits } from './scenario-diff.ts'
+import { toShareLinkError, ShareLinkError, RELOAD_PAGE_HINT } from './error.ts'
+import { decodeRunLink, encodeRunLink } from './run-link.ts'
+import { applyPausePointDiff, diffPausePoints } from './pause-point-diff.ts'
+import { RecordingEditError } from '../../core/engine/tape.ts'
+
+/** A fingerprint stored in a link, used on opening to detect whether the run still plays the same. */
+export interface RunFingerprint {
+  readonly protocolVersion: number
+  readonly checksum: string
+}
+
+export interface RunToShare extends RunFingerprint {
+  /** The scenario as loaded from the registry or a file, before its variant is applied. */
+  readonly origin: Scenario
+  /** True if `origin` is a built-in scenario, so that its id is enough to identify it. */
+  readonly isPreset: boolean
+  readonly variant?: string
+  /** The scenario being run, with its variant and all user edits applied. */
+  readonly scenario: Scenario
+  /** True if the scenario's narration was written for a different run and must not be shown to the recipient. */
+  readonly hasStaleText?: boolean
+  readonly moment?: LinkMoment
+  readonly movedNodes?: readonly DraggedNodePosition[]
+}
+
+export interface RunOpenedFromLink extends Omit<RunToShare, keyof RunFingerprint | 'hasStaleText'> {
+  /** The version of the scenario that the captions and lesson stops describe. */
+  readonly authored: Scenario
+  /** The sender's checksum and protocol version. Absent if the link has no checksum. */
+  readonly shared?: RunFingerprint
+  readonly handedIn?: StudentDetails
+  /** True if the run differs from the authored one, so that the scenario's expectations do not apply. */
+  readonly isEdited: boolean
+}
+
+export interface ScenarioLoader {
+  readonly ids: readonly string[]
+  loadScenario(id: string): Promise<Scenario>
+  loadProtocolFor(scenario: Scenario): Promise<Protocol>
+}
+
+/** The longest link that is convenient in mail and chat. Above it, a file is offered instead. */
+export const MAX_CONVENIENT_LINK_LENGTH = 1800
+
+/** Creates a share link for a run. Throws `ShareLinkError` if the run is too large. */
+export function createShareLink(run: RunToShare, protocol: Protocol): string {
+  const { origin, isPreset, variant, moment, movedNodes, protocolVersion, checksum, hasStaleText = false } = run
+  if (origin.recording && !isPreset)
+    throw new ShareLinkError('A recording does not fit in a link.', 'Send its file instead.')
+  const base = resolveScenario(origin, variant, protocol)
+  // Keep the built-in stops, so that the opened run can tell that they were written for a different run.
+  const keepsBaseStops = isPreset && hasStaleText && !run.scenario.stops?.length
+  const edits = diffScenarios(base, keepsBaseStops ? { ...run.scenario, stops: base.stops ?? [] } : run.scenario)
+  const common = { ...(moment && { moment }), ...(movedNodes && { movedNodes }), protocolVersion, checksum }
+  if (!edits) {
+    const scenario = { ...toStandaloneScenario({ scenario: run.scenario, hasStaleText }, isPreset), expect: [] }
+    return encodeRunLink({ base: { scenario }, edits: {}, ...common })
+  }
+  const { stops, ...others } = edits
+  const stopsDiff = stops && diffPausePoints(base.stops ?? [], stops)
+  return encodeRunLink({
+    base: isPreset ? { preset: origin.id } : { scenario: origin },
+    ...(variant !== undefined && { variant }),
+    ...(stopsDiff ? { edits: others, stopsDiff } : { edits }),
+    ...common,
+  })
+}
+
+/** Opens a URL or link fragment. Throws `ShareLinkError` if it is invalid. The caller must compare the checksum. */
+export async function openShareLink(text: string, loader: ScenarioLoader): Promise<RunOpenedFromLink> {
+  const document = decodeRunLink(text)
+  const { base, variant, moment, movedNodes, handedIn, protocolVersion, checksum } = document
+  const isPreset = 'preset' in base
+  const isListed = (preset: string) => loader.ids.some((id) => id.toLowerCase() === preset.toLowerCase())
+  // The ids of sandboxes, such as `raft-5`, and of recordings are not listed.
+  const isUnlistedKind = async (preset: string) => {
+    const scenario = await loader.loadScenario(preset).catch(() => undefined)
+    return (scenario?.sandbox ?? scenario?.recording) !== undefined
+  }
+  if (isPreset && !isListed(base.preset) && !(await isUnlistedKind(base.preset))) {
+    throw new ShareLinkError(
+      `The link refers to a scenario that this version of Faultline does not have: ${formatValueForError(base.preset)}.`,
+      RELOAD_PAGE_HINT,
+    )
+  }
+  try {
+    const origin = isPreset ? await loader.loadScenario(base.preset) : base.scenario
+    const protocol = await loader.loadProtocolFor(origin)
+    const original = resolveScenario(origin, variant, protocol)
+    const edits = expandEdits(document, original)
+    const { scenario } = createRunPlan(applyScenarioEdits(original, edits), protocol)
+    protocol.tape?.assertRecorded({ scenario })
+    // Custom stops were written for the run in the link. An empty list does not count as custom stops.
+    const annotated = scenariosProduceSameRun(scenario, original) ? scenario : scenarioWithoutLesson(scenario)
+    const annotatedFor = edits.stops?.length ? { ...withoutCaptions(annotated), endMs: original.endMs } : original
+    const builtInStops = isPreset && original.stops?.filter(createPausePointMatcher(scenario.stops))
+    const isEdited = Object.keys(edits).some((edit) => edit !== 'stops' && edit !== 'title')
+    return {
+      origin,
+      isPreset,
+      ...(variant !== undefined && { variant }),
+      scenario:
+        edits.stops?.length && !scenariosProduceSameRun(scenario, original) ? withoutCaptions(scenario) : scenario,
+      authored: { ...withoutPausePoints(annotatedFor), ...(builtInStops && { stops: builtInStops }) },
+      ...(moment && { moment }),
+      ...(movedNodes && { movedNodes }),
+      ...(handedIn && { handedIn }),
+      isEdited,
+      ...(hasChecksum(document) && { shared: { protocolVersion, checksum } }),
+    }
+  } catch (error) {
+    if (error instanceof RecordingEditError) throw new ShareLinkError('The link edits a recording.', error.message)
+    throw toShareLinkError(error)
+  }
+}
+
+/** A link without a checksum has version 1 and `AAAA`. */
+const hasChecksum = ({ protocolVersion, checksum }: RunFingerprint): boolean =>
+  protocolVersion > 1 || checksum !== 'AAAA'
+
+/**
+ * Returns true if a link contains text that is not in the built-in scenario: a whole scenario, a new title or stop, or
+ * a phrase in an intervention (such as a sentence used as a key). Other edits do not count.
+ */
+export function shareLinkHasCustomText({ origin, isPreset, scenario }: RunOpenedFromLink): boolean {
+  const knownTexts = new Set(collectTexts(origin))
+  const texts = [...collectTexts([scenario.title, scenario.stops]), ...collectTexts(scenario.script).filter(isPhrase)]
+  return !isPreset || texts.some((text) => !knownTexts.has(text))
+}
+
+/** Returns true if the scenario's title and free text (long or multi-word strings) all occur somewhere in `known`. */
+export function hasOnlyKnownScenarioText(scenario: Scenario, known: unknown): boolean {
+  const knownTexts = new Set(collectTexts(known))
+  return [scenario.title, ...collectTexts(scenario).filter(isPhrase)].every((text) => knownTexts.has(text))
+}
+
+/** Returns true if a link's run is based on a built-in sandbox, and all its free text occurs in that sandbox. */
+export async function linkHasOnlySandboxText(
+  { origin, scenario }: RunOpenedFromLink,
+  loadScenario: ScenarioLoader['loadScenario'],
+): Promise<boolean> {
+  const builtIn = await loadScenario(origin.id).catch(() => undefined)
+  if (builtIn?.sandbox === undefined) return false
+  // Names of settings and rules are validated against the protocol.
+  const script = scenario.script.map((entry) => (entry.do === 'set' ? { ...entry, knob: '', rule: '' } : entry))
+  return !scenario.stops?.length && hasOnlyKnownScenarioText({ ...scenario, script, rulesOff: [] }, builtIn)
+}
+
+const isPhrase = (text: string): boolean => text.length > 12 || /\s/.test(text)
+
+/** Collects all strings in a value, except stop triggers (`when`) and message types, which are not free text. */
+function collectTexts(value: unknown): readonly string[] {
+  if (typeof value === 'string') return [value]
+  if (typeof value !== 'object' || value === null) return []
+  return Object.entries(value).flatMap(([name, part]) => (name === 'when' || name === 'type' ? [] : collectTexts(part)))
+}
+
+const resolveScenario = (origin: Scenario, variant: string | undefined, protocol: Protocol): Scenario =>
+  createRunPlan(variant === undefined ? origin : applyScenarioVariant(origin, variant), protocol).scenario
+
+/** Returns a link's edits, with changes to lesson stops expanded into the full list of stops. */
+const expandEdits = ({ edits, stopsDiff }: LinkPayload, { stops = [] }: Scenario): ScenarioEdits =>
+  stopsDiff ? { ...edits, stops: applyPausePointDiff(stops, stopsDiff) } : edits

@@ -1,0 +1,133 @@
+import { isUneditedRun } from '../../core/engine/scenario/user-edits.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { CaptionFocus } from '../../core/engine/scenario/schema.ts'
+import { getEventSlowMotion, type SlowMotionInterval } from './slow-motion.ts'
+
+interface Cue {
+  readonly at: Micros
+  readonly text: string
+  readonly isBroken: boolean
+  readonly focus: CaptionFocus | undefined
+}
+
+/** Returns a run's captions with their times, or none if the user has edited the run. */
+export const getCaptionCues = memoizeWeak((plan: RunPlan): readonly Cue[] => {
+  const cues: Cue[] = []
+  for (const { atMs, say: text, isBroken = false, eye: focus } of (isUneditedRun(plan) && plan.scenario.beats) || []) {
+    // Cues with the same time are spaced 1 µs apart, so that each one is shown.
+    cues.push({ at: Math.max(msToMicros(atMs), (cues.at(-1)?.at ?? -1) + 1), text, isBroken, focus })
+  }
+  return cues
+})
+
+/** Returns the caption shown at time `at`, or `undefined` before the first one. */
+export const captionCueAt = (plan: RunPlan, at: Micros): Cue | undefined =>
+  getCaptionCues(plan).findLast((cue) => cue.at <= at)
+
+/** Returns the start time of the caption before this one, or 0 if this is the first. */
+export const getPreviousCaptionTime = (plan: RunPlan, { at }: Cue): Micros =>
+  getCaptionCues(plan).findLast((cue) => cue.at < at)?.at ?? 0
+
+/** The assumed reading speed for captions on a projector. */
+const CHARS_PER_SECOND = 17
+const MIN_CAPTION_MS = 1500
+/** Extra reading time for a caption that announces a violated guarantee. */
+const VIOLATION_EXTRA_MS = 1000
+/** The real time allowed before the first caption, after a question, and after the last caption. */
+const BRIEF_MS = 900
+/** The minimum fraction of a caption's display time in which the run advances instead of pausing for animations. */
+const MIN_MOVING_FRACTION = 0.4
+/** Playback slows down for this long just before a guarantee is violated. */
+const BEFORE_VIOLATION = { durationMs: 400, speedFactor: 1 / 4 }
+
+interface Segment {
+  readonly from: number
+  readonly to: number
+  /** Playback speed, in simulated µs per real ms. */
+  readonly usPerMs: number
+}
+
+/** Splits a run at its captions and questions, and gives each part a speed that leaves time to read. */
+const getSegments = memoizeWeak((plan: RunPlan): readonly Segment[] => {
+  const cues = getCaptionCues(plan)
+  const questionTimes = (plan.scenario.stops ?? []).flatMap(({ when, ask }) =>
+    ask !== undefined && typeof when === 'number' ? [msToMicros(when)] : [],
+  )
+  const marks = [
+    { at: 0, durationMs: BRIEF_MS },
+    ...questionTimes.map((at) => ({ at, durationMs: BRIEF_MS })),
+    ...cues.map(({ at, text, isBroken }) => ({
+      at,
+      durationMs:
+        Math.max(MIN_CAPTION_MS, (text.length / CHARS_PER_SECOND) * 1000) + (isBroken ? VIOLATION_EXTRA_MS : 0),
+    })),
+  ].toSorted((a, b) => a.at - b.at)
+  return marks.flatMap(({ at, durationMs }, i): readonly Segment[] => {
+    const next = marks[i + 1]
+    const to = next?.at ?? plan.endsAt
+    if (to <= at) return []
+    const heldMs = getEventSlowMotion(plan).reduce(
+      (sum, { from, minDurationMs }) => sum + (from >= at && from < to ? minDurationMs : 0),
+      next ? 0 : -BRIEF_MS,
+    )
+    const movingMs = Math.max(durationMs - heldMs, durationMs * MIN_MOVING_FRACTION)
+    const usPerMs = (to - at) / movingMs
+    if (!cues.some((cue) => cue.at === to && cue.isBroken)) return [{ from: at, to, usPerMs }]
+    const slowFrom = to - BEFORE_VIOLATION.durationMs * BEFORE_VIOLATION.speedFactor * usPerMs
+    return [
+      { from: at, to: slowFrom, usPerMs: (slowFrom - at) / (movingMs - BEFORE_VIOLATION.durationMs) },
+      { from: slowFrom, to, usPerMs: usPerMs * BEFORE_VIOLATION.speedFactor },
+    ]
+  })
+})
+
+/** The maximum real time spent on the idle remainder of a run without captions. */
+const IDLE_TAIL_MS = 1500
+
+/** Returns the playback speed in simulated µs per real ms, and the simulated time until which it applies. */
+function paceAt(plan: RunPlan, at: number, idleFrom: Micros): { readonly usPerMs: number; readonly until: number } {
+  if (getCaptionCues(plan).length === 0) {
+    if (at < idleFrom) return { usPerMs: plan.pace, until: idleFrom }
+    return { usPerMs: Math.max(plan.pace, (plan.endsAt - idleFrom) / IDLE_TAIL_MS), until: Infinity }
+  }
+  const segment = getSegments(plan).find(({ to }) => to > at)
+  return segment ? { usPerMs: segment.usPerMs, until: segment.to } : { usPerMs: plan.pace, until: Infinity }
+}
+
+/**
+ * Returns how many simulated µs playback advances from `at` during `elapsedMs` of real time.
+ *
+ * A `speed` above 1 shortens the `slowIntervals`, but a speed below 1 does not lengthen them. `idleFrom` is the time
+ * after which nothing of interest happens, so playback may speed up.
+ */
+export function getPlayheadAdvanceUs(
+  plan: RunPlan,
+  at: number,
+  elapsedMs: number,
+  {
+    speed = 1,
+    slowIntervals = getEventSlowMotion(plan),
+    idleFrom = Infinity,
+  }: { speed?: number; slowIntervals?: readonly SlowMotionInterval[]; idleFrom?: Micros } = {},
+): number {
+  let now = at
+  for (let remainingMs = elapsedMs; remainingMs > 0;) {
+    const pace = paceAt(plan, now, idleFrom)
+    let { until } = pace
+    let usPerMs = pace.usPerMs * speed
+    for (const { from, to, minDurationMs } of slowIntervals) {
+      if (from > now) until = Math.min(until, from)
+      else if (to > now) {
+        until = Math.min(until, to)
+        usPerMs = Math.min(usPerMs, ((to - from) / minDurationMs) * Math.max(speed, 1))
+      }
+    }
+    const target = Math.min(until, now + remainingMs * usPerMs)
+    remainingMs -= (target - now) / usPerMs
+    if (target === now) break
+    now = target
+  }
+  return now - at
+}

@@ -1,0 +1,212 @@
+import {
+  getUserScriptEdits,
+  isLifecycleIntervention,
+  getEditInterventions,
+  isUneditedRun,
+} from '../../core/engine/scenario/user-edits.ts'
+import { isEndlessRun } from '../../core/engine/run/extension.ts'
+import { msToMicros, microsToMs, type Micros } from '../../core/engine/protocol.ts'
+import { usesManualDelivery } from '../../core/engine/network/scheduler-moves.ts'
+import type { Run } from '../run.ts'
+import {
+  getComparedMoment,
+  getShownRunEntry,
+  replaceRunListEntry,
+  type RunListEntry,
+  type UndoablePlayerState,
+  type RunListEntryMetadata,
+} from './run-list.ts'
+import { isMomentAfter } from './stepping.ts'
+import { simulateToTime, updatePausePointAfterSeek, seekToTime, type UndoEntry, type PlayerSession } from './session.ts'
+import { getUserPausePoints } from './pause-points.ts'
+
+/** Returns the letter of the run at `index`: A to Z, then AA, AB, … */
+export function getRunLetter(index: number): string {
+  const last = String.fromCharCode(65 + (index % 26))
+  return index < 26 ? last : getRunLetter(Math.floor(index / 26) - 1) + last
+}
+
+function toUndoEntry({ runs, shown, exactAt, moment, stop }: PlayerSession): UndoEntry {
+  return { runs, shown, exactAt, moment, stop }
+}
+
+/** The undo steps that a sandbox keeps. Each holds a copy of the run's event list, which grows for hours. */
+const ENDLESS_UNDO_STEPS = 20
+
+const pushUndo = (session: PlayerSession): PlayerSession => ({
+  ...session,
+  isPreparedDemo: false,
+  past: [
+    ...session.past.slice(isEndlessRun(getShownRunEntry(session).run.plan) ? 1 - ENDLESS_UNDO_STEPS : 0),
+    toUndoEntry(session),
+  ],
+  future: [],
+})
+
+/** Shows `run`, which differs from the current run after `at`. Replaces that run if `isUnseen`, otherwise forks it. */
+function showFork(
+  session: PlayerSession,
+  run: Run,
+  at: Micros,
+  isUnseen: boolean,
+  overrides: Partial<RunListEntry> = {},
+): PlayerSession {
+  const { runs } = session
+  const current = getShownRunEntry(session)
+  const frontier = simulateToTime(run.timeline, at)
+  const placed = { ...pushUndo(session), exactAt: at, moment: frontier }
+  const entry = { ...current, run, frontier, ...overrides }
+  if (isUnseen) return replaceRunListEntry(placed, entry)
+  return {
+    ...placed,
+    runs: [...runs, { ...entry, id: getRunLetter(runs.length), name: '', parent: current.id, forkedAt: at }],
+    shown: runs.length,
+  }
+}
+
+/** Hides the current lesson stop if the run has been edited, because its text may no longer be true. */
+const hideStaleStop = (session: PlayerSession): PlayerSession =>
+  isUneditedRun(getShownRunEntry(session).run.plan) ? session : { ...session, stop: null }
+
+/** Returns the time for a new intervention: the playhead, plus 1 µs if the user added a lesson stop at that time. */
+export function getNewInterventionTime({ runs, shown, moment }: UndoablePlayerState): Micros {
+  const plan = runs[shown]?.run.plan
+  const hasStopHere = plan && getUserPausePoints(plan).some(({ when }) => when === microsToMs(moment.at))
+  return hasStopHere && moment.at < plan.endsAt ? moment.at + 1 : moment.at
+}
+
+/** Shows `run`, which has a new intervention at the playhead. An intervention in the past creates a fork. */
+export function showRunWithIntervention(session: PlayerSession, run: Run): PlayerSession {
+  const { frontier } = getShownRunEntry(session)
+  const next = hideStaleStop(
+    showFork(session, run, getNewInterventionTime(session), !isMomentAfter(frontier, session.moment)),
+  )
+  // A move that replaces a stale move leaves the number of edits unchanged, but is its own undo step.
+  return !usesManualDelivery(run.plan.scenario) && mergesWithLastEdit(session, run)
+    ? { ...next, past: session.past }
+    : next
+}
+
+/** Returns true if the new intervention joins the previous undo step, as with links cut in one gesture. */
+function mergesWithLastEdit(session: PlayerSession, run: Run): boolean {
+  const last = session.past.at(-1)
+  // A replacement counts as two edits: a deletion and an addition.
+  const countEdits = ({ plan }: Run): number =>
+    getUserScriptEdits(plan).reduce(
+      // Each crash or restart is undone separately.
+      (count, edit) =>
+        count +
+        (edit.replaced ? 2 : isLifecycleIntervention(edit.intervention) ? getEditInterventions(edit).length : 1),
+      0,
+    )
+  const current = countEdits(getShownRunEntry(session).run)
+  return last !== undefined && countEdits(run) === current && countEdits(getShownRunEntry(last).run) < current
+}
+
+/** Shows `run` after a script edit, at the same playhead. Forks if the user has already watched the edited time. */
+export function showRunAfterScriptEdit(session: PlayerSession, run: Run): PlayerSession {
+  const entry = getShownRunEntry(session)
+  const before = entry.run.plan.script
+  const after = run.plan.script
+  const first = Array.from({ length: Math.max(before.length, after.length) }).findIndex(
+    (_, i) => before[i] !== after[i],
+  )
+  if (first === -1) return session
+  const at = msToMicros(Math.min(before[first]?.atMs ?? Infinity, after[first]?.atMs ?? Infinity))
+  if (at > entry.frontier.at) return hideStaleStop(replaceRunListEntry(pushUndo(session), { ...entry, run }))
+  const forked = showFork(session, run, Math.min(at, session.moment.at), false)
+  return seekToTime({ ...forked, stop: null }, session.exactAt)
+}
+
+/** Replaces the shown run with a copy that has a new title or lesson stops, and hides the current stop. */
+export const applyTitleOrStopsEdit = (session: PlayerSession, run: Run): PlayerSession =>
+  replaceRunListEntry({ ...pushUndo(session), stop: null }, { ...getShownRunEntry(session), run })
+
+/** Adds and shows another run at the same playhead, such as the fix, a run with other knobs, or an imported run. */
+export function addRunToSession(session: PlayerSession, run: Run, added: RunListEntryMetadata = {}): PlayerSession {
+  const { title, source } = added
+  const isUnseen = title === undefined && getShownRunEntry(session).frontier.at === 0
+  const overrides = { ...added, ...(source && { variant: source.variant }) }
+  return seekToTime({ ...showFork(session, run, 0, isUnseen, overrides), stop: null }, session.exactAt)
+}
+
+/** Shows `run` from its start. A run that the user has watched stays in the list, unless it is a sandbox. */
+export function showRunWithNewSetup(session: PlayerSession, run: Run): PlayerSession {
+  const replaces = isEndlessRun(run.plan) || getShownRunEntry(session).frontier.at === 0
+  return updatePausePointAfterSeek({ ...showFork(session, run, 0, replaces), loop: null, beside: null })
+}
+
+/** Shows the run at `index`, no later than the user has watched it. If it is the compared run, the two runs swap. */
+export function switchShownRun(session: PlayerSession, index: number): PlayerSession {
+  const entry = session.runs[index]
+  if (!entry || entry.isHidden || index === session.shown) return session
+  const current = getComparedMoment(session, session.beside)
+  if (current?.index === index) {
+    const { moment } = current
+    return updatePausePointAfterSeek({ ...session, shown: index, moment, beside: getShownRunEntry(session).id })
+  }
+  const exactAt = Math.min(session.exactAt, entry.frontier.at)
+  const moment = simulateToTime(entry.run.timeline, Math.floor(exactAt))
+  return updatePausePointAfterSeek({ ...session, shown: index, exactAt, moment })
+}
+
+/** Compares the run at `index` with the shown run under one playhead. `null` ends the comparison. */
+export function setSideBySideRun(session: PlayerSession, index: number | null): PlayerSession {
+  const entry = index === null ? undefined : session.runs[index]
+  if (!entry) return { ...session, beside: null }
+  if (entry.isHidden || index === session.shown) return session
+  return updatePausePointAfterSeek({ ...session, beside: entry.id })
+}
+
+export const renameRun = (session: PlayerSession, index: number, name: string): PlayerSession =>
+  updateEntry(session, index, { name })
+
+/** Hides a run, unless it is the last visible one. If it is the shown run, switches to its parent. */
+export function hideRunListEntry(session: PlayerSession, index: number): PlayerSession {
+  const visible = session.runs.flatMap((entry, i) => (entry.isHidden || i === index ? [] : [i]))
+  const next = visible.find((i) => session.runs[i]?.id === session.runs[index]?.parent) ?? visible[0]
+  if (next === undefined || session.runs[index]?.isHidden) return session
+  const hidden = updateEntry(session, index, { isHidden: true })
+  if (index !== session.shown) return hidden
+  const beside = hidden.beside === session.runs[next]?.id ? null : hidden.beside
+  return { ...switchShownRun({ ...hidden, beside: null }, next), beside }
+}
+
+export const unhideRunListEntry = (session: PlayerSession, index: number): PlayerSession =>
+  updateEntry(session, index, { isHidden: false })
+
+function updateEntry(session: PlayerSession, index: number, change: Partial<RunListEntry>): PlayerSession {
+  const entry = session.runs[index]
+  return entry ? replaceRunListEntry(pushUndo(session), { ...entry, ...change }, index) : session
+}
+
+/** Undoes the last edit and removes the run that it created. Undo and redo never fork. */
+export function undoEdit(session: PlayerSession): PlayerSession {
+  const last = session.past.at(-1)
+  if (!last) return session
+  const past = session.past.slice(0, -1)
+  return restoreUndoEntry(session, last, { past, future: [...session.future, toUndoEntry(session)] })
+}
+
+export function redoEdit(session: PlayerSession): PlayerSession {
+  const next = session.future.at(-1)
+  if (!next) return session
+  const future = session.future.slice(0, -1)
+  return restoreUndoEntry(session, next, { past: [...session.past, toUndoEntry(session)], future })
+}
+
+/**
+ * Restores the state in an undo entry, including its lesson stop if the user had answered it. After undoing an edit of
+ * the title or stops, no stop is shown, so that authors are not asked their own question.
+ */
+function restoreUndoEntry(
+  session: PlayerSession,
+  to: UndoEntry,
+  history: Pick<PlayerSession, 'past' | 'future'>,
+): PlayerSession {
+  const restored = { ...session, ...to, ...history }
+  const [before, now] = [getShownRunEntry(session).run, getShownRunEntry(restored).run]
+  const isAnnotationChange = before !== now && before.plan.script === now.plan.script
+  if (isAnnotationChange) return { ...restored, stop: null }
+  return to.stop?.answer === undefined ? updatePausePointAfterSeek(restored) : restored
+}

@@ -1,0 +1,89 @@
+import { isEndlessRun } from '../../core/engine/run/extension.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import { isReleaseOrTimeout, isSchedulerMove, usesManualDelivery } from '../../core/engine/network/scheduler-moves.ts'
+import { getEditInterventions, getUserScriptEdits, isUneditedRun } from '../../core/engine/scenario/user-edits.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { Run } from '../run.ts'
+import type { RunListEntry } from './run-list.ts'
+import { simulateToTime } from './session.ts'
+
+/** Under manual delivery, each move plays until its messages have reached their receivers, and then playback pauses. */
+
+/** Every move takes at least this many seconds of playback, so that the space-time diagram separates the moves. */
+const MIN_MOVE_SECONDS = 0.25
+/** A workload may keep sending, so playback waits for only this many waves of messages. */
+const MAX_WAVES = 3
+const MAX_EXTENSIONS = 8
+
+const getUserEntries = (plan: RunPlan): ReadonlySet<Intervention> =>
+  new Set(getUserScriptEdits(plan).flatMap(getEditInterventions))
+
+const isScheduling = (plan: RunPlan, entry: Intervention): boolean =>
+  entry.do === 'manual' || isSchedulerMove(plan, entry)
+
+/** Returns when the last moving message arrives, or a slow node handles its next one. At least `world.at`. */
+const getLastArrival = ({ at, inFlight, nodes }: WorldSnapshot): Micros =>
+  [
+    ...inFlight.flatMap(({ arrivesAt, heldAt }) => (heldAt === undefined ? arrivesAt : [])),
+    ...nodes.flatMap(({ state, inbox, slowUs }) => (state.up === 'up' && inbox.length > 0 ? at + slowUs : [])),
+  ].reduce((a, b) => Math.max(a, b), at)
+
+/** Returns when the run comes to rest after its last move, or `undefined` if delivery is automatic then. */
+const getRestAfterLastMove = memoizeWeak(({ plan, timeline }: Run): Micros | undefined => {
+  const userEntries = getUserEntries(plan)
+  const last = plan.script.findLast((entry) => userEntries.has(entry) || isScheduling(plan, entry))
+  const worldAt = (at: Micros) => timeline.worldAt(simulateToTime(timeline, at))
+  let world = worldAt(msToMicros(last?.atMs ?? 0) + Math.ceil(plan.pace * MIN_MOVE_SECONDS * 1000))
+  for (let wave = 0; wave < MAX_WAVES && world.isManual; wave++) world = worldAt(getLastArrival(world))
+  const hasChoices = world.inFlight.length > 0 || world.nodes.some(({ timers }) => timers.length > 0)
+  return world.isManual && (last || hasChoices) ? world.at : undefined
+})
+
+/** Returns when playback from `at` must pause for the user's next move, or `undefined` if that is not known yet. */
+export function findManualDeliveryPause(
+  { run, kind }: RunListEntry,
+  at: Micros,
+  getWorld: () => WorldSnapshot,
+): Micros | undefined {
+  const { scenario } = run.plan
+  if (!usesManualDelivery(scenario) || kind === 'solution') return undefined
+  // A lesson has its own pause points.
+  const isLesson = [scenario.stops, scenario.beats].some((list) => list?.length)
+  if (isLesson && kind !== 'attempt' && isUneditedRun(run.plan)) return undefined
+  const rest = getRestAfterLastMove(run)
+  if (rest !== undefined && at < rest) return rest
+  const world = getWorld()
+  const arrival = world.isManual ? getLastArrival(world) : at
+  return arrival > at ? arrival : undefined
+}
+
+/**
+ * Returns the run without the later entries that `added` makes stale. The user's later entries belong to the schedule
+ * that the user has left. The author's later moves stay until the user takes over as the scheduler.
+ */
+export function withoutStaleDeliveries(
+  run: Run,
+  world: WorldSnapshot,
+  added: readonly Pick<Intervention, 'do'>[],
+): Run {
+  const { plan } = run
+  const switches = added.some((entry) => entry.do === 'manual')
+  if (!switches && !usesManualDelivery(plan.scenario)) return run
+  const userEntries = getUserEntries(plan)
+  const later = new Set(plan.script.filter((_, i) => world.script[i]?.state === 'future'))
+  const takesOver = switches || (world.isManual === true && added.some(isReleaseOrTimeout))
+  const leavesSchedule =
+    takesOver || world.isManual || [...later].some((entry) => userEntries.has(entry) && isScheduling(plan, entry))
+  const isStale = (entry: Intervention) =>
+    later.has(entry) && (userEntries.has(entry) ? leavesSchedule : takesOver && isScheduling(plan, entry))
+  return run.edit(plan.script.filter((entry) => !isStale(entry)))
+}
+
+/** Extends a run that would end before the user can make the next move. */
+export function extendRunForManualDelivery(run: Run, extensionsLeft = MAX_EXTENSIONS): Run {
+  const isTooShort = !isEndlessRun(run.plan) && (getRestAfterLastMove(run) ?? 0) >= run.plan.endsAt
+  return isTooShort && extensionsLeft > 0 ? extendRunForManualDelivery(run.extend(), extensionsLeft - 1) : run
+}

@@ -1,0 +1,139 @@
+import { getFirstEditTime, isUneditedRun } from '../../core/engine/scenario/user-edits.ts'
+import { msToMicros, type Micros } from '../../core/engine/protocol.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import { createPausePointMatcher, type ScenarioWithUserEdits } from '../../core/engine/scenario/parser.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { PausePoint } from '../../core/engine/scenario/schema.ts'
+import type { RunMoment, Timeline } from '../../core/engine/timeline.ts'
+import { isMomentAfter } from './stepping.ts'
+import type { Run } from '../run.ts'
+
+/** Returns the key under which a lesson stop's answer is stored. It is the stop's text, so it survives a reload. */
+export const getPausePointAnswerKey = (stop: PausePoint): string => `${stop.say}\n${stop.ask ?? ''}`
+
+/**
+ * Selects the lesson stops at which playback pauses. `full`: the normal lesson. `half`: only questions and the stops
+ * right after them. `none`: no stops. `each`: every stop, for stepping through a lecture.
+ */
+export type PausingMode = 'each' | 'full' | 'half' | 'none'
+
+export interface LocatedPausePoint {
+  readonly index: number
+  readonly stop: PausePoint
+  readonly moment: RunMoment
+}
+
+const getNoteIndex = memoizeWeak((_timeline: Timeline) => ({ scannedCount: 0, steps: new Map<string, number[]>() }))
+
+/** Returns the steps at which the protocol has emitted the named note (such as `elected`) so far. */
+function getNoteSteps(timeline: Timeline, note: string): readonly number[] {
+  const index = getNoteIndex(timeline)
+  for (; index.scannedCount < timeline.trace.length; index.scannedCount++) {
+    const event = timeline.trace[index.scannedCount]
+    if (event?.kind !== 'note') continue
+    const steps = index.steps.get(event.note)
+    if (steps) steps.push(event.step)
+    else index.steps.set(event.note, [event.step])
+  }
+  return index.steps.get(note) ?? []
+}
+
+function findStopMoment(stop: PausePoint, timeline: Timeline): RunMoment | undefined {
+  if (typeof stop.when === 'number') {
+    const at = msToMicros(stop.when)
+    return at <= timeline.frontier.at ? { ...timeline.momentAt(at), at } : undefined
+  }
+  const step = getNoteSteps(timeline, stop.when.note)[(stop.when.nth ?? 1) - 1]
+  return step === undefined ? undefined : timeline.momentOfStep(step)
+}
+
+const NO_STOPS: readonly PausePoint[] = []
+
+/** Returns the lesson stops that the user wrote. Unlike the author's, they remain after the run is edited. */
+export const getUserPausePoints = memoizeWeak(({ scenario, authored }: RunPlan): readonly PausePoint[] => {
+  const isAuthored = createPausePointMatcher(authored.stops)
+  return (scenario.stops ?? NO_STOPS).filter((stop) => !isAuthored(stop))
+})
+
+/** Returns a run's lesson stops: all of them if the run is unedited, otherwise only those the user wrote. */
+export const getApplicablePausePoints = (plan: RunPlan): readonly PausePoint[] =>
+  isUneditedRun(plan) ? (plan.scenario.stops ?? NO_STOPS) : getUserPausePoints(plan)
+
+/** Returns true if a lesson stop's text may be wrong, because the run was edited before that point. */
+export const isPausePointAfterEdit = (
+  plan: RunPlan,
+  { stop, at }: { readonly stop: PausePoint; readonly at: Micros },
+): boolean => stop.mayBeUntrue === true || at >= getFirstEditTime(plan)
+
+/** Returns the lesson stops to save or share, with `mayBeUntrue` set on those that follow an edit. */
+export function getPausePointsForExport(timeline: Timeline): readonly PausePoint[] {
+  const { plan } = timeline
+  const stops = getApplicablePausePoints(plan)
+  const firstEditAt = getFirstEditTime(plan)
+  if (stops.length === 0 || firstEditAt === Infinity) return stops
+  timeline.advanceTo(Math.min(firstEditAt, plan.endsAt))
+  const times = new Map(locatePausePoints(stops, timeline).map(({ index, moment }) => [index, moment.at]))
+  return stops.map((stop, index) =>
+    !stop.mayBeUntrue && isPausePointAfterEdit(plan, { stop, at: times.get(index) ?? Infinity })
+      ? { ...stop, mayBeUntrue: true }
+      : stop,
+  )
+}
+
+/** Returns the stops at which playback pauses. A run with captions normally pauses only at questions. */
+export function getActivePausePoints(plan: RunPlan, narration: PausingMode): readonly PausePoint[] {
+  const stops = narration === 'none' ? NO_STOPS : getApplicablePausePoints(plan)
+  if (narration === 'each') return stops
+  if (isUneditedRun(plan) && plan.scenario.beats) return stops.filter(({ ask }) => ask !== undefined)
+  if (narration === 'full') return stops
+  return stops.filter((stop, i) => stop.ask !== undefined || stops[i - 1]?.ask !== undefined)
+}
+
+/** Returns the unanswered questions. The UI hides anything that would reveal their answers. */
+export const getUnansweredQuestions = (
+  { scenario }: RunPlan,
+  { answers, narration }: { readonly answers: ReadonlyMap<string, unknown>; readonly narration: PausingMode },
+): readonly PausePoint[] =>
+  (narration === 'none' ? NO_STOPS : (scenario.stops ?? NO_STOPS)).filter(
+    (stop) => stop.ask !== undefined && stop.options && !answers.has(getPausePointAnswerKey(stop)),
+  )
+
+export const getReachedPausePoints = (timeline: Timeline): readonly LocatedPausePoint[] =>
+  locatePausePoints(getApplicablePausePoints(timeline.plan), timeline)
+
+/** Finds the moments of the given stops and sorts by them. Omits stops that have not been reached yet. */
+export function locatePausePoints(stops: readonly PausePoint[], timeline: Timeline): readonly LocatedPausePoint[] {
+  return stops
+    .flatMap((stop, index) => {
+      const moment = findStopMoment(stop, timeline)
+      return moment ? [{ index, stop, moment }] : []
+    })
+    .toSorted((a, b) => (isMomentAfter(a.moment, b.moment) ? 1 : isMomentAfter(b.moment, a.moment) ? -1 : 0))
+}
+
+/**
+ * Returns the next or previous stop from `moment`. Stops at the same moment are visited in order, starting from the one
+ * currently shown, whose index in the scenario is `shownIndex`.
+ */
+export function findAdjacentPausePoint(
+  stops: readonly LocatedPausePoint[],
+  direction: 1 | -1,
+  moment: RunMoment,
+  shownIndex: number | undefined,
+): LocatedPausePoint | undefined {
+  const { at, step } = moment
+  const current = stops.findIndex(
+    (located) => located.index === shownIndex && located.moment.at === at && located.moment.step === step,
+  )
+  if (current >= 0) return stops[current + direction]
+  return direction === 1
+    ? stops.find((located) => isMomentAfter(located.moment, moment))
+    : stops.findLast((located) => isMomentAfter(moment, located.moment))
+}
+
+/** Converts a run to the scenario that is stored in links, files, saved work and lectures. */
+export const runToSharedScenario = ({ plan, timeline }: Run): ScenarioWithUserEdits => ({
+  // A recording's digest covers every field, even an empty list.
+  scenario: plan.protocol.tape ? plan.scenario : { ...plan.scenario, stops: getPausePointsForExport(timeline) },
+  hasStaleText: !isUneditedRun(plan),
+})

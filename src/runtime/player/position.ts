@@ -1,0 +1,34 @@
+import type { Run } from '../run.ts'
+import { getShownRunEntry } from './run-list.ts'
+import { setPlayhead, showPausePoint, simulateToTime, type PausePointAnswer, type PlayerSession } from './session.ts'
+import { getReachedPausePoints, type LocatedPausePoint } from './pause-points.ts'
+
+/** A serializable player position, used to keep another player with the same runs in sync. */
+export interface PlayerPosition extends Omit<PlayerSession, 'runs' | 'answers' | 'isPreparedDemo' | 'past' | 'future'> {
+  readonly answers: readonly (readonly [stop: string, given: PausePointAnswer])[]
+}
+
+export function getPlayerPosition(session: PlayerSession): PlayerPosition {
+  const { exactAt, moment, speed, narration, shown, beside, loop, stop, movedNodes, answers } = session
+  return { exactAt, moment, speed, narration, shown, beside, loop, stop, movedNodes, answers: [...answers] }
+}
+
+/** Moves a session to the position of another player that has the same runs. */
+export function applyPlayerPosition(session: PlayerSession, { answers, ...position }: PlayerPosition): PlayerSession {
+  const synced = { ...session, ...position, answers: new Map(answers) }
+  const { moment, exactAt } = position
+  // This player may not have simulated the run that far yet.
+  simulateToTime(getShownRunEntry(synced).run.timeline, moment.at)
+  return setPlayhead(synced, moment, exactAt)
+}
+
+export function locateAllPausePoints({ timeline }: Run): readonly LocatedPausePoint[] {
+  timeline.advanceTo(timeline.plan.endsAt)
+  return getReachedPausePoints(timeline)
+}
+
+/** Jumps to the nth stop (counted from 1), skipping any in between. Returns `undefined` if there is none. */
+export function jumpToPausePoint(session: PlayerSession, number: number): PlayerSession | undefined {
+  const located = locateAllPausePoints(getShownRunEntry(session).run)[number - 1]
+  return located && showPausePoint({ ...session, stop: null }, located)
+}

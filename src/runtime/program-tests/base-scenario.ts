@@ -1,0 +1,51 @@
+import { toNodeSpecs } from '../../core/engine/scenario/node-names.ts'
+import { toProgramFields } from '../../core/engine/program/user-program.ts'
+import type { Scenario } from '../../core/engine/scenario/schema.ts'
+import { ignoreScenarioError } from '../../core/engine/scenario/errors.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import { codingChallenges } from '../../content/challenges/registry.ts'
+import type { CodingChallenge } from '../../content/challenges/challenge.ts'
+import { parseCustomChallenge, toChallengeFileJson } from './custom-challenge.ts'
+
+const toSharedJson = memoizeWeak(toChallengeFileJson)
+const parseSharedJson = memoizeWeak((json: object) => ignoreScenarioError(() => parseCustomChallenge(json)))
+
+const getScenarioId = ({ id }: CodingChallenge): string => `rung-${id}`
+
+/** Builds a fault-free scenario that runs `program` on a coding challenge's servers, clients and network. */
+export function buildChallengeScenario(challenge: CodingChallenge, program: string): Scenario {
+  const { delayMs = [10, 10], ...linkFaults } = challenge.links
+  const servers = toNodeSpecs('n', challenge.servers).map(({ id }) => id)
+  const links = servers.flatMap((from, i) =>
+    servers.slice(i + 1).map((to) => ({ from, to, both: true, delayMs, ...linkFaults })),
+  )
+  return {
+    v: 1,
+    id: getScenarioId(challenge),
+    title: challenge.title,
+    chapter: 'Challenges',
+    question: 'What does this program do?',
+    sources: [],
+    ...toProgramFields(program),
+    ...(challenge.isCustom && { challenge: toSharedJson(challenge) }),
+    knobs: challenge.knobs,
+    nodes: challenge.servers,
+    clients: challenge.clients,
+    network: { delayMs, clientDelayMs: [5, 5], ...(Object.keys(linkFaults).length > 0 && { links }) },
+    seed: 1,
+    endMs: 1000,
+    quietMs: 0,
+    script: [],
+    expect: [],
+  }
+}
+
+/** Returns the challenge that a base scenario, test run or counterexample belongs to, if any. */
+export function findChallengeForScenario({
+  id,
+  program,
+  challenge: json,
+}: Pick<Scenario, 'id' | 'program' | 'challenge'>) {
+  const candidates = [...codingChallenges, json && parseSharedJson(json)]
+  return program && candidates.find((challenge) => challenge && getScenarioId(challenge) === id)
+}

@@ -1,0 +1,132 @@
+import type { NodeId, Protocol } from '../../../core/engine/protocol.ts'
+import type { CodingChallenge } from '../../../content/challenges/challenge.ts'
+import { createSequentialRng } from '../../../core/engine/primitives/keyed-rng.ts'
+import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
+import { MessageFloodError } from '../adaptive-nemesis.ts'
+import { testCasesById } from '../cases/registry.ts'
+import { awaitStableLeader } from '../cases/elections.ts'
+import { awaitLogConvergence, readUntilOk, writeUntilOk } from '../cases/helpers.ts'
+import { gradeGeneratedRun, type GradedRun } from '../grade.ts'
+import { getFaultModel } from './fault-model.ts'
+import { findElectionMethod, type ElectionMethod } from './forced-election.ts'
+import type { MoveContext } from './move-helpers.ts'
+import { playRandomMove } from './moves.ts'
+import { ViolationFoundError } from './probe-helpers.ts'
+import { BugSearchRun } from './search-run.ts'
+import { randomSwarmConfig } from './swarm-config.ts'
+
+/** The default budget of a search. It counts simulation events, so the verdict is the same on every machine. */
+export const DEFAULT_BUG_SEARCH_EVENTS = 200_000
+
+/** The state of a search between two calls of `continueBugSearch`. It is plain data, so it can go to a worker. */
+export interface BugSearchState {
+  readonly seed: number
+  readonly runs: number
+  /** The number of runs in which no guarantee was violated but a check was undecided. */
+  readonly undecidedRuns: number
+  readonly events: number
+  /** The first run that violated a guarantee. The search stops there. */
+  readonly failure?: GradedRun
+  readonly electionMethod?: ElectionMethod
+  /** How often the probes have met each kind of situation. */
+  readonly situations?: Readonly<Record<string, number>>
+}
+
+export const canSearchForBugs = ({ servers }: CodingChallenge): boolean => servers > 1
+
+export const startBugSearch = (seed: number): BugSearchState => ({ seed, runs: 0, undecidedRuns: 0, events: 0 })
+
+/**
+ * Generates runs until one fails or the search has used `untilEvents` events in total. The result does not depend on
+ * how a budget is divided into calls.
+ */
+export function continueBugSearch(
+  challenge: CodingChallenge,
+  protocol: Protocol,
+  search: BugSearchState,
+  untilEvents: number,
+): BugSearchState {
+  let { runs, undecidedRuns, events, failure } = search
+  const method = search.electionMethod ?? findElectionMethodSafely(challenge, protocol)
+  const situations = { ...search.situations }
+  while (!failure && events < untilEvents) {
+    const run = new BugSearchRun(
+      challenge,
+      protocol,
+      createSequentialRng(search.seed, `run ${runs}`).integer(1, MAX_RUN_SEED),
+    )
+    const graded = gradeGeneratedRun(run, () =>
+      playRun({ run, method, situations, considered: new Set(), swarm: randomSwarmConfig(run) }),
+    )
+    runs++
+    events += Math.max(1, run.events)
+    if (graded.holds === null) undecidedRuns++
+    if (graded.violation) failure = graded
+  }
+  return {
+    seed: search.seed,
+    runs,
+    undecidedRuns,
+    events,
+    electionMethod: method,
+    situations,
+    ...(failure && { failure }),
+  }
+}
+
+const MAX_RUN_SEED = 999_999_999
+
+/** Falls back to waiting for timeouts if the program has no elections, or floods the network. */
+function findElectionMethodSafely(challenge: CodingChallenge, protocol: Protocol): ElectionMethod {
+  try {
+    if (getFaultModel(challenge).hasElections) return findElectionMethod(challenge, protocol)
+  } catch (error) {
+    if (!(error instanceof MessageFloodError || error instanceof ScenarioError)) throw error
+  }
+  return { ticks: 1 }
+}
+
+function playRun(context: MoveContext): void {
+  const { run } = context
+  run.nemesis.wait(1)
+  try {
+    for (let left = context.swarm.length; left > 0; left--) playRandomMove(context)
+    // The probes have already checked the safety of a series of leaders.
+    if (context.swarm.divergence < 1 || run.rng.chance(0.4)) recover(context)
+  } catch (error) {
+    if (!(error instanceof ViolationFoundError)) throw error
+  }
+}
+
+/** Picks a bare majority. With elections, it often has no leader and only one server whose log is up to date. */
+function pickSurvivors(run: BugSearchRun): readonly NodeId[] {
+  const { rng, servers, majority } = run
+  const first = run.challenge.quorum === 'primary' ? servers.ids.slice(0, 1) : []
+  const [newest, ...older] = rng
+    .shuffle(servers.except(...run.leaders.slice(-1)))
+    .toSorted((a, b) => run.compareLogs(b, a))
+  if (run.model.hasElections && newest !== undefined && rng.chance(0.6)) first.push(newest, ...older.toReversed())
+  return [...new Set([...first, ...rng.shuffle(servers.ids)])].slice(0, majority)
+}
+
+/** Ends the faults and lets the servers recover unaided, so that the checks of liveness apply. */
+function recover({ run, swarm }: MoveContext): void {
+  const { rng, servers, challenge } = run
+  run.settle()
+  run.freeClients(challenge.clients)
+  if (challenge.finalCase === 'overboard' && rng.chance(0.4))
+    return run.apply([{ do: 'remove', node: servers.pickTarget() }])
+  if (challenge.quorum !== 'all' && run.model.partitions && rng.chance(0.3)) {
+    const group = pickSurvivors(run)
+    run.connect(group)
+    if (challenge.clients > 0) writeUntilOk(run, run.clients.randomKey(), group)
+    else awaitStableLeader(run, group)
+    return
+  }
+  run.connect()
+  servers.stabilize(false)
+  // A new write could repair a log that would otherwise stay behind.
+  if (challenge.guarantees.includes('copies-catch-up') && rng.chance(0.5)) awaitLogConvergence(run)
+  if (!run.model.hasElections || rng.chance(0.3)) return testCasesById[challenge.finalCase](run)
+  for (const key of challenge.clients > 0 ? swarm.keys : []) readUntilOk(run, key)
+}

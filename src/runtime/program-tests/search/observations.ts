@@ -1,0 +1,156 @@
+import type { Message, Micros, NodeId, NodeState, Protocol, ReplicaEntry } from '../../../core/engine/protocol.ts'
+import type { DispatchedEvent } from '../../../core/engine/run/simulation-state.ts'
+import type { OperationRecord } from '../../../core/engine/world.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+
+/** The search's summary of a run so far. It is never mutated, so a checkpoint can keep it. */
+export interface Observations {
+  /** The number of messages that servers have handled, and the number that changed a server's data. */
+  readonly deliveries: number
+  readonly changes: number
+  readonly lastChanged?: NodeId
+  /** The servers that have been elected, with the latest last. A server can appear several times. */
+  readonly elected: readonly NodeId[]
+  readonly termsWithLeader: readonly number[]
+  /** The time of the latest election, and the number of deliveries until then. */
+  readonly electedAt: Micros
+  readonly deliveriesAtElection: number
+  /** Counts the elections, and the events that settle or remove a settled write. */
+  readonly milestones: number
+  /** The number of events in which a server removed a settled write. */
+  readonly removals: number
+  /** The ids of the writes that must never be lost, because they were committed, acknowledged or read. */
+  readonly settledWrites: readonly string[]
+  /** For each stored write, the number of elections before it was first stored. */
+  readonly electionsBefore: Readonly<Record<string, number>>
+  /** For each server, its term when its log last changed. Unlike the list of writes, this reflects no-op entries. */
+  readonly logTerms: Readonly<Record<NodeId, number>>
+  /** The servers that have sent a message on a timeout, and have received none since. */
+  readonly timedOut: readonly NodeId[]
+  /** The former leaders that have removed a write from their log. */
+  readonly truncatedLeaders: readonly NodeId[]
+  /** For each server, the number of events in which it sent a message to another server. */
+  readonly sends: Readonly<Record<NodeId, number>>
+  /** For each shape of message, the shapes of the replies to it. */
+  readonly replyShapes: Readonly<Record<string, readonly string[]>>
+}
+
+export const NO_OBSERVATIONS: Observations = {
+  deliveries: 0,
+  changes: 0,
+  elected: [],
+  termsWithLeader: [],
+  electedAt: 0,
+  deliveriesAtElection: 0,
+  logTerms: {},
+  timedOut: [],
+  milestones: 0,
+  removals: 0,
+  settledWrites: [],
+  electionsBefore: {},
+  truncatedLeaders: [],
+  sends: {},
+  replyShapes: {},
+}
+
+/**
+ * Classifies a message by its type, its fields, and the values that look like flags or names. This separates a
+ * rejection from an acknowledgement, and works for a program that uses one type for all messages.
+ */
+export const getMessageCategory = memoizeWeak((message: Message): string =>
+  Object.entries(message)
+    .map(([field, value]) =>
+      typeof value === 'boolean' || (typeof value === 'string' && !/\d/.test(value)) ? `${field}=${value}` : field,
+    )
+    .join(),
+)
+
+interface ObservedRun {
+  readonly protocol: Protocol
+  readonly servers: readonly NodeId[]
+  readonly operations: readonly OperationRecord[]
+}
+
+type Draft = { -readonly [Field in keyof Observations]: Observations[Field] }
+
+/** Returns the observations after a node has handled an event. */
+export function updateObservations(before: Observations, dispatched: DispatchedEvent, run: ObservedRun): Observations {
+  const seen = { ...before }
+  if (run.servers.includes(dispatched.after.id)) observeServer(seen, dispatched, run)
+  else observeClient(seen, dispatched, run)
+  return seen
+}
+
+function settleWrite(seen: Draft, id: string): void {
+  if (seen.settledWrites.includes(id)) return
+  seen.settledWrites = [...seen.settledWrites, id]
+  seen.milestones++
+}
+
+function observeClient(seen: Draft, { effects }: DispatchedEvent, { operations }: ObservedRun): void {
+  for (const effect of effects) {
+    if (effect.type !== 'reply' || effect.params.outcome !== 'ok') continue
+    const { id, value } = effect.params
+    const returned = [value].flat()
+    for (const { op } of operations)
+      if (op.value !== undefined && (op.id === id || returned.includes(op.value))) settleWrite(seen, op.id)
+    seen.milestones++
+  }
+}
+
+function observeServer(
+  seen: Draft,
+  { at, before, after, event, effects }: DispatchedEvent,
+  { protocol, servers }: ObservedRun,
+): void {
+  const { from, message } = event as { readonly from?: NodeId; readonly message?: Message }
+  const sent = effects.flatMap((effect) =>
+    effect.type === 'send' && servers.includes(effect.params.to) ? effect.params : [],
+  )
+  if (sent.length > 0) seen.sends = { ...seen.sends, [after.id]: (seen.sends[after.id] ?? 0) + 1 }
+  const reply = sent.find(({ to }) => to === from)
+  if (message && reply) {
+    const [shape, replyShape] = [getMessageCategory(message), getMessageCategory(reply.message)]
+    const known = seen.replyShapes[shape] ?? []
+    if (!known.includes(replyShape)) seen.replyShapes = { ...seen.replyShapes, [shape]: [...known, replyShape] }
+  }
+  if (message) seen.deliveries++
+  if (message ?? sent.length > 0)
+    seen.timedOut = [...seen.timedOut.filter((id) => id !== after.id), ...(message ? [] : [after.id])]
+  if (!hasDataChanged(before, after)) return
+  if (message) {
+    seen.changes++
+    seen.lastChanged = after.id
+  }
+  const role = before.leaf === after.leaf ? undefined : protocol.view(after)
+  if (role?.kind === 'leader') {
+    seen.elected = [...seen.elected, after.id]
+    seen.termsWithLeader = [...seen.termsWithLeader, role.epoch ?? 0]
+    seen.electedAt = at
+    seen.deliveriesAtElection = seen.deliveries
+    seen.milestones++
+  }
+  const [oldLog, log] = [protocol.replica(before), protocol.replica(after)]
+  if (oldLog === log) return
+  if (event.type !== 'start') seen.logTerms = { ...seen.logTerms, [after.id]: protocol.view(after).epoch ?? 0 }
+  observeLog(seen, after.id, oldLog, log)
+}
+
+function observeLog(seen: Draft, server: NodeId, oldLog: readonly ReplicaEntry[], log: readonly ReplicaEntry[]): void {
+  for (const { op = '', state } of log) {
+    if (!(op in seen.electionsBefore)) seen.electionsBefore = { ...seen.electionsBefore, [op]: seen.elected.length }
+    if (state === 'committed') settleWrite(seen, op)
+  }
+  const removed = oldLog.filter(({ op }, i) => log[i]?.op !== op)
+  if (removed.some(({ op = '' }) => seen.settledWrites.includes(op))) {
+    seen.milestones++
+    seen.removals++
+  }
+  if (removed.length > 0 && seen.elected.includes(server)) seen.truncatedLeaders = [...seen.truncatedLeaders, server]
+}
+
+/** Compares a program's `state` and `disk`. The rest of its context changes with every event. */
+function hasDataChanged(before: NodeState, after: NodeState): boolean {
+  const [a, b] = [before.context, after.context] as { readonly state?: unknown; readonly disk?: unknown }[]
+  return a?.state !== b?.state || a?.disk !== b?.disk
+}

@@ -1,0 +1,21 @@
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { getBatchChecksAndMetrics, runWithSeed } from '../batch/run-outcome.ts'
+import { applySweepPoint } from '../batch/sweep-point.ts'
+import { compareWithPublished, type StudyComparison } from './comparison.ts'
+import type { ValidationExperiment } from './study.ts'
+import { unlimitedRunBudget } from '../../core/engine/run/budget.ts'
+
+/** Simulates a study's data points and compares them with the paper's. Throws `ScenarioError` if one is invalid. */
+export function runStudy(
+  study: ValidationExperiment,
+  protocol: Protocol,
+  seeds = study.seeds,
+): readonly StudyComparison[] {
+  const outcomes = study.points.map((point) => {
+    const scenario = applySweepPoint(study.scenario, point)
+    return Array.from({ length: seeds }, (_, i) =>
+      runWithSeed(study.scenario.seed + i, scenario, protocol, unlimitedRunBudget),
+    )
+  })
+  return compareWithPublished(study, getBatchChecksAndMetrics(protocol, study.scenario), outcomes)
+}

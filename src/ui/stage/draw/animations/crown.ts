@@ -1,0 +1,102 @@
+import { easeBounceOut, easeCubicInOut, easeCubicOut } from 'd3-ease'
+import type { Micros, NodeId } from '../../../../core/engine/protocol.ts'
+import {
+  getFallenCrownPosition,
+  getFallenCrownRect,
+  type LostLeaderCrown,
+} from '../../../../view-model/scene/nodes/lost-crown.ts'
+import { lerpPoint, type Point, type Rect } from '../../../../view-model/scene/layout/geometry.ts'
+import { overlapsOccupiedArea, type OccupiedStageArea } from '../../../../view-model/scene/layout/occupied-areas.ts'
+import type { StageLayout } from '../../../../view-model/scene/layout/stage-layout.ts'
+import type { NodeViewModel } from '../../../../view-model/scene/nodes/node-model.ts'
+import type { StageTargetHighlighter } from '../../input/highlighter.ts'
+import { roundToTenth, type CachedSvgElement } from '../svg/cached-element.ts'
+import { crownGlyph } from '../svg/glyphs.ts'
+import type { Animator } from './animator.ts'
+
+const FALL_MS = 780
+const FLIGHT_MS = 620
+const TILT_DEGREES = 100
+
+interface CrownInput {
+  readonly lost: LostLeaderCrown | undefined
+  readonly at: Micros
+  readonly layout: StageLayout
+  /** The nodes and their text, which the fallen crown must not cover. */
+  readonly occupied: readonly OccupiedStageArea[]
+}
+
+/** Animates the crown icon, which falls from a failed leader and later flies to the new leader. */
+export class CrownAnimation {
+  /** The area in which the fallen crown lies. Later labels must avoid it. */
+  restRect: Rect | undefined
+  private readonly shape: CachedSvgElement<'path'>
+  private readonly animator: Animator
+  private readonly highlighter: StageTargetHighlighter
+  private previous: CrownInput | undefined
+  /** The new leader's SVG element. Its own crown icon is hidden until the flying crown lands on it. */
+  private nextLeader: Element | undefined
+
+  constructor(layer: CachedSvgElement, animator: Animator, highlighter: StageTargetHighlighter) {
+    this.highlighter = highlighter
+    this.shape = layer.addLazy('path', 'crown fallen').set('d', crownGlyph)
+    this.animator = animator
+  }
+
+  /** Draws the falling or flying crown: animated if `isLive`, otherwise where the animation ends. */
+  draw(next: CrownInput, nodes: readonly NodeViewModel[], isLive: boolean, speed: number): void {
+    const before = this.previous
+    this.previous = next
+    const { lost, at, layout, occupied } = next
+    const isSame = before?.lost?.since === lost?.since && before?.lost?.to === lost?.to
+    const { restRect } = this
+    const coversText = restRect && occupied.some((area) => overlapsOccupiedArea(restRect, area))
+    if (isSame && !coversText && before?.layout === layout && (isLive || before.at === at)) return
+    const rest = lost && getFallenCrownPosition(lost.from, nodes, layout, occupied)
+    const [from, to] = [lost?.from, lost?.to].map((id) => id && layout.positions.get(id))
+    if (!lost || !rest || !from || layout.sizes.crowded) return this.hide()
+    const { radius, unit } = layout.sizes
+    this.restRect = lost.to === undefined ? getFallenCrownRect(rest, from, unit) : undefined
+    const above = ({ x, y }: Point): Point => ({ x, y: y - radius - 5 * unit })
+    const side = Math.sign(rest.x - from.x) || 1
+    const durationMs = lost.to === undefined ? FALL_MS : FLIGHT_MS
+    const paint = (elapsedMs: number): void => {
+      const progress = Math.min(1, Math.max(0, elapsedMs / durationMs))
+      if (lost.to === undefined) {
+        const start = above(from)
+        const x = start.x + (rest.x - start.x) * easeCubicOut(progress)
+        const y = start.y + (rest.y - start.y) * easeBounceOut(progress)
+        return this.drawAt({ x, y }, side * TILT_DEGREES * easeCubicOut(progress), unit)
+      }
+      if (!to || progress === 1) return this.hide()
+      const eased = easeCubicInOut(progress)
+      const { x, y } = lerpPoint(rest, above(to), eased)
+      this.drawAt({ x, y: y - 110 * unit * Math.sin(Math.PI * eased) }, side * TILT_DEGREES * (1 - eased), unit)
+    }
+    this.setNextLeader(lost.to)
+    // If only the layout changed, resume the animation from the playhead's position in it.
+    const fromMs = isSame ? (at - lost.since) / speed : 0
+    if (isLive && fromMs < durationMs)
+      return this.animator.run(durationMs - fromMs, (elapsedMs) => paint(fromMs + elapsedMs))
+    this.animator.stop()
+    // A still picture of the start of the fall would show the crown on a node that is no longer the leader.
+    paint(Infinity)
+  }
+
+  private drawAt({ x, y }: Point, degrees: number, unit: number): void {
+    this.shape.show(true).moveTo(x, y, ` rotate(${roundToTenth(degrees)}) scale(${roundToTenth(unit * 1.1)})`)
+  }
+
+  private hide(): void {
+    this.restRect = undefined
+    this.animator.stop()
+    this.setNextLeader(undefined)
+    this.shape.show(false)
+  }
+
+  private setNextLeader(id: NodeId | undefined): void {
+    this.nextLeader?.removeAttribute('data-awaiting')
+    this.nextLeader = id === undefined ? undefined : this.highlighter.getElement({ kind: 'node', id })
+    this.nextLeader?.setAttribute('data-awaiting', 'crown')
+  }
+}

@@ -1,0 +1,89 @@
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import {
+  findPartitionCrossing,
+  type PartitionZigzagLine,
+} from '../../../../view-model/scene/layout/partition/zigzag.ts'
+import { lerpPoint, distance, type Point } from '../../../../view-model/scene/layout/geometry.ts'
+import type { LinkViewModel } from '../../../../view-model/scene/network/link-model.ts'
+import type { NodeViewModel } from '../../../../view-model/scene/nodes/node-model.ts'
+import type { NodePositions } from '../../../../view-model/scene/network/flight-path.ts'
+import { formatSvgPoint, type CachedSvgElement } from '../svg/cached-element.ts'
+import type { Animator } from './animator.ts'
+
+const SWING_MS = 900
+
+/** A vibrating part of a link. It starts at `from` and covers the fraction `extent` of the way to `to`. */
+interface Strand {
+  readonly from: Point
+  readonly to: Point
+  readonly extent: number
+  readonly isCut: boolean
+}
+
+/** Animates links: the links of a crashed server vibrate, and a cut link springs back to both ends. */
+export class LinkFaultAnimations {
+  private readonly shape: CachedSvgElement<'path'>
+  private readonly animator: Animator
+  private links: readonly LinkViewModel[] = []
+  private nodes: readonly NodeViewModel[] = []
+
+  constructor(layer: CachedSvgElement, animator: Animator) {
+    this.shape = layer.addLazy('path', 'link-effect')
+    this.animator = animator
+  }
+
+  draw(
+    links: readonly LinkViewModel[],
+    nodes: readonly NodeViewModel[],
+    positions: NodePositions,
+    cracks: readonly PartitionZigzagLine[],
+    isLive: boolean,
+  ): void {
+    if (links === this.links) return
+    const [intact, up] = [getIntactKeys(this.links), getUpNodeIds(this.nodes)]
+    this.links = links
+    this.nodes = nodes
+    if (!isLive) return
+    const isKilled = (id: NodeId) => up.has(id) && !getUpNodeIds(nodes).has(id)
+    const strands = links
+      .filter(({ idle }) => !idle)
+      .flatMap(({ key, a, b, state }): readonly Strand[] => {
+        const [from, to] = [positions.get(a), positions.get(b)]
+        if (!from || !to) return []
+        if (state !== 'whole' && intact.has(key)) {
+          const fraction = findPartitionCrossing(from, to, cracks) ?? 0.5
+          return [
+            { from, to, extent: fraction, isCut: true },
+            { from: to, to: from, extent: 1 - fraction, isCut: true },
+          ]
+        }
+        return isKilled(a) || isKilled(b) ? [{ from, to, extent: 1, isCut: false }] : []
+      })
+    if (strands.length === 0) return
+    const paint = (elapsedMs: number): void => {
+      this.shape.show(true).set('d', strands.map((strand) => getSwingPath(strand, elapsedMs)).join(''))
+      this.shape.set('opacity', Math.round(Math.exp(-elapsedMs / 320) * 100) / 100)
+    }
+    this.animator.run(SWING_MS, paint, () => this.shape.show(false))
+  }
+}
+
+const getIntactKeys = (links: readonly LinkViewModel[]): ReadonlySet<string> =>
+  new Set(links.flatMap(({ key, state }) => (state === 'whole' ? key : [])))
+
+const getUpNodeIds = (nodes: readonly NodeViewModel[]): ReadonlySet<NodeId> =>
+  new Set(nodes.flatMap(({ id, up }) => (up === 'down' ? [] : id)))
+
+/** Returns the SVG path of a link that vibrates like a plucked string. A cut link also retracts toward its node. */
+function getSwingPath({ from, to, extent, isCut }: Strand, elapsedMs: number): string {
+  const length = distance(from, to) || 1
+  const sway = (isCut ? 26 : 18) * Math.exp(-elapsedMs / 200) * Math.cos(elapsedMs / (isCut ? 38 : 27))
+  const end = extent * (isCut ? 1 - 0.42 * Math.min(1, elapsedMs / 340) : 1)
+  const pointAt = (fraction: number, offset: number): Point => {
+    const { x, y } = lerpPoint(from, to, fraction)
+    return { x: x - ((to.y - from.y) / length) * offset, y: y + ((to.x - from.x) / length) * offset }
+  }
+  const [bend, tip] = [pointAt(end / 2, isCut ? -sway : 2 * sway), pointAt(end, isCut ? sway : 0)]
+  const [start, middle, last] = [from, bend, tip].map(formatSvgPoint)
+  return `M${start}Q${middle} ${last}`
+}

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest'
+import { getLostOrAtRiskWrites } from '../../../state/selectors/at-risk-writes.ts'
+import { buildWriteReceipts } from '../../../../view-model/scene/clients/write-cards.ts'
+import { advanceTestRunToMs } from '../../testing/run.ts'
+import { loadLibraryRunForTest } from '../../../../view-model/narration/testing/sample-runs.ts'
+
+const run = await loadLibraryRunForTest('E3')
+const receiptsAt = (ms: number) => {
+  const { moment, world } = advanceTestRunToMs(run, ms)
+  return buildWriteReceipts(world.operations, getLostOrAtRiskWrites(run, moment), run.timeline.trace, run.plan)
+}
+
+test('shows a receipt for acknowledged writes at risk, and marks it once they are lost', () => {
+  expect(receiptsAt(5000)).toEqual([])
+  const receipt = { client: 'c1', ackTexts: ['OK from S1', 'OK'] }
+  expect(receiptsAt(5700)).toMatchObject([{ ...receipt, isLost: false }])
+  const requestTexts = ['x = 52 to 61', '10 entries']
+  expect(receiptsAt(9000)).toMatchObject([{ ...receipt, requestTexts, count: 10, isLost: true }])
+})

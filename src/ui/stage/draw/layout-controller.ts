@@ -1,0 +1,225 @@
+import type { DraggedNodePosition } from '../../../core/engine/scenario/node-position.ts'
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { getNodeName } from '../../../view-model/scene/text/format.ts'
+import { getEffectivePartition, usesForceLayout } from '../../../view-model/scene/network/link-model.ts'
+import { usesRingLayout } from '../../../view-model/scene/layout/ring/threshold.ts'
+import { fitNodesToStage, scaleFontForNodeCount } from '../../../view-model/scene/layout/nodes/scaling.ts'
+import { lerpPoint, type Rect } from '../../../view-model/scene/layout/geometry.ts'
+import {
+  layOutSmallCluster,
+  applyPartitionToLayout,
+  type StageLayout,
+} from '../../../view-model/scene/layout/stage-layout.ts'
+import type { NodeLayoutInput } from '../../../view-model/scene/layout/partition/columns.ts'
+import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { splitStageForOverlay, type ProtocolOverlayKind } from '../../../view-model/scene/protocol-overlay.ts'
+import type { NodePositions } from '../../../view-model/scene/network/flight-path.ts'
+import { markPagePartLoading } from '../../browser/page-ready-marker.ts'
+import { nameFitsInNode } from '../../../view-model/scene/layout/nodes/text.ts'
+import { textWidth } from './svg/text-width.ts'
+import type { PartitionLayer } from './network/partition-layer.ts'
+import { easedProgress, type Animator } from './animations/animator.ts'
+
+const MOVE_MS = 250
+
+/** Layout code that is loaded on demand, because few runs need it. */
+const loaders = {
+  ring: () => import('../../../view-model/scene/layout/ring/ring-layout.ts'),
+  force: () => import('../../../view-model/scene/layout/force-layout.ts'),
+  adjust: () => import('../../../view-model/scene/layout/user-adjustments.ts'),
+}
+type LayoutModules = { [Name in keyof typeof loaders]: Awaited<ReturnType<(typeof loaders)[Name]>> }
+const modules: Partial<LayoutModules> = {}
+
+/** The user's changes to the automatic layout. */
+interface Adjustments {
+  readonly zoom: number
+  readonly movedNodes: readonly DraggedNodePosition[] | undefined
+}
+
+/** Computes and animates node positions. Nodes move when one joins or leaves, but not for a partition. */
+export class NodeLayoutController {
+  layout: StageLayout | undefined
+  /** Current node positions, interpolated during an animation. */
+  positions: NodePositions = new Map()
+  overlayRect: Rect | undefined
+  /** Resolves when the layout code that is loading has arrived and has been used. */
+  loading: Promise<void> | undefined
+  private overlayKind: ProtocolOverlayKind | undefined
+  private readonly partitionLayer: PartitionLayer
+  private readonly onMove: () => void
+  private readonly animator: Animator
+  private stageBox: StageViewport | undefined
+  private automaticLayout: StageLayout | undefined
+  /** The automatic layout with the `adjustments`, but without a partition. */
+  private baseLayout: StageLayout | undefined
+  private adjustments: Adjustments | undefined
+  private layoutNodes: readonly NodeLayoutInput[] = []
+  private partitionKey = ''
+  private nodeIdsKey = ''
+  private animateNextLayout = false
+  private readonly onLoad: () => void
+
+  /** `onMove` is called when an animation changes `positions`, and `onLoad` when layout code has loaded. */
+  constructor(partitionLayer: PartitionLayer, animator: Animator, onMove: () => void, onLoad: () => void) {
+    this.partitionLayer = partitionLayer
+    this.onMove = onMove
+    this.onLoad = onLoad
+    this.animator = animator
+  }
+
+  dispose(): void {
+    this.animator.stop()
+    this.partitionLayer.dispose()
+  }
+
+  /** Sets the stage's size. Nodes animate if only the height changed (the caption resized); otherwise they jump. */
+  resize(box: StageViewport): void {
+    const { stageBox } = this
+    this.animateNextLayout =
+      stageBox?.width === box.width && stageBox.scale === box.scale && stageBox.height !== box.height
+    this.stageBox = box
+    this.automaticLayout = undefined
+  }
+
+  /** Updates the layout and the partition. Animates partition changes only if `isLive` (not after a seek). */
+  update(
+    world: WorldSnapshot,
+    plan: RunPlan,
+    overlayKind: ProtocolOverlayKind | undefined,
+    isLive: boolean,
+    adjustments: Adjustments,
+  ): void {
+    if (overlayKind !== this.overlayKind) this.automaticLayout = undefined
+    this.overlayKind = overlayKind
+    this.layOutNodes(world, plan)
+    const hasMoved = this.adjust(adjustments)
+    const partition = getEffectivePartition(world, plan)
+    const sides = JSON.stringify(partition)
+    if (!this.baseLayout || (!hasMoved && sides === this.partitionKey)) return
+    const isFirst = this.layout === undefined || this.layout.box !== this.baseLayout.box
+    const isSamePartition = sides === this.partitionKey
+    this.partitionKey = sides
+    this.layout = applyPartitionToLayout(this.baseLayout, this.layoutNodes, partition.sides, partition.along)
+    this.partitionLayer.update(this.layout, isFirst || isSamePartition || !isLive)
+  }
+
+  /** Applies the zoom and the moved nodes if they or the automatic layout changed. Returns whether it did. */
+  private adjust(adjustments: Adjustments): boolean {
+    const { automaticLayout, stageBox } = this
+    const { zoom, movedNodes = [] } = adjustments
+    const isSame = zoom === this.adjustments?.zoom && adjustments.movedNodes === this.adjustments.movedNodes
+    if (!automaticLayout || !stageBox || isSame) return false
+    const next =
+      zoom === 1 && movedNodes.length === 0
+        ? automaticLayout
+        : this.load('adjust')?.applyUserAdjustments(automaticLayout, this.layoutNodes, movedNodes, zoom)
+    if (!next) return false
+    const { left, top, right, bottom } = splitStageForOverlay(stageBox, this.overlayKind).overlay
+    const overlayRect = { left: left * zoom, top: top * zoom, right: right * zoom, bottom: bottom * zoom }
+    this.overlayRect = this.overlayKind && overlayRect
+    this.baseLayout = next
+    this.adjustments = adjustments
+    if (this.animateNextLayout) this.moveTo(next.positions)
+    else {
+      this.animator.stop()
+      this.positions = next.positions
+    }
+    this.animateNextLayout = false
+    return true
+  }
+
+  /** Recomputes the automatic layout if the nodes, their topology or the stage's size changed. */
+  private layOutNodes({ nodes }: WorldSnapshot, plan: RunPlan): void {
+    if (!this.stageBox) return
+    const ids = nodes.map((view) => view.state.id).join() + getTopologyKey(plan)
+    if (this.automaticLayout && ids === this.nodeIdsKey) return
+    const layOut = this.getLayoutFunction(nodes.length, plan)
+    if (!layOut) return
+    const nodeBox = this.overlayKind ? splitStageForOverlay(this.stageBox, this.overlayKind).nodes : this.stageBox
+    const nameOf = (id: NodeId) => getNodeName(plan, id)
+    const planned = new Map(plan.nodes.map((node) => [node.id, node]))
+    const layoutNodes = nodes.map(({ state: { id }, client }) => ({ ...planned.get(id), id, client, name: nameOf(id) }))
+    const isExact = plan.scenario.stage?.exact
+    const next = findLegibleLayout(
+      scaleFontForNodeCount(nodeBox, nodes.length),
+      (box) => layOut(fitNodesToStage(layoutNodes, box, isExact), getAuthoredSides(plan), box),
+      layoutNodes,
+    )
+    this.layoutNodes = fitNodesToStage(layoutNodes, next.box, isExact)
+    if (this.automaticLayout) this.animateNextLayout = true
+    this.automaticLayout = next
+    this.adjustments = undefined
+    this.nodeIdsKey = ids
+  }
+
+  /** Returns the layout function for this run, or `undefined` while it is loading. */
+  private getLayoutFunction(nodeCount: number, plan: RunPlan): typeof layOutSmallCluster | undefined {
+    if (!usesForceLayout(plan)) return usesRingLayout(nodeCount) ? this.load('ring')?.layOutRing : layOutSmallCluster
+    const force = this.load('force')
+    return force && ((nodes, _sides, box) => force.layOutSparseTopology(plan, nodes, box))
+  }
+
+  /** Returns a layout module, or starts to load it and returns `undefined`. */
+  private load<Name extends keyof LayoutModules>(name: Name): Partial<LayoutModules>[Name] | undefined {
+    if (modules[name] || this.loading) return modules[name]
+    this.loading = loaders[name]()
+      .then(async (module) => {
+        Object.assign(modules, { [name]: module })
+        this.loading = undefined
+        // Drawing again may need another module.
+        this.onLoad()
+        return this.loading
+      })
+      .finally(markPagePartLoading())
+    return undefined
+  }
+
+  private moveTo(next: NodePositions): void {
+    const from = this.positions
+    this.animator.run(MOVE_MS, (elapsedMs) => {
+      const progress = easedProgress(elapsedMs, 0, MOVE_MS)
+      this.positions = progress === 1 ? next : interpolatePositions(from, next, progress)
+      this.onMove()
+    })
+  }
+}
+
+const getTopologyKey = memoizeWeak((plan: RunPlan): string =>
+  usesForceLayout(plan) ? String(plan.scenario.network?.topology) : '',
+)
+
+/** Returns the node groups of the scenario's first scripted partition, so they can be placed apart early. */
+const getAuthoredSides = ({ authored }: RunPlan): readonly (readonly NodeId[])[] =>
+  authored.script.find((intervention) => intervention.do === 'partition')?.sides ?? []
+
+const interpolatePositions = (from: NodePositions, to: NodePositions, progress: number): NodePositions =>
+  new Map([...to].map(([id, target]) => [id, lerpPoint(from.get(id) ?? target, target, progress)]))
+
+const SHRINK_FACTOR = 0.92
+/** Server discs may shrink to this fraction of their radius before the text is made smaller. */
+const MIN_RADIUS_FRACTION = 0.5
+
+/** Returns the layout with the largest text at which every server's name fits on or beside its disc. */
+function findLegibleLayout(
+  box: StageViewport,
+  layOut: (box: StageViewport) => StageLayout,
+  nodes: readonly (NodeLayoutInput & { readonly name: string })[],
+): StageLayout {
+  const { minScale = box.scale } = box
+  const layout = layOut(box)
+  const isNamed = nodes.every(
+    ({ id, client, name }) =>
+      client ||
+      layout.sizes.crowded ||
+      nameFitsInNode(name, layout.sizes, textWidth) ||
+      (layout.slots.get(id)?.text.lines ?? 0) > 0,
+  )
+  if (isNamed || box.scale <= minScale) return layout
+  if (box.minRadiusFraction === undefined)
+    return findLegibleLayout({ ...box, minRadiusFraction: MIN_RADIUS_FRACTION }, layOut, nodes)
+  return findLegibleLayout({ ...box, scale: Math.max(box.scale * SHRINK_FACTOR, minScale) }, layOut, nodes)
+}

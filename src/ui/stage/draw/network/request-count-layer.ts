@@ -1,0 +1,63 @@
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import { lerpPoint } from '../../../../view-model/scene/layout/geometry.ts'
+import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
+import type { LinkViewModel } from '../../../../view-model/scene/network/link-model.ts'
+import type { NodePositions } from '../../../../view-model/scene/network/flight-path.ts'
+import { CachedSvgElement, roundToTenth } from '../svg/cached-element.ts'
+import { textWidth } from '../svg/text-width.ts'
+
+/** Shows a request count on each client's link while playback is too fast to see individual messages. */
+export class RequestCountLayer {
+  private readonly layer: CachedSvgElement
+  private readonly labels = new Map<NodeId, CounterLabel>()
+
+  constructor(layer: CachedSvgElement) {
+    this.layer = layer
+  }
+
+  /** Adds to each client's request count. `callers` has one entry per new request; `undefined` resets them all. */
+  draw(
+    callers: readonly NodeId[] | undefined,
+    links: readonly LinkViewModel[],
+    positions: NodePositions,
+    sizes: StageElementSizes,
+  ): void {
+    if (!callers) {
+      for (const label of this.labels.values()) label.reset()
+      return
+    }
+    for (const client of new Set(callers)) {
+      const label = this.labels.get(client) ?? new CounterLabel(this.layer)
+      this.labels.set(client, label)
+      const link = links.find((other) => other.client && !other.idle && (other.a === client || other.b === client))
+      const [from, to] = [positions.get(link?.a ?? ''), positions.get(link?.b ?? '')]
+      label.count += callers.filter((id) => id === client).length
+      if (from && to) label.draw(lerpPoint(from, to, 0.5), sizes)
+    }
+  }
+}
+
+class CounterLabel {
+  count = 0
+  // Screen readers get the requests from the timeline and the inspector.
+  private readonly group = new CachedSvgElement('g', 'request-count').set('aria-hidden', 'true').show(false)
+  private readonly background = this.group.add('rect', 'background')
+  private readonly text = this.group.add('text', 'total')
+
+  constructor(layer: CachedSvgElement) {
+    layer.append(this.group)
+  }
+
+  reset(): void {
+    this.count = 0
+    this.group.show(false)
+  }
+
+  draw({ x, y }: { readonly x: number; readonly y: number }, { pill }: StageElementSizes): void {
+    const text = `× ${this.count}`
+    const [width, height] = [textWidth(text, pill) + pill * 1.6, pill * 1.9]
+    this.group.show(this.count > 1).moveTo(x, y)
+    this.background.setRounded({ x: -width / 2, y: -height / 2, width, height, rx: height / 2 })
+    this.text.setAll({ y: roundToTenth(pill * 0.34), 'font-size': pill }).setText(text)
+  }
+}

@@ -1,0 +1,370 @@
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import { joinWithCommas } from '../../../../view-model/scene/text/format.ts'
+import {
+  placeNodeCaption,
+  type NodeCaption,
+  type NodeCaptionLine,
+} from '../../../../view-model/scene/layout/annotations/node-captions.ts'
+import { getStageBounds, NODE_RIM_WIDTH } from '../../../../view-model/scene/layout/nodes/extents.ts'
+import { translateOccupiedArea, type OccupiedStageArea } from '../../../../view-model/scene/layout/occupied-areas.ts'
+import type { StageLayout } from '../../../../view-model/scene/layout/stage-layout.ts'
+import type { RingLayoutNodeSlot } from '../../../../view-model/scene/layout/ring/placement.ts'
+import { getTextSlotRect, type ReservedSpace } from '../../../../view-model/scene/layout/nodes/reserved-space.ts'
+import type { StageElementSizes } from '../../../../view-model/scene/layout/stage-sizes.ts'
+import { LABEL_LINE_HEIGHT_EM } from '../../../../view-model/scene/layout/label-slots.ts'
+import { isSameNodeIgnoringTime, type NodeViewModel } from '../../../../view-model/scene/nodes/node-model.ts'
+import type { SceneNode } from '../../../../view-model/scene/stage-scene.ts'
+import { setElementStageTarget } from '../../input/element-targets.ts'
+import type { NodeTextLayout } from '../../../../view-model/scene/layout/nodes/text.ts'
+import { ClientSvgShape, ServerSvgShape, type NodeSvgShape } from './shapes.ts'
+import { formatSvgPoint, roundToTenth, CachedSvgElement } from '../svg/cached-element.ts'
+import { ClockSkewDial } from './clock-dial.ts'
+import { allocateRingLabelSpace, getNodeOverflowLabel } from './ring-labels.ts'
+import { CountdownRenderer } from './countdown.ts'
+import { truncateToWidth, textWidth } from '../svg/text-width.ts'
+import type { Animator } from '../animations/animator.ts'
+import type { StageFrameDiff } from '../frame-diff.ts'
+import { getOccupiedAreas, type CellsLayout } from './collection-renderer.ts'
+import { layOutWrappedCollections, layOutNodeCollections, NodeCollectionsRenderer } from './collections.ts'
+import { NodeDiffersBadge, NodeTimerArc } from './indicators.ts'
+import { ArrivalPulse } from '../animations/arrival-pulse.ts'
+import { getAriaLabel } from '../aria-labels.ts'
+import { KeyedJoin } from '../svg/keyed-join.ts'
+
+const NO_CHANGES = { isLive: false, deliveries: new Map<NodeId, readonly string[]>() }
+
+export class NodeLayer {
+  private readonly renderers: KeyedJoin<SceneNode, NodeRenderer>
+  private selected: NodeId | undefined
+  private selectedOp: string | undefined
+  private differing: ReadonlySet<NodeId> = new Set()
+  private sceneNodes: readonly SceneNode[] = []
+  private layout: StageLayout | undefined
+  private hovered: readonly NodeId[] = []
+  private details: ReadonlyMap<NodeId, ReservedSpace> = new Map()
+  /** The nodes that show a countdown. The array keeps its identity while its content is unchanged. */
+  private countdownNodes: readonly NodeId[] = []
+
+  /** `labelLayer` holds the text and collections beside the nodes, above the packets. */
+  constructor(layer: CachedSvgElement, labelLayer: CachedSvgElement, createAnimator: () => Animator) {
+    this.renderers = new KeyedJoin(layer, {
+      key: ({ model }) => model.id,
+      enter: ({ model }) => {
+        const renderer = new NodeRenderer(labelLayer, model, createAnimator)
+        renderer.collections.highlightOp(this.selectedOp)
+        renderer.setDiffering(this.differing.has(model.id))
+        return renderer
+      },
+      exit: (renderer) => renderer.remove(),
+    })
+  }
+
+  /** Draws the nodes, with labels that avoid `reserved`, each other and, if possible, `arrows`. Returns all occupied areas. */
+  draw(
+    nodes: readonly SceneNode[],
+    layout: StageLayout,
+    diff?: StageFrameDiff,
+    reserved: readonly OccupiedStageArea[] = [],
+    arrows: readonly OccupiedStageArea[] = [],
+  ): readonly OccupiedStageArea[] {
+    const isSame =
+      layout === this.layout &&
+      nodes.length === this.sceneNodes.length &&
+      nodes.every(({ model }, i) => isSameNodeIgnoringTime(model, this.sceneNodes[i]?.model))
+    this.sceneNodes = nodes
+    this.layout = layout
+    if (!isSame) this.updateDetails()
+    const countdownNodes = nodes.filter(({ countdown }) => countdown).map(({ model }) => model.id)
+    if (countdownNodes.join() !== this.countdownNodes.join()) this.countdownNodes = countdownNodes
+    const occupied = [...reserved]
+    this.renderers.join(nodes, (renderer, node) =>
+      occupied.push(...renderer.draw(node, layout, this.details.get(node.model.id), diff)),
+    )
+    this.markRelated()
+    for (const node of nodes) {
+      const renderer = this.renderers.views.get(node.model.id)
+      if (renderer) occupied.push(...renderer.countdown.draw(node, layout, this.countdownNodes, occupied))
+    }
+    for (const node of nodes) {
+      const { id } = node.model
+      const labelRect = this.renderers.views.get(id)?.drawLabels(node, layout, occupied, this.details.has(id), arrows)
+      if (labelRect) occupied.push(labelRect)
+    }
+    return occupied
+  }
+
+  /** Sets the hovered nodes, highest priority first. In a large cluster, they get their full labels and data. */
+  setHovered(ids: readonly NodeId[]): void {
+    if (ids.join() === this.hovered.join()) return
+    this.hovered = ids
+    if (!this.layout?.ringSlots) return
+    this.updateDetails()
+    this.draw(this.sceneNodes, this.layout)
+  }
+
+  private updateDetails(): void {
+    const { sceneNodes, hovered, layout } = this
+    const models = sceneNodes.map((node) => node.model)
+    if (layout) this.details = allocateRingLabelSpace(models, hovered, layout)
+  }
+
+  /** Sets the selected node, whose related nodes are highlighted. */
+  setSelected(id: NodeId | undefined): void {
+    this.selected = id
+    this.markRelated()
+  }
+
+  private markRelated(): void {
+    const related = this.sceneNodes.find(({ model }) => model.id === this.selected)?.model.related
+    for (const [id, renderer] of this.renderers.views) renderer.setRelated(related?.includes(id) ?? false)
+  }
+
+  highlightOp(op: string | undefined): void {
+    this.selectedOp = op
+    for (const { collections } of this.renderers.views.values()) collections.highlightOp(op)
+  }
+
+  setDiffering(ids: ReadonlySet<NodeId>): void {
+    this.differing = ids
+    for (const [id, renderer] of this.renderers.views) renderer.setDiffering(ids.has(id))
+  }
+
+  elements(): readonly SVGElement[] {
+    return [...this.renderers.views.values()].map((renderer) => renderer.element)
+  }
+
+  getElement(id: NodeId): SVGElement | undefined {
+    return this.renderers.views.get(id)?.element
+  }
+
+  getName(id: NodeId): string | undefined {
+    return this.renderers.views.get(id)?.name
+  }
+}
+
+class NodeRenderer {
+  private readonly group: CachedSvgElement<'g'>
+  /** The node's click area in a large cluster. Covers its share of the ring of nodes, however small the node. */
+  private readonly hit: CachedSvgElement<'path'>
+  private readonly shape: NodeSvgShape
+  private readonly labels: NodeLabels
+  /** The node's stored data. Kept outside the button element, whose centre must stay on the node for clicks. */
+  private readonly store: CachedSvgElement<'g'>
+  private readonly timerRing: NodeTimerArc
+  readonly countdown: CountdownRenderer
+  private readonly pulse: ArrivalPulse
+  private readonly clockFace: ClockSkewDial
+  private readonly diffBadge: NodeDiffersBadge
+  private differs = false
+  private isRelated: boolean | undefined
+  readonly collections: NodeCollectionsRenderer
+  private last: SceneNode | undefined
+  private areLabelsStale = true
+  private layout: StageLayout | undefined
+  private slots: ReservedSpace | undefined
+  private collectionLayouts: readonly CellsLayout[] = []
+  /** The areas covered by the node and its collections, relative to its centre. */
+  private occupancy: readonly OccupiedStageArea[] = []
+
+  constructor(labelLayer: CachedSvgElement, model: NodeViewModel, createAnimator: () => Animator) {
+    this.group = new CachedSvgElement('g', 'target node').setAll({ role: 'button', tabindex: -1 })
+    this.hit = this.group.addLazy('path', 'hit')
+    this.timerRing = new NodeTimerArc(this.group, model.client)
+    this.pulse = new ArrivalPulse(this.group, createAnimator())
+    this.shape = model.client ? new ClientSvgShape(this.group) : new ServerSvgShape(this.group, createAnimator)
+    this.clockFace = new ClockSkewDial(this.group, createAnimator())
+    this.diffBadge = new NodeDiffersBadge(this.group)
+    this.store = labelLayer.add('g', 'store')
+    this.collections = new NodeCollectionsRenderer(this.store, createAnimator())
+    this.labels = new NodeLabels(labelLayer)
+    this.countdown = new CountdownRenderer(this.store)
+    setElementStageTarget(this.group.node, { kind: 'node', id: model.id })
+  }
+
+  get element(): SVGElement {
+    return this.group.node
+  }
+
+  get name(): string | undefined {
+    return this.last?.model.name
+  }
+
+  remove(): void {
+    for (const part of [this.group, this.store, this.labels.group]) part.node.remove()
+  }
+
+  setRelated(isRelated: boolean): void {
+    if (isRelated !== this.isRelated) this.group.set('data-related', String(isRelated))
+    this.isRelated = isRelated
+  }
+
+  setDiffering(differs: boolean): void {
+    this.differs = differs
+    const { last, layout } = this
+    if (last && layout) this.diffBadge.draw(differs, last.model.client, layout.sizes)
+    this.group.set('aria-description', differs ? 'has a different state in the other run' : '')
+  }
+
+  /** Draws the node and returns the areas that it covers. `detail` overrides where its labels and data go. */
+  draw(
+    node: SceneNode,
+    layout: StageLayout,
+    detail: ReservedSpace | undefined,
+    { isLive, deliveries }: Pick<StageFrameDiff, 'isLive' | 'deliveries'> = NO_CHANGES,
+  ): readonly OccupiedStageArea[] {
+    const { model, x, y, clock, timerFractionLeft, isDimmed, isStoreDimmed } = node
+    const { sizes } = layout
+    const position = layout.positions.get(model.id)
+    const slots = detail ?? layout.slots.get(model.id)
+    if (!position || !slots) return []
+    const { last } = this
+    const isChanged = !isSameNodeIgnoringTime(model, last?.model) || layout !== this.layout || slots !== this.slots
+    const isMoved = x !== last?.x || y !== last.y
+    if (isChanged || isMoved || clock !== last.clock) this.areLabelsStale = true
+    if (isMoved) for (const part of [this.group, this.store]) part.moveTo(x, y)
+    if (isDimmed !== last?.isDimmed || isStoreDimmed !== last.isStoreDimmed) {
+      this.group.set('data-dimmed', String(isDimmed))
+      for (const part of [this.store, this.labels.group]) part.set('data-dimmed', String(isStoreDimmed))
+    }
+    this.last = node
+    const rim = model.client ? sizes.client : sizes.radius
+    // Rings on many small nodes would slow down every frame, so a large cluster shows them only when zoomed in.
+    const hasRing = !sizes.crowded || detail !== undefined || (model.isMainTimer && rim > 2.2 * sizes.small)
+    this.timerRing.draw(hasRing ? timerFractionLeft : undefined, rim + 6 * sizes.unit, model)
+    const offset = model.clock && model.clock.wall - model.clock.at
+    this.clockFace.draw(sizes.crowded ? undefined : offset, rim * (model.detail ? 0.82 : 0.74), sizes.unit, isLive)
+    const deliveredOps = isLive ? deliveries.get(model.id) : undefined
+    // A pulse would cover the neighbours of a node that is smaller than the text.
+    if (deliveredOps && (!sizes.crowded || detail || rim >= sizes.small)) this.pulse.play(rim, !model.client, sizes)
+    if (isChanged) {
+      const layOut = model.wraps ? layOutWrappedCollections : layOutNodeCollections
+      if (model.store !== last?.model.store || slots !== this.slots)
+        this.collectionLayouts = layOut(model.store, slots.cells, position, sizes)
+      const { collectionLayouts } = this
+      this.store.show(!sizes.crowded || collectionLayouts.length > 0)
+      this.layout = layout
+      this.slots = slots
+      this.group.setAll({
+        'aria-label': getAriaLabel(this.group, model.client ? 'client' : 'server', model.title),
+        'data-kind': model.kind,
+        'data-up': model.up,
+        'data-tint': model.isByzantine ? 'byzantine' : (model.tint ?? ''),
+        'data-stale': String(model.stale),
+        'data-badge-error': String(model.isBadgeError),
+        'data-client': String(model.client),
+      })
+      const ringSlot = layout.ringSlots?.get(model.id)
+      this.hit.show(ringSlot !== undefined)
+      if (ringSlot) this.hit.set('d', getRingHitPath(ringSlot, sizes))
+      const { left, right, top } = getStageBounds(layout.box)
+      const bounds = { left: left - position.x, right: right - position.x, top: top - position.y }
+      this.occupancy = [
+        ...this.shape.draw(model, sizes, isLive, bounds),
+        ...collectionLayouts
+          .flatMap((collection) => getOccupiedAreas(collection, sizes))
+          .map((area) => ({ ...area, nodeId: model.id })),
+      ]
+      this.diffBadge.draw(this.differs, model.client, sizes)
+      this.pulse.runAfter(() => this.collections.draw(collectionLayouts, sizes, isLive && (deliveredOps ?? [])), isLive)
+    }
+    // Ring layouts place labels in fixed slots, so they do not need the covered areas.
+    return sizes.crowded ? [] : this.occupancy.map((area) => translateOccupiedArea(area, { x, y }))
+  }
+
+  /**
+   * Draws the labels that do not fit inside the node, avoiding the `occupied` areas, and returns their area. In a large
+   * cluster, only the name is drawn unless `isDetailed` is set.
+   */
+  drawLabels(
+    { model, clock, x, y }: SceneNode,
+    layout: StageLayout,
+    occupied: readonly OccupiedStageArea[],
+    isDetailed: boolean,
+    arrows: readonly OccupiedStageArea[],
+  ): OccupiedStageArea | undefined {
+    const { sizes } = layout
+    // In a large cluster, labels have fixed slots, so they change only with their node.
+    if (sizes.crowded && !this.areLabelsStale) return undefined
+    const [position, slot] = [layout.positions.get(model.id), this.slots?.text]
+    if (!position || !slot) return undefined
+    this.areLabelsStale = false
+    const lines = getLabelLines(model, this.shape.text, clock, sizes, sizes.crowded && !isDetailed)
+    if (sizes.crowded) {
+      const fitting = lines
+        .slice(0, slot.lines)
+        .map(({ kind, text }) => ({ kind, text: truncateToWidth(text, sizes.small, slot.width) }))
+      const movedSlot = { ...slot, x: slot.x + x - position.x, y: slot.y + y - position.y }
+      this.labels.draw(model, { lines: fitting, slot: movedSlot }, sizes, isDetailed)
+      return undefined
+    }
+    const rim = (model.client ? sizes.client : sizes.radius) + NODE_RIM_WIDTH * sizes.unit
+    const above = Math.max(rim, ...this.occupancy.map(({ top }) => -top))
+    const below = Math.max(rim, ...this.occupancy.map(({ bottom }) => bottom)) + 1
+    const placed = placeNodeCaption(lines, { x, y, beside: rim, above, below }, occupied, layout, textWidth, arrows)
+    this.labels.draw(model, placed, sizes, false)
+    return placed && getTextSlotRect(placed.slot, sizes)
+  }
+}
+
+const MIN_HIT_SIZE = 44
+
+/** Returns a rectangle that points to the ring's centre. It is a path, because each transform makes painting slower. */
+function getRingHitPath({ inward, arcLength }: RingLayoutNodeSlot, { radius }: StageElementSizes): string {
+  const height = Math.max(radius * 2, MIN_HIT_SIZE)
+  const width = Math.min(arcLength, Math.max(height, radius * 2.4))
+  const corner = (along: number, across: number) =>
+    formatSvgPoint({ x: (inward.x * across - inward.y * along) / 2, y: (inward.y * across + inward.x * along) / 2 })
+  return `M${corner(width, height)} ${corner(-width, height)} ${corner(-width, -height)} ${corner(width, -height)}Z`
+}
+
+/** Text lines beside a node: labels that do not fit on its disc, its fault or storage warning, and its clock. */
+class NodeLabels {
+  readonly group: CachedSvgElement<'g'>
+  private readonly lines: CachedSvgElement<'text'>[] = []
+
+  constructor(layer: CachedSvgElement) {
+    this.group = layer.add('g', 'node-labels')
+  }
+
+  draw(model: NodeViewModel, placed: NodeCaption | undefined, { small }: StageElementSizes, isDetailed: boolean): void {
+    const lines = placed?.lines ?? []
+    this.group.show(lines.length > 0)
+    if (placed) this.group.moveTo(placed.slot.x, placed.slot.y).set('text-anchor', placed.slot.anchor)
+    this.group.set('data-kind', model.kind).set('data-detailed', String(isDetailed))
+    this.group.set('data-risk', String(model.faultLabel === '' && model.storageWarning !== ''))
+    while (this.lines.length < lines.length) this.lines.push(this.group.add('text', ''))
+    for (const [i, text] of this.lines.entries()) {
+      const line = lines[i]
+      text.show(line !== undefined)
+      if (line)
+        text.setAll({ class: line.kind, y: roundToTenth(small * (0.35 + LABEL_LINE_HEIGHT_EM * i)) }).setText(line.text)
+    }
+  }
+}
+
+const MAX_LINE_WIDTH_EM = 30
+
+function getLabelLines(
+  model: NodeViewModel,
+  inside: NodeTextLayout,
+  clock: string,
+  sizes: StageElementSizes,
+  isTiny: boolean,
+): readonly NodeCaptionLine[] {
+  const { small } = sizes
+  const texts = isTiny
+    ? { info: inside.name ? '' : model.name }
+    : { info: getSideLabel(model, inside, sizes), warning: model.faultLabel || model.storageWarning, clock }
+  return Object.entries(texts).flatMap(([kind, text]) =>
+    text === '' ? [] : { kind, text: truncateToWidth(text, small, MAX_LINE_WIDTH_EM * small) },
+  )
+}
+
+function getSideLabel(model: NodeViewModel, inside: NodeTextLayout, sizes: StageElementSizes): string {
+  if (sizes.crowded) return getNodeOverflowLabel(model, inside)
+  // A down or paused status is as important as the name.
+  if (!model.client && !inside.name)
+    return inside.label || model.up === 'up' ? model.name : joinWithCommas([model.name, model.label])
+  const detail = model.isDetailEssential && !inside.detail ? model.detail : ''
+  return joinWithCommas([inside.label ? '' : model.label, detail].filter((word) => word !== ''))
+}

@@ -1,0 +1,114 @@
+import { microsToMs, type NodeId } from '../../../core/engine/protocol.ts'
+import type { DrawnPartitionLine } from '../../../core/engine/faults/interventions.ts'
+import type { MessageId } from '../../../core/engine/trace.ts'
+import type { InFlightMessage, WorldSnapshot } from '../../../core/engine/world.ts'
+import { arePartitioned } from '../../../view-model/scene/network/link-model.ts'
+import { isSameMessageId } from '../../../view-model/scene/network/packet-model.ts'
+import type { UntimedIntervention } from '../../../runtime/player/player.ts'
+
+export const toMessageRef = ({ from, to, type, sentAt, k, copy }: MessageId) => ({
+  from,
+  to,
+  type,
+  sentAtMs: microsToMs(sentAt),
+  ...(k > 0 && { k }),
+  ...(copy > 0 && { copy }),
+})
+
+export const buildDropIntervention = (messageId: MessageId): UntimedIntervention => ({
+  do: 'drop',
+  ...toMessageRef(messageId),
+})
+
+/** Returns the in-flight messages that the user can still drop or hold. Excludes those arriving right now. */
+export const getDroppableMessages = ({ inFlight, at }: WorldSnapshot): readonly InFlightMessage[] =>
+  inFlight.filter(({ arrivesAt, heldAt }) => arrivesAt > at || heldAt !== undefined)
+
+export const findDroppableMessage = (messageId: MessageId, world: WorldSnapshot): InFlightMessage | undefined =>
+  getDroppableMessages(world).find((message) => isSameMessageId(message.messageId, messageId))
+
+export type NetworkLinkEndpoints = readonly [NodeId, NodeId]
+type Sides = readonly NodeId[][]
+
+/** Builds an intervention that heals the partition or link fault between two nodes, or cuts their link if it is healthy. */
+export function buildLinkCutOrHeal(from: NodeId, to: NodeId, world: WorldSnapshot): UntimedIntervention {
+  if (arePartitioned(from, to, world)) return buildReconnect([[from, to]], world)
+  return hasLinkFault(from, to, world) ? { do: 'heal', from, to } : { do: 'cut', from, to }
+}
+
+/** Builds interventions that heal the links. If a partition blocks one of them, heals the partition instead. */
+export const buildLinkHeals = (
+  links: readonly NetworkLinkEndpoints[],
+  world: WorldSnapshot,
+): readonly UntimedIntervention[] =>
+  links.some(([from, to]) => arePartitioned(from, to, world))
+    ? [buildReconnect(links, world)]
+    : links.map(([from, to]) => ({ do: 'heal', from, to }))
+
+/** Builds an intervention that merges the partition sides joined by `links`. Earlier links take priority. */
+function buildReconnect(links: readonly NetworkLinkEndpoints[], world: WorldSnapshot): UntimedIntervention {
+  const sideOf = new Map(world.sides.flatMap((side, i) => side.map((id) => [id, i] as const)))
+  const pairs = links.map(([a, b]) => [sideOf.get(a) ?? -1, sideOf.get(b) ?? -1] as const)
+  const touched = new Set(pairs.flatMap(([p, q]) => [`${p} ${q}`, `${q} ${p}`]))
+  let groups = world.sides.map((_, i) => [i])
+  for (const pair of pairs) {
+    const [first, second] = pair.map((side) => groups.find((group) => group.includes(side)))
+    if (!first || !second || first === second) continue
+    if (!first.every((p) => second.every((q) => touched.has(`${p} ${q}`)))) continue
+    groups = groups.flatMap((group) => (group === second ? [] : [group === first ? [...first, ...second] : group]))
+  }
+  const merged = groups.map((group) => group.flatMap((i) => world.sides[i] ?? []))
+  return withSides(merged, world)
+}
+
+/** Builds a partition into `sides`, or a heal if only one side is left. Faults on individual links remain. */
+function withSides(sides: Sides, { links }: WorldSnapshot): UntimedIntervention {
+  const nonEmpty = sides.filter((side) => side.length > 0)
+  if (nonEmpty.length > 1) return { do: 'partition', sides: nonEmpty }
+  return links.length > 0 ? { do: 'heal', partitionOnly: true } : { do: 'heal' }
+}
+
+/**
+ * Builds a partition that separates `group` from all other nodes and keeps any existing partition. A node that the
+ * existing partition does not list joins the largest side within `group`, or outside it if it is not a member.
+ */
+export function buildPartitionIntervention(group: readonly NodeId[], world: WorldSnapshot): UntimedIntervention {
+  const ids = world.nodes.map(({ state }) => state.id)
+  const placed = world.sides.flat()
+  const split = (half: NodeId[]): Sides => {
+    const parts = world.sides.map((side) => half.filter((id) => side.includes(id)))
+    const [largest] = parts.toSorted((a, b) => b.length - a.length)
+    if (!largest) return [half]
+    return parts.map((part) =>
+      part === largest ? half.filter((id) => part.includes(id) || !placed.includes(id)) : part,
+    )
+  }
+  const halves = [ids.filter((id) => group.includes(id)), ids.filter((id) => !group.includes(id))]
+  return { do: 'partition', sides: halves.flatMap(split).filter((side) => side.length > 0) }
+}
+
+/** Partitions a region from all other nodes, or reconnects it to all of them if it is cut off. */
+export function buildRegionIsolationToggle(region: readonly NodeId[], world: WorldSnapshot): UntimedIntervention {
+  if (!isRegionIsolated(region, world)) return buildPartitionIntervention(region, world)
+  // A node that is on no side reaches every side.
+  const others = world.sides.filter((side) => !side.some((id) => region.includes(id))).map((side) => [...side])
+  return withSides(others, world)
+}
+
+/** Builds a partition from a line that the user drew. With two sides, it is displayed along that line. */
+export function buildDrawnPartition(
+  group: readonly NodeId[],
+  along: DrawnPartitionLine,
+  world: WorldSnapshot,
+): UntimedIntervention {
+  const partition = buildPartitionIntervention(group, world)
+  return partition.do === 'partition' && partition.sides.length === 2 ? { ...partition, along } : partition
+}
+
+/** Whether every node is on a side of the partition and the region is exactly one side. */
+export const isRegionIsolated = (region: readonly NodeId[], { sides, nodes }: WorldSnapshot): boolean =>
+  sides.flat().length === nodes.length &&
+  sides.some((side) => side.length === region.length && side.every((id) => region.includes(id)))
+
+export const hasLinkFault = (a: NodeId, b: NodeId, { links }: WorldSnapshot): boolean =>
+  links.some((link) => (link.from === a && link.to === b) || (link.from === b && link.to === a))

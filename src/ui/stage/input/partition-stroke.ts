@@ -1,0 +1,108 @@
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
+import type { UntimedIntervention } from '../../../runtime/player/player.ts'
+import { simplifyStroke, splitNodesByLine } from '../../../view-model/scene/layout/partition/drawn-line.ts'
+import { distance, intersectSegments, type Point } from '../../../view-model/scene/layout/geometry.ts'
+import { usesRingLayout } from '../../../view-model/scene/layout/ring/threshold.ts'
+import type { StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
+import type { NodePositions } from '../../../view-model/scene/network/flight-path.ts'
+import {
+  areNodesLinked,
+  arePartitioned,
+  unorderedNodePairKey,
+  type LinkViewModel,
+} from '../../../view-model/scene/network/link-model.ts'
+import { buildLinkHeals, buildDrawnPartition, type NetworkLinkEndpoints } from './interventions.ts'
+
+/** A line that the user has drawn, and the stage under it. Coordinates are stage pixels. */
+export interface DrawnPartitionStroke {
+  readonly points: readonly Point[]
+  readonly box: StageViewport
+  readonly positions: NodePositions
+  readonly links: readonly LinkViewModel[]
+  /** Whether the line partitions the cluster even if it does not cross all links between its two sides. */
+  readonly isExtended: boolean
+}
+
+interface Link {
+  readonly ends: NetworkLinkEndpoints
+  readonly lengthPx: number
+  readonly hasClient: boolean
+  readonly isVisible: boolean
+  readonly isIntact: boolean
+  readonly isCrossed: boolean
+}
+
+/** Fraction of links that a line must cross to partition a large cluster, where it is hard to aim between nodes. */
+const LARGE_PARTITION_FRACTION = 0.5
+/** In a large cluster, a drawn line heals a partition if this fraction of the links it crosses is blocked. */
+const LARGE_HEAL_FRACTION = 0.75
+
+/**
+ * Returns the interventions for a drawn line. A line between two groups of servers partitions them, and a line along a
+ * partition heals it. A shorter line cuts the visible links that it crosses, or heals them if all are already cut.
+ */
+export function drawnLineToInterventions(
+  stroke: DrawnPartitionStroke,
+  world: WorldSnapshot,
+  plan: RunPlan,
+): readonly UntimedIntervention[] {
+  const isLarge = usesRingLayout(world.nodes.length)
+  const along = simplifyStroke(stroke.points, stroke.box)
+  const [side] = splitNodesByLine(along, stroke.positions, stroke.box)
+  const links = collectLinks(stroke, world, plan, isLarge)
+  const across = links.filter(({ ends: [a, b] }) => side.includes(a) !== side.includes(b))
+  const serverLinks = across.filter(({ hasClient }) => !hasClient)
+  // A large cluster has no visible client links to cut, and an extended line may miss them, so a client is partitioned.
+  const between = (isLarge || stroke.isExtended) && serverLinks.length === 0 ? across : serverLinks
+  const crossedFraction = fractionOf(between, ({ isCrossed }) => isCrossed)
+  const isPartition =
+    between.length > 0 &&
+    (stroke.isExtended || crossedFraction === 1 || (isLarge && crossedFraction > LARGE_PARTITION_FRACTION))
+
+  const crossed = links.filter(({ isCrossed }) => isCrossed)
+  const blocked = fractionOf(isPartition ? between : crossed, ({ ends }) => arePartitioned(...ends, world))
+  if (blocked >= (isLarge ? LARGE_HEAL_FRACTION : 1))
+    return buildLinkHeals(endsOf(isPartition ? across : crossed), world)
+  if (isPartition && [...between, ...crossed].some(({ isIntact }) => isIntact))
+    return [buildDrawnPartition(side, along, world)]
+
+  const visible = crossed.filter(({ isVisible }) => isVisible)
+  const intact = visible.filter(({ isIntact }) => isIntact)
+  return intact.length > 0
+    ? endsOf(intact).map(([from, to]) => ({ do: 'cut', from, to }))
+    : buildLinkHeals(endsOf(visible), world)
+}
+
+/** Returns the visible links (in a large cluster, all links), shortest first so that healing merges adjacent sides. */
+function collectLinks(
+  stroke: DrawnPartitionStroke,
+  { nodes, sides }: WorldSnapshot,
+  plan: RunPlan,
+  isLarge: boolean,
+): Link[] {
+  const { points, positions } = stroke
+  const visible = new Map(stroke.links.map((link) => [link.key, link]))
+  const links = nodes.flatMap((node, i) =>
+    nodes.slice(i + 1).flatMap((other): Link | [] => {
+      const ends = [node.state.id, other.state.id] as const
+      const [a, b] = ends.map((id) => positions.get(id))
+      const shown = visible.get(unorderedNodePairKey(...ends))
+      if (!a || !b || !(shown ?? (isLarge && areNodesLinked(...ends, plan)))) return []
+      return {
+        ends,
+        lengthPx: distance(a, b),
+        hasClient: node.client || other.client,
+        isVisible: shown !== undefined,
+        isIntact: shown ? shown.state === 'whole' : !arePartitioned(...ends, { sides }),
+        isCrossed: points.some((point, k) => intersectSegments(points[k - 1] ?? point, point, a, b) !== undefined),
+      }
+    }),
+  )
+  return links.toSorted((a, b) => a.lengthPx - b.lengthPx)
+}
+
+const endsOf = (links: readonly Link[]): readonly NetworkLinkEndpoints[] => links.map(({ ends }) => ends)
+
+const fractionOf = (links: readonly Link[], matches: (link: Link) => boolean): number =>
+  links.filter(matches).length / Math.max(1, links.length)

@@ -1,0 +1,120 @@
+import type { Player } from '../../runtime/player/player.ts'
+import { getSpoilerHiddenNodes } from '../../runtime/player/spoilers.ts'
+import { AtRiskWritesCache } from '../state/selectors/at-risk-writes.ts'
+import { subscribeThrottled } from '../state/scheduling/throttled-subscription.ts'
+import { observeStageSize } from './draw/resize-observer.ts'
+import { StageRenderer } from './draw/stage-renderer.ts'
+import { browserFrameClock } from './draw/animations/animator.ts'
+import { buildStageFrame } from './draw/frame-diff.ts'
+import type { Protocol } from '../../core/engine/protocol.ts'
+import { usesManualDelivery } from '../../core/engine/network/scheduler-moves.ts'
+import type { ProtocolVisual } from '../../core/engine/protocol/visuals.ts'
+import { isBehindPrerenderedPage } from '../browser/early-input.ts'
+import { markPagePartLoading } from '../browser/page-ready-marker.ts'
+import { hasProtocolOverlay, loadProtocolOverlay, getOverlayShapes } from './overlay-registry.ts'
+
+export interface StagePlayerBinding {
+  readonly renderer: StageRenderer
+  /** Measures the stage again. Call it when the text scale may have changed. */
+  readonly measure: () => void
+  /** Unsubscribes and empties the SVG element. */
+  readonly dispose: () => void
+}
+
+/** Draws a player's run into `svg` and keeps it up to date. Errors after the first draw go to `onError`. */
+export function bindStageToPlayer(
+  svg: SVGSVGElement,
+  player: Player,
+  onError: (error: unknown) => void,
+): StagePlayerBinding {
+  const guarded =
+    <Args extends readonly unknown[], Result>(fn: (...args: Args) => Result) =>
+    (...args: Args): Result | undefined => {
+      try {
+        return fn(...args)
+      } catch (error) {
+        onError(error)
+        return undefined
+      }
+    }
+  const reduced = matchMedia('(prefers-reduced-motion: reduce)')
+  const clock = {
+    ...browserFrameClock,
+    request: (step: (now: number) => void) => browserFrameClock.request(guarded(step)),
+  }
+  const renderer = new StageRenderer(svg, () => reduced.matches, clock)
+  const atRisk = new AtRiskWritesCache(player)
+  const getOverlay = createOverlayCache(player, () => redraw())
+
+  let needsWaitingMessages = false
+  let isDisposed = false
+  const loadWaitingMessages = async (): Promise<void> => {
+    needsWaitingMessages = true
+    const { WaitingMessageLayer } = await import('./draw/network/waiting-message-layer.ts').finally(
+      markPagePartLoading(),
+    )
+    if (isDisposed) return
+    renderer.waitingMessages = new WaitingMessageLayer(renderer.conflictLayer, player, redraw)
+    redraw()
+  }
+
+  const draw = (): void => {
+    if (!needsWaitingMessages && usesManualDelivery(player.run().plan.scenario)) void loadWaitingMessages()
+    const { at, moment, status } = player.getState()
+    const isPlaying = status === 'playing'
+    svg.toggleAttribute('data-resting', !isPlaying)
+    renderer.draw({
+      ...buildStageFrame(player.run(), moment, at),
+      risks: atRisk.get(),
+      hidden: getSpoilerHiddenNodes(player).nodes,
+      overlay: getOverlay(),
+      movedNodes: player.session().movedNodes,
+      isPlaying,
+    })
+  }
+  const redraw = guarded(draw)
+
+  draw()
+  const resize = guarded(renderer.resize.bind(renderer))
+  const refreshAtRisk = guarded(() => atRisk.refresh())
+  const size = observeStageSize(svg, resize)
+  const cleanups = [
+    player.onFrame(() => isBehindPrerenderedPage(svg) || redraw()),
+    player.subscribe(redraw),
+    subscribeThrottled(player, refreshAtRisk),
+    size.stop,
+    () => (isDisposed = true),
+    () => renderer.dispose(),
+    () => reduced.removeEventListener('change', redraw),
+    () => svg.replaceChildren(),
+  ]
+  reduced.addEventListener('change', redraw)
+  return { renderer, measure: size.measure, dispose: () => cleanups.forEach((cleanup) => cleanup()) }
+}
+
+/** Time between updates of a protocol's extra drawing (such as a hash ring), which can take over a frame. */
+const OVERLAY_REFRESH_MS = 100
+
+/** Returns a cached getter for the protocol's extra drawing (such as a hash ring) at the current time. */
+function createOverlayCache(player: Player, onLoad: () => void): () => readonly ProtocolVisual[] | undefined {
+  let requested: Protocol | undefined
+  let visuals: readonly ProtocolVisual[] = []
+  let refreshedAt = -Infinity
+  const load = async (protocol: Protocol): Promise<void> => {
+    requested = protocol
+    await loadProtocolOverlay(protocol)
+    refreshedAt = -Infinity
+    onLoad()
+  }
+  return () => {
+    const run = player.run()
+    if (!hasProtocolOverlay(run.plan.protocol)) return undefined
+    if (run.plan.protocol !== requested) void load(run.plan.protocol).finally(markPagePartLoading())
+    const { status, moment, at } = player.getState()
+    const now = performance.now()
+    if (status === 'playing' && now - refreshedAt < OVERLAY_REFRESH_MS) return visuals
+    refreshedAt = now
+    visuals = getOverlayShapes(run, moment, at)
+    return visuals
+  }
+}

@@ -1,0 +1,61 @@
+import type { Micros, NodeId } from '../../core/engine/protocol.ts'
+import type { StageViewport } from '../../view-model/scene/layout/stage-sizes.ts'
+import type { Run } from '../../runtime/run.ts'
+import { getLostOrAtRiskWrites } from '../state/selectors/at-risk-writes.ts'
+import { addResponseCards } from './draw/annotations/response-cards.ts'
+import { StageRenderer } from './draw/stage-renderer.ts'
+import { buildStageFrame } from './draw/frame-diff.ts'
+import { drawStaticViolationLine } from './draw/annotations/violation-line.ts'
+import { hasProtocolOverlay, loadProtocolOverlay, getOverlayShapes } from './overlay-registry.ts'
+
+/** A static rendering of the stage: the markup of `svg.stage` and the CSS variables `--u` and `--small`. */
+export interface StaticStageMarkup {
+  readonly markup: string
+  readonly unit: string
+  readonly small: string
+}
+
+/**
+ * Renders one moment of a run that has been simulated up to `at`. Needs a DOM but no layout, so the build can call it
+ * without a browser. `spoilerGuard` hides lost writes, violations and the state of the given nodes.
+ */
+export async function renderStaticStage(
+  run: Run,
+  at: Micros,
+  box: StageViewport,
+  spoilerGuard?: { readonly hidden: ReadonlySet<NodeId> },
+): Promise<StaticStageMarkup> {
+  const { timeline, plan } = run
+  const moment = timeline.momentAt(at)
+  await loadProtocolOverlay(plan.protocol)
+  const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
+  const renderer = new StageRenderer(svg, () => true)
+  renderer.resize(box)
+  renderer.draw({
+    ...buildStageFrame(run, moment, at),
+    ...spoilerGuard,
+    risks: spoilerGuard ? new Map() : getLostOrAtRiskWrites(run, moment),
+    overlay: hasProtocolOverlay(plan.protocol) ? getOverlayShapes(run, moment, at) : undefined,
+    isPlaying: false,
+  })
+  await renderer.layoutController.loading
+  if (!spoilerGuard) {
+    addResponseCards(renderer)
+    drawStaticViolationLine(renderer, run, moment)
+  }
+  renderer.dispose()
+  return svgToStaticMarkup(svg)
+}
+
+/** Removes hidden elements and interactive attributes from `svg`, and returns its markup. */
+export function svgToStaticMarkup(svg: SVGSVGElement): StaticStageMarkup {
+  for (const element of svg.querySelectorAll('[visibility="hidden"], .overlay, .number, title')) element.remove()
+  for (const element of svg.querySelectorAll('*')) {
+    for (const name of element.getAttributeNames()) {
+      if (/^(?:aria-|role$|tabindex$|visibility$|data-selected$)/.test(name)) element.removeAttribute(name)
+    }
+  }
+  for (const group of [...svg.querySelectorAll('g')].toReversed()) if (group.childNodes.length === 0) group.remove()
+  const { style } = svg
+  return { markup: svg.innerHTML, unit: style.getPropertyValue('--u'), small: style.getPropertyValue('--small') }
+}

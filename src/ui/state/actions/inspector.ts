@@ -1,0 +1,46 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { OperationRecord } from '../../../core/engine/world.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { useUiStore, type InspectorTab } from '../ui-store.ts'
+import type { ReadableVerdict } from '../../../view-model/narration/verdict-summary.ts'
+
+/** Seeks to the moment when a violation became detectable, and selects its operation or node. */
+export function seekToViolationEvidence(player: Player, { evidence, since }: ReadableVerdict): void {
+  const [op] = evidence.operations ?? []
+  const [node] = evidence.nodes ?? []
+  const { select } = useUiStore.getState()
+  if (op !== undefined) select({ kind: 'op', id: op })
+  else if (node !== undefined) select({ kind: 'node', id: node })
+  if (since !== undefined) player.seek(since)
+}
+
+/** Selects an operation and seeks to its response, or to its call if it has no response. */
+export function seekToOperation(
+  player: Player,
+  { op, calledAt, returnedAt = calledAt }: Pick<OperationRecord, 'op' | 'calledAt' | 'returnedAt'>,
+): void {
+  useUiStore.getState().select({ kind: 'op', id: op.id })
+  player.seek(returnedAt)
+}
+
+/** Matches screens that are wide enough to show the inspector by default. */
+export const WIDE_SCREEN_QUERY = '(min-width: 1000px)'
+
+export function openInspector(tab: InspectorTab): void {
+  useUiStore.setState(({ isInspectorOpen, hasProgramEditor }) => ({
+    tab,
+    onboardingStep: null,
+    isInspectorOpen: isInspectorOpen || hasProgramEditor || !matchMedia(WIDE_SCREEN_QUERY).matches,
+  }))
+}
+
+export function openNodeInInspector(id: NodeId): void {
+  useUiStore.getState().select({ kind: 'node', id })
+  openInspector('node')
+}
+
+/** Opens a tab even in a presentation, which hides the inspector by default. */
+export function revealInspectorTab(tab: InspectorTab): void {
+  openInspector(tab)
+  if (useUiStore.getState().theme === 'projector') useUiStore.setState({ isInspectorOpen: true })
+}

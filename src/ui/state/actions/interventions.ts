@@ -1,0 +1,67 @@
+import { ScenarioError } from '../../../core/engine/scenario/errors.ts'
+import { isReleaseOrTimeout } from '../../../core/engine/network/scheduler-moves.ts'
+import { describeIntervention } from '../../../view-model/scene/text/intervention-labels.ts'
+import type { UntimedIntervention, Player } from '../../../runtime/player/player.ts'
+import { getPausePointsForExport } from '../../../runtime/player/pause-points.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { plural } from '../../../lib/format-text.ts'
+import { openTraitorTab, replayWithTraitor } from './traitor.ts'
+import { useUiStore } from '../ui-store.ts'
+
+/** Runs `edit`. If it throws a `ScenarioError`, shows the message in a toast and returns false. */
+export function tryEdit(edit: () => void): boolean {
+  try {
+    edit()
+    return true
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error
+    useUiStore.getState().showToast({ text: error.message })
+    return false
+  }
+}
+
+/** Adds the user's interventions to the script and shows a toast with an Undo button. */
+export function applyUserInterventions(player: Player, ...interventions: readonly UntimedIntervention[]): void {
+  if (player.world().isManual && interventions.every(isReleaseOrTimeout))
+    return void import('./manual-delivery.ts').then(({ applyManualDeliveries }) =>
+      applyManualDeliveries(player, interventions),
+    )
+  const previousRun = player.run()
+  const runCount = player.getState().runs.length
+  const traitor = interventions.find((entry) => entry.do === 'byzantine')
+  // A synchronous run is over within seconds, so its traitors are declared before round 1.
+  const replays = traitor && previousRun.plan.protocol.rounds?.(previousRun.plan.config)
+  if (!tryEdit(() => (replays ? replayWithTraitor(player, traitor) : player.intervene(...interventions)))) return
+  if (traitor?.strategy === 'manual') openTraitorTab()
+  const { selection, tab } = useUiStore.getState()
+  const id = selection?.kind === 'node' && selection.id
+  // A click on a node opens the Node tab, whose buttons also inject faults that do not name the node.
+  if (tab === 'node' || interventions.some((entry) => 'node' in entry && entry.node === id))
+    useUiStore.setState({ isSelectionForAction: true })
+  const { runs, shown } = player.getState()
+  const description = interventions
+    .map((intervention) => describeIntervention({ ...intervention, atMs: 0 }, previousRun.plan))
+    .join('. ')
+  const forkId = runs.length > runCount ? runs[shown]?.id : undefined
+  const message =
+    forkId === undefined ? `${description}.` : `${description}. This starts run ${forkId}. The other runs are kept.`
+  if (!warnIfEditInvalidatesLesson(player, previousRun, message)) {
+    useUiStore.getState().showToast({ text: message, undo: true, editCount: player.session().past.length })
+  }
+}
+
+/** Warns in a toast if the last edit may have made a lesson's explanations untrue. Returns whether it warned. */
+export function warnIfEditInvalidatesLesson(player: Player, previousRun: Run, message = ''): boolean {
+  const count = countOutdatedStops(player.run()) - countOutdatedStops(previousRun)
+  if (count <= 0) return false
+  const text = plural(
+    count,
+    `${message} One pause point was written before this change. Check that its text is still true.`,
+    `${message} ${count} pause points were written before this change. Check that their text is still true.`,
+  ).trim()
+  useUiStore.getState().showToast({ text, undo: true, editCount: player.session().past.length, hasExtraInfo: true })
+  return true
+}
+
+const countOutdatedStops = ({ timeline }: Run): number =>
+  getPausePointsForExport(timeline).filter(({ mayBeUntrue }) => mayBeUntrue).length

@@ -1,0 +1,46 @@
+import type { Intervention, InterventionOf } from '../../../core/engine/faults/interventions.ts'
+import { isSchedulerMove } from '../../../core/engine/network/scheduler-moves.ts'
+import { subtractInterventions } from '../../../core/engine/scenario/user-edits.ts'
+import { isByzantineTurn } from '../../../runtime/player/byzantine-turns.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { openInspector } from './inspector.ts'
+import { useUiStore } from '../ui-store.ts'
+
+export function openTraitorTab(): void {
+  openInspector('traitor')
+  if (useUiStore.getState().theme === 'projector') useUiStore.setState({ isInspectorOpen: true })
+}
+
+/** Opens the Traitor tab whenever playback stops at a traitor's turn. Returns a function that ends this. */
+export const openTraitorTabOnTurn = (player: Player): (() => void) => {
+  let lastAt = player.getState().at
+  return player.subscribe(() => {
+    const { status, at, moment } = player.getState()
+    if (status === 'paused' && at > lastAt && isByzantineTurn(player.run().timeline, moment)) openTraitorTab()
+    lastAt = at
+  })
+}
+
+/** Restarts the run without the messages that the user composed and the user entries that match `isReplaced`. */
+export function replayWithoutComposedMessages(
+  player: Player,
+  added: readonly Intervention[] = [],
+  isReplaced: (entry: Intervention) => boolean = () => false,
+): void {
+  const { plan } = player.run()
+  const { script, authored } = plan
+  const removed = subtractInterventions(script, authored.script).filter(
+    (entry) => entry.do === 'send' || isSchedulerMove(plan, entry) || isReplaced(entry),
+  )
+  player.seekToStart()
+  player.editScript([...script.filter((entry) => !removed.includes(entry)), ...added].sort((a, b) => a.atMs - b.atMs))
+  player.play()
+}
+
+/** Replays the run with a server that is Byzantine from the start, in place of the user's earlier choice for it. */
+export const replayWithTraitor = (player: Player, fault: Omit<InterventionOf<'byzantine'>, 'atMs'>): void =>
+  replayWithoutComposedMessages(
+    player,
+    [{ ...fault, atMs: 0 }],
+    (entry) => entry.do === 'byzantine' && entry.node === fault.node,
+  )

@@ -1,0 +1,50 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { useUiStore } from '../ui-store.ts'
+import { openPresetScenario, type Workspace } from '../workspace.ts'
+import { tickWhilePlaying } from './playback-ticks.ts'
+
+let frames: ((now: number) => void)[] = []
+const nextFrame = (now: number) => frames.splice(0).forEach((frame) => frame(now))
+
+beforeEach(() => {
+  frames = []
+  vi.stubGlobal('performance', { now: () => 0 })
+  useUiStore.setState({ notice: null })
+  vi.stubGlobal('requestAnimationFrame', (frame: (now: number) => void) => frames.push(frame))
+  vi.stubGlobal('cancelAnimationFrame', () => {})
+})
+afterEach(() => {
+  vi.unstubAllGlobals()
+  useUiStore.setState({ notice: null })
+})
+
+async function startPlaying(): Promise<Workspace> {
+  const workspace = await openPresetScenario('F1')
+  workspace.player.play()
+  tickWhilePlaying(workspace.player)
+  return workspace
+}
+
+test('a frame listener that throws stops neither the clock nor other listeners', async () => {
+  const { player } = await startPlaying()
+  const seen: number[] = []
+  player.onFrame(() => {
+    throw new Error('a broken frame')
+  })
+  player.onFrame((at) => seen.push(at))
+  expect(() => nextFrame(20)).toThrow('a broken frame')
+  expect(() => nextFrame(40)).toThrow('a broken frame')
+  expect(seen).toHaveLength(2)
+  expect(player.getState().status).toBe('playing')
+  expect(useUiStore.getState().notice).toBeNull()
+})
+
+test('pauses and shows a notice if the simulation throws', async () => {
+  const { player } = await startPlaying()
+  vi.spyOn(player.run().timeline, 'advanceTo').mockImplementationOnce(() => {
+    throw new Error('a broken protocol')
+  })
+  expect(() => nextFrame(20)).toThrow('a broken protocol')
+  expect(player.getState().status).toBe('paused')
+  expect(useUiStore.getState().notice?.text).toMatch(/cannot continue/)
+})

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest'
+import { createPlayer } from '../../../runtime/player/player.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { runLibraryScenario } from '../../../view-model/narration/testing/sample-runs.ts'
+import { getGuaranteeGroups } from './guarantee-status.ts'
+
+const guaranteeAtEnd = (run: Run, check: string) => {
+  run.timeline.advanceTo(run.plan.endsAt)
+  const { primary, rest } = getGuaranteeGroups(createPlayer({ run, at: run.plan.endsAt }))
+  return [...primary, ...rest].find((guarantee) => guarantee.check === check)
+}
+
+test('L1: replicas converge although a client still waits for a crashed server', async () => {
+  const authored = await runLibraryScenario('L1')
+  const run = authored.intervene(authored.timeline.momentAt(130_000), { atMs: 0, do: 'crash', node: 'n1' })
+  expect(guaranteeAtEnd(run, 'replicas-converge')?.status).toBe('holding')
+})
+
+test('explains a guarantee that is undecided at the end', async () => {
+  expect(guaranteeAtEnd(await runLibraryScenario('C4'), 'replicas-converge')).toMatchObject({
+    status: 'undecided',
+    needsExplanation: true,
+    why: 'Some servers have been unable to reach each other since 5.11 s.',
+  })
+})
+
+test('dates a violation by the event that caused it, not by when it was detected', async () => {
+  // The last copies were lost with the primary, which never restarted.
+  expect(guaranteeAtEnd(await runLibraryScenario('E1'), 'acked-writes-survive')).toMatchObject({
+    status: 'violated',
+    violatedAt: 2_345_000,
+  })
+  // An in-flight message still had the writes when S1 erased them.
+  const authored = await runLibraryScenario('F2')
+  const healed = authored.edit([...authored.plan.script, { atMs: 650, do: 'heal' }])
+  expect(guaranteeAtEnd(healed, 'acked-writes-survive')?.violatedAt).toBe(683_000)
+})

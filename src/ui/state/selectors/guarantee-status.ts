@@ -1,0 +1,81 @@
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { Player } from '../../../runtime/player/player.ts'
+import { isOutcomeHidden } from '../../../runtime/player/spoilers.ts'
+import { isPausedAtQuestion } from './open-question.ts'
+import {
+  getRunVerdictSummary,
+  type RunVerdictSummary,
+  type ReadableVerdict,
+} from '../../../view-model/narration/verdict-summary.ts'
+
+/** A guarantee's status so far: violated, holding, undecided, vacuous (nothing could have violated it) or not guaranteed. */
+type Status = keyof RunVerdictSummary
+
+export interface GuaranteeStatus extends ReadableVerdict {
+  readonly status: Status
+  /** Whether to show `why`. True once the run ends, if the guarantee is undecided, at risk or violated at the end. */
+  readonly needsExplanation: boolean
+}
+
+export interface GuaranteeGroups {
+  /** The guarantees that the scenario is about, and all violated ones. */
+  readonly primary: readonly GuaranteeStatus[]
+  readonly rest: readonly GuaranteeStatus[]
+  /** Whether to show if each guarantee holds. False before the run starts and while a quiz question is open. */
+  readonly showsStatus: boolean
+  readonly hasStarted: boolean
+  readonly hasEnded: boolean
+}
+
+/** How many guarantees are listed prominently if the scenario does not say which ones it is about. */
+const DEFAULT_PRIMARY_COUNT = 3
+
+export function getGuaranteeGroups(player: Player): GuaranteeGroups {
+  const run = player.run()
+  const { at, moment } = player.getState()
+  const { endsAt } = run.plan
+  const hasEnded = at >= endsAt
+  const { violated, holding, undecided, vacuous, notGuaranteed } = getRunVerdictSummary(run, moment)
+  const withStatus = (status: Status, verdicts: readonly ReadableVerdict[]) =>
+    verdicts.map((verdict): GuaranteeStatus => {
+      const { since, violatedAt = since, evidence } = verdict
+      const needsExplanation = {
+        violated: violatedAt === endsAt,
+        holding: evidence.operations !== undefined,
+        undecided: true,
+        vacuous: false,
+        notGuaranteed: false,
+      }
+      return { ...verdict, status, needsExplanation: hasEnded && needsExplanation[status] }
+    })
+  const all = [
+    ...withStatus('violated', violated).toSorted((a, b) => getViolationTime(a) - getViolationTime(b)),
+    ...withStatus('holding', holding),
+    ...withStatus('undecided', undecided),
+    ...withStatus('notGuaranteed', notGuaranteed),
+    ...withStatus('vacuous', vacuous),
+  ]
+  const expected = new Set(
+    run.plan.scenario.expect.flatMap((expectation) => ('check' in expectation ? [expectation.check] : [])),
+  )
+  const isPrimary = ({ check, holds }: GuaranteeStatus, index: number) =>
+    (holds === false && !isPausedAtQuestion(player)) ||
+    (expected.size > 0 ? expected.has(check) : index < DEFAULT_PRIMARY_COUNT)
+  return {
+    primary: all.filter(isPrimary),
+    rest: all.filter((guarantee, index) => !isPrimary(guarantee, index)),
+    hasStarted: at > 0,
+    showsStatus: at > 0 && !isPausedAtQuestion(player),
+    hasEnded,
+  }
+}
+
+/** Summarizes all guarantees. Returns `undefined` if nothing is decided yet, or if it would reveal an answer. */
+export function getOverallGuaranteeStatus(player: Player): 'violated' | 'holding' | undefined {
+  const { at, moment } = player.getState()
+  if (at === 0 || isPausedAtQuestion(player) || isOutcomeHidden(player)) return undefined
+  const { violated, holding } = getRunVerdictSummary(player.run(), moment)
+  return violated.length > 0 ? 'violated' : holding.length > 0 ? 'holding' : undefined
+}
+
+const getViolationTime = ({ since }: ReadableVerdict): Micros => since ?? Infinity

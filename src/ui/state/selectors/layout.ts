@@ -1,0 +1,19 @@
+import { useIsPresenting } from '../theme.ts'
+import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
+import { useSandboxSlug } from '../usePlayer.ts'
+
+/** Matches screens on which theme.css increases the root font size by a quarter or more. */
+const HUGE_SCREEN_QUERY = '(min-width: 3080px) and (min-height: 1740px)'
+
+/** Whether charts should be laid out for large text: in presentation mode and on very large screens. */
+export function useIsLargeTextMode(): boolean {
+  const isPresenting = useIsPresenting()
+  const isHugeScreen = useMediaQuery(HUGE_SCREEN_QUERY)
+  return isPresenting || isHugeScreen
+}
+
+/** Whether the side panel is always open below the graph: in a sandbox, on an upright phone or tablet. */
+export function useIsPanelBelowStage(): boolean {
+  const isUpright = useMediaQuery('(max-width: 999px) and (min-height: 660px)')
+  return useSandboxSlug() !== undefined && isUpright
+}

@@ -1,0 +1,204 @@
+import { CachedSvgElement, roundToTenth } from '../../stage/draw/svg/cached-element.ts'
+import { truncateToWidth, textWidth } from '../../stage/draw/svg/text-width.ts'
+import { wrapText } from '../../stage/draw/svg/text-wrapping.ts'
+import type { Micros } from '../../../core/engine/protocol.ts'
+import type { GanttChartSpec } from '../../../view-model/essay/figure/types.ts'
+import { joinWithCommas } from '../../../view-model/scene/text/format.ts'
+import { isPhoneWidthStage, LABEL_FONT_PX, type StageViewport } from '../../../view-model/scene/layout/stage-sizes.ts'
+import { getAxisTickInterval } from '../pane/time-axis.ts'
+import type { GanttChartBar, GanttChartModel, GanttChartLane } from './model.ts'
+import { formatGanttDuration, pickTimeUnit } from './time-units.ts'
+import type { QueueLengthSample } from './server-load.ts'
+
+/** Dimensions of a Gantt chart (a Gantt-style chart of a run), in pixels. */
+interface StripLayout {
+  readonly fontSize: number
+  readonly left: number
+  readonly right: number
+  readonly laneHeight: number
+  readonly barHeight: number
+  readonly xOf: (at: Micros) => number
+}
+
+/** Margins and heights in the chart, in multiples of the font size. */
+const [MARGIN, TITLE, AXIS, MAX_LANE_HEIGHT, MAX_BAR_HEIGHT] = [0.9, 2, 2.2, 4, 2.1]
+const MAX_NAME_FRACTION = 0.22
+
+/** Draws a Gantt-style chart of a run in `svg`, replacing its content. Each row's `data-node` is its node id. */
+export function drawGanttChart(
+  svg: SVGSVGElement,
+  strip: GanttChartModel,
+  spec: GanttChartSpec,
+  box: StageViewport,
+): void {
+  const { extent, groups } = strip
+  const fontSize = (isPhoneWidthStage(box) ? LABEL_FONT_PX - 1 : LABEL_FONT_PX + 1) * box.scale
+  const lanes = groups.flatMap((group) => group.lanes)
+  const fixed = (AXIS + TITLE * groups.filter(({ title }) => title !== '').length) * fontSize
+  const rows = countRows(lanes)
+  const lanesHeight = box.height - fixed - 2 * MARGIN * fontSize
+  const laneHeight = Math.min(MAX_LANE_HEIGHT * fontSize, lanesHeight / Math.max(1, rows))
+  const longestName = Math.max(0, ...lanes.map(({ name }) => textWidth(name, fontSize)))
+  const nameWidth = Math.min(box.width * MAX_NAME_FRACTION, longestName)
+  const [left, right] = [nameWidth + 1.6 * MARGIN * fontSize, box.width - MARGIN * fontSize]
+  const fraction = (at: Micros) => Math.min(1, Math.max(0, (at - extent[0]) / (extent[1] - extent[0])))
+  const xOf = (at: Micros) => left + fraction(at) * (right - left)
+  const barHeight = Math.min(laneHeight * 0.68, MAX_BAR_HEIGHT * fontSize)
+  const layout: StripLayout = { fontSize, left, right, laneHeight, barHeight, xOf }
+
+  const root = new CachedSvgElement('g', 'strip').set('font-size', roundToTenth(fontSize))
+  let y = (box.height - fixed - laneHeight * rows + MARGIN * fontSize) / 2
+  const grid = root.add('g', 'strip-axis').set('aria-hidden', 'true')
+  const groupSpans: (readonly [number, number])[] = []
+  for (const { title, lanes: groupLanes } of groups) {
+    if (title !== '') {
+      y += TITLE * fontSize
+      root.add('text', 'strip-title').setTextAt(title, MARGIN * fontSize, y - 0.4 * fontSize)
+    }
+    groupSpans.push([y, y + countRows(groupLanes) * laneHeight])
+    drawOverlaps(root, groupLanes, y, layout)
+    for (const lane of groupLanes) {
+      y += countRows([lane]) * laneHeight
+      drawLane(root, lane, y - laneHeight / 2, strip, layout)
+    }
+  }
+  drawAxis(grid, strip, spec, groupSpans, layout)
+  svg.replaceChildren(root.node)
+}
+
+const QUEUE_ROWS = 4
+/** The queue chart's scale goes at least this high, so that short queues look short. */
+const MIN_QUEUE_SCALE = 50
+
+const countRows = (lanes: readonly GanttChartLane[]): number =>
+  lanes.reduce((sum, { queue }) => sum + (queue ? QUEUE_ROWS : 1), 0)
+
+/** Draws grid lines and the time elapsed since the left edge. `groupSpans` has each group's top and bottom. */
+function drawAxis(
+  layer: CachedSvgElement,
+  { extent: [from, to] }: GanttChartModel,
+  spec: GanttChartSpec,
+  groupSpans: readonly (readonly [number, number])[],
+  { fontSize, left, right, xOf }: StripLayout,
+): void {
+  const unit = pickTimeUnit(to - from, spec)
+  const minGap = textWidth(formatGanttDuration(to - from, spec), fontSize) + 1.5 * fontSize
+  // Work in hundredths of the unit, because `getAxisTickInterval` returns whole numbers.
+  const step = unit.ms * 10
+  const interval = step * getAxisTickInterval(((right - left) * step) / (to - from), minGap)
+  const bottom = groupSpans.at(-1)?.[1] ?? 0
+  for (let elapsed = 0; elapsed <= to - from; elapsed += interval) {
+    const x = roundToTenth(xOf(from + elapsed))
+    const segments = groupSpans.map(([upper, lower]) => `M${x},${roundToTenth(upper)} V${roundToTenth(lower)}`)
+    layer.add('path', 'strip-grid').set('d', segments.join(' '))
+    const text = elapsed === 0 ? '0' : formatGanttDuration(elapsed, spec, unit)
+    if (x + textWidth(text, fontSize) / 2 > right + MARGIN * fontSize) continue
+    layer.add('text', 'strip-tick').setTextAt(text, x, bottom + 1.3 * fontSize)
+  }
+}
+
+function drawOverlaps(
+  layer: CachedSvgElement,
+  lanes: readonly GanttChartLane[],
+  top: number,
+  { laneHeight, xOf }: StripLayout,
+): void {
+  const leaderBars = lanes.flatMap(({ bars }) => bars.filter(({ kind }) => kind === 'leads'))
+  for (const [i, a] of leaderBars.entries()) {
+    for (const b of leaderBars.slice(i + 1)) {
+      const [x, end] = [xOf(Math.max(a.from, b.from)), xOf(Math.min(a.to, b.to))]
+      const shade = { x, y: top, width: end - x, height: lanes.length * laneHeight }
+      if (end > x) layer.add('rect', 'strip-overlap').setRounded(shade)
+    }
+  }
+}
+
+function drawLane(
+  layer: CachedSvgElement,
+  lane: GanttChartLane,
+  y: number,
+  { extent: [from, to] }: GanttChartModel,
+  layout: StripLayout,
+): void {
+  const { fontSize, left, right, barHeight: height, xOf } = layout
+  const bars = lane.bars.filter((bar) => bar.to >= from && bar.from <= to)
+  const labels = [...new Set(bars.map(({ text }) => text))].filter((text) => text !== '').slice(0, 3)
+  const group = layer.add('g', 'strip-lane').moveTo(0, y).set('role', 'img')
+  group.setAll({ 'data-node': lane.node ?? '', 'data-client': String(lane.isClient) })
+  const label = labels.length > 0 ? `${lane.name}: ${joinWithCommas(labels)}` : lane.name
+  group.set('aria-label', label)
+  const maxWidth = left - 1.5 * MARGIN * fontSize
+  const lines = wrapText(lane.name, (line) => textWidth(line, fontSize) <= maxWidth, 2)
+  for (const [i, line] of lines.entries()) {
+    const baseline = fontSize * (0.35 + 1.1 * (i - (lines.length - 1) / 2))
+    group
+      .add('text', 'strip-name')
+      .setTextAt(truncateToWidth(line, fontSize, maxWidth), left - 0.6 * fontSize, baseline)
+  }
+  group.add('path', 'strip-line').set('d', `M${roundToTenth(left)},0 H${roundToTenth(right)}`)
+  if (lane.queue) drawQueue(group, lane.queue, layout)
+  // One path per kind of bar, because there can be thousands of bars.
+  for (const kind of new Set(bars.map((bar) => bar.kind))) {
+    const outlines = bars.filter((bar) => bar.kind === kind).map((bar) => barPath(bar, layout))
+    group.add('path', 'strip-bars').setAll({ 'data-kind': kind, d: outlines.join('') })
+  }
+  for (const bar of bars) drawBarLabel(group, bar, bars, layout)
+  for (const at of lane.dots.filter((time) => from <= time && time <= to))
+    group.add('circle', 'strip-dot').setRounded({ cx: xOf(at), cy: height / 2, r: fontSize * 0.3 })
+}
+
+function drawQueue(
+  lane: CachedSvgElement,
+  queue: readonly QueueLengthSample[],
+  { fontSize, laneHeight, xOf }: StripLayout,
+): void {
+  const [first, last] = [queue[0], queue.at(-1)]
+  if (!first || !last) return
+  const maxCount = Math.max(MIN_QUEUE_SCALE, ...queue.map(({ count }) => count))
+  const yOf = (count: number) => roundToTenth(-(count / maxCount) * ((QUEUE_ROWS - 0.5) * laneHeight - 1.5 * fontSize))
+  const outline = queue.map(({ at, count }) => `L${roundToTenth(xOf(at))},${yOf(count)}`).join('')
+  lane.add('path', 'strip-queue').set('d', `M${roundToTenth(xOf(first.at))},0${outline}V0z`)
+  const text = `${last.count} queued`
+  const x = roundToTenth(xOf(last.at) - textWidth(text, fontSize) / 2)
+  lane
+    .add('text', 'strip-text')
+    .setAll({ x, y: yOf(last.count) - fontSize * 0.5, 'data-where': 'beside' })
+    .setText(text)
+  lane.set('aria-description', text)
+}
+
+const [MIN_BAR_PX, BAR_GAP_PX] = [1, 1.5]
+
+function barPath({ from, to }: GanttChartBar, { barHeight, xOf }: StripLayout): string {
+  const fullWidth = xOf(to) - xOf(from)
+  const width = roundToTenth(
+    fullWidth > 3 * BAR_GAP_PX ? fullWidth - BAR_GAP_PX : Math.max(fullWidth + 0.1, MIN_BAR_PX),
+  )
+  return `M${roundToTenth(xOf(from))},${roundToTenth(-barHeight / 2)}h${width}v${roundToTenth(barHeight)}h${-width}z`
+}
+
+/** Draws the label on the bar if it fits. Otherwise, with `alwaysLabel`, draws it beside or above the bar. */
+function drawBarLabel(
+  lane: CachedSvgElement,
+  bar: GanttChartBar,
+  bars: readonly GanttChartBar[],
+  { fontSize, left, right, barHeight: height, xOf }: StripLayout,
+): void {
+  const [start, end] = [xOf(bar.from), xOf(bar.to)]
+  const labelWidth = textWidth(bar.text, fontSize) + 0.6 * fontSize
+  const put = (x: number, where: string, y = fontSize * 0.35): void => {
+    const text = lane.add('text', 'strip-text').setText(bar.text)
+    text.setAll({ x: roundToTenth(x), y: roundToTenth(y), 'data-kind': bar.kind, 'data-where': where })
+  }
+  if (bar.text === '') return
+  if (labelWidth <= end - start && height >= fontSize * 1.1) return put((start + end) / 2, 'on')
+  if (!bar.alwaysLabel) return
+  const isFree = (x: number): boolean =>
+    x >= left &&
+    x + labelWidth <= right &&
+    bars.every((other) => other === bar || xOf(other.to) < x || xOf(other.from) > x + labelWidth)
+  const beside = [end, start - labelWidth].find(isFree)
+  if (beside !== undefined) return put(beside + labelWidth / 2, 'beside')
+  const center = Math.min(Math.max((start + end) / 2, left + labelWidth / 2), right - labelWidth / 2)
+  put(center, 'beside', -height / 2 - fontSize * 0.3)
+}

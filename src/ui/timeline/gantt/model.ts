@@ -1,0 +1,198 @@
+import { msToMicros, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { getRoleChanges } from '../../../core/engine/run/role-history.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import type { GanttChartSpec } from '../../../view-model/essay/figure/types.ts'
+import { getGanttChartRowNodes, getNumberAtPath } from '../../../view-model/essay/figure/scenario.ts'
+import { getFaultIntervals, getPartitionIntervals } from '../../../view-model/scene/fault-intervals.ts'
+import { getMergedDiagnosticLog } from '../../../view-model/scene/diagnostic-log.ts'
+import { getScenarioRoleName, formatRoleLabel, formatNodeStatus } from '../../../view-model/scene/nodes/node-model.ts'
+import { getLaneRoleSpans, type LaneRoleSpan } from '../../../view-model/scene/spacetime/role-spans.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { getClientCalls, type TimelineClientCall } from '../../../view-model/lanes/client-calls.ts'
+import type { TimeAxisRange } from '../pane/time-axis.ts'
+import { formatGanttDuration } from './time-units.ts'
+import { getBusyIntervals, sampleQueueLengths, type ServerBusyInterval, type QueueLengthSample } from './server-load.ts'
+
+export interface GanttChartBar {
+  readonly from: Micros
+  readonly to: Micros
+  /**
+   * What the bar shows. A client `waits` for an OK or is `unanswered`. A server `works`, `leads` or is `off`. `versus`
+   * is a duration drawn for comparison.
+   */
+  readonly kind: 'waits' | 'unanswered' | 'works' | 'leads' | 'off' | 'versus'
+  readonly text: string
+  /** If true, a label that does not fit is drawn beside the bar. */
+  readonly alwaysLabel?: boolean
+}
+
+export interface GanttChartLane {
+  /** The node that this row shows. `undefined` for the network row and for a duration drawn for comparison. */
+  readonly node: NodeId | undefined
+  readonly name: string
+  readonly isClient: boolean
+  readonly bars: readonly GanttChartBar[]
+  /** Times at which the server responded to a client. */
+  readonly dots: readonly Micros[]
+  readonly queue?: readonly QueueLengthSample[] | undefined
+}
+
+/** A whole run drawn as lanes on one time axis. Has two groups when comparing local clocks with real time. */
+export interface GanttChartModel {
+  readonly extent: TimeAxisRange
+  readonly groups: readonly { readonly title: string; readonly lanes: readonly GanttChartLane[] }[]
+}
+
+/** Space after the last response, as a fraction of the time shown. */
+const END_PADDING = 0.06
+
+/**
+ * Simulates the run to its end and builds a Gantt-style chart of it, with one row per node. Throws `ScenarioError` if
+ * `spec` refers to a node or value that the scenario does not have.
+ */
+export function buildGanttChart(run: Run, spec: GanttChartSpec): GanttChartModel {
+  const { timeline, plan } = run
+  timeline.advanceTo(plan.endsAt)
+  const end = timeline.momentAt(plan.endsAt)
+  const nodes = getGanttChartRowNodes(plan, spec)
+  const world = timeline.worldAt(end)
+  const rejected = new Set(world.operations.flatMap(({ op, outcome }) => (outcome === 'failed' ? op.id : [])))
+  const calls = getClientCalls(plan, world, { writeStatuses: new Map(), violated: [], isOutcomeHidden: true })
+  const versus = getReferenceLanes(plan, spec)
+  const ends = [...nodes.flatMap(({ id }) => calls.get(id) ?? []), ...versus.flatMap(({ bars }) => bars)]
+  const from = msToMicros(spec.fromMs ?? 0)
+  const last = ends.reduce((latest, { to }) => Math.max(latest, Math.min(to, plan.endsAt)), from)
+  const to = spec.toMs === undefined ? Math.round(last + (last - from) * END_PADDING) : msToMicros(spec.toMs)
+  const extent: TimeAxisRange = [from, to > from ? to : Math.max(plan.endsAt, from + 1)]
+  const servers = new Set(nodes.flatMap(({ id, client }) => (client ? [] : id)))
+  const played: TimeAxisRange = [from, Math.min(extent[1], plan.endsAt)]
+  const jobs = spec.queues ? undefined : getBusyIntervals(timeline, servers, played)
+  const queues = spec.queues ? sampleQueueLengths(timeline, servers, played) : undefined
+  const spans = getLaneRoleSpans(getRoleChanges(timeline, end))
+  const lanes = nodes.map(({ id, name, client }): GanttChartLane => {
+    const bars = client
+      ? getClientBars(calls.get(id) ?? [], rejected, plan, spec)
+      : getServerBars(spans.get(id) ?? [], jobs?.get(id) ?? [], plan, spec)
+    return { node: id, name, isClient: client, bars, dots: [], queue: queues?.get(id) }
+  })
+  return {
+    extent,
+    groups: spec.clocks
+      ? groupByClocks(run, lanes)
+      : [{ title: spec.title ?? '', lanes: [...versus, ...getPartitionLanes(run, end), ...lanes] }],
+  }
+}
+
+function getReferenceLanes({ scenario }: RunPlan, spec: GanttChartSpec): readonly GanttChartLane[] {
+  if (!spec.versus) return []
+  const { name, fromMs, of, times } = spec.versus
+  const [from, duration] = [msToMicros(fromMs), msToMicros(getNumberAtPath(scenario, of) * times)]
+  const text = formatGanttDuration(duration, spec)
+  const bar: GanttChartBar = { from, to: from + duration, kind: 'versus', text, alwaysLabel: true }
+  return [{ node: undefined, name, isClient: false, bars: [bar], dots: [] }]
+}
+
+function getPartitionLanes({ timeline, plan }: Run, end: RunMoment): readonly GanttChartLane[] {
+  const bars = getPartitionIntervals(getFaultIntervals(timeline, timeline.traceCount(end))).map(
+    ({ from, to, isCut }): GanttChartBar => ({
+      from,
+      to: Math.min(to, plan.endsAt),
+      kind: 'off',
+      text: isCut ? 'link cut' : 'partition',
+      alwaysLabel: true,
+    }),
+  )
+  return bars.length > 0 ? [{ node: undefined, name: 'Network', isClient: false, bars, dots: [] }] : []
+}
+
+const MAX_LABELED_CALLS = 12
+
+/** Returns a bar per call and labels the longest with its duration. Merges consecutive failures. */
+function getClientBars(
+  calls: readonly TimelineClientCall[],
+  rejected: ReadonlySet<string>,
+  { endsAt }: RunPlan,
+  spec: GanttChartSpec,
+): readonly GanttChartBar[] {
+  const answered = calls.filter(({ status }) => status === 'ok' || status === 'bad')
+  const [longest] =
+    answered.length > MAX_LABELED_CALLS ? [] : answered.toSorted((a, b) => b.to - b.from - (a.to - a.from))
+  const bars: GanttChartBar[] = []
+  for (const call of calls) {
+    const { from, status } = call
+    const to = Math.min(call.to, endsAt)
+    const previous = bars.at(-1)
+    if (status === 'waits') bars.push({ from, to, kind: 'unanswered', text: 'still waiting', alwaysLabel: true })
+    else if (status !== 'none') {
+      const alwaysLabel = call === longest
+      bars.push({
+        from,
+        to,
+        kind: 'waits',
+        text: alwaysLabel ? formatGanttDuration(to - from, spec) : '',
+        alwaysLabel,
+      })
+    } else if (previous?.kind === 'unanswered') bars[bars.length - 1] = { ...previous, to }
+    else {
+      const text = rejected.has(call.op) ? 'rejected' : 'no OK'
+      bars.push({ from, to, kind: 'unanswered', text, alwaysLabel: true })
+    }
+  }
+  return bars
+}
+
+/** Returns bars for when a server was busy, down or paused. If it has no `jobs`, also for when it was the leader. */
+function getServerBars(
+  spans: readonly LaneRoleSpan[],
+  jobs: readonly ServerBusyInterval[],
+  { scenario, endsAt }: RunPlan,
+  spec: GanttChartSpec,
+): readonly GanttChartBar[] {
+  const isWorking = ({ state }: LaneRoleSpan) => spec.while?.includes(state.label) ?? false
+  const first = spans.find(isWorking)
+  const alias = (role: string): string => getScenarioRoleName(scenario.stage ?? {}, role)
+  const roles = spans.flatMap((span): readonly GanttChartBar[] => {
+    const { from, state } = span
+    const to = Math.min(span.to, endsAt)
+    if (isWorking(span))
+      return [{ from, to, kind: 'works', text: formatGanttDuration(to - from, spec), alwaysLabel: span === first }]
+    if (state.up !== 'up')
+      return [{ from, to, kind: 'off', text: alias(formatNodeStatus(state.up)), alwaysLabel: true }]
+    const showsLeader = state.kind === 'leader' && jobs.length === 0
+    return showsLeader
+      ? [{ from, to, kind: 'leads', text: alias(formatRoleLabel({ label: state.label, epoch: 0 })) }]
+      : []
+  })
+  return [...roles, ...jobs.map((job): GanttChartBar => ({ ...job, kind: 'works' }))]
+}
+
+/** Returns the server lanes twice: as their logs show them (local clocks, no crashes), and in real time. */
+function groupByClocks({ timeline, plan }: Run, lanes: readonly GanttChartLane[]): GanttChartModel['groups'] {
+  const { trace } = timeline
+  const lines = getMergedDiagnosticLog(timeline).linesAt(timeline.momentAt(plan.endsAt), 'cause')
+  const pairs = lanes
+    .filter(({ isClient }) => !isClient)
+    .map((lane) => {
+      const entries = lines.flatMap(({ id, node, wall }) => {
+        const event = trace[id]
+        return node === lane.node && event ? [{ at: event.at, wall, isResponse: event.kind === 'send' }] : []
+      })
+      const responses = entries.filter(({ isResponse }) => isResponse)
+      const logged = lane.bars.flatMap((bar): readonly GanttChartBar[] => {
+        const within = entries.filter(({ at }) => bar.from <= at && at <= bar.to)
+        const [first, last] = [within[0], within.at(-1)]
+        if (bar.kind === 'off' || !first || !last) return []
+        const to = bar.to < plan.endsAt ? last.wall : bar.to + last.wall - last.at
+        return [{ ...bar, from: bar.from + first.wall - first.at, to }]
+      })
+      return {
+        logged: { ...lane, bars: logged, dots: responses.map(({ wall }) => wall) },
+        actual: { ...lane, dots: responses.map(({ at }) => at) },
+      }
+    })
+  return [
+    { title: 'In local clock time (dots are responses)', lanes: pairs.map((pair) => pair.logged) },
+    { title: 'In real time', lanes: pairs.map((pair) => pair.actual) },
+  ]
+}

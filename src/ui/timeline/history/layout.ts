@@ -1,0 +1,148 @@
+import { partitionPoint, groupBy } from '../../../lib/lists.ts'
+import type { HistoryCall, OperationHistory } from '../../../core/checkers/history/history.ts'
+import { compareNatural } from '../../browser/natural-sort.ts'
+import type { TimeAxisRange, TimePaneSizes, VisibleAxisWindow, TimePaneViewport } from '../pane/time-axis.ts'
+
+/** One client call, drawn as a bar in the history chart. Times are in the unit of `HistoryCall.when`. */
+interface Bar {
+  readonly call: HistoryCall
+  readonly from: number
+  /** The call's end or the start of the row's next call, whichever is first; `Infinity` if there is neither. */
+  readonly to: number
+}
+
+export interface HistoryClientRow {
+  readonly name: string
+  /** The row's bars, sorted by start and non-overlapping. */
+  readonly bars: readonly Bar[]
+}
+
+export const getCallStartTime = ({ when }: HistoryCall): number => when.start
+
+/** Returns the time of the call's response, or `Infinity` if it has none or its outcome is unknown. */
+export function getCallEndTime({ when, outcome }: HistoryCall): number {
+  if (outcome === 'unknown') return Infinity
+  return when.end ?? Infinity
+}
+
+/** Returns the response that arrived after the client timed out, if any. */
+export type LateResponseLookup = (call: HistoryCall) => { readonly at: number; readonly text: string } | undefined
+
+/**
+ * Groups calls into one row per client name, so a client that continues as a new process after an unknown outcome keeps
+ * its row. `names` get a row even if they have no calls.
+ */
+export function buildHistoryRows(
+  { calls }: OperationHistory,
+  nameOf: (process: string) => string,
+  names: readonly string[],
+  getLateResponse?: LateResponseLookup,
+): readonly HistoryClientRow[] {
+  const emptyRows = names.map((name): readonly [string, readonly HistoryCall[]] => [name, []])
+  return [...new Map([...emptyRows, ...groupBy(calls, ({ process }) => nameOf(process))])]
+    .toSorted(([a], [b]) => compareNatural(a, b))
+    .map(([name, rowCalls]) => {
+      const bars = rowCalls
+        .map((call) => ({
+          call,
+          from: getCallStartTime(call),
+          to: getLateResponse?.(call)?.at ?? getCallEndTime(call),
+        }))
+        .toSorted((a, b) => a.from - b.from)
+      return { name, bars: bars.map((bar, i) => ({ ...bar, to: Math.min(bar.to, bars[i + 1]?.from ?? Infinity) })) }
+    })
+}
+
+export function getHistoryTimeRange({ calls, faults }: OperationHistory): TimeAxisRange {
+  let [from, to] = [Infinity, -Infinity]
+  const include = (...times: readonly number[]) => {
+    for (const time of times.filter(Number.isFinite)) {
+      from = Math.min(from, time)
+      to = Math.max(to, time)
+    }
+  }
+  for (const call of calls) include(getCallStartTime(call), getCallEndTime(call))
+  for (const fault of faults) include(fault.from, fault.to)
+  if (from > to) return [0, 1]
+  const padding = Math.max(1, (to - from) * 0.02)
+  return [from - padding, to + padding]
+}
+
+/** Returns the zoom at which the busiest row has at least `callPx` pixels per call. Always a power of two. */
+export function getLegibleHistoryZoom(
+  rows: readonly HistoryClientRow[],
+  [from, to]: TimeAxisRange,
+  width: number,
+  callPx: number,
+): number {
+  let zoom = 1
+  if (width <= 0) return zoom
+  for (const { bars } of rows) {
+    const [first, last] = [bars[0], bars.at(-1)]
+    if (!first || !last || last.from === first.from) continue
+    const perCall = (last.from - first.from) / (bars.length - 1)
+    while ((perCall / (to - from)) * width * zoom < callPx) zoom *= 2
+  }
+  return zoom
+}
+
+export interface PositionedCallBar {
+  readonly bar: Bar
+  readonly x: number
+  readonly width: number
+  readonly labelWidth: number
+}
+
+interface Cluster {
+  readonly x: number
+  readonly width: number
+}
+
+const MIN_BAR_PX = 6
+/** Bars that start closer together than this are merged into a cluster. */
+const MIN_SPACING_PX = 4
+
+/** Positions a client's visible call bars. Merges bars that are too close to tell apart, unless `isPinned`. */
+export function layOutCallBars(
+  { bars }: HistoryClientRow,
+  { scale, origin, left, right }: VisibleAxisWindow,
+  isPinned: (id: string) => boolean,
+): { readonly bars: readonly PositionedCallBar[]; readonly clusters: readonly Cluster[] } {
+  const x = (time: number) => (time - origin) * scale
+  const visible: PositionedCallBar[] = []
+  const clusters: { x: number; width: number }[] = []
+  // Binary search works because the ends of a row's bars are sorted.
+  for (let i = partitionPoint(bars, ({ to }) => to < origin + left / scale); i < bars.length; i++) {
+    const bar = bars[i]
+    if (!bar || x(bar.from) > right) break
+    const labelWidth = Math.min(x(bars[i + 1]?.from ?? Infinity), right) - x(bar.from)
+    if (labelWidth < MIN_SPACING_PX && !isPinned(bar.call.id)) {
+      const cluster = clusters.at(-1)
+      if (cluster && x(bar.from) - (cluster.x + cluster.width) < MIN_SPACING_PX)
+        cluster.width = x(bar.from) + labelWidth - cluster.x
+      else clusters.push({ x: x(bar.from), width: labelWidth })
+      continue
+    }
+    const width = Math.max(MIN_BAR_PX, Math.min(x(bar.to), right) - x(bar.from))
+    visible.push({ bar, x: x(bar.from), width, labelWidth })
+  }
+  return { bars: visible, clusters }
+}
+
+export function layOutHistoryRows(
+  rows: readonly HistoryClientRow[],
+  headerHeight: number,
+  { rowHeight, axisHeight }: Pick<TimePaneSizes, 'axisHeight'> & { readonly rowHeight: number },
+) {
+  const topOf = (index: number) => headerHeight + index * rowHeight
+  return {
+    topOf,
+    height: topOf(rows.length) + axisHeight,
+    getVisibleRows: (view: TimePaneViewport, axisWindow: VisibleAxisWindow, isPinned: (id: string) => boolean) => {
+      const first = Math.max(0, Math.floor((view.top - headerHeight) / rowHeight) - 2)
+      return rows
+        .slice(first, first + Math.ceil(view.height / rowHeight) + 8)
+        .map((row, i) => ({ name: row.name, top: topOf(first + i), layout: layOutCallBars(row, axisWindow, isPinned) }))
+    },
+  }
+}

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest'
+import { mergeLanesToFit } from './merged-lanes.ts'
+import type { TimelineLane } from '../../../view-model/lanes/lanes.ts'
+import type { NodeRoleTimelineBand } from '../../../view-model/lanes/role-bands.ts'
+
+const server = (number: number, ...roles: readonly NodeRoleTimelineBand['role'][]): TimelineLane => ({
+  node: `n${number}`,
+  nodes: [`n${number}`],
+  name: `S${number}`,
+  isClient: false,
+  bands: roles.map((role, i) => ({ from: i, to: roles[i + 1] ? i + 1 : Infinity, role })),
+  calls: [],
+})
+
+test('keeps all lanes if they fit', () => {
+  const lanes = [server(1, 'up'), server(2, 'up')]
+  expect(mergeLanesToFit(lanes, 2)).toBe(lanes)
+})
+
+test('merges servers with identical roles', () => {
+  const lanes = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((n) => server(n, 'up', ...(n > 1 && n < 5 ? ['down' as const] : [])))
+  expect(mergeLanesToFit(lanes, 4).map(({ name }) => name)).toEqual(['S1, S5–S9', 'S2–S4'])
+})
+
+test("keeps a leader's lane and merges the rest if there are still too many", () => {
+  const lanes = [server(1, 'up'), server(2, 'up', 'down'), server(3, 'up', 'paused'), server(4, 'up', 'leader')]
+  const grouped = mergeLanesToFit(lanes, 2)
+  expect(grouped.map(({ name }) => name)).toEqual(['S4', '3 others'])
+  expect(grouped[1]?.nodes).toEqual(expect.arrayContaining(['n1', 'n2', 'n3']))
+})

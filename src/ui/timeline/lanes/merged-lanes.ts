@@ -1,0 +1,49 @@
+import { countWithNoun } from '../../../lib/format-text.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import type { TimelineLane } from '../../../view-model/lanes/lanes.ts'
+
+/**
+ * Reduces the lanes to at most `maxLanes`. First merges all clients, and servers with identical roles; if that is not
+ * enough, merges the least important lanes into one "others" lane.
+ */
+export function mergeLanesToFit(lanes: readonly TimelineLane[], maxLanes: number): readonly TimelineLane[] {
+  if (lanes.length <= maxLanes) return lanes
+  const groups = groupBy(lanes, ({ isClient, bands }) => (isClient ? '' : JSON.stringify(bands)))
+  const merged = [...groups.values()].map((group) => mergeLanes(group, formatGroupName(group)))
+  if (merged.length <= maxLanes) return merged
+  const byPriority = merged.toSorted((a, b) => getPriority(b) - getPriority(a))
+  const others = byPriority.slice(maxLanes - 1)
+  const count = others.flatMap(({ nodes }) => nodes).length
+  return [
+    ...merged.filter((lane) => !others.includes(lane)),
+    { ...mergeLanes(others, countWithNoun(count, 'other')), bands: [{ from: 0, to: Infinity, role: 'up' }] },
+  ]
+}
+
+const getPriority = ({ isClient, bands }: TimelineLane): number =>
+  isClient || bands.some(({ role }) => role === 'leader' || role === 'holder') ? 2 : bands.length > 1 ? 1 : 0
+
+function mergeLanes(lanes: readonly TimelineLane[], name: string): TimelineLane {
+  const [first] = lanes as [TimelineLane]
+  if (lanes.length === 1) return first
+  const calls = lanes.flatMap((lane) => lane.calls).toSorted((a, b) => a.to - b.to)
+  return { ...first, name, nodes: lanes.flatMap(({ nodes }) => nodes), calls }
+}
+
+const MAX_NAME_LENGTH = 10
+
+/** Formats names as ranges (`S2–S4`, `S1, S5–S9`), or as a count if that is too long. */
+function formatGroupName(lanes: readonly TimelineLane[]): string {
+  const ranges: TimelineLane[][] = []
+  for (const lane of lanes) {
+    const last = ranges.at(-1)
+    if (last && getNodeNumber(lane) === getNodeNumber(last.at(-1)) + 1) last.push(lane)
+    else ranges.push([lane])
+  }
+  const text = ranges.map((range) => [...new Set([range[0]?.name, range.at(-1)?.name])].join('–')).join(', ')
+  if (text.length <= MAX_NAME_LENGTH) return text
+  return lanes[0]?.isClient ? countWithNoun(lanes.length, 'client') : countWithNoun(lanes.length, 'server')
+}
+
+const getNodeNumber = (lane: TimelineLane | undefined): number =>
+  Number(/\d+$/.exec(lane?.name ?? '')?.[0] ?? Number.NaN)

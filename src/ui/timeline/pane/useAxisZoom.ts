@@ -1,0 +1,111 @@
+import { useCallback, useLayoutEffect, useRef, useState, type RefObject } from 'react'
+import { useStableCallback } from '../../hooks/useStableCallback.ts'
+import { getVisibleAxisWindow, roundScrollOffset, type TimeAxisRange, type TimePaneViewport } from './time-axis.ts'
+
+/** Maximum zoom, as a multiple of the smallest legible zoom. */
+const MAX_EXTRA_ZOOM = 16
+
+export type TimeAxisZoomState = ReturnType<typeof useAxisZoom>
+
+/**
+ * Manages scrolling and zooming of a time axis. Until the user zooms, the zoom comes from `getLegibleZoom`, which
+ * receives the available width. A time that is scrolled into view ends up at `revealFraction` of that width.
+ */
+export function useAxisZoom(
+  extent: TimeAxisRange,
+  labelWidth: number,
+  getLegibleZoom: (width: number) => number = () => 1,
+  revealFraction = 0.4,
+) {
+  const pane = useRef<HTMLFieldSetElement>(null)
+  const size = useElementSize(pane)
+  const [offset, setOffset] = useState({ left: 0, top: 0 })
+  const view: TimePaneViewport = { ...size, ...offset }
+  /** Relative to the legible zoom, so that the scale stays the same when the run is extended. */
+  // The visible duration is stored, so that the scale stays the same when the run grows.
+  const [userSpan, setUserSpan] = useState<number | null>(null)
+  const duration = extent[1] - extent[0]
+  const userZoom = userSpan === null ? null : Math.max(1, duration / userSpan)
+  /** The last scroll position, cached because reading it from the DOM forces a layout. */
+  const scrollOffset = useRef({ left: 0, top: 0 })
+  const legibleZoom = getLegibleZoom(view.width - labelWidth)
+  const zoom = Math.max(1, (userZoom ?? 1) * legibleZoom)
+  const anchor = useRef<{ readonly anchorX: number; readonly unzoomedX: number } | null>(null)
+
+  /** Reads the scroll position from the DOM, which may have clamped the requested one. */
+  const syncScroll = useCallback(() => {
+    if (!pane.current) return
+    const { scrollLeft, scrollTop } = pane.current
+    scrollOffset.current = { left: scrollLeft, top: scrollTop }
+    const [left, top] = [roundScrollOffset(scrollLeft), roundScrollOffset(scrollTop)]
+    setOffset((previous) => (previous.left === left && previous.top === top ? previous : { left, top }))
+  }, [])
+  const scrollTo = useCallback(
+    (to: { left?: number; top?: number }) => {
+      pane.current?.scrollTo({ ...to, behavior: 'instant' })
+      syncScroll()
+    },
+    [syncScroll],
+  )
+
+  /** Zooms around `x`, in pixels from the left edge of the visible axis. Defaults to the center. */
+  const zoomBy = useStableCallback((factor: number, x?: number) => {
+    const anchorX = x ?? view.width / 2
+    anchor.current = { anchorX, unzoomedX: (scrollOffset.current.left + anchorX) / zoom }
+    setUserSpan(duration / Math.min(MAX_EXTRA_ZOOM, Math.max(1, zoom * factor) / legibleZoom))
+  })
+  useLayoutEffect(() => {
+    const { anchorX, unzoomedX } = anchor.current ?? { anchorX: 0, unzoomedX: scrollOffset.current.left / zoom }
+    anchor.current = null
+    scrollTo({ left: Math.max(0, unzoomedX * zoom - anchorX) })
+  }, [zoom, scrollTo])
+
+  const axisWindow = getVisibleAxisWindow(extent, view, labelWidth, zoom)
+  const { origin, scale, visibleWidth } = axisWindow
+  const revealX = (x: number) => {
+    const { left } = scrollOffset.current
+    if (x < left || x > left + visibleWidth * 0.95) scrollTo({ left: Math.max(0, x - visibleWidth * revealFraction) })
+  }
+  const reveal = useStableCallback((at: number) => revealX((at - origin) * scale))
+  /**
+   * Keeps the playhead in view when it jumps or leaves the viewport, unless the user has scrolled away from it.
+   * Positions are in pixels; `from` is undefined after a change of scale.
+   */
+  const follow = (from: number | undefined, to: number) => {
+    const { left } = scrollOffset.current
+    const isFollowed =
+      from === undefined
+        ? userZoom === null
+        : (from >= left && from <= left + visibleWidth) || Math.abs(to - from) > visibleWidth * 0.1
+    if (isFollowed) revealX(to)
+  }
+  return {
+    ...axisWindow,
+    pane,
+    view,
+    isMeasured: view.width > 0,
+    labelWidth,
+    zoom,
+    zoomBy,
+    syncScroll,
+    scrollTo,
+    scrollOffset: () => scrollOffset.current,
+    reveal,
+    follow,
+  }
+}
+
+/** Returns an element's size in pixels, or zeros before it is mounted. */
+export function useElementSize(ref: RefObject<HTMLElement | null>) {
+  const [size, setSize] = useState({ width: 0, height: 0 })
+  useLayoutEffect(() => {
+    const element = ref.current
+    if (!element) return undefined
+    const measure = () => setSize({ width: element.clientWidth, height: element.clientHeight })
+    const observer = new ResizeObserver(measure)
+    observer.observe(element)
+    measure()
+    return () => observer.disconnect()
+  }, [ref])
+  return size
+}

@@ -1,0 +1,156 @@
+import { useState, type KeyboardEvent, type PointerEvent } from 'react'
+import { createPortal } from 'react-dom'
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import { hasQuestionAhead } from '../../../runtime/player/spoilers.ts'
+import { getNodeName } from '../../../view-model/scene/text/format.ts'
+import type { Point } from '../../../view-model/scene/layout/geometry.ts'
+import {
+  getLaneY,
+  getMessageArrowPixels,
+  type SpaceTimeCoordinates,
+} from '../../../view-model/scene/spacetime/coordinates.ts'
+import {
+  describeCutConsistency,
+  findMessagesCrossingCut,
+  getCutAfterEvents,
+  type SpaceTimeCut,
+} from '../../../view-model/scene/spacetime/consistent-cut.ts'
+import type { SpaceTimeDiagramModel } from '../../../view-model/scene/spacetime/diagram-model.ts'
+import { getNamedEvents, type NamedEvent } from '../../../view-model/scene/spacetime/named-events.ts'
+import { usePlayer, usePlayerSelector } from '../../state/usePlayer.ts'
+import { getFurthestPlayedMoment } from '../furthest-moment.ts'
+import './cut.css'
+
+interface CutOverlayProps {
+  readonly model: SpaceTimeDiagramModel
+  readonly coords: SpaceTimeCoordinates
+  /** The element that shows whether the cut is consistent. */
+  readonly status: HTMLElement | null
+}
+
+/** The distance of a handle from the last event of the cut, unless the next event is closer than twice this. */
+const HANDLE_GAP_PX = 48
+/** A handle that is closer than this to a checkpoint covers it. */
+const CHECKPOINT_GAP_PX = 16
+
+/** A cut through the space-time diagram, with one handle per lane. It highlights the messages that cross it. */
+export function CutOverlay({ model, coords, status }: CutOverlayProps) {
+  const frontier = getFurthestPlayedMoment(usePlayer())
+  const [isCovered] = usePlayerSelector(
+    (player) => [hasQuestionAhead(player), getFurthestPlayedMoment(player).step] as const,
+  )
+  model.advance(frontier)
+  const [moved, setMoved] = useState<SpaceTimeCut>({})
+  const cut = { ...getCutAfterEvents(model, model.plan.scenario.stage?.cut ?? []), ...moved }
+  const handles = coords.lanes.map((node) => {
+    const events = getNamedEvents(model).byLane.get(node) ?? []
+    const count = Math.min(events.length, cut[node] ?? 0)
+    const [last = 0, next = Infinity] = [events[count - 1], events[count]].map((one) => one && one.at * coords.scale)
+    const preferred = last + Math.min(HANDLE_GAP_PX, (next - last) / 2)
+    const covered = [...getNamedEvents(model).checkpoints.values()]
+      .flatMap((checkpoint) => (checkpoint.node === node ? checkpoint.at * coords.scale : []))
+      .findLast((left) => left >= last && left < next && Math.abs(left - preferred) < CHECKPOINT_GAP_PX)
+    const x = covered === undefined ? preferred : covered + Math.min(CHECKPOINT_GAP_PX, (next - covered) / 2)
+    return { node, events, count, x, y: getLaneY(coords, node) ?? 0 }
+  })
+  // The line crosses each lane vertically, so that it passes no event on the wrong side.
+  const reach = coords.laneSpacing / 4
+  const line = handles.flatMap(({ x, y }) => [-reach, reach].map((dy) => ({ x, y: y + dy })))
+  const crossings = isCovered ? [] : findMessagesCrossingCut(model, cut)
+  const arrows = model.arrows.between(0, Infinity)
+  const { verdict, details } = describeCutConsistency(crossings)
+  const move = (node: NodeId, count: number) => setMoved({ ...cut, [node]: count })
+  return (
+    <>
+      <svg className="cut-lines" aria-hidden="true">
+        {crossings.map(({ id, kind }) => {
+          const arrow = arrows.find((other) => other.id === id)
+          const points = arrow ? getMessageArrowPixels(arrow, coords, frontier.at) : []
+          return <polyline key={id} data-crossing={kind} points={formatPoints(points)} />
+        })}
+        <polyline points={formatPoints(line)} />
+      </svg>
+      {handles.map(({ node, ...handle }) => (
+        <CutHandle
+          key={node}
+          {...handle}
+          label={`Cut at ${getNodeName(model.plan, node)}`}
+          scale={coords.scale}
+          onMove={(count) => move(node, count)}
+        />
+      ))}
+      {status &&
+        createPortal(
+          <>
+            {isCovered ? (
+              'The cut contains the events on its left.'
+            ) : (
+              <>
+                <strong>{verdict}</strong> {details}
+              </>
+            )}{' '}
+            {Object.keys(moved).length === 0 && (
+              <span className="text-muted">Drag a handle, or focus it and press the arrow keys.</span>
+            )}
+          </>,
+          status,
+        )}
+    </>
+  )
+}
+
+const formatPoints = (points: readonly Point[]): string => points.map(({ x, y }) => `${x},${y}`).join(' ')
+
+interface CutHandleProps extends Point {
+  readonly label: string
+  readonly events: readonly NamedEvent[]
+  readonly count: number
+  readonly scale: number
+  readonly onMove: (count: number) => void
+}
+
+const KEY_STEPS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowDown: -1,
+  ArrowRight: 1,
+  ArrowUp: 1,
+  Home: -Infinity,
+  End: Infinity,
+}
+
+/** A slider that snaps to the gaps between a lane's events. It stops its events, which would otherwise move the playhead. */
+function CutHandle({ label, events, count, x, y, scale, onMove }: CutHandleProps) {
+  const onKeyDown = (event: KeyboardEvent) => {
+    const step = KEY_STEPS[event.key]
+    if (step === undefined) return
+    event.preventDefault()
+    event.stopPropagation()
+    onMove(Math.max(0, Math.min(events.length, count + step)))
+  }
+  const onPointerDown = (event: PointerEvent<HTMLElement>) => {
+    event.stopPropagation()
+    event.currentTarget.setPointerCapture(event.pointerId)
+  }
+  const onPointerMove = (event: PointerEvent<HTMLElement>) => {
+    event.stopPropagation()
+    if (!event.currentTarget.hasPointerCapture(event.pointerId)) return
+    const left = event.currentTarget.parentElement?.getBoundingClientRect().left ?? 0
+    onMove(events.filter(({ at }) => at * scale < event.clientX - left).length)
+  }
+  const last = events[count - 1]
+  return (
+    <div
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- the steps of a range input are evenly spaced
+      role="slider"
+      tabIndex={0}
+      className="cut-handle"
+      aria-label={label}
+      aria-valuemin={0}
+      aria-valuemax={events.length}
+      aria-valuenow={count}
+      aria-valuetext={last ? `after event ${last.name}` : 'before the first event'}
+      style={{ left: x, top: y }}
+      {...{ onKeyDown, onPointerDown, onPointerMove }}
+    />
+  )
+}

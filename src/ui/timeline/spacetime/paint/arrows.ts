@@ -1,0 +1,186 @@
+import { getNodeName, getIdLabel } from '../../../../view-model/scene/text/format.ts'
+import { getMessageLabel, formatMessageLabel } from '../../../../view-model/scene/protocol-view-cache.ts'
+import { lerpPoint, rectAround, type Point } from '../../../../view-model/scene/layout/geometry.ts'
+import type { MessageArrow } from '../../../../view-model/scene/spacetime/message-arrows.ts'
+import { getMessageArrowPixels } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import { getLaneRoleAt, getLaneRoleSpans } from '../../../../view-model/scene/spacetime/role-spans.ts'
+import { undeliveredGlyphs, pauseGlyph } from '../../../stage/draw/svg/glyphs.ts'
+import { textWidth } from '../../../stage/draw/svg/text-width.ts'
+import type { LabelPlacer } from './label-placer.ts'
+import type { DiagramPalette } from './palette.ts'
+import { rectToPolygon, type DiagramDrawingBackend, type StrokeStyle } from './drawing-backend.ts'
+import {
+  DIAGRAM_FADED_OPACITY,
+  getDiagramIconScale,
+  getVisibleArrows,
+  lanesHaveRoomForLabels,
+  type PaintInput,
+} from './input.ts'
+
+interface ArrowShape {
+  readonly arrow: MessageArrow
+  readonly points: readonly Point[]
+  readonly isRoutine: boolean
+  readonly color: string
+}
+
+/** With more arrows than this in view, labels are omitted and only the changed part of the canvas is redrawn. */
+const CROWDED_ARROW_COUNT = 400
+
+export function paintMessageArrows(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+  const { cone, coords, dirtyX, now } = input
+  const inView = getVisibleArrows(input, coords.left / coords.scale, Math.min(now, coords.right / coords.scale))
+  const isCrowded = inView.length > CROWDED_ARROW_COUNT
+  const candidates = isCrowded ? inView.filter(({ end }) => (end?.at ?? now) * coords.scale >= dirtyX) : inView
+  const all = getArrowShapes(input, candidates)
+  const shapes = all.filter(({ points }) => (points.at(-1)?.x ?? 0) >= dirtyX)
+  if (!cone) paintShapes(pen, input, shapes)
+  else {
+    const related = shapes.filter(({ arrow }) => cone.includesArrow(arrow))
+    const concurrent = shapes.filter(({ arrow }) => !cone.includesArrow(arrow))
+    pen.setOpacity(DIAGRAM_FADED_OPACITY)
+    paintShapes(pen, input, concurrent)
+    pen.setOpacity(1)
+    paintShapes(pen, input, related)
+  }
+  if (!isCrowded) labelArrows(input, labels, all)
+}
+
+function getArrowShapes(
+  { model, coords, now, palette }: PaintInput,
+  arrows: readonly MessageArrow[],
+): readonly ArrowShape[] {
+  const { plan } = model
+  const spans = getLaneRoleSpans(model.roleChanges)
+  const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
+  const colorOf = ({ messageId: { from, to }, sentAt }: MessageArrow): string => {
+    if (clients.has(from) || clients.has(to)) return palette.client
+    const kind = getLaneRoleAt(spans.get(from), sentAt)?.kind
+    return kind === 'leader' || kind === 'candidate' ? palette[kind] : palette.follower
+  }
+  return arrows.flatMap((arrow): ArrowShape[] => {
+    const points = getMessageArrowPixels(arrow, coords, now)
+    if (points.length === 0) return []
+    const { routine: isRoutine } = getMessageLabel(plan.protocol, arrow.message)
+    return [{ arrow, points, isRoutine, color: colorOf(arrow) }]
+  })
+}
+
+/** Paints arrows, batching those with the same stroke into one draw call. */
+function paintShapes(pen: DiagramDrawingBackend, input: PaintInput, shapes: readonly ArrowShape[]): void {
+  const { palette, cone, isDense } = input
+  const batches = new Map<string, { readonly stroke: StrokeStyle; readonly lines: (readonly Point[])[] }>()
+  for (const { arrow, points, isRoutine, color } of shapes) {
+    const isSelected = arrow.id === cone?.id
+    const stroke = getArrowStroke(arrow, isRoutine || (isDense && !isSelected), color, palette, isSelected)
+    const key = JSON.stringify(stroke)
+    const batch = batches.get(key) ?? { stroke, lines: [] }
+    batches.set(key, batch)
+    batch.lines.push(points)
+  }
+  for (const { stroke, lines } of batches.values()) pen.lines(lines, stroke)
+  if (!input.isDense) paintHeads(pen, input, shapes)
+  for (const shape of shapes) paintEnd(pen, input, shape)
+}
+
+function getArrowStroke(
+  { end }: MessageArrow,
+  isRoutine: boolean,
+  color: string,
+  palette: DiagramPalette,
+  isSelected: boolean,
+): StrokeStyle {
+  const widthPx = (isRoutine ? 0.75 : 1.75) + (isSelected ? 1.75 : 0)
+  if (!end || end.outcome === 'arrived') return { color: isRoutine && !isSelected ? palette.border : color, widthPx }
+  return { color: lossColor(end.outcome, palette), widthPx, dash: [2, 4] }
+}
+
+const lossColor = (outcome: keyof typeof undeliveredGlyphs, palette: DiagramPalette): string =>
+  outcome === 'dropped' ? palette.ink : outcome === 'refused' ? palette.muted : palette.lost
+
+const HEAD_PX = 7
+const LABEL_GAP_PX = 7
+
+function paintHeads(pen: DiagramDrawingBackend, input: PaintInput, shapes: readonly ArrowShape[]): void {
+  const { palette } = input
+  const heads = new Map<string, (readonly Point[])[]>()
+  // The dot of a named event covers the tip.
+  const size = HEAD_PX * getDiagramIconScale(input) * (input.model.plan.scenario.stage?.diagram ? 1.8 : 1)
+  for (const { arrow, points, isRoutine, color } of shapes) {
+    if (arrow.end?.outcome !== 'arrived') continue
+    const fill = isRoutine ? palette.border : color
+    const group = heads.get(fill) ?? []
+    heads.set(fill, group)
+    group.push(getArrowhead(points, isRoutine ? size * 0.7 : size))
+  }
+  for (const [fill, polygons] of heads) pen.polygons(polygons, fill)
+}
+
+/** Returns the triangle for a message arrow's head, at the end of the arrow's last non-horizontal segment. */
+function getArrowhead(points: readonly Point[], size: number, spread = 0.42): readonly Point[] {
+  const tip = points.findLast((_, i) => i === 0 || points[i - 1]?.y !== points[i]?.y) ?? { x: 0, y: 0 }
+  const previous = points[Math.max(0, points.lastIndexOf(tip) - 1)] ?? tip
+  const length = Math.max(1, Math.hypot(tip.x - previous.x, tip.y - previous.y))
+  const [ux, uy] = [(tip.x - previous.x) / length, (tip.y - previous.y) / length]
+  const back = { x: tip.x - ux * size, y: tip.y - uy * size }
+  const halfWidth = size * spread
+  return [
+    { x: back.x - uy * halfWidth, y: back.y + ux * halfWidth },
+    tip,
+    { x: back.x + uy * halfWidth, y: back.y - ux * halfWidth },
+  ]
+}
+
+/** Paints a glyph for an undelivered or held message, and an open arrowhead for one in flight. */
+function paintEnd(pen: DiagramDrawingBackend, input: PaintInput, shape: ArrowShape): void {
+  const { arrow, points, isRoutine, color } = shape
+  const { palette, now } = input
+  const { end, heldAt } = arrow
+  const at = points.at(-1)
+  const unit = getDiagramIconScale(input)
+  if (!at || end?.outcome === 'arrived' || (input.isDense && isRoutine)) return
+  if (end) {
+    const stroke: StrokeStyle = { color: lossColor(end.outcome, palette), widthPx: 1.5 }
+    const scale = (isRoutine || input.isDense ? 0.34 : 0.5) * unit
+    const { outline, symbol } = undeliveredGlyphs[end.outcome]
+    pen.glyph(outline, at, scale, palette.bg, end.outcome === 'lost' ? { ...stroke, dash: [0.1, 3] } : stroke)
+    pen.glyph(symbol, at, scale, undefined, { ...stroke, widthPx: end.outcome === 'lost' ? 2.5 : 1.75 })
+    return
+  }
+  const [, hold] = points
+  if (heldAt !== undefined && heldAt < now && hold) {
+    pen.polygons([rectToPolygon(rectAround(hold, 7 * unit, 7 * unit))], palette.bg)
+    pen.glyph(pauseGlyph, hold, unit, undefined, { color: palette.ink, widthPx: 2.25 })
+    return
+  }
+  pen.lines([getArrowhead(points, HEAD_PX * unit * 1.1, 0.5)], { color, widthPx: 1.75 })
+}
+
+/** Adds a label to each message arrow. Arrows that were sent first get space first. */
+function labelArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly ArrowShape[]): void {
+  const { model, coords, palette, fontSize, cone } = input
+  const { plan } = model
+  const labeled = shapes.filter(({ arrow, isRoutine }) => !isRoutine && (!cone || cone.includesArrow(arrow)))
+  if (!lanesHaveRoomForLabels(input)) return
+  // The messages of one broadcast share a label.
+  const broadcasts = new Set<string>()
+  for (const { arrow, points, color } of labeled) {
+    const [from, to] = [points[0], points[1]]
+    if (!from || !to) continue
+    const text = formatMessageLabel(plan.protocol, arrow.message, (id) => getNodeName(plan, id))
+    const broadcast = `${arrow.messageId.from} ${arrow.sentAt} ${text}`
+    if (broadcasts.has(broadcast)) continue
+    // Try the middle of each gap between lanes that the arrow has crossed.
+    const rise = Math.abs(to.y - from.y)
+    const crossings = Array.from({ length: Math.round(rise / coords.laneSpacing) }, (_, gap) =>
+      lerpPoint(from, to, ((gap + 0.5) * coords.laneSpacing) / rise),
+    )
+    const style = { fontSize, color, weight: 600, halo: palette.bg } as const
+    const place = (label: string) => {
+      const offsets = [LABEL_GAP_PX, -LABEL_GAP_PX - textWidth(label, fontSize)]
+      const positions = offsets.flatMap((dx) => crossings.map(({ x, y }) => ({ x: x + dx, y: y + fontSize * 0.3 })))
+      return labels.place(label, positions, style)
+    }
+    if (place(text) || place(getIdLabel(plan.protocol, 'messages', arrow.messageId.type))) broadcasts.add(broadcast)
+  }
+}

@@ -1,0 +1,37 @@
+import type { Point, Rect } from '../../../../view-model/scene/layout/geometry.ts'
+
+export interface StrokeStyle {
+  readonly color: string
+  readonly widthPx: number
+  readonly dash?: readonly number[]
+}
+
+export interface DiagramTextStyle {
+  readonly fontSize: number
+  readonly color: string
+  readonly weight: 400 | 600 | 700
+  /** Color of an outline that separates the text from its background. */
+  readonly halo?: string
+}
+
+export const lineSegment = (x: number, y: number, toX: number, toY: number): readonly Point[] => [
+  { x, y },
+  { x: toX, y: toY },
+]
+
+export const rectToPolygon = ({ left, right, top, bottom }: Rect): readonly Point[] => [
+  { x: left, y: top },
+  { x: right, y: top },
+  { x: right, y: bottom },
+  { x: left, y: bottom },
+]
+
+export interface DiagramDrawingBackend {
+  setOpacity(opacity: number): void
+  lines(lines: readonly (readonly Point[])[], stroke: StrokeStyle): void
+  polygons(polygons: readonly (readonly Point[])[], fill: string): void
+  /** Draws an SVG path that is centered on (0, 0), as in `glyphs.ts`. */
+  glyph(path: string, at: Point, scale: number, fill: string | undefined, stroke?: StrokeStyle): void
+  /** Draws text with its baseline starting at `at`. */
+  text(text: string, at: Point, style: DiagramTextStyle): void
+}

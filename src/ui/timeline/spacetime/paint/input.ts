@@ -1,0 +1,64 @@
+import type { Micros } from '../../../../core/engine/protocol.ts'
+import type { SpaceTimeDiagramModel } from '../../../../view-model/scene/spacetime/diagram-model.ts'
+import type { CausalCone } from '../../../../view-model/scene/spacetime/causal-cone.ts'
+import { isHiddenAsRoutine, type SpaceTimeCoordinates } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import type { AckedWriteRiskByOp } from '../../../../view-model/scene/nodes/stored-items.ts'
+import type { Player } from '../../../../runtime/player/player.ts'
+import type { AtRiskWritesCache } from '../../../state/selectors/at-risk-writes.ts'
+import { getFurthestPlayedMoment } from '../../furthest-moment.ts'
+import type { DiagramPalette } from './palette.ts'
+
+export interface PaintInput {
+  readonly model: SpaceTimeDiagramModel
+  /** Events after this time are not drawn. */
+  readonly now: Micros
+  readonly coords: SpaceTimeCoordinates
+  readonly dirtyX: number
+  readonly palette: DiagramPalette
+  /** True if so many messages are in view that only important events get a glyph. */
+  readonly isDense: boolean
+  readonly fontSize: number
+  /** The selected event's causal past and future. Concurrent events are faded. */
+  readonly cone: CausalCone | undefined
+  readonly writeRisks: AckedWriteRiskByOp
+}
+
+const DENSE_MESSAGES_PER_PX = 1.2
+
+/** Returns the arrows to draw between two times. The selected message is drawn even if it is routine. */
+export const getVisibleArrows = (
+  { model, coords, cone }: Pick<PaintInput, 'model' | 'coords' | 'cone'>,
+  from: Micros,
+  to: Micros,
+) =>
+  model.arrows
+    .between(from, to)
+    .filter(
+      ({ id, end }) => !isHiddenAsRoutine(model.trace[id], model, coords) || (cone && [id, end?.id].includes(cone.id)),
+    )
+
+/** Whether the lanes are far enough apart for the labels of messages and events. */
+export const lanesHaveRoomForLabels = ({ coords, fontSize }: PaintInput): boolean =>
+  coords.laneSpacing >= fontSize * 2.6
+
+export function createPaintInput(
+  player: Player,
+  atRisk: AtRiskWritesCache,
+  base: Pick<PaintInput, 'model' | 'coords' | 'palette' | 'fontSize' | 'cone'>,
+): PaintInput {
+  const { left, right, scale } = base.coords
+  const inView = getVisibleArrows(base, left / scale, right / scale)
+  return {
+    ...base,
+    now: getFurthestPlayedMoment(player).at,
+    dirtyX: left,
+    isDense: inView.length > (right - left) * DENSE_MESSAGES_PER_PX,
+    writeRisks: atRisk.get(),
+  }
+}
+
+/** Returns the scale for glyphs: 1 at a 13 px font, and less if the lanes are close together. */
+export const getDiagramIconScale = ({ fontSize, coords }: PaintInput): number =>
+  Math.min(fontSize / 13, coords.laneSpacing / 26)
+
+export const DIAGRAM_FADED_OPACITY = 0.16

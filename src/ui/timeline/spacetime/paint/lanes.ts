@@ -1,0 +1,139 @@
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import { formatTime } from '../../../../view-model/scene/text/format.ts'
+import { formatNodeStatus } from '../../../../view-model/scene/nodes/node-model.ts'
+import { getLaneY } from '../../../../view-model/scene/spacetime/coordinates.ts'
+import {
+  getLaneRoleSpans,
+  type LaneRoleAndStatus,
+  type LaneRoleSpan,
+} from '../../../../view-model/scene/spacetime/role-spans.ts'
+import { getSynchronousRounds } from '../../../../view-model/scene/synchronous-rounds.ts'
+import { getAxisTickInterval } from '../../pane/time-axis.ts'
+import type { LabelPlacer } from './label-placer.ts'
+import type { DiagramPalette } from './palette.ts'
+import { lineSegment, type DiagramDrawingBackend, type StrokeStyle } from './drawing-backend.ts'
+import { DIAGRAM_FADED_OPACITY, type PaintInput } from './input.ts'
+
+/** Paints each node's lane with its roles, and ticks for its local clock if that is skewed. */
+export function paintLanes(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+  const { model, coords } = input
+  paintRounds(pen, input, labels)
+  const spans = getLaneRoleSpans(model.roleChanges)
+  for (const node of coords.lanes) {
+    const y = getLaneY(coords, node)
+    if (y === undefined) continue
+    for (const [i, span] of (spans.get(node) ?? []).entries()) {
+      paintSpan(pen, input, node, y, span)
+      if (i > 0 || span.state.kind !== 'client') labelSpan(input, labels, node, y, span)
+    }
+    paintClock(pen, input, labels, node, y)
+  }
+  pen.setOpacity(1)
+}
+
+function paintRounds(pen: DiagramDrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+  const { model, coords, palette, fontSize } = input
+  const bottom = coords.lanes.length * coords.laneSpacing
+  for (const { from, to, label } of getSynchronousRounds(model.plan)) {
+    const boundaries = [from, to].map((at) => lineSegment(at * coords.scale, 0, at * coords.scale, bottom))
+    pen.lines(boundaries, { color: palette.border, widthPx: 1.5, dash: [4, 5] })
+    const style = { fontSize, color: palette.muted, weight: 600, halo: palette.bg } as const
+    labels.place(label, [{ x: from * coords.scale + 5, y: bottom - fontSize * 0.4 }], style)
+  }
+}
+
+/** Paints the part of a node's line in which it had one role. Fades what is concurrent with the selected event. */
+function paintSpan(
+  pen: DiagramDrawingBackend,
+  { coords, palette, now, cone }: PaintInput,
+  node: NodeId,
+  y: number,
+  { from, to, state }: LaneRoleSpan,
+): void {
+  const line = (begin: number, end: number) => {
+    const left = Math.max(coords.left, Math.max(from, begin) * coords.scale)
+    const right = Math.min(coords.right, Math.min(to, now, end) * coords.scale)
+    if (right <= left) return
+    pen.lines([lineSegment(left, y, right, y)], getLaneStroke(state, palette))
+  }
+  const bounds = cone?.boundsOf(node)
+  pen.setOpacity(bounds ? DIAGRAM_FADED_OPACITY : 1)
+  line(0, Infinity)
+  if (!bounds) return
+  pen.setOpacity(1)
+  line(0, bounds.until)
+  line(bounds.from, Infinity)
+}
+
+function getLaneStroke({ kind, up, stale, isByzantine }: LaneRoleAndStatus, palette: DiagramPalette): StrokeStyle {
+  if (up === 'down') return { color: palette.border, widthPx: 1.5, dash: [2, 6] }
+  if (up === 'paused') return { color: palette.ink, widthPx: 2.5, dash: [1, 7] }
+  if (isByzantine) return { color: palette.ink, widthPx: 5 }
+  switch (kind) {
+    case 'leader':
+      return { color: palette.leader, widthPx: 6, ...(stale && { dash: [11, 10] }) }
+    case 'holder':
+      return { color: palette.ink, widthPx: 8 }
+    case 'candidate':
+      return { color: palette.candidate, widthPx: 4.5, dash: [6, 7] }
+    case 'client':
+      return { color: palette.client, widthPx: 2 }
+    default:
+      return { color: palette.border, widthPx: 2 }
+  }
+}
+
+function labelSpan(
+  { coords, palette, fontSize, now, cone }: PaintInput,
+  labels: LabelPlacer,
+  node: NodeId,
+  y: number,
+  { from, to, state }: LaneRoleSpan,
+): void {
+  const [left, right] = [from * coords.scale, Math.min(to, now) * coords.scale]
+  if (right < coords.left || left > coords.right) return
+  const { text, color, weight } = getSpanLabel(state, palette)
+  const isShort = to !== Infinity && right - left < text.length * fontSize * 0.5
+  if (text === '' || isShort) return
+  const bounds = cone?.boundsOf(node)
+  const isInCone = !bounds || from < bounds.until || to > bounds.from
+  const style = { fontSize, color, weight, halo: palette.bg }
+  const opacity = isInCone ? 1 : DIAGRAM_FADED_OPACITY * 2
+  labels.place(text, [{ x: left + 5, y: y - 6 }], style, opacity)
+  const hasRoom = right - coords.repeatLabelX > text.length * fontSize
+  if (left < coords.repeatLabelX && hasRoom)
+    labels.place(text, [{ x: coords.repeatLabelX + 5, y: y - 6 }], style, opacity)
+}
+
+function getSpanLabel({ kind, up, label, stale, isByzantine }: LaneRoleAndStatus, palette: DiagramPalette) {
+  if (up !== 'up') return { text: formatNodeStatus(up), color: palette.muted, weight: 700 as const }
+  if (isByzantine) return { text: 'Byzantine', color: palette.ink, weight: 700 as const }
+  const role = label
+  if (kind === 'leader') return { text: stale ? `${role} (stale)` : role, color: palette.leader, weight: 700 as const }
+  if (kind === 'holder') return { text: role, color: palette.ink, weight: 700 as const }
+  if (kind === 'candidate') return { text: role, color: palette.candidate, weight: 600 as const }
+  return { text: kind === 'client' ? '' : role, color: palette.muted, weight: 400 as const }
+}
+
+const TICK_PX = 5
+
+function paintClock(
+  pen: DiagramDrawingBackend,
+  { model, coords, now, palette, fontSize }: PaintInput,
+  labels: LabelPlacer,
+  node: NodeId,
+  y: number,
+): void {
+  const [from, to] = [Math.max(0, coords.left / coords.scale), Math.min(now, coords.right / coords.scale)]
+  const ticks = model.clocks.ticks(node, from, to, getAxisTickInterval(coords.scale))
+  if (ticks.length === 0) return
+  const xs = ticks.map(({ at }) => at * coords.scale)
+  pen.setOpacity(1)
+  const lines = xs.map((x) => lineSegment(x, y - TICK_PX, x, y + TICK_PX))
+  pen.lines(lines, { color: palette.ink, widthPx: 1.25 })
+  for (const [i, { wall }] of ticks.entries()) {
+    const text = formatTime(wall, model.plan, getAxisTickInterval(coords.scale))
+    const style = { fontSize: fontSize - 1, color: palette.muted, weight: 400, halo: palette.bg } as const
+    labels.place(text, [{ x: (xs[i] ?? 0) + 3, y: y + fontSize + 1 }], style)
+  }
+}

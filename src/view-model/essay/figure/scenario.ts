@@ -1,0 +1,109 @@
+import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
+import {
+  isRecord,
+  formatAllowedValues,
+  ScenarioError,
+  formatValueForError,
+} from '../../../core/engine/scenario/errors.ts'
+import type { RunPlan, RunPlanNode } from '../../../core/engine/plan.ts'
+import { applyScenarioVariant, applyJsonMergePatch, parseScenario } from '../../../core/engine/scenario/parser.ts'
+import type { Scenario } from '../../../core/engine/scenario/schema.ts'
+import type { EssayFigure, FigureControlValues, GanttChartSpec } from './types.ts'
+import { getControlDefaults } from './controls.ts'
+
+/** A JSON merge patch that removes a scenario's captions, questions and expected results, for use in a figure. */
+const CLEAR_ANNOTATIONS = {
+  stops: null,
+  beats: null,
+  expect: [],
+  variants: null,
+  lesson: null,
+  stakes: null,
+  logs: null,
+}
+
+/** Builds the scenario that a figure runs, from a base scenario and the control values. Throws `ScenarioError`. */
+export function buildFigureScenario(
+  figure: EssayFigure,
+  base: Scenario,
+  overrides: FigureControlValues = {},
+): Scenario {
+  const setting = { ...getControlDefaults(figure), ...overrides }
+  const chosen = Object.entries(figure.choices).map(([name, { sets, of }]) => ({
+    path: sets,
+    value: of[String(setting[name])],
+  }))
+  const variant = (chosen.find(({ path }) => path === 'variant') ?? { value: figure.variant }).value
+  const authored = typeof variant === 'string' ? applyScenarioVariant(base, variant) : base
+  let draft = applyJsonMergePatch(
+    applyJsonMergePatch(authored, { ...CLEAR_ANNOTATIONS, question: base.title, stage: figure.stage ?? null }),
+    figure.change ?? {},
+  )
+  for (const { path, value } of chosen) if (path !== 'variant') draft = updateAtPath(draft, path, () => value)
+  for (const [name, { sets, adds }] of Object.entries(figure.numbers)) {
+    const value = Number(setting[name])
+    for (const path of sets) draft = updateAtPath(draft, path, () => value)
+    for (const path of adds) draft = updateAtPath(draft, path, (before) => expectNumber(before, path) + value)
+  }
+  const scenario = parseScenario(draft)
+  if (scenario.protocol !== base.protocol || scenario.program) {
+    const expected = `the protocol of ${base.id}. Choose a scenario that uses the protocol you want`
+    throw new ScenarioError('protocol', 'a different protocol', expected)
+  }
+  return withPositions(scenario, figure)
+}
+
+/** Returns the time that a figure shows first, clamped to the run. Throws `ScenarioError`. */
+export function getFigureStartTime({ at, runs }: EssayFigure, scenario: Scenario): Micros {
+  if (at === undefined) return runs === 'live' ? 0 : msToMicros(scenario.endMs)
+  const atMs = typeof at === 'number' ? at : getNumberAtPath(scenario, at[0]) + at[1]
+  return msToMicros(Math.max(0, Math.min(atMs, scenario.endMs)))
+}
+
+/** Returns the node for each row of a figure's Gantt chart, top first. Throws `ScenarioError` for unknown ids. */
+export function getGanttChartRowNodes({ nodes }: RunPlan, { lanes }: GanttChartSpec): readonly RunPlanNode[] {
+  if (!lanes) return nodes.toSorted((a, b) => Number(b.client) - Number(a.client))
+  return lanes.map((id, i) => {
+    const node = nodes.find((planned) => planned.id === id)
+    if (node) return node
+    const allowed = formatAllowedValues(nodes.map((planned) => planned.id))
+    throw new ScenarioError(`strip.lanes[${i}]`, formatValueForError(id), allowed)
+  })
+}
+
+function withPositions(scenario: Scenario, { places = {}, upright = {} }: EssayFigure): Scenario {
+  const place = (nodes: Scenario['nodes']): Scenario['nodes'] =>
+    typeof nodes === 'number'
+      ? nodes
+      : nodes.map((node) => {
+          const [at, uprightAt] = [places[node.id], upright[node.id]]
+          return { ...node, ...(at && { at }), ...(uprightAt && { upright: uprightAt }) }
+        })
+  const { nodes, clients } = scenario
+  return { ...scenario, nodes: place(nodes), ...(clients !== undefined && { clients: place(clients) }) }
+}
+
+const childOf = (value: unknown, key: string): unknown =>
+  Array.isArray(value) ? value[Number(key)] : isRecord(value) ? value[key] : undefined
+
+/** Returns the number at a path such as `script.0.atMs`. Throws `ScenarioError` if there is none. */
+export const getNumberAtPath = (scenario: Scenario, path: string): number =>
+  expectNumber(path.split('.').reduce<unknown>(childOf, scenario), path)
+
+function expectNumber(value: unknown, path: string): number {
+  if (typeof value !== 'number') throw new ScenarioError(path, formatValueForError(value), 'a number')
+  return value
+}
+
+/** Returns a copy with the value at `path` updated. Creates missing objects, but not missing array items. */
+function updateAtPath(root: unknown, path: string, change: (before: unknown) => unknown): unknown {
+  const update = (value: unknown, [key, ...rest]: readonly string[]): unknown => {
+    if (key === undefined) return change(value)
+    const child = childOf(value, key)
+    if (!Array.isArray(value)) return { ...(isRecord(value) && value), [key]: update(child, rest) }
+    if (child === undefined)
+      throw new ScenarioError(path, `no item ${key}`, `a zero-based index into a list of length ${value.length}`)
+    return value.with(Number(key), update(child, rest))
+  }
+  return update(root, path.split('.'))
+}

@@ -1,0 +1,78 @@
+import type { DurabilityByWrite } from '../../core/checkers/durability/write-durability.ts'
+import { createOpKindLookup, opKindObservesState } from '../../core/checkers/operation-predicates.ts'
+import type { VerdictEvidence, Verdict } from '../../core/checkers/verdict.ts'
+import type { Micros } from '../../core/engine/protocol.ts'
+import type { OpSemantics } from '../../core/engine/protocol/op-semantics.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import { wasResponseAwaited, type OperationRecord, type WorldSnapshot } from '../../core/engine/world.ts'
+import { getMedianServerDelay } from '../scene/network/median-delay.ts'
+import { isNoEffectResponse } from '../scene/text/requests.ts'
+
+/** Status of a call. `bad`: its write is lost or at risk, or it violated a guarantee. `none`: rejected or unknown. */
+type CallStatus = 'ok' | 'bad' | 'none' | 'waits'
+
+export interface TimelineClientCall {
+  readonly op: string
+  readonly from: Micros
+  /** Time of the response or timeout; `Infinity` while pending. */
+  readonly to: Micros
+  readonly status: CallStatus
+}
+
+interface CallContext {
+  readonly writeStatuses: DurabilityByWrite
+  readonly violated: readonly Pick<Verdict, 'evidence'>[]
+  /** If true, lost writes and violations are not marked, so as not to spoil an unanswered quiz question. */
+  readonly isOutcomeHidden: boolean
+}
+
+/** Returns each client's calls, ordered by end time. A late response is listed in addition to its timeout. */
+export function getClientCalls(
+  plan: RunPlan,
+  { at, operations }: WorldSnapshot,
+  context: CallContext,
+): ReadonlyMap<string, readonly TimelineClientCall[]> {
+  const getSemantics = createOpKindLookup(plan.protocol)
+  // A write gets one round trip to replicate before it is shown as at risk.
+  const settledBefore = at - 2 * getMedianServerDelay(plan)
+  const observations = operations.filter(
+    (record) => !context.writeStatuses.has(record.op.id) || opKindObservesState(getSemantics(record)),
+  )
+  const violating = new Set(context.violated.flatMap(({ evidence }) => findViolatingOps(evidence, observations)))
+  const isBad = ({ op, returnedAt = at }: OperationRecord): boolean => {
+    if (context.isOutcomeHidden) return false
+    const writeStatus = context.writeStatuses.get(op.id)?.status
+    return violating.has(op.id) || writeStatus === 'lost' || (writeStatus === 'atRisk' && returnedAt <= settledBefore)
+  }
+  const calls = new Map<string, TimelineClientCall[]>()
+  for (const record of operations) {
+    const { op, client, calledAt, returnedAt = Infinity, outcome, late } = record
+    const semantics = getSemantics(record)
+    const response = getResponseStatus(record, semantics)
+    const status = outcome === 'open' ? 'waits' : response === 'ok' && isBad(record) ? 'bad' : response
+    const clientCalls = calls.get(client) ?? []
+    calls.set(client, clientCalls)
+    // A call that the client did not wait for has no timeout to show.
+    if (!late || wasResponseAwaited(record)) clientCalls.push({ op: op.id, from: calledAt, to: returnedAt, status })
+    if (late) clientCalls.push({ op: op.id, from: late.at, to: late.at, status: getResponseStatus(late, semantics) })
+  }
+  return new Map([...calls].map(([client, clientCalls]) => [client, clientCalls.toSorted((a, b) => a.to - b.to)]))
+}
+
+const getResponseStatus = (
+  response: Pick<OperationRecord, 'outcome' | 'value'>,
+  semantics: OpSemantics | undefined,
+): 'ok' | 'none' => (response.outcome === 'ok' && !isNoEffectResponse(response, semantics) ? 'ok' : 'none')
+
+/**
+ * Returns the ids of the operations to mark for a violation: the one whose response caused it, or else all
+ * `observations` that the evidence names. Plain writes are not included; they are marked when lost or at risk.
+ */
+function findViolatingOps(
+  { operations = [], trace }: VerdictEvidence,
+  observations: readonly OperationRecord[],
+): readonly string[] {
+  const named = observations.filter(({ op }) => operations.includes(op.id))
+  const culprits = named.filter(({ returnId }) => returnId === trace)
+  return (culprits.length > 0 ? culprits : named).map(({ op }) => op.id)
+}

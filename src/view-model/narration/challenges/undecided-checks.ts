@@ -1,0 +1,21 @@
+import { createRunPlan } from '../../../core/engine/plan.ts'
+import type { Protocol } from '../../../core/engine/protocol.ts'
+import { groupBy } from '../../../lib/lists.ts'
+import type { GradedRun } from '../../../runtime/program-tests/grade.ts'
+import { humanizeIdsAndTimes } from '../../scene/text/event-sentences.ts'
+
+/** Explains why the first inconclusive test run could not be graded, one paragraph per reason. Empty if none. */
+export function describeUndecidedChecks(
+  trials: readonly (GradedRun | undefined)[],
+  protocol: Protocol,
+): readonly string[] {
+  const index = trials.findIndex((trial) => trial?.holds === null)
+  const trial = trials[index]
+  if (!trial) return []
+  const plan = createRunPlan(trial.scenario, protocol)
+  const undecided = trial.verdicts.filter(({ holds }) => holds === null)
+  return [...groupBy(undecided, ({ why }) => why)].map(
+    ([why, verdicts]) =>
+      `Undecided in run ${index + 1}: ${verdicts.map(({ title }) => `“${title}”`).join(', ')}. ${humanizeIdsAndTimes(why, plan)}`,
+  )
+}

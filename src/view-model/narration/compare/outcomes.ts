@@ -1,0 +1,175 @@
+import type { Verdict } from '../../../core/checkers/verdict.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import type { RunMoment } from '../../../core/engine/timeline.ts'
+import { getNodeName } from '../../scene/text/format.ts'
+import { humanizeIdsAndTimes } from '../../scene/text/event-sentences.ts'
+import { getVisibleState, type VisibleState } from '../counterfactual/visible-state.ts'
+import type { CounterfactualClaim, CounterfactualFinding } from '../counterfactual/claims.ts'
+import { findResponseDiff } from '../counterfactual/comparators/responses.ts'
+import { withCostOrCauseClaims } from '../counterfactual/edit-effect.ts'
+import { findStoredDataDiff, findNodeLabelDiff } from '../counterfactual/comparators/replicas.ts'
+import { findLeaderDiff } from '../counterfactual/comparators/leadership.ts'
+import { describeFinding } from '../counterfactual/text/finding.ts'
+import { findImpactMetricChange, type RunComparator } from '../counterfactual/comparators/comparator.ts'
+import { findLostWritesDiff } from '../counterfactual/comparators/writes.ts'
+import { shortenGuaranteeTitle } from '../counterfactual/text/phrases.ts'
+import type { Run } from '../../../runtime/run.ts'
+import { metricsAt, verdictsAt } from '../../../runtime/verdicts.ts'
+import { getMetricName, formatNumber } from '../metrics.ts'
+import { formatVerdictTitle } from '../verdict-summary.ts'
+
+export interface ComparedRunAtMoment {
+  readonly run: Run
+  readonly moment: RunMoment
+}
+
+/** The outcome of one run, described by its most important difference from the other run. */
+export interface RunOutcomeSummary {
+  /** `broken` (red) if only this run violates a guarantee; `kept` (green) if the other run is worse. */
+  readonly tone: 'broken' | 'kept' | 'plain'
+  readonly text: string
+  readonly isNeutral?: true
+  /** The cost of this outcome, such as fewer successful requests. */
+  readonly cost?: string
+  /** Titles of the guarantees that the run violates. */
+  readonly broken: readonly string[]
+  /** Explanation of the first violation, if it is short enough to show. */
+  readonly why?: string
+}
+
+type OutcomeText = Pick<RunOutcomeSummary, 'text' | 'cost' | 'isNeutral'> & { readonly isRescue?: boolean }
+
+interface CheckedRun {
+  readonly state: VisibleState
+  readonly verdicts: readonly Verdict[]
+}
+
+/** Summarizes the outcomes of two runs by their main difference, or returns `undefined` if users see none. */
+export function summarizeComparedRuns(
+  a: ComparedRunAtMoment,
+  b: ComparedRunAtMoment,
+): readonly [RunOutcomeSummary, RunOutcomeSummary] | undefined {
+  const [runA, runB] = [checkRun(a), checkRun(b)]
+  for (const describe of describers) {
+    const [textA, textB] = [describe(runA, runB), describe(runB, runA)]
+    if (textA && textB) return [toSummary(textA, runA, runB), toSummary(textB, runB, runA)]
+  }
+  return undefined
+}
+
+const checkRun = ({ run, moment }: ComparedRunAtMoment): CheckedRun => ({
+  state: getVisibleState(run, moment),
+  verdicts: verdictsAt(run, moment),
+})
+
+const describeWith =
+  (find: RunComparator) =>
+  ({ state }: CheckedRun, other: CheckedRun): OutcomeText | undefined => {
+    const finding = find(state, other.state)
+    return finding && toOutcomeText(finding, state)
+  }
+
+/** Ways to describe a difference, in order of importance to users. */
+const describers: readonly ((run: CheckedRun, other: CheckedRun) => OutcomeText | undefined)[] = [
+  describeWith(withCostOrCauseClaims(findImpactMetricChange)),
+  describeWith(withCostOrCauseClaims(findLostWritesDiff)),
+  describeGuarantee,
+  describeWith(findLeaderDiff),
+  describeWith(findResponseDiff),
+  describeMetric,
+  ...[findStoredDataDiff, findNodeLabelDiff].map((find) => (run: CheckedRun, other: CheckedRun) => {
+    const outcome = describeWith(find)(run, other)
+    return outcome && ({ ...outcome, isNeutral: true } as const)
+  }),
+]
+
+function toSummary({ isRescue = false, ...text }: OutcomeText, run: CheckedRun, other: CheckedRun): RunOutcomeSummary {
+  const [violated, violatedInOther] = [getViolations(run), getViolations(other)]
+  const isWorse = hasOtherViolation(violated, violatedInOther)
+  const isBetter = isRescue || hasOtherViolation(violatedInOther, violated)
+  const why = violated[0]?.why
+  return {
+    ...text,
+    tone: isWorse ? 'broken' : isBetter ? 'kept' : 'plain',
+    broken: violated.map(formatVerdictTitle),
+    ...(why !== undefined && isShort(why) && { why: humanizeIdsAndTimes(why, run.state.run.plan) }),
+  }
+}
+
+const getViolations = ({ verdicts }: CheckedRun): readonly Verdict[] => verdicts.filter(({ holds }) => holds === false)
+
+const hasOtherViolation = (violations: readonly Verdict[], known: readonly Verdict[]): boolean =>
+  violations.some(({ check }) => known.every((verdict) => verdict.check !== check))
+
+function toOutcomeText({ effect, now }: CounterfactualFinding, state: VisibleState): OutcomeText | undefined {
+  const { plan } = state.run
+  // Omit takeovers and crashed servers, which are visible on the stage.
+  const first = now.find(({ is }) => is !== 'takesOver')
+  const claim = first?.is === 'writes' ? { ...first, on: [] } : first
+  const costClaim = now.find((other) => other.is === 'successCount')
+  if (!claim) return undefined
+  const isOver = state.moment.at >= plan.endsAt
+  return {
+    text: describeFinding({ effect: 'nothing', now: [claim], without: [] }, plan, isOver).now,
+    ...(costClaim && { cost: describeFewerSuccesses(costClaim, plan, isOver) }),
+    isRescue: effect === 'prevented',
+  }
+}
+
+function describeFewerSuccesses(
+  { client, count, shortfall }: Extract<CounterfactualClaim, { is: 'successCount' }>,
+  plan: RunPlan,
+  isOver: boolean,
+): string {
+  const other = count > 2 ? String(count + shortfall) : describeTimes(count + shortfall)
+  if (client === undefined) {
+    return count === 0
+      ? `No client gets an OK. In the other run, clients get an OK ${other}.`
+      : `Clients get an OK ${describeTimes(count)} instead of ${other}.`
+  }
+  const name = getNodeName(plan, client)
+  if (count > 0) return `${name} gets an OK ${describeTimes(count)} instead of ${other}.`
+  return `${name} ${isOver ? 'never gets an OK' : 'has no OK yet'}. In the other run, ${name} gets an OK ${other}.`
+}
+
+const describeTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
+
+/** The most words that an explanation may have and still be readable during playback. */
+const MAX_WORDS = 16
+const isShort = (text: string): boolean => text.split(' ').length <= MAX_WORDS
+
+/** Describes a guarantee that holds in one run and is violated in the other. Skips undecided ones. */
+function describeGuarantee(run: CheckedRun, other: CheckedRun): OutcomeText | undefined {
+  for (const verdict of run.verdicts) {
+    const counterpart = other.verdicts.find(({ check }) => check === verdict.check)
+    const why = (verdict.holds === false ? verdict : counterpart)?.why ?? ''
+    if (!counterpart || verdict.holds === null || counterpart.holds === null || counterpart.holds === verdict.holds)
+      continue
+    if (!isShort(why)) continue
+    return {
+      text: verdict.holds
+        ? `“${shortenGuaranteeTitle(verdict.title)}” holds.`
+        : humanizeIdsAndTimes(why, run.state.run.plan),
+    }
+  }
+  return undefined
+}
+
+/** Describes a metric that both scenarios check and whose values differ. Skips the metric for the fix's cost. */
+function describeMetric({ state }: CheckedRun, other: CheckedRun): OutcomeText | undefined {
+  const [values, otherValues] = [state, other.state].map(({ run, moment }) => metricsAt(run, moment))
+  const [names, others] = [state, other.state].map(({ run }) => getExpectedMetrics(run.plan))
+  const costIds = [state, other.state].flatMap(({ run }) => getCostMetrics(run.plan))
+  const name = names?.find((id) => others?.includes(id) && !costIds.includes(id) && values?.[id] !== otherValues?.[id])
+  const value = values?.[name ?? ''] ?? null
+  if (name === undefined || value === null || typeof otherValues?.[name] !== 'number') return undefined
+  const unit = name.endsWith('Ms') ? ' ms' : ''
+  const measure = getMetricName(name, state.run.plan.protocol.metrics)
+  return { text: `${measure}: ${formatNumber(value)}${unit}.` }
+}
+
+const getExpectedMetrics = ({ authored: { expect } }: RunPlan): readonly string[] =>
+  expect.flatMap((check) => ('measure' in check ? [check.measure] : []))
+
+const getCostMetrics = ({ authored: { variants = [] } }: RunPlan): readonly string[] =>
+  variants.flatMap(({ id, price }) => (id === 'fixed' && price && 'measure' in price ? [price.measure] : []))

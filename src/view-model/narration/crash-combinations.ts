@@ -1,0 +1,69 @@
+import { getFirstEditTime } from '../../core/engine/scenario/user-edits.ts'
+import { msToMicros, type NodeId } from '../../core/engine/protocol.ts'
+import type { Intervention } from '../../core/engine/faults/interventions.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import { getCachedNodeVisuals } from '../scene/protocol-view-cache.ts'
+import type { Run } from '../../runtime/run.ts'
+
+/** A set of servers that crash at the same time. */
+export interface CrashCombination {
+  readonly crashed: readonly NodeId[]
+  /** True if these servers hold all replicas of some shard. */
+  readonly isFatal: boolean
+  /** True for the combination in the current run's script. */
+  readonly isCurrent: boolean
+}
+
+export interface CrashCombinationOutcomes {
+  readonly servers: readonly NodeId[]
+  readonly crashes: readonly Intervention[]
+  /** All combinations, fatal ones first. */
+  readonly combinations: readonly CrashCombination[]
+}
+
+/** With more combinations than this, the list is too long to show. */
+const MAX_COMBINATIONS = 126
+const MAX_SERVERS = 12
+
+/**
+ * Lists every way to crash k servers, and whether it loses a shard (Cidon et al. 2013, "Copysets").
+ * Returns `undefined` unless the run is sharded and its script consists of k simultaneous crashes.
+ */
+export const getCrashCombinations = memoizeWeak(({ plan, timeline }: Run): CrashCombinationOutcomes | undefined => {
+  const crashes = plan.script.filter((intervention) => intervention.do === 'crash')
+  const servers = plan.nodes.flatMap(({ id, client }) => (client ? [] : id))
+  const currentlyCrashed = servers.filter((id) => crashes.some(({ node }) => node === id))
+  const [first] = crashes
+  const isSimultaneous = crashes.every(({ atMs }) => atMs === first?.atMs) && currentlyCrashed.length === crashes.length
+  // Another fault could remove a server from the cluster, so that it lacks the replicas assigned to it.
+  const hasOnlyCrashes = crashes.length === plan.script.length && getFirstEditTime(plan) > 0
+  if (!first || crashes.length < 2 || !isSimultaneous || !hasOnlyCrashes || servers.length > MAX_SERVERS)
+    return undefined
+  const before = Math.max(0, Math.min(msToMicros(first.atMs), plan.endsAt) - 1)
+  timeline.advanceTo(before)
+  const shards = timeline
+    .worldAt(timeline.momentAt(before))
+    .nodes.flatMap(({ state }) => (state.up === 'up' ? getCachedNodeVisuals(plan.protocol, state) : []))
+    .flatMap((visual) => (visual.is === 'group' && visual.as === 'shard' ? [visual.nodeIds] : []))
+  const choices = subsets(servers, crashes.length)
+  if (shards.length === 0 || choices.length > MAX_COMBINATIONS) return undefined
+  const combinations = choices.map((crashed) => ({
+    crashed,
+    isFatal: shards.some((hosts) => hosts.every((id) => crashed.includes(id))),
+    isCurrent: crashed.join() === currentlyCrashed.join(),
+  }))
+  return { servers, crashes, combinations: combinations.toSorted((a, b) => Number(b.isFatal) - Number(a.isFatal)) }
+})
+
+const subsets = (ids: readonly NodeId[], count: number): readonly (readonly NodeId[])[] =>
+  count === 0 ? [[]] : ids.flatMap((id, i) => subsets(ids.slice(i + 1), count - 1).map((rest) => [id].concat(rest)))
+
+/** Returns a script that crashes the given servers, reusing the existing crash entries where possible. */
+export const buildCrashInterventions = (
+  { crashes }: CrashCombinationOutcomes,
+  { crashed }: CrashCombination,
+): readonly Intervention[] =>
+  crashed.map((node) => {
+    const existing = crashes.find((entry) => entry.do === 'crash' && entry.node === node)
+    return existing ?? { atMs: crashes[0]?.atMs ?? 0, do: 'crash', node }
+  })

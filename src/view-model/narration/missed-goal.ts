@@ -1,0 +1,80 @@
+import { isFaultKind } from '../../core/engine/faults/interventions.ts'
+import { countWithNoun, fillTemplate } from '../../lib/format-text.ts'
+import type { GoalAttemptResult, UnmetGoalRequirement } from '../../runtime/exercise/goal-attempt.ts'
+import { getFaultDisplayNames } from './fault-names.ts'
+import { formatNumber, getMetricLabel } from './metrics.ts'
+
+/** Explains why a run misses its goal: the first disallowed change, or else the first unmet requirement. */
+export function explainMissedGoal({ excess, unmet }: Pick<GoalAttemptResult, 'excess' | 'unmet'>): string {
+  const [firstExcess] = excess
+  const [firstUnmet] = unmet
+  return firstExcess ? describeExcess(firstExcess) : firstUnmet ? describeUnmetRequirement(firstUnmet) : ''
+}
+
+function describeExcess(excess: GoalAttemptResult['excess'][number]): string {
+  const title = excess.title ?? ''
+  switch (excess.is) {
+    case 'faults':
+      return `${countWithNoun(excess.count, 'fault')} added, but the limit is ${excess.max}. Remove a fault.`
+    case 'settings':
+      return `You changed too many settings and safety rules (${excess.count}). The limit is ${excess.max}.`
+    case 'kind':
+      return `You may not add a fault of this type (${getFaultDisplayNames([excess.kind]).join('')}).`
+    case 'faultsRemoved':
+      return 'You may not remove the faults of the original run.'
+    case 'partitionChanged':
+      return 'The partition must separate the same servers as in the original run, and it must start before the same request.'
+    case 'scriptChanged': {
+      if (excess.kind === 'manual') return 'You may not switch between automatic and manual delivery.'
+      if (!isFaultKind(excess.kind)) return 'You may not make any other repairs, additions or removals.'
+      const fault = getFaultDisplayNames([excess.kind]).join('')
+      if (excess.only === 'moved') return `You may change only the time of the ${fault} from the original run.`
+      return excess.only
+        ? `The ${fault} must happen at about the same time as in the original run.`
+        : `Do not change the ${fault} from the original run.`
+    }
+    case 'requestChanged':
+      return excess.only
+        ? `You may change only the time of the request “${title || excess.op}”.`
+        : `You may not change the client or the time of the request “${title || excess.op}”.`
+    case 'set':
+      return `Do not change the setting “${title || excess.name}”.`
+  }
+}
+
+export function describeUnmetRequirement(unmet: UnmetGoalRequirement): string {
+  const title = unmet.title ?? ''
+  if (unmet.is === 'atRisk')
+    return 'The replicas have diverged by the end of the run, so acknowledged writes could still be lost.'
+  if (unmet.whyUndecided !== undefined) return `“${title}” is undecided. ${unmet.whyUndecided}`
+  if (unmet.is === 'violated')
+    return `Your run also violates “${title || unmet.check}”, which holds in the original run.`
+  if (unmet.is === 'setting') {
+    // Drop the list of options in parentheses after the title.
+    const [setting = ''] = (title || unmet.name).split(' (')
+    if (typeof unmet.value !== 'boolean')
+      return `“${setting}” must be set to “${String(unmet.value)}” for the whole run.`
+    return `“${setting}” must be ${unmet.value ? 'on' : 'off'} for the whole run.`
+  }
+  const { condition, actual } = unmet
+  const value = formatNumber(actual)
+  const hasNoValue = 'measure' in condition && actual === null
+  if (hasNoValue && condition.nothing !== undefined) return condition.nothing
+  if (hasNoValue && (condition.missed ?? '{came}').includes('{came}'))
+    return `This run has no data for the metric “${getMetricLabel(condition.measure, [{ id: condition.measure, title: unmet.title }])}”.`
+  if (condition.missed !== undefined) return fillTemplate(condition.missed, { came: value })
+  if ('check' in condition) {
+    const guarantee = title || condition.check
+    return condition.holds
+      ? `“${guarantee}” must hold until the end of the run.`
+      : `“${guarantee}” must be violated at the end of the run.`
+  }
+  const { measure: id, min, max } = condition
+  return `${getMetricLabel(id, [{ id, title: unmet.title }])}: ${value}. The goal is ${describeRange(min, max)}.`
+}
+
+function describeRange(min: number | undefined, max: number | undefined): string {
+  if (min === max) return String(min ?? 0)
+  if (max === undefined) return `at least ${min}`
+  return min === undefined ? `at most ${max}` : `between ${min} and ${max}`
+}

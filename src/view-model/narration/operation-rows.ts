@@ -1,0 +1,155 @@
+import type { WriteDurability } from '../../core/checkers/durability/write-durability.ts'
+import { findRowIdAnomalies } from '../../core/checkers/durability/row-ids.ts'
+import type { OpSemantics } from '../../core/engine/protocol/op-semantics.ts'
+import type { OperationRecord } from '../../core/engine/world.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import type { Run } from '../../runtime/run.ts'
+import { formatList, getNodeName } from '../scene/text/format.ts'
+import {
+  formatResponseValue,
+  isReadOnlyOp,
+  isNoEffectResponse,
+  formatLateResponse,
+  formatShortRequest,
+  formatTransactionSteps,
+} from '../scene/text/requests.ts'
+import { getDurabilityStatus, durabilityLabels } from '../../lib/durability-status.ts'
+
+/** A table row for one operation: what its client saw, and where the write is actually stored. */
+export interface OperationTableRow {
+  readonly op: string
+  readonly clientName: string
+  readonly request: string
+  readonly kind: 'write' | 'read' | 'request' | 'transaction'
+  readonly calledAt: number
+  /** The outcome as the client saw it. */
+  readonly outcome: 'waiting' | 'acknowledged' | 'answered' | 'failed' | 'unknown'
+  /** Set if the write is at risk or lost. `foreign`: a client read another client's row as its own. */
+  readonly risk?: 'atRisk' | 'lost' | 'foreign'
+  readonly outcomeText: string
+  /** Where the write is stored or, for a transaction, its steps. */
+  readonly detail: string
+  readonly lostAt?: number
+}
+
+/** The outcome of a write that was acknowledged but is not safe. */
+export const acknowledgedWriteOutcomes = {
+  lost: `OK, then ${durabilityLabels.lost}`,
+  atRisk: `OK, ${durabilityLabels.atRisk}`,
+  outOfReach: `OK, ${durabilityLabels.outOfReach}`,
+}
+
+export function getOperationTableRows(run: Run, moment: RunMoment): readonly OperationTableRow[] {
+  const durabilities = run.writeStatusesAt(moment)
+  const { plan, timeline } = run
+  const { operations, nodes } = timeline.worldAt(moment)
+  const down = new Set(nodes.filter(({ state }) => state.up === 'down').map(({ state }) => state.id))
+  const isOver = moment.at >= plan.endsAt
+  const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
+  const { crossUserReads } = findRowIdAnomalies(run.checkInputAt(moment))
+  const foreign = new Map(crossUserReads.map(({ read, insert }) => [read.op.id, getNodeName(plan, insert.client)]))
+  return operations
+    .filter(({ client }) => clients.has(client))
+    .map((record) => {
+      const row = buildRow(record, durabilities.get(record.op.id), plan, { down, isOver })
+      const client = foreign.get(record.op.id)
+      return client === undefined ? row : { ...row, risk: 'foreign', outcomeText: `returned ${client}’s row` }
+    })
+}
+
+function buildRow(
+  record: OperationRecord,
+  durability: WriteDurability | undefined,
+  plan: RunPlan,
+  { down, isOver }: { readonly down: ReadonlySet<string>; readonly isOver: boolean },
+): OperationTableRow {
+  // A real server may report a failure and apply the request anyway.
+  const noEffect = plan.protocol.tape ? '' : 'no effect'
+  const semantics = plan.protocol.operations.find(({ op }) => op === record.op.op)?.semantics
+  // Whether an operation took effect is irrelevant if it is read-only.
+  const isRead = isReadOnlyOp(record.op, plan.protocol)
+  const row = {
+    op: record.op.id,
+    kind: semantics === 'txn' ? 'transaction' : isRead ? 'read' : durability ? 'write' : 'request',
+    calledAt: record.calledAt,
+    clientName: getNodeName(plan, record.client),
+    request: formatShortRequest(record.op, plan),
+    detail: durability ? describeWriteLocation(durability, semantics, down, (id) => getNodeName(plan, id)) : '',
+  } as const
+  switch (record.outcome) {
+    case 'open':
+      return { ...row, outcome: 'waiting', outcomeText: 'waiting for a response' }
+    case 'failed':
+      return {
+        ...row,
+        outcome: 'failed',
+        outcomeText: semantics === 'txn' && !plan.protocol.tape ? 'rolled back' : 'rejected',
+        detail: row.detail || (semantics === 'txn' || isRead ? '' : noEffect),
+      }
+    case 'unknown': {
+      const { late } = record
+      if (!late) {
+        const detail = row.detail || (isRead ? '' : describeUnknownOutcome(durability, isOver, row.clientName))
+        return { ...row, outcome: 'unknown', outcomeText: 'no response', detail }
+      }
+      const hadNoEffect = late.outcome === 'failed' && !isRead
+      const isGone = isOver && durability?.isGone === true
+      return {
+        ...row,
+        outcome: late.outcome === 'ok' ? 'answered' : 'failed',
+        outcomeText: formatLateResponse(record, late.at, plan),
+        detail: row.detail || (hadNoEffect ? noEffect : isGone ? 'no longer on any server' : ''),
+      }
+    }
+    case 'ok': {
+      const acknowledged = { ...row, outcome: 'acknowledged', outcomeText: 'OK' } as const
+      if (semantics === 'txn')
+        return { ...acknowledged, outcomeText: 'committed', detail: formatTransactionSteps(record.value) }
+      if (isNoEffectResponse(record, semantics))
+        return { ...row, outcome: 'failed', outcomeText: 'rejected', detail: noEffect }
+      // An operation with no replicated write and no return value is shown as a plain OK.
+      if (!durability && record.value === undefined) return acknowledged
+      if (!durability) return { ...row, outcome: 'answered', outcomeText: formatResponseValue(record.value) }
+      const status = getDurabilityStatus(durability)
+      if (status === 'lost') {
+        const { discardedAt } = durability
+        const since = discardedAt !== undefined && { lostAt: discardedAt }
+        return { ...acknowledged, risk: 'lost', outcomeText: acknowledgedWriteOutcomes.lost, ...since }
+      }
+      if (status === 'atRisk' || status === 'outOfReach')
+        return { ...acknowledged, risk: 'atRisk', outcomeText: acknowledgedWriteOutcomes[status] }
+      return acknowledged
+    }
+  }
+}
+
+/** Describes a timed-out operation. Whether a write took effect is revealed only when the run is over. */
+function describeUnknownOutcome(durability: WriteDurability | undefined, isOver: boolean, clientName: string): string {
+  if (!durability || !isOver) return `${clientName} cannot know whether the request took effect`
+  return durability.isGone ? 'no longer on any server' : 'no effect'
+}
+
+function describeWriteLocation(
+  { copies, targetCopies, liveOn, inactiveOn, status }: WriteDurability,
+  semantics: OpSemantics | undefined,
+  down: ReadonlySet<string>,
+  name: (id: string) => string,
+): string {
+  if (status === 'overwritten' && copies === 0)
+    return semantics === 'add' ? 'later removed' : 'overwritten by another write'
+  const downNodes = inactiveOn.filter((id) => down.has(id))
+  const onDisk = `on disk at ${formatList(downNodes.map(name))}`
+  if (copies > 0) {
+    const isNamed = copies === 1 && (targetCopies === 1 || status !== 'none')
+    const isOnly = isNamed && targetCopies > 1 && downNodes.length === 0
+    const node = name(liveOn[0] ?? '')
+    const named = isOnly ? `on ${node} only` : `on ${node}`
+    const running = isNamed ? named : `on ${copies} of ${targetCopies}`
+    const where = downNodes.length > 0 ? `${running}, and ${onDisk}` : running
+    return status === 'overwritten' ? `overwritten, but still ${where}` : where
+  }
+  if (downNodes.length > 0) return onDisk
+  if (inactiveOn.length > 0) return `stored on ${formatList(inactiveOn.map(name))} but not in use`
+  return status === 'none' ? '' : 'not on any server'
+}

@@ -1,0 +1,182 @@
+import { msToMicros, type NodeId } from '../../core/engine/protocol.ts'
+import type { DrawnPartitionLine, Intervention } from '../../core/engine/faults/interventions.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import type { RunMoment } from '../../core/engine/timeline.ts'
+import { formatList, getNodeName } from '../scene/text/format.ts'
+import { describeIntervention } from '../scene/text/intervention-labels.ts'
+import { isLinkBlocked } from '../scene/network/link-model.ts'
+import { toSentence } from '../scene/text/event-sentences.ts'
+import type { UntimedIntervention } from '../../runtime/player/player.ts'
+import type { Run } from '../../runtime/run.ts'
+import { capitalize, plural } from '../../lib/format-text.ts'
+import { getWritesWithDurability, getLeadershipIntervalsUpTo } from './counterfactual/visible-state.ts'
+import { spellOutSmallCount } from './counterfactual/text/phrases.ts'
+
+/** The partition that the welcome tour asks the user to draw. It separates S1 and Ana from S2 and S3. */
+export const welcomeTourPartition = {
+  do: 'partition',
+  sides: [
+    ['n1', 'c1'],
+    ['n2', 'n3'],
+  ],
+  along: [
+    [61, 0],
+    [59, 25],
+    [60, 50],
+    [59, 75],
+    [56, 100],
+  ] satisfies DrawnPartitionLine,
+} as const satisfies UntimedIntervention
+
+/** How long the tour's replay of the fixed system runs after its last fault. Long enough for a rollback. */
+const REPLAY_TAIL_MS = 3000
+
+export interface WelcomeTourMessage {
+  /**
+   * The tour's current step:
+   * - `invite`, `retry`: asks the user to draw a partition, at the start or after a harmless fault.
+   * - `fault`: no write is lost, and the user should wait or start over.
+   * - `predict`, `healed`: the new primary lacks acknowledged writes, before and after the faults are repaired.
+   * - `lost`, `splitBrain`: acknowledged writes are lost.
+   * - `replay`, `safe`: the run with majority acknowledgement, and its end.
+   */
+  readonly step: 'invite' | 'retry' | 'fault' | 'predict' | 'healed' | 'lost' | 'splitBrain' | 'replay' | 'safe'
+  readonly text: string
+  readonly detail: string
+  /** Number of writes that the message refers to. */
+  readonly count: number
+}
+
+const message = (
+  step: WelcomeTourMessage['step'],
+  lines: readonly string[],
+  sentences: readonly (string | false)[],
+  count = 0,
+): WelcomeTourMessage => ({ step, text: lines.join('\n'), detail: sentences.filter(Boolean).join(' '), count })
+
+/** Returns the welcome tour's text for the state of its run (scenario E3, variant `welcome`) at `moment`. */
+export function getWelcomeTourMessage(run: Run, moment: RunMoment): WelcomeTourMessage {
+  const { plan } = run
+  const statuses = run.writeStatusesAt(moment)
+  // At the end of a run, the checker also predicts the loss of writes that a crashed server still stores.
+  const count = getWritesWithDurability('lost', run, moment).filter(
+    ({ op }) => !statuses.get(op.id)?.isOutOfReach,
+  ).length
+  if (count > 0) return describeLoss(run, moment, count)
+
+  const last = plan.script.findLast(({ atMs }) => msToMicros(atMs) <= moment.at)
+  if (plan.scenario.knobs?.['ack'] === 'majority') {
+    return moment.at >= msToMicros((plan.script.at(-1)?.atMs ?? 0) + REPLAY_TAIL_MS)
+      ? message(
+          'safe',
+          ['This time no data is lost.'],
+          [
+            'Every acknowledged write is stored on a majority of servers. In exchange, writes are slower, and an isolated primary cannot acknowledge new ones.',
+          ],
+        )
+      : message(
+          'replay',
+          [last ? describeAction(last, plan) : 'Replay with one change.', 'Now a write must reach a majority.'],
+          ['The primary acknowledges a write only after two of the three servers store it.'],
+        )
+  }
+  return last
+    ? describeCluster(run, moment, describeAction(last, plan))
+    : message('invite', ['Three servers store Ana’s data.\nCan you make them lose it?'], [])
+}
+
+function describeAction(action: Intervention, plan: RunPlan): string {
+  switch (action.do) {
+    case 'crash':
+      return `You crashed ${getNodeName(plan, action.node)}.`
+    case 'restart':
+      return `You restarted ${getNodeName(plan, action.node)}.`
+    case 'drop':
+      return 'You dropped a message.'
+    case 'cut':
+      return 'You cut a link.'
+    case 'partition':
+      return 'The network is partitioned.'
+    case 'heal':
+      if (action.from || action.partitionOnly) return 'You healed a link.'
+      return action.all ? 'All servers are back online.' : 'The network has healed.'
+    default:
+      return toSentence(describeIntervention(action, plan))
+  }
+}
+
+/** Explains the state of a cluster that has lost no write, and suggests what to try next. */
+function describeCluster(run: Run, moment: RunMoment, action: string): WelcomeTourMessage {
+  const { plan } = run
+  const world = run.timeline.worldAt(moment)
+  const servers = world.nodes
+    .filter(({ client }) => !client)
+    .map(({ state }) => ({ epoch: 0, ...plan.protocol.view(state), id: state.id, isUp: state.up === 'up' }))
+  const up = servers.filter(({ isUp }) => isUp)
+  const primaries = up.filter(({ kind }) => kind === 'leader').toSorted((a, b) => b.epoch - a.epoch)
+  const [newest] = primaries
+  const primary = getNodeName(plan, newest?.id ?? '')
+  const acknowledged = [...run.writeStatusesAt(moment).values()].filter(({ status }) => status !== 'none')
+  const count = acknowledged.filter(({ liveOn }) => !liveOn.includes(newest?.id ?? '')).length
+
+  if (newest && count > 0 && servers.every(({ epoch }) => epoch <= newest.epoch)) {
+    const lines = [action, primaries.length === 2 ? 'Now there are two primaries.' : `${primary} is the new primary.`]
+    const question =
+      up.length < servers.length
+        ? 'What happens when all servers are back online?'
+        : world.sides.length + world.links.length > 0 && 'What happens when the network heals?'
+    const writes = plural(count, 'a write', `${spellOutSmallCount(count)} writes`)
+    return question
+      ? message('predict', lines, [`Ana got an OK for ${writes} that ${primary} does not have.`, question], count)
+      : message(
+          'healed',
+          [action],
+          [`${primary} won the latest election, so the other servers must copy its log.`],
+          count,
+        )
+  }
+
+  const peersOf = (id: NodeId) =>
+    up.flatMap((peer) => (peer.id === id || isLinkBlocked(id, peer.id, world) ? [] : peer.id))
+  const canElect = up.some(({ id }) => id !== newest?.id && peersOf(id).some((peer) => peer !== newest?.id))
+  const isClientBlocked = !peersOf('c1').includes('n1')
+  const lines = [
+    action,
+    acknowledged.every(({ copies }) => copies > 0) ? 'No data lost so far.' : 'Some data is unavailable.',
+  ]
+  const startOver = 'Start over and draw along the dotted line.'
+  const explain = (...sentences: readonly (string | false)[]) =>
+    message('fault', lines, [isClientBlocked && 'Ana cannot reach S1, so her new writes time out.', ...sentences])
+
+  if (!newest) return explain('No server is primary.', canElect ? 'Wait for an election.' : startOver)
+  if (newest.id !== 'n1' && count === 0)
+    return explain(`${primary} is the new primary and has every acknowledged write.`, startOver)
+  const canLoseWrites = newest.id === 'n1' && canElect && !isClientBlocked
+  const replicas = peersOf(newest.id).map((id) => getNodeName(plan, id))
+  if (replicas.length === 0) {
+    if (canLoseWrites)
+      return explain(
+        'S2 and S3 get no heartbeats from S1. They cannot tell whether it has crashed. Watch what they do.',
+      )
+    const noMajority = !canElect && !isClientBlocked && 'The others cannot form a majority to elect a new primary.'
+    return explain(`${primary} cannot replicate to any server.`, noMajority, startOver)
+  }
+  const reaches = `${primary} can still reach ${formatList(replicas)}.`
+  return canLoseWrites
+    ? message('retry', lines, [reaches, 'Now cut S1 off from both replicas.'])
+    : explain(reaches, startOver)
+}
+
+function describeLoss(run: Run, moment: RunMoment, count: number): WelcomeTourMessage {
+  const lost = plural(count, 'One write is lost.', `${capitalize(spellOutSmallCount(count))} writes are lost.`)
+  const interval = getLeadershipIntervalsUpTo(run, moment).findLast(({ leaders }) => leaders.length > 1)
+  const primaries = interval?.leaders.map((id) => getNodeName(run.plan, id))
+  const why = plural(
+    count,
+    'Ana got an OK for this write, but the new primary did not have it.',
+    'Ana got an OK for these writes, but the new primary did not have them.',
+  )
+  if (!primaries) return message('lost', [lost], [why], count)
+  const overlap = `${formatList(primaries)} were primary at the same time.`
+  return message('splitBrain', [lost, 'This is split brain.'], [overlap, why], count)
+}

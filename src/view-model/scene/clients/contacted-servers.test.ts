@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest'
+import { protocol } from '../../../content/protocols/quorum-replication/protocol.ts'
+import { protocol as primaryBackup } from '../../../content/protocols/primary-backup/protocol.ts'
+import { scenario as e3 } from '../../../content/scenarios/e3-write-concern.ts'
+import { scenario as g2 } from '../../../content/scenarios/g2-read-and-write-quorums.ts'
+import { Run } from '../../../runtime/run.ts'
+import { getLastContactedServers } from './contacted-servers.ts'
+
+const contactedAt = (run: Run, ms: number) => {
+  run.timeline.advanceTo(ms * 1000)
+  const { trace } = run.timeline
+  return getLastContactedServers('c1', trace, run.timeline.traceCount(run.timeline.momentAt(ms * 1000)), run.plan)
+}
+
+test('returns the last server contacted, or the planned one before the first request', () => {
+  const run = Run.create(e3, primaryBackup)
+  expect(contactedAt(run, 0)).toEqual(['n1'])
+  const later = contactedAt(run, 10_500)
+  expect(later).toHaveLength(1)
+  expect(later).not.toEqual(['n1'])
+  expect(contactedAt(run, 1000)).toEqual(['n1'])
+})
+
+test('returns all servers that a client contacted at the same time', () => {
+  expect(contactedAt(Run.create(g2, protocol), 2700).length).toBeGreaterThan(1)
+})

@@ -1,0 +1,45 @@
+import type { NodeId } from '../../../core/engine/protocol.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import type { TraceEvent } from '../../../core/engine/trace.ts'
+
+/** The recipients of the messages that a client sent at one instant. */
+interface SendBatch {
+  readonly id: number
+  readonly at: number
+  readonly to: NodeId[]
+}
+
+interface SendIndex {
+  eventCount: number
+  readonly byClient: Map<NodeId, SendBatch[]>
+}
+
+const getSendIndex = memoizeWeak((_trace: readonly TraceEvent[]): SendIndex => ({ eventCount: 0, byClient: new Map() }))
+
+/** Returns the recipients of a client's latest send in the first `count` events, or else its first request's target. */
+export function getLastContactedServers(
+  client: NodeId,
+  trace: readonly TraceEvent[],
+  count: number,
+  plan: RunPlan,
+): readonly NodeId[] {
+  const index = getSendIndex(trace)
+  for (; index.eventCount < count; index.eventCount++) {
+    const event = trace[index.eventCount]
+    if (event?.kind !== 'send') continue
+    const batches = index.byClient.get(event.messageId.from) ?? []
+    if (batches.length === 0) index.byClient.set(event.messageId.from, batches)
+    const last = batches.at(-1)
+    if (last?.at === event.at) last.to.push(event.messageId.to)
+    else batches.push({ id: event.id, at: event.at, to: [event.messageId.to] })
+  }
+  const last = index.byClient.get(client)?.findLast(({ id }) => id < count)
+  return last?.to ?? getFirstContact(client, plan)
+}
+
+/** Returns the target of the client's first request, which defaults to the first server. */
+function getFirstContact(client: NodeId, { workload, nodes }: RunPlan): readonly NodeId[] {
+  const to = workload.find((op) => op.client === client)?.to ?? nodes.find((node) => !node.client)?.id
+  return to === undefined ? [] : [to]
+}

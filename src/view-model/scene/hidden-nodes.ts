@@ -1,0 +1,35 @@
+import type { NodeId } from '../../core/engine/protocol.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import { memoizeWeak } from '../../lib/memoize.ts'
+import type { StageDisplayOptions } from '../../core/engine/scenario/schema.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
+import { getNodeRoleDisplay } from './protocol-view-cache.ts'
+import { formatRoleLabel } from './nodes/node-model.ts'
+
+const filterWorld = memoizeWeak((world: WorldSnapshot, plan: RunPlan): WorldSnapshot => {
+  const omitted = new Set(plan.scenario.stage?.without)
+  const nodes = world.nodes.filter(
+    ({ state, client }) =>
+      !omitted.has(state.id) && (client || !omitted.has(formatRoleLabel(getNodeRoleDisplay(plan.protocol, state)))),
+  )
+  const covered = getNodesWithHiddenState(plan)
+  if (!covered) return { ...world, nodes }
+  // Hide the partition too: a crack would reveal which nodes are cut off.
+  const links = world.links.filter(({ from, to }) => !covered.has(from) && !covered.has(to))
+  return { ...world, nodes, links, sides: [] }
+})
+
+/** Returns the cluster state without the nodes that the scenario omits, and without faults that it keeps secret. */
+export const withoutHiddenNodes = (world: WorldSnapshot, plan: RunPlan): WorldSnapshot =>
+  plan.scenario.stage?.without || getNodesWithHiddenState(plan) ? filterWorld(world, plan) : world
+
+/** Whether to draw the red line between the nodes of a violation. Never if the scenario hides a node's state. */
+export const shouldDrawViolationLine = (plan: RunPlan): boolean =>
+  plan.scenario.stage?.thread !== false && !getNodesWithHiddenState(plan)
+
+const toCoveredSet = memoizeWeak((options: StageDisplayOptions): ReadonlySet<NodeId> => new Set(options.covered))
+
+/** Returns the nodes whose state the scenario hides (always the same set object), or `undefined` if there are none. */
+export function getNodesWithHiddenState({ scenario: { stage } }: RunPlan): ReadonlySet<NodeId> | undefined {
+  return stage?.covered?.length ? toCoveredSet(stage) : undefined
+}

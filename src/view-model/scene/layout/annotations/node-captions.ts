@@ -1,0 +1,94 @@
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import { stripTermNumberSuffix } from '../../network/packet-labels.ts'
+import { getStageBounds } from '../nodes/extents.ts'
+import { clamp, distance, lerpPoint, rectAround, type Point } from '../geometry.ts'
+import { isStageRectUnoccupied, type OccupiedStageArea, type TextWidthMeasurer } from '../occupied-areas.ts'
+import type { StageLayout } from '../stage-layout.ts'
+import { getTextSlotRect } from '../nodes/reserved-space.ts'
+import { LABEL_LINE_HEIGHT_EM, type TextLabelSlot } from '../label-slots.ts'
+
+export interface NodeCaptionLine {
+  readonly kind: string
+  readonly text: string
+}
+
+export interface NodeCaption {
+  readonly lines: readonly NodeCaptionLine[]
+  readonly slot: TextLabelSlot
+}
+
+/** A node's center, and how far the node and everything drawn around it extend in each direction. */
+export interface NodeDrawingExtent extends Point {
+  readonly beside: number
+  readonly above: number
+  readonly below: number
+}
+
+const PADDING = 3
+
+/**
+ * Places a node's caption below it, or else beside or above it, wrapping or shortening lines if needed. Drops the last
+ * lines if not all fit, and returns `undefined` if none does. It covers the `avoided` areas only if it must.
+ */
+export function placeNodeCaption(
+  wanted: readonly NodeCaptionLine[],
+  node: NodeDrawingExtent,
+  occupied: readonly OccupiedStageArea[],
+  { box, sizes }: Pick<StageLayout, 'box' | 'sizes'>,
+  measure: TextWidthMeasurer,
+  avoided: readonly OccupiedStageArea[] = [],
+): NodeCaption | undefined {
+  const { small } = sizes
+  const bounds = getStageBounds(box)
+  const getSlot = (lines: readonly NodeCaptionLine[], side: (typeof SIDES)[number]): TextLabelSlot => {
+    const width = Math.max(...lines.map(({ text }) => measure(text, small))) + PADDING
+    const [half, height] = [(small * LABEL_LINE_HEIGHT_EM) / 2, (lines.length - 1) * small * LABEL_LINE_HEIGHT_EM]
+    const block = { lines: lines.length, width }
+    if (side === 'right') return { ...block, x: node.x + node.beside, y: node.y - height / 2, anchor: 'start' }
+    if (side === 'left') return { ...block, x: node.x - node.beside, y: node.y - height / 2, anchor: 'end' }
+    const x = clamp(node.x, bounds.left + width / 2 + 1, bounds.right - width / 2 - 1)
+    const y = side === 'below' ? node.y + node.below + half : node.y - node.above - half - height
+    return { ...block, x, y, anchor: 'middle' }
+  }
+  const obstacles = avoided.length > 0 ? [[...occupied, ...avoided], occupied] : [occupied]
+  for (let count = wanted.length; count > 0; count--) {
+    const full = wanted.slice(0, count)
+    const brief = full.map((line) => ({ ...line, text: stripTermNumberSuffix(line.text) }))
+    for (const [areas, side] of obstacles.flatMap((list) => SIDES.map((name) => [list, name] as const))) {
+      for (const lines of [() => full, () => full.flatMap(wrapInTwo), () => brief]) {
+        const slot = getSlot(lines(), side)
+        const rect = getTextSlotRect(slot, sizes)
+        // The line box is taller than its glyphs.
+        const letters = { ...rect, top: rect.top + small * 0.12, bottom: rect.bottom - small * 0.12 }
+        if (isStageRectUnoccupied(letters, areas, box)) return { lines: lines(), slot }
+      }
+    }
+  }
+  return undefined
+}
+
+/** Returns small squares along the arrows of a one-way ring, which captions should not hide. */
+export function getRingArrowAreas(
+  links: readonly { readonly a: NodeId; readonly b: NodeId; readonly arrowsTo: readonly NodeId[] }[],
+  positions: ReadonlyMap<NodeId, Point>,
+  { small, crowded }: StageLayout['sizes'],
+): readonly OccupiedStageArea[] {
+  return (crowded ? [] : links).flatMap(({ a, b, arrowsTo }) => {
+    const [from, to] = [positions.get(a), positions.get(b)]
+    if (arrowsTo.length === 0 || !from || !to) return []
+    const count = Math.ceil(distance(from, to) / small)
+    return Array.from({ length: count }, (_, i) => rectAround(lerpPoint(from, to, i / count), small / 4, small / 4))
+  })
+}
+
+const SIDES = ['below', 'right', 'left', 'above'] as const
+
+const MIN_WRAP_LENGTH = 10
+
+/** Splits a line at the space nearest to its middle. */
+function wrapInTwo({ kind, text }: NodeCaptionLine): readonly NodeCaptionLine[] {
+  const spaces = [...text.matchAll(/ /g)].map(({ index }) => index)
+  const [at] = spaces.toSorted((a, b) => Math.abs(a - text.length / 2) - Math.abs(b - text.length / 2))
+  if (at === undefined || text.length < MIN_WRAP_LENGTH) return [{ kind, text }]
+  return [text.slice(0, at), text.slice(at + 1)].map((half) => ({ kind, text: half }))
+}

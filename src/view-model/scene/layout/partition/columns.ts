@@ -1,0 +1,50 @@
+import type { NodeId } from '../../../../core/engine/protocol.ts'
+import { clamp } from '../geometry.ts'
+import type { StageViewport } from '../stage-sizes.ts'
+
+export interface NodeLayoutInput {
+  readonly id: NodeId
+  readonly client: boolean
+  readonly name?: string
+  readonly region?: string
+  /** The position that the scenario sets, as fractions of the stage's width and height. */
+  readonly at?: readonly [number, number]
+  /** Replaces `at` on a portrait stage. */
+  readonly portraitAt?: readonly [number, number]
+}
+
+/** A full-height strip of the stage, and the nodes to place in it. */
+export interface PartitionSideColumn {
+  readonly left: number
+  readonly right: number
+  readonly nodes: readonly NodeLayoutInput[]
+}
+
+type Group = readonly NodeLayoutInput[]
+
+/** Groups nodes by their side of a network partition, in scenario order. Omits empty sides. */
+export const groupNodesBySide = (nodes: Group, sides: readonly (readonly NodeId[])[]): readonly Group[] =>
+  sides.map((side) => nodes.filter((node) => side.includes(node.id))).filter((group) => group.length > 0)
+
+/** Minimum fraction of the stage's width for each of two columns. */
+const MIN_WIDTH_FRACTION = 0.38
+
+/** Splits the stage into one column per side of an upcoming network partition. Larger sides get wider columns. */
+export function splitStageIntoColumns(
+  nodes: Group,
+  plannedSides: readonly (readonly NodeId[])[],
+  { width }: StageViewport,
+): readonly PartitionSideColumn[] {
+  const groups = groupNodesBySide(nodes, plannedSides)
+  const others = nodes.filter((node) => !groups.some((group) => group.includes(node)))
+  if (groups.length < 2 || others.length > 0) return [{ left: 0, right: width, nodes }]
+  const weights = groups.map((group) => 2 + group.reduce((sum, node) => sum + (node.client ? 0.5 : 1), 0))
+  const total = weights.reduce((sum, weight) => sum + weight, 0)
+  const minFraction = groups.length === 2 ? MIN_WIDTH_FRACTION : 0
+  let left = 0
+  return groups.map((group, i) => {
+    const start = left
+    left += width * clamp((weights[i] ?? 0) / total, minFraction, 1 - minFraction)
+    return { left: start, right: left, nodes: group }
+  })
+}

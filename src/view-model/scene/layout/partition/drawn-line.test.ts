@@ -1,0 +1,63 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import type { DrawnPartitionLine } from '../../../../core/engine/faults/interventions.ts'
+import { stubLayoutNodes } from '../../testing/world-builders.ts'
+import { simplifyStroke, splitNodesByLine } from './drawn-line.ts'
+import { findPartitionCrossing } from './zigzag.ts'
+import type { Point } from '../geometry.ts'
+import { layOutSmallCluster, applyPartitionToLayout, toPlacedNodes } from '../stage-layout.ts'
+import { testStageViewports } from '../../testing/layout-overlaps.ts'
+
+const nodes = stubLayoutNodes(3, 2)
+const { laptop, projector, phone } = testStageViewports
+const layout = layOutSmallCluster(nodes, [], laptop)
+
+/** A jittery stroke from top to bottom or from left to right. */
+const stroke = fc
+  .tuple(fc.boolean(), fc.array(fc.double({ min: 0.1, max: 0.9, noNaN: true }), { minLength: 4, maxLength: 9 }))
+  .map(([isVertical, offsets]) =>
+    offsets.map((offset, i): Point => {
+      const fraction = i / (offsets.length - 1)
+      return isVertical
+        ? { x: offset * laptop.width, y: fraction * laptop.height }
+        : { x: fraction * laptop.width, y: offset * laptop.height }
+    }),
+  )
+
+test('separates all nodes on opposite sides of any drawn line with a crack', () => {
+  fc.assert(
+    fc.property(stroke, (points) => {
+      const along = simplifyStroke(points, laptop)
+      const sides = splitNodesByLine(along, layout.positions, laptop)
+      if (sides.some(({ length }) => length === 0)) return
+      const { cracks, areas, positions } = applyPartitionToLayout(layout, nodes, sides, along)
+      expect(cracks).toHaveLength(1)
+      expect(areas.map(({ side }) => side)).toEqual([0, 1])
+      for (const a of sides[0])
+        for (const b of sides[1])
+          expect(findPartitionCrossing(positions.get(a)!, positions.get(b)!, cracks), `${a} ${b}`).toBeDefined()
+    }),
+  )
+})
+
+test('scales the crack to a larger stage and bends it around nodes', () => {
+  const line = [0, 540].map((y) => ({ x: 478, y }))
+  const along = simplifyStroke(line, laptop)
+  const large = layOutSmallCluster(nodes, [], projector)
+  const sides = splitNodesByLine(along, large.positions, projector)
+  const [crack = []] = applyPartitionToLayout(large, nodes, sides, along).cracks
+  for (const node of toPlacedNodes(nodes, large.positions)) {
+    const gap = Math.min(...crack.map(({ x, y }) => Math.hypot(x - node.x, y - node.y)))
+    expect(gap).toBeGreaterThan(node.client ? large.sizes.client : large.sizes.radius)
+  }
+})
+
+test('falls back to a straight crack if the drawn line does not separate the sides', () => {
+  const sides = [['n1'], ['n2', 'n3', 'c1', 'c2']]
+  const { positions } = layOutSmallCluster(nodes, sides, phone)
+  const beyond: DrawnPartitionLine = [0, 1].map((x) => [x, 100])
+  expect(splitNodesByLine(beyond, positions, phone)[1]).toEqual([])
+  const split = (along?: DrawnPartitionLine) =>
+    applyPartitionToLayout(layOutSmallCluster(nodes, sides, phone), nodes, sides, along).cracks
+  expect(split(beyond)).toEqual(split())
+})

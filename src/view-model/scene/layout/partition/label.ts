@@ -1,0 +1,56 @@
+import { memoizeWeak } from '../../../../lib/memoize.ts'
+import type { PartitionZigzagLine } from './zigzag.ts'
+import { getNodeRect, getStageBounds } from '../nodes/extents.ts'
+import { isRectWithin, intersectSegments, rectsOverlap } from '../geometry.ts'
+import type { StageLayout } from '../stage-layout.ts'
+import { getTextSlotRect, getNodeSlotRects } from '../nodes/reserved-space.ts'
+import { singleLineLabelSlot, type TextLabelSlot } from '../label-slots.ts'
+
+/** Width of a label such as `cut at 5.05 s`, in multiples of the font size. */
+const LABEL_WIDTH_EM = 7.4
+
+/** Finds free space for the label `cut at 5.05 s` beside a partition's zigzag line, preferably low and left. */
+export const findPartitionLabelSlot = memoizeWeak(
+  (layout: StageLayout, clients: ReadonlySet<string>): TextLabelSlot | undefined => {
+    const { box, sizes, positions, slots, regionLabels } = layout
+    const [crack] = layout.cracks
+    if (!crack) return undefined
+    const taken = [
+      ...regionLabels.map(({ rect }) => rect),
+      ...[...positions].flatMap(([id, position]) => [
+        getNodeRect({ ...position, client: clients.has(id) }, sizes),
+        ...getNodeSlotRects(slots.get(id), sizes),
+      ]),
+    ]
+    const gap = 14 * Math.max(sizes.unit, 0.6)
+    const half = sizes.small * 0.7
+    for (const fraction of [1, 0.75, 0.5, 0.25, 0, 0.875, 0.625, 0.375, 0.125]) {
+      const y = Math.min(Math.max(fraction * box.height, sizes.small), box.height - sizes.small * 1.4)
+      const xs = getCrackXs(crack, y - half, y + half, box.width)
+      if (xs.length === 0) continue
+      for (const anchor of ['end', 'start'] as const) {
+        const x = anchor === 'end' ? Math.min(...xs) - gap : Math.max(...xs) + gap
+        const slot = singleLineLabelSlot(x, y, anchor, sizes.small * LABEL_WIDTH_EM)
+        const rect = getTextSlotRect(slot, sizes)
+        if (isRectWithin(rect, getStageBounds(box)) && !taken.some((other) => rectsOverlap(rect, other))) return slot
+      }
+    }
+    return undefined
+  },
+)
+
+/** Returns the x coordinates of a partition's zigzag line between the heights `top` and `bottom`. */
+const getCrackXs = (crack: PartitionZigzagLine, top: number, bottom: number, width: number): readonly number[] => [
+  ...crack.filter(({ y }) => y > top && y < bottom).map(({ x }) => x),
+  ...[top, bottom].flatMap((y) => getCrackXAt(crack, y, width) ?? []),
+]
+
+/** Returns the x coordinate at which a partition's zigzag line crosses the height `y`. */
+function getCrackXAt(crack: PartitionZigzagLine, y: number, width: number): number | undefined {
+  for (let i = 1; i < crack.length; i++) {
+    const [c, d] = [crack[i - 1], crack[i]]
+    const fraction = c && d && intersectSegments({ x: 0, y }, { x: width, y }, c, d)
+    if (fraction !== undefined) return fraction * width
+  }
+  return undefined
+}

@@ -1,0 +1,60 @@
+import { intersectSegments, segmentTouchesRect, type Point, type Rect } from '../geometry.ts'
+import type { LineBetweenNodeGroups } from './separating-line.ts'
+
+/** The points of the jagged line that shows a partition on the stage. */
+export type PartitionZigzagLine = readonly Point[]
+
+export const touchesPartitionLine = (rect: Rect, cracks: readonly PartitionZigzagLine[]): boolean =>
+  cracks.some((crack) => crack.slice(1).some((to, i) => segmentTouchesRect(rect, crack[i] ?? to, to)))
+
+/** Sideways offset of each corner of the zigzag line that shows a partition, from -1 to 1. Irregular, but fixed. */
+const TOOTH_OFFSETS = [0.9, -0.55, 0.75, -0.95, 0.5, -0.7, 1, -0.6, 0.8, -1, 0.65, -0.8, 0.95, -0.5, 0.7, -0.9]
+
+/** Returns the maximum distance of a partition's zigzag line from its center line, in pixels. */
+export const getZigzagAmplitude = (unit: number): number => 17 * Math.max(unit, 0.7)
+
+/**
+ * Builds the zigzag that shows a partition, along a straight line from position `from` to `to`. The corners depend only
+ * on position, so adjacent pieces fit together.
+ */
+export function buildZigzag(
+  { normal, offset }: LineBetweenNodeGroups,
+  from: number,
+  to: number,
+  unit: number,
+): PartitionZigzagLine {
+  const toothWidth = Math.max(40 * unit, 26)
+  const amplitude = getZigzagAmplitude(unit)
+  const shift = (position: number): number => {
+    const [before, after] = [Math.floor(position), Math.ceil(position)]
+    return getZigzagOffset(before) + (getZigzagOffset(after) - getZigzagOffset(before)) * (position - before)
+  }
+  const positions = [from / toothWidth]
+  for (let i = Math.floor(from / toothWidth) + 1; i < to / toothWidth; i++) positions.push(i)
+  positions.push(to / toothWidth)
+  return positions.map((position) => {
+    const across = offset + shift(position) * amplitude
+    const along = position * toothWidth
+    return { x: normal.x * across - normal.y * along, y: normal.y * across + normal.x * along }
+  })
+}
+
+export const getZigzagOffset = (position: number): number =>
+  TOOTH_OFFSETS[((position % TOOTH_OFFSETS.length) + TOOTH_OFFSETS.length) % TOOTH_OFFSETS.length] ?? 0
+
+/** Returns how far along a line a point lies, by projecting the point onto the line. */
+export const projectOntoLine = ({ normal }: LineBetweenNodeGroups, { x, y }: Point): number =>
+  y * normal.x - x * normal.y
+
+/** Returns where a → b first crosses a partition's zigzag line, from 0 to 1, or `undefined` if it never does. */
+export function findPartitionCrossing(a: Point, b: Point, cracks: readonly PartitionZigzagLine[]): number | undefined {
+  let first: number | undefined
+  for (const crack of cracks) {
+    for (let i = 1; i < crack.length; i++) {
+      const [c, d] = [crack[i - 1], crack[i]]
+      const fraction = c && d && intersectSegments(a, b, c, d)
+      if (fraction !== undefined && (first === undefined || fraction < first)) first = fraction
+    }
+  }
+  return first
+}

@@ -1,0 +1,101 @@
+import { microsToMs, type Micros, type NodeId } from '../../../core/engine/protocol.ts'
+import type { InterventionOf } from '../../../core/engine/faults/interventions.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import type {
+  ManualDeliveryHint,
+  ManualDeliveryHintInput,
+  StateTableDefinition,
+} from '../../../core/engine/protocol/state-tables.ts'
+import type { MessageId } from '../../../core/engine/trace.ts'
+import type { WorldSnapshot } from '../../../core/engine/world.ts'
+import { getNodeName, getIdLabel } from '../text/format.ts'
+import { isLinkBlocked } from './link-model.ts'
+import { messageIdToKey } from './packet-model.ts'
+import { formatMessageLabel, replaceNodeIdsWithNames } from '../protocol-view-cache.ts'
+import { getNodesWithHiddenState } from '../hidden-nodes.ts'
+
+/** An event that the user can pick in manual delivery: a message to deliver or a timer to fire. */
+export interface ManualDeliveryChoice {
+  /** Stays the same while the message waits or the timer runs. */
+  readonly id: string
+  /** The node that handles the event. */
+  readonly node: NodeId
+  readonly text: string
+  readonly move: Omit<InterventionOf<'release'>, 'atMs'> | Omit<InterventionOf<'timeout'>, 'atMs'>
+  readonly messageId?: MessageId
+  readonly dueAt?: Micros
+  readonly advice?: NonNullable<ReturnType<ManualDeliveryHint['deliveries']['get']>>
+}
+
+export interface ManualDeliveryChoices extends Partial<Pick<ManualDeliveryHint, 'status' | 'hintLabel'>> {
+  /** Oldest first. */
+  readonly messages: readonly ManualDeliveryChoice[]
+  readonly timers: readonly ManualDeliveryChoice[]
+}
+
+/** Lists the messages that can be delivered and the timers that can fire. `spoilers` are nodes whose state is hidden. */
+export function buildDeliveryChoices(
+  world: WorldSnapshot,
+  plan: RunPlan,
+  definition: StateTableDefinition | undefined,
+  spoilers: ReadonlySet<NodeId>,
+): ManualDeliveryChoices {
+  if (!world.isManual) return { messages: [], timers: [] }
+  const { nodes, inFlight, config, at } = world
+  const names = new Map(nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
+  const nameOf = (id: string) => names.get(id) ?? id
+  const format = (text: string) => replaceNodeIdsWithNames(text, nameOf)
+  const secret = getNodesWithHiddenState(plan) ?? spoilers
+  const servers = nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
+  const input: ManualDeliveryHintInput = { servers, nodes, config, at, inFlight, selected: undefined }
+  const advice = secret.size === 0 && servers.length > 0 ? definition?.schedulerAdvice?.(input as never) : undefined
+  return {
+    ...(advice && { status: format(advice.status), hintLabel: format(advice.hintLabel) }),
+    messages: inFlight.flatMap(({ messageId, message, sendId, isBlocked, waitsFor }): ManualDeliveryChoice[] => {
+      const { from, to, type, sentAt, k, copy } = messageId
+      if (isBlocked || waitsFor === 'link' || isLinkBlocked(from, to, world) || spoilers.has(from)) return []
+      const delivery = advice?.deliveries.get(sendId)
+      const which = { sentAtMs: microsToMs(sentAt), ...(k > 0 && { k }), ...(copy > 0 && { copy }) }
+      return [
+        {
+          id: messageIdToKey(messageId),
+          node: to,
+          text: formatMessageLabel(plan.protocol, message, nameOf) || type,
+          move: { do: 'release', from, to, type, ...which },
+          messageId,
+          ...(delivery && { advice: { kind: delivery.kind, why: format(delivery.why) } }),
+        },
+      ]
+    }),
+    timers: nodes.flatMap(({ state: { id, up }, timers }) =>
+      (up === 'up' && !secret.has(id) ? timers : [])
+        .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+        .map(({ name, dueAt }): ManualDeliveryChoice => ({
+          id: `${id} ${name}`,
+          node: id,
+          text: getIdLabel(plan.protocol, 'timers', name),
+          move: { do: 'timeout', node: id, timer: name },
+          dueAt,
+        })),
+    ),
+  }
+}
+
+/** Leaves out the letters of the fault tools, the request, undo and manual delivery itself. */
+const CHOICE_KEYS = '123456789ABCEFGHIJLMNOQRVXT0'.split('')
+
+/** Gives each choice a keyboard key, as far as they last. A choice keeps the key that it had `before`. */
+export function assignHotkeys(
+  { messages, timers }: ManualDeliveryChoices,
+  before: ReadonlyMap<string, string>,
+): ReadonlyMap<string, string> {
+  const ids = [...messages, ...timers].map(({ id }) => id)
+  const taken = new Set(ids.map((id) => before.get(id)))
+  const free = CHOICE_KEYS.filter((key) => !taken.has(key))
+  return new Map(
+    ids.flatMap((id) => {
+      const key = before.get(id) ?? free.shift()
+      return key === undefined ? [] : [[id, key] as const]
+    }),
+  )
+}

@@ -1,0 +1,283 @@
+import type { Micros, NodeId } from '../../../core/engine/protocol.ts'
+import type { DrawnPartitionLine } from '../../../core/engine/faults/interventions.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import type { FaultyLinkSnapshot, NodeSnapshot, WorldSnapshot } from '../../../core/engine/world.ts'
+import { joinWithCommas, type NodeNameLookup } from '../text/format.ts'
+import { usesRingLayout } from '../layout/ring/threshold.ts'
+import { formatDuration } from '../text/durations.ts'
+import { getNodeRoleDisplay } from '../protocol-view-cache.ts'
+
+/** View model of the link between two nodes. Both directions are drawn as one line. */
+export interface LinkViewModel {
+  readonly key: string
+  readonly a: NodeId
+  readonly b: NodeId
+  /** True if either end of the link is a client. */
+  readonly client: boolean
+  /** True for a client link, or a link across a ring, with no fault, no message in flight and no recent request. */
+  readonly idle: boolean
+  /** True if the link is dimmed because the graph is dense and the link has no traffic and no fault. */
+  readonly isFaint: boolean
+  /** The ends that get an arrowhead, because they are the other end's successor on a one-way ring. */
+  readonly arrowsTo: readonly NodeId[]
+  /** `severed`: blocked by a partition. `cut`: cut both ways. `cutA`, `cutB`: only a → b, or b → a. */
+  readonly state: 'whole' | 'severed' | 'cut' | 'cutA' | 'cutB'
+  readonly lineStyle: 'plain' | 'slow' | 'lossy' | 'narrow'
+  readonly faultLabel: string
+  readonly name: string
+  readonly title: string
+}
+
+export const withoutLinkFaults = (link: LinkViewModel): LinkViewModel => ({
+  ...link,
+  state: 'whole',
+  lineStyle: 'plain',
+  faultLabel: '',
+  title: link.name,
+})
+
+/** With more servers than this, links without traffic or faults are dimmed so that the others stand out. */
+const MAX_SERVERS_WITHOUT_FADING = 6
+/** The number of links in a full mesh of 12 nodes. Above it, only links with faults are drawn. */
+const MAX_DRAWN_LINKS = 66
+/** The most links to draw if the scenario lists its own links: four per node in the largest cluster. */
+const MAX_TOPOLOGY_LINKS = 512
+
+/**
+ * Builds the view models of the links to draw. `getLastContacted` returns the servers that a client last sent to.
+ * `hasNodeGroups` dims quiet links, so that the lines of the node groups stand out.
+ */
+export function buildLinkModels(
+  world: WorldSnapshot,
+  plan: RunPlan,
+  nameOf: NodeNameLookup,
+  getLastContacted: (client: NodeId) => readonly NodeId[],
+  hasNodeGroups = false,
+): readonly LinkViewModel[] {
+  const successors = new Map<NodeId, NodeId>()
+  for (const { state, client } of world.nodes) {
+    const successor = client ? undefined : getNodeRoleDisplay(plan.protocol, state).successor
+    if (successor !== undefined) successors.set(state.id, successor)
+  }
+  const pairs = getCandidatePairs(world, plan, successors)
+  if (pairs.length === 0) return NO_LINKS
+  const busy = new Set(world.inFlight.map(({ messageId }) => unorderedNodePairKey(messageId.from, messageId.to)))
+  for (const { state, client } of world.nodes) {
+    if (client) for (const server of getLastContacted(state.id)) busy.add(unorderedNodePairKey(state.id, server))
+  }
+  const partition = getEffectivePartition(world, plan)
+  const isDense = world.nodes.filter(({ client }) => !client).length > MAX_SERVERS_WITHOUT_FADING
+  const isMesh = hasNodeGroups || (isDense && !usesForceLayout(plan))
+  const models = pairs.map(([a, b]) => {
+    const severed = arePartitioned(a.state.id, b.state.id, partition)
+    const model = buildLinkModel(a.state.id, b.state.id, a.client || b.client, severed, world, nameOf)
+    const isQuiet = model.faultLabel === '' && !busy.has(model.key)
+    const arrowsTo = [model.a, model.b].filter((id) => successors.get(id === model.a ? model.b : model.a) === id)
+    const isOffRing = successors.size > 0 && arrowsTo.length === 0
+    return {
+      ...model,
+      arrowsTo,
+      idle: isQuiet && (model.client || isOffRing),
+      isFaint: isQuiet && isMesh && arrowsTo.length === 0,
+    }
+  })
+  const limit = getTopology(plan) || successors.size > 0 ? MAX_TOPOLOGY_LINKS : MAX_DRAWN_LINKS
+  if (models.length <= limit) return models
+  // A client may be linked to every server, but those links are hidden while they are idle.
+  const active = models.filter(({ idle }) => !idle)
+  return usesForceLayout(plan) && active.length <= limit ? active : models.filter((model) => model.faultLabel !== '')
+}
+
+const NO_LINKS: readonly LinkViewModel[] = []
+
+type Pair = readonly [NodeSnapshot, NodeSnapshot]
+
+/** Returns the pairs of nodes whose link may be drawn. */
+function getCandidatePairs(
+  { nodes, links }: WorldSnapshot,
+  plan: RunPlan,
+  successors: ReadonlyMap<NodeId, NodeId>,
+): readonly Pair[] {
+  const allowed = getTopology(plan)
+  const isLinked = ([a, b]: Pair) => allowed !== null || !a.client || !b.client
+  if (!allowed && !usesRingLayout(nodes.length))
+    return nodes.flatMap((a, i) => nodes.slice(i + 1).map((b): Pair => [a, b])).filter(isLinked)
+  // A large cluster has too many pairs to check in a frame, so without a topology use only modified and ring links.
+  const ends = allowed ? allowed.values() : [...links.map(({ from, to }) => [from, to] as const), ...successors]
+  const indexes = new Map(nodes.map(({ state }, i) => [state.id, i]))
+  const ranks = new Set<number>()
+  for (const [from, to] of ends) {
+    const [i, j] = [indexes.get(from), indexes.get(to)]
+    if (i !== undefined && j !== undefined && i !== j) ranks.add(Math.min(i, j) * nodes.length + Math.max(i, j))
+  }
+  return [...ranks]
+    .toSorted((a, b) => a - b)
+    .map((rank) => [nodes[Math.floor(rank / nodes.length)], nodes[rank % nodes.length]] as Pair)
+    .filter(isLinked)
+}
+
+/** A network partition, either explicit or the result of individually cut links. */
+export interface EffectivePartition {
+  /** Empty, or at least two sides. A node that is on no side can reach all of them. */
+  readonly sides: readonly (readonly NodeId[])[]
+  readonly since: Micros | undefined
+  readonly along: DrawnPartitionLine | undefined
+}
+
+/** Returns the current partition, including one formed by cutting every link between two groups of servers. */
+export const getEffectivePartition = memoizeWeak((world: WorldSnapshot, plan: RunPlan): EffectivePartition => {
+  const { sides, partitionedAt, partitionPath } = world
+  const explicit = { sides, since: partitionedAt, along: partitionPath }
+  const cuts = world.links.filter(
+    ({ from, to, cut, isPartialCut }) => cut && !isPartialCut && areNodesLinked(from, to, plan),
+  )
+  const cutDirections = new Set(cuts.map(({ from, to }) => `${from}>${to}`))
+  const canReach = (a: NodeId, b: NodeId): boolean =>
+    areNodesLinked(a, b, plan) &&
+    !arePartitioned(a, b, world) &&
+    !(cutDirections.has(`${a}>${b}`) && cutDirections.has(`${b}>${a}`))
+  const components = cuts.length > 0 ? findConnectedGroups(world.nodes, canReach) : []
+  // Groups that the topology never connected do not count as a partition.
+  const cutTimes = cuts
+    .filter(({ from, to }) => arePartitioned(from, to, { sides: components }))
+    .map(({ since }) => since)
+  return cutTimes.length > 0 && components.length > sides.length
+    ? { sides: components, since: Math.max(...cutTimes), along: undefined }
+    : explicit
+})
+
+/**
+ * Groups the servers that can reach each other, directly or indirectly. A client that reaches exactly one group joins
+ * that group. A client that reaches none forms a group alone.
+ */
+function findConnectedGroups(
+  nodes: readonly NodeSnapshot[],
+  canReach: (a: NodeId, b: NodeId) => boolean,
+): readonly (readonly NodeId[])[] {
+  const unvisited = new Set(nodes.flatMap(({ state, client }) => (client ? [] : state.id)))
+  const groups: NodeId[][] = []
+  for (const first of unvisited) {
+    const group = [first]
+    unvisited.delete(first)
+    for (const id of group) {
+      for (const other of unvisited) {
+        if (!canReach(id, other)) continue
+        group.push(other)
+        unvisited.delete(other)
+      }
+    }
+    groups.push(group)
+  }
+  for (const { state, client } of nodes) {
+    if (!client) continue
+    const reachable = groups.filter((group) => group.some((id) => canReach(state.id, id)))
+    if (reachable.length === 0) groups.push([state.id])
+    else if (reachable.length === 1) reachable[0]?.push(state.id)
+  }
+  return groups
+}
+
+export const unorderedNodePairKey = (a: NodeId, b: NodeId): string => (a < b ? `${a}|${b}` : `${b}|${a}`)
+
+/** Returns true if `a` and `b` are on different sides of the partition, and false if either is on no side. */
+export function arePartitioned(a: NodeId, b: NodeId, { sides }: Pick<WorldSnapshot, 'sides'>): boolean {
+  if (sides.length === 0) return false
+  const sideOf = getSideIndexes(sides)
+  return sideOf.has(a) && sideOf.has(b) && sideOf.get(a) !== sideOf.get(b)
+}
+
+const getSideIndexes = memoizeWeak(
+  (sides: WorldSnapshot['sides']) => new Map(sides.flatMap((side, i) => side.map((id) => [id, i] as const))),
+)
+
+/** Returns true if a partition or a cut link currently blocks messages from `from` to `to`. */
+export const isLinkBlocked = (from: NodeId, to: NodeId, world: WorldSnapshot): boolean =>
+  arePartitioned(from, to, world) || world.links.some((link) => link.cut && link.from === from && link.to === to)
+
+export const areNodesLinked = (a: NodeId, b: NodeId, plan: RunPlan): boolean =>
+  getTopology(plan)?.has(unorderedNodePairKey(a, b)) ?? true
+
+export const topologyHasLinks = (plan: RunPlan): boolean => plan.nodes.length > 1 && getTopology(plan)?.size !== 0
+
+const MIN_SERVERS_FOR_FORCE_LAYOUT = 6
+/** The largest fraction of all pairs of servers that a sparse topology links. */
+const MAX_SPARSE_DENSITY = 0.6
+/** In these protocols, a server's position on the ring has a meaning. */
+const RING_PROTOCOLS = new Set(['chord', 'sharding'])
+
+/** Returns true if the run has a sparse topology and no given positions, so that its links determine the layout. */
+export const usesForceLayout = memoizeWeak((plan: RunPlan): boolean => {
+  const servers = plan.nodes.filter(({ client }) => !client)
+  if (!getTopology(plan) || servers.length < MIN_SERVERS_FOR_FORCE_LAYOUT) return false
+  if (plan.nodes.some(({ at }) => at) || RING_PROTOCOLS.has(plan.scenario.protocol)) return false
+  const pairs = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => areNodesLinked(a.id, b.id, plan)))
+  const links = pairs.filter(Boolean).length
+  return links > 0 && links <= pairs.length * MAX_SPARSE_DENSITY
+})
+
+/** Returns the ends of the scenario's links by key, or `null` if every pair of nodes is linked. */
+const getTopology = memoizeWeak(
+  ({ scenario, nodes }: RunPlan): ReadonlyMap<string, readonly [NodeId, NodeId]> | null => {
+    const ids = new Map(nodes.map(({ id }) => [id.toLowerCase(), id]))
+    const resolveId = (id: string): NodeId => ids.get(id.toLowerCase()) ?? id
+    const pairs = scenario.network?.topology?.map(([a, b]) => [resolveId(a), resolveId(b)] as const)
+    return pairs ? new Map(pairs.map((pair) => [unorderedNodePairKey(...pair), pair])) : null
+  },
+)
+
+function buildLinkModel(
+  a: NodeId,
+  b: NodeId,
+  client: boolean,
+  severed: boolean,
+  world: WorldSnapshot,
+  nameOf: NodeNameLookup,
+): Omit<LinkViewModel, 'idle' | 'isFaint' | 'arrowsTo'> {
+  const find = (from: NodeId, to: NodeId) => world.links.find((link) => link.from === from && link.to === to)
+  const [ab, ba] = [find(a, b), find(b, a)]
+  const name = `Link ${nameOf(a)} – ${nameOf(b)}`
+  const faultLabel = describeLinkFaults(ab, ba, [nameOf(a), nameOf(b)])
+  return {
+    key: unorderedNodePairKey(a, b),
+    a,
+    b,
+    client,
+    state: severed ? 'severed' : ab?.cut ? (ba?.cut ? 'cut' : 'cutA') : ba?.cut ? 'cutB' : 'whole',
+    lineStyle: getLineStyle(ab, ba),
+    faultLabel,
+    name,
+    title: severed ? `${name}, cut by the partition` : joinWithCommas([name, faultLabel].filter(Boolean)),
+  }
+}
+
+function getLineStyle(...directions: readonly (FaultyLinkSnapshot | undefined)[]): LinkViewModel['lineStyle'] {
+  if (directions.some((link) => link !== undefined && link.lossPct > 0)) return 'lossy'
+  if (directions.some((link) => link !== undefined && link.slowUs > 0)) return 'slow'
+  return directions.some((link) => link?.kbps !== undefined) ? 'narrow' : 'plain'
+}
+
+function describeLinkFaults(
+  ab: FaultyLinkSnapshot | undefined,
+  ba: FaultyLinkSnapshot | undefined,
+  [a, b]: readonly [a: string, b: string],
+): string {
+  type Fault = Exclude<keyof FaultyLinkSnapshot, 'from' | 'to' | 'since' | 'isPartialCut'>
+  const formatters: Record<Fault, (link: FaultyLinkSnapshot) => string> = {
+    cut: (link) => (link.cut ? 'cut' : ''),
+    slowUs: (link) => (link.slowUs > 0 ? `slow +${formatDuration(link.slowUs)}` : ''),
+    lossPct: (link) => (link.lossPct > 0 ? `${link.lossPct}% loss` : ''),
+    kbps: (link) => (link.kbps === undefined ? '' : `${link.kbps} kbit/s`),
+  }
+  return Object.values(formatters)
+    .map((format) => {
+      const [forward, backward] = [ab ? format(ab) : '', ba ? format(ba) : '']
+      if (forward === backward) return forward
+      return joinWithCommas([
+        ...(forward === '' ? [] : [`${forward} ${a} → ${b}`]),
+        ...(backward === '' ? [] : [`${backward} ${b} → ${a}`]),
+      ])
+    })
+    .filter((text) => text !== '')
+    .join(' · ')
+}

@@ -1,0 +1,344 @@
+import { readWallClock, restoreNodeClock } from '../../../core/engine/nodes/clock.ts'
+import type { NodeRoleDisplay, Micros, NodeId, NodeState, Protocol } from '../../../core/engine/protocol.ts'
+import type { ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
+import { onOffNodeFaultKinds, type OnOffNodeFaultKind } from '../../../core/engine/faults/interventions.ts'
+import { getHighestEpochLeader } from '../../../core/engine/run/current-leader.ts'
+import type { StageDisplayOptions } from '../../../core/engine/scenario/schema.ts'
+import type { NodeSnapshot, TimerSnapshot, WorldSnapshot } from '../../../core/engine/world.ts'
+import { createWeakCache } from '../../../lib/memoize.ts'
+import { fillTemplate } from '../../../lib/format-text.ts'
+import {
+  getNodeRoleDisplay,
+  getCachedNodeVisuals,
+  getCachedNodeCollections,
+  replaceNodeIdsWithNames,
+} from '../protocol-view-cache.ts'
+import { toggleFaultLabels } from '../text/toggle-fault-labels.ts'
+import { getStableCollectionModels, getAtRiskWritesWarning, getAtRiskWriteIds } from './store-model.ts'
+import type { CollectionViewModel, AckedWriteRiskByOp } from './stored-items.ts'
+import { joinWithCommas, formatTime, type NodeNameLookup, type TimeFormatContext } from '../text/format.ts'
+import { formatDuration, formatTimeOffset } from '../text/durations.ts'
+
+/** View model of a node. Valid until the next simulation step. */
+export interface NodeViewModel {
+  readonly id: NodeId
+  readonly name: string
+  readonly client: boolean
+  readonly up: NodeState['up']
+  readonly kind: NodeRoleDisplay['kind']
+  /** True for a leader that does not know that a leader with a higher epoch exists. */
+  readonly stale: boolean
+  /** The node's role (`leader`, `backup`), or its status if it is down or paused. */
+  readonly label: string
+  /** The node's most important variable, such as `term 4`, or an empty string. */
+  readonly detail: string
+  /** True if a detail that does not fit goes beside the node, as it does while nodes are in different epochs. */
+  readonly isDetailEssential: boolean
+  readonly isByzantine?: true | undefined
+  readonly tint?: NodeRoleDisplay['tint']
+  readonly related?: NodeRoleDisplay['related']
+  readonly badge: string
+  readonly isBadgeError: boolean
+  readonly store: readonly CollectionViewModel[]
+  /** True if the node's first row of stored items may wrap onto more lines. */
+  readonly wraps?: true | undefined
+  /** Warning about stored writes that are at risk or lost, or an empty string. */
+  readonly storageWarning: string
+  /** Short description of the node's faults, or an empty string. */
+  readonly faultLabel: string
+  /** The timer that the protocol's view names, or else the next timer to fire. */
+  readonly timer: TimerSnapshot | undefined
+  /** True if the protocol's view names the timer. Other timers are drawn only shortly before they fire. */
+  readonly isMainTimer: boolean
+  /** A timer that the protocol asks to show, such as a lease, with its label. */
+  readonly countdown: { readonly text: string; readonly timer: TimerSnapshot } | undefined
+  /** The node's clock. Set if it differs from simulation time, or if the scenario shows all servers' clocks. */
+  readonly clock: (NodeSnapshot['clock'] & { readonly at: Micros }) | undefined
+  /** Description for screen readers. */
+  readonly title: string
+}
+
+/** Returns true if two view models of a node look the same, apart from their timers and clock values. */
+export const isSameNodeIgnoringTime = (a: NodeViewModel, b: NodeViewModel | undefined): boolean =>
+  a === b ||
+  (b !== undefined &&
+    (a.clock === undefined) === (b.clock === undefined) &&
+    a.id === b.id &&
+    a.name === b.name &&
+    a.up === b.up &&
+    a.kind === b.kind &&
+    a.stale === b.stale &&
+    a.label === b.label &&
+    a.detail === b.detail &&
+    a.isDetailEssential === b.isDetailEssential &&
+    a.isByzantine === b.isByzantine &&
+    a.tint === b.tint &&
+    a.badge === b.badge &&
+    a.isBadgeError === b.isBadgeError &&
+    a.store === b.store &&
+    a.storageWarning === b.storageWarning &&
+    a.faultLabel === b.faultLabel &&
+    a.title === b.title)
+
+const NO_OPTIONS: StageDisplayOptions = {}
+
+export function buildNodeModels(
+  world: WorldSnapshot,
+  protocol: Protocol,
+  nameOf: NodeNameLookup,
+  risks: AckedWriteRiskByOp,
+  options = NO_OPTIONS,
+): readonly NodeViewModel[] {
+  const leaders: Leader[] = []
+  const epochs = new Set<number>()
+  const [onRunningNodes, onDisks, shared] = [new Set<string>(), new Set<string>(), new Set<string>()]
+  const stores = world.nodes.map(({ state }) => {
+    const store = getStableCollectionModels(getCachedNodeCollections(protocol, state), risks, nameOf)
+    const isDown = state.up === 'down'
+    for (const op of getAtRiskWriteIds(store))
+      (isDown ? onDisks : onRunningNodes.has(op) ? shared : onRunningNodes).add(op)
+    if (isDown) return store
+    const role = getNodeRoleDisplay(protocol, state)
+    if (role.epoch !== undefined) epochs.add(role.epoch)
+    if (role.kind === 'leader') leaders.push({ id: state.id, ...role })
+    return store
+  })
+  const { at, config } = world
+  const context = { leaders, hasEpochConflict: epochs.size > 1, at, config, nameOf, onDisks, shared, options }
+  return world.nodes.map((view, i) => buildNodeModel(view, protocol, stores[i] ?? [], context))
+}
+
+/** Returns a model that shows only the node's name, for a node whose state is hidden from the viewer. */
+export const toHiddenStateNodeModel = ({ id, name, client }: NodeViewModel, label = 'silent'): NodeViewModel => ({
+  id,
+  name,
+  client,
+  up: 'up',
+  kind: client ? 'client' : 'other',
+  stale: false,
+  label,
+  detail: '',
+  isDetailEssential: false,
+  badge: '',
+  isBadgeError: false,
+  store: [],
+  storageWarning: '',
+  faultLabel: '',
+  timer: undefined,
+  isMainTimer: false,
+  countdown: undefined,
+  clock: undefined,
+  title: joinWithCommas([name, label]),
+})
+
+type Leader = Pick<NodeRoleDisplay, 'epoch' | 'group'> & { readonly id: NodeId }
+
+/** Matches the epoch at the end of a role label, such as `T4` or `E1?`. */
+const EPOCH_SUFFIX = / ([A-Z])\d+(\??)$/
+
+/** Formats a role label in lower case without its epoch: `LEADER T4` → `leader`. */
+export const formatRoleLabel = ({ label, epoch }: Pick<NodeRoleDisplay, 'label' | 'epoch'>): string =>
+  (epoch === undefined ? label : label.replace(EPOCH_SUFFIX, '$2')).replaceAll(/\b[A-Z]{2,}\b/g, (word) =>
+    word.toLowerCase(),
+  )
+
+/** Returns the scenario's own name for a role, or the role itself. */
+export const getScenarioRoleName = ({ roles = {} }: StageDisplayOptions, role: string): string =>
+  (Object.hasOwn(roles, role) ? roles[role] : undefined) ?? role
+
+/** Values computed once per step and shared by all node models. */
+interface SharedContext {
+  readonly leaders: readonly Leader[]
+  readonly hasEpochConflict: boolean
+  readonly at: Micros
+  readonly config: WorldSnapshot['config']
+  readonly nameOf: NodeNameLookup
+  /** Ids of the at-risk writes that are stored on crashed servers. */
+  readonly onDisks: ReadonlySet<string>
+  /** Ids of writes that are still marked at risk although several running servers now store them. */
+  readonly shared: ReadonlySet<string>
+  readonly options: StageDisplayOptions
+}
+
+function buildNodeModel(
+  view: NodeSnapshot,
+  protocol: Protocol,
+  store: readonly CollectionViewModel[],
+  { leaders, hasEpochConflict, at, config, nameOf, onDisks, shared, options }: SharedContext,
+): NodeViewModel {
+  const { state, client, timers, clock } = view
+  const isDown = state.up === 'down'
+  const role = getNodeRoleDisplay(protocol, state)
+  const countdown = findCountdown(getCachedNodeVisuals(protocol, state), view, config)
+  const leader = role.kind === 'leader' ? getHighestEpochLeader(leaders, role.group) : undefined
+  const stale = !isDown && leader?.epoch !== undefined && leader.epoch > (role.epoch ?? Infinity)
+  const isRingTimer = (timer: TimerSnapshot) =>
+    role.timer === undefined ? timer !== countdown?.timer : timer.name === role.timer
+  const name = nameOf(state.id)
+  const newerLeader = stale ? nameOf(leader.id) : undefined
+  const inputs = [name, newerLeader, options, view.disk, ...faultKeys.map((key) => view[key])]
+  const { label, detail, faultLabel, title } = nodeTexts(state, inputs, () =>
+    describeNode(view, role, newerLeader, nameOf, options),
+  )
+  return {
+    id: state.id,
+    name,
+    client,
+    up: state.up,
+    kind: isDown ? 'other' : client ? 'client' : role.kind,
+    stale,
+    label,
+    detail,
+    isDetailEssential: !isDown && (hasEpochConflict || role.isDetailEssential === true),
+    isByzantine: view.byzantine && true,
+    tint: isDown ? undefined : role.tint,
+    related: role.related,
+    badge: isDown ? '' : (role.badge ?? ''),
+    isBadgeError: role.isBadgeError ?? false,
+    store,
+    wraps: options.wraps ? true : undefined,
+    storageWarning: isDown ? '' : getAtRiskWritesWarning(store, onDisks, shared),
+    faultLabel,
+    timer: isDown ? undefined : timers.find(isRingTimer),
+    isMainTimer: role.timer !== undefined,
+    countdown,
+    clock:
+      clock.offset === 0 && clock.driftPpm === 0 && !clock.slewing && (client || !options.clocks)
+        ? undefined
+        : { ...clock, at },
+    title,
+  }
+}
+
+/** A step changes only one node, so the texts of the others are reused. */
+const nodeTexts = createWeakCache<ReturnType<typeof describeNode>>()
+
+function describeNode(
+  view: NodeSnapshot,
+  role: NodeRoleDisplay,
+  newerLeader: string | undefined,
+  nameOf: NodeNameLookup,
+  options: StageDisplayOptions,
+) {
+  const { state, client } = view
+  const isDown = state.up === 'down'
+  const label = formatNodeStatus(state.up) || (client ? '' : getScenarioRoleName(options, formatRoleLabel(role)))
+  // A crashed node's state is rebuilt from its disk, so without a disk nothing has survived.
+  // A figure that renames the roles uses simpler terms than the protocol.
+  const hasDetail = !client && !options.roles && (!isDown || view.disk !== undefined)
+  const detail = hasDetail ? replaceNodeIdsWithNames(role.detail ?? '', nameOf) : ''
+  // A node that has not written anything has no unsaved data.
+  const hasWritten = view.disk !== undefined || view.noFsync
+  const unsaved = !isDown && hasWritten && !isSaved(state, view.disk)
+  const takeover = newerLeader === undefined ? [] : [`${newerLeader} has taken over`]
+  const faultLabel = [...takeover, ...describeNodeFaults(view)].join(' · ')
+  const parts = [
+    label || formatRoleLabel(role),
+    detail,
+    role.badge ?? '',
+    faultLabel,
+    unsaved ? 'has unsynced data' : '',
+  ]
+  return {
+    label,
+    detail,
+    faultLabel,
+    title: joinWithCommas([nameOf(state.id), ...parts.filter((part) => part !== '')]),
+  }
+}
+
+/** Returns the first running timer that the protocol wants shown as a countdown, such as a lease. */
+function findCountdown(
+  visuals: readonly ProtocolVisual[],
+  { state, timers }: NodeSnapshot,
+  config: WorldSnapshot['config'],
+): NodeViewModel['countdown'] {
+  for (const visual of state.up === 'down' ? [] : visuals) {
+    const timer = visual.is === 'countdown' ? timers.find(({ name }) => name === visual.timer) : undefined
+    if (visual.is !== 'countdown' || !timer) continue
+    const { text } = visual.withoutRule && !config.rules[visual.withoutRule.id] ? visual.withoutRule : visual
+    return { text, timer }
+  }
+  return undefined
+}
+
+export const formatNodeStatus = (up: NodeState['up']): string => (up === 'up' ? '' : up)
+
+type FaultFormatter = (view: NodeSnapshot) => string
+
+/** A formatter for each node fault. Each returns an empty string if its fault is not active. */
+const faultFormatters: Readonly<
+  Record<Exclude<keyof NodeSnapshot, 'state' | 'client' | 'clock' | 'timers' | 'disk' | 'inbox'>, FaultFormatter>
+> = {
+  byzantine: ({ byzantine }) => (byzantine ? 'Byzantine' : ''),
+  // Slowness has no effect while a node is down or paused.
+  slowUs: ({ state, slowUs }) => (slowUs > 0 && state.up === 'up' ? `slow +${formatDuration(slowUs)}` : ''),
+  ...(Object.fromEntries(
+    onOffNodeFaultKinds.map((kind): [string, FaultFormatter] => [
+      kind,
+      (view) => (view[kind] ? toggleFaultLabels[kind].state : ''),
+    ]),
+  ) as Record<OnOffNodeFaultKind, FaultFormatter>),
+  deferredCount: ({ state, deferredCount }) =>
+    state.up === 'paused' && deferredCount > 0 ? `${deferredCount} waiting` : '',
+}
+
+const faultKeys = Object.keys(faultFormatters) as (keyof typeof faultFormatters)[]
+
+/** Returns a short label for each active fault of a node, such as "slow" or "disk full". */
+export const describeNodeFaults = (view: NodeSnapshot): readonly string[] =>
+  Object.values(faultFormatters)
+    .map((format) => format(view))
+    .filter((text) => text !== '')
+
+/** Returns true if the node's durable state matches its disk. Always true for roles without a disk. */
+function isSaved(state: NodeState, disk: unknown): boolean {
+  const memory = (state.context as { readonly disk?: unknown } | null)?.disk
+  return memory === undefined || memory === disk || JSON.stringify(memory) === JSON.stringify(disk)
+}
+
+/** Returns the remaining fraction of the node's next timer, from 1 to 0. A paused node's timer is frozen. */
+export function getTimerFractionLeft({ timer, up }: NodeViewModel, at: Micros, stepAt: Micros): number | undefined {
+  if (!timer || timer.dueAt <= timer.startedAt) return undefined
+  return fractionLeft(timer, up === 'paused' ? stepAt : at)
+}
+
+const fractionLeft = ({ startedAt, dueAt }: TimerSnapshot, now: Micros): number =>
+  Math.min(1, Math.max(0, (dueAt - now) / Math.max(1, dueAt - startedAt)))
+
+/** Returns the node's countdown at time `at`: its label and its remaining fraction, from 1 to 0. */
+export function getCountdownAt(
+  { countdown, up }: NodeViewModel,
+  at: Micros,
+  stepAt: Micros,
+): CountdownModel | undefined {
+  if (!countdown) return undefined
+  const now = up === 'paused' ? stepAt : at
+  const time = formatDuration(Math.max(0, countdown.timer.dueAt - now))
+  return {
+    fractionLeft: fractionLeft(countdown.timer, now),
+    text: countdown.text.includes('{time}')
+      ? fillTemplate(countdown.text, { time })
+      : `${countdown.text}, ${time} left`,
+  }
+}
+
+export interface CountdownModel {
+  readonly fractionLeft: number
+  readonly text: string
+}
+
+/** Formats the node's clock reading and its offset from simulation time: `4.26 s +50 ms`. */
+export function formatNodeClock({ clock }: NodeViewModel, at: Micros, context: TimeFormatContext): string {
+  if (!clock) return ''
+  const wall = readWallClock(restoreNodeClock(clock, clock.at), at)
+  return `${formatTime(wall, context)} ${formatTimeOffset(wall - at, context.protocol)}`
+}
+
+/** Describes the node's clock as `clock 50 ms ahead` or `clock correct`, for stages shown without a timeline. */
+export function describeClockSkew({ clock }: NodeViewModel, at: Micros, { protocol }: TimeFormatContext): string {
+  if (!clock) return ''
+  const skew = readWallClock(restoreNodeClock(clock, clock.at), at) - at
+  if (skew === 0) return 'clock correct'
+  return `clock ${formatDuration(skew, protocol)} ${skew > 0 ? 'ahead' : 'behind'}`
+}

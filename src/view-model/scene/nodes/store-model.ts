@@ -1,0 +1,63 @@
+import type { CollectionVisual } from '../../../core/engine/protocol/visuals.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { joinWithCommas, type NodeNameLookup } from '../text/format.ts'
+import {
+  buildCollectionModels,
+  type AckedWriteRiskByOp,
+  type CollectionViewModel,
+  type StoredItemCell,
+} from './stored-items.ts'
+import { durabilityLabels } from '../../../lib/durability-status.ts'
+
+/** Returns the ids of the at-risk writes that a node stores. */
+export const getAtRiskWriteIds = memoizeWeak((store: readonly CollectionViewModel[]): readonly string[] => [
+  ...new Set(store.flatMap(({ groups }) => groups.flatMap(({ state, ops }) => (state === 'risk' ? ops : [])))),
+])
+
+const hasAtRiskWrites = memoizeWeak((store: readonly CollectionViewModel[]): boolean =>
+  store.some(({ groups }) => groups.some(({ state }) => state === 'risk' || state === 'lost')),
+)
+
+/** Returns a warning such as `only copy` if a node stores writes that are at risk or lost, or else ''. */
+export function getAtRiskWritesWarning(
+  store: readonly CollectionViewModel[],
+  onDisks: ReadonlySet<string>,
+  shared: ReadonlySet<string>,
+): string {
+  if (!hasAtRiskWrites(store)) return ''
+  const describe = (wanted: StoredItemCell['state'], warning: string, collections = store): string => {
+    const collection = collections.find(({ groups }) => groups.some(({ state }) => state === wanted))
+    if (!collection) return ''
+    const matching = collection.groups.filter(({ state }) => state === wanted)
+    return collection.groups.at(-1)?.state === wanted
+      ? warning
+      : `${warning}: ${joinWithCommas(matching.map(({ text }) => text))}`
+  }
+  // A box already labels its lost items.
+  const rows = store.filter(({ as }) => as === 'row')
+  const atRiskOps = getAtRiskWriteIds(store)
+  const atRisk = atRiskOps.some((op) => onDisks.has(op))
+    ? describe('risk', 'replicas down')
+    : atRiskOps.some((op) => shared.has(op))
+      ? ''
+      : describe('risk', 'only copy')
+  return atRisk || describe('lost', durabilityLabels.lost, rows)
+}
+
+type StoreCacheEntry = { readonly risks: AckedWriteRiskByOp; readonly collections: readonly CollectionViewModel[] }
+const storeCache = new WeakMap<readonly CollectionVisual[], StoreCacheEntry>()
+
+/** Returns the view models of a node's collections, as the same array while they look the same. */
+export function getStableCollectionModels(
+  rawCollections: readonly CollectionVisual[],
+  risks: AckedWriteRiskByOp,
+  nameOf: NodeNameLookup,
+): readonly CollectionViewModel[] {
+  const cached = storeCache.get(rawCollections)
+  if (cached?.risks === risks) return cached.collections
+  const built = buildCollectionModels(rawCollections, risks, nameOf)
+  const collections =
+    cached !== undefined && JSON.stringify(cached.collections) === JSON.stringify(built) ? cached.collections : built
+  storeCache.set(rawCollections, { risks, collections })
+  return collections
+}

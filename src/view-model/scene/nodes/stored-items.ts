@@ -1,0 +1,157 @@
+import type { CollectionVisual, CollectionItemStatus, CollectionItem } from '../../../core/engine/protocol/visuals.ts'
+import { countWithNoun } from '../../../lib/format-text.ts'
+import type { NodeNameLookup } from '../text/format.ts'
+import { replaceNodeIdsWithNames } from '../protocol-view-cache.ts'
+import { durabilityLabels } from '../../../lib/durability-status.ts'
+
+/** One stored item, or several consecutive ones, drawn as a single cell under a node. */
+export interface StoredItemCell {
+  readonly text: string
+  /** The cell's text without its key. Set only if all items of the collection have the same key. */
+  readonly shortText?: string
+  /** The timestamp or version shared by all items of the group. */
+  readonly version?: string
+  /** `risk`: acknowledged but stored only here. `lost`: acknowledged and unrecoverable. */
+  readonly state: CollectionItemStatus | 'risk' | 'lost'
+  /** Ids of the operations that wrote the items. */
+  readonly ops: readonly string[]
+}
+
+export interface CollectionViewModel extends Pick<CollectionVisual, 'key' | 'as'> {
+  readonly name: string
+  readonly groups: readonly StoredItemCell[]
+  /** True if the items are keyed by name and have no order, so no item is the newest. */
+  readonly isTable: boolean
+}
+
+export type AckedWriteRiskByOp = ReadonlyMap<string, 'atRisk' | 'lost'>
+
+/** The most collections drawn per node, and the most items listed before a count such as `10 entries` is shown. */
+const LIMITS = { collections: 2, items: 6, receiptItems: 3 }
+
+export const buildCollectionModels = (
+  collections: readonly CollectionVisual[],
+  risks: AckedWriteRiskByOp,
+  nameOf: NodeNameLookup = (id) => id,
+): readonly CollectionViewModel[] =>
+  collections
+    .filter((collection) => collection.as !== 'row' || collection === collections.find(({ as }) => as === 'row'))
+    .map(({ key, as, name, items }) => ({
+      key,
+      as,
+      name,
+      isTable: as === 'row' && items.every(({ at }) => typeof at === 'string'),
+      groups: groupIntoRanges(
+        items.map((item) => ({
+          ...item,
+          text: formatItem(item, nameOf),
+          ...(item.shortVersion && { shortVersion: replaceNodeIdsWithNames(item.shortVersion, nameOf) }),
+        })),
+        risks,
+      ),
+    }))
+    .filter(({ groups }) => groups.length > 0)
+    .slice(0, LIMITS.collections)
+
+/** Formats an item, prefixed with its column if the column has a name: `x = 2`. */
+function formatItem({ at, text }: CollectionItem, nameOf: NodeNameLookup): string {
+  const label = nameOf(text)
+  return typeof at === 'string' && label !== '' && at !== text ? `${nameOf(at)} = ${label}` : label
+}
+
+interface ItemRun {
+  readonly state: StoredItemCell['state']
+  readonly version: string | undefined
+  readonly ranges: ValueRange[]
+  count: number
+}
+
+interface ValueRange {
+  readonly key: string
+  readonly first: string
+  last: string
+  readonly ops: string[]
+}
+
+/** Merges consecutive stored values into ranges: `1–51`, or `x = 1 to 51` if `isForReceipt` is set. */
+export function groupIntoRanges(
+  items: readonly CollectionItem[],
+  risks: AckedWriteRiskByOp,
+  isForReceipt = false,
+): readonly StoredItemCell[] {
+  const runs: ItemRun[] = []
+  for (const item of items) {
+    if (item.text === '') continue
+    const state = getItemState(item, risks)
+    let run = runs.at(-1)
+    const { shortVersion } = item
+    if (run?.state !== state || run.version !== shortVersion)
+      runs.push((run = { state, version: shortVersion, ranges: [], count: 0 }))
+    run.count++
+    addToRanges(run.ranges, item.text, item.op)
+  }
+  const keys = new Set(runs.flatMap(({ ranges }) => ranges.map(({ key }) => key)))
+  return runs.flatMap(({ state, version, ranges, count }): readonly StoredItemCell[] =>
+    ranges.length > (isForReceipt ? LIMITS.receiptItems : LIMITS.items)
+      ? [
+          {
+            text: countWithNoun(count, 'entry', 'entries'),
+            ...(version && { version }),
+            state,
+            ops: ranges.flatMap(getOps),
+          },
+        ]
+      : ranges.map((range) => ({
+          text: formatKeyedRange(range, keys.size === 1 && !isForReceipt),
+          ...(keys.size === 1 && range.key !== '' && { shortText: formatRange(range) }),
+          ...(version && { version }),
+          state,
+          ops: range.ops,
+        })),
+  )
+}
+
+function getItemState({ state = 'plain', op }: CollectionItem, risks: AckedWriteRiskByOp): StoredItemCell['state'] {
+  const risk = op === undefined ? undefined : risks.get(op)
+  if (risk === 'lost') return 'lost'
+  // A discarded copy is not marked as at risk: another server still has the write.
+  return risk === undefined || state === 'out' ? state : 'risk'
+}
+
+const getOps = ({ ops }: ValueRange) => ops
+
+const ASSIGNMENT = /^([^=]+) = ([^=]+)$/
+
+const isConsecutive = (last: string, value: string): boolean => /^\d+$/.test(last) && String(Number(last) + 1) === value
+
+/** Extends the last range if `label` continues it, and starts a new range otherwise. */
+function addToRanges(ranges: ValueRange[], label: string, op: string | undefined): void {
+  const [, key = '', value = label] = ASSIGNMENT.exec(label) ?? []
+  let range = ranges.at(-1)
+  if (range && key !== '' && range.key === key && isConsecutive(range.last, value)) range.last = value
+  else ranges.push((range = { key, first: value, last: value, ops: [] }))
+  if (op !== undefined) range.ops.push(op)
+}
+
+const formatRange = ({ first, last }: ValueRange): string => (first === last ? first : `${first}–${last}`)
+
+const formatKeyedRange = (range: ValueRange, isOnlyKey: boolean): string =>
+  range.key === '' || (isOnlyKey && range.first !== range.last)
+    ? formatRange(range)
+    : range.first === range.last
+      ? `${range.key} = ${range.first}`
+      : `${range.key} = ${range.first} to ${range.last}`
+
+const itemStateLabels: Readonly<Record<Exclude<StoredItemCell['state'], 'plain'>, string>> = {
+  open: 'not final',
+  confirmed: 'confirmed',
+  uncertain: 'in doubt',
+  out: 'inactive',
+  empty: 'missing',
+  risk: 'only copy',
+  lost: `acknowledged but ${durabilityLabels.lost}`,
+}
+
+/** Describes a stored item, such as a log entry, for a screen reader: `x = 2, not final`. */
+export const describeStoredItem = (text: string, state: StoredItemCell['state'] = 'plain'): string =>
+  state === 'plain' ? text : `${text}, ${itemStateLabels[state]}`

@@ -1,0 +1,130 @@
+import { compileStatechart } from '../../../core/engine/statechart/compiler.ts'
+import type { Micros, NodeId, NodeMachine, Op } from '../../../core/engine/protocol.ts'
+import type {
+  Pseudocode,
+  PseudocodeHandledEvent,
+  PseudocodeLineOutcome,
+  PseudocodeReporter,
+} from '../../../core/engine/protocol/pseudocode.ts'
+import type { DispatchedEvent } from '../../../core/engine/run/simulation-state.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { getPseudocodeLines, isLineApplicable, isLineDisabled, type PseudocodeLine } from './parser.ts'
+
+/** The lines of pseudocode that one node ran for one event. */
+export interface ExecutedLines {
+  readonly step: number
+  readonly at: Micros
+  readonly node: NodeId
+  /** The sender, if the event is a message. */
+  readonly from: NodeId | undefined
+  /** The lines that ran, and the conditions that were tested and failed, in the order of the text. */
+  readonly lines: ReadonlyMap<PseudocodeLine, PseudocodeLineOutcome>
+  /** True if only routine lines ran, or none. */
+  readonly isRoutine: boolean
+}
+
+/** Returns an interpreter for `machine` that appends each guard it tests and each action it runs to `facts`. */
+const getFactRecorder = memoizeWeak((machine: NodeMachine) => {
+  const facts: string[] = []
+  const stepper = compileStatechart(
+    machine,
+    ({ guard }, isTaken) => guard !== undefined && facts.push(`${isTaken ? 'if' : 'else'}:${guard as string}`),
+    (action) => facts.push(`do:${action}`),
+  )
+  return { facts, stepper }
+})
+
+interface ReplayedStep {
+  /** The facts of the step, as tags such as `on:requestVote`. */
+  readonly facts: ReadonlySet<string>
+  /** The lines that the node's actions and guards lit with `line` and `check`, by name. */
+  readonly reports: ReadonlyMap<string, PseudocodeLineOutcome>
+}
+
+/** Replays a step to find what happened in it. This is safe: handlers are pure. */
+export function replayPseudocodeStep({ before, after, event, effects }: DispatchedEvent): ReplayedStep {
+  const { facts: recorded, stepper } = getFactRecorder(before.leaf.machine)
+  recorded.length = 0
+  const reports = new Map<string, PseudocodeLineOutcome>()
+  const report: PseudocodeReporter = (name, outcome, appends) => {
+    const earlier = reports.get(name)
+    if (!earlier || earlier.result === 'failed') reports.set(name, outcome)
+    else if (appends && earlier.values)
+      reports.set(name, { ...earlier, values: `${earlier.values}; ${outcome.values}` })
+    // A line that has run stays lit, although an eventless guard is tested again after its action and then fails.
+    else if (outcome.result !== 'failed') reports.set(name, { ...earlier, ...outcome, result: earlier.result })
+  }
+  const reporting = { ...event, report }
+  stepper.step(before, reporting)
+  const facts = new Set([`on:${event.type}`, `in:${before.leaf.path}`, ...recorded])
+  const { op } = event as { readonly op?: Op }
+  if (op) facts.add(`op:${op.op}`)
+  // The operation for which the default client awaited a response.
+  const awaited = (before.context as { readonly pending?: { readonly op?: Op } | null }).pending?.op
+  if (before.role === CLIENT && awaited) facts.add(`pending:${awaited.op}`)
+  if (after.leaf !== before.leaf) facts.add(`to:${after.leaf.path}`)
+  for (const effect of effects) {
+    if (effect.type === 'note') facts.add(`note:${effect.params.note}`)
+    if (effect.type === 'send') facts.add(`send:${effect.params.message.type}`)
+    if (effect.type === 'startTimer') facts.add(`timer:${effect.params.name}`)
+    if (effect.type === 'reply') facts.add(`return:${effect.params.outcome}`)
+  }
+  const previous = before.context as Readonly<Record<string, unknown>>
+  for (const [field, value] of Object.entries(after.context as object)) {
+    if (value !== previous[field]) facts.add(`set:${field}`)
+  }
+  return { facts, reports }
+}
+
+export function evaluatePseudocodeStep(
+  pseudocode: Pseudocode,
+  dispatched: DispatchedEvent,
+  { facts, reports } = replayPseudocodeStep(dispatched),
+): ExecutedLines {
+  const { step, at, before, after, event, effects } = dispatched
+  const has = (fact: string) => (fact.startsWith('!') ? !facts.has(fact.slice(1)) : facts.has(fact))
+  const hasAll = (required: readonly string[]) => required.every((fact) => fact === CLIENT || has(fact))
+  const input: PseudocodeHandledEvent = {
+    node: before.id,
+    before: before.context,
+    after: after.context,
+    event,
+    effects,
+    has,
+  }
+  const lines = new Map<PseudocodeLine, PseudocodeLineOutcome>()
+  // A line that is switched off does not run, but the lines below it still can.
+  const reached = new Set<PseudocodeLine>()
+  for (const line of getPseudocodeLines(pseudocode)) {
+    const isReached = line.parent ? reached.has(line.parent) : isForRole(line, before.role)
+    if (!isReached || !line.alternatives.some(hasAll) || !isLineApplicable(line, event.config)) continue
+    if (isLineDisabled(line, event.config)) {
+      reached.add(line)
+      continue
+    }
+    const outcome = evaluateLine(pseudocode, line, input, reports)
+    if (outcome) lines.set(line, outcome)
+    if (outcome && outcome.result !== 'failed') reached.add(line)
+  }
+  const isRoutine = [...lines].every(([line, { result }]) => line.isRoutine || result === 'failed')
+  const { from } = event as { readonly from?: NodeId }
+  return { step, at, node: before.id, from, lines, isRoutine }
+}
+
+/** Marks a handler that clients run. All other handlers belong to the servers. */
+const CLIENT = 'client'
+
+const isForRole = ({ alternatives }: PseudocodeLine, role: string): boolean =>
+  role !== 'newcomer' && alternatives.some((all) => all.includes(CLIENT)) === (role === CLIENT)
+
+function evaluateLine(
+  { values }: Pseudocode,
+  { report, holds, show }: PseudocodeLine,
+  step: PseudocodeHandledEvent,
+  reports: ReplayedStep['reports'],
+): PseudocodeLineOutcome | undefined {
+  const result = holds === undefined ? 'ran' : step.has(holds) ? 'passed' : 'failed'
+  const outcome: PseudocodeLineOutcome | undefined = report === undefined ? { result } : reports.get(report)
+  const shown = outcome && show !== undefined ? values?.[show]?.(step as never) : undefined
+  return outcome && shown !== undefined ? { ...outcome, values: shown } : outcome
+}

@@ -1,0 +1,271 @@
+import type { Micros, NodeId } from '../../core/engine/protocol.ts'
+import type { NodeGroupVisual } from '../../core/engine/protocol/visuals.ts'
+import type { RunPlan } from '../../core/engine/plan.ts'
+import type { CaptionFocus } from '../../core/engine/scenario/schema.ts'
+import type { MessageId, TraceEvent } from '../../core/engine/trace.ts'
+import type { WorldSnapshot } from '../../core/engine/world.ts'
+import { createWeakCache, memoizeWeak } from '../../lib/memoize.ts'
+import { getNodeName, formatTime, type NodeNameLookup } from './text/format.ts'
+import type { Point } from './layout/geometry.ts'
+import type { StageLayout } from './layout/stage-layout.ts'
+import { findPartitionLabelSlot } from './layout/partition/label.ts'
+import { estimatePacketHalfSize } from './layout/stage-sizes.ts'
+import type { TextLabelSlot } from './layout/label-slots.ts'
+import {
+  buildLinkModels,
+  unorderedNodePairKey,
+  getEffectivePartition,
+  withoutLinkFaults,
+  type LinkViewModel,
+} from './network/link-model.ts'
+import {
+  buildUndeliveredMarkers,
+  getUndeliveredEvents,
+  type UndeliveredMarker,
+  type UndeliveredEvent,
+} from './network/undelivered-markers.ts'
+import { getCachedNodeVisuals } from './protocol-view-cache.ts'
+import {
+  formatNodeClock,
+  describeClockSkew,
+  getCountdownAt,
+  buildNodeModels,
+  getTimerFractionLeft,
+  toHiddenStateNodeModel,
+  type CountdownModel,
+  type NodeViewModel,
+} from './nodes/node-model.ts'
+import {
+  isPacketNearReceiver,
+  buildPacketModels,
+  getPacketProgress,
+  getReducedMotionProgress,
+  getWaitingPacketProgress,
+  type PacketModel,
+} from './network/packet-model.ts'
+import type { AckedWriteRiskByOp } from './nodes/stored-items.ts'
+import { buildWriteReceipts, type AtRiskWritesCard } from './clients/write-cards.ts'
+import { getLastContactedServers } from './clients/contacted-servers.ts'
+import { getNodesWithHiddenState } from './hidden-nodes.ts'
+import { buildGroupLines, type GroupLineModel } from './nodes/group-lines.ts'
+import {
+  getPacketPosition,
+  easePacketProgress,
+  getBoxExtentAlongLink,
+  getMessageFlightPath,
+  type NodePositions,
+  type MessageFlightPath,
+} from './network/flight-path.ts'
+
+export interface SceneNode extends Point {
+  readonly model: NodeViewModel
+  /** The remaining fraction of the node's next timer, from 1 to 0. */
+  readonly timerFractionLeft: number | undefined
+  readonly countdown: CountdownModel | undefined
+  readonly clock: string
+  readonly isDimmed: boolean
+  readonly isStoreDimmed: boolean
+}
+
+/** The elements to highlight on the stage. `stores` also highlights the stored items of every server. */
+export type StageSpotlight = CaptionFocus & { readonly stores?: boolean }
+
+export interface ScenePacket extends Point {
+  readonly model: PacketModel
+  readonly path: MessageFlightPath
+  readonly isDimmed: boolean
+}
+
+/** Everything drawn on the stage at one moment, as plain data. */
+export interface StageScene {
+  readonly nodes: readonly SceneNode[]
+  readonly links: readonly LinkViewModel[]
+  readonly groups: readonly GroupLineModel[]
+  readonly packets: readonly ScenePacket[]
+  readonly markers: readonly UndeliveredMarker[]
+  readonly receipts: readonly AtRiskWritesCard[]
+  /** `cut at 2.00 s`, or an empty string if there is no partition. */
+  readonly partitionLabel: string
+  readonly partitionLabelSlot: TextLabelSlot | undefined
+}
+
+export interface StageSceneInput {
+  readonly world: WorldSnapshot
+  /** The playhead time, at or after `world.at`. */
+  readonly at: Micros
+  readonly plan: RunPlan
+  readonly trace: readonly TraceEvent[]
+  readonly eventCount: number
+  readonly risks: AckedWriteRiskByOp
+  /** Nodes whose state must not be revealed yet. */
+  readonly hidden?: ReadonlySet<NodeId> | undefined
+  /** Leaves out each node's row of cells, such as its log. */
+  readonly hidesRows?: boolean
+  /** The elements to highlight. All others are dimmed. */
+  readonly focus?: StageSpotlight | undefined
+  readonly layout: StageLayout
+  readonly positions: NodePositions
+  /** False if the user prefers reduced motion. Messages then jump between fixed positions. */
+  readonly motion: boolean
+}
+
+/** How long the icon for an undelivered message stays visible, in real seconds at 1× speed. */
+const MARKER_SECONDS = 1.8
+
+/** The paths of messages by sender and receiver. */
+const flightPaths = createWeakCache<Map<NodeId, Map<NodeId, MessageFlightPath | undefined>>>()
+
+export function buildStageScene(input: StageSceneInput): StageScene {
+  const { world, at, plan, layout, positions } = input
+  const stepData = stepDataCache(world, [input.risks, input.hidden, input.hidesRows], () => buildStepData(input))
+  const { undelivered, nameOf, clients } = stepData
+  const radiusOf = (id: NodeId) => (clients.has(id) ? layout.sizes.client : layout.sizes.radius)
+  const paths = flightPaths(positions, [layout], () => new Map())
+  const getPath = (from: NodeId, to: NodeId): MessageFlightPath | undefined => {
+    const fromSender = paths.get(from) ?? new Map<NodeId, MessageFlightPath | undefined>()
+    if (!fromSender.has(to))
+      paths.set(from, fromSender.set(to, getMessageFlightPath(from, to, positions, layout, radiusOf)))
+    return fromSender.get(to)
+  }
+  const { since } = getEffectivePartition(world, plan)
+  return {
+    nodes: stepData.nodes.flatMap((model) => {
+      const position = positions.get(model.id)
+      if (!position) return []
+      return {
+        model,
+        x: position.x,
+        y: position.y,
+        timerFractionLeft: getTimerFractionLeft(model, at, world.at),
+        countdown: getCountdownAt(model, at, world.at),
+        clock: (plan.scenario.stage?.clocks ? describeClockSkew : formatNodeClock)(model, at, plan),
+        isDimmed: isOutsideSpotlight(input.focus, model.id),
+        isStoreDimmed: isOutsideSpotlight(input.focus, model.id) && !input.focus?.stores,
+      }
+    }),
+    links: stepData.links,
+    groups: buildGroupLines(stepData.groups, positions, layout.sizes, stepData.isUp),
+    receipts: stepData.receipts,
+    packets: getScenePackets(stepData.packets, input, getPath),
+    markers: buildUndeliveredMarkers(undelivered, at, markerLifetimeUs(plan), plan.protocol, nameOf, getPath),
+    partitionLabel: since === undefined ? '' : `cut at ${formatTime(since, plan)}`,
+    partitionLabelSlot: findPartitionLabelSlot(layout, clients),
+  }
+}
+
+function getScenePackets(
+  models: readonly PacketModel[],
+  { at, focus, layout, motion }: StageSceneInput,
+  getPath: (from: NodeId, to: NodeId) => MessageFlightPath | undefined,
+): readonly ScenePacket[] {
+  const queues = new Map<string, number>()
+  const getQueuedProgress = (model: PacketModel, progress: number): number => {
+    const queueKey = `${model.messageId.from}>${model.messageId.to}:${isPacketNearReceiver(progress)}`
+    const queueIndex = queues.get(queueKey) ?? 0
+    queues.set(queueKey, queueIndex + 1)
+    return getReducedMotionProgress(progress, queueIndex)
+  }
+  const waiting = getWaitingPacketProgress(models)
+  return models.flatMap((model) => {
+    const { from, to } = model.messageId
+    const path = getPath(from, to)
+    if (!path) return []
+    const pillHalfSize = estimatePacketHalfSize(
+      model.text,
+      model.routine || model.isRepeated || model.isQueued,
+      layout.sizes,
+    )
+    // A packet that is wider than its path is drawn as a dot and travels the whole path.
+    const half =
+      getBoxExtentAlongLink(path, pillHalfSize) * 2 > path.length
+        ? estimatePacketHalfSize('', true, layout.sizes)
+        : pillHalfSize
+    const progress = getPacketProgress(model, at)
+    const shown = waiting.get(model) ?? (motion ? easePacketProgress(progress) : getQueuedProgress(model, progress))
+    const { x, y } = getPacketPosition(path, shown, model.isBlocked, half)
+    return { model, path, x, y, isDimmed: isOutsideSpotlight(focus, from, to) }
+  })
+}
+
+/** Returns true if some nodes are highlighted and at least one of `ids` is not among them. */
+export const isOutsideSpotlight = (focus: CaptionFocus | undefined, ...ids: readonly NodeId[]): boolean =>
+  focus !== undefined && !ids.every((id) => focus.nodes?.includes(id))
+
+const markerLifetimeUs = ({ pace }: RunPlan): Micros => MARKER_SECONDS * pace * 1000
+
+/** The parts of a scene that change only with a simulation step, not with every frame. */
+interface StepData {
+  readonly nodes: readonly NodeViewModel[]
+  readonly links: readonly LinkViewModel[]
+  readonly groups: readonly NodeGroupVisual[]
+  readonly clients: ReadonlySet<NodeId>
+  readonly isUp: (id: NodeId) => boolean
+  readonly packets: readonly PacketModel[]
+  readonly undelivered: readonly UndeliveredEvent[]
+  readonly receipts: readonly AtRiskWritesCard[]
+  readonly nameOf: NodeNameLookup
+}
+
+const stepDataCache = createWeakCache<StepData>()
+
+function buildStepData({ world, plan, trace, eventCount, risks, hidden, hidesRows }: StageSceneInput): StepData {
+  const names = new Map(world.nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
+  const nameOf: NodeNameLookup = (id) => names.get(id) ?? id
+  const clients = new Set(world.nodes.filter((view) => view.client).map((view) => view.state.id))
+  const isVisible = ({ from, to }: Pick<MessageId, 'from' | 'to'>) => !hidden?.has(from) && !hidden?.has(to)
+  const isCovered = hidden !== undefined && hidden === getNodesWithHiddenState(plan)
+  const groups = getNodeGroups(world, plan, hidden)
+  const getLastContacted = (client: NodeId) => getLastContactedServers(client, trace, eventCount, plan)
+  const hasGroups = groups.some(({ nodeIds }) => nodeIds.length > 1)
+  const links = buildLinkModels(world, plan, nameOf, getLastContacted, hasGroups).map((link) =>
+    isVisible({ from: link.a, to: link.b }) ? link : withoutLinkFaults(link),
+  )
+  // Hide the markers of blocked messages once their link is healed.
+  const intact = new Set(links.flatMap(({ a, b, state }) => (state === 'whole' ? [unorderedNodePairKey(a, b)] : [])))
+  const isHealed = ({ why, messageId }: UndeliveredEvent) =>
+    why === 'blocked' && intact.has(unorderedNodePairKey(messageId.from, messageId.to))
+  const downNodes = new Set(
+    world.nodes.flatMap(({ state }) => (state.up === 'down' && !hidden?.has(state.id) ? state.id : [])),
+  )
+  return {
+    nodes: buildNodeModels(world, plan.protocol, nameOf, risks, plan.scenario.stage).map((model) =>
+      hidden?.has(model.id)
+        ? toHiddenStateNodeModel(model, isCovered ? 'hidden' : 'silent')
+        : hidesRows
+          ? { ...model, store: withoutRows(model.store) }
+          : model,
+    ),
+    links,
+    groups,
+    clients,
+    isUp: (id) => !downNodes.has(id),
+    // Show messages sent to a hidden node, but do not reveal whether they will be blocked.
+    packets: buildPacketModels(world, plan, nameOf).flatMap((model) => {
+      if (isVisible(model.messageId)) return model
+      if (!hidden?.has(model.messageId.from)) return { ...model, isBlocked: false }
+      return isCovered && !model.isBlocked ? model : []
+    }),
+    undelivered: getUndeliveredEvents(trace, eventCount, world.at - markerLifetimeUs(plan)).filter(
+      (event) => !isHealed(event) && isVisible(event.messageId),
+    ),
+    receipts: buildWriteReceipts(world.operations, risks, trace, plan),
+    nameOf,
+  }
+}
+
+const withoutRows = memoizeWeak((store: NodeViewModel['store']) => store.filter(({ as }) => as !== 'row'))
+
+/** Returns the groups of nodes to join with a line, such as a shard's replicas, as running nodes report them. */
+function getNodeGroups(
+  { nodes }: WorldSnapshot,
+  { protocol }: RunPlan,
+  hidden?: ReadonlySet<NodeId>,
+): readonly NodeGroupVisual[] {
+  const groups = new Map<string, NodeGroupVisual>()
+  for (const { state } of nodes) {
+    if (state.up !== 'up' || hidden?.has(state.id)) continue
+    for (const visual of getCachedNodeVisuals(protocol, state))
+      if (visual.is === 'group' && !groups.has(visual.key)) groups.set(visual.key, visual)
+  }
+  return [...groups.values()]
+}

@@ -1,0 +1,118 @@
+import type { NodeMachine } from '../../../core/engine/protocol.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { getInitialDescendants, getDescendantStates } from '../../../core/engine/statechart/traversal.ts'
+import type { XStateTransitionDef, XStateNodeDef } from '../../../core/engine/statechart/traversal.ts'
+import { camelCaseToWords, getStatechartEventLabel, getIdLabel, type ProtocolLabelSource } from '../text/format.ts'
+
+export interface StatechartModel {
+  /** All states except the root, parents before children. */
+  readonly states: readonly StatechartState[]
+  readonly transitions: readonly StatechartTransition[]
+  /** The initial state of the root (`parent` is `null`) and of each compound state. */
+  readonly initials: readonly { readonly parent: string | null; readonly target: string }[]
+}
+
+export interface StatechartState {
+  readonly id: string
+  /** Display name, such as `dry run`. */
+  readonly name: string
+  readonly parent: string | null
+  readonly children: readonly string[]
+}
+
+export interface DrawableTransition {
+  /** Index in the `transitions` of the whole chart. */
+  readonly id: number
+  /** The source state, or `null` if the transition applies in any state. */
+  readonly from: string | null
+  /** The target state, or `null` if the transition does not change the state. */
+  readonly to: string | null
+  /** The triggering event, or `null` if the transition is taken as soon as its guard holds. */
+  readonly event: string | null
+  readonly guard: string | null
+  /** True if other transitions for the same event are tried first. */
+  readonly otherwise: boolean
+}
+
+export interface StatechartTransition extends DrawableTransition {
+  readonly edge: XStateTransitionDef
+}
+
+/** The part of a statechart that the layout needs. Any directed graph can be drawn in this form. */
+export interface DrawableStatechart extends Pick<StatechartModel, 'states' | 'initials'> {
+  readonly transitions: readonly DrawableTransition[]
+}
+
+const getModelBuilder = memoizeWeak((protocol: ProtocolLabelSource) =>
+  memoizeWeak((machine: NodeMachine) => createModel(machine, protocol)),
+)
+
+export const buildStatechartModel = (machine: NodeMachine, protocol: ProtocolLabelSource = {}): StatechartModel =>
+  getModelBuilder(protocol)(machine)
+
+function createModel({ root }: NodeMachine, protocol: ProtocolLabelSource): StatechartModel {
+  const all = getDescendantStates(root)
+  const idOf = (state: XStateNodeDef | undefined) => (!state || state === root ? null : state.id)
+  const transitions = [root, ...all].flatMap((state) =>
+    getTransitionsByEvent(state).flatMap(([event, edges]) =>
+      edges.map((edge, index) => ({
+        from: idOf(state),
+        to: edge.target?.[0] ? edge.target[0].id : null,
+        event: event === null ? null : getStatechartEventLabel(protocol, event),
+        guard: edge.guard === undefined ? null : getGuardLabel(protocol, edge.guard as string),
+        otherwise: index > 0,
+        edge,
+      })),
+    ),
+  )
+  return {
+    states: all.map((state) => ({
+      id: state.id,
+      name: getIdLabel(protocol, 'states', state.path.at(-1) ?? state.id),
+      parent: idOf(state.parent),
+      children: Object.values(state.states).map(({ id }) => id),
+    })),
+    transitions: transitions.map((transition, id) => ({ id, ...transition })),
+    initials: [root, ...all].flatMap((state) => {
+      const [target] = getInitialDescendants(state)
+      return target ? [{ parent: idOf(state), target: target.id }] : []
+    }),
+  }
+}
+
+const GUARD_WORDS: Readonly<Record<string, string>> = { op: 'operation', txn: 'transaction', 'pre vote': 'pre-vote' }
+
+/** Returns a guard's name as a condition: `isReadOp` becomes `read operation`. */
+export function getGuardLabel({ idLabels }: ProtocolLabelSource, guard: string): string {
+  const words = camelCaseToWords(guard)
+    .replace(/^(?:is|are) /, '')
+    .replaceAll(/\b(?:op|txn|pre vote)(?=s?\b)/g, (word) => GUARD_WORDS[word] ?? word)
+  return idLabels?.guards?.[guard] ?? words
+}
+
+/** Returns a state's own transitions, grouped by event. The event is `null` for eventless transitions. */
+const getTransitionsByEvent = (
+  state: XStateNodeDef,
+): readonly (readonly [string | null, readonly XStateTransitionDef[]])[] => [
+  ...(state.always ? [[null, state.always] as const] : []),
+  ...state.transitions,
+]
+
+export const getStateAndAncestors = (chart: Pick<StatechartModel, 'states'>, leaf: string): readonly string[] => {
+  const state = chart.states.find(({ id }) => id === leaf)
+  if (!state) return []
+  return [state.id, ...(state.parent === null ? [] : getStateAndAncestors(chart, state.parent))]
+}
+
+/** Formats a transition's event and guard: `vote [vote granted]`, `[has majority]`, `heartbeat, otherwise`. */
+export function formatTransitionTrigger({ event, guard, otherwise }: StatechartTransition): string {
+  const trigger = event ?? ''
+  if (guard !== null) return `${trigger} [${guard}]`.trim()
+  if (trigger === '') return otherwise ? '[else]' : 'immediately'
+  return otherwise ? `${trigger}, otherwise` : trigger
+}
+
+export const findStatechartTransition = (
+  chart: StatechartModel,
+  edge: XStateTransitionDef,
+): StatechartTransition | undefined => chart.transitions.find((transition) => transition.edge === edge)

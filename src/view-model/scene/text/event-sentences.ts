@@ -1,0 +1,362 @@
+import { msToMicros, type Message, type NodeId } from '../../../core/engine/protocol.ts'
+import type { Intervention, InterventionOf } from '../../../core/engine/faults/interventions.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { isSchedulerMove } from '../../../core/engine/network/scheduler-moves.ts'
+import { engineNoteNames, type EngineNoteName, type TraceEvent, type TraceEventOf } from '../../../core/engine/trace.ts'
+import { isLifecycleIntervention } from '../../../core/engine/scenario/user-edits.ts'
+import { capitalize, plural } from '../../../lib/format-text.ts'
+import { replaceNodeIdsWithNames } from '../protocol-view-cache.ts'
+import { joinWithCommas, formatList, getNodeName, getIdLabel, formatTime } from './format.ts'
+import { formatRequest, formatOpValue } from './requests.ts'
+import {
+  isFaultMaskedByDowntime,
+  isFaultActiveAtEvent,
+  getFaultIntervals,
+  getDownOrPausedAtEvent,
+} from '../fault-intervals.ts'
+import { narrateIntervention, narrateFaultOnInactiveNode, narrateRequest } from './intervention-sentences.ts'
+import { describeIntervention, isCrashWhileSending } from './intervention-labels.ts'
+import { formatDuration } from './durations.ts'
+import { narrateResponse } from './response-sentences.ts'
+
+// This module is pure, so that the CLI can use it too.
+
+export interface NarrationContext {
+  readonly plan: RunPlan
+  readonly trace: readonly TraceEvent[]
+}
+
+export const toSentence = (text: string) => {
+  // A one-letter key keeps its case: `x = 2` is not `X = 2`.
+  const first = /^[a-z] = /.test(text) ? text : capitalize(text)
+  return /[.!?…]$/.test(first) ? first : `${first}.`
+}
+
+export const withNodeDisplayNames = (text: string, plan: RunPlan): string =>
+  replaceNodeIdsWithNames(text, (id) => getNodeName(plan, id))
+
+/** Converts times in a checker's message to the protocol's unit: `since 59013 ms` → `since day 59`. */
+export function convertTimesInText(text: string, plan: RunPlan): string {
+  const { protocol } = plan
+  if (protocol.timeUnit === undefined) return text
+  return text.replaceAll(
+    /(\b(?:at|[Ss]ince|up to) )?(?<![\d.])(\d+(?:\.\d+)?) ms\b/g,
+    (_, before?: string, ms?: string) => {
+      const time = msToMicros(Number(ms))
+      return before ? before + formatTime(time, plan) : formatDuration(time, protocol)
+    },
+  )
+}
+
+const OP_ID = /(?<![\w-])([A-Za-z][\w-]*)@(\d+(?:\.\d+)?)(?:\.\d+)?\b/g
+
+/** Replaces operation ids such as `c1@1005` with the client id, plus the time if that client occurs twice. */
+function replaceOpIds(text: string): string {
+  const ids = new Set(text.match(OP_ID))
+  const clients = [...ids].map((id) => id.split('@')[0])
+  return text.replaceAll(OP_ID, (_, client: string, ms: string) =>
+    clients.indexOf(client) === clients.lastIndexOf(client) ? client : `${client} (${ms} ms)`,
+  )
+}
+
+/** Rewords requests with the protocol's template: `Ana's charge of 100 to ana` becomes `Ana's “pay 100 from ana”`. */
+function applyOpTemplates(text: string, { protocol }: RunPlan): string {
+  return protocol.operations.reduce((result, { op, template }) => {
+    if (template === undefined) return result
+    const pattern = new RegExp(`(['’]s) ${op} of (\\S+) to ([\\w-]+)`, 'g')
+    return result.replaceAll(pattern, (_, possessive: string, value: string, key: string) => {
+      const request = template.replace('{value}', value).replace('{key}', key)
+      return `${possessive} “${request}”`
+    })
+  }, text)
+}
+
+/** Makes text from a checker or protocol readable: replaces ids with names, and rounds times. */
+export function humanizeIdsAndTimes(text: string, plan: RunPlan): string {
+  return withNodeDisplayNames(replaceOpIds(convertTimesInText(applyOpTemplates(text, plan), plan)), plan).replaceAll(
+    /(?<![\d.])(\d+(?:\.\d+)?) ms\b/g,
+    (_, ms: string) => formatMs(Number(ms)),
+  )
+}
+
+const formatMs = (ms: number) => (ms >= 1000 ? `${Number((ms / 1000).toFixed(2))} s` : `${Number(ms.toFixed(1))} ms`)
+
+/** Fills the placeholders of a protocol's explanation, such as `{node}`. One without a value stays visible. */
+export function fillNoteTemplate(template: string, event: TraceEventOf<'note'>): string {
+  return template.replaceAll(/\{(\w+)\}/g, (placeholder, key: string) => {
+    const value = key === 'node' ? event.node : event.values[key]
+    return value === undefined ? placeholder : formatOpValue(value)
+  })
+}
+
+const engineNoteSentences: Readonly<Record<EngineNoteName, (node: string, messages: string) => string>> = {
+  invalidMessage: (node) => `${node} crashes after receiving an invalid message that no correct server would send.`,
+  outOfDisk: (node) => `${node}’s disk is full, so ${node} stops rather than acknowledge data that it cannot store.`,
+  notStored: (node) => `${node}’s disk is full, so ${node} cannot store the update and ignores the event.`,
+  byzantineLie: (node, messages) => `${node} is Byzantine and sends ${messages}.`,
+  byzantineSilence: (node, messages) => `${node} is Byzantine and does not send ${messages}.`,
+  byzantineTurn: (node, messages) => `${node} is Byzantine. A correct server would now send ${messages}.`,
+}
+
+/** Returns the sentence for a note: an event with which a protocol or the engine explains a decision. */
+function narrateNote(event: TraceEventOf<'note'>, plan: RunPlan): string {
+  const engineNote = engineNoteNames.find((note) => note === event.note)
+  if (engineNote) {
+    const messages = humanizeIdsAndTimes(String(event.values['messages'] ?? ''), plan)
+    return engineNoteSentences[engineNote](getNodeName(plan, event.node), messages)
+  }
+  const template = plan.protocol.noteTemplates[event.note]
+  const text = toSentence(humanizeIdsAndTimes(fillNoteTemplate(template ?? event.note, event), plan))
+  const isTimed = template !== undefined && template.includes('Ms}') && !/\bclock\b/.test(template)
+  return isTimed && hasDrifted(event, plan)
+    ? `${text} These times are from ${getNodeName(plan, event.node)}’s own clock.`
+    : text
+}
+
+/** Returns true if the node's clock may have drifted by now. A selector such as `@leader` may match any node. */
+const hasDrifted = ({ node, at }: TraceEventOf<'note'>, { nodes, script }: RunPlan): boolean =>
+  nodes.some(({ id, driftPpm }) => id === node && driftPpm !== 0) ||
+  script.some(
+    (entry) =>
+      entry.do === 'drift' &&
+      entry.driftPpm !== 0 &&
+      msToMicros(entry.atMs) <= at &&
+      (entry.node === node || entry.node.startsWith('@')),
+  )
+
+/** Returns a message's label, or its type if the label is empty, with node ids replaced by names. */
+export const formatMessageText = (message: Message, plan: RunPlan): string =>
+  withNodeDisplayNames(plan.protocol.label(message).text || message.type, plan)
+
+/** Formats the last segment of a state path: `candidate.dryRun` → `pre-vote`. */
+const formatStateName = (path: string, { protocol }: RunPlan): string =>
+  getIdLabel(protocol, 'states', path.slice(path.lastIndexOf('.') + 1))
+
+/** Returns a sentence that describes a trace event, with display names instead of ids. */
+export function narrateEvent(event: TraceEvent, context: NarrationContext): string {
+  const { plan, trace } = context
+  const name = (id: string) => getNodeName(plan, id)
+  switch (event.kind) {
+    case 'start':
+      if (!event.isRestart) return `${name(event.node)} starts.`
+      // A recording shows only what a process wrote, so its sentences claim nothing about the process's state.
+      return `${name(event.node)} restarts ${plan.protocol.tape ? 'as a new process' : 'from the state on its disk'}.`
+    case 'send':
+    case 'deliver':
+    case 'undelivered':
+      return narrateMessage(event, context)
+    case 'stall':
+      return `A message from ${name(event.messageId.from)} to ${name(event.messageId.to)} waits on its link.`
+    case 'timer': {
+      const timer = getIdLabel(plan.protocol, 'timers', event.name)
+      return `${name(event.node)}’s ${timer} timer ${event.forced ? 'is triggered manually' : 'fires'}.`
+    }
+    case 'call':
+      return narrateRequest(name(event.node), formatRequest(event.op, plan), event.operator, plan)
+    case 'return':
+      return narrateResponse(event, plan, trace)
+    case 'note':
+      return narrateNote(event, plan)
+    case 'state':
+      if (event.machine !== undefined)
+        return `${name(event.node)} starts the state machine “${formatStateName(event.machine, plan)}”.`
+      return `${name(event.node)} changes from ${formatStateName(event.from, plan)} to ${formatStateName(event.to, plan)}.`
+    case 'clock': {
+      const [node, time] = [name(event.node), formatMs(Math.abs(event.byUs) / 1000)]
+      if (event.byUs === 0) return `${node} stops slewing its clock.`
+      if (!event.slewPpm) return `${node} sets its clock ${event.byUs > 0 ? 'forward' : 'back'} by ${time}.`
+      return event.byUs > 0
+        ? `${node} speeds up its clock to gain ${time}.`
+        : `${node} slows down its clock to lose ${time}.`
+    }
+    case 'persist':
+      return `${name(event.node)} writes to disk.`
+    case 'script': {
+      const intervention = plan.script[event.line]
+      if (!intervention) return `Line ${event.line} of the script.`
+      const effect = event.applied && isSchedulerMove(plan, intervention) ? findEffectOfMove(event, trace) : undefined
+      if (effect) return narrateEvent(effect, context)
+      if (event.applied) return narrateScriptEvent(intervention, event, context)
+      const reason = humanizeIdsAndTimes(event.reason ?? '', plan)
+      return toSentence(`${describeIntervention(intervention, plan)}: skipped because ${reason}`)
+    }
+  }
+}
+
+function narrateMessage(
+  event: TraceEventOf<'send' | 'deliver' | 'undelivered'>,
+  { plan, trace }: NarrationContext,
+): string {
+  const [from, to] = [getNodeName(plan, event.messageId.from), getNodeName(plan, event.messageId.to)]
+  const message = formatMessageText(event.message, plan)
+  if (event.kind === 'send') return `${from} sends ${message} to ${to}.`
+  if (event.kind === 'deliver') return `${to} receives ${message} from ${from}.`
+  switch (event.why) {
+    case 'blocked':
+      return `A network fault blocks ${message} from ${from} to ${to}. ${from} is not notified.`
+    case 'lost':
+      return `${message} from ${from} to ${to} is lost at random.`
+    case 'refused':
+      return `${to} is down, so ${message} from ${from} is lost.`
+    case 'dropped': {
+      const cause = trace[event.cause]
+      return cause?.kind === 'script' && plan.script[cause.line]?.do === 'crash'
+        ? `${from} crashed while sending, so ${to} does not get ${message}.`
+        : `${message} from ${from} to ${to} is dropped in flight.`
+    }
+  }
+}
+
+/** Returns the timeout or delivery that a move of manual delivery caused. A paused or slow receiver delays it. */
+function findEffectOfMove({ id, at, nodes }: TraceEventOf<'script'>, trace: readonly TraceEvent[]) {
+  let effect: TraceEvent | undefined
+  for (let next = id + 1; trace[next]?.at === at && trace[next]?.kind !== 'script'; next++) {
+    const event = trace[next] as TraceEvent
+    if (event.kind === 'timer') return event
+    if ((event.kind === 'deliver' || event.kind === 'undelivered') && event.node === nodes[1]) effect = event
+  }
+  return effect
+}
+
+const simultaneousFaultPredicates = {
+  crash: 'crash at the same time. Only the data on their disks survives.',
+  restart: 'are restarted.',
+  wipe: 'lose their disks at the same time.',
+  pause: 'are paused. Their messages and timers wait until they resume.',
+  resume: 'resume.',
+}
+
+/** Describes an event together with simultaneous faults of the same kind, such as three crashes at once. */
+export function narrateSimultaneousEvents(event: TraceEvent, context: NarrationContext): string {
+  const { plan, trace } = context
+  const text = narrateEvent(event, context)
+  const intervention = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
+  if (!intervention || intervention.do === 'op' || intervention.do === 'set' || intervention.do === 'partition')
+    return text
+  if (isSchedulerMove(plan, intervention)) return text
+  const group: TraceEventOf<'script'>[] = []
+  for (let id = event.id; trace[id]?.at === event.at; id--) {
+    const other = trace[id]
+    if (other?.kind === 'script' && other.applied && plan.script[other.line]?.do === intervention.do)
+      group.unshift(other)
+  }
+  if (!isLifecycleIntervention(intervention) || group.some(({ line }) => isCrashWhileSending(plan.script[line]))) {
+    const more = group.length - 1
+    const changes = plural(more, 'One more change of this kind happens', `${more} more changes of this kind happen`)
+    return more > 0 ? `${text} ${changes} at the same time.` : text
+  }
+  const names = [...new Set(group.flatMap(({ nodes }) => nodes))].map((id) => getNodeName(plan, id))
+  return names.length > 1 ? `${formatList(names)} ${simultaneousFaultPredicates[intervention.do]}` : text
+}
+
+/** Returns the sentence for a scripted action that was applied, such as `S1 is restarted.` */
+function narrateScriptEvent(
+  intervention: Intervention,
+  event: TraceEventOf<'script'>,
+  context: NarrationContext,
+): string {
+  const { plan, trace } = context
+  const names = event.nodes.map((id) => getNodeName(plan, id))
+  const [node = '', other = ''] = names
+  switch (intervention.do) {
+    case 'crash': {
+      if (!intervention.reaching) return `${node} crashes. Only the data on its disk survives.`
+      const nodes = formatList(intervention.reaching.map((id) => getNodeName(plan, id)))
+      return nodes === ''
+        ? `${node} crashes while sending. All its messages in flight are lost.`
+        : `${node} crashes while sending. Its messages in flight are lost, except those to ${nodes}.`
+    }
+    case 'restart':
+      return `${node} is restarted.`
+    case 'wipe': {
+      const starts = trace.some(({ kind, cause }) => kind === 'start' && cause === event.id)
+      return starts
+        ? `${node}’s disk is wiped, and ${node} restarts with no data.`
+        : `${node} is down, and now its disk is wiped too.`
+    }
+    case 'pause':
+      return `${node} is paused. Its messages and timers wait until it resumes.`
+    case 'resume':
+      return plan.protocol.tape
+        ? `${node} resumes.`
+        : `${node} resumes and immediately handles any waiting messages and timers.`
+    case 'partition': {
+      const groups = intervention.sides
+        .map((members, i) => {
+          const first = intervention.sides.slice(0, i).flat().length
+          return formatList(names.slice(first, first + members.length))
+        })
+        .filter((side) => side !== '')
+      if (groups.length < 2) return 'All the listed nodes are on the same side, so the network is not partitioned now.'
+      const next = groups.length === 2 ? 'the other' : 'another'
+      const sides = groups.map((side, i) => `${side} on ${i === 0 ? 'one side' : next}`)
+      const text = `The network is partitioned: ${joinWithCommas(sides)}.`
+      const unaffected = getNodesOnNoSide(event, context).map((id) => getNodeName(plan, id))
+      return unaffected.length > 0 ? `${text} The partition does not affect ${formatList(unaffected)}.` : text
+    }
+    case 'cut':
+      if (intervention.type !== undefined) return narrateIntervention(intervention, names, plan)
+      return intervention.oneWay
+        ? `Messages from ${node} to ${other} are now blocked.`
+        : `The link between ${node} and ${other} is cut.`
+    case 'heal':
+      return narrateHeal(intervention, event, context)
+    default: {
+      const inactiveState = getDownOrPausedAtEvent(getFaultIntervals(context, trace.length), event.nodes[0], event.id)
+      const text =
+        inactiveState && isFaultMaskedByDowntime(intervention.do, inactiveState)
+          ? narrateFaultOnInactiveNode(intervention, names, inactiveState, plan)
+          : narrateIntervention(intervention, names, plan)
+      return humanizeIdsAndTimes(text, plan)
+    }
+  }
+}
+
+/** Returns the sentence for a `heal`. If it names nodes, it heals only their links and never a partition. */
+function narrateHeal(
+  intervention: InterventionOf<'heal'>,
+  event: TraceEventOf<'script'>,
+  context: NarrationContext,
+): string {
+  if (intervention.partitionOnly) return 'The partition is healed. Any faults on individual links remain.'
+  const [node, other] = event.nodes.map((id) => getNodeName(context.plan, id))
+  const describeLinks = (from: string) =>
+    other === undefined ? `All of ${from}’s links are healed.` : `The link between ${from} and ${other} is healed.`
+  const base = node === undefined ? 'The network is healed.' : describeLinks(node)
+  const isSplit = getFaultIntervals(context, context.trace.length).some(
+    (fault) => fault.kind === 'partition' && isFaultActiveAtEvent(fault, event.id),
+  )
+  const text = node !== undefined && isSplit ? `${base} The partition remains.` : base
+  return intervention.all ? `${text} Any crashed or paused nodes are running again.` : text
+}
+
+/** Returns the nodes that exist at the time of a partition but are on none of its sides. */
+function getNodesOnNoSide({ id, nodes }: TraceEventOf<'script'>, { plan, trace }: NarrationContext): readonly NodeId[] {
+  const present = new Set(plan.nodes.map((node) => node.id))
+  for (const event of trace) {
+    if (event.id >= id) break
+    if (event.kind !== 'script' || !event.applied) continue
+    const action = plan.script[event.line]?.do
+    if (action === 'add') for (const node of event.nodes) present.add(node)
+    if (action === 'remove') for (const node of event.nodes) present.delete(node)
+  }
+  return [...present].filter((node) => !nodes.includes(node))
+}
+
+/** Whether an event gets a caption: a response, restart, scripted action, command or non-routine decision. */
+export function isCaptionWorthy(event: TraceEvent): boolean {
+  switch (event.kind) {
+    case 'note':
+      return event.significance !== 'routine'
+    case 'return':
+    case 'script':
+      return true
+    case 'start':
+      return event.isRestart
+    case 'call':
+      // A scripted operator command already has a caption from its `script` event.
+      return event.operator && event.cause < 0
+    default:
+      return false
+  }
+}

@@ -1,0 +1,95 @@
+import { microsToMs, type Micros, type NodeId, type Protocol } from '../../../core/engine/protocol.ts'
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+
+export type NodeNameLookup = (id: NodeId) => string
+
+/** Returns a node's display name, such as `S1` or `Ana`. An unknown id is returned unchanged. */
+export function getNodeName(plan: RunPlan, id: string): string {
+  const name = getPlannedNames(plan).get(id)
+  if (name !== undefined) return name
+  const isAdded = plan.script.some((intervention) => intervention.do === 'add' && intervention.node === id)
+  return isAdded ? id.toUpperCase() : id
+}
+
+const getPlannedNames = memoizeWeak(({ nodes }: RunPlan) => new Map(nodes.map(({ id, name }) => [id, name])))
+
+/** Node names that are common nouns and so need an article in a sentence. */
+const COMMON_NOUNS =
+  /^(Backup|Bank|Controller|Coordinator|Database|Load balancer|Master|Monitor|Primary|Spare|Storage|(Name|License) server)$/
+
+/** Returns a node's name for use in the middle of a sentence: `S1`, `Ana`, `the bank`. */
+export function getNodeNameInSentence(plan: RunPlan, id: string): string {
+  const name = getNodeName(plan, id)
+  return COMMON_NOUNS.test(name) ? `the ${name.toLowerCase()}` : name
+}
+
+export const joinWithCommas = (texts: readonly string[]): string => texts.join(', ')
+
+const MAX_LISTED_NAMES = 9
+const TRUNCATED_LIST_LENGTH = 3
+
+/** Formats names as `S1, S2 and S3`. A long list is shortened to `S1, S2, S3 and 9 more`. */
+export function formatList(names: readonly string[]): string {
+  if (names.length > MAX_LISTED_NAMES) {
+    const before = joinWithCommas(names.slice(0, TRUNCATED_LIST_LENGTH))
+    return `${before} and ${names.length - TRUNCATED_LIST_LENGTH} more`
+  }
+  const last = names.at(-1)
+  if (last === undefined || names.length < 2) return names.join('')
+  return `${joinWithCommas(names.slice(0, -1))} and ${last}`
+}
+
+export type TimeFormatContext = Pick<RunPlan, 'pace' | 'protocol'>
+
+/**
+ * Formats a simulation time in seconds, or in whole days if the protocol's second stands for a day. Seconds have two
+ * decimals, or three if playback is slower than 100 ms per second. `tickSpacing`, the distance between the ticks of an
+ * axis, overrides the precision.
+ */
+export function formatTime(at: Micros, { pace, protocol }: TimeFormatContext, tickSpacing?: Micros): string {
+  const seconds = microsToMs(at) / 1000
+  const isDay = protocol.timeUnit === 'day'
+  const defaultDigits = isDay ? 0 : pace < 100 ? 3 : 2
+  const digits =
+    tickSpacing === undefined ? defaultDigits : Math.max(0, Math.ceil(-Math.log10(tickSpacing / 1_000_000)))
+  if (!isDay) return `${seconds.toFixed(digits)} s`
+  return `day ${digits === 0 ? Math.floor(seconds) : seconds.toFixed(digits)}`
+}
+
+interface ViolationTimes {
+  readonly at?: Micros
+  readonly violatedAt?: Micros
+}
+
+/** Formats the time at which a guarantee was violated, or "the end" if only the final state violates it. */
+export const formatViolationTime = ({ at = 0, violatedAt = at }: ViolationTimes, plan: RunPlan): string =>
+  violatedAt >= plan.endsAt ? 'the end' : formatTime(violatedAt, plan)
+
+/** Splits a camelCase name of a timer, event or state into lower-case words: `stepDown` → `step down`. */
+export const camelCaseToWords = (name: string): string =>
+  name.replaceAll(/([a-z])([A-Z])/g, (_, before: string, after: string) => `${before} ${after.toLowerCase()}`)
+
+export type ProtocolLabelSource = Pick<Protocol, 'idLabels' | 'source'>
+
+/** Returns the display name of a message type, timer or state. A user's program keeps its own message names. */
+export function getIdLabel(
+  { idLabels, source }: ProtocolLabelSource,
+  kind: 'messages' | 'timers' | 'states',
+  id: string,
+) {
+  if (source && kind === 'messages') return id
+  const labels = idLabels?.[kind] ?? {}
+  return Object.hasOwn(labels, id) ? (labels[id] ?? id) : camelCaseToWords(id)
+}
+
+/** Returns the display name of a statechart event, which is a message type or `<timer>Timeout`. */
+export function getStatechartEventLabel(protocol: ProtocolLabelSource, type: string): string {
+  if (type === 'op') return 'operation'
+  const timer = /^(.+)Timeout$/.exec(type)?.[1]
+  if (timer === undefined) return getIdLabel(protocol, 'messages', type)
+  return `${getIdLabel(protocol, 'timers', timer)} timeout`
+}
+
+/** Returns the name of one side of a network partition: `Side 1` for index 0. */
+export const formatPartitionSideName = (index: number): string => `Side ${index + 1}`

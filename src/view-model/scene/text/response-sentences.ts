@@ -1,0 +1,63 @@
+import type { RunPlan } from '../../../core/engine/plan.ts'
+import type { TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
+import { getNodeName } from './format.ts'
+import {
+  formatQuotedRequest,
+  formatResponseValue,
+  formatTransactionSteps,
+  isNoEffectResponse,
+  isReadOnlyOp,
+} from './requests.ts'
+import { replaceNodeIdsWithNames } from '../protocol-view-cache.ts'
+
+/** Returns the sentence for a response. An unknown outcome must never be described as a failure. */
+export function narrateResponse(event: TraceEventOf<'return'>, plan: RunPlan, trace: readonly TraceEvent[]): string {
+  const client = getNodeName(plan, event.node)
+  const call = findCall(event, trace)
+  const chosen = event.key === undefined ? {} : { key: event.key }
+  const request = call ? formatQuotedRequest({ ...call.op, ...chosen }, plan) : event.op
+  const semantics = plan.protocol.operations.find(({ op }) => op === call?.op.op)?.semantics
+  // A response is not late if the client never waited for it.
+  if (event.late && !(call && returnsImmediately(call, trace)))
+    return `${client} receives a late response to ${request}. Until now, the outcome was unknown.`
+  // A recording shows only what a process wrote, so it cannot show that a request had no effect.
+  const isRecording = Boolean(plan.protocol.tape)
+  const noEffect = isRecording ? '' : ' and has no effect'
+  switch (event.outcome) {
+    case 'ok': {
+      const value = formatResponseValue(event.value)
+      if (semantics === 'txn') return `${client}’s transaction commits: ${formatTransactionSteps(event.value)}.`
+      if (semantics === 'read') return `${client} reads ${call?.op.key ?? ''} = ${value}.`
+      if (isNoEffectResponse(event, semantics)) return `${client}’s request ${request} is rejected${noEffect}.`
+      if (semantics === undefined && event.value !== undefined)
+        return `The response to ${client}’s ${request} is ${replaceNodeIdsWithNames(value, (id) => getNodeName(plan, id))}.`
+      return `${client} gets an OK for ${request}.`
+    }
+    case 'failed':
+      if (semantics === 'txn')
+        return isRecording
+          ? `${client} gets an error for a transaction.`
+          : `${client}’s transaction is rolled back and has no effect.`
+      return `${client}’s request ${request} fails${semantics === 'read' ? '' : noEffect}.`
+    case 'unknown':
+      return call && isReadOnlyOp(call.op, plan.protocol)
+        ? `${client} gets no response to ${request}.`
+        : `${client} does not know whether ${request} took effect.`
+  }
+}
+
+function findCall(event: TraceEventOf<'return'>, trace: readonly TraceEvent[]): TraceEventOf<'call'> | undefined {
+  for (let id = event.id; id >= 0; id--) {
+    const candidate = trace[id]
+    if (candidate?.kind === 'call' && candidate.op.id === event.op) return candidate
+  }
+  return undefined
+}
+
+function returnsImmediately({ id, at, op }: TraceEventOf<'call'>, trace: readonly TraceEvent[]): boolean {
+  for (let next = id + 1; trace[next]?.at === at; next++) {
+    const event = trace[next]
+    if (event?.kind === 'return' && event.op === op.id) return true
+  }
+  return false
+}
