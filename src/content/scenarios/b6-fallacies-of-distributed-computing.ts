@@ -121,7 +121,7 @@ export const scenario: Scenario = {
         knobs: { signed: true },
         stops: [
           {
-            when: { note: 'forged' },
+            when: { note: 'discardsAltered' },
             say: 'The amount does not match the signature, so the shop ignores the request. Ana’s app times out and retries, and the shop charges 10.',
           },
         ],

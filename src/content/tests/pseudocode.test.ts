@@ -71,7 +71,7 @@ describe.each(loaded.map((one) => [one.id, one] as const))('%s:', (id, { protoco
       /^(send|note|to):/.test(fact) || (fact.startsWith('set:') && !runs.hiddenFields?.includes(fact.slice(4)))
     const observe = (dispatched: DispatchedEvent) => {
       try {
-        replayStrictly(dispatched.before, dispatched.event)
+        if (dispatched.verification !== 'failed') replayStrictly(dispatched.before, dispatched.event)
       } catch (error) {
         impureSteps.add(`${dispatched.event.type}: ${String(error)}`)
       }

@@ -323,6 +323,11 @@ export interface Protocol {
   typicalCluster?(this: void, config: Config): WorkloadGenerator
   /** The messages and strategies of a Byzantine server. Default: it can change any simple field of a message. */
   readonly byzantine?: ByzantineCapabilities
+  /**
+   * Returns what the receiver of this message verifies, or undefined if an alteration would go unnoticed. If the message
+   * was altered in flight, the engine then discards it before the receiver's statechart sees it.
+   */
+  verifies?(this: void, message: Message, config: Config): 'signature' | 'proof of work' | undefined
   /** Returns the rounds of a synchronous algorithm, which the timeline draws. */
   rounds?(this: void, config: Config): RoundSchedule | undefined
   readonly timers: readonly string[]

@@ -106,6 +106,7 @@ export const engineNoteNames = [
   'invalidMessage',
   'outOfDisk',
   'notStored',
+  'discardsAltered',
   'byzantineLie',
   'byzantineSilence',
   'byzantineTurn',

@@ -76,6 +76,7 @@ interface ProtocolDefinition<S extends Spec, State> extends Pick<Protocol, PassT
   typicalCluster?(this: void, config: ConfigOf<S>): WorkloadGenerator
   // oxlint-disable-next-line no-explicit-any -- each protocol has its own type of memory
   readonly byzantine?: ByzantineCapabilities<State, any, ConfigOf<S>>
+  verifies?(this: void, message: MessageOf<S>, config: ConfigOf<S>): ReturnType<NonNullable<Protocol['verifies']>>
   rounds?(this: void, config: ConfigOf<S>): RoundSchedule | undefined
   usesDisk?(server: NodeState<State>): boolean
   view(this: void, node: NodeState<State>): ReturnType<Protocol['view']>

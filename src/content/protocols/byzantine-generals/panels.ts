@@ -50,8 +50,8 @@ result(path)                                     @ do:decide only:algorithm=oral
   without a majority: retreat                    @ note:findsNoMajority
 
 # Lieutenant i in SM(m)
+read an order only if every signature is genuine (A4)   @ line:verifies rule:unforgeable-signatures only:algorithm=signed routine
 on v:C:j₁:…:jₖ by the end of round k + 1         @ on:order else:isLate show:signedOrder only:algorithm=signed
-  every signature is genuine (A4)                @ rule:unforgeable-signatures
   if v is not in V                               @ line:isNewOrder
     add v to V                                   @ show:orderSet
 at the end of round r                            @ else:isBeforeFirstRound show:round only:algorithm=signed
@@ -98,7 +98,10 @@ function describeModel({ algorithm, m, roundMs }: Config): ReturnType<Pseudocode
   const among = algorithm === 'oral' && m > 0 ? ` among n ≥ ${3 * m + 1} generals` : ''
   return {
     timing,
-    links: algorithm === 'oral' ? links : 'reliable; messages are signed, and any general can verify a signature',
+    links:
+      algorithm === 'oral'
+        ? links
+        : 'reliable; messages are signed, and any general can verify a signature; an altered message counts as lost',
     failures: `Byzantine; ${algorithm === 'oral' ? 'OM' : 'SM'}(${m}) tolerates ${traitors}${among}; a crashed general counts as a traitor`,
   }
 }

@@ -209,7 +209,7 @@ export const protocol = defineProtocol(
   { machines, select },
   {
     id: 'generals',
-    version: 1,
+    version: 2,
     title: 'Byzantine generals',
     idLabels: { states: { oralLieutenant: 'lieutenant in OM(m)', signedLieutenant: 'lieutenant in SM(m)' } },
     leaderTitle: null,
@@ -226,6 +226,8 @@ export const protocol = defineProtocol(
     typicalCluster: getTypicalCluster,
     rounds: getSchedule,
     byzantine: traitors,
+    verifies: (_order, { algorithm, rules }) =>
+      algorithm === 'signed' && rules['unforgeable-signatures'] ? 'signature' : undefined,
     invariants,
     metrics,
     view,

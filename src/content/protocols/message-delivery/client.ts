@@ -2,7 +2,7 @@ import { chunkedListPush, emptyChunkedList, type ChunkedList } from '../../../co
 import { microsToMs, msToMicros, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { formatFlatValue } from '../../../lib/format-text.ts'
-import { sign, spec, type On } from './spec.ts'
+import { spec, type On } from './spec.ts'
 
 export interface OutgoingMessage {
   readonly id: string
@@ -108,9 +108,8 @@ class Client extends ProtocolNode<typeof spec> {
   /** Saves a request to disk and sends it, so that a retry after a crash has the same idempotency key. */
   private sendRequest(pending: PendingCharge) {
     const { id, to, account, amount } = pending
-    const fields = { id, account, amount, ...(this.rule('keys') && { key: id }) }
     this.disk = { ...this.disk, pending }
-    this.send(to, { type: 'charge', ...fields, ...(this.config.signed && { seal: sign(fields) }) })
+    this.send(to, { type: 'charge', id, account, amount, ...(this.rule('keys') && { key: id }) })
     this.startTimer('answer', this.config.clientTimeoutMs)
   }
 

@@ -19,8 +19,8 @@ client: on timeout                             @ client on:answerTimeout
   if retries are left, resend it unchanged     @ line:hasRetries
   otherwise give up: outcome unknown           @ do:giveUp
 client: on the response, stop the timer        @ client do:onResponse
+server: check the signature of every request   @ line:verifies only:signed routine
 server: on a request                           @ on:charge
-  ignore it if its signature is wrong          @ line:isForged only:signed
   if its key is stored, only repeat the stored response   @ line:isKeyKnown rule:keys
   charge the account                           @ note:charged show:charged
     store key and response                     @ rule:keys

@@ -389,9 +389,10 @@ function clientView({ context }: NodeState<ClientState>): NodeRoleDisplay {
  */
 export const protocol = defineProtocol(spec, serverMachine, {
   id: 'channel',
-  version: 2,
+  version: 3,
   title: 'Message delivery and retries',
   idLabels: { timers: { answer: 'response' } },
+  verifies: ({ type }, { signed }) => (signed && type === 'charge' ? 'signature' : undefined),
   operations: [
     {
       op: 'send',

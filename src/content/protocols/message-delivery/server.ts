@@ -7,7 +7,7 @@ import {
 import { msToMicros, type Micros, type NodeId, type Value } from '../../../core/engine/protocol.ts'
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { formatFlatValue, joinWithAnd } from '../../../lib/format-text.ts'
-import { formatSeqNumbers, sign, spec, type ChargeRequest, type On } from './spec.ts'
+import { formatSeqNumbers, spec, type ChargeRequest, type On } from './spec.ts'
 
 /** A delivered message or an applied charge. An operation that takes effect twice has two entries. */
 export interface Effect {
@@ -165,17 +165,6 @@ class Server extends ProtocolNode<typeof spec> {
 
   // Charging accounts, with idempotency keys to apply each request only once
 
-  hasInvalidSignature({ message }: On<'charge'>) {
-    if (!this.config.signed) return false
-    const isForged = message.seal !== sign(message)
-    return this.check('isForged', isForged, () => `it ${isForged ? 'does not match' : 'matches'} the request`)
-  }
-
-  /** The client then times out and resends the original. */
-  ignoreForgery({ from }: On<'charge'>) {
-    this.note('forged', { from }, 'surprising')
-  }
-
   isKeyKnown({ message: { key } }: On<'charge'>) {
     const isKnown = this.findKey(key) !== undefined
     return this.check('isKeyKnown', isKnown, () => {
@@ -298,7 +287,6 @@ export const server = setup(spec, Server).createMachine({
           { actions: 'receiveNumbered' },
         ],
         charge: [
-          { guard: 'hasInvalidSignature', actions: 'ignoreForgery' },
           { guard: 'isInProgress', actions: 'ignoreRetry' },
           { guard: 'isKeyKnown', actions: 'repeatResponse' },
           { guard: 'mustStoreKeyFirst', actions: 'storeKeyFirst' },

@@ -1,5 +1,4 @@
 import type { Value } from '../../../core/engine/protocol.ts'
-import { hashId } from '../../../core/engine/primitives/random.ts'
 import { labelClientMessage, type ClientResponseMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
 import { formatFlatValue, joinWithAnd } from '../../../lib/format-text.ts'
@@ -21,8 +20,6 @@ export interface ChargeRequest {
   readonly amount: number
   /** The idempotency key, which is the same in every retry. Omitted if the `keys` rule is off. */
   readonly key?: string
-  /** The sender's signature over the other fields. Omitted if requests are not signed. */
-  readonly seal?: number
 }
 
 const duration = { kind: 'number', min: 1, max: 60_000, unit: 'ms' } as const
@@ -149,7 +146,6 @@ export const spec = defineSpec({
     repetition: '{node} receives {what} from {from} again and discards the duplicate.',
 
     charged: '{node} receives a request from {from} and charges {amount} to {account}. The balance is now {balance}.',
-    forged: 'The request from {from} was modified in transit and does not match its signature, so {node} ignores it.',
     recognised:
       '{node} recognizes the idempotency key from {from}, so it returns the stored response without charging again.',
     keyFirst:
@@ -169,10 +165,6 @@ export const spec = defineSpec({
 export type Config = ConfigOf<typeof spec>
 export type Message = MessageOf<typeof spec>
 export type On<Type> = EventOf<typeof spec, Type>
-
-/** Returns a hash of the request's fields, which stands in for a signature. */
-export const sign = ({ id, account, amount, key = '' }: Omit<ChargeRequest, 'seal'>): number =>
-  hashId([id, account, amount, key].join())
 
 /** Formats sequence numbers as `number 2` or `numbers 2 and 3`. */
 export const formatSeqNumbers = (list: readonly number[]): string =>

@@ -21,6 +21,7 @@ import { formatHashPower } from './protocol.ts'
 const listing = `
 # Honest miner
 to pay, broadcast TX(coin, payee)           @ do:pay show:payment
+check the signature of every TX, and the proof of work of every BLOCK   @ line:verifies routine
 on TX                                       @ on:tx
   if neither pool nor chain spends its coin   @ line:isUnspent
     add it to the pool

@@ -95,6 +95,8 @@ const byzantine: ByzantineCapabilities<State, null, Config> = {
   },
 }
 
+const PROOFS = { tx: 'signature', block: 'proof of work', getBlock: undefined } as const
+
 // Views
 
 export const formatHashPower = ({ hashPowerPct }: State): string => `${Math.round(10 * hashPowerPct) / 10}%`
@@ -127,7 +129,7 @@ function visuals({ context }: NodeState<State>): readonly ProtocolVisual[] {
  */
 export const protocol = defineProtocol(spec, machine, {
   id: 'nakamoto',
-  version: 1,
+  version: 2,
   title: 'Nakamoto consensus',
   leaderTitle: null,
   operations: [
@@ -177,6 +179,7 @@ export const protocol = defineProtocol(spec, machine, {
       }),
   }),
   byzantine,
+  verifies: ({ type }) => PROOFS[type],
   invariants,
   metrics,
   view,

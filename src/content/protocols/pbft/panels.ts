@@ -15,11 +15,13 @@ const listing = `
 # Client
 send REQUEST(m) to the primary              @ client on:op line:request
 on a timeout, resend it to all replicas     @ client on:retryTimeout
+check the signature of every REPLY          @ client line:verifies rule:unforgeable-signatures routine
 on REPLY(result)                            @ client in:waiting on:reply
   wait for f + 1 matching replies           @ holds:if:hasEnoughReplies show:replies rule:matching-replies
     accept the result                       @ return:ok
 
 # Normal case
+check the signatures of every message       @ line:verifies rule:unforgeable-signatures routine
 on REQUEST(m)                               @ on:request
   if m was executed, resend the last REPLY  @ note:repliesAgain
   otherwise wait for m to execute           @ do:logRequest
@@ -27,7 +29,6 @@ on REQUEST(m)                               @ on:request
 primary: for a new m, if the next n ≤ H     @ do:sendPrePrepare show:assigned
   send PRE-PREPARE(v, n, m) to the backups
 on PRE-PREPARE, PREPARE or COMMIT           @ on:prePrepare | on:prepare | on:commit
-  check the signatures                      @ rule:unforgeable-signatures
   if v is not an old view, and h < n ≤ H    @ line:isAcceptable show:viewAndWaterMarks
     log the message                         @ !note:conflicts
     but reject a second m for (v, n)        @ note:conflicts show:conflict
@@ -105,7 +106,7 @@ function countVotes(step: Step, phase: 'prepares' | 'commits', ...notes: readonl
 export const pseudocode: Pseudocode = {
   model: () => ({
     timing: 'asynchronous for safety; partially synchronous for liveness',
-    links: 'lose, duplicate and reorder messages; all messages are signed',
+    links: 'lose, duplicate, reorder and alter messages; all messages are signed, so an altered one is discarded',
     failures:
       'at most f of 3f + 1 replicas are Byzantine; a replica that crashes counts as one of them, even after a restart',
   }),

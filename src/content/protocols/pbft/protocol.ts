@@ -12,7 +12,7 @@ import { getFaultBound, getPrimary, spec } from './spec.ts'
 
 const TOLERATED_FAULTS = [
   ...DELAY_ONLY_FAULTS,
-  ...(['byzantine', 'crash', 'restart', 'lossy', 'drop', 'duplicate', 'timeout'] as const),
+  ...(['byzantine', 'crash', 'restart', 'lossy', 'drop', 'duplicate', 'tamper', 'timeout'] as const),
 ]
 
 function viewReplica({ context }: NodeState<State>): NodeRoleDisplay {
@@ -65,7 +65,7 @@ function visuals(node: NodeState<State>): readonly ProtocolVisual[] {
  */
 export const protocol = defineProtocol(spec, machine, {
   id: 'pbft',
-  version: 1,
+  version: 2,
   title: 'PBFT',
   leaderTitle: 'primary',
   idLabels: { timers: { view: 'view change', status: 'retransmission' } },
@@ -101,6 +101,7 @@ export const protocol = defineProtocol(spec, machine, {
       })),
   }),
   byzantine,
+  verifies: (_message, { rules }) => (rules['unforgeable-signatures'] ? 'signature' : undefined),
   invariants,
   metrics,
   view: viewReplica,

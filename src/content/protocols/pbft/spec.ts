@@ -11,7 +11,7 @@ import {
 
 /**
  * The messages of PBFT. Signatures need no cryptography: `replica` names the signer, and a Byzantine replica can build
- * only the messages whose signatures it has (see `byzantine.ts`).
+ * only the messages whose signatures it has (see `byzantine.ts`). The engine discards a message that was altered in flight.
  */
 
 // Requests, votes and proofs

@@ -10,6 +10,7 @@ import type { MessageIntervention } from './interventions.ts'
 import { recordInterventionStart, recordInterventionResult } from './intervention-trace.ts'
 import { enforceLinkGuarantees, isFifoMessage, isMessageBlocked, isMessageOnLink } from '../network/link-guarantees.ts'
 import { deliverManually } from '../network/manual-delivery.ts'
+import { isSameJsonValue } from '../../../lib/json-equality.ts'
 import { omit } from '../../../lib/omit.ts'
 import { isMessageDuplicated } from '../network/links.ts'
 import { recordMessageLoss, getHeldProgress, sendDuplicateMessage, getFlightProgress } from '../network/transmission.ts'
@@ -165,7 +166,9 @@ function removeHold(sim: SimulationState, held: HeldMessage): void {
 /** Applies a JSON merge patch to the message, but keeps its `type`. */
 function tamperWith(event: ScheduledEvent, envelope: MessageEnvelope, patch: object): ScheduledEvent {
   const message = { ...(applyJsonMergePatch(envelope.message, patch) as object), type: envelope.message.type }
-  return event.reschedule(event.at, event.seq, event.slowed, { ...envelope, message })
+  const sent = envelope.original ?? envelope.message
+  const original = isSameJsonValue(message, sent) ? undefined : sent
+  return event.reschedule(event.at, event.seq, event.slowed, { ...envelope, message, original })
 }
 
 function replaceEvent(sim: SimulationState, event: ScheduledEvent, replacement: ScheduledEvent): void {

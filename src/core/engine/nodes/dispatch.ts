@@ -1,4 +1,4 @@
-import type { EngineEffect, NodeEventBase, HandledNodeEvent, Op } from '../protocol.ts'
+import type { EngineEffect, NodeEventBase, HandledNodeEvent, Message, MessageEventOf, Op } from '../protocol.ts'
 import type { SimulationState, NodeRuntime, MessageEnvelope, NodeTimerState } from '../run/simulation-state.ts'
 import { handleDiskFull } from './crashes.ts'
 import { addToChecksum } from '../run/checksum.ts'
@@ -56,6 +56,7 @@ export function dispatchEvent(
     event,
     effects: effects as EngineEffect[],
     isOverridden: Boolean(sends),
+    verification: envelope && sim.plan.protocol.verifies?.(envelope.message, sim.config) && 'passed',
   })
   if (sends) {
     const actual = withByzantineSends(
@@ -199,7 +200,27 @@ export function deliverMessage(
   const from = sim.nodeAt(envelope.from).planned.id
   if (sim.plan.protocol.tape) node.lastDelivery = { traceId: id, from, message, earlier: node.lastDelivery }
   const event = createMessageEvent(sim, node, () => drawRandomForMessage(envelope.key, envelope.copy), from, message)
-  dispatchEvent(sim, node, event, envelope.key.flow.typeHash, id, envelope)
+  const proof = envelope.original && sim.plan.protocol.verifies?.(envelope.original, sim.config)
+  if (proof) discardAlteredMessage(sim, node, event, proof, id)
+  else dispatchEvent(sim, node, event, envelope.key.flow.typeHash, id, envelope)
+}
+
+/** To the node and to the reducers, a message that fails verification is lost. */
+function discardAlteredMessage(
+  sim: SimulationState,
+  node: NodeRuntime,
+  event: MessageEventOf<Message>,
+  proof: string,
+  cause: number,
+): void {
+  const { type, from } = event
+  const values = { from, proof, message: sim.plan.protocol.idLabels?.messages?.[type] ?? type }
+  const effects = [{ type: 'note', params: { note: 'discardsAltered', values, significance: 'surprising' } }] as const
+  const { steps: step, at } = sim
+  const [before, after] = [node.state, node.state]
+  addToChecksum(sim, node, hashEventTypeName(type))
+  sim.onDispatch?.({ step, at, before, after, event, effects, isOverridden: false, verification: 'failed' })
+  executeEffects(sim, node, effects, cause)
 }
 
 /** Traces a timeout and passes it to the node. `forced` means that a `timeout` intervention fired the timer early. */

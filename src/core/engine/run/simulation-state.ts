@@ -211,6 +211,8 @@ export interface MessageEnvelope {
   readonly from: number
   readonly to: number
   readonly message: Message
+  /** The message as it was sent. Set only while `message` differs from it. */
+  readonly original?: Message | undefined
   /** The message's identity, hashed together with `copy` to decide its random delay and loss. */
   readonly key: MessageRandomKey
   readonly copy: number
@@ -325,4 +327,6 @@ export interface DispatchedEvent {
   readonly effects: readonly EngineEffect[]
   /** True if the strategy of a Byzantine server replaced the messages in `effects`. */
   readonly isOverridden: boolean
+  /** The result of `Protocol.verifies` for a message. If it failed, the statechart did not get the event. */
+  readonly verification?: 'passed' | 'failed' | undefined
 }

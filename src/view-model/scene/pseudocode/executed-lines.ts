@@ -41,11 +41,19 @@ interface ReplayedStep {
   readonly reports: ReadonlyMap<string, PseudocodeLineOutcome>
 }
 
+/** The name of the line that shows the result of `Protocol.verifies`. */
+const VERIFIES = 'verifies'
+
 /** Replays a step to find what happened in it. This is safe: handlers are pure. */
-export function replayPseudocodeStep({ before, after, event, effects }: DispatchedEvent): ReplayedStep {
+export function replayPseudocodeStep({ before, after, event, effects, verification }: DispatchedEvent): ReplayedStep {
   const { facts: recorded, stepper } = getFactRecorder(before.leaf.machine)
   recorded.length = 0
   const reports = new Map<string, PseudocodeLineOutcome>()
+  if (verification === 'failed') {
+    reports.set(VERIFIES, { result: 'failed', values: 'altered in flight, so it is discarded' })
+    return { facts: new Set(), reports }
+  }
+  if (verification) reports.set(VERIFIES, { result: 'passed' })
   const report: PseudocodeReporter = (name, outcome, appends) => {
     const earlier = reports.get(name)
     if (!earlier || earlier.result === 'failed') reports.set(name, outcome)
@@ -81,7 +89,7 @@ export function evaluatePseudocodeStep(
   dispatched: DispatchedEvent,
   { facts, reports } = replayPseudocodeStep(dispatched),
 ): ExecutedLines {
-  const { step, at, before, after, event, effects } = dispatched
+  const { step, at, before, after, event, effects, verification } = dispatched
   const has = (fact: string) => (fact.startsWith('!') ? !facts.has(fact.slice(1)) : facts.has(fact))
   const hasAll = (required: readonly string[]) => required.every((fact) => fact === CLIENT || has(fact))
   const input: PseudocodeHandledEvent = {
@@ -106,7 +114,8 @@ export function evaluatePseudocodeStep(
     if (outcome) lines.set(line, outcome)
     if (outcome && outcome.result !== 'failed') reached.add(line)
   }
-  const isRoutine = [...lines].every(([line, { result }]) => line.isRoutine || result === 'failed')
+  const isRoutine =
+    verification !== 'failed' && [...lines].every(([line, { result }]) => line.isRoutine || result === 'failed')
   const { from } = event as { readonly from?: NodeId }
   return { step, at, node: before.id, from, lines, isRoutine }
 }

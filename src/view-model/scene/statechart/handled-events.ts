@@ -81,8 +81,8 @@ const replayEvent = memoizeWeak((event: MachineEvent, timeline: Timeline): Handl
     if (step === event.step && before.id === event.node && dispatched.event.type === type) handled = dispatched
   })
   while (replay.steps < event.step && replay.step());
-  // A full disk or an unreadable message discards the step.
-  if (!handled) return { event, type, edges: [], guards: [] }
+  // A full disk, or an unreadable or altered message, discards the step.
+  if (!handled || handled.verification === 'failed') return { event, type, edges: [], guards: [] }
   const { stepper, tried } = getTracingStepper(handled.before.leaf.machine)
   tried.length = 0
   stepper.step(handled.before, handled.event)

@@ -2,7 +2,7 @@ import { msToMicros, type Message, type NodeId } from '../../../core/engine/prot
 import type { Intervention, InterventionOf } from '../../../core/engine/faults/interventions.ts'
 import type { RunPlan } from '../../../core/engine/plan.ts'
 import { isSchedulerMove } from '../../../core/engine/network/scheduler-moves.ts'
-import { engineNoteNames, type EngineNoteName, type TraceEvent, type TraceEventOf } from '../../../core/engine/trace.ts'
+import type { EngineNoteName, TraceEvent, TraceEventOf } from '../../../core/engine/trace.ts'
 import { isLifecycleIntervention } from '../../../core/engine/scenario/user-edits.ts'
 import { capitalize, plural } from '../../../lib/format-text.ts'
 import { replaceNodeIdsWithNames } from '../protocol-view-cache.ts'
@@ -89,23 +89,20 @@ export function fillNoteTemplate(template: string, event: TraceEventOf<'note'>):
   })
 }
 
-const engineNoteSentences: Readonly<Record<EngineNoteName, (node: string, messages: string) => string>> = {
-  invalidMessage: (node) => `${node} crashes after receiving an invalid message that no correct server would send.`,
-  outOfDisk: (node) => `${node}’s disk is full, so ${node} stops rather than acknowledge data that it cannot store.`,
-  notStored: (node) => `${node}’s disk is full, so ${node} cannot store the update and ignores the event.`,
-  byzantineLie: (node, messages) => `${node} is Byzantine and sends ${messages}.`,
-  byzantineSilence: (node, messages) => `${node} is Byzantine and does not send ${messages}.`,
-  byzantineTurn: (node, messages) => `${node} is Byzantine. A correct server would now send ${messages}.`,
-}
+const engineNoteTemplates: Readonly<Record<string, string>> = {
+  invalidMessage: '{node} crashes after receiving an invalid message that no correct server would send.',
+  outOfDisk: '{node}’s disk is full, so {node} stops rather than acknowledge data that it cannot store.',
+  notStored: '{node}’s disk is full, so {node} cannot store the update and ignores the event.',
+  discardsAltered: 'The {message} from {from} was altered in flight. Its {proof} is invalid, so {node} discards it.',
+  byzantineLie: '{node} is Byzantine and sends {messages}.',
+  byzantineSilence: '{node} is Byzantine and does not send {messages}.',
+  byzantineTurn: '{node} is Byzantine. A correct server would now send {messages}.',
+} satisfies Record<EngineNoteName, string>
 
 /** Returns the sentence for a note: an event with which a protocol or the engine explains a decision. */
 function narrateNote(event: TraceEventOf<'note'>, plan: RunPlan): string {
-  const engineNote = engineNoteNames.find((note) => note === event.note)
-  if (engineNote) {
-    const messages = humanizeIdsAndTimes(String(event.values['messages'] ?? ''), plan)
-    return engineNoteSentences[engineNote](getNodeName(plan, event.node), messages)
-  }
-  const template = plan.protocol.noteTemplates[event.note]
+  const isEngineNote = Object.hasOwn(engineNoteTemplates, event.note)
+  const template = (isEngineNote ? engineNoteTemplates : plan.protocol.noteTemplates)[event.note]
   const text = toSentence(humanizeIdsAndTimes(fillNoteTemplate(template ?? event.note, event), plan))
   const isTimed = template !== undefined && template.includes('Ms}') && !/\bclock\b/.test(template)
   return isTimed && hasDrifted(event, plan)
