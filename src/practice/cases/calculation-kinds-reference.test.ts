@@ -135,7 +135,8 @@ describe('clock-sync', () => {
       const { integer } = createSequentialRng(seed, 'clock-sync')
       const minDelay = integer(0, 5)
       const exchanges = range(integer(1, 3)).map(() => {
-        const [t1, t2, processing, delay] = [integer(-99, 999), integer(-99, 999), integer(0, 2), integer(10, 14)]
+        const [t1, processing, delay] = [integer(-99, 999), integer(0, 2), integer(10, 14)]
+        const t2 = t1 + integer(-5, 10)
         const t4 = t1 + delay + processing
         const offsets = range(delay + 1).flatMap((there) =>
           Math.min(there, delay - there) >= minDelay ? t2 - there - t1 : [],
@@ -143,6 +144,7 @@ describe('clock-sync', () => {
         const [low, high] = [Math.min(...offsets), Math.max(...offsets)]
         return {
           times: [t1, t2, ...(processing > 0 ? [t2 + processing] : []), t4].map((time) => time / 10),
+          offsets,
           delay: delay / 10,
           offset: (low + high) / 20,
           error: (high - low) / 20,
@@ -160,10 +162,18 @@ describe('clock-sync', () => {
         `berkeley ${clocks.map(({ name, time }) => `${name} = ${time / 10}`).join('; ')}`,
       ]
       const text = ['clock-sync', ...lines, `tolerance ${tolerance / 10}`, `min-delay ${minDelay / 10}`].join('\n')
+      const common = range(99)
+        .map((i) => i - 49)
+        .filter((offset) => exchanges.every(({ offsets }) => offsets.includes(offset)))
+      const [least, most] = [Math.min(...common), Math.max(...common)]
       const delays = exchanges.map(({ delay }) => delay)
       expect(await solve(text), text).toEqual({
-        exchanges: exchanges.map(({ times: _times, ...fields }) => fields),
+        exchanges: exchanges.map(({ times: _times, offsets: _offsets, ...fields }) => fields),
         best: delays.indexOf(Math.min(...delays)) + 1,
+        combined:
+          exchanges.length > 1 && common.length > 0
+            ? { offset: (least + most) / 20, error: (most - least) / 20, bounds: [least / 10, most / 10] }
+            : null,
         berkeley: {
           average: round(average),
           ignored: clocks.filter((clock) => !used.includes(clock)).map(({ name }) => name),

@@ -39,3 +39,15 @@ export function readSingleValueSetting([first, second]: readonly NotationSetting
   if (item !== undefined && extra === undefined) return { line: first.line, item }
   throw new NotationError(first.line.number, 'syntax', `'${keyword}' takes one value.`, 'Give exactly one number.')
 }
+
+/** Returns the choice that a setting such as `ticks sends` names. */
+export function readChoice<Choice extends string>(
+  { line, items }: NotationSetting,
+  keyword: string,
+  choices: readonly Choice[],
+): Choice {
+  const choice = choices.find((candidate) => candidate === items.join(' ').toLowerCase())
+  if (choice) return choice
+  const remedy = `Write ${choices.map((candidate) => `'${keyword} ${candidate}'`).join(' or ')}.`
+  throw new NotationError(line.number, 'syntax', `'${keyword}' needs one rule.`, remedy)
+}

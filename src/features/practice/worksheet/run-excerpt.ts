@@ -78,7 +78,7 @@ export function getDefaultExcerptRange({ actions }: RunDiagramEvents, at: Micros
 }
 
 /** Words that have a meaning of their own as a process name or a label. */
-const RESERVED = /^(?:cut|ticks|start|step|balance|marker|send)$/i
+const RESERVED = /^(?:cut|ticks|broadcasts|start|step|balance|marker|send)$/i
 
 /** Returns a function that turns any text into a valid name that it has not returned before. */
 function createNamer(): (text: string) => string {

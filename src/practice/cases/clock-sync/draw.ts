@@ -7,9 +7,15 @@ import {
   type FigureLabelStyle,
 } from '../../figure/elements.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
-import { averageBerkeleyClocks, getNtpTimestampNames, isMeasuredInSeconds, computeOffsetAndDelay } from './solve.ts'
+import {
+  averageBerkeleyClocks,
+  getNtpTimestampNames,
+  getTypedTimes,
+  hasClientTimes,
+  computeOffsetAndDelay,
+} from './solve.ts'
 import type { ClockSyncCase, ClockSyncSolution } from './solve.ts'
-import { formatExactTime, formatSignedTime, formatTimeInSameNotation } from './exact-time.ts'
+import { createTimeFormat, formatReading } from './exact-time.ts'
 
 const LINE_START_PT = 40
 const MIN_WIDTH_PT = 256
@@ -27,7 +33,7 @@ export function drawClockSyncExchange(
   const labels = getNtpTimestampNames(times).map((name, i) => `${name} = ${times[i]?.replace('-', '−')}`)
   const width = Math.max(MIN_WIDTH_PT, LINE_START_PT + 2 * measureWidestLabelPt(labels) + 30)
   const [serverY, clientY, middle] = [top + 22, top + 68, (LINE_START_PT + width) / 2]
-  const half = times.length === 3 ? 0 : 14
+  const half = times.length === 4 ? 14 : 0
   const [t1, t2, t3, t4] = [
     [middle - 70, clientY],
     [middle - half, serverY],
@@ -35,8 +41,8 @@ export function drawClockSyncExchange(
     [middle + 70, clientY],
   ] as const
   const labelled = labels.map((label, i) => {
-    const side = 2 * i < times.length - 1 ? -1 : 1
-    if (i === 0 || i === times.length - 1) {
+    const side = !hasClientTimes(times) ? 0 : 2 * i < times.length - 1 ? -1 : 1
+    if ((i === 0 && hasClientTimes(times)) || i === times.length - 1) {
       const x = middle + side * Math.min(70, (width - LINE_START_PT - measureWidestLabelPt([label])) / 2)
       return drawFigureLabel([x, clientY + 12], label, getStyle(i, label))
     }
@@ -73,8 +79,8 @@ export function drawClockSyncCase(
   solution: ClockSyncSolution | undefined,
   { layout, view }: WorksheetDisplayOptions,
 ): Figure {
-  const { exchanges, minDelay, readings, tolerance } = parsed
-  const unit = isMeasuredInSeconds(parsed) ? ' s' : ''
+  const { exchanges, minDelay, processing, readings, tolerance, toleranceFrom } = parsed
+  const { duration, signed } = createTimeFormat(getTypedTimes(parsed))
   const parts: (readonly FigureShape[])[] = []
   let [width, bottom] = [MIN_WIDTH_PT, 0]
   const getStyle = createTargetStyler(layout, view['selected'])
@@ -99,11 +105,12 @@ export function drawClockSyncCase(
     parts.push(exchange.shapes)
     width = Math.max(width, exchange.width + (isBeside && layout === 'wide' ? ANSWERS_WIDTH_PT : 0))
     if (solution) {
-      const { delay, offset, bounds } = computeOffsetAndDelay(times, minDelay)
+      const { delay, offset, error, bounds, setTo } = computeOffsetAndDelay(times, parsed)
       const lines = [
-        `delay ${formatExactTime(delay)}${unit}${exchanges.length > 1 && solution.fields.best === i + 1 ? ' (least)' : ''}`,
-        `offset ${formatSignedTime(offset)}${unit}`,
-        `bounds ${bounds.map(formatSignedTime).join(' to ')}${unit}`,
+        `delay ${duration(delay)}${exchanges.length > 1 && solution.fields.exchanges[i]?.delay === solution.fields.exchanges[(solution.fields.best ?? 0) - 1]?.delay ? ' (least)' : ''}`,
+        ...(hasClientTimes(times)
+          ? [`offset ${signed(offset)}`, `bounds ${bounds.map(signed).join(' to ')}`]
+          : [`new time ${formatReading(times[0] ?? '', setTo)}`, `error ± ${duration(error)}`]),
       ]
       addLines(lines, isBeside ? exchange.width + 12 : LINE_START_PT, isBeside ? bottom + 25 : exchange.height, {
         tone: 'right',
@@ -112,15 +119,18 @@ export function drawClockSyncCase(
     bottom = exchange.height + (isBeside ? 4 : 3 * LINE_HEIGHT_PT + 10)
   })
   if (exchanges.length > 0 && minDelay !== '0') addCaption(`Minimum one-way delay: ${minDelay}`)
+  if (processing !== '0') addCaption(`Processing time at the server: ${processing}`)
 
   const [coordinator] = readings
   if (coordinator) {
     addCaption(`Coordinator: ${coordinator.name}${tolerance === null ? '' : `. Tolerance: ${tolerance}`}`)
+    if (tolerance !== null)
+      addCaption(`Clocks are compared with ${toleranceFrom === 'group' ? 'each other' : 'the coordinator'}`)
     const { average, clocks } = averageBerkeleyClocks(parsed)
     const rows = clocks.map(({ name, adjustment, isIgnored }, i) => [
       name,
       readings[i]?.time.replace('-', '−') ?? '',
-      ...(solution ? [isIgnored ? 'no' : 'yes', formatSignedTime(adjustment) + unit] : []),
+      ...(solution ? [isIgnored ? 'no' : 'yes', signed(adjustment)] : []),
     ])
     const header = ['clock', 'reading', ...(solution ? ['averaged', 'adjustment'] : [])]
     const table = drawRuledTable([header, ...rows], [2, bottom], TABLE_ROW_HEIGHT_PT[layout], (row, column) =>
@@ -133,14 +143,9 @@ export function drawClockSyncCase(
     parts.push(table.shapes)
     width = Math.max(width, table.right + 2)
     if (solution)
-      addLines(
-        [`Average: ${formatTimeInSameNotation(coordinator.time, average, 6).replace('-', '−')}`],
-        2,
-        table.bottom + 6,
-        {
-          tone: 'right',
-        },
-      )
+      addLines([`Average: ${formatReading(coordinator.time, average)}`], 2, table.bottom + 6, {
+        tone: 'right',
+      })
     bottom = table.bottom + LINE_HEIGHT_PT + 8
   }
   return { width: Math.ceil(width), height: bottom, shapes: parts.flat() }

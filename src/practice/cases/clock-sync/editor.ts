@@ -1,8 +1,8 @@
 import type { WorksheetEdit, WorksheetEditor } from '../case-kind.ts'
 import { editNotationLines, splitNotationLines } from '../notation.ts'
 import { validateWorksheetEdit } from '../verdicts.ts'
-import type { ClockSyncCase, ClockSyncSolution } from './solve.ts'
-import { incrementLastDigit } from './exact-time.ts'
+import { getTypedTimes, type ClockSyncCase, type ClockSyncSolution } from './solve.ts'
+import { createTimeFormat, incrementLastDigit } from './exact-time.ts'
 import {
   findSelectedClockTime,
   groupClockSyncLines,
@@ -17,7 +17,7 @@ const DRAG_PT_PER_STEP = 3
 /** Replaces the `index`th line with the keyword, or appends a line if there is none. */
 function setLine(
   text: string,
-  keyword: 'exchange' | 'berkeley',
+  keyword: 'exchange' | 'berkeley' | 'tolerance-from',
   index: number,
   content: string,
   selected: string,
@@ -41,10 +41,14 @@ function stepTime(text: string, parsed: ClockSyncCase, target: string, steps: nu
   return setLine(text, 'berkeley', 0, serializeBerkeleyReadings(readings), target)
 }
 
-function addClock(text: string, { readings }: ClockSyncCase): WorksheetEdit {
+/** Gives a new time a unit if the case has one. */
+const toTypedTime = (parsed: ClockSyncCase, time: string): string => time + createTimeFormat(getTypedTimes(parsed)).unit
+
+function addClock(text: string, parsed: ClockSyncCase): WorksheetEdit {
+  const { readings } = parsed
   const candidates = [...Array.from('ABCDEFGH'), ...readings.map((_, i) => `A${i + 1}`)]
   const name = candidates.find((candidate) => readings.every((reading) => reading.name !== candidate)) ?? 'A'
-  const added = [...readings, { name, time: readings[0]?.time ?? '100' }]
+  const added = [...readings, { name, time: readings[0]?.time ?? toTypedTime(parsed, '100') }]
   return setLine(text, 'berkeley', 0, serializeBerkeleyReadings(added), `clock ${readings.length}`)
 }
 
@@ -53,7 +57,7 @@ export const caseEditor: WorksheetEditor<ClockSyncCase, ClockSyncSolution> = {
     { title: 'NTP: offset and delay', text: 'clock-sync\nexchange 1000 1540 1550 1090\n' },
     {
       title: 'Cristian’s algorithm: the best of two exchanges',
-      text: 'clock-sync\nexchange 10:54:20.000 10:54:23.674 10:54:20.022\nexchange 10:54:25.000 10:54:28.672 10:54:25.020\nmin-delay 0.008\n',
+      text: 'clock-sync\nexchange 10:54:20.000 10:54:23.674 10:54:20.022\nexchange 10:54:25.000 10:54:28.672 10:54:25.020\nmin-delay 8ms\n',
     },
     {
       title: 'The Berkeley algorithm with an outlier',
@@ -66,10 +70,13 @@ export const caseEditor: WorksheetEditor<ClockSyncCase, ClockSyncSolution> = {
       'NTP: the client sends, the server receives, the server responds, the client receives. May be repeated.',
     ],
     ['exchange 1000 1545 1090', 'Cristian’s algorithm: the server reports one time.'],
+    ['exchange ts=14:05:10.250 rtt=30ms', 'The same, with only the server’s time and the round-trip time.'],
+    ['processing 100', 'The time that the server needs in Cristian’s algorithm. The default is 0.'],
     ['min-delay 15', 'The least one-way delay. The default is 0.'],
     ['berkeley M=180 A=205 B=170', 'Clock readings. The first is the coordinator’s.'],
     ['tolerance 20', 'A reading further than this from the coordinator’s is left out of the average.'],
-    ['3:25 or 3:25:07.5', 'Hours, minutes and seconds. They are converted to seconds.'],
+    ['tolerance-from group', 'Average the largest group of clocks within the tolerance of each other.'],
+    ['30ms, 3:25 or 3:25:07.5', 'A time in us, ms, s, min or h, or as hours, minutes and seconds.'],
   ],
   gestureHints: [
     'Drag a time left or right to change it, or use the arrow keys',
@@ -81,19 +88,26 @@ export const caseEditor: WorksheetEditor<ClockSyncCase, ClockSyncSolution> = {
       { id: 'decrease', label: 'Decrease time' },
       { id: 'increase', label: 'Increase time' },
     ]
+    const options = [
+      { value: 'coordinator', label: 'Compare with the coordinator' },
+      { value: 'group', label: 'Compare with each other' },
+    ]
+    const rule = { id: 'tolerance-from', label: 'Tolerance rule', value: parsed.toleranceFrom, options }
     return [
       { id: 'add-exchange', label: 'Add exchange' },
       { id: 'add-clock', label: 'Add Berkeley clock' },
+      ...(parsed.tolerance === null ? [] : [rule]),
       ...(times || reading ? steps : []),
     ]
   },
   applyAction(text, parsed, action, { view }) {
     if (action.type === 'control') {
       const { length } = parsed.exchanges
+      if (action.id === 'tolerance-from') return setLine(text, action.id, 0, `${action.id} ${action.value}`, '')
       if (action.id === 'add-clock') return addClock(text, parsed)
       if (action.id !== 'add-exchange')
         return stepTime(text, parsed, view['selected'] ?? '', action.id === 'increase' ? 1 : -1)
-      const times = parsed.exchanges.at(-1) ?? ['1000', '1540', '1550', '1090']
+      const times = parsed.exchanges.at(-1) ?? ['1000', '1540', '1550', '1090'].map((time) => toTypedTime(parsed, time))
       return setLine(text, 'exchange', length, serializeExchange(times), `time ${length} 0`)
     }
     const { target } = action

@@ -1,12 +1,29 @@
+import { joinWithAnd, plural } from '../../../lib/format-text.ts'
 import { NOTATION_NAME_PATTERN, NotationError, type NotationLine, type NotationSource } from '../notation.ts'
-import { groupLinesByKeyword, readSingleValueSetting, type NotationSetting } from '../settings.ts'
-import { computeOffsetAndDelay, type ClockSyncCase } from './solve.ts'
-import { formatExactTime, validateClockTimeText, toExactTime } from './exact-time.ts'
+import { groupLinesByKeyword, readChoice, readSingleValueSetting, type NotationSetting } from '../settings.ts'
+import { computeOffsetAndDelay, getTypedTimes, hasClientTimes, TOLERANCE_RULES, type ClockSyncCase } from './solve.ts'
+import {
+  createTimeFormat,
+  getTimeUnit,
+  isTimeUnit,
+  lacksUnit,
+  validateClockTimeText,
+  toExactTime,
+} from './exact-time.ts'
 
 const READING = new RegExp(`^(${NOTATION_NAME_PATTERN})=(.*)$`, 'su')
+const KEYWORDS = ['exchange', 'min-delay', 'processing', 'berkeley', 'tolerance', 'tolerance-from'] as const
+
+/** Joins a number and its unit, as in `30 ms`. */
+const joinUnits = ({ number, text }: NotationLine): NotationLine => ({
+  number,
+  text: text.replaceAll(/(?<=\d)\s+(\p{L}+)(?=[\s,;)\]]|$)(?!\s*=)/gu, (all, word: string) =>
+    isTimeUnit(word) ? word : all,
+  ),
+})
 
 export const groupClockSyncLines = (lines: readonly NotationLine[]) =>
-  groupLinesByKeyword(lines, ['exchange', 'min-delay', 'berkeley', 'tolerance'], 'exchange 1000 1540 1550 1090')
+  groupLinesByKeyword(lines.map(joinUnits), KEYWORDS, 'exchange 1000 1540 1550 1090')
 
 function readDuration(settings: readonly NotationSetting[], keyword: string): string | null {
   const setting = readSingleValueSetting(settings, keyword)
@@ -16,24 +33,57 @@ function readDuration(settings: readonly NotationSetting[], keyword: string): st
   throw new NotationError(setting.line.number, 'range', `'${keyword}' cannot be negative.`, 'Use 0 or more.')
 }
 
-function readExchange({ line, items }: NotationSetting, minDelay: string): string[] {
-  if (items.length !== 3 && items.length !== 4)
+function readExchange({ line, items }: NotationSetting): string[] {
+  const findNamed = (name: string) => items.find((item) => item.toLowerCase().startsWith(name))?.slice(name.length)
+  const [server, roundTrip] = [findNamed('ts='), findNamed('rtt=')]
+  const times = items.length === 2 && server && roundTrip ? [server, roundTrip] : items
+  if (times === items && items.length !== 3 && items.length !== 4)
     throw new NotationError(
       line.number,
       'syntax',
-      'An exchange has three or four times.',
-      "Write 'exchange t1 t2 t3 t4' or 'exchange t1 ts t4'.",
+      'An exchange has three or four times, or the server’s time and the round-trip time.',
+      "Write 'exchange t1 t2 t3 t4', 'exchange t1 ts t4', or 'exchange ts=14:05:10.250 rtt=30ms'.",
     )
-  const times = items.map((item) => validateClockTimeText(line, item))
-  const { t2, t3, delay, error } = computeOffsetAndDelay(times, minDelay)
+  if (/\d,\d/.test(line.text) && /\d\s+\d/.test(line.text))
+    throw new NotationError(line.number, 'syntax', 'A number cannot contain a comma.', 'Write 1000 or 2.5.')
+  return times.map((item) => validateClockTimeText(line, item))
+}
+
+function checkExchange(line: NotationLine, times: readonly string[], parsed: ClockSyncCase): void {
+  const { t1, t2, t3, t4, delay, error } = computeOffsetAndDelay(times, parsed)
   const order =
     'Give the times in the order of the events: request sent, request received, response sent, response received.'
   if (t3 < t2)
     throw new NotationError(line.number, 'range', 'The server responds before it receives the request.', order)
+  if (delay < 0n && t4 >= t1 && times.length < 4)
+    throw new NotationError(
+      line.number,
+      'range',
+      'The processing time is longer than the round trip.',
+      "Correct the times, or lower 'processing'.",
+    )
   if (delay < 0n) throw new NotationError(line.number, 'range', 'The round-trip delay is negative.', order)
-  if (error >= 0n) return times
-  const message = `The round-trip delay, ${formatExactTime(delay)}, is less than twice the minimum delay.`
-  throw new NotationError(line.number, 'range', message, "Correct the times, or lower 'min-delay'.")
+  if (error >= 0n) return
+  const message = `The round-trip delay, ${createTimeFormat(getTypedTimes(parsed)).duration(delay)}, is less than twice the minimum delay.`
+  throw new NotationError(line.number, 'range', message, "Correct the times or their units, or lower 'min-delay'.")
+}
+
+/**
+ * A plain number beside a time with a unit is ambiguous. The exception is a `min-delay` or `tolerance` in a case whose
+ * only unit is the second of `h:mm:ss`.
+ */
+function checkUnits(settings: ReturnType<typeof groupClockSyncLines>, parsed: ClockSyncCase): void {
+  const typed = getTypedTimes(parsed)
+  const model = typed.find(getTimeUnit) ?? typed.find((time) => time.includes(':'))
+  if (model === undefined) return
+  const durations = model.split(':').length === 3 ? [] : [...settings['min-delay'], ...settings.tolerance]
+  for (const { line, items } of [...settings.exchange, ...settings.berkeley, ...settings.processing, ...durations]) {
+    const plain = [...new Set(items.map((item) => item.replace(/^.*=/, '')).filter(lacksUnit))]
+    if (plain.length === 0) continue
+    const message = `${joinWithAnd(plain)} ${plural(plain.length, 'has', 'have')} no unit, but ${model} has one.`
+    const remedy = `Write the unit after every number in the case, as in ${plain[0]}ms or ${plain[0]}s.`
+    throw new NotationError(line.number, 'missing', message, remedy)
+  }
 }
 
 function readReadings([setting, second]: readonly NotationSetting[]): ClockSyncCase['readings'] {
@@ -67,27 +117,53 @@ function readReadings([setting, second]: readonly NotationSetting[]): ClockSyncC
 
 export function parseClockSyncCase({ kindLine, lines }: NotationSource): ClockSyncCase {
   const settings = groupClockSyncLines(lines)
-  const minDelay = readDuration(settings['min-delay'], 'min-delay') ?? '0'
-  const tolerance = readDuration(settings.tolerance, 'tolerance')
-  const exchanges = settings.exchange.map((setting) => readExchange(setting, minDelay))
-  const readings = readReadings(settings.berkeley)
-  if (exchanges.length + readings.length > 0) return { exchanges, minDelay, readings, tolerance }
+  const rule = readSingleValueSetting(settings['tolerance-from'], 'tolerance-from')
+  const parsed: ClockSyncCase = {
+    minDelay: readDuration(settings['min-delay'], 'min-delay') ?? '0',
+    processing: readDuration(settings.processing, 'processing') ?? '0',
+    tolerance: readDuration(settings.tolerance, 'tolerance'),
+    toleranceFrom: rule
+      ? readChoice({ ...rule, items: [rule.item] }, 'tolerance-from', TOLERANCE_RULES)
+      : 'coordinator',
+    exchanges: settings.exchange.map(readExchange),
+    readings: readReadings(settings.berkeley),
+  }
+  const { exchanges, readings } = parsed
+  checkUnits(settings, parsed)
+  settings.exchange.forEach(({ line }, i) => checkExchange(line, exchanges[i] ?? [], parsed))
+  const [processing] = settings.processing
+  if (processing && exchanges.every(({ length }) => length === 4)) {
+    const message =
+      "'processing' applies only to Cristian’s algorithm. With four times, the processing time is t3 − t2."
+    throw new NotationError(processing.line.number, 'range', message, 'Remove this line.')
+  }
+  if (exchanges.length + readings.length > 0) return parsed
   const remedy = "Add a line such as 'exchange 1000 1540 1550 1090' or 'berkeley M=180 A=205'."
   throw new NotationError(kindLine.number, 'missing', 'The case has no exchange and no clock readings.', remedy)
 }
 
-export const serializeExchange = (times: readonly string[]): string => `exchange ${times.join(' ')}`
+export const serializeExchange = (times: readonly string[]): string =>
+  `exchange ${hasClientTimes(times) ? times.join(' ') : `ts=${times[0]} rtt=${times[1]}`}`
 
 export const serializeBerkeleyReadings = (readings: ClockSyncCase['readings']): string =>
   readings.length > 0 ? `berkeley ${readings.map(({ name, time }) => `${name}=${time}`).join(' ')}` : ''
 
-export const serializeClockSyncCase = ({ exchanges, minDelay, readings, tolerance }: ClockSyncCase): string =>
+export const serializeClockSyncCase = ({
+  exchanges,
+  minDelay,
+  processing,
+  readings,
+  tolerance,
+  toleranceFrom,
+}: ClockSyncCase): string =>
   [
     'clock-sync',
     ...exchanges.map(serializeExchange),
     minDelay === '0' ? '' : `min-delay ${minDelay}`,
+    processing === '0' ? '' : `processing ${processing}`,
     serializeBerkeleyReadings(readings),
     tolerance === null ? '' : `tolerance ${tolerance}`,
+    toleranceFrom === 'coordinator' ? '' : `tolerance-from ${toleranceFrom}`,
   ]
     .map((line) => line && `${line}\n`)
     .join('')

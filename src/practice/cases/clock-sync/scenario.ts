@@ -1,9 +1,15 @@
 import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
-import { averageBerkeleyClocks, isMeasuredInSeconds, computeOffsetAndDelay, type ClockSyncCase } from './solve.ts'
-import { getResolution, absExactTime, toExactTime, exactTimeToNumber } from './exact-time.ts'
+import {
+  averageBerkeleyClocks,
+  getTypedTimes,
+  hasClientTimes,
+  computeOffsetAndDelay,
+  type ClockSyncCase,
+} from './solve.ts'
+import { createTimeFormat, getResolution, absExactTime, toExactTime, exactTimeToNumber } from './exact-time.ts'
 
-/** A run counts whole microseconds. It reads a case's times as milliseconds, unless they are written as `h:mm`. */
+/** A run counts whole microseconds. It reads a case's times as milliseconds, unless they have a unit or are written as `h:mm`. */
 
 const MICROSECOND = getResolution(3)
 const MAX_READING_MS = 100_000_000_000
@@ -15,20 +21,24 @@ const MAX_NAME_LENGTH = 40
 const BACKWARD_JUMP_NOTE =
   ' A negative correction sets a clock back, which violates “Monotonic time”. Slewing avoids this by slowing the clock down instead.'
 
-const getScale = (parsed: ClockSyncCase): bigint => (isMeasuredInSeconds(parsed) ? 1000n : 1n)
+const getScale = (parsed: ClockSyncCase): bigint => (createTimeFormat(getTypedTimes(parsed)).unit ? 1000n : 1n)
 
 /** Says why a run cannot have these exact times, if so. */
 export function explainUnrunnableClockSync(
   parsed: ClockSyncCase,
   exchange: readonly string[] | undefined,
 ): string | undefined {
+  const scale = getScale(parsed)
   const doFit = (times: readonly bigint[], maxMs: number) =>
     times
-      .map((time) => absExactTime(time) * getScale(parsed))
+      .map((time) => absExactTime(time) * scale)
       .every((time) => time % MICROSECOND === 0n && exactTimeToNumber(time) <= maxMs)
   const precision = 'A run reads the times as milliseconds, with at most three decimals.'
   if (exchange) {
-    const { t1, t2, t3, t4, delay } = computeOffsetAndDelay(exchange, parsed.minDelay)
+    if (!hasClientTimes(exchange)) return 'A run needs the client’s clock. Write the exchange with t1, ts and t4.'
+    if (exchange.length === 3 && toExactTime(parsed.processing) > 0n)
+      return 'In a run, Cristian’s algorithm does not subtract the processing time. Write the exchange with four times.'
+    const { t1, t2, t3, t4, delay } = computeOffsetAndDelay(exchange, parsed)
     const durations = [delay, t3 - t2, toExactTime(parsed.minDelay)]
     if (!doFit([t1, t2, t3, t4], MAX_READING_MS)) return `${precision} These times are too large or too precise.`
     return doFit(durations, MAX_DURATION_MS)
@@ -49,7 +59,7 @@ export function explainUnrunnableClockSync(
 export function toExchangeScenario(parsed: ClockSyncCase, times: readonly string[]): Scenario {
   const toMs = (time: bigint) => exactTimeToNumber(time * getScale(parsed))
   const format = (time: bigint) => String(toMs(time)).replace('-', '−')
-  const { t1, t2, t3, t4, delay, offset, error } = computeOffsetAndDelay(times, parsed.minDelay)
+  const { t1, t2, t3, t4, delay, offset, error } = computeOffsetAndDelay(times, parsed)
   const step = MICROSECOND / getScale(parsed)
   const there = (delay / 2n / step) * step
   const [thereMs, backMs, totalMs] = [toMs(there), toMs(delay - there), toMs(t4 - t1)]
@@ -95,7 +105,7 @@ export function toBerkeleyScenario(parsed: ClockSyncCase): Scenario {
   return createPracticeScenario({
     title: 'The Berkeley algorithm',
     protocol: 'clock-sync',
-    knobs: { algorithm: 'berkeley', toleranceFrom: 'coordinator', toleranceMs },
+    knobs: { algorithm: 'berkeley', toleranceFrom: parsed.toleranceFrom, toleranceMs },
     nodes: clocks.map(({ name, offset }, i) => ({ id: `n${i + 1}`, name, clock: { offsetMs: toMs(offset) } })),
     network: { delayMs: [10, 10] },
     stage: { clocks: true },

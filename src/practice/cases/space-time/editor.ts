@@ -1,5 +1,12 @@
 import type { WorksheetControl, WorksheetEditor, WorksheetViewState } from '../case-kind.ts'
-import { formatEventPath, type SpaceTimeCase } from './model.ts'
+import {
+  DIAGRAM_CONVENTIONS,
+  formatEventPath,
+  getConvention,
+  getEventGraph,
+  type DiagramConvention,
+  type SpaceTimeCase,
+} from './model.ts'
 import { applySpaceTimeAction } from './gestures.ts'
 import { toSpaceTimeScenario } from './scenario.ts'
 import { getDiagramSelection } from './selection.ts'
@@ -44,6 +51,30 @@ g -> d marker
 balance 100
 `
 
+/** Offers a convention only if the diagram has something that it applies to. */
+function getConventionControls(diagram: SpaceTimeCase): WorksheetControl[] {
+  const hasMulticast = getEventGraph(diagram).events.some(({ inline, outgoing }) => inline || outgoing.length > 1)
+  const hasSteps = diagram.settings.some(({ keyword }) => keyword === 'step')
+  const offer = (id: DiagramConvention, applies: boolean, label: string, labels: readonly string[]) => {
+    const options = DIAGRAM_CONVENTIONS[id].map((value, i) => ({ value, label: labels[i] ?? value }))
+    return applies || diagram.conventions[id] ? [{ id, label, value: getConvention(diagram, id), options }] : []
+  }
+  return [
+    ...offer('ticks', true, 'Events that tick', ['Every event ticks', 'Receives don’t tick', 'Only sends tick']),
+    ...offer('receive-rule', hasSteps, 'Lamport clock at a receive', ['Maximum, then tick', 'Tick, then maximum']),
+    ...offer('broadcasts', hasMulticast, 'Broadcasts', [
+      'Broadcast if all receive',
+      'Only broadcasts',
+      'No broadcasts',
+    ]),
+    ...offer('hold-back', hasMulticast, 'Hold-back queue', [
+      'Deliver on arrival',
+      'FIFO hold-back',
+      'Causal hold-back',
+    ]),
+  ]
+}
+
 function getControls(diagram: SpaceTimeCase, view: WorksheetViewState): WorksheetControl[] {
   const { event, compared } = getDiagramSelection(diagram, view)
   const controls: WorksheetControl[] = [
@@ -58,16 +89,7 @@ function getControls(diagram: SpaceTimeCase, view: WorksheetViewState): Workshee
       ],
     },
     { id: 'cut', label: ['Add cut', 'Remove cut'][diagram.cuts.length] ?? `Remove cut C${diagram.cuts.length}` },
-    {
-      id: 'ticks',
-      label: 'Events that tick',
-      value: diagram.ticks?.rule ?? 'all',
-      options: [
-        { value: 'all', label: 'Every event ticks' },
-        { value: 'no-receives', label: 'Receives don’t tick' },
-        { value: 'sends', label: 'Only sends tick' },
-      ],
-    },
+    ...getConventionControls(diagram),
     { id: 'process', label: 'Add process' },
   ]
   if (!event) return controls
@@ -97,6 +119,9 @@ export const caseEditor: WorksheetEditor<SpaceTimeCase, SpaceTimeSolution> = {
     ['ticks sends', 'only sends tick'],
     ['start P2=5', 'a Lamport clock’s initial value'],
     ['step P2=8', 'a Lamport clock’s increment'],
+    ['receive-rule tick-first', 'a receive gives max(own + step, sent + 1)'],
+    ['broadcasts none', 'senders do not deliver their own messages'],
+    ['hold-back causal', 'arrows are arrivals, and may be held back'],
     ['b -> f marker', 'a snapshot marker'],
     ['b -> f 10', 'a transfer of 10'],
     ['balance P1=50', 'an initial balance'],

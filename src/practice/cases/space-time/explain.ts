@@ -1,32 +1,25 @@
 import { joinWithAnd } from '../../../lib/format-text.ts'
+import { groupBy } from '../../../lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
+import { explainDelivery } from './explain-delivery.ts'
+import { joinReasons, listMessages, listNames } from './lists.ts'
 import {
   advancesLogicalClock,
-  findCausalPath,
   formatDiagramMessage,
   formatEventPath,
   formatVectorTimestamp,
+  getConvention,
   getEventGraph,
   getSettingPerProcess,
   getTransferAmount,
   isEventInsideCut,
   isMarkerMessage,
 } from './model.ts'
-import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './model.ts'
+import type { DiagramEvent, SpaceTimeCase } from './model.ts'
 import { getDiagramSelection } from './selection.ts'
-import { countAllCuts, findCrossingMessages, findOutOfOrderReceiver, sumMoneyTransfers } from './solve.ts'
+import { countAllCuts, findCrossingMessages, sumMoneyTransfers } from './solve.ts'
 import type { SpaceTimeAnswers, SpaceTimeSolution } from './solve.ts'
 
-const MAX_LISTED_NAMES = 40
-const MAX_LISTED_REASONS = 6
-
-const shorten = (items: readonly string[], limit: number, rest: (count: number) => string): readonly string[] =>
-  items.length > limit + 1 ? [...items.slice(0, limit), rest(items.length - limit)] : items
-const listNames = (names: readonly string[] = []): string =>
-  shorten(names, MAX_LISTED_NAMES, (count) => `and ${count} more`).join(', ') || 'none'
-const listMessages = (messages: readonly DiagramMessage[]): string => listNames(messages.map(formatDiagramMessage))
-const joinReasons = (reasons: readonly string[]): string =>
-  shorten(reasons, MAX_LISTED_REASONS, (count) => `There are ${count} more.`).join(' ')
 const toVerdict = (holds: boolean) => (holds ? 'yes' : 'no')
 
 /** Shows how an event gets its timestamp, as in `max(1, 2) + 1 = 3`. */
@@ -40,7 +33,9 @@ function formatCalculation(diagram: SpaceTimeCase, fields: SpaceTimeAnswers, eve
   const sent = event.incoming && timeOf(event.incoming.send)
   const step =
     advancesLogicalClock(diagram, event) && (isVector ? unit(1) : getSettingPerProcess(diagram, 'step')[event.process])
-  const formula = `${sent ? `max(${own}, ${sent})` : own}${step ? ` + ${step}` : ''}`
+  const tick = step ? ` + ${step}` : ''
+  const isTickFirst = !isVector && getConvention(diagram, 'receive-rule') === 'tick-first'
+  const formula = !sent ? own + tick : isTickFirst ? `max(${own}${tick}, ${sent} + 1)` : `max(${own}, ${sent})${tick}`
   return { own, sent, result: timeOf(event), text: sent || step ? `${formula} = ${timeOf(event)}` : own }
 }
 
@@ -116,7 +111,7 @@ function explainCuts(diagram: SpaceTimeCase, { cuts, consistentCuts }: SpaceTime
   const answers = cuts.map(({ counts, consistent }, i): WorksheetAnswer => ({
     statement: `${cuts.length > 1 ? `Cut C${i + 1}` : 'The cut'} is ${consistent ? 'consistent' : 'inconsistent'}`,
     verdict: toVerdict(consistent),
-    reason: explainCutConsistency(diagram, counts),
+    reason: `It contains all events up to this frontier: ${describeFrontier(diagram, counts)}. ${explainCutConsistency(diagram, counts)}`,
   }))
   if (!consistentCuts) {
     const reason = 'There are more than a million cuts, and the search gave up.'
@@ -141,6 +136,11 @@ function explainRecovery(diagram: SpaceTimeCase, { fields, evidence }: SpaceTime
     return `${formatDiagramMessage(event.incoming)} is an orphan, so ${event.processName} rolls back to its checkpoint ${describePosition(diagram, event.process, count)}.`
   })
   const answers: WorksheetAnswer[] = [
+    {
+      statement: 'Assumption: every process restarts from a checkpoint',
+      reason:
+        'The initial state counts as a checkpoint, and a message in transit is not an inconsistency. If a process has not failed and can keep its state, end its line with |.',
+    },
     {
       statement: `The latest checkpoints are ${latest.consistent ? 'consistent' : 'inconsistent'}`,
       verdict: toVerdict(latest.consistent),
@@ -169,6 +169,43 @@ export function explainChannelState(diagram: SpaceTimeCase, counts: readonly num
   return `${subject} after it records its state, and ${marker ? `before the marker from ${sender} (${marker.name})` : `no marker from ${sender} arrives`}, so it records the message.`
 }
 
+/** Lists what keeps the markers from being one complete run of the algorithm. */
+function explainSnapshotDefects(diagram: SpaceTimeCase, counts: readonly number[]): WorksheetAnswer[] {
+  const { rows, events } = getEventGraph(diagram)
+  const gaps = diagram.processes.flatMap(({ name }, p) =>
+    counts[p] === rows[p]?.length ? `No marker reaches ${name}.` : [],
+  )
+  const faults: string[] = []
+  const arrivals = events.flatMap(({ incoming, process }) =>
+    incoming && incoming.send.process !== process ? incoming : [],
+  )
+  const channels = groupBy(arrivals, ({ send, receive }) => `from ${send.processName} to ${receive?.processName}`)
+  for (const [channel, messages] of channels) {
+    const marker = messages.findIndex(isMarkerMessage)
+    if (marker < 0) gaps.push(`No marker arrives on the channel ${channel}.`)
+    for (const [i, message] of messages.entries()) {
+      const [name, sender] = [formatDiagramMessage(message), message.send.processName]
+      const isBeforeMarker = marker < 0 || i < marker
+      if (isMarkerMessage(message)) {
+        if (i > marker) faults.push(`${name} is a second marker on its channel, and is ignored.`)
+      } else if (isEventInsideCut(counts, message.send) !== isBeforeMarker)
+        faults.push(
+          isBeforeMarker
+            ? `${name} is sent after ${sender} records its state, but arrives before a marker on its channel.`
+            : `${name} is sent before ${sender} records its state, but arrives after the marker on its channel.`,
+        )
+    }
+  }
+  const rule = 'The algorithm needs FIFO channels, and one marker on each channel before any later message.'
+  return [
+    {
+      statement: 'The diagram breaks the rules of the Chandy–Lamport algorithm',
+      reason: faults.length > 0 && `${rule} ${joinReasons(faults)}`,
+    },
+    { statement: 'The snapshot is not complete', reason: joinReasons(gaps) },
+  ].flatMap(({ statement, reason }) => (reason ? { statement, verdict: 'no', reason } : []))
+}
+
 function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceTimeAnswers): WorksheetAnswerSection[] {
   if (!snapshot) return []
   const { counts, channels, balances, total } = snapshot
@@ -180,12 +217,14 @@ function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceT
     const first = row[count]?.name
     const why = first
       ? `${first} is its first event that sends or receives a marker.`
-      : 'It has no event with a marker.'
+      : 'It has no event with a marker. The answers below use its state at the end of the diagram.'
     const money = balances
       ? ` It starts with ${initial[p]}, and has received ${received} and sent ${sent} by then.`
       : ''
     return {
-      statement: `${name} records ${balances ? `a balance of ${balances[name]}` : 'its state'} ${first ? `just before ${first}` : 'at its end'}`,
+      statement: first
+        ? `${name} records ${balances ? `a balance of ${balances[name]}` : 'its state'} just before ${first}`
+        : `${name} has not recorded its state yet`,
       reason: why + money,
     }
   })
@@ -213,7 +252,30 @@ function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceT
       reason: `The recorded balances and channels add up to ${amounts.join(' + ')}. The initial balances add up to ${initial.reduce((a, b) => a + b)}.`,
     })
   }
-  return [{ title: 'Chandy–Lamport snapshot', answers }]
+  return [{ title: 'Chandy–Lamport snapshot', answers: [...explainSnapshotDefects(diagram, counts), ...answers] }]
+}
+
+const TICKING_EVENTS = {
+  all: 'every event ticks',
+  'no-receives': 'every event ticks, except a receive',
+  sends: 'only sends tick',
+}
+
+function explainClockRules(diagram: SpaceTimeCase): WorksheetAnswer {
+  const describe = (keyword: 'start' | 'step') => {
+    const values = getSettingPerProcess(diagram, keyword)
+    return new Set(values).size === 1 ? `${values[0]}` : formatVectorTimestamp(values)
+  }
+  const receive =
+    getConvention(diagram, 'receive-rule') === 'tick-first'
+      ? 'A receive first ticks, and then moves the clock past the message’s timestamp if necessary.'
+      : `A receive first takes the maximum with the message’s timestamp.${describe('step') === '1' ? '' : ' Write “receive-rule tick-first” if it only moves the clock to that timestamp plus 1.'}`
+  const arrivals =
+    getConvention(diagram, 'hold-back') === 'none' ? '' : ' These clocks count an arrival even if it is held back.'
+  return {
+    statement: `Assumption: ${TICKING_EVENTS[getConvention(diagram, 'ticks')]}`,
+    reason: `Lamport clocks start at ${describe('start')}, and a tick adds ${describe('step')}. ${receive} A vector has the entries (${listNames(diagram.processes.map(({ name }) => name))}), which start at 0, and a tick adds 1.${arrivals} The settings “ticks”, “start” and “step” choose other rules.`,
+  }
 }
 
 function explainEvents(diagram: SpaceTimeCase, fields: SpaceTimeAnswers): WorksheetAnswerSection[] {
@@ -240,46 +302,17 @@ function explainEvents(diagram: SpaceTimeCase, fields: SpaceTimeAnswers): Worksh
     ...[fields.past, fields.future, fields.concurrent].map((relation) => listNames(relation[name])),
   ])
   return [
-    { title: 'Timestamps', answers: [order], table: [['Event', 'Lamport', 'Vector'], ...timestamps] },
+    {
+      title: 'Timestamps',
+      answers: [explainClockRules(diagram), order],
+      table: [['Event', 'Lamport', 'Vector'], ...timestamps],
+    },
     {
       title: 'Happens-before',
       answers: [concurrency],
       table: [['Event', 'Past', 'Future', 'Concurrent'], ...relations],
     },
   ]
-}
-
-const DELIVERY_ORDERS = [
-  ['fifo', 'FIFO', 'No message overtakes an earlier one from the same sender.'],
-  ['causal', 'Causal', 'No message overtakes one that causally precedes it.'],
-  ['total', 'Total', 'No two processes receive the same two messages in opposite orders.'],
-] as const
-
-function explainDelivery(diagram: SpaceTimeCase, { delivery }: SpaceTimeAnswers): WorksheetAnswerSection {
-  const { byName } = getEventGraph(diagram)
-  const answers = DELIVERY_ORDERS.map(([order, title, holds]): WorksheetAnswer => {
-    const violations = delivery.violations[order]
-    const reasons = violations.slice(0, MAX_LISTED_REASONS).flatMap((pair) => {
-      const [first, second] = pair.map((name) => byName.get(name)?.incoming)
-      if (!first || !second) return []
-      const objection = {
-        fifo: `although ${first.send.processName} sent them in the opposite order`,
-        causal: `although the path ${formatEventPath(findCausalPath(diagram, second.send.name, first.send.name) ?? [])} orders their sends the other way`,
-        total: `but ${findOutOfOrderReceiver(first.send, second.send)} receives them in the opposite order`,
-      }[order]
-      const [one, other] = [first, second].map((message) =>
-        message.send.inline?.verb === 'send' ? message.send.inline.message : formatDiagramMessage(message),
-      )
-      return `${first.receive?.processName} receives ${one} before ${other}, ${objection}.`
-    })
-    if (reasons.length < violations.length) reasons.push(`There are ${violations.length} violations in all.`)
-    return {
-      statement: `${title} order ${delivery[order] ? 'holds' : 'is violated'}`,
-      verdict: toVerdict(delivery[order]),
-      reason: reasons.join(' ') || holds,
-    }
-  })
-  return { title: 'Delivery order', answers }
 }
 
 export function explainSpaceTimeCase(
@@ -289,13 +322,16 @@ export function explainSpaceTimeCase(
 ): WorksheetAnswerSection[] {
   const { fields } = solution
   const cuts = explainCuts(diagram, fields)
+  const hasQueues = getConvention(diagram, 'hold-back') !== 'none'
+  const delivery = explainDelivery(diagram, solution)
   return [
     ...explainSelection(diagram, fields, view),
     ...(fields.cuts.length > 0 ? [cuts] : []),
     ...explainSnapshot(diagram, fields),
     ...explainRecovery(diagram, solution),
+    ...(hasQueues ? delivery : []),
     ...explainEvents(diagram, fields),
-    explainDelivery(diagram, fields),
+    ...(hasQueues ? [] : delivery),
     ...(fields.cuts.length > 0 ? [] : [cuts]),
   ]
 }

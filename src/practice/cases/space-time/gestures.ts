@@ -1,11 +1,13 @@
+import { omit } from '../../../lib/omit.ts'
 import type { FigureGesture, FigurePoint } from '../../figure/figure.ts'
 import type { WorksheetAction, WorksheetDisplayOptions, WorksheetEdit } from '../case-kind.ts'
 import { NotationError } from '../notation.ts'
 import {
   countCutEventsPerProcess,
+  DIAGRAM_CONVENTIONS,
   getCutFrontier,
   getEventGraph,
-  LOGICAL_CLOCK_TICK_RULES,
+  isDiagramConvention,
   type DiagramEvent,
   type SpaceTimeCase,
 } from './model.ts'
@@ -167,9 +169,11 @@ function applyControl(context: EditContext, id: string, value = ''): WorksheetEd
   const endLine = getInsertionLineNumber([...serializeSpaceTimeLines(diagram).keys()].map((line) => ({ line })))
   if (id === 'clock') return { view: { ...view, clock: value } }
   if (id === 'process') return replace(addDiagramProcess(diagram))
-  if (id === 'ticks') {
-    const rule = LOGICAL_CLOCK_TICK_RULES.find((candidate) => candidate === value && candidate !== 'all')
-    return replace({ ...diagram, ticks: rule && { rule, line: diagram.ticks?.line ?? endLine } })
+  if (isDiagramConvention(id)) {
+    const choice = DIAGRAM_CONVENTIONS[id].slice(1).find((candidate) => candidate === value)
+    const line = diagram.conventions[id]?.line ?? endLine
+    const conventions = { ...omit(diagram.conventions, id), ...(choice && { [id]: { line, choice } }) }
+    return replace({ ...diagram, conventions })
   }
   if (id === 'cut') {
     const middle = graph.events.reduce((last, { column }) => Math.max(last, column), 0) / 2

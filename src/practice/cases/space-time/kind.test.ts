@@ -49,7 +49,7 @@ describe('the notation of space-time diagrams', () => {
 
   it('accepts subscripts, keywords as event names, and several arrows on a line', () => {
     const { fields } = solve('P: start..e₁ / Q: cut toString / start→cut; e1 --> toString m1 / start: P=5, -1, Q = 7')
-    expect(fields.lamport).toEqual({ start: 0, e1: 1, cut: 8, toString: 9 })
+    expect(fields.lamport).toEqual({ start: 6, e1: 7, cut: 8, toString: 9 })
   })
 })
 
@@ -72,7 +72,7 @@ describe('the space-time solver', () => {
   })
 
   it('explains the domino effect', () => {
-    expect(explain('P: a | b c | d / Q: e | f g h | / a -> e, f -> c, d -> h')[1]).toContain(
+    expect(explain('P: a | b c | d / Q: e | f g h | / a -> e, f -> c, d -> h')[2]).toContain(
       'd → h is an orphan, so Q rolls back to its checkpoint after e. f → c is an orphan, so P rolls back to its checkpoint after a.',
     )
   })

@@ -6,8 +6,8 @@ export interface ParsedDiagramEvent {
   readonly name: string
   /** The number of empty columns before the event. */
   readonly gap: number
-  /** Set if the event is written as `send m1` or `recv m1`. */
-  readonly inline?: { readonly verb: 'send' | 'recv'; readonly message: string }
+  /** Set if the event is written as `send m1` or `recv m1`. `broadcast m1` is a send. */
+  readonly inline?: { readonly verb: 'send' | 'recv'; readonly message: string; readonly isBroadcast?: true }
 }
 
 export interface ParsedDiagramProcess {
@@ -37,11 +37,21 @@ export interface ParsedDiagramCut {
 interface ParsedDiagramSetting {
   readonly line: number
   readonly keyword: 'start' | 'step' | 'balance'
-  /** An item without a process applies to all processes. */
+  /** An item without a process applies to the processes that have no item of their own. */
   readonly items: readonly { readonly process?: string; readonly value: number }[]
 }
 
-export const LOGICAL_CLOCK_TICK_RULES = ['all', 'no-receives', 'sends'] as const
+/** The rules on which courses differ, by keyword. The first choice is the default. */
+export const DIAGRAM_CONVENTIONS = {
+  ticks: ['all', 'no-receives', 'sends'],
+  'receive-rule': ['max-first', 'tick-first'],
+  broadcasts: ['complete', 'all', 'none'],
+  'hold-back': ['none', 'fifo', 'causal'],
+} as const
+
+export type DiagramConvention = keyof typeof DIAGRAM_CONVENTIONS
+
+export const isDiagramConvention = (word: string): word is DiagramConvention => Object.hasOwn(DIAGRAM_CONVENTIONS, word)
 
 export interface SpaceTimeCase {
   readonly processes: readonly ParsedDiagramProcess[]
@@ -49,8 +59,11 @@ export interface SpaceTimeCase {
   readonly messages: readonly ParsedDiagramMessage[]
   readonly cuts: readonly ParsedDiagramCut[]
   readonly settings: readonly ParsedDiagramSetting[]
-  readonly ticks: { readonly line: number; readonly rule: (typeof LOGICAL_CLOCK_TICK_RULES)[number] } | undefined
+  readonly conventions: Readonly<Partial<Record<DiagramConvention, { readonly line: number; readonly choice: string }>>>
 }
+
+export const getConvention = <Keyword extends DiagramConvention>({ conventions }: SpaceTimeCase, keyword: Keyword) =>
+  (conventions[keyword]?.choice ?? DIAGRAM_CONVENTIONS[keyword][0]) as (typeof DIAGRAM_CONVENTIONS)[Keyword][number]
 
 export interface DiagramEvent extends ParsedDiagramEvent {
   readonly process: number
@@ -142,11 +155,8 @@ export function getSettingPerProcess(
   { processes, settings }: SpaceTimeCase,
   keyword: ParsedDiagramSetting['keyword'],
 ): number[] {
-  const values = new Map<string | undefined, number>()
-  for (const { process, value } of settings.flatMap((setting) => (setting.keyword === keyword ? setting.items : []))) {
-    if (process === undefined) values.clear()
-    values.set(process, value)
-  }
+  const items = settings.flatMap((setting) => (setting.keyword === keyword ? setting.items : []))
+  const values = new Map(items.map(({ process, value }) => [process, value]))
   return processes.map(({ name }) => values.get(name) ?? values.get(undefined) ?? (keyword === 'step' ? 1 : 0))
 }
 
@@ -163,8 +173,8 @@ export const getCutFrontier = (processes: SpaceTimeCase['processes'], counts: re
 export const isEventInsideCut = (counts: readonly number[], event: DiagramEvent | undefined): boolean =>
   event !== undefined && event.index < (counts[event.process] ?? 0)
 
-export function advancesLogicalClock({ ticks }: SpaceTimeCase, { incoming, outgoing }: DiagramEvent): boolean {
-  const rule = ticks?.rule ?? 'all'
+export function advancesLogicalClock(diagram: SpaceTimeCase, { incoming, outgoing }: DiagramEvent): boolean {
+  const rule = getConvention(diagram, 'ticks')
   return rule === 'all' || outgoing.length > 0 || (rule === 'no-receives' && !incoming)
 }
 

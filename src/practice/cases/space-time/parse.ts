@@ -8,8 +8,17 @@ import {
   stripListBrackets,
 } from '../notation.ts'
 import type { NotationLine, NotationSource } from '../notation.ts'
-import { findCausalPath, formatEventPath, getCutFrontier, getEventGraph, LOGICAL_CLOCK_TICK_RULES } from './model.ts'
+import { readChoice } from '../settings.ts'
+import {
+  DIAGRAM_CONVENTIONS,
+  findCausalPath,
+  formatEventPath,
+  getCutFrontier,
+  getEventGraph,
+  isDiagramConvention,
+} from './model.ts'
 import type {
+  DiagramConvention,
   SpaceTimeCase,
   ParsedDiagramCut,
   ParsedDiagramEvent,
@@ -23,7 +32,13 @@ const MAX_PROCESSES = 1000
 /** With this limit on steps and transfers, all sums are exact. */
 const MAX_ADDEND = 1e12
 
-const KEYWORDS = ['cut', 'ticks', 'start', 'step', 'balance'] as const
+const KEYWORDS = [
+  'cut',
+  'start',
+  'step',
+  'balance',
+  ...(Object.keys(DIAGRAM_CONVENTIONS) as DiagramConvention[]),
+] as const
 const EVENT_REFERENCE = String.raw`${NOTATION_NAME_PATTERN}(?:\.${NOTATION_NAME_PATTERN})?`
 const NAME = new RegExp(`^${NOTATION_NAME_PATTERN}$`, 'u')
 const REFERENCE = new RegExp(`^${EVENT_REFERENCE}$`, 'u')
@@ -65,8 +80,9 @@ function readProcess(line: NotationLine, name: string, list: string): ParsedDiag
         throw verb
           ? syntaxError(line, `'${item}' needs the name of a message.`, `Write ${item} m1.`)
           : syntaxError(line, `'${item}' is not a name.`, 'Start the name with a letter, as in a or e1.')
-      if (!verb) events.push({ name: word, gap })
-      else events.push({ name: `${word}.${verb === 'send' ? verb : name}`, gap, inline: { verb, message: word } })
+      const isBroadcast = item.toLowerCase() === 'broadcast'
+      const inline = verb && ({ verb, message: word, ...(isBroadcast && { isBroadcast }) } as const)
+      events.push(inline ? { name: `${word}.${verb === 'send' ? verb : name}`, gap, inline } : { name: word, gap })
       gap = 0
     }
   }
@@ -146,10 +162,16 @@ function checkNames({ processes, messages, cuts, settings }: SpaceTimeCase): voi
       : [`There is no event ${unknown}.`, 'Add it to the line of its process, or correct the name.']
     throw new NotationError(line, 'unknown-name', message, remedy)
   }
-  for (const { line, items } of settings)
-    for (const { process } of items)
+  const given = new Set<string>()
+  for (const { line, keyword, items } of settings)
+    for (const { process } of items) {
       if (process !== undefined && !processNames.has(process))
         throw new NotationError(line, 'unknown-name', `There is no process ${process}.`, 'Add it, or correct the name.')
+      const subject = `The ${keyword} of ${process ?? 'all processes'}`
+      const remedy = `Give each process one value, as in ${keyword} P1=6 P2=8.`
+      if (given.has(subject)) throw new NotationError(line, 'duplicate', `${subject} is given twice.`, remedy)
+      given.add(subject)
+    }
 }
 
 const hasCycle = (diagram: SpaceTimeCase): boolean =>
@@ -185,7 +207,7 @@ export function parseSpaceTimeCase({ kindLine, lines }: NotationSource): SpaceTi
   const messages: ParsedDiagramMessage[][] = []
   const cutLines: (readonly [NotationLine, string[]])[] = []
   const settings: SpaceTimeCase['settings'][number][] = []
-  let ticks: SpaceTimeCase['ticks']
+  const conventions: Partial<Record<DiagramConvention, { line: number; choice: string }>> = {}
   for (const line of lines) {
     const statement = parseNotationLine(line, KEYWORDS)
     // An event may have the name of a keyword, as in `start -> b`.
@@ -210,12 +232,11 @@ export function parseSpaceTimeCase({ kindLine, lines }: NotationSource): SpaceTi
       const { keyword } = statement
       const items = splitListItems(statement.rest)
       if (keyword === 'cut') cutLines.push([line, items])
-      else if (keyword === 'ticks') {
-        if (ticks) throw new NotationError(line.number, 'duplicate', 'ticks is set twice.', 'Remove one of the lines.')
-        const rule = LOGICAL_CLOCK_TICK_RULES.find((candidate) => candidate === items.join(' ').toLowerCase())
-        if (!rule)
-          throw syntaxError(line, 'ticks needs one rule.', 'Write ticks all, ticks no-receives or ticks sends.')
-        ticks = { line: line.number, rule }
+      else if (isDiagramConvention(keyword)) {
+        if (conventions[keyword])
+          throw new NotationError(line.number, 'duplicate', `${keyword} is set twice.`, 'Remove one of the lines.')
+        const choice = readChoice({ line, items }, keyword, DIAGRAM_CONVENTIONS[keyword])
+        conventions[keyword] = { line: line.number, choice }
       } else if (items.length === 0)
         throw syntaxError(line, `${keyword} needs a number.`, `Write ${keyword} 2, or ${keyword} P1=2.`)
       else
@@ -225,7 +246,7 @@ export function parseSpaceTimeCase({ kindLine, lines }: NotationSource): SpaceTi
   if (processes.length === 0)
     throw new NotationError(kindLine.number, 'missing', 'There is no process.', 'Add a line such as P1: a b c.')
   const cuts = cutLines.map(([line, items]) => readCut(line, items, processes))
-  const diagram = { processes, messages: messages.flat(), cuts, settings, ticks }
+  const diagram = { processes, messages: messages.flat(), cuts, settings, conventions }
   validateSpaceTimeCase(diagram)
   return diagram
 }

@@ -17,12 +17,17 @@ const executions = fc.record({
   size: fc.integer({ min: 1, max: 4 }),
   steps: fc.array(step, { maxLength: 12, size: 'max' }),
   ticks: fc.constantFrom('all', 'no-receives', 'sends'),
+  receiveRule: fc.constantFrom('max-first', 'tick-first'),
+  broadcasts: fc.constantFrom('complete', 'all', 'none'),
+  holdBack: fc.constantFrom('none', 'fifo', 'causal'),
   starts: fourNumbers(-2),
   increments: fourNumbers(1),
   balances: fc.option(fourNumbers(0)),
   cut: fourNumbers(0),
 })
 type Execution = typeof executions extends fc.Arbitrary<infer T> ? T : never
+
+const byText = (a: unknown, b: unknown) => (String(a) < String(b) ? -1 : Number(String(a) > String(b)))
 
 interface Event {
   name: string
@@ -45,8 +50,78 @@ function execute({ size, steps }: Execution): Event[] {
   return events
 }
 
+/** Delivers in real time. A message's past is a set: what its sender has sent or delivered, and the pasts of those. */
+function deliverByDefinition({ size, broadcasts, holdBack }: Execution, inTime: Event[]) {
+  const ps = Array.from({ length: size }, (_, p) => p)
+  const receiveAt = (p: number, send: Event) => inTime.find((e) => e.p === p && e.from === send)
+  const sends = inTime.filter((e) => e.name.endsWith('.send') || inTime.some(({ from }) => from === e))
+  const isBroadcast = (s: Event) =>
+    broadcasts === 'all' || (broadcasts === 'complete' && size > 1 && ps.every((p) => p === s.p || receiveAt(p, s)))
+  const run = (rule: string) => {
+    const logs = ps.map((): Event[] => [])
+    const pasts = new Map<Event, Event[]>()
+    const until = new Map<Event, Event>()
+    const lacks = (p: number, s: Event) =>
+      (pasts.get(s) ?? []).filter((t) => (isBroadcast(t) || receiveAt(p, t)) && !logs[p]?.includes(t))
+    for (const now of inTime) {
+      const log = logs[now.p] ?? []
+      const findNext = () =>
+        inTime.find(
+          ({ p, i, from }) =>
+            p === now.p &&
+            i <= now.i &&
+            from &&
+            !log.includes(from) &&
+            lacks(p, from).every((t) => rule === 'none' || (rule === 'fifo' && t.p !== from.p)),
+        )
+      for (let next = findNext(); next?.from; next = findNext()) {
+        log.push(next.from)
+        until.set(next, now)
+      }
+      if (!sends.includes(now)) continue
+      const direct = [...log, ...sends.filter((s) => s.p === now.p && s.i < now.i)]
+      pasts.set(now, [...new Set(direct.flatMap((s) => [s, ...(pasts.get(s) ?? [])]))])
+      if (isBroadcast(now) && !inTime.some((e) => e.p === now.p && e.from?.p === now.p)) log.push(now)
+    }
+    return { logs, pasts, until, lacks }
+  }
+  const { logs, pasts, lacks } = run(holdBack)
+  const isBefore = (p: number, s: Event, t: Event) => logs[p]?.includes(s) && logs[p].indexOf(s) < logs[p].indexOf(t)
+  const violating = (test: (p: number, s: Event, t: Event) => unknown) =>
+    ps
+      .flatMap((p) =>
+        (logs[p] ?? []).flatMap((s) =>
+          sends.filter((t) => test(p, s, t)).map((t) => [s, t].map((m) => (receiveAt(p, m) ?? m).name)),
+        ),
+      )
+      .toSorted(byText)
+  const overtakes = (p: number, s: Event, t: Event) =>
+    receiveAt(p, s) && pasts.get(s)?.includes(t) && (isBefore(p, s, t) || lacks(p, s).includes(t))
+  const fifo = violating((p, s, t) => overtakes(p, s, t) && s.p === t.p)
+  const causal = violating(overtakes)
+  const total = violating((p, s, t) => isBefore(p, s, t) && ps.some((q) => isBefore(q, t, s)))
+  const order = holdBack === 'none' ? 'causal' : holdBack
+  const queues = run(order)
+  const countPast = (s: Event) => ps.map((p) => [s, ...(queues.pasts.get(s) ?? [])].filter((t) => t.p === p).length)
+  return {
+    delivery: { fifo: !fifo.length, causal: !causal.length, total: !total.length, violations: { fifo, causal, total } },
+    holdBack:
+      holdBack === 'none' && causal.length === 0
+        ? null
+        : {
+            order,
+            held: inTime
+              .toSorted((a, b) => a.p - b.p)
+              .filter((e) => e.from && queues.until.get(e) !== e)
+              .map((e) => ({ receive: e.name, until: queues.until.get(e)?.name ?? null })),
+            delivered: Object.fromEntries(ps.map((p) => [`P${p}`, queues.logs[p]?.map(({ name }) => name)])),
+            vectors: Object.fromEntries(sends.map((s) => [s.name, countPast(s)])),
+          },
+  }
+}
+
 function solveByDefinition(execution: Execution) {
-  const { size, ticks, starts, increments, balances } = execution
+  const { size, ticks, receiveRule, broadcasts, holdBack, starts, increments, balances } = execution
   const inTime = execute(execution)
   const ps = Array.from({ length: size }, (_, p) => p)
   const row = (p: number) => inTime.filter((e) => e.p === p)
@@ -63,6 +138,7 @@ function solveByDefinition(execution: Execution) {
           .join(' ')}`,
     ),
     `ticks ${ticks}\nstart ${perProcess(starts)}\nstep ${perProcess(increments)}\ncut ${cut.join(' ')}`,
+    `receive-rule ${receiveRule}\nbroadcasts ${broadcasts}\nhold-back ${holdBack}`,
     balances ? `balance ${perProcess(balances)}` : '',
   ].join('\n')
 
@@ -74,9 +150,14 @@ function solveByDefinition(execution: Execution) {
   const before = (a: Event, b: Event): boolean => causes(b).some((c) => c === a || before(a, c))
   const isTick = (e: Event) =>
     ticks === 'all' || messages.some(([s]) => s === e) || (ticks === 'no-receives' && !e.from)
-  const lamport = (e: Event): number =>
-    Math.max(...causes(e).map(lamport), e.i === 0 ? (starts[e.p] ?? 0) : -Infinity) +
-    (isTick(e) ? (increments[e.p] ?? 0) : 0)
+  const lamport = (e: Event): number => {
+    const previous = row(e.p)[e.i - 1]
+    const [own, tick] = [previous ? lamport(previous) : (starts[e.p] ?? 0), isTick(e) ? (increments[e.p] ?? 0) : 0]
+    if (!e.from) return own + tick
+    return receiveRule === 'max-first'
+      ? Math.max(own, lamport(e.from)) + tick
+      : Math.max(own + tick, lamport(e.from) + 1)
+  }
   const names = (list: (Event | undefined)[]) => list.map((e) => e?.name ?? null)
   const table = (value: (e: Event) => unknown) => Object.fromEntries(events.map((e) => [e.name, value(e)]))
 
@@ -115,15 +196,6 @@ function solveByDefinition(execution: Execution) {
       sum(events.filter(({ from }) => from?.p === p && has(recorded, from))),
   )
 
-  const pairs = events.flatMap((a) =>
-    events.flatMap((b) => (a.from && b.from && a.p === b.p && a.i < b.i ? { a, b, s: a.from, t: b.from } : [])),
-  )
-  const violating = (test: (pair: (typeof pairs)[number]) => boolean) =>
-    pairs.filter(test).map(({ a, b }) => names([a, b]))
-  const fifo = violating(({ s, t }) => before(t, s) && s.p === t.p)
-  const causal = violating(({ s, t }) => before(t, s))
-  const total = violating(({ s, t }) => pairs.some((other) => other.s === t && other.t === s))
-
   const fields = {
     processes: ps.map((p) => `P${p}`),
     events: names(events),
@@ -148,7 +220,7 @@ function solveByDefinition(execution: Execution) {
             balances: balances && Object.fromEntries(ps.map((p) => [`P${p}`, money[p]])),
             total: balances && money.reduce((a, b) => a + b) + sum(channels.flatMap(([, held]) => held)),
           },
-    delivery: { fifo: !fifo.length, causal: !causal.length, total: !total.length, violations: { fifo, causal, total } },
+    ...deliverByDefinition(execution, inTime),
   }
   return { text, fields }
 }
@@ -159,10 +231,14 @@ it('agrees with a brute-force reference on every field', () => {
       const { text, fields } = solveByDefinition(execution)
       const parsed = caseKind.parse(splitNotationLines(text))
       const solution = caseKind.solve(parsed)
-      expect(solution.fields, text).toEqual(fields)
-      expect(caseKind.solve(caseKind.parse(splitNotationLines(caseKind.print(parsed)))).fields).toEqual(fields)
+      const { delivery } = solution.fields
+      const sorted = Object.entries(delivery.violations).map(([order, pairs]) => [order, pairs.toSorted(byText)])
+      expect({ ...solution.fields, delivery: { ...delivery, violations: Object.fromEntries(sorted) } }, text).toEqual(
+        fields,
+      )
+      expect(caseKind.solve(caseKind.parse(splitNotationLines(caseKind.print(parsed)))).fields).toEqual(solution.fields)
       expect(JSON.stringify(caseKind.explain(parsed, solution, {}))).not.toMatch(/undefined|NaN/)
     }),
-    { numRuns: Number(process.env['SEEDS'] ?? 60), seed: 60 },
+    { numRuns: Number(process.env['SEEDS'] ?? 200), seed: 60 },
   )
 })

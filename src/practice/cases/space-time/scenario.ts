@@ -2,6 +2,7 @@ import type { Scenario } from '../../../core/engine/scenario/schema.ts'
 import type { WorksheetViewState } from '../case-kind.ts'
 import {
   countCutEventsPerProcess,
+  getConvention,
   getCutFrontier,
   getEventGraph,
   getSettingPerProcess,
@@ -166,7 +167,7 @@ export function toLogicalClocksScenario(
     knobs: {
       diagram: [...lanes, arrows.join(' ')].join('; '),
       clock,
-      ...(diagram.ticks?.rule === 'no-receives' && clock !== 'none' && { receiveTicks: false }),
+      ...(getConvention(diagram, 'ticks') === 'no-receives' && clock !== 'none' && { receiveTicks: false }),
       ...(checkpoints > 0 && { checkpointing: 'uncoordinated' }),
     },
     nodes: getNodes(diagram),
@@ -192,14 +193,18 @@ export function toSpaceTimeScenario(
     return 'The simulator cannot use these process names. Rename the processes to P1, P2 and so on.'
   if (messages.some(({ send, receive }) => !receive || receive.process === send.process))
     return 'In the simulator, every message must be received, and by another process than its sender.'
+  if (getConvention(diagram, 'hold-back') !== 'none')
+    return 'This run has no hold-back queues. Remove the hold-back line, or open the broadcast sandbox.'
   if (isCompleteSnapshot(diagram, solution)) return toSnapshotScenario(diagram)
   const clock = view['clock'] === 'vector' || view['clock'] === 'none' ? view['clock'] : 'lamport'
-  if (clock !== 'none' && diagram.ticks?.rule === 'sends')
+  if (clock !== 'none' && getConvention(diagram, 'ticks') === 'sends')
     return 'In the simulator, local events always tick. Choose another rule, or no clocks.'
   const isDefault = (keyword: 'start' | 'step', value: number) =>
     getSettingPerProcess(diagram, keyword).every((n) => n === value)
   if (clock === 'lamport' && !(isDefault('start', 0) && isDefault('step', 1)))
     return 'In the simulator, Lamport clocks start at 0 and advance by 1. Remove the start and step lines.'
+  if (clock === 'lamport' && getConvention(diagram, 'receive-rule') !== 'max-first')
+    return 'In the simulator, a receive takes the maximum before it ticks. Remove the receive-rule line.'
   const caption = 'The processes execute the events of your diagram.'
   return toLogicalClocksScenario(diagram, { title: 'Space-time diagram', clock, caption })
 }

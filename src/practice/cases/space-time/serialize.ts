@@ -4,7 +4,9 @@ import { countCutEventsPerProcess, type SpaceTimeCase, type ParsedDiagramProcess
 function printProcess({ name, events, checkpoints }: ParsedDiagramProcess): string {
   const checkpointAt = (count: number) => (checkpoints.includes(count) ? ' |' : '')
   const items = events.map(({ name: event, gap, inline }, i) => {
-    const text = inline ? `${inline.verb} ${inline.message}${i + 1 < events.length ? ',' : ''}` : event
+    const text = inline
+      ? `${inline.isBroadcast ? 'broadcast' : inline.verb} ${inline.message}${i + 1 < events.length ? ',' : ''}`
+      : event
     return `${' .'.repeat(gap)} ${text}${checkpointAt(i + 1)}`
   })
   return `${name}:${checkpointAt(0)}${items.join('')}`
@@ -23,7 +25,7 @@ export function serializeSpaceTimeLines(diagram: SpaceTimeCase): Map<number, str
       line,
       [keyword, ...items.map(({ process, value }) => (process ? `${process}=${value}` : value))].join(' '),
     )
-  if (diagram.ticks) lines.set(diagram.ticks.line, `ticks ${diagram.ticks.rule}`)
+  for (const [keyword, { line, choice }] of Object.entries(diagram.conventions)) lines.set(line, `${keyword} ${choice}`)
   return lines
 }
 

@@ -207,7 +207,7 @@ export const questionType: QuestionType<DiagramQuestion> = {
     })
   },
   applyGesture: createAnswerToggleHandler('order'),
-  toCaseText: ({ text }) => text,
+  toCaseText: ({ text }) => `${text}hold-back causal\n`,
   toScenario(given) {
     const arrivals = getArrivals(given)
     const order = getOrder(given, isDeliverable).join(', ')

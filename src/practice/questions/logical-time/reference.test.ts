@@ -5,6 +5,7 @@ import type { State as ChandyLamportNodeState } from '../../../content/protocols
 import type { State as LogicalClocksNodeState } from '../../../content/protocols/logical-clocks/process.ts'
 import { parseScenario } from '../../../core/engine/scenario/parser.ts'
 import { runScenarioHeadless } from '../../../runtime/verdicts.ts'
+import { loadWorksheetCase } from '../../cases/kind-registry.ts'
 import { loadQuestionType } from '../question-registry.ts'
 import { generateQuestion, type QuestionAnswer } from '../question-type.ts'
 
@@ -115,4 +116,18 @@ describe.each(Object.entries(references))('%s', (id, solve) => {
       expect(shown, given.text).toEqual(expected)
     }
   })
+})
+
+it('opens a question about causal delivery as a worksheet case with the same answer', async () => {
+  const type = await loadQuestionType('causal-delivery', 1)
+  if (!type) throw new Error('causal-delivery is not registered')
+  for (let seed = 0; seed < seedCount; seed++) {
+    const given = generateQuestion(type, seed)
+    const { kind, parsed } = await loadWorksheetCase(type.toCaseText?.(given) ?? '')
+    const delivered = [type.getKey(given)['order']].flat().map((message) => `${message}.send`)
+    expect(kind.solve(parsed).fields).toMatchObject({
+      delivery: { causal: true },
+      holdBack: { delivered: { P3: delivered } },
+    })
+  }
 })

@@ -1,5 +1,6 @@
 import { solveClockSyncCase, type ClockSyncCase } from '../../cases/clock-sync/solve.ts'
 import { drawClockSyncExchange } from '../../cases/clock-sync/draw.ts'
+import { createTimeFormat, type TimeFormat } from '../../cases/clock-sync/exact-time.ts'
 import { explainClockSyncExchange } from '../../cases/clock-sync/explain.ts'
 import { serializeClockSyncCase } from '../../cases/clock-sync/notation.ts'
 import { toExchangeScenario } from '../../cases/clock-sync/scenario.ts'
@@ -20,13 +21,15 @@ const getTimes = ({ t1, t2, t3, t4 }: Exchange): string[] => [t1, t2, t3, t4].ma
 const toCase = (given: Exchange): ClockSyncCase => ({
   exchanges: [getTimes(given)],
   minDelay: String(given.minDelay),
+  processing: '0',
   readings: [],
   tolerance: null,
+  toleranceFrom: 'coordinator',
 })
 
 function getEstimate(given: Exchange): Estimate {
-  const { delay = 0, offset = 0, error = 0 } = solveClockSyncCase(toCase(given)).fields.exchanges[0] ?? {}
-  return { delay, offset, error }
+  const { delay = 0, offset, error = 0 } = solveClockSyncCase(toCase(given)).fields.exchanges[0] ?? {}
+  return { delay, offset: offset ?? 0, error }
 }
 
 const createMisconception = (
@@ -86,7 +89,13 @@ export const questionType: QuestionType<Exchange> = {
         'You used the whole round trip as the error bound. The estimate is in the middle of the possible range, so the error is at most half of that range.',
       'ignores-minimum': `You left out the minimum delay. No message is faster than ${minDelay} ms, which narrows the range.`,
     }
-    const explanation = explainClockSyncExchange(getTimes(given), String(minDelay), ' ms')
+    const { duration, signed } = createTimeFormat([])
+    const format: TimeFormat = {
+      unit: 'ms',
+      duration: (time) => `${duration(time)} ms`,
+      signed: (time) => `${signed(time)} ms`,
+    }
+    const explanation = explainClockSyncExchange(getTimes(given), toCase(given), format)
       .slice(0, fields.length)
       .map(({ statement, reason }) => `${statement}. ${reason}`)
     return gradeEachField(questionType, given, answer, diagnoses, explanation)

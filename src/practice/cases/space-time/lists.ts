@@ -1,0 +1,19 @@
+import { formatDiagramMessage, type DiagramMessage } from './model.ts'
+
+/** Lists in an answer. They are complete for any diagram that fits on a page. `solve --json` never shortens one. */
+
+const MAX_LISTED_ITEMS = 40
+
+const shorten = (items: readonly string[], rest: (count: number) => string): readonly string[] =>
+  items.length > MAX_LISTED_ITEMS + 1
+    ? [...items.slice(0, MAX_LISTED_ITEMS), rest(items.length - MAX_LISTED_ITEMS)]
+    : items
+
+export const listNames = (names: readonly string[] = []): string =>
+  shorten(names, (count) => `and ${count} more`).join(', ') || 'none'
+
+export const listMessages = (messages: readonly DiagramMessage[]): string =>
+  listNames(messages.map(formatDiagramMessage))
+
+export const joinReasons = (reasons: readonly string[]): string =>
+  shorten(reasons, (count) => `There are ${count} more.`).join(' ')
