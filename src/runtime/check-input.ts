@@ -1,4 +1,4 @@
-import type { CheckerInput } from '../core/checkers/checker.ts'
+import type { CheckerInput, TraceSource } from '../core/checkers/checker.ts'
 import { whyNotQuiescent } from '../core/checkers/applicability/quiescence.ts'
 import type { CheckerReducers } from '../core/checkers/checker-reducers.ts'
 import { getWriteDurability } from '../core/checkers/durability/write-durability.ts'
@@ -7,7 +7,10 @@ import { msToMicros, microsToMs, type RunStepReducer, type Micros, type NodeId }
 import { getExtendedRunEnd } from '../core/engine/run/extension.ts'
 import { planWithInterventions, type RunPlan } from '../core/engine/plan.ts'
 import { Simulation, type SimulationSnapshot } from '../core/engine/simulation.ts'
+import type { TraceEvent } from '../core/engine/trace.ts'
+import { unlimitedRunBudget } from '../core/engine/run/budget.ts'
 import type { WorldSnapshot } from '../core/engine/world.ts'
+import { lazy } from '../lib/memoize.ts'
 
 export function buildCheckerInput(
   plan: RunPlan,
@@ -26,7 +29,6 @@ export function buildCheckerInput(
   return {
     protocol,
     plan,
-    scriptStatuses: world.script,
     network: plan.scenario.network,
     idleSince: world.idleSince,
     awaitsScheduler: world.isManual === true && (inFlight.length > 0 || nodes.some(({ timers }) => timers.length > 0)),
@@ -68,9 +70,23 @@ function getPartitionStart(
   return since.length === 0 ? undefined : Math.min(...since)
 }
 
+/** Returns the trace of a run that did not record one. The run is replayed only as far as its events are read. */
+function createReplayedTrace(plan: RunPlan, until: Micros): TraceSource {
+  const trace: TraceEvent[] = []
+  const getReplay = lazy(() => new Simulation({ ...plan, budget: unlimitedRunBudget }, { trace }))
+  return {
+    plan,
+    eventAt(id) {
+      while (trace.length <= id && getReplay().step(until));
+      return trace[id]
+    },
+  }
+}
+
 export function buildFinalCheckerInput(plan: RunPlan, suite: CheckerReducers, simulation: Simulation): CheckerInput {
   return {
     ...buildCheckerInput(plan, simulation.world(), (reducer) => simulation.getReducerState(reducer)),
+    trace: createReplayedTrace(plan, simulation.at),
     afterRecovery: () => buildRecoveredInput(plan, suite, simulation.snapshot(), plan.endsAt),
   }
 }

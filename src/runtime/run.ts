@@ -1,4 +1,4 @@
-import type { CheckerInput } from '../core/checkers/checker.ts'
+import type { CheckerInput, TraceSource } from '../core/checkers/checker.ts'
 import type { DurabilityByWrite } from '../core/checkers/durability/write-durability.ts'
 import {
   getScenarioCheckerReducers,
@@ -30,6 +30,7 @@ export class Run {
   readonly suite: CheckerReducers
   /** The earlier end times of a run that was extended. Up to each of them, it is checked as a finished run. */
   private readonly earlierEnds: readonly Micros[]
+  private readonly trace: TraceSource
   private readonly inputsAtEnds = new Map<Micros, CheckerInput>()
   private lastInput: { readonly moment: RunMoment; readonly input: CheckerInput } | undefined
   /** The result of `extend`, cached so that an interrupted call continues where it stopped. */
@@ -38,6 +39,7 @@ export class Run {
   private constructor(timeline: Timeline, suite: CheckerReducers) {
     this.timeline = timeline
     this.suite = suite
+    this.trace = { plan: timeline.plan, eventAt: (id) => timeline.trace[id] }
     this.earlierEnds = isEndlessRun(timeline.plan) ? [] : getEarlierEndTimes(timeline.plan)
   }
 
@@ -135,6 +137,7 @@ export class Run {
       ...input,
       endsAt,
       inputAt,
+      trace: this.trace,
       afterRecovery: () => buildRecoveredInput(plan, this.suite, timeline.snapshotAt(moment), endsAt),
       ...(lastEnd !== undefined && { atPlannedEnd: this.inputAtEnd(lastEnd) }),
     }

@@ -57,7 +57,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
   )
 
   // Removing a server is outside the system model of an algorithm with fixed members.
-  if (protocol.assumes) return
+  if (protocol.typicalCluster) return
   defineFaultToleranceTests('the guarantees hold while servers are added, removed and added again', {
     protocol,
     seedFraction: 0.3,

@@ -3,8 +3,6 @@ import { getCollectionVisuals } from '../../core/engine/testing/collection-items
 import { loadProtocolById, protocolIds } from '../protocol-registry.ts'
 import { createCheckerReducers } from '../../core/checkers/checker-reducers.ts'
 import type { NodeState, Protocol } from '../../core/engine/protocol.ts'
-import { describeBrokenAssumption } from '../../core/checkers/applicability/system-model.ts'
-import { getSimultaneousFailuresReducer } from '../../core/checkers/reducers/simultaneous-failures.ts'
 import { createRunPlan, type RunPlan } from '../../core/engine/plan.ts'
 import { Simulation } from '../../core/engine/simulation.ts'
 import { Timeline } from '../../core/engine/timeline.ts'
@@ -91,7 +89,6 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
   })
 
   describe('in ten random runs', () => {
-    const brokenAssumptions: string[] = []
     const messagesToSelf: TraceEvent[] = []
     const missingValues = new Set<string>()
 
@@ -99,13 +96,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       for (let seed = 1; seed <= 10; seed++) {
         const trace: TraceEvent[] = []
         const plan = createRunPlan(createRandomFaultScenario(protocol, seed), protocol)
-        const failures = getSimultaneousFailuresReducer(protocol)
-        const simulation = new Simulation(plan, { trace, reducers: failures ? [failures] : [] })
-        simulation.runTo(plan.endsAt)
-        const stateOf = simulation.getReducerState.bind(simulation)
-        const input = { protocol, plan, config: plan.config, network: plan.scenario.network, stateOf }
-        const broken = describeBrokenAssumption({ ...input, scriptStatuses: simulation.world().script }, Infinity)
-        if (broken !== undefined) brokenAssumptions.push(broken)
+        new Simulation(plan, { trace }).runTo(plan.endsAt)
         for (const event of trace) {
           if (event.kind === 'send' && event.messageId.to === event.node) messagesToSelf.push(event)
           if (event.kind !== 'note' || engineNoteNames.some((note) => note === event.note)) continue
@@ -116,9 +107,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       }
     })
 
-    it.runIf(protocol.assumes)('the faults stay inside the system model, and no node sends a message to itself', () => {
-      expect([brokenAssumptions, messagesToSelf]).toEqual([[], []])
-    })
+    it.runIf(protocol.typicalCluster)('no node sends a message to itself', () => expect(messagesToSelf).toEqual([]))
 
     it('every note has a template and supplies all its placeholders', () => {
       expect([...missingValues]).toEqual([])

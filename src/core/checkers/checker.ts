@@ -1,16 +1,24 @@
 import type { Config, RunStepReducer, Message, Micros, NodeId, NodeState, Protocol } from '../engine/protocol.ts'
 import type { RunPlan } from '../engine/plan.ts'
 import type { NetworkSpec } from '../engine/scenario/schema.ts'
-import type { InterventionStatus, OperationRecord } from '../engine/world.ts'
+import type { OperationRecord } from '../engine/world.ts'
+import type { TraceEvent } from '../engine/trace.ts'
 import type { Verdict } from './verdict.ts'
+
+/** The trace of a run. All inputs of one run share one object. */
+export interface TraceSource {
+  readonly plan: RunPlan
+  /** Returns the event with this id, or undefined if the run has not come that far. It may have to replay the run. */
+  eventAt(id: number): TraceEvent | undefined
+}
 
 /** Everything a checker may read about a run up to time `at`. Can be built without a running simulation. */
 export interface CheckerInput {
   readonly protocol: Protocol
   /** The run's nodes and its whole script of faults and requests, including those still in the future. */
   readonly plan: Pick<RunPlan, 'script' | 'nodes'>
-  /** The status of each entry of the script, and the scenario's network. Undefined if the run was not simulated. */
-  readonly scriptStatuses?: readonly InterventionStatus[]
+  /** The run's events, and the scenario's network. Undefined if the run was not simulated. */
+  readonly trace?: TraceSource | undefined
   readonly network?: NetworkSpec | undefined
   /** The time of the last step, if nothing more can happen in the run. */
   readonly idleSince?: Micros | undefined

@@ -275,8 +275,10 @@ export const getInitialServerIds = memoizeWeak((nodes: RunPlan['nodes']): readon
 )
 
 /** Returns the protocol's system model. A protocol without one only lists the faults that it tolerates. */
-export const getSystemAssumptions = (protocol: Protocol, config: Config, servers: number): SystemAssumptions =>
-  protocol.assumes?.(config, servers) ?? { tolerates: protocol.tolerates }
+export const getSystemAssumptions = (protocol: Protocol, config: Config, servers: number): SystemAssumptions => ({
+  tolerates: protocol.tolerates,
+  ...protocol.assumes?.(config, servers),
+})
 
 /** Returns the value of every knob and safety rule at the start of a run. Throws a `ScenarioError` if one is invalid. */
 export function resolveInitialConfig(scenario: Pick<Scenario, 'knobs' | 'rulesOff'>, protocol: Protocol): Config {

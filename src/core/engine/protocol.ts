@@ -318,8 +318,8 @@ export interface Protocol {
   configWarnings?(config: Config, servers: number, disks?: ReadonlyMap<NodeId, unknown>): readonly string[]
   /** Returns why a run cannot start with these fixed settings and servers, or undefined if it can. */
   validateSetup?(config: Config, servers: readonly NodeId[]): InvalidKnobReason | undefined
-  /** Returns the system model for these settings and this number of servers. If it returns one, it replaces `tolerates`. */
-  assumes?(this: void, config: Config, servers: number): SystemAssumptions | undefined
+  /** Returns the system model for these settings and this number of servers. Its `tolerates` replaces the protocol's. */
+  assumes?(this: void, config: Config, servers: number): Partial<SystemAssumptions> | undefined
   typicalCluster?(this: void, config: Config): WorkloadGenerator
   /** The messages and strategies of a Byzantine server. Default: it can change any simple field of a message. */
   readonly byzantine?: ByzantineCapabilities

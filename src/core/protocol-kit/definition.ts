@@ -7,6 +7,7 @@ import type {
   NodeKind,
   NodeRoleDisplay,
 } from '../engine/protocol.ts'
+import type { AssumptionMonitor } from '../engine/protocol/assumption-monitor.ts'
 import type { ByzantineCapabilities } from '../engine/byzantine/types.ts'
 import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from '../engine/protocol/system-model.ts'
 import type { ProtocolKnob, InvalidKnobReason } from '../engine/protocol/settings.ts'
@@ -72,7 +73,8 @@ interface ProtocolDefinition<S extends Spec, State> extends Pick<Protocol, PassT
   readonly metrics: readonly Metric<any>[]
   configWarnings?(config: ConfigOf<S>, servers: number, disks?: ReadonlyMap<string, unknown>): readonly string[]
   validateSetup?(config: ConfigOf<S>, servers: readonly string[]): InvalidKnobReason | undefined
-  assumes?(this: void, config: ConfigOf<S>, servers: number): SystemAssumptions | undefined
+  assumes?(this: void, config: ConfigOf<S>, servers: number): Partial<SystemAssumptions> | undefined
+  createAssumptionMonitor?(this: void): AssumptionMonitor<ConfigOf<S>>
   typicalCluster?(this: void, config: ConfigOf<S>): WorkloadGenerator
   // oxlint-disable-next-line no-explicit-any -- each protocol has its own type of memory
   readonly byzantine?: ByzantineCapabilities<State, any, ConfigOf<S>>

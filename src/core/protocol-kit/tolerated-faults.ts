@@ -35,3 +35,7 @@ export const DELAY_ONLY_FAULTS: Protocol['tolerates'] = [
   'bandwidth',
   'hold',
 ]
+
+/** Returns the largest drift at which a slow holder's lease still ends before a fast grantor's lease plus the margin. */
+export const getLeaseDriftBoundPpm = (lease: number, margin: number): number =>
+  Math.floor((1_000_000 * margin) / (2 * lease + margin))

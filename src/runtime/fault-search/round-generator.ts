@@ -161,9 +161,8 @@ function addRandomFaults(fullBaseline: Baseline, kinds: ToleratedFaultKinds, rng
   const count = rng.pick('more', [0, 0, 0, 0, 1, 2])
   const requests = randomRequests(baseline, getOpSpecsToGenerate(baseline, 'client'), count, rng.scope('requests'))
   const reads = randomFollowUpReads(baseline, faults.flat(), rng.scope('looks'))
-  const added = protocol.assumes?.(resolveInitialConfig(scenario, protocol), baseline.servers.length)
-    ? restrictFaultsToSystemModel(faults.flat(), baseline.model, baseline, rng.scope('model'), scenario.script)
-    : faults.flat()
+  const model = protocol.assumes?.(resolveInitialConfig(scenario, protocol), baseline.servers.length) ?? {}
+  const added = restrictFaultsToSystemModel(faults.flat(), model, baseline, rng.scope('model'), scenario.script)
   return {
     ...scenario,
     workload: [...(scenario.workload ?? []), ...requests, ...reads],

@@ -15,7 +15,7 @@ import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
 import { getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
-import { DEFAULT_TOLERATED_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
+import { DEFAULT_TOLERATED_FAULTS, getLeaseDriftBoundPpm } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { database, lookAsideCache, webServer } from './look-aside.ts'
 import { callbackServer, leaseServer, ttlServer } from './server.ts'
 import { formatEntry, formatValue, getStoredValue, spec, type Config, type Message } from './spec.ts'
@@ -327,8 +327,7 @@ export const protocol = defineProtocol(
         : undefined,
     assumes: ({ mode, termMs, marginMs }) => ({
       tolerates: DEFAULT_TOLERATED_FAULTS,
-      // A slow cache's term must end no later than a fast server's term plus the margin.
-      ...(mode === 'leases' && { maxDriftPpm: Math.floor((1_000_000 * marginMs) / (2 * termMs + marginMs)) }),
+      ...(mode === 'leases' && { maxDriftPpm: getLeaseDriftBoundPpm(termMs, marginMs) }),
       ...(mode === 'ttl' && { maxDriftPpm: 0 }),
     }),
     usesDisk: ({ context }) => 'disk' in context,

@@ -1,3 +1,5 @@
+import type { ConfigOf } from '../../../core/protocol-kit/spec.ts'
+import { getLeaseDriftBoundPpm } from '../../../core/protocol-kit/tolerated-faults.ts'
 import type { NodeState } from '../../../core/engine/protocol.ts'
 import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type { StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
@@ -12,6 +14,7 @@ import {
   type ServerState,
   type State,
   type Update,
+  type spec,
 } from './nodes.ts'
 
 /** Follows §3 of van Renesse & Schneider 2004. The lease and the retransmissions are additions. */
@@ -97,8 +100,8 @@ const values = {
 }
 
 export const pseudocode: Pseudocode = {
-  model: () => ({
-    timing: 'partially synchronous; the tail’s lease (not in the paper) needs bounded clock drift',
+  model: ({ clockMarginPct }: ConfigOf<typeof spec>) => ({
+    timing: `partially synchronous; the tail’s lease (not in the paper) needs clocks that drift by at most ${getLeaseDriftBoundPpm(100, clockMarginPct)} ppm`,
     links: 'may lose, duplicate and reorder messages (reliable FIFO in the paper)',
     failures: 'crash-recovery (fail-stop in the paper); progress needs the master and one up-to-date server',
   }),

@@ -1,3 +1,4 @@
+import { getLeaseDriftBoundPpm } from '../../../core/protocol-kit/tolerated-faults.ts'
 import {
   chunkedListPush,
   chunkedListSlice,
@@ -178,6 +179,7 @@ export const protocol = defineProtocol(
       { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
       { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
     ],
+    assumes: ({ clockMarginPct }) => ({ maxDriftPpm: getLeaseDriftBoundPpm(100, clockMarginPct) }),
     invariants: [updatePropagation, queriesSeeAcked],
     optionalChecks: [
       { check: 'somebody-leads' },

@@ -287,12 +287,14 @@ export const protocol = defineProtocol(
       },
     ],
     // A restarted Berkeley member could apply an old adjustment.
-    assumes: ({ algorithm, maxDriftPpm }) => ({
-      tolerates: DEFAULT_TOLERATED_FAULTS.filter(
+    assumes(config) {
+      const { algorithm, maxDriftPpm } = config
+      const { min1, min2 } = getMinDelaysMs(config)
+      const tolerates = DEFAULT_TOLERATED_FAULTS.filter(
         (kind) => algorithm !== 'berkeley' || (kind !== 'restart' && kind !== 'diskFull'),
-      ),
-      maxDriftPpm,
-    }),
+      )
+      return { tolerates, maxDriftPpm, minDelaysMs: { timeRequest: min1, time: min2 } }
+    },
     typicalCluster: ({ algorithm }) => ({
       sizes: algorithm === 'berkeley' ? [4, 2, 3, 5] : [3, 2, 4],
       clients: 0,

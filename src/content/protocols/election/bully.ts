@@ -1,6 +1,6 @@
 import { msToMicros, type Micros } from '../../../core/engine/protocol.ts'
 import { setup } from '../../../core/protocol-kit/node.ts'
-import { ElectionNode, spec, type Announcement, type On } from './spec.ts'
+import { ElectionNode, spec, type Announcement, type Config, type On } from './spec.ts'
 
 /** The bully algorithm (Garcia-Molina 1982), in the form of Coulouris et al., §15.3. */
 
@@ -145,10 +145,8 @@ class BullyNode extends ElectionNode {
     this.stopTimer('heartbeat')
   }
 
-  /** The timeout allows for a slow heartbeat, and for the pause during an election. */
   startDetector() {
-    const { detection, heartbeatMs, answerTimeoutMs } = this.config
-    if (detection === 'heartbeat') this.startDeadline('detector', heartbeatMs + 2 * answerTimeoutMs)
+    if (this.config.detection === 'heartbeat') this.startDeadline('detector', getDetectionTimeoutMs(this.config))
   }
 
   stopDetector() {
@@ -168,6 +166,10 @@ class BullyNode extends ElectionNode {
     this.note('acceptsHeartbeat', { from })
   }
 }
+
+/** The timeout allows for a slow heartbeat, and for the pause during an election. */
+export const getDetectionTimeoutMs = ({ heartbeatMs, answerTimeoutMs }: Config): number =>
+  heartbeatMs + 2 * answerTimeoutMs
 
 const onCommandToElect = { guard: 'isElectCommand', target: 'awaitingAnswer', actions: 'onElectCommand' } as const
 const onElectionAfterDeciding = [

@@ -6,13 +6,14 @@ import {
 } from '../../../core/engine/protocol.ts'
 import type { HandledNodeEvent, Invariant, InvariantViolation, Metric } from '../../../core/engine/protocol.ts'
 import type { Micros, NodeId, NodeRoleDisplay, NodeState } from '../../../core/engine/protocol.ts'
+import type { AssumptionMonitor } from '../../../core/engine/protocol/assumption-monitor.ts'
 import type { SystemAssumptions } from '../../../core/engine/protocol/system-model.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
 import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
 import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import { DELAY_ONLY_FAULTS } from '../../../core/protocol-kit/tolerated-faults.ts'
-import { bully } from './bully.ts'
+import { bully, getDetectionTimeoutMs } from './bully.ts'
 import { changRoberts, findSuccessor } from './chang-roberts.ts'
 import { spec, validateIds, type Config, type Message, type RingMessage } from './spec.ts'
 
@@ -337,6 +338,14 @@ function getAssumptions({ algorithm, skipCrashed, ackTimeoutMs, answerTimeoutMs 
     : { ...links, tolerates: DELAY_ONLY_FAULTS }
 }
 
+const findFalseSuspicion: AssumptionMonitor<Config> = (event, { time, config, wasDown }) => {
+  if (event.kind !== 'note' || event.note !== 'suspects') return false
+  const suspect = String(event.values['coordinator'])
+  // A failure detector can still time out for a coordinator that has just restarted.
+  const isTrue = wasDown(suspect, config.detection === 'heartbeat' ? getDetectionTimeoutMs(config) : 0)
+  return !isTrue && `${event.node} suspected ${suspect} at ${time}, although ${suspect} was running`
+}
+
 /**
  * Elects the node with the highest id: on a one-way ring (Chang & Roberts, "An Improved Algorithm for Decentralized
  * Extrema-Finding in Circular Configurations of Processes", 1979), or with the bully algorithm (Garcia-Molina,
@@ -384,6 +393,7 @@ export const protocol = defineProtocol(
       getsNoCoordinator: 'start again',
     },
     assumes: getAssumptions,
+    createAssumptionMonitor: () => findFalseSuspicion,
     validateSetup: validateIds,
     typicalCluster: () => ({
       sizes: [5, 2, 3, 4, 6],

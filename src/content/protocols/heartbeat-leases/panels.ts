@@ -1,3 +1,4 @@
+import { getLeaseDriftBoundPpm } from '../../../core/protocol-kit/tolerated-faults.ts'
 import type { NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { Pseudocode, PseudocodeHandledEvent } from '../../../core/engine/protocol/pseudocode.ts'
 import type { MessageCardField, StateTable, StateTableCell } from '../../../core/engine/protocol/state-tables.ts'
@@ -81,10 +82,10 @@ const values = {
 }
 
 export const pseudocode: Pseudocode = {
-  model: ({ watch }: Config) => ({
+  model: ({ watch, clockMarginPct }: Config) => ({
     timing:
       watch === 'first'
-        ? 'asynchronous, so a live node can be declared dead; leases need bounded clock drift'
+        ? `asynchronous, so a live node can be declared dead; leases need clocks that drift by at most ${getLeaseDriftBoundPpm(100, clockMarginPct)} ppm`
         : 'asynchronous, so a live node can be declared dead',
     links: 'may lose, duplicate and reorder messages',
     failures: 'crash-recovery',

@@ -1,3 +1,4 @@
+import { getLeaseDriftBoundPpm } from '../../../core/protocol-kit/tolerated-faults.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
 import type {
   Invariant,
@@ -295,6 +296,8 @@ export const protocol = defineProtocol(
   { machines, select },
   {
     id: 'heartbeat',
+    assumes: ({ watch, clockMarginPct }) =>
+      watch === 'first' ? { maxDriftPpm: getLeaseDriftBoundPpm(100, clockMarginPct) } : undefined,
     version: 2,
     title: 'Heartbeats and leases',
     idLabels: { timers: { beat: 'heartbeat', silence: 'failure detection' } },

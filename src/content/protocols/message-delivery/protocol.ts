@@ -1,3 +1,4 @@
+import type { AssumptionMonitor } from '../../../core/engine/protocol/assumption-monitor.ts'
 import { chunkedListAt, chunkedListLast, chunkedListPush } from '../../../core/engine/primitives/chunked-list.ts'
 import { chunkedListSlice, emptyChunkedList, type ChunkedList } from '../../../core/engine/primitives/chunked-list.ts'
 import { microsToMs } from '../../../core/engine/protocol.ts'
@@ -383,6 +384,27 @@ function clientView({ context }: NodeState<ClientState>): NodeRoleDisplay {
   }
 }
 
+/** Finds a request that is charged again after its idempotency key has expired. */
+function createKeyExpiryMonitor(): AssumptionMonitor<unknown> {
+  const chargedInStep = new Map<unknown, number>()
+  let key: unknown
+  let earlierStep = Infinity
+  let expiryStep = -1
+  return (event, { time }) => {
+    if (event.kind === 'deliver') {
+      key = 'key' in event.message ? event.message.key : undefined
+      earlierStep = Infinity
+    }
+    if (event.kind !== 'note') return false
+    if (event.note === 'keyExpired') expiryStep = event.step
+    if (event.note === 'charged' && key !== undefined) {
+      earlierStep = chargedInStep.get(key) ?? Infinity
+      chargedInStep.set(key, event.step)
+    }
+    return expiryStep > earlierStep && `a retry reached ${event.node} at ${time}, after its key had expired`
+  }
+}
+
 /**
  * Message delivery over a lossy network: streams with optional sequence numbers and acknowledgements, and retried
  * requests with or without idempotency keys.
@@ -411,6 +433,7 @@ export const protocol = defineProtocol(spec, serverMachine, {
       template: 'pay {value} from {key}',
     },
   ],
+  createAssumptionMonitor: createKeyExpiryMonitor,
   invariants: [noSilentGaps, inOrderIfBuffering],
   metrics,
   view,

@@ -5,7 +5,7 @@ import type { StateTableDefinition, StateTableInput } from '../../../core/engine
 import type { DefaultClientState } from '../../../core/protocol-kit/default-client.ts'
 import { getMessagesSentInStep, getNotesEmittedInStep } from '../../../core/protocol-kit/step-effects.ts'
 import type { State } from './protocol.ts'
-import { DEFAULT_KEY, usesLogicalClock } from './spec.ts'
+import { DEFAULT_KEY, usesCommitWait, usesLogicalClock } from './spec.ts'
 import type { CausalContext, ClientMemory, Config, Message, On, Response } from './spec.ts'
 import { formatCausalHistory, formatTimestamp, formatValue, formatVersion, formatVersionClock } from './versions.ts'
 import { getWriteCausalHistory, wallClockTimestamp, type Timestamp, type Version } from './versions.ts'
@@ -103,11 +103,13 @@ function describeContext(client: DefaultClientState, config: Config, key = DEFAU
   return `ctx = ${config.order === 'version vector' ? formatCausalHistory(context.history) : formatStamp(context.stamp)}`
 }
 
-function describeTiming({ order, waitOutMs }: Config): string {
-  if (order !== 'server clock' && order !== 'client clock') return 'asynchronous'
-  return waitOutMs > 0
-    ? `asynchronous; every clock is within ε = ${waitOutMs / 2} ms of real time`
-    : 'asynchronous; the later write wins only if clocks are synchronized'
+function describeTiming(config: Config): string {
+  const { order, waitOutMs } = config
+  if (usesCommitWait(config))
+    return `asynchronous; every clock is within ε = ${waitOutMs / 2} ms of real time and does not drift`
+  return order === 'server clock' || order === 'client clock'
+    ? 'asynchronous; the later write wins only if clocks are synchronized'
+    : 'asynchronous'
 }
 
 export const pseudocode: Pseudocode = {

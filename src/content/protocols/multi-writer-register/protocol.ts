@@ -9,7 +9,14 @@ import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/no
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { isSameList } from '../../../lib/lists.ts'
 import { invariants, metrics } from './invariants.ts'
-import { DEFAULT_KEY, isClockSkewCheckEnabled, spec, usesLogicalClock, usesServerTimestamps } from './spec.ts'
+import {
+  DEFAULT_KEY,
+  isClockSkewCheckEnabled,
+  spec,
+  usesLogicalClock,
+  usesServerTimestamps,
+  usesCommitWait,
+} from './spec.ts'
 import type { CausalContext, ClientMemory, CommitWait, Config, Disk, KeyedVersion } from './spec.ts'
 import type { On, PendingWrite, Request, Response } from './spec.ts'
 import {
@@ -565,6 +572,7 @@ export const protocol = defineProtocol(spec, machine, {
     { op: 'write', label: 'Write', by: 'client', takes: ['key', 'value'], semantics: 'write' },
     { op: 'read', label: 'Read', by: 'client', takes: ['key'], semantics: 'read' },
   ],
+  assumes: (config) => (usesCommitWait(config) ? { maxSkewMs: config.waitOutMs / 2, maxDriftPpm: 0 } : undefined),
   invariants,
   optionalChecks: [{ check: 'enough-answered' }],
   metrics,

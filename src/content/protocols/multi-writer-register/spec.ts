@@ -228,3 +228,6 @@ export const usesServerTimestamps = ({ order }: Config): boolean =>
 
 /** Returns true for Lamport and hybrid logical clocks, which advance on every received timestamp. */
 export const usesLogicalClock = ({ order }: Config): boolean => order === 'lamport' || order === 'hybrid'
+
+export const usesCommitWait = ({ order, waitOutMs }: Config): boolean =>
+  waitOutMs > 0 && (order === 'server clock' || order === 'client clock' || order === 'hybrid')

@@ -184,8 +184,11 @@ type Step<Kind, Type = 'request'> = PseudocodeHandledEvent<StateOfKind<Kind>, On
 type SeekerStep = Step<SeekerState['kind']>
 
 export const pseudocode: Pseudocode = {
-  model: ({ algorithm, rules }: Config) => ({
-    timing: 'asynchronous',
+  model: ({ algorithm, regenerate, fencing, tokenTimeoutMs, rules }: Config) => ({
+    timing:
+      algorithm === 'token-ring' && regenerate && !fencing
+        ? `synchronous: the token’s round trip, including the critical sections, takes at most ${tokenTimeoutMs} ms`
+        : 'asynchronous',
     links:
       algorithm === 'maekawa' || (algorithm === 'lamport' && rules['fifo-links'])
         ? 'reliable and FIFO'

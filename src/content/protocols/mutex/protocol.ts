@@ -155,6 +155,13 @@ export const protocol = defineProtocol(
       reliable: true,
       fifo: algorithm === 'maekawa' || (algorithm === 'lamport' && isFifo),
     }),
+    createAssumptionMonitor:
+      () =>
+      (event, { time, config }) =>
+        event.kind === 'note' &&
+        event.note === 'regenerates' &&
+        !config.fencing &&
+        `the token had not returned to ${event.node} at ${time}, although a round trip may take at most ${config.tokenTimeoutMs} ms`,
     usesDisk: ({ context }) => context.kind === 'coordinator',
     typicalCluster: getTypicalCluster,
     validateSetup,

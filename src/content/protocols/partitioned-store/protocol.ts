@@ -165,6 +165,8 @@ export const protocol = defineProtocol(spec, machine, {
   ],
   // Disk faults are tolerated because, without a command log, the database does not rely on the disk.
   tolerates: [...DEFAULT_TOLERATED_FAULTS, 'wipe', 'noFsync'],
+  assumes: ({ commandLog, kSafety }) => (commandLog === 'sync' ? undefined : { maxCrashes: kSafety }),
+  isRecovering: ({ leaf }) => leaf.path === 'joining',
   invariants,
   metrics,
   view,

@@ -268,6 +268,16 @@ export const protocol = defineProtocol(spec, machine, {
       },
     },
   ],
+  createAssumptionMonitor() {
+    const primaries = new Set<string>()
+    return (event, { time, wasDown }) => {
+      if (event.kind === 'start') primaries.delete(event.node)
+      if (event.kind === 'state') primaries[event.to.startsWith('primary') ? 'add' : 'delete'](event.node)
+      if (event.kind !== 'note' || event.note !== 'promoted') return false
+      const old = [...primaries].find((node) => node !== event.node && !wasDown(node))
+      return old !== undefined && `an operator promoted ${event.node} at ${time}, while the primary ${old} was running`
+    }
+  },
   invariants: [onePrimaryPerEpoch],
   optionalChecks: [
     { check: 'somebody-leads' },

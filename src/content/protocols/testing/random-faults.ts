@@ -43,28 +43,27 @@ export function createRandomFaultScenario(
   const typical = protocol.typicalCluster?.(config)
   const { nodes = rng.pick('nodes', typical?.sizes ?? [1, 2, 3, 3, 5]), clients = typical?.clients ?? 2 } = overrides
   const targets = { servers: getNodeIds('n', nodes), clients: getNodeIds('c', clients) }
-  const model = protocol.assumes?.(config, targets.servers.length)
+  const model = protocol.assumes?.(config, targets.servers.length) ?? {}
   const randomFaults = createRandomFaultScript({
     ...targets,
     seed,
-    kinds: kinds ?? model?.tolerates ?? protocol.tolerates,
+    kinds: kinds ?? model.tolerates ?? protocol.tolerates,
     timers: protocol.timers,
     strategies: getRandomByzantineStrategies(protocol, config),
     untilMs,
     // Without restarts, many faults would crash every node early in almost every run.
-    faultCount: faults ?? (model ? rng.pick('faults', [2, 5, 10, 20]) : 20),
+    faultCount: faults ?? (model.tolerates ? rng.pick('faults', [2, 5, 10, 20]) : 20),
   })
-  const network = model ? restrictNetworkToSystemModel(UNRELIABLE_NETWORK, model) : UNRELIABLE_NETWORK
+  const network = restrictNetworkToSystemModel(UNRELIABLE_NETWORK, model)
   return {
     ...clusterTestScenario(protocol, { nodes, clients, network, knobs, seed, endMs: untilMs + 2000 }, overrides),
     workload:
       overrides.workload ??
       typical?.createWorkload(targets, untilMs, rng.scope('workload')) ??
       randomWorkload(protocol, targets.clients, untilMs),
-    script: [
-      ...(model ? restrictFaultsToSystemModel(randomFaults, model, targets, rng, script) : randomFaults),
-      ...script,
-    ].toSorted((a, b) => a.atMs - b.atMs),
+    script: [...restrictFaultsToSystemModel(randomFaults, model, targets, rng, script), ...script].toSorted(
+      (a, b) => a.atMs - b.atMs,
+    ),
   }
 }
 

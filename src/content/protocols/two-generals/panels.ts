@@ -26,7 +26,7 @@ const listMessages = (numbers: readonly number[]): string => numbers.map(getMess
 
 export const pseudocode: Pseudocode = {
   model: () => ({
-    timing: 'both generals must decide at dawn',
+    timing: 'synchronized clocks: the night begins and ends for both generals at once',
     links: 'may lose, delay or duplicate any message, so no protocol can guarantee all three properties',
     failures: 'none; both generals are loyal',
   }),

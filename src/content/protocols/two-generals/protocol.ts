@@ -338,6 +338,14 @@ export const protocol = defineProtocol(spec, machine, {
   ],
   laneLabels: { attacks: 'attack', attacksUnconfirmed: 'attack', staysInCamp: 'no attack' },
   assumes: () => ({ tolerates: ['drop', 'lossy', 'cut', 'partition', 'slowLink', 'hold', 'duplicate'] }),
+  createAssumptionMonitor() {
+    const nightfalls = new Map<string, Micros>()
+    return (event, { time }) => {
+      if (event.kind === 'start' || event.kind === 'call') nightfalls.set(event.node, event.at)
+      const isAlone = event.kind === 'timer' && new Set(nightfalls.values()).size > 1
+      return isAlone && `${event.node} decided at ${time}, but the other general’s night began at a different time`
+    }
+  },
   validateSetup: (_config, { length }) =>
     length === 2 ? undefined : { found: String(length), expected: '2 generals' },
   typicalCluster: () => ({

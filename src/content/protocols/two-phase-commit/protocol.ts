@@ -123,7 +123,7 @@ function getAssumptions(config: Config, servers: number): SystemAssumptions | un
   if (algorithm === 'two-phase') return undefined
   if (requireMajority) return { tolerates: DEFAULT_TOLERATED_FAULTS }
   const maxDelayMs = Math.min(voteTimeoutMs / 2, Math.max(0, Math.floor((inDoubtMs - voteTimeoutMs) / servers)))
-  return { tolerates: ['crash', 'restart'], maxDelayMs }
+  return { tolerates: ['crash', 'restart', 'skew'], maxDelayMs }
 }
 
 /**

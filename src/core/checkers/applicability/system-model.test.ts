@@ -24,6 +24,7 @@ function getVerdict(faults: readonly Intervention[], overrides: Partial<Scenario
 }
 
 const x = { from: 'n1', to: 'n2', type: 'x', sentAtMs: 10 } as const
+const X = 'the x message that n1 sent to n2 at 10 ms'
 const drop = { atMs: 15, do: 'drop', ...x } as const
 const crash = (node: string): Intervention => ({ atMs: 15, do: 'crash', node })
 
@@ -54,12 +55,14 @@ describe('a liveness guarantee', () => {
 
 describe('a violation', () => {
   test.each<[string, readonly Intervention[], Partial<Scenario>?]>([
-    ['a message was dropped', [drop]],
-    ['2 nodes crashed, but at most 1 may', [crash('n2'), crash('n3')]],
-    ['a crashed node restarted', [crash('n2'), { atMs: 30, do: 'restart', node: 'n2' }]],
-    ['a crashed node restarted', [crash('n2'), { atMs: 30, do: 'heal', all: true }]],
-    ['links lose messages', [], { network: { lossPct: 100 } }],
-    ['a message can take longer than 50 ms', [crash('n2')], { network: { delayMs: [60, 60] } }],
+    [`${X} was dropped`, [drop]],
+    [`${X} was dropped`, [drop, scriptedSend(20, 'n1', 'n3', 'y'), { ...crash('n1'), atMs: 25 }]],
+    [`${X} was lost`, [], { network: { lossPct: 100 } }],
+    [`${X} was lost because they have no link`, [], { network: { topology: [['n1', 'n3']] } }],
+    [`${X} took longer than 50 ms`, [{ ...crash('n2'), atMs: 65 }], { network: { delayMs: [60, 60] } }],
+    ['n3 crashed at 15 ms, so 2 nodes crashed, but at most 1 may', [crash('n2'), crash('n3')]],
+    ['n2 restarted at 30 ms', [crash('n2'), { atMs: 30, do: 'restart', node: 'n2' }]],
+    ['n2 restarted at 30 ms', [crash('n2'), { atMs: 30, do: 'heal', all: true }]],
   ])('is outside the system model if %s', (departure, faults, overrides) => {
     expect(getVerdict(faults, overrides)).toMatchObject({
       isOutsideModel: true,
@@ -69,6 +72,8 @@ describe('a violation', () => {
 
   test.each<[string, readonly Intervention[]]>([
     ['a crashed sender’s message is lost', [drop, crash('n1')]],
+    ['a slow link is not used', [crash('n2'), { atMs: 0, do: 'slowLink', from: 'n1', to: 'n3', delayMs: 99 }]],
+    ['a duplicate is not delivered', [crash('n2'), { atMs: 12, do: 'duplicate', ...x }]],
     ['a fault was skipped', [crash('n2'), { atMs: 16, do: 'drop', ...x, sentAtMs: 3 }]],
     ['an intervention only ends a fault', [crash('n2'), { atMs: 16, do: 'slow', node: 'n1', delayMs: 0 }]],
   ])('is inside the system model if %s', (_reason, faults) => {

@@ -1,157 +1,144 @@
-import { countWithNoun } from '../../../lib/format-text.ts'
-import {
-  getInterventionTraits,
-  isFaultKind,
-  type FaultKind,
-  type Intervention,
-} from '../../engine/faults/interventions.ts'
-import { msToMicros, type Micros } from '../../engine/protocol.ts'
-import { getInitialServerIds } from '../../engine/plan.ts'
-import type { NetworkSpec } from '../../engine/scenario/schema.ts'
-import { usesManualDelivery } from '../../engine/network/scheduler-moves.ts'
-import type { SystemAssumptions } from '../../engine/protocol/system-model.ts'
-import type { Checker, CheckerInput } from '../checker.ts'
+import { memoizeWeak } from '../../../lib/memoize.ts'
+import { getNetworkLinkParams } from '../../engine/network/links.ts'
+import { getInitialServerIds, getSystemAssumptions } from '../../engine/plan.ts'
+import { msToMicros, type Micros, type Protocol } from '../../engine/protocol.ts'
+import type { AssumptionMonitor, ProtocolWithAssumptionMonitor } from '../../engine/protocol/assumption-monitor.ts'
+import { withSettingChange } from '../../engine/scenario/setting-change.ts'
+import type { TraceEvent } from '../../engine/trace.ts'
+import type { Checker, CheckerFinding, CheckerInput, TraceSource } from '../checker.ts'
 import { getSimultaneousFailuresReducer } from '../reducers/simultaneous-failures.ts'
+import { formatMicrosAsMs } from '../verdict-text.ts'
+import { tolerates, type Departure, type Horizon, type RunFacts } from './departures.ts'
+import { LinkMonitor } from './link-monitor.ts'
+import { NodeMonitor } from './node-monitor.ts'
 
-/** Finds the faults and network settings of a run that the algorithm's system model does not allow. */
+/**
+ * Reads a run's trace, and collects the events that the system model in force at their time does not allow. It reads
+ * each event once, and only when it is asked, so a run without a violation costs nothing.
+ */
+class ModelMonitor {
+  private readonly source: TraceSource
+  private readonly facts: RunFacts
+  private readonly nodes: NodeMonitor
+  private readonly links: LinkMonitor
+  private readonly checkOwnAssumptions: AssumptionMonitor | undefined
+  private eventsRead = 0
 
-const faultDescriptions: Readonly<Record<FaultKind | 'restart', string>> = {
-  crash: 'a node crashed',
-  restart: 'a crashed node restarted',
-  wipe: 'a node lost its disk',
-  pause: 'a node was paused',
-  slow: 'a node was slowed down',
-  skew: 'a clock was set to a wrong time',
-  drift: 'a clock ran at a wrong rate',
-  timeout: 'a timer fired early',
-  diskFull: 'a disk was full',
-  noFsync: 'a node did not sync its disk',
-  byzantine: 'a node was Byzantine',
-  partition: 'the network was partitioned',
-  cut: 'a link was cut',
-  lossy: 'a link became lossy',
-  slowLink: 'a link was slowed down',
-  bandwidth: 'the bandwidth of a link was limited',
-  drop: 'a message was dropped',
-  duplicate: 'a message was duplicated',
-  replay: 'an old message arrived late',
-  hold: 'a message was held back',
-  tamper: 'a message was altered',
-}
-
-type ModelInput = Pick<CheckerInput, 'protocol' | 'plan' | 'config' | 'scriptStatuses' | 'network' | 'stateOf'>
-
-/** Returns a sentence on how the run left the system model by the time `until`, or undefined if it did not. */
-export function describeBrokenAssumption(input: ModelInput, until: Micros): string | undefined {
-  const { protocol, plan, config, scriptStatuses = [], network = {} } = input
-  const model = config && protocol.assumes?.(config, getInitialServerIds(plan.nodes).length)
-  const applied = plan.script.filter((_, i) => {
-    const status = scriptStatuses[i]
-    return status?.state === 'applied' && !status.wasDue
-  })
-  const past = applied.filter(({ atMs }) => msToMicros(atMs) <= until)
-  const wasManual = usesManualDelivery({ script: past, network })
-  const isByzantine = applied.some((entry) => entry.do === 'byzantine' && msToMicros(entry.atMs) <= until)
-  const departures = new Set([
-    ...(isByzantine && !(model ?? protocol).tolerates.includes('byzantine') ? [faultDescriptions.byzantine] : []),
-    ...(wasManual ? findInManualDelivery(past, model ?? protocol) : []),
-    ...(model ? [...findInNetwork(network, model), ...findInScript(applied, until, model, plan)] : []),
-  ])
-  const duringRecovery = model && departures.size === 0 && findCrashDuringRecovery(input, until, model)
-  if (duringRecovery) departures.add(duringRecovery)
-  if (departures.size === 0) return undefined
-  return `This run is outside the algorithm’s system model: ${[...departures].slice(0, 2).join(', and ')}.`
-}
-
-/** A server counts as failed until it has recovered, which the script does not show. */
-function findCrashDuringRecovery(input: ModelInput, until: Micros, { maxCrashes = Infinity }: SystemAssumptions) {
-  const reducer = getSimultaneousFailuresReducer(input.protocol)
-  const failures = reducer ? input.stateOf(reducer).reachedAt.filter((at) => at <= until).length : 0
-  return failures > maxCrashes && `${failures} nodes were down or recovering at once, but at most ${maxCrashes} may be`
-}
-
-/** The scheduler can delay any message or timer for any time, which only an asynchronous model allows. */
-const findInManualDelivery = (past: readonly Intervention[], { tolerates, maxDelayMs }: SystemAssumptions): string[] =>
-  [
-    maxDelayMs !== undefined || !tolerates.includes('hold')
-      ? 'manual delivery puts no bound on message delays'
-      : !tolerates.includes('pause') && 'manual delivery lets timers fire late',
-    !tolerates.includes('timeout') && past.some((entry) => entry.do === 'timeout') && faultDescriptions.timeout,
-  ].filter((departure) => typeof departure === 'string')
-
-const DEFAULT_DELAY_MS = 10
-
-function findInNetwork(network: NetworkSpec, { tolerates, fifo, reliable, maxDelayMs }: SystemAssumptions): string[] {
-  const links = [network, ...(network.links ?? [])]
-  const longestMs = [...links, ...links.flatMap(({ tail }) => tail ?? []), ...(network.regions ?? [])].reduce(
-    (longest, { delayMs }) => Math.max(longest, delayMs?.[1] ?? 0),
-    network.delayMs?.[1] ?? DEFAULT_DELAY_MS,
-  )
-  return [
-    !tolerates.includes('drop') && links.some(({ lossPct }) => lossPct) && 'links lose messages',
-    !tolerates.includes('duplicate') && links.some(({ duplicatePct }) => duplicatePct) && 'links duplicate messages',
-    fifo && links.some((link) => link.fifo === false) && 'links are not FIFO',
-    reliable && links.some((link) => link.reliable === false) && 'links are not reliable',
-    maxDelayMs !== undefined && longestMs > maxDelayMs && `a message can take longer than ${maxDelayMs} ms`,
-  ].filter((departure) => typeof departure === 'string')
-}
-
-function findInScript(
-  applied: readonly Intervention[],
-  until: Micros,
-  { tolerates, maxCrashes = Infinity, maxFaulty = Infinity, maxDriftPpm = Infinity, hashPowerPct }: SystemAssumptions,
-  { nodes }: ModelInput['plan'],
-): string[] {
-  const faulty = new Set(
-    applied.flatMap((entry) => (entry.do === 'crash' || entry.do === 'byzantine' ? entry.node : [])),
-  )
-  const [crashed, byzantine] = [new Set<string>(), new Set<string>()]
-  const departures = applied.flatMap((entry) => {
-    if (msToMicros(entry.atMs) > until) return []
-    const isRemoval = entry.do === 'remove' && nodes.some(({ id }) => id === entry.node)
-    if (entry.do === 'crash' || (entry.do === 'remove' && isRemoval)) crashed.add(entry.node)
-    if (entry.do === 'byzantine') byzantine.add(entry.node)
-    const kind = isRemoval ? 'crash' : entry.do === 'heal' && entry.all && crashed.size > 0 ? 'restart' : entry.do
-    if ((kind !== 'restart' && !isFaultKind(kind)) || tolerates.some((tolerated) => tolerated === kind)) return []
-    if (getInterventionTraits(kind).lasting?.isActive(entry) === false) return []
-    // Links are reliable only between correct nodes.
-    const involvesFaultyNode = entry.do === 'drop' && (faulty.has(entry.from) || faulty.has(entry.to))
-    return involvesFaultyNode && tolerates.includes('crash') ? [] : faultDescriptions[kind]
-  })
-  const drifts = [
-    ...nodes,
-    ...applied.flatMap((entry) => (entry.do === 'drift' && msToMicros(entry.atMs) <= until ? entry : [])),
-  ]
-  if (drifts.some(({ driftPpm }) => Math.abs(driftPpm) > maxDriftPpm))
-    departures.push(`a clock drifted by more than ${maxDriftPpm} ppm`)
-  const servers = getInitialServerIds(nodes)
-  const faultyIndexes = servers.flatMap((id, i) => (crashed.has(id) || byzantine.has(id) ? i : []))
-  const faults = faultyIndexes.length
-  if (hashPowerPct) {
-    const pct = faultyIndexes.reduce((sum, i) => sum + (hashPowerPct[i] ?? 0), 0)
-    if (pct > 49.999) departures.push(`faulty nodes have ${Math.round(pct)}% of the hash power`)
-  } else if (faults > maxFaulty)
-    departures.push(
-      `${countWithNoun(faults, 'node')} ${faults === 1 ? 'is' : 'are'} faulty, but it tolerates ${maxFaulty || 'none'}`,
+  constructor(source: TraceSource) {
+    const { plan } = source
+    const { protocol, config, scenario } = plan
+    const { network = {} } = scenario
+    const servers = new Set(getInitialServerIds(plan.nodes))
+    const model = getSystemAssumptions(protocol, config, servers.size)
+    this.source = source
+    this.facts = {
+      protocol,
+      plan,
+      servers,
+      config,
+      model,
+      outages: new Map(),
+      byzantineSince: new Map(),
+      departures: [],
+    }
+    this.nodes = new NodeMonitor(this.facts)
+    this.links = new LinkMonitor(
+      this.facts,
+      (from, to) => getNetworkLinkParams(network, { id: from, client: false }, { id: to, client: false }).exists,
     )
-  const mayRestart = tolerates.includes('restart')
-  const crashes = mayRestart
-    ? countMostDownAtOnce(applied, until, servers)
-    : servers.filter((id) => crashed.has(id)).length
-  const tooMany = `${countWithNoun(crashes, 'node')} crashed${mayRestart ? ' at once' : ''}, but at most ${maxCrashes} may`
-  return tolerates.includes('crash') && crashes > maxCrashes ? [...departures, tooMany] : departures
+    this.checkOwnAssumptions = (protocol as Partial<ProtocolWithAssumptionMonitor>).createAssumptionMonitor?.()
+    if (network.manual) this.checkManualDelivery({ at: 0, step: 0 })
+  }
+
+  /** Returns the first departure of each kind, in order. A message counts as late if it had to arrive by `dueBy`. */
+  findDepartures({ at, step }: Horizon, dueBy: Micros): readonly Departure[] {
+    for (let event; (event = this.source.eventAt(this.eventsRead)) && event.at <= at; this.eventsRead++) this.add(event)
+    const first = new Map<string, Departure>()
+    for (const departure of [...this.facts.departures, ...this.links.findOverdue(dueBy)]) {
+      const isInTime = departure.at < at || (departure.at === at && departure.step <= step)
+      const isFirst = departure.at < (first.get(departure.kind)?.at ?? Infinity)
+      if (isInTime && isFirst && !departure.isExcused?.(at)) first.set(departure.kind, departure)
+    }
+    return [...first.values()].sort((a, b) => a.at - b.at)
+  }
+
+  private add(event: TraceEvent): void {
+    const { facts } = this
+    const { protocol, plan, servers } = facts
+    const entry = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
+    if (entry?.do === 'set') {
+      facts.config = withSettingChange(facts.config, entry)
+      facts.model = getSystemAssumptions(protocol, facts.config, servers.size)
+    }
+    if (entry?.do === 'manual' && entry.on) this.checkManualDelivery(event)
+    this.nodes.add(event)
+    this.links.add(event)
+    const text = this.checkOwnAssumptions?.(event, {
+      time: formatMicrosAsMs(event.at),
+      config: facts.config,
+      wasDown: (node, withinMs = 0) =>
+        (facts.outages.get(node)?.at(-1)?.endsAt ?? -Infinity) > event.at - msToMicros(withinMs),
+    })
+    if (text) facts.departures.push({ kind: 'own', at: event.at, step: event.step, text })
+  }
+
+  /** The user can delay any timer, as a pause does. The trace does not show when a timer was due. */
+  private checkManualDelivery({ at, step }: Horizon): void {
+    const text = `manual delivery has let timers fire late since ${formatMicrosAsMs(at)}`
+    if (!tolerates(this.facts.model, 'pause')) this.facts.departures.push({ kind: 'manual', at, step, text })
+  }
 }
 
-function countMostDownAtOnce(applied: readonly Intervention[], until: Micros, servers: readonly string[]): number {
-  const down = new Set<string>()
-  let max = 0
-  for (const entry of applied.filter(({ atMs }) => msToMicros(atMs) <= until).toSorted((a, b) => a.atMs - b.atMs)) {
-    if ((entry.do === 'crash' || entry.do === 'remove') && servers.includes(entry.node)) down.add(entry.node)
-    if (entry.do === 'restart') down.delete(entry.node)
-    if (entry.do === 'heal' && entry.all) down.clear()
-    max = Math.max(max, down.size)
-  }
-  return max
+const getMonitor = memoizeWeak((source: TraceSource) => new ModelMonitor(source))
+
+/** A server counts as failed until it has recovered, which only its state shows. */
+function findCrashDuringRecovery({ protocol, plan, config, stateOf }: CheckerInput, until: Micros): readonly string[] {
+  const reducer = getSimultaneousFailuresReducer(protocol)
+  if (!reducer || !config) return []
+  const { maxCrashes = Infinity } = getSystemAssumptions(protocol, config, getInitialServerIds(plan.nodes).length)
+  const at = stateOf(reducer).reachedAt[maxCrashes] ?? Infinity
+  const time = `at once at ${formatMicrosAsMs(at)}`
+  return at <= until
+    ? [`${maxCrashes + 1} nodes were down or recovering ${time}, but at most ${maxCrashes} may be`]
+    : []
+}
+
+const EXTRA_ASSUMPTIONS = {
+  durability: 'the disks that hold the data survive',
+  progress: 'every message has a chance to arrive',
+}
+
+/** Returns whether a check needs messages to get through or data to survive. A safety invariant needs neither. */
+function classifyCheck({ invariants, optionalChecks = [] }: Protocol, check: string): Departure['breaksOnly'] {
+  const invariant = invariants.find(({ id }) => id === check)
+  if (invariant) return invariant.findWaiting && 'progress'
+  return check === 'replicas-converge' || optionalChecks.some((spec) => spec.check === check)
+    ? 'progress'
+    : 'durability'
+}
+
+/** Returns a sentence on how the run has left the system model, up to the `violation` of a check if one is given. */
+export function describeBrokenAssumption(
+  input: CheckerInput,
+  violation?: CheckerFinding & { readonly check: string },
+): string | undefined {
+  const { trace, protocol, plan } = input
+  // The model of a user's program is unknown, but it never includes Byzantine faults.
+  const isUserCode = protocol.source !== undefined || protocol.tape !== undefined
+  if (!trace || (isUserCode && !plan.script.some((entry) => entry.do === 'byzantine'))) return undefined
+  const { at = input.at, evidence } = violation ?? {}
+  const cause = evidence?.trace === undefined ? undefined : trace.eventAt(evidence.trace)
+  const horizon = { at, step: cause?.at === at ? cause.step : Infinity }
+  // While the run is only being watched, a message can still arrive at this instant.
+  const departures = getMonitor(trace)
+    .findDepartures(horizon, violation ? at : at - 1)
+    .filter(({ kind }) => !isUserCode || kind === 'byzantine')
+  const texts = departures.flatMap(({ text, breaksOnly }) => (breaksOnly ? [] : text))
+  const [first, second] = texts.length > 0 ? texts : findCrashDuringRecovery(input, at)
+  if (first) return `This run is outside the algorithm’s system model: ${first}${second ? `, and ${second}` : ''}.`
+  const needs = violation && !violation.isNotGuaranteed && classifyCheck(protocol, violation.check)
+  const extra = departures.find(({ breaksOnly }) => breaksOnly === needs)
+  return needs && extra ? `This guarantee assumes that ${EXTRA_ASSUMPTIONS[needs]}, but ${extra.text}.` : undefined
 }
 
 /** Makes a checker say so if it finds a violation in a run that is outside the system model. */
@@ -159,7 +146,7 @@ export const withBrokenAssumptionNote = (checker: Checker): Checker => ({
   ...checker,
   check(input) {
     const finding = checker.check(input)
-    const departure = finding.holds === false && describeBrokenAssumption(input, finding.at ?? input.at)
+    const departure = finding.holds === false && describeBrokenAssumption(input, { ...finding, check: checker.id })
     return departure ? { ...finding, isOutsideModel: true, why: `${finding.why} ${departure}` } : finding
   },
 })

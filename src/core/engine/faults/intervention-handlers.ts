@@ -23,6 +23,7 @@ import { dispatchTimer } from '../nodes/dispatch.ts'
 import { makeServerByzantine, sendForgedMessage } from '../byzantine/interventions.ts'
 import { getDeliverableMessages, setManualDelivery } from '../network/manual-delivery.ts'
 import { getTimerDeadline, setClockDrift, stopNodeTimer } from '../nodes/timers.ts'
+import { withSettingChange } from '../scenario/setting-change.ts'
 import { applyMessageFault, applyFaultToHeldMessage } from './message-faults.ts'
 import { replayMessage } from './message-replay.ts'
 
@@ -339,10 +340,7 @@ const handlers: { readonly [K in InterventionKind]: InterventionHandler<K> } = {
     return APPLIED
   },
   set: (sim, intervention) => {
-    sim.config =
-      intervention.knob !== undefined
-        ? { ...sim.config, [intervention.knob]: intervention.value }
-        : { ...sim.config, rules: { ...sim.config.rules, [intervention.rule ?? '']: intervention.on ?? true } }
+    sim.config = withSettingChange(sim.config, intervention)
     return APPLIED
   },
 }

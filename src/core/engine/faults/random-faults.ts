@@ -141,21 +141,28 @@ export function getRandomByzantineStrategies(protocol: Protocol, config: Config)
   return ids.flatMap((id) => [id, 'random'])
 }
 
+function restrictClockFault(fault: Intervention, { maxDriftPpm, maxSkewMs }: Partial<SystemAssumptions>): Intervention {
+  const clamp = (value: number, max = Infinity) => Math.min(max, Math.max(0 - max, value))
+  if (fault.do === 'drift') return { ...fault, driftPpm: clamp(fault.driftPpm, maxDriftPpm) }
+  return fault.do === 'skew' ? { ...fault, offsetMs: clamp(fault.offsetMs, maxSkewMs) } : fault
+}
+
 /** Removes the restarts, crashes and Byzantine faults that the model does not allow, and makes some crashes interrupt a broadcast. The faults in `existing` count against the model's limits. */
 export function restrictFaultsToSystemModel(
   faults: readonly Intervention[],
-  { tolerates, maxCrashes = Infinity, maxFaulty = Infinity, maxDriftPpm: max = Infinity }: SystemAssumptions,
+  { tolerates, maxCrashes = Infinity, maxFaulty = Infinity, ...clockBounds }: Partial<SystemAssumptions>,
   { servers, clients }: Omit<FaultTargets, 'timers'>,
   rng: KeyedRng,
   existing: readonly Intervention[] = [],
 ): readonly Intervention[] {
+  const bounded = faults.map((fault) => restrictClockFault(fault, clockBounds))
+  if (!tolerates) return bounded
   const crashed = new Set(
     existing.flatMap((entry) => (entry.do === 'crash' && servers.includes(entry.node) ? entry.node : [])),
   )
   const faulty = new Set([...crashed, ...existing.flatMap((entry) => (entry.do === 'byzantine' ? entry.node : []))])
-  return faults.flatMap((fault, i): readonly Intervention[] => {
+  return bounded.flatMap((fault, i): readonly Intervention[] => {
     if (fault.do === 'restart') return tolerates.includes('restart') ? [fault] : []
-    if (fault.do === 'drift') return [{ ...fault, driftPpm: Math.min(max, Math.max(0 - max, fault.driftPpm)) }]
     if (fault.do !== 'crash' && fault.do !== 'byzantine') return [fault]
     if (!faulty.has(fault.node) && faulty.size >= maxFaulty) return []
     if (fault.do === 'crash' && !crashed.has(fault.node) && crashed.size >= maxCrashes) return []
@@ -171,8 +178,9 @@ export function restrictFaultsToSystemModel(
 /** Removes the loss, duplication and long delays that the model does not allow. */
 export function restrictNetworkToSystemModel(
   network: NetworkSpec,
-  { tolerates, maxDelayMs }: SystemAssumptions,
+  { tolerates, maxDelayMs }: Partial<SystemAssumptions>,
 ): NetworkSpec {
+  if (!tolerates) return network
   let fitted = network
   if (!tolerates.includes('drop')) fitted = omit(fitted, 'lossPct')
   if (!tolerates.includes('duplicate')) fitted = omit(fitted, 'duplicatePct')

@@ -21,6 +21,10 @@ export interface SystemAssumptions {
   readonly hashPowerPct?: readonly number[]
   /** The bound on the message delay, in a synchronous model. */
   readonly maxDelayMs?: number
+  /** The bound on every clock's offset from real time, if `tolerates` includes `skew`. Default: none. */
+  readonly maxSkewMs?: number
+  /** The known minimum delay of each of these message types. */
+  readonly minDelaysMs?: Readonly<Record<string, number>>
   /** The bound on the drift of every clock, if `tolerates` includes `drift`. Default: none. */
   readonly maxDriftPpm?: number
 }

@@ -1,7 +1,11 @@
 import type { InterventionOf } from '../faults/interventions.ts'
+import type { Config } from '../protocol.ts'
 import type { Scenario } from './schema.ts'
 
 export type SettingChange = Omit<InterventionOf<'set'>, 'atMs'>
+
+export const withSettingChange = (config: Config, { knob, value, rule = '', on = true }: SettingChange): Config =>
+  knob === undefined ? { ...config, rules: { ...config.rules, [rule]: on } } : { ...config, [knob]: value }
 
 /** Returns the scenario with the setting applied from the start. */
 export function scenarioWithSetting(scenario: Scenario, { knob, value, rule, on }: SettingChange): Scenario {

@@ -49,7 +49,7 @@ export function Inspector() {
   const hasTraitorTab = usePlayerSelector((player) => {
     const { protocol, config, nodes, script } = player.run().plan
     const model = protocol.byzantine && protocol.assumes?.(config, getInitialServerIds(nodes).length)
-    return model?.tolerates.includes('byzantine') === true || script.some((entry) => entry.do === 'byzantine')
+    return model?.tolerates?.includes('byzantine') === true || script.some((entry) => entry.do === 'byzantine')
   })
   const isManual = useIsDeliveryManual()
   const isQueueAbove = useIsQueueAboveTabs()

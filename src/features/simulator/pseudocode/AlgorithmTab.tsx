@@ -7,12 +7,14 @@ import { countWithNoun, capitalize } from '../../../lib/format-text.ts'
 import { disabledRuleUnderTest, withFixedSettings } from '../../../runtime/fault-search/setting-under-test.ts'
 import { markPagePartLoading } from '../../../ui/browser/page-ready-marker.ts'
 import { Button } from '../../../ui/components/Button.tsx'
+import { Prose } from '../../../ui/components/Prose.tsx'
 import { lazyComponent } from '../../../ui/components/lazy-component.tsx'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { changeProtocolSetting } from '../../../ui/state/actions/settings.ts'
 import { WIDE_SCREEN_QUERY } from '../../../ui/state/actions/inspector.ts'
 import { useUiStore } from '../../../ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '../../../ui/state/usePlayer.ts'
+import { replaceNodeIdsWithNames } from '../../../view-model/scene/protocol-view-cache.ts'
 import { getNodeName } from '../../../view-model/scene/text/format.ts'
 import type { PseudocodeLineOutcome } from '../../../core/engine/protocol/pseudocode.ts'
 import { isLineDisabled, type PseudocodeLine } from '../../../view-model/scene/pseudocode/parser.ts'
@@ -189,11 +191,16 @@ function ModelDepartureNotice() {
     const run = player.run()
     // The sentence could reveal a fault that the scenario hides.
     const isSecret = (getNodesWithHiddenState(run.plan) ?? getSpoilerHiddenNodes(player).nodes).size > 0
-    if (!run.plan.protocol.assumes || isSecret) return undefined
-    const { moment } = player.getState()
-    return describeBrokenAssumption(run.checkInputAt(moment), moment.at)
+    const text = isSecret ? undefined : describeBrokenAssumption(run.checkInputAt(player.getState().moment))
+    return text && replaceNodeIdsWithNames(text, (id) => getNodeName(run.plan, id))
   })
-  return departure !== undefined && <p className="pseudocode-departure">{departure}</p>
+  return (
+    departure !== undefined && (
+      <p className="pseudocode-departure">
+        <Prose text={departure} />
+      </p>
+    )
+  )
 }
 
 function SystemModelList({ pseudocode, config }: { pseudocode: Pseudocode; config: Config }) {

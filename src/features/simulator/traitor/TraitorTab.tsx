@@ -1,6 +1,6 @@
 import { getByzantineStrategies } from '../../../core/engine/byzantine/strategies.ts'
 import { getRoundAt } from '../../../core/engine/protocol/round-schedule.ts'
-import { getInitialServerIds } from '../../../core/engine/plan.ts'
+import { getInitialServerIds, getSystemAssumptions } from '../../../core/engine/plan.ts'
 import { getUserScriptEdits } from '../../../core/engine/scenario/user-edits.ts'
 import { countWithNoun } from '../../../lib/format-text.ts'
 import { findNextByzantineTurn } from '../../../runtime/player/byzantine-turns.ts'
@@ -29,8 +29,8 @@ export function TraitorTab() {
     .sort((a, b) => Math.sign(b.turn.length) - Math.sign(a.turn.length))
   const servers = getInitialServerIds(plan.nodes)
   const correct = world.nodes.flatMap(({ state: { id, byzantine } }) => (servers.includes(id) && !byzantine ? id : []))
-  const model = plan.protocol.assumes?.(world.config, servers.length)
-  const isDesignedForTraitors = (model ?? plan.protocol).tolerates.includes('byzantine')
+  const model = getSystemAssumptions(plan.protocol, world.config, servers.length)
+  const isDesignedForTraitors = model.tolerates.includes('byzantine')
   return (
     <div className="flex flex-col gap-4">
       {traitors.length === 0 && (

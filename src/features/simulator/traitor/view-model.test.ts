@@ -59,7 +59,7 @@ describe.each(sandboxSlugs)('a server that lies at random in the sandbox %s', (s
     const isTolerated = getSystemAssumptions(protocol, config, servers.length).tolerates.includes('byzantine')
     const unexplained = verdictsAt(player.run(), player.getState().moment).filter(
       ({ holds, isNotGuaranteed, why }) =>
-        holds === false && !isNotGuaranteed && (isTolerated || !why.includes('a node was Byzantine')),
+        holds === false && !isNotGuaranteed && (isTolerated || !why.includes('became Byzantine')),
     )
     expect(unexplained.map(({ why }) => why)).toEqual([])
   })

@@ -1,0 +1,149 @@
+import { isSameJsonValue } from '../../../lib/json-equality.ts'
+import { msToMicros, type Message, type Micros } from '../../engine/protocol.ts'
+import { getRoundAt } from '../../engine/protocol/round-schedule.ts'
+import type { TraceEvent, TraceEventOf } from '../../engine/trace.ts'
+import { formatMicrosAsMs } from '../verdict-text.ts'
+import { isTraitor, tolerates, type Departure, type Horizon, type RunFacts } from './departures.ts'
+
+type Send = TraceEventOf<'send'>
+
+/** A message in flight, and the bound on its delay when it was sent. */
+interface Flight {
+  readonly send: Send
+  readonly maxDelayMs: number
+}
+
+const getDeadline = ({ send, maxDelayMs }: Flight): Micros => send.at + msToMicros(maxDelayMs)
+
+/** Finds the messages that were lost, late, early, duplicated, reordered or altered, although the model rules that out. */
+export class LinkMonitor {
+  private readonly facts: RunFacts
+  private readonly hasLink: (from: string, to: string) => boolean
+  private readonly flights = new Map<number, Flight>()
+  /** The content of every message as it was first sent. A duplicate can be the copy of an altered message. */
+  private readonly originals = new WeakSet<Message>()
+  private readonly lastDelivered = new Map<string, Send>()
+  /** The trace id of the latest `crash`, which loses the messages in flight to the nodes that it does not reach. */
+  private crashId: number | undefined
+  private usedMissingLink = false
+
+  constructor(facts: RunFacts, hasLink: LinkMonitor['hasLink']) {
+    this.facts = facts
+    this.hasLink = hasLink
+  }
+
+  add(event: TraceEvent): void {
+    const { model, plan } = this.facts
+    if (event.kind === 'script' && plan.script[event.line]?.do === 'crash') this.crashId = event.id
+    if (event.kind === 'send') {
+      if (event.messageId.copy === 0) this.originals.add(event.message)
+      const isBounded = this.isBetweenServers(event) && event.messageId.copy === 0
+      this.flights.set(event.id, { send: event, maxDelayMs: (isBounded ? model.maxDelayMs : undefined) ?? Infinity })
+    }
+    if (event.kind !== 'deliver' && event.kind !== 'undelivered') return
+    const flight = this.flights.get(event.send)
+    if (!flight) return
+    this.flights.delete(event.send)
+    if (event.at > getDeadline(flight)) this.facts.departures.push(this.toLateMessage(flight))
+    if (event.kind === 'deliver') this.checkDelivery(event, flight)
+    else if (event.why !== 'refused' && event.cause !== this.crashId) this.checkLoss(event, flight, this.whyLost(event))
+  }
+
+  /** Returns the departures of the messages that are still in flight, and had to arrive by the time `until`. */
+  findOverdue(until: Micros): readonly Departure[] {
+    return [...this.flights.values()].flatMap((flight) =>
+      getDeadline(flight) <= until ? this.toLateMessage(flight) : [],
+    )
+  }
+
+  private isBetweenServers({ messageId: { from, to } }: Send): boolean {
+    return this.facts.servers.has(from) && this.facts.servers.has(to)
+  }
+
+  private describe({ messageId: { from, to, type }, at }: Send): string {
+    const name = this.facts.protocol.idLabels?.messages?.[type] ?? type
+    return `the ${name} message that ${from} sent to ${to} at ${formatMicrosAsMs(at)}`
+  }
+
+  private whyLost({ why, messageId: { from, to } }: TraceEventOf<'undelivered'>): string {
+    if (why !== 'blocked') return `was ${why}`
+    return this.hasLink(from, to)
+      ? 'was lost because the network was partitioned'
+      : 'was lost because they have no link'
+  }
+
+  private toLateMessage(flight: Flight): Departure {
+    const { send, maxDelayMs } = flight
+    const { from, to } = send.messageId
+    const at = getDeadline(flight)
+    return {
+      kind: 'late',
+      at,
+      step: 0,
+      text: `${this.describe(send)} took longer than ${maxDelayMs} ms`,
+      isExcused: (until) =>
+        [from, to].some((node) => isTraitor(this.facts, node, until)) ||
+        (this.facts.outages.get(to) ?? []).some((outage) => outage.at <= at && outage.endsAt > until),
+    }
+  }
+
+  private checkDelivery(event: TraceEventOf<'deliver'>, flight: Flight): void {
+    const { facts } = this
+    const { model } = facts
+    const { send } = flight
+    const { from, to, type, copy } = send.messageId
+    const report = (kind: string, what: string) =>
+      facts.departures.push({
+        kind,
+        at: event.at,
+        step: event.step,
+        text: `${this.describe(send)} ${what}`,
+        isExcused: (until) => isTraitor(facts, from, until) || isTraitor(facts, to, until),
+      })
+    const isAltered = !this.originals.has(send.message) || !isSameJsonValue(event.message, send.message)
+    if (isAltered && facts.protocol.verifies?.(send.message, facts.config))
+      return this.checkLoss(event, flight, 'was altered, and therefore discarded')
+    if (isAltered) report('tamper', 'was altered')
+    if (!this.isBetweenServers(send)) return
+    const minDelayMs = model.minDelaysMs?.[type] ?? 0
+    if (event.at - send.at < msToMicros(minDelayMs) && copy === 0)
+      report('early', `took ${formatMicrosAsMs(event.at - send.at)}, less than the minimum of ${minDelayMs} ms`)
+    if (copy > 0 && !tolerates(model, 'duplicate')) report('duplicate', 'was a duplicate')
+    if (!model.fifo || copy > 0) return
+    const last = this.lastDelivered.get(`${from} ${to}`)
+    if (last && last.id > send.id) report('order', 'was overtaken by a later message, so the link is not FIFO')
+    else this.lastDelivered.set(`${from} ${to}`, send)
+  }
+
+  private checkLoss({ at, step }: Horizon, flight: Flight, what: string): void {
+    const { facts } = this
+    const { send } = flight
+    const { from, to, copy } = send.messageId
+    const text = `${this.describe(send)} ${what}`
+    if (!tolerates(facts.model, 'drop') && this.isBetweenServers(send) && copy === 0)
+      facts.departures.push({ kind: 'loss', at, step, text, isExcused: (until) => this.isLostInCrash(flight, until) })
+    else if (!this.usedMissingLink && !this.hasLink(from, to)) {
+      this.usedMissingLink = true
+      facts.departures.push({ kind: 'progress', at, step, text, breaksOnly: 'progress' })
+    }
+  }
+
+  /** Returns true if the message could also have been lost because one end of its link crashed by the time `until`. */
+  private isLostInCrash(flight: Flight, until: Micros): boolean {
+    const { facts } = this
+    const { model, protocol, config, outages } = facts
+    const { send } = flight
+    const { from, to } = send.messageId
+    if (isTraitor(facts, from, until) || isTraitor(facts, to, until)) return true
+    const [ofSender = [], ofReceiver = []] = [from, to].map((node) =>
+      outages.get(node)?.filter(({ at, endsAt }) => at <= until && endsAt > send.at),
+    )
+    // Without a bound on the delay, the message could have been in flight until the crash.
+    if (model.maxDelayMs === undefined && !model.fifo) return ofSender.length + ofReceiver.length > 0
+    if (ofReceiver.some(({ at }) => at <= (model.fifo ? send.arrivesAt : getDeadline(flight)))) return true
+    const rounds = protocol.rounds?.(config)
+    return ofSender.some(({ at, lastStep }) =>
+      rounds ? getRoundAt(rounds, at) === getRoundAt(rounds, send.at) : lastStep === send.step,
+    )
+  }
+}
