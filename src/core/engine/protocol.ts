@@ -188,7 +188,10 @@ type ReducerStep<S> = [
   effects?: readonly EngineEffect[],
 ]
 
-/** A safety property that is checked after every step: a reducer that can report a violation. */
+/**
+ * A safety property that is checked after every step: a reducer that can report a violation. A violation in a step of a
+ * Byzantine server is ignored. An invariant that compares nodes or waits for them must leave such a server out itself.
+ */
 export interface Invariant<State, S = unknown> extends SettingDependent, Pick<RunStepReducer<State, S>, 'filter'> {
   readonly id: string
   readonly title: string

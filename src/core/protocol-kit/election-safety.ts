@@ -30,7 +30,7 @@ export const electionSafetyInvariant = <State>({
   start: () => null,
   step(state, _event, before, after) {
     const term = getClaimedTerm(before, after)
-    if (term === undefined) return { state }
+    if (term === undefined || after.byzantine) return { state }
     let record = state
     while (record && record.term !== term) record = record.previous
     if (!record) return { state: { term, leader: after.id, previous: state } }

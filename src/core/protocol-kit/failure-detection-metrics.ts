@@ -19,10 +19,12 @@ export const falseSuspicionMetric = <State>(
   unit,
   start: () => ({ down: [], count: 0 }),
   step(state, _event, before, after) {
-    const isDown = after.up === 'down'
+    // A Byzantine node is faulty: suspecting it is no mistake, and its own suspicions do not count.
+    const isDown = after.up === 'down' || after.byzantine !== undefined
     if (isDown !== state.down.includes(after.id)) {
       return { ...state, down: isDown ? [...state.down, after.id] : state.down.filter((node) => node !== after.id) }
     }
+    if (after.byzantine) return state
     const falseSuspects = getNewSuspects(before, after).filter((node) => !state.down.includes(node))
     return falseSuspects.length === 0 ? state : { ...state, count: state.count + falseSuspects.length }
   },

@@ -2,13 +2,16 @@ import { microsToMs } from '../../../core/engine/protocol.ts'
 import type { EngineEffect, HandledNodeEvent, Invariant, InvariantViolation } from '../../../core/engine/protocol.ts'
 import type { Metric, Micros, NodeId, NodeState } from '../../../core/engine/protocol.ts'
 import type { StateOf } from '../../../core/protocol-kit/node.ts'
+import { getMessagesSentInStep } from '../../../core/protocol-kit/step-effects.ts'
+import { omit } from '../../../lib/omit.ts'
 import type { Process } from './process.ts'
 import { getMessageId, isTotalOrder, toleratesCrashes, type Config, type Message } from './spec.ts'
 
 /** The broadcasts, receipts, deliveries and crashes of a run. It never reads the nodes' vectors, clocks or queues. */
 interface History {
-  /** The nodes that have never crashed. */
+  /** The nodes that have never crashed and are not Byzantine. */
   readonly correct: readonly NodeId[]
+  readonly byzantine: readonly NodeId[]
   readonly broadcasts: readonly Broadcast[]
   /** The ids of the messages that each node has delivered, in order. */
   readonly delivered: Readonly<Record<NodeId, readonly string[]>>
@@ -35,6 +38,7 @@ interface Delivery {
 
 const createHistory = (nodes: readonly NodeState[]): History => ({
   correct: nodes.map(({ id }) => id),
+  byzantine: [],
   broadcasts: [],
   delivered: {},
   received: {},
@@ -45,12 +49,33 @@ const append = (lists: History['delivered'], node: NodeId, id: string) => ({
   [node]: [...(lists[node] ?? []), id],
 })
 
+const markByzantine = (history: History, node: NodeId): History => ({
+  ...history,
+  correct: history.correct.filter((id) => id !== node),
+  byzantine: [...history.byzantine, node],
+  delivered: omit(history.delivered, node),
+})
+
+/** A Byzantine node broadcasts whatever it sends in its own name, regardless of its statechart. */
+function addByzantineBroadcasts(history: History, node: NodeId, at: Micros, effects: readonly EngineEffect[]): History {
+  const sent = new Map<string, Broadcast>()
+  for (const { message } of getMessagesSentInStep<Extract<Message, { type: 'data' }>>({ effects }, 'data')) {
+    const { origin, text } = message
+    const id = `${getMessageId(message)} ${text}`
+    if (origin === node && !findBroadcast(history, id)) sent.set(id, { id, origin, text, at, seen: [] })
+  }
+  return sent.size === 0 ? history : { ...history, broadcasts: [...history.broadcasts, ...sent.values()] }
+}
+
 /** Returns the history after one step, and the deliveries in that step. */
 function updateHistory(
   previous: History,
   { type, node, at, message }: HandledNodeEvent,
   effects: readonly EngineEffect[] = [],
 ): { readonly history: History; readonly deliveries: readonly Delivery[] } {
+  if (type === 'byzantine') return { history: markByzantine(previous, node), deliveries: [] }
+  if (previous.byzantine.includes(node))
+    return { history: addByzantineBroadcasts(previous, node, at, effects), deliveries: [] }
   let history = previous
   const deliveries: Delivery[] = []
   const receive = (id: string) => {
@@ -136,6 +161,7 @@ function findDisagreement(history: History, { id, text }: Broadcast, nodes: read
 function checkFifoOrder({ node, id, text, history }: Delivery): InvariantViolation | undefined {
   const index = history.broadcasts.findLastIndex((broadcast) => broadcast.id === id)
   const origin = history.broadcasts[index]?.origin
+  if (origin === undefined || history.byzantine.includes(origin)) return undefined
   const delivered = new Set(history.delivered[node])
   const skipped = history.broadcasts.find(
     (other, i) => i < index && other.origin === origin && !delivered.has(other.id),
@@ -148,7 +174,8 @@ function checkFifoOrder({ node, id, text, history }: Delivery): InvariantViolati
 /** Direct causes are enough: skipping an indirect cause requires an earlier violation at the same node. */
 function checkCausalOrder(delivery: Delivery): InvariantViolation | undefined {
   const { node, id, text, history } = delivery
-  const { origin, seen = [] } = findBroadcast(history, id) ?? {}
+  const { origin = '', seen = [] } = findBroadcast(history, id) ?? {}
+  if (history.byzantine.includes(origin)) return undefined
   const delivered = new Set(history.delivered[node])
   const skipped = seen.find((cause) => !delivered.has(cause))
   if (skipped === undefined) return checkFifoOrder(delivery)
@@ -299,8 +326,8 @@ const balanceDifference: Metric<Readonly<Record<NodeId, number | null>>, StateOf
   title: 'Difference between the balances',
   unit: 'euros',
   start: (nodes) => Object.fromEntries(nodes.map(({ id, context }) => [id, context.balance])),
-  step: (balances, _event, _before, { id, context: { balance } }) =>
-    balances[id] === balance ? balances : { ...balances, [id]: balance },
+  step: (balances, _event, _before, { id, byzantine, context: { balance } }) =>
+    byzantine ? omit(balances, id) : balances[id] === balance ? balances : { ...balances, [id]: balance },
   value(balances) {
     const known = Object.values(balances).filter((balance) => balance !== null)
     return known.length > 0 ? Math.max(...known) - Math.min(...known) : null

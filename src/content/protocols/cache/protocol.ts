@@ -96,7 +96,7 @@ const NO_WAITS: WriteWaits = { open: [], longest: 0 }
 
 function trackWriteWaits(state: WriteWaits, event: HandledNodeEvent, node: Node, effects: Effects): WriteWaits {
   if (!isOrigin(node)) return state
-  if (node.up === 'down') return { ...state, open: [] }
+  if (node.up === 'down' || node.byzantine) return { ...state, open: [] }
   const arrived = getArrivedWrite(event, node)
   if (!arrived && state.open.length === 0) return state
   const open = arrived ? [...state.open, { ...arrived, node: node.id, since: event.mono }] : [...state.open]
@@ -155,7 +155,7 @@ function findStaleValue(
     ({ key, value }) =>
       formatValue(value) !== getCurrentValue(origin, key) && !ignored.some((write) => write.key === key),
   )
-  if (!origin || !cache || !stale) return undefined
+  if (!origin || !cache || !stale || origin.byzantine || cache.byzantine) return undefined
   const { key, value } = stale
   const describe = (stored: typeof value) =>
     stored === null ? `no value for ${key}` : `${key} = ${formatValue(stored)}`

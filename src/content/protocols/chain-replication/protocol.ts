@@ -10,6 +10,7 @@ import { createRowVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { CollectionItem, ProtocolVisual } from '../../../core/engine/protocol/visuals.ts'
 import type { ClientRequestMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { defineProtocol } from '../../../core/protocol-kit/definition.ts'
+import { omit } from '../../../lib/omit.ts'
 import { formatUpdate, master, server, spec, type Disk, type State, type Update } from './nodes.ts'
 
 // Invariants
@@ -39,7 +40,8 @@ const updatePropagation: Invariant<Disks, State> = {
   id: 'update-propagation',
   title: 'Update Propagation: each server has all of its successor’s updates, in the same order',
   start: (nodes) => Object.fromEntries(nodes.map(({ id, context }) => [id, context.disk])),
-  step(state, _event, before, { id, context }) {
+  step(state, _event, before, { id, context, byzantine }) {
+    if (byzantine) return { state: omit(state, id) }
     const [oldDisk, disk] = [before.context.disk, context.disk]
     if (disk === oldDisk) return { state }
     const compared = disk.membership === oldDisk.membership && isExtended(oldDisk, disk) ? oldDisk.hist.length : 0
@@ -103,7 +105,8 @@ const queriesSeeAcked: Invariant<AckedUpdates, State> = {
   id: 'queries-see-acknowledged',
   title: 'No stale reads: a read sees every previously acknowledged update',
   start: () => ({ updates: emptyChunkedList(), held: {} }),
-  step(acked, event, { context: before }, { id, context: after }) {
+  step(acked, event, { context: before }, { id, context: after, byzantine }) {
+    if (byzantine) return { state: acked }
     const updates = getAckedUpdates(event, before, after).reduce(chunkedListPush, acked.updates)
     const held = isExtended(before.disk, after.disk) ? acked.held : { ...acked.held, [id]: 0 }
     const state = updates === acked.updates && held === acked.held ? acked : { updates, held }

@@ -2,6 +2,7 @@ import type { Invariant, Metric, NodeId, NodeState, Value } from '../../../core/
 import { memoizeWeak } from '../../../lib/memoize.ts'
 import type { ClientServerMessage } from '../../../core/protocol-kit/client-messages.ts'
 import { counterMetric } from '../../../core/protocol-kit/counter-metric.ts'
+import { omit } from '../../../lib/omit.ts'
 import {
   countEntries,
   countPnCounterEntries,
@@ -54,6 +55,7 @@ const strongConvergence: Invariant<ReplicaSummaries, State> = {
   title: 'Strong convergence: replicas with the same updates have the same value',
   start: () => ({}),
   step(summaries, _event, before, after) {
+    if (after.byzantine) return { state: omit(summaries, after.id) }
     const { state } = after.context.disk
     if (state === before.context.disk.state) return { state: summaries }
     const writes = Object.values(state.registers).map(({ op }) => op)
@@ -96,6 +98,7 @@ function createReplicaMetric(
     unit,
     start: (nodes) => Object.fromEntries(nodes.map((node) => [node.id, sample(node)])),
     step(samples, _event, before, after) {
+      if (after.byzantine) return omit(samples, after.id)
       const isSame = before.up === after.up && before.context.disk.state === after.context.disk.state
       return isSame ? samples : { ...samples, [after.id]: sample(after) }
     },

@@ -47,7 +47,7 @@ function view({ context, leaf }: Node): NodeRoleDisplay {
 
 // Invariants
 
-/** A node as an outside observer sees it: whether it runs, and the result that it reports. */
+/** A node as an outside observer sees it: whether it runs correctly, and the result that it reports. */
 interface Observation {
   readonly node: NodeId
   readonly id: number
@@ -81,7 +81,7 @@ interface SafetyState {
 const observe = (node: Node): Observation => ({
   node: node.id,
   id: node.context.id,
-  isLive: node.up !== 'down',
+  isLive: node.up !== 'down' && !node.byzantine,
   elected: node.context.elected,
   isElecting: isInElection(node),
 })
@@ -95,8 +95,8 @@ const findHighestLive = (cluster: Cluster) => getLive(cluster).toSorted((a, b) =
 /** Returns the same cluster if nothing observable has changed. */
 function track(cluster: Cluster, before: Node, after: Node): Cluster {
   const [was, is] = [before.context, after.context]
-  if (before.leaf === after.leaf && before.up === after.up && was.elected === is.elected && was.id === is.id)
-    return cluster
+  const isSameStatus = before.up === after.up && before.byzantine === after.byzantine
+  if (before.leaf === after.leaf && isSameStatus && was.elected === is.elected && was.id === is.id) return cluster
   const nodes = cluster.nodes.map((other) => (other.node === after.id ? observe(after) : other))
   const hasHadElection = cluster.hasHadElection || isInElection(after) || (is.elected ?? was.elected) !== was.elected
   return { nodes, hasHadElection }

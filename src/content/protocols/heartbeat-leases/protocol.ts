@@ -64,7 +64,7 @@ const oneOwnerPerTask: Invariant<Owners, State> = {
     if ((type === 'crash' || type === 'wipe') && before.context.disk !== after.context.disk)
       return { state: Object.fromEntries(Object.entries(state).map(([task, last]) => [task, { ...last, term: 0 }])) }
     const workDone = getWorkDone(before, after)
-    if (workDone.length === 0) return { state }
+    if (workDone.length === 0 || after.byzantine) return { state }
     for (const [task, term] of workDone) {
       const last = state[task]
       if (!last || last.node === after.id) continue

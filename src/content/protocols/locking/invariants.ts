@@ -28,6 +28,7 @@ import type { AttemptName, LockRequest, LockTable, WaitForEdge } from './lock-ta
 interface Note extends LockRequest {
   readonly note: string
   readonly site: NodeId
+  readonly isSiteByzantine?: boolean
   readonly at: Micros
   readonly cycle: string
 }
@@ -82,11 +83,13 @@ const defineInvariant = <State>(
   check: (state: State, fact: Note) => CheckResult<State>,
 ): Invariant<State> => ({
   ...fields,
-  step(previous, { node, at }, _before, _after, _config, effects = []) {
+  step(previous, { node, at, type }, _before, after, _config, effects = []) {
     let state = previous
     let violation: InvariantViolation | false | undefined
-    for (const fact of getNotes(effects, node, at)) {
-      const [next, found] = check(state, fact)
+    const facts =
+      type === 'byzantine' ? [{ note: 'turnsByzantine', site: node, at } as Note] : getNotes(effects, node, at)
+    for (const fact of facts) {
+      const [next, found] = check(state, { ...fact, isSiteByzantine: !!after.byzantine })
       state = next
       violation ||= found
     }
@@ -283,7 +286,9 @@ const everyTransactionEnds = defineInvariant<UnfinishedTxns>(
   },
   (state, fact) => {
     const { note, txn, site } = fact
-    if (note === 'begins')
+    if (note === 'turnsByzantine')
+      return [{ ...state, unfinished: state.unfinished.filter(({ home }) => home !== site) }]
+    if (note === 'begins' && !fact.isSiteByzantine)
       return [{ ...state, unfinished: [...state.unfinished, { number: getTxnNumber(txn), home: site }] }]
     if (note === 'commits' || note === 'clientAborts' || note === 'givesUp')
       return [{ ...state, unfinished: state.unfinished.filter(({ number }) => number !== getTxnNumber(txn)) }]

@@ -51,7 +51,7 @@ const NO_OBSERVATIONS: Observations = { history: {}, events: [] }
 function observe(
   state: Observations,
   step: HandledNodeEvent,
-  { context }: NodeState<State>,
+  { context, byzantine }: NodeState<State>,
   receiveTicks: unknown,
   effects: Effects = [],
 ): { readonly state: Observations; readonly event?: ObservedEvent } {
@@ -60,7 +60,7 @@ function observe(
   const history = recordCausalEvent(state.history, step)
   const causal = history[step.node]
   const isCounted = receiveTicks || step.type !== 'msg' || getMessagesSentInStep({ effects }, 'msg').length > 0
-  if (!causal || !isCounted) return { state: { ...state, history } }
+  if (!causal || !isCounted || byzantine) return { state: { ...state, history } }
   const event = { ...record, causal }
   return { state: { history, events: [...state.events, event] }, event }
 }
@@ -200,8 +200,10 @@ const noOrphans: Invariant<Recovery, State> = {
   title: 'Consistent recovery: eventually no process has received a message whose send was undone',
   only: ONLY_WITH_CHECKPOINTING,
   start: () => NO_RECOVERY,
-  step: (state, event, _before, { up }, _config, effects) => ({
-    state: trackRecovery(state, event, up === 'down', effects),
+  step: (state, event, _before, { id, up, byzantine }, _config, effects) => ({
+    state: byzantine
+      ? { ...state, histories: { ...state.histories, [id]: [] }, down: state.down.filter((other) => other !== id) }
+      : trackRecovery(state, event, up === 'down', effects),
   }),
   findWaiting: (state) => (state.down.length === 0 ? findOrphan(state) : undefined),
   whyUndecided: ({ down: [node] }) => node && `${node} has not restarted yet.`,

@@ -240,11 +240,13 @@ function trackProgress(
   state: JobProgress,
   { type }: HandledNodeEvent,
   before: Node,
-  { id, context }: Node,
+  { id, context, byzantine }: Node,
   effects: Effects,
 ): JobProgress {
+  // A Byzantine node counts as down for the rest of the run.
+  if (byzantine && type !== 'byzantine') return state
   if (type === 'restart') return { ...state, down: state.down.filter((other) => other !== id) }
-  if (type === 'crash') {
+  if (type === 'crash' || byzantine) {
     const down = [...state.down, id]
     if (state.running && context.role !== 'worker') return { ...NEW_JOB, status: 'aborted', down }
     const { context: crashed } = before
@@ -308,8 +310,8 @@ const jobFinishes: Invariant<JobProgress, State> = {
   },
   whyVacuous(state) {
     if (state.status === 'none') return 'No job has started yet.'
-    if (state.status === 'aborted') return 'The coordinator or the store was down during the latest job.'
-    return hasNoWorker(state) ? 'Every worker is down.' : undefined
+    if (state.status === 'aborted') return 'The coordinator or the store was down or Byzantine during the latest job.'
+    return hasNoWorker(state) ? 'Every worker is down or Byzantine.' : undefined
   },
 }
 

@@ -140,8 +140,8 @@ const executedPrefixesAgree: Invariant<ListsByGroup<SlotFact>, State> = {
   id: 'executed-prefixes-agree',
   title: 'All replicas execute the same values in the same order',
   start: () => ({}),
-  step(sequences, _event, before, { id: self, context }, _config, effects = []) {
-    if (context.executedCount === before.context.executedCount) return { state: sequences }
+  step(sequences, _event, before, { id: self, context, byzantine }, _config, effects = []) {
+    if (byzantine || context.executedCount === before.context.executedCount) return { state: sequences }
     let state = sequences
     for (const [i, values] of getNotesEmittedInStep({ effects }, 'executes', 'executesEarly').entries()) {
       const { slot, id, value } = values as unknown as SlotFact
@@ -172,7 +172,7 @@ const chosenCommandsAreExecuted: Invariant<ExecutionProgress, State> = {
   start: () => ({ chosen: 0, by: '', executed: 0 }),
   step(progress, _event, before, after, _config, effects = []) {
     const { log, firstUnchosen, nextSlot, proposals, executedCount } = after.context
-    if (log === before.context.log && after.leaf === before.leaf) return { state: progress }
+    if (after.byzantine || (log === before.context.log && after.leaf === before.leaf)) return { state: progress }
     const chosen = Math.max(
       progress.chosen,
       ...getNotesEmittedInStep({ effects }, 'chosen').map(({ slot }) => Number(slot)),
@@ -402,7 +402,7 @@ function trackTxns(
   const { self: by, group, groups, promised } = context
   if (groups.length === 0) return before
   let tracker = before
-  for (const effect of effects) {
+  for (const effect of node.byzantine ? [] : effects) {
     if (effect.type !== 'note' || !TXN_NOTES.includes(effect.params.note)) continue
     tracker = addNote(
       tracker,
@@ -414,7 +414,7 @@ function trackTxns(
   const highest = tracker.ballots[group] ?? 0
   if (promised < highest || !isLeader(node)) return tracker
   if (promised > highest) tracker = { ...tracker, ballots: { ...tracker.ballots, [group]: promised } }
-  if (!node.leaf.path.endsWith('serving')) return tracker
+  if (node.byzantine || !node.leaf.path.endsWith('serving')) return tracker
   // The latest leader has executed every chosen record, so a transaction that neither it nor a holder knows is lost.
   // The loss is not stored as an outcome, because the client's retry can still commit a transfer that no group applied.
   for (const txn of tracker.unfinished) {

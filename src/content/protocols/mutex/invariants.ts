@@ -24,9 +24,12 @@ export type State =
 export const getPhase = ({ leaf: { path } }: NodeState): 'released' | 'wanted' | 'held' =>
   path === 'held' || path === 'wanted' ? path : 'released'
 
+/** A Byzantine node is neither guaranteed entry nor excluded. */
+const getCorrectPhase = (node: NodeState) => (node.byzantine ? 'released' : getPhase(node))
+
 /** Classifies one step of a node. A node can request and enter in the same step. A crash also ends a critical section. */
 function classifyStep(before: NodeState, after: NodeState) {
-  const [from, to] = [getPhase(before), getPhase(after)]
+  const [from, to] = [getCorrectPhase(before), getCorrectPhase(after)]
   return {
     requests: from === 'released' && to !== 'released',
     enters: from !== 'held' && to === 'held',
@@ -50,7 +53,7 @@ interface VoteWait {
 
 /** After a crash or a duplicate, a queue can hold a request that no node is waiting for. */
 const isWaiting = (nodes: readonly Node[], id: NodeId): boolean =>
-  nodes.some((node) => node.id === id && getPhase(node) === 'wanted')
+  nodes.some((node) => node.id === id && getCorrectPhase(node) === 'wanted')
 
 /** Returns edges from waiting nodes to vote holders. A vote in flight is omitted, as it could close a false cycle. */
 export const getWaitForEdges = (nodes: readonly Node[]): readonly VoteWait[] =>
@@ -100,7 +103,7 @@ const MAX_WAITS_DESCRIBED = 3
 
 /** Returns a violation that names the nodes in state WANTED and the reason, or undefined if there are none. */
 function findStarvedRequests(nodes: readonly Node[]): InvariantViolation | undefined {
-  const waiting = nodes.filter((node) => getPhase(node) === 'wanted')
+  const waiting = nodes.filter((node) => getCorrectPhase(node) === 'wanted')
   const [first] = waiting
   if (!first) return undefined
   // With deadlock handling, a cycle lasts only until a node relinquishes a vote.
@@ -167,7 +170,8 @@ const happenedBeforeOrder: Guarantee<{
     const { requests, enters } = classifyStep(before, after)
     const request = requests ? history[node] : previous.waiting[node]
     if (!request) return { state: { ...previous, history } }
-    if (getPhase(after) === 'wanted') return { state: { history, waiting: { ...previous.waiting, [node]: request } } }
+    if (getCorrectPhase(after) === 'wanted')
+      return { state: { history, waiting: { ...previous.waiting, [node]: request } } }
     const state = { history, waiting: omit(previous.waiting, node) }
     const earlier = enters && Object.values(previous.waiting).find((other) => happenedBefore(other, request))
     if (!earlier) return { state }
@@ -206,10 +210,10 @@ const oneToken: Guarantee<{ sentInStep?: number; holder?: NodeId }> = {
   title: 'There is at most one token',
   only: { algorithm: ['token-ring'] },
   start: () => ({}),
-  step(token, { type, node, from, step, sentInStep }, _before, _after, _config, effects = []) {
-    if (type === 'crash' && token.holder === node) return { state: {} }
+  step(token, { type, node, from, step, sentInStep }, _before, { byzantine }, _config, effects = []) {
+    if ((type === 'crash' || type === 'byzantine') && token.holder === node) return { state: {} }
     const isPassed = getMessagesSentInStep({ effects }, 'token').length > 0
-    const isNewHolder = type === 'token' || type === 'tokenTimeout'
+    const isNewHolder = !byzantine && (type === 'token' || type === 'tokenTimeout')
     const state = isPassed ? { sentInStep: step } : isNewHolder ? { holder: node } : token
     if (type === 'token' && sentInStep !== token.sentInStep) {
       return {
@@ -313,9 +317,9 @@ const createMeanDelay = (
   unit: 'ms',
   start: () => ({ requests: {}, sum: 0, count: 0 }),
   step(state, { node, at, step }, before, after) {
-    if (getPhase(before) === getPhase(after)) return state
+    if (getCorrectPhase(before) === getCorrectPhase(after)) return state
     const { enters, exits } = classifyStep(before, after)
-    if (getPhase(after) === 'released') {
+    if (getCorrectPhase(after) === 'released') {
       return { ...state, requests: omit(state.requests, node), ...(exits && { lastExit: { at, step } }) }
     }
     const request = state.requests[node] ?? { at, step, wasAlone: Object.keys(state.requests).length === 0 }

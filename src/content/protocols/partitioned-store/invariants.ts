@@ -35,7 +35,7 @@ const NO_DIVERGENCE: DivergenceState = { samples: {}, diverged: {}, servedAfterD
 const MAX_SAMPLES = 64
 
 function trackDivergence(state: DivergenceState, before: Host, after: Host): DivergenceState {
-  if (!isServing(after) || before.context === after.context) return state
+  if (!isServing(after) || after.byzantine || before.context === after.context) return state
   const { cluster, replicas, leaderState } = after.context
   let next = state
   for (const [partition, replica] of Object.entries(replicas)) {
@@ -91,7 +91,7 @@ const hasStopped = (_violation: InvariantViolation, before: Host, after: Host): 
 
 /** Returns the sales that a leader committed in this step. Each row is an item for sale, such as a seat. */
 function getCommittedSales(before: Host, after: Host): readonly { key: string; row: Row }[] {
-  if (!isServing(after) || before.context.leaderState === after.context.leaderState) return []
+  if (!isServing(after) || after.byzantine || before.context.leaderState === after.context.leaderState) return []
   return Object.keys(after.context.leaderState).flatMap((name) => {
     const partition = Number(name)
     const from = getLeaderState(before.context, partition).committed
@@ -287,7 +287,7 @@ const findDirtyReads = ({ observed, leaders }: ReadHistory): readonly ObservedRo
 const startHistory = (): ReadHistory => ({ observed: {}, leaders: {} })
 
 const recordStep: Metric<ReadHistory, State>['step'] = (history, event, before, after, config) =>
-  isServing(after)
+  isServing(after) && !after.byzantine
     ? recordLeaders(recordReads(history, getServedReads(event, before, after, config), after), before, after)
     : history
 

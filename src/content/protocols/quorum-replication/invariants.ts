@@ -17,7 +17,7 @@ import { isNewer, type VersionTag } from './versioned-values.ts'
 type Node = NodeState<State>
 
 const getNewlyCompleted = (before: Node, after: Node): readonly CompletedOp[] =>
-  after.context.completed === before.context.completed ? [] : after.context.completed
+  after.byzantine || after.context.completed === before.context.completed ? [] : after.context.completed
 
 // Invariants
 
@@ -61,7 +61,7 @@ const oneWritePerVersion: Invariant<WriteIndex, State> = {
   start: () => Array.from({ length: BUCKETS }, () => []),
   step(index, _event, before, after) {
     const [old, current = {}] = [before.context.disk?.copies, after.context.disk?.copies]
-    if (old === current) return { state: index }
+    if (old === current || after.byzantine) return { state: index }
     let next = index
     let violation: InvariantViolation | undefined
     for (const [key, stored] of Object.entries(current)) {

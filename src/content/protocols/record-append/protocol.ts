@@ -10,6 +10,7 @@ import { defineProtocol, serverOnlyMetric } from '../../../core/protocol-kit/def
 import { ProtocolNode, setup, type StateOf } from '../../../core/protocol-kit/node.ts'
 import { getOtherMembers } from '../../../core/protocol-kit/quorum.ts'
 import { defineSpec, message, type ConfigOf, type EventOf, type MessageOf } from '../../../core/protocol-kit/spec.ts'
+import { omit } from '../../../lib/omit.ts'
 
 /** A record in the file. `id` is chosen by the client and stays the same across retries. */
 interface FileRecord {
@@ -270,6 +271,7 @@ const acknowledgedEverywhere: Invariant<ReplicaState> = {
     history: emptyHistory,
   }),
   step(previous, event, before, after) {
+    if (after.byzantine) return { state: { ...previous, files: omit(previous.files, after.id) } }
     const state = isServer(after)
       ? withFile(previous, after)
       : withHistory(previous, updateHistory(previous.history, event, before, after))

@@ -27,7 +27,7 @@ const paidOnce: Invariant<PaymentServers, State> = {
   start: () => ({}),
   step(state, _event, before, after) {
     const payment = getNewPayment(before, after)
-    if (!payment) return { state }
+    if (!payment || after.byzantine) return { state }
     const first = state[payment.id]
     if (first === undefined) return { state: { ...state, [payment.id]: after.id } }
     const where = first === after.id ? `${first} twice` : `both ${first} and ${after.id}`

@@ -6,9 +6,9 @@ import { getRingFractions, type ShardMap } from './placement.ts'
 import { countRows, type Row } from './spec.ts'
 
 type KeyLocations = Readonly<Record<string, readonly NodeId[]>>
-type KeySelector = (disk: Disk) => readonly string[]
+type KeySelector = (disk: Disk, isByzantine?: boolean) => readonly string[]
 
-const getServedKeys: KeySelector = ({ rows }) => Object.keys(rows)
+const getServedKeys: KeySelector = ({ rows }, isByzantine) => (isByzantine ? [] : Object.keys(rows))
 
 /** Returns all keys on a shard's disk: those that it serves and those that it is still handing over. */
 const getStoredKeys: KeySelector = ({ rows, outgoing }) => [
@@ -26,14 +26,14 @@ const keyLocationInvariant = (
   title,
   start(nodes) {
     const locations: Record<string, NodeId[]> = {}
-    for (const { id: node, context } of nodes)
-      for (const key of getKeys(context.disk)) (locations[key] ??= []).push(node)
+    for (const node of nodes) for (const key of getKeys(node.context.disk)) (locations[key] ??= []).push(node.id)
     return locations
   },
-  step(state, _event, { context: { disk: oldDisk } }, { id: node, context: { disk: newDisk } }) {
-    if (oldDisk.rows === newDisk.rows && oldDisk.outgoing === newDisk.outgoing) return { state }
-    const newKeys = new Set(getKeys(newDisk))
-    const oldKeys = getKeys(oldDisk)
+  step(state, { type, node }, before, after) {
+    const [oldDisk, newDisk] = [before.context.disk, after.context.disk]
+    if (type !== 'byzantine' && oldDisk.rows === newDisk.rows && oldDisk.outgoing === newDisk.outgoing) return { state }
+    const newKeys = new Set(getKeys(newDisk, !!after.byzantine))
+    const oldKeys = getKeys(oldDisk, !!before.byzantine)
     const changed = [
       ...oldKeys.filter((key) => !newKeys.has(key)),
       ...[...newKeys].filter((key) => !state[key]?.includes(node)),

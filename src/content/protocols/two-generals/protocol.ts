@@ -229,20 +229,25 @@ const isDecidedBy = (before: Night, after: Night): boolean =>
 interface Nights {
   readonly night: Night
   readonly hasDecided: boolean
+  readonly traitor?: NodeId
 }
 
 /** Creates an invariant that is checked at each dawn, once both generals have decided. */
 const checkAtDawn = (explainViolation: (night: Night) => string | false): Omit<Invariant<Nights>, 'id' | 'title'> => ({
   start: () => ({ night: FIRST_NIGHT, hasDecided: false }),
   step(previous, ...step) {
+    const [{ type, node }] = step
+    if (type === 'byzantine') return { state: { ...previous, traitor: node } }
     const night = trackNight(previous.night, ...step)
-    if (!isDecidedBy(previous.night, night)) return { state: { ...previous, night } }
+    if (previous.traitor || !isDecidedBy(previous.night, night)) return { state: { ...previous, night } }
     const [state, why] = [{ night, hasDecided: true }, explainViolation(night)]
     return why ? { state, violation: { why, nodes: [...night.attackers, ...night.nonAttackers] } } : { state }
   },
   // A violation is over when the next night begins.
   isResolved: (_violation, _before, _after, { night }) => countDecisions(night) < 2,
   whyUndecided: ({ hasDecided }) => (hasDecided ? undefined : 'The generals have not both decided yet.'),
+  whyVacuous: ({ hasDecided, traitor }) =>
+    traitor && !hasDecided ? `${traitor} is Byzantine, and this property is about two correct generals.` : undefined,
 })
 
 const invariants: readonly Invariant<Nights>[] = [

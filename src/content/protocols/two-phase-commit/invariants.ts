@@ -30,14 +30,15 @@ interface TransferState {
 /** All transfers in start order. A coordinator that lost its disk can reuse a transaction number. */
 type Transfers = ChunkedList<TransferState>
 
-/** Updates the transfers after a server's step. Also returns those that changed. */
-function trackTransfers(state: Transfers, before: State, after: State) {
+/** Updates the transfers after a server's step. Also returns those that changed. A Byzantine server only starts transfers. */
+function trackTransfers(state: Transfers, before: State, after: State, isByzantine: boolean) {
   const { disk: oldDisk } = before
   const { self, disk } = after
   let transfers = state
   const changed: TransferState[] = []
   /** Updates the latest transfer numbered `txn`. If `bankIn` is given, that field must include this server. */
   const update = (txn: number, patch: (t: TransferState) => Partial<TransferState>, bankIn?: 'banks' | 'committed') => {
+    if (isByzantine) return
     for (let index = transfers.length - 1; index >= 0; index--) {
       const transfer = chunkedListAt(transfers, index)
       if (transfer?.txn !== txn || (bankIn && !transfer[bankIn].includes(self))) continue
@@ -78,24 +79,26 @@ const atomicityInvariant = (
   title: string,
   getCommitter: (transfer: TransferState) => NodeId | undefined,
   verb: string,
-): Invariant<Transfers, State> => ({
+): Invariant<{ readonly transfers: Transfers; readonly byzantine: readonly NodeId[] }, State> => ({
   id,
   title,
-  start: emptyChunkedList,
-  step(state, _event, before, after) {
-    const { transfers, changed } = trackTransfers(state, before.context, after.context)
+  start: () => ({ transfers: emptyChunkedList(), byzantine: [] }),
+  step(previous, { type }, before, after) {
+    if (type === 'byzantine') return { state: { ...previous, byzantine: [...previous.byzantine, after.id] } }
+    const { transfers, changed } = trackTransfers(previous.transfers, before.context, after.context, !!after.byzantine)
+    const state = transfers === previous.transfers ? previous : { ...previous, transfers }
     for (const transfer of changed) {
       const { txn, lost, aborted } = transfer
       const [committer, dissenter] = [getCommitter(transfer), lost[0] ?? aborted[0]]
       if (committer === undefined || dissenter === undefined) continue
       const why = `${committer} ${verb} T${txn}, but ${dissenter} ${lost.length > 0 ? 'lost its part of the transfer' : 'aborted it'}.`
-      return { state: transfers, violation: { why, nodes: [committer, dissenter], entries: [`T${txn}`] } }
+      return { state, violation: { why, nodes: [committer, dissenter], entries: [`T${txn}`] } }
     }
-    return { state: transfers }
+    return { state }
   },
-  whyUndecided(state) {
-    for (const { txn, ackedBy, banks, committed, aborted, lost } of chunkedListSlice(state)) {
-      const pending = banks.find((bank) => ![...committed, ...aborted, ...lost].includes(bank))
+  whyUndecided({ transfers, byzantine }) {
+    for (const { txn, ackedBy, banks, committed, aborted, lost } of chunkedListSlice(transfers)) {
+      const pending = banks.find((bank) => ![...committed, ...aborted, ...lost, ...byzantine].includes(bank))
       if (ackedBy !== undefined && pending !== undefined)
         return `${ackedBy} has committed T${txn}, but ${pending} has not applied it yet.`
     }
@@ -117,10 +120,11 @@ const noCommitWhileUncertain: Invariant<TxnByBank, State> = {
   only: onlyThreePhase,
   isGuaranteed: (config) => !config['requireMajority'],
   start: () => ({}),
-  step(uncertain, _event, before, { id, up, context }, _config, effects = []) {
+  step(uncertain, _event, before, { id, up, context, byzantine }, _config, effects = []) {
     const { prepared } = context.disk
     const hasJustVoted = prepared?.txn !== before.context.disk.prepared?.txn
-    const isUncertain = up !== 'down' && !prepared?.state && (id in uncertain || (hasJustVoted && before.up !== 'down'))
+    const isUncertain =
+      up !== 'down' && !byzantine && !prepared?.state && (id in uncertain || (hasJustVoted && before.up !== 'down'))
     const state = withTxn(uncertain, id, isUncertain ? prepared?.txn : undefined)
     // A node that decides sends its decision in the same step.
     for (const { message } of getMessagesSentInStep<On<'verdict'>['message']>({ effects }, 'verdict')) {
@@ -139,8 +143,8 @@ const participantsDecide: Invariant<TxnByBank, State> = {
   title: 'Termination: every running participant decides',
   only: onlyThreePhase,
   start: () => ({}),
-  step: (state, _event, _before, { id, up, context }) => ({
-    state: withTxn(state, id, up === 'down' ? undefined : context.disk.prepared?.txn),
+  step: (state, _event, _before, { id, up, context, byzantine }) => ({
+    state: withTxn(state, id, up === 'down' || byzantine ? undefined : context.disk.prepared?.txn),
   }),
   findWaiting(state) {
     const [bank] = Object.keys(state)

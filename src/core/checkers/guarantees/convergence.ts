@@ -9,7 +9,7 @@ import type { VerdictEvidence } from '../verdict.ts'
 import { formatMicrosAsMs, describeOperationRecord, formatValueForVerdict } from '../verdict-text.ts'
 
 /**
- * Checks that all running servers store the same writes, in the same order per key, once the run has settled without a
+ * Checks that all running correct servers store the same writes, in the same order per key, once the run has settled without a
  * partition. Commit status may differ, because replicas learn it only with the next message.
  */
 export function createConvergenceChecker(changeReducer: RunStepReducer<StoredWritesHistory>): Checker {
@@ -18,7 +18,7 @@ export function createConvergenceChecker(changeReducer: RunStepReducer<StoredWri
     title: 'Replica convergence',
     check(input) {
       const changeLog = input.stateOf(changeReducer)
-      const running = input.nodes.filter(({ up }) => up === 'up').length
+      const running = input.nodes.filter(isRunningCorrectly).length
       const whyPending =
         whyNotQuiescent(isSettled(input) ? omitStalledOperations(input) : input, changeLog) ??
         (running > 1 ? whyPartitioned(input) : undefined)
@@ -41,10 +41,16 @@ export function createConvergenceChecker(changeReducer: RunStepReducer<StoredWri
         const why = `${joinWithAnd(nodes)} store the same writes to ${key}, but in different orders.`
         return { holds: false, at, why, evidence: { nodes, entries: [key] } }
       }
-      return { holds: true, at, why: describeAgreement(replicas) }
+      return {
+        holds: true,
+        at,
+        why: describeAgreement(replicas, input.nodes.some(({ byzantine }) => byzantine) ? 'correct server' : 'server'),
+      }
     },
   }
 }
+
+const isRunningCorrectly = ({ up, byzantine }: NodeState): boolean => up === 'up' && !byzantine
 
 const isSettled = (input: CheckerInput): boolean => input.at >= input.endsAt && allSame(runningReplicas(input))
 
@@ -56,7 +62,9 @@ function whyStillReplicating(
 ): string | undefined {
   const prefix = 'The system had not settled:'
   for (const node of nodes) {
-    const peer = node.up === 'up' ? protocol.pendingPeers?.(node).find((other) => lacking.includes(other)) : undefined
+    const peer = isRunningCorrectly(node)
+      ? protocol.pendingPeers?.(node).find((other) => lacking.includes(other))
+      : undefined
     if (peer !== undefined) return `${prefix} ${node.id} still had data to send to ${peer}.`
   }
   const timer = timers.find(({ node, startedAt }) => holders.includes(node) && startedAt <= changedAt)
@@ -69,13 +77,14 @@ const whyPartitioned = ({ partitionedAt }: CheckerInput): string | undefined =>
     ? undefined
     : `Some servers have been unable to reach each other since ${formatMicrosAsMs(partitionedAt)}.`
 
-function describeAgreement(running: readonly Replica[]): string {
+function describeAgreement(running: readonly Replica[], noun: string): string {
   const [only] = running
-  if (only === undefined) return 'No server is running.'
-  if (running.length === 1) return `Only ${only.node.id} is running, so there are no replicas to compare.`
+  if (only === undefined) return `No ${noun} is running.`
+  if (running.length === 1)
+    return `Only ${only.node.id} is running${noun === 'server' ? '' : ' correctly'}, so there are no replicas to compare.`
   return allSame(running)
-    ? `All ${running.length} running servers store the same data.`
-    : `Each of the ${running.length} running servers stores all the data that it is responsible for.`
+    ? `All ${running.length} running ${noun}s store the same data.`
+    : `Each of the ${running.length} running ${noun}s stores all the data that it is responsible for.`
 }
 
 interface Replica {
@@ -84,12 +93,10 @@ interface Replica {
 }
 
 function runningReplicas({ nodes, protocol }: CheckerInput): readonly Replica[] {
-  return nodes
-    .filter(({ up }) => up === 'up')
-    .map((node) => ({
-      node,
-      copies: protocol.replica(node).filter((copy) => isEntryLiveOnReplica(node, copy)),
-    }))
+  return nodes.filter(isRunningCorrectly).map((node) => ({
+    node,
+    copies: protocol.replica(node).filter((copy) => isEntryLiveOnReplica(node, copy)),
+  }))
 }
 
 /** A write that some running servers lack, or store fewer times than others. */

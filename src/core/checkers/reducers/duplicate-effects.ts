@@ -23,7 +23,7 @@ export function createDuplicateEffectsReducer(
     id: 'checks/duplicates',
     start: () => ({}),
     step(state, { at, traceId }, before, after) {
-      if (state.found !== undefined) return state
+      if (state.found !== undefined || after.byzantine) return state
       const cached = cache.get(after.id)
       const isCached = cached?.node === before
       if (isCached) cached.node = after

@@ -29,7 +29,9 @@ export function createInvariantMonitor(invariant: Invariant<any>): RunStepReduce
       const { violation: first, unresolved } = monitor
       // If violations cannot be resolved, the first one is final.
       if (first !== undefined && !invariant.isResolved) return monitor
-      const { state, violation } = invariant.step(monitor.state, event, before, after, config, effects)
+      const { state, violation: detected } = invariant.step(monitor.state, event, before, after, config, effects)
+      // No property constrains a Byzantine server. Its statechart only shows what a correct one would do.
+      const violation = after.byzantine ? undefined : detected
       if (first === undefined && violation === undefined)
         return state === monitor.state ? monitor : { state, unresolved }
       const isUnresolved = (found: DetectedViolation): boolean =>

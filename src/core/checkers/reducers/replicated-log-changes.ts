@@ -29,7 +29,7 @@ export const getReplicatedLogReducer = memoizeWeak((protocol: Protocol): RunStep
   id: 'checks/logs',
   start: () => ({ changes: emptyChunkedList(), latest: {} }),
   step(logs, { at, traceId, node }, before, after) {
-    if (after.role === 'client' || before.context === after.context) return logs
+    if (after.role === 'client' || after.byzantine || before.context === after.context) return logs
     const snapshot = { at, trace: traceId, node, ...summarizeLog(protocol.replica(after)) }
     const { all = [], committed = [] } = logs.latest[node] ?? {}
     if (isSameList(all, snapshot.all) && isSameList(committed, snapshot.committed)) return logs

@@ -2,7 +2,7 @@ import type { RunStepReducer, Micros, NodeId, NodeState, Protocol } from '../../
 import { skipAllStepsFilter } from '../../engine/run/reducer-filters.ts'
 
 export interface NodesAcceptingWrites {
-  /** The running nodes that currently accept writes, in the order in which they started to. */
+  /** The running correct nodes that currently accept writes, in the order in which they started to. */
   readonly now: ReadonlyMap<NodeId, Writer>
   readonly hadWriter: boolean
   /** The first time that two nodes accepted writes to the same data at once (split brain). */
@@ -29,7 +29,7 @@ export interface SplitBrainConflict {
 /** Creates a reducer that tracks the nodes that accept writes on their own authority, to detect split brain. */
 export function createSplitBrainReducer(protocol: Protocol): RunStepReducer<NodesAcceptingWrites> {
   const writeScopeOf = (node: NodeState): string | boolean =>
-    node.up === 'up' && (protocol.acceptsWrites?.(node) ?? false)
+    node.up === 'up' && !node.byzantine && (protocol.acceptsWrites?.(node) ?? false)
   return {
     id: 'checks/writers',
     filter: protocol.acceptsWrites ? (_event, before, after) => before !== after : skipAllStepsFilter,
